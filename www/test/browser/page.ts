@@ -82,14 +82,18 @@ export const server = (page: Page, name: RegExp): Locator =>
 
 export const leader = (page: Page): Locator => server(page, /^S\d, .*leader/);
 
+/** Waits until the page shows the effect of the last action, which it renders in the next frame. Assertions that retry do not need this. */
+export const rendered = (page: Page): Promise<unknown> =>
+  page.evaluate(() => new Promise(requestAnimationFrame));
+
 /** Moves from one notable event to the next until an element is visible. On the stage, the right arrow moves to the next step. */
 export async function playUntil(page: Page, wanted: Locator, key = 'n'): Promise<void> {
   await expect(async () => {
-    if ((await wanted.count()) === 0) {
-      await page.keyboard.press(key);
-      expect(await wanted.count()).toBeGreaterThan(0);
-    }
-  }).toPass({ intervals: [20] });
+    await rendered(page);
+    const count = await wanted.count();
+    if (count === 0) await page.keyboard.press(key);
+    expect(count).toBeGreaterThan(0);
+  }).toPass({ intervals: [0] });
 }
 
 export async function chooseControls(page: Page, group: string): Promise<void> {
@@ -111,6 +115,7 @@ export async function chooseControls(page: Page, group: string): Promise<void> {
 
 /** The time of the playhead, in ms. */
 export async function timeMs(page: Page): Promise<number> {
+  await rendered(page);
   const text = (await page.getByLabel('Simulated time').textContent()) ?? '';
   const number = Number(text.replace(/[^\d.]/g, ''));
   return text.trim().endsWith('ms') ? number : number * 1000;

@@ -1,7 +1,16 @@
 // The stage: what a visitor sees first.
 
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, chooseScenario, expect, leader, sample, server, test } from './page.ts';
+import {
+  accessibilityProblems,
+  chooseScenario,
+  expect,
+  leader,
+  rendered,
+  sample,
+  server,
+  test,
+} from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -39,6 +48,7 @@ test('the first story can be completed by keyboard, and ends with a broken rule'
     told.push((await sentence(page).textContent()) ?? '');
     expect(told.length).toBeLessThan(30);
     await page.keyboard.press('ArrowRight');
+    await rendered(page);
   }
   expect(told.join(' ')).toMatch(/three of five.*x=10.*commit/s);
   await page.keyboard.press('ArrowLeft');
