@@ -1,0 +1,79 @@
+// What every stage is made of, besides its picture: the page, the bar, the play button and the progress dots.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { State } from '../../state/state.ts';
+import type { PageProps } from '../card.ts';
+import { icons } from '../icons.ts';
+import { loading, part } from '../on-demand.ts';
+import { originalRunLink } from '../original-run.ts';
+
+/** A window of less than this height has no room for anything below the cluster. */
+const LOW = 480;
+/** A page of less than this width has no room for the list of systems in its toolbar, nor for a menu in a corner of the cluster. */
+const ROOMY = 800;
+/** More dots than this are not readable. */
+const MOST_DOTS = 12;
+
+type Content = TemplateResult | typeof nothing;
+
+export const isRoomy = ({ layout, page }: State): boolean => layout !== 'narrow' && page.width >= ROOMY;
+
+/** The page of a stage, with the open dialog. `look` is a further class. */
+export function stagePage(
+  { viewModel, state, dispatch }: PageProps,
+  { bar, main, look = '' }: { bar: Content; main: Content; look?: string },
+): TemplateResult {
+  // In a low window the sentence and the controls are next to the cluster.
+  const isLow = state.page.height < LOW && state.page.width > state.page.height;
+  return html`<div class="page stage ${state.layout} ${isLow ? 'low' : ''} ${look}">
+    ${bar}
+    <div class="stage-main" role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
+    ${state.overlay === null ? nothing : (part('sheets')?.overlay(viewModel, state, dispatch) ?? loading)}
+  </div>`;
+}
+
+/** The bar: the product's name and `subject` on the left, `links` and the way to the workbench on the right. */
+export function stageBar({ state, dispatch }: PageProps, subject: Content, links: Content): TemplateResult {
+  const isNarrow = state.layout === 'narrow';
+  return html`<div class="bar" role=${state.isEmbedded ? nothing : 'banner'}>
+    ${state.isEmbedded ? nothing : html`<h1 class=${isNarrow ? 'visually-hidden' : ''}>Raft Playground</h1>`}
+    ${subject}
+    <span class="spring"></span>
+    ${links}
+    <button type="button" class="button to-workbench" title="All views and controls" @click=${() => dispatch({ type: 'viewChosen', view: null })}>${isNarrow ? 'Workbench' : 'Open the workbench'}</button>
+  </div>`;
+}
+
+/** Why the reader's last command was refused. It takes the place of the sentence. */
+export function refusalText({ state, dispatch }: PageProps): TemplateResult {
+  return html`<p class="stage-text bad" role="alert">${state.refusal} ${originalRunLink(state.originalRun)} <button type="button" class="link" @click=${() => dispatch({ type: 'refusalDismissed' })}>Close</button></p>`;
+}
+
+export function playButton({ state, dispatch }: PageProps): TemplateResult {
+  const label = state.playing ? 'Pause' : 'Play';
+  return html`<button type="button" class="tool" aria-label=${label} title="${label} (Space)" @click=${() => dispatch({ type: 'playToggled' })}>${state.playing ? icons.pause : icons.play}</button>`;
+}
+
+interface Progress<Step> {
+  readonly steps: readonly Step[];
+  /** The index of the current step. */
+  readonly at: number;
+  /** How much of the current dot is filled, from 0 to 1. */
+  readonly filled?: number;
+}
+
+/** One dot per step. Of many steps, those around the current one are shown. */
+export function progressDots<Step extends { readonly text: string }>(
+  { steps, at, filled = 1 }: Progress<Step>,
+  choose: (step: Step, index: number) => void,
+): TemplateResult {
+  const first = Math.max(0, Math.min(at - MOST_DOTS / 2, steps.length - MOST_DOTS));
+  const shown = steps.slice(first, first + MOST_DOTS);
+  return html`<div class="stage-progress" role="group" aria-label="Step ${at + 1} of ${steps.length}" .style=${`--filled:${filled * 100}%`}>${shown.map(
+    (step, i) => {
+      const n = first + i;
+      return html`<button type="button" class=${n === at ? 'here' : n < at ? 'past' : ''} tabindex="-1" aria-label="Step ${n + 1}: ${step.text}" title=${n <= at ? step.text : `Step ${n + 1}`}
+        aria-current=${n === at ? 'step' : nothing} @click=${() => choose(step, n)}></button>`;
+    },
+  )}</div>`;
+}
