@@ -28,6 +28,8 @@ export const ROW_LENGTH = 10;
 export const FATE_COLUMN = 8;
 /** The fate of a held message. */
 export const HELD_FATE = 4;
+/** The fate of a message that arrived, if a trace does not say which of several equal ones it was. */
+export const GUESSED_FATE = 5;
 /** Added to the kind of a reply that refuses, and to the kind of a copy. */
 export const [REFUSED, COPY] = [100, 200];
 /**

@@ -79,6 +79,10 @@ export interface Ui {
   readonly highlight: Highlight;
   /** Whether the cluster is on the stage. Then messages say what they contain, and each server has the end of its log next to it. */
   readonly isOnStage: boolean;
+  /** Whether the run is the trace of another Raft. It shows neither disks nor what a leader knows about its followers. */
+  readonly isRecorded?: boolean;
+  /** For a trace without times: each line takes 1 ms, and this is the number of the line at time 0. */
+  readonly lineAtStart?: number | null;
 }
 
 /** The actions that diagrams dispatch. The page has more actions (see state/actions.ts). */

@@ -3811,7 +3811,7 @@ var pictures = (function(exports) {
 				heads: ""
 			};
 			looks.set(classNames, strokes);
-			strokes.lines += line(ends);
+			strokes.lines += arrow.fate === 5 ? wave(ends) : line(ends);
 			if (isLost(arrow)) crosses += cross(ends[2], ends[3]);
 			else if (arrow.fate === 4) bars += bar(ends[2], ends[3]);
 			else if (arrow.fate !== IN_FLIGHT) strokes.heads += head(ends);
@@ -3837,6 +3837,13 @@ var pictures = (function(exports) {
 		}), flags & ROUTINE_FLAG ? "faint" : "strong", MESSAGES[kind].isReply ? "answer" : "ask", (flags & REFUSED_FLAG) > 0 && "refused", (flags & LOST_FLAG) > 0 && "lost");
 	});
 	var line = ([x1, y1, x2, y2]) => `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}`;
+	/** A wavy line, for an arrow that is guessed. */
+	var wave = ([x1, y1, x2, y2]) => {
+		const bends = clamp(Math.round(Math.hypot(x2 - x1, y2 - y1) / 6), 2, 200);
+		const [dx, dy] = [(x2 - x1) / bends, (y2 - y1) / bends];
+		const bend = `${dx.toFixed(2)} ${dy.toFixed(2)}`;
+		return `M${round(x1)} ${round(y1)}q${round((dx - dy) / 2)} ${round((dy + dx) / 2)} ${bend}${`t${bend}`.repeat(bends - 1)}`;
+	};
 	/** An arrowhead with its tip just before the lane. */
 	var head = ([x1, y1, x2, y2], size = 6) => `M${round(x2)} ${round(y2)}${headOf(Math.round(Math.atan2(y2 - y1, x2 - x1) * 180 / Math.PI), size)}`;
 	/** Formatting numbers is the most expensive part of an arrow, so each direction's head is made only once. */
@@ -4463,7 +4470,7 @@ var pictures = (function(exports) {
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
     ${unknownFuture(endUs, layout)}
-    <g class="inert">${i$1(inputs, () => b`${axis(layout)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout)}${drawOutageLabels(data, layout)}`)}</g>
+    <g class="inert">${i$1(inputs, () => b`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout)}${drawOutageLabels(data, layout)}`)}</g>
     ${i$1([
 			...inputs,
 			ui.selection,
@@ -4482,13 +4489,13 @@ var pictures = (function(exports) {
 			ui.selection
 		], () => laneNames(frame, layout, ui, dispatch))}
     ${i$1(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${playhead(atUs, endUs, layout, listeners)}
+    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}
   </svg>`;
 	};
 	/** The number of axis steps that share one origin. */
 	var STEPS_PER_ORIGIN = 64;
 	/** Draws the times at the top, and faint lines below them. */
-	var axis = (layout) => {
+	var axis = (layout, ui) => {
 		const hasLongLabels = pixelsPerUs(layout.scale) > .02 || layout.scale.toUs >= 1e8;
 		const { stepUs, at } = ticks(layout.scale, hasLongLabels ? 112 : 84);
 		const first = Math.floor((at[0] ?? 0) / stepUs / STEPS_PER_ORIGIN) * STEPS_PER_ORIGIN * stepUs;
@@ -4498,9 +4505,11 @@ var pictures = (function(exports) {
     ${c(at, Number, (us) => {
 			const position = from + x(us);
 			if (position > layout.scale.right - 24) return A;
-			return b`<text class=${classes("tick", position < layout.scale.left + 24 && "start")} x=${x(us)} y="14">${tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
+			return b`<text class=${classes("tick", position < layout.scale.left + 24 && "start")} x=${x(us)} y="14">${lineLabel(us, ui) ?? tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
 		})}</g>`;
 	};
+	/** In a trace without times, the line that stands for a time. Otherwise `null`. */
+	var lineLabel = (us, { lineAtStart = null }) => lineAtStart === null ? null : `line ${lineAtStart + Math.floor(us / 1e3)}`;
 	var THIN_SPACE = " ";
 	/** Formats a time with as many digits as the steps need, in seconds if the playhead's time is in seconds. */
 	var tickLabel = (us, stepUs, toUs) => {
@@ -4561,10 +4570,9 @@ var pictures = (function(exports) {
 		return b`<rect class="not-yet" x=${from} y=${layout.top} width=${round(to - from)} height=${layout.bottom - layout.top} />`;
 	};
 	/** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */
-	var playhead = (atUs, endUs, layout, listeners) => {
+	var playhead = (atUs, endUs, label, layout, listeners) => {
 		const { scale, top, bottom } = layout;
 		const x = round(xOf(scale, atUs));
-		const label = time(atUs);
 		const halfWidth = label.length * 3.2 + 9;
 		const labelOffset = round(clamp(x, scale.left + halfWidth, scale.right - halfWidth) - x);
 		const isVisible = x >= scale.left - .5 && x <= scale.right + .5;

@@ -3,12 +3,13 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { KINDS, MESSAGES, type PacketKind } from '../../generated/engine.ts';
-import { memoize, pixelsPerUs, round, type SpaceTimeLayout } from '../geometry.ts';
+import { clamp, memoize, pixelsPerUs, round, type SpaceTimeLayout } from '../geometry.ts';
 import {
   type Arrow,
   areArrowsVisible,
   arrowAt,
   arrowCount,
+  GUESSED_FATE,
   HELD_FATE,
   MIN_ARROW_WIDTH,
 } from '../message-rows.ts';
@@ -90,7 +91,7 @@ export const drawArrows = (
     );
     const strokes = looks.get(classNames) ?? { lines: '', heads: '' };
     looks.set(classNames, strokes);
-    strokes.lines += line(ends);
+    strokes.lines += arrow.fate === GUESSED_FATE ? wave(ends) : line(ends);
     if (isLost(arrow)) crosses += cross(ends[2], ends[3]);
     else if (arrow.fate === HELD_FATE) bars += bar(ends[2], ends[3]);
     else if (arrow.fate !== IN_FLIGHT) strokes.heads += head(ends);
@@ -120,6 +121,14 @@ const lookOf = memoize((term: number, kindNumber: number, flags: number): string
 
 export const line = ([x1, y1, x2, y2]: readonly number[]): string =>
   `M${round(x1 as number)} ${round(y1 as number)}L${round(x2 as number)} ${round(y2 as number)}`;
+
+/** A wavy line, for an arrow that is guessed. */
+export const wave = ([x1, y1, x2, y2]: readonly [number, number, number, number]): string => {
+  const bends = clamp(Math.round(Math.hypot(x2 - x1, y2 - y1) / 6), 2, 200);
+  const [dx, dy] = [(x2 - x1) / bends, (y2 - y1) / bends];
+  const bend = `${dx.toFixed(2)} ${dy.toFixed(2)}`;
+  return `M${round(x1)} ${round(y1)}q${round((dx - dy) / 2)} ${round((dy + dx) / 2)} ${bend}${`t${bend}`.repeat(bends - 1)}`;
+};
 
 /** An arrowhead with its tip just before the lane. */
 export const head = ([x1, y1, x2, y2]: readonly [number, number, number, number], size = 6): string =>

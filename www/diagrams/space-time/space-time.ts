@@ -47,7 +47,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
     ${unknownFuture(endUs, layout)}
-    <g class="inert">${guard(inputs, () => svg`${axis(layout)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout)}${drawOutageLabels(data, layout)}`)}</g>
+    <g class="inert">${guard(inputs, () => svg`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout)}${drawOutageLabels(data, layout)}`)}</g>
     ${guard([...inputs, ui.selection, ui.highlight], () => {
       return svg`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
         <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
@@ -56,7 +56,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     ${knownFuture(atUs, endUs, layout)}
     ${guard([frame.servers.map(shownName).join(), frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
     ${guard(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${playhead(atUs, endUs, layout, listeners)}
+    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}
   </svg>`;
 };
 
@@ -64,7 +64,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
 const STEPS_PER_ORIGIN = 64;
 
 /** Draws the times at the top, and faint lines below them. */
-const axis = (layout: SpaceTimeLayout): TemplateResult => {
+const axis = (layout: SpaceTimeLayout, ui: Ui): TemplateResult => {
   // Times that are a few µs apart but far from the start have long labels.
   const hasLongLabels = pixelsPerUs(layout.scale) > 0.02 || layout.scale.toUs >= 100_000_000;
   const { stepUs, at } = ticks(layout.scale, hasLongLabels ? 112 : 84);
@@ -76,9 +76,13 @@ const axis = (layout: SpaceTimeLayout): TemplateResult => {
     ${repeat(at, Number, (us) => {
       const position = from + x(us);
       if (position > layout.scale.right - 24) return nothing;
-      return svg`<text class=${classes('tick', position < layout.scale.left + 24 && 'start')} x=${x(us)} y="14">${tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
+      return svg`<text class=${classes('tick', position < layout.scale.left + 24 && 'start')} x=${x(us)} y="14">${lineLabel(us, ui) ?? tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
     })}</g>`;
 };
+
+/** In a trace without times, the line that stands for a time. Otherwise `null`. */
+const lineLabel = (us: number, { lineAtStart = null }: Ui): string | null =>
+  lineAtStart === null ? null : `line ${lineAtStart + Math.floor(us / 1000)}`;
 
 const THIN_SPACE = '\u202f';
 
@@ -141,12 +145,12 @@ const unknownFuture = (endUs: number, layout: SpaceTimeLayout): TemplateResult |
 const playhead = (
   atUs: number,
   endUs: number,
+  label: string,
   layout: SpaceTimeLayout,
   listeners: Pick<SpaceTimeGestures, 'scrub' | 'key'>,
 ): TemplateResult => {
   const { scale, top, bottom } = layout;
   const x = round(xOf(scale, atUs));
-  const label = time(atUs);
   const halfWidth = label.length * 3.2 + 9;
   // The playhead moves as one group. Only near the edges its label is offset, to stay in sight.
   const labelOffset = round(clamp(x, scale.left + halfWidth, scale.right - halfWidth) - x);
