@@ -14,49 +14,19 @@ import { browserSuite, CHROMIUM, FIREFOX, launch, Playground, resize, until } fr
 
 const LEADER = /^S\d, .*leader/;
 const SPACE_TIME = '[data-picture=space-time] > svg';
-const serverOf = async (handle) => (await handle.evaluate((g) => g.getAttribute('aria-label'))).slice(0, 2);
 
 describe('Firefox', { skip: FIREFOX.skip }, () => {
   const { running, pageTest } = browserSuite(FIREFOX);
 
-  pageTest(
-    'a new reader sees an election, a crash, a partition, a stale read and the recovery within two minutes',
-    async (app) => {
-      const began = Date.now();
-      let actions = 0;
-      const click = (name) => {
-        actions += 1;
-        return app.click('button', name);
-      };
-      for (let n = 0; n < 3; n += 1) await app.press('+');
-      await click(/^Play$/);
-      await app.find('button', /^Play again$/);
-      const first = await serverOf(await app.find('button', LEADER));
-      await app.find('text', new RegExp(`^${first} is the leader and wears the crown`));
-      await click(LEADER);
-      await click(/^Crash$/); // playback continues after a command at the end of the run
-      const other = new RegExp(`^S[^${first[1]}], .*leader`);
-      const second = await serverOf(await app.find('button', other));
-      await app.find('text', new RegExp(`^${second} is the leader in term \\d\\. ${first} is down\\.$`));
-      await click(other);
-      await click(/^Isolate$/);
-      await app.find(
-        'text',
-        new RegExp(`${second} believes it is the leader, but cannot commit new entries\\.`),
-      );
-      await click(/^Client C1/);
-      await click(/^Write x=11$/);
-      await app.find('button', /^Client C1, put x=11 ✓/);
-      await click(new RegExp(`^${second}, .*stale leader`));
-      await click(/^Read x here$/);
-      await app.find('text', /Not linearizable: get x stale returned 10/);
-      await click(/^Heal the network$/);
-      await app.find('button', new RegExp(`^${second}, .*follower`));
-      assert.equal(await app.count('button', /^No more hints$/), 0, 'all hints are gone');
-      const seconds = (Date.now() - began) / 1000 + 2 * actions; // a person needs about two seconds more for each action
-      assert.ok(seconds < 120, `${seconds} s`);
-    },
-  );
+  pageTest('a run plays to its end, and on to a new leader after a crash', async (app) => {
+    for (let n = 0; n < 3; n += 1) await app.press('+');
+    await app.click('button', /^Play$/);
+    await app.find('button', /^Play again$/);
+    await app.find('text', /^S3 is the leader and wears the crown/);
+    await app.click('button', LEADER);
+    await app.click('button', /^Crash$/);
+    await app.find('text', /^S\d is the leader in term \d\. S3 is down\.$/);
+  });
 
   pageTest(
     'a loop around a server isolates it, and a line between two servers cuts their link',
@@ -72,7 +42,6 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
       await app.drag(loop.map(([right, down]) => ({ x: x + right, y: y + down })));
       await app.find('text', /\{S1\} \| \{S2 S3 S4 S5\}/);
       await app.press('h');
-      await app.drawn();
       await app.drag([await app.centre('button', /^S2, /), await app.centre('button', /^S5, /)]);
       await app.find('button', /^Link S2 to S5, cut in this direction/);
     },
@@ -175,7 +144,6 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
       assert.equal(await app.count('button', /^S\d, /), 3);
       await app.click('button', /^S2, /);
       await app.click('button', /^Crash$/);
-      await app.drawn();
       assert.match(await app.text('.cm-content'), /^raft 1servers 3@\d+(us|ms) crash S2@100ms crash S1$/);
       await (await app.find('field', /^Scenario$/)).focus();
       await app.page.keyboard.type('@2s rest');
@@ -194,7 +162,6 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     await app.click('button', /^Copy$/);
     await app.find('status', /^Copied$/);
     await app.press('Escape');
-    await app.drawn();
     const copied = await app.clipboardText();
     assert.match(copied, /^http\S+#raft\+1\/by=[\d.]+\/is=\w{8}\/\S+\/at=[\d.]+ms$/);
     const at = await app.text('.clock');

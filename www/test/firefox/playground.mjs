@@ -17,13 +17,20 @@ const browser = (name, path) => ({
 export const CHROMIUM = browser('chrome', await findBrowser());
 export const FIREFOX = browser('firefox', findFirefox());
 
-/** Starts a browser without a window. */
+const CHROMIUM_ARGS = [
+  '--disable-gpu',
+  '--force-prefers-reduced-motion',
+  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+];
+
+/** Starts a browser without a window. It prefers reduced motion, so a run stays at its first moment until a test moves it. */
 export const launch = ({ name, path }) =>
   puppeteer.launch({
     browser: name,
     executablePath: path,
     headless: true,
-    args: name === 'chrome' ? ['--disable-gpu', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])] : [],
+    args: name === 'chrome' ? CHROMIUM_ARGS : [],
+    extraPrefsFirefox: { 'ui.prefersReducedMotion': 1 },
   });
 
 /**
@@ -85,7 +92,7 @@ export class Playground {
     page.on('console', (message) => message.type() === 'error' && this.problems.push(message.text()));
   }
 
-  /** Opens the page, waits until it is ready, and pauses it. */
+  /** Opens the page and waits until it is ready. */
   static async open(browser, address) {
     const app = new Playground(await browser.newPage());
     await resize(app.page, { width: 1280, height: 800 });
@@ -95,7 +102,6 @@ export class Playground {
     });
     await app.page.goto(address);
     await app.find('button', /^S1, /);
-    if (await app.has('button', /^Pause$/)) await app.press('k');
     return app;
   }
 
@@ -115,10 +121,12 @@ export class Playground {
 
   async click(role, name) {
     await (await this.find(role, name)).click();
+    await this.drawn(); // until then, the buttons are those of the last selection
   }
 
   async press(key) {
     await this.page.keyboard.press(key);
+    await this.drawn();
   }
 
   /** Replaces the text in the editor by typing. */
@@ -151,7 +159,6 @@ export class Playground {
     for (let n = 0; n < 60; n += 1) {
       if (await this.has(role, name)) return;
       await this.press(key);
-      await this.drawn();
     }
     throw new Error(`${name} did not appear`);
   }
