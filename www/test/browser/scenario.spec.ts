@@ -8,6 +8,7 @@ import {
   leader,
   open,
   playUntil,
+  rendered,
   runText,
   sample,
   server,
@@ -112,15 +113,18 @@ test('three hints guide a new visitor from an election to a stale read, and neve
   const old = (await leader(page).getAttribute('aria-label'))?.slice(0, 2) ?? '';
   await expect(hint).toContainText('isolate it');
   await leader(page).click();
+  await rendered(page);
   await page.getByRole('button', { name: 'Isolate', exact: true }).click();
   const other = server(page, new RegExp(`^S[^3${old[1]}], .*leader`));
   await playUntil(page, other);
   await expect(said).toContainText(`${old} believes it is the leader, but cannot commit new entries.`);
   await expect(hint).toContainText('read there');
   await page.getByRole('button', { name: /^Client C1/ }).click();
+  await rendered(page);
   await page.getByRole('button', { name: /^Write x=/ }).click();
   await playUntil(page, page.getByRole('button', { name: /^Client C1, put x=\d+ ✓/ }));
   await server(page, new RegExp(`^${old}, `)).click();
+  await rendered(page);
   await page.getByRole('button', { name: 'Read x here' }).click();
   await expect(hint).toHaveCount(0);
   await playUntil(page, page.getByText('Not linearizable:'));
