@@ -55,23 +55,8 @@ export function run(program, args, env = {}) {
   return succeeded(child);
 }
 
-/** Like `run`, but also returns the program's standard output. */
+/** Runs a program without showing anything. Returns whether it succeeded, and all its output. */
 export async function runAndRead(program, args, env = {}) {
-  const child = spawn(program, args, {
-    stdio: ['inherit', 'pipe', 'inherit'],
-    env: { ...process.env, ...env },
-  });
-  let output = '';
-  child.stdout.setEncoding('utf8').on('data', (text) => {
-    output += text;
-    process.stdout.write(text);
-  });
-  return { ok: await succeeded(child), output };
-}
-
-/** Runs a long program and prints the elapsed time. Prints the end of the program's output only if it fails. */
-export async function runQuietly(what, program, args, env = {}) {
-  say(what);
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
@@ -79,10 +64,16 @@ export async function runQuietly(what, program, args, env = {}) {
       output += text;
     });
   }
+  return { ok: await succeeded(child), output };
+}
+
+/** Runs a long program and prints the elapsed time. Prints the end of the program's output only if it fails. */
+export async function runQuietly(what, program, args, env = {}) {
+  say(what);
   const started = Date.now();
   const seconds = () => Math.round((Date.now() - started) / 1000);
   const clock = setInterval(() => console.log(`  … ${seconds()} s`), 10_000);
-  const ok = await succeeded(child);
+  const { ok, output } = await runAndRead(program, args, env);
   clearInterval(clock);
   console.log(ok ? `  done in ${seconds()} s` : `${lastLines(output)}\n  failed after ${seconds()} s`);
   return ok;

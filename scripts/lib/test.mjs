@@ -6,36 +6,29 @@ import { build, installAndCompile } from './build.mjs';
 import { countChecks } from './check.mjs';
 import { compare } from './determinism.mjs';
 import { BARE, cargoFor, LINTING, requireRust } from './rust.mjs';
-import { npmBin, run, runAndRead, say } from './shell.mjs';
+import { npmBin, run, runAndRead, Stop, say } from './shell.mjs';
 
 /** Installs what the tests need, runs all of them, prints the total, and fails if a test failed. */
 export async function test() {
   requireRust();
   const bare = await cargoFor(BARE);
   await installAndCompile();
-  const browser = await requireBrowser();
-  const firefox = await tryFirefox();
-  await build();
+  const counts = [await countChecks(), await withoutStd(bare)];
+  const [{ browser, firefox }] = await Promise.all([installBrowsers(), build(), compileRustTests()]);
+  // No suite keeps all cores busy, so two run at a time. One shows its progress, and the other prints its output when it ends.
+  counts.push(...(await Promise.all([unitTests(), cargoTests()])));
+  counts.push(await sameEverywhere());
+  counts.push(...(await Promise.all([browserTests(browser), firefoxTests(browser, firefox)])));
 
-  const total = { passed: 0, failed: 0, skipped: 0 };
-  const suites = [
-    () => countChecks(),
-    () => withoutStd(bare),
-    cargoTests,
-    unitTests,
-    sameEverywhere,
-    () => browserTests(browser),
-    () => firefoxTests(browser, firefox),
-  ];
-  for (const suite of suites) {
-    const begun = performance.now();
-    const count = await suite();
-    for (const key of Object.keys(total)) total[key] += count[key];
-    console.log(`${count.passed} passed in ${Math.round((performance.now() - begun) / 1000)} s`);
-  }
-  const skipped = total.skipped > 0 ? `, ${total.skipped} skipped` : '';
-  console.log(`\n${total.passed} passed, ${total.failed} failed${skipped}`);
-  if (total.failed > 0) process.exitCode = 1;
+  const total = (key) => counts.reduce((sum, count) => sum + count[key], 0);
+  const skipped = total('skipped') > 0 ? `, ${total('skipped')} skipped` : '';
+  console.log(`\n${total('passed')} passed, ${total('failed')} failed${skipped}`);
+  if (total('failed') > 0) process.exitCode = 1;
+}
+
+/** One after the other, because a system installs only one package at a time. */
+async function installBrowsers() {
+  return { browser: await requireBrowser(), firefox: await tryFirefox() };
 }
 
 /** `raft-core` compiles without the standard library. */
@@ -46,13 +39,18 @@ async function withoutStd({ program, args, env }) {
   return honest(ok, { passed: Number(ok), failed: 0, skipped: 0 });
 }
 
+const CARGO_TEST = ['test', '--workspace', '--no-fail-fast', '--locked'];
+
+async function compileRustTests() {
+  say('Compiling and linting the Rust tests');
+  if (!(await run('cargo', [...CARGO_TEST, '--no-run'], LINTING))) {
+    throw new Stop('The Rust code has errors or warnings: see above.');
+  }
+}
+
 async function cargoTests() {
-  say('Rust tests and lints');
-  const { ok, output } = await runAndRead(
-    'cargo',
-    ['test', '--workspace', '--no-fail-fast', '--locked'],
-    LINTING,
-  );
+  const { ok, output } = await runAndRead('cargo', [...CARGO_TEST, '--quiet'], LINTING);
+  say(`Rust tests\n${output}`);
   const count = { passed: 0, failed: 0, skipped: 0 };
   for (const [, passed, failed, ignored] of output.matchAll(/ (\d+) passed; (\d+) failed; (\d+) ignored/g)) {
     count.passed += Number(passed);
@@ -95,10 +93,10 @@ async function browserTests(browser) {
 
 /** What differs between browsers, in Firefox. */
 async function firefoxTests(browser, firefox) {
-  say('Tests in Firefox');
   const env = { BROWSER_PATH: browser, ...(firefox && { FIREFOX_PATH: firefox }) };
   const tests = ['--test', '--test-reporter=spec', 'www/test/firefox/firefox.test.mjs'];
   const { ok, output } = await runAndRead(process.execPath, tests, env);
+  say(`Tests in Firefox\n${output}`);
   const of = (what) => Number(output.match(new RegExp(`^\\W*${what} (\\d+)`, 'm'))?.[1] ?? 0);
   return honest(ok, { passed: of('pass'), failed: of('fail'), skipped: of('skipped') });
 }
