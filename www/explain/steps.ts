@@ -21,7 +21,7 @@ export interface Story {
 }
 
 /** The part of a session that a story is made from. */
-type Run = TraceSource & { outline(): Lanes };
+type Run = TraceSource & { outline(): Lanes; text(): string };
 
 /** Reads a run and tells its story so far. When more of the run is known, it reads on. */
 export class StoryTeller implements Story {
@@ -53,6 +53,7 @@ export class StoryTeller implements Story {
   readOn(knownUs: number): void {
     const { steps } = this.#narration;
     if (this.#count < this.#run.eventCount()) {
+      this.#narration.loads.follow(this.#run.text());
       const violations = this.#run.outline().marks.filter(({ kind }) => kind === 'violation');
       const violated = new Map(violations.map(({ seq, text }) => [seq, text]));
       for (

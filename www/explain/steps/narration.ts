@@ -3,6 +3,7 @@
 import { type EventLookup, packetOf } from '../../engine/causes.ts';
 import type { Event, Packet, TraceEvent } from '../../generated/engine.ts';
 import { Cluster } from './cluster.ts';
+import { Loads } from './loads.ts';
 
 export type StepKind =
   | 'start'
@@ -81,9 +82,12 @@ type Draft = { -readonly [key in keyof Step]: Step[key] } & {
 
 export class Narration {
   readonly cluster = new Cluster();
+  readonly loads = new Loads();
   readonly lookup: EventLookup;
   readonly steps: Draft[] = [];
   readonly flights: Flight[] = [];
+  /** When the latest incident happened. */
+  incidentUs = -1;
   readonly #told = new Set<string>();
   /** The messages in flight that a step is about. */
   readonly #inFlight = new Map<number, { sentUs: number; arrivesUs: number }>();
@@ -100,6 +104,7 @@ export class Narration {
     say: Say,
     { topic, once }: Options = {},
   ): void {
+    if (kind === 'incident') this.incidentUs = atUs;
     const last = this.steps.at(-1);
     if (last?.kind === 'caption') {
       const silentUs = TURNING_POINTS.has(kind) ? SHORTEST_US - 1 : TOGETHER_US;
@@ -111,7 +116,7 @@ export class Narration {
       last.topic === topic &&
       atUs - last.beganUs <= TOGETHER_US &&
       !names.some((name) => last.names.includes(name));
-    if (!joins && once !== undefined && !this.isNew(once)) return;
+    if (once !== undefined && !this.isNew(once) && !joins) return;
     const all = joins ? [...last.names, ...names].sort() : names;
     const [text, more = null] = say(all);
     const aside = more !== null && fits(text, more) ? more : null;

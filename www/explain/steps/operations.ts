@@ -1,5 +1,5 @@
-// Tells what clients want, how their writes become committed, and what they learn. The first write is told in more detail. Of a client
-// that sends one request after another, only the first request is told.
+// Tells what clients want, how their writes become committed, and what they learn. The first write is told in more detail. Requests
+// that a client sends one after another are one step. After an incident, one request of a slow load is told, to show what has changed.
 
 import type { Event, Operation, TraceEvent } from '../../generated/engine.ts';
 import { clientName, list, serverName } from '../format.ts';
@@ -21,6 +21,7 @@ interface Request {
   readonly operation: Operation;
   readonly atUs: number;
   readonly seq: number;
+  readonly isOfLoad: boolean;
   /** Whether it continues a stream, so that it is not told. */
   readonly isRepetition: boolean;
   /** The latest write of its key that was confirmed before this request. */
@@ -88,13 +89,17 @@ export class Operations {
 
   #invoked({ seq, atUs }: TraceEvent, { client, op, operation }: Of<'Invoked'>): void {
     const last = this.#last.get(client);
+    const isOfLoad = this.#story.loads.claims(clientName(client), atUs);
+    const isQuick =
+      last !== undefined && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
+    const followsIncident = last?.isOfLoad === true && last.atUs < this.#story.incidentUs;
     const request: Request = {
       client: clientName(client),
       operation,
       atUs,
       seq,
-      isRepetition:
-        last !== undefined && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation),
+      isOfLoad,
+      isRepetition: isQuick || (isOfLoad && !followsIncident),
       confirmed: this.#confirmed.get(operation.key) ?? null,
       asked: [],
       refusal: null,
@@ -103,7 +108,7 @@ export class Operations {
     };
     this.#requests.set(op, request);
     this.#last.set(client, request);
-    if (!isRead(operation)) this.#example ??= request;
+    if (!isRead(operation) && !isOfLoad) this.#example ??= request;
   }
 
   #sent(traceEvent: TraceEvent, event: Of<'Sent'>): void {
@@ -141,6 +146,7 @@ export class Operations {
     // After that, the client goes on in the same way.
     if (isRepeated || asked.length > (refusal === null ? 2 : 3)) return;
     if (request.isRepetition) {
+      if (traceEvent.atUs === this.#story.incidentUs) return; // the incident has this moment, and the next request will do
       this.#story.tell(
         traceEvent,
         'requested',

@@ -12,8 +12,10 @@ const usOf = (time: string): number => Number.parseFloat(time) * (UNITS[time.rep
 
 /** Says these settings, each as in a scenario without `set`. */
 export const sayChanges: Say = (settings) => {
-  const distance = sayDistance(settings);
-  if (distance !== null) return distance;
+  const links = settings.filter((one) => /^latency \w+->/.test(one));
+  const distance = sayDistance(links);
+  if (distance !== null)
+    return links.length === settings.length ? distance : [distance[0], 'More settings changed.'];
   if (settings.length <= MOST_LISTED)
     return [`${settings.length > 1 ? 'The settings' : 'A setting'} changed: ${list(settings)}.`];
   const timeout = settings.find((one) => one.startsWith('election-timeout '))?.split(' ')[1];

@@ -11,8 +11,8 @@ import { type Step, StoryTeller, wordCount } from '../../explain/steps.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { withoutCaptions } from '../../scenario/captions.ts';
-import { SYSTEM_PRESETS } from '../../scenario/system-presets.ts';
-import { startEngine } from '../engine.ts';
+import { runLike, SYSTEM_PRESETS } from '../../scenario/system-presets.ts';
+import { ENGINE, startEngine } from '../engine.ts';
 import { scenarioTexts } from '../scenarios.ts';
 import { storyOf } from '../stories.ts';
 import { randomCommand, randomOf } from '../truth/interventions.ts';
@@ -347,4 +347,17 @@ function checkWithReader(text: string, seed: number): void {
 
 test.each(scenarioTexts())('$name: what the steps say is true whatever the reader does', ({ name, text }) => {
   for (let seed = 0; seed < SWEEP; seed += 1) checkWithReader(text, seed + name.length);
+});
+
+test('after a system is chosen, its writes are one step, until the reader does something', () => {
+  const session = ENGINE.open('raft 1\n@0ms timeout S1\n');
+  while (session.playTo(500_000, 100) < 500_000) {}
+  session.command(runLike('etcd', session.text(), session.frame(1, 0)));
+  const told = (commands: string) =>
+    storyOf(`${session.text()}${commands}@9s end\n`)
+      .story.steps.filter(({ atUs }) => atUs > 500_000)
+      .map(({ text }) => text);
+  expect(told('')).toEqual(['C1 sends one request after another.']);
+  expect(told('@3250ms C1 put mine=1\n')).toContain('C1 asks S1 to write mine=1.');
+  expect(told('@3250ms crash S5\n').filter((text) => text.includes('is committed'))).toHaveLength(1);
 });
