@@ -1,30 +1,49 @@
 // Three hints for new visitors: crash the leader, partition the network, and read an outdated value. The next hint appears when the
-// visitor has followed the current one.
+// visitor has followed the current one. A hint that does not fit the run at the playhead waits.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { leaderOf } from '../explain/quorum.ts';
+import { isPartitioned } from '../diagrams/cluster/partition-sides.ts';
+import { canDecide, leaderOf } from '../explain/quorum.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { HINT_COUNT, type State } from '../state/state.ts';
 import { icons } from './icons.ts';
 
-const HINT_TEXTS: readonly ((frame: Frame, state: State) => string)[] = [
+/** A line of a scenario that does what the hints ask the visitor to do. */
+const FAULT = /^@\S+ +(crash|power-off|partition|isolate|cut)\b/m;
+
+const HINT_TEXTS: readonly ((frame: Frame, state: State) => string | null)[] = [
   (frame, state) => {
     const leader = leaderOf(frame)?.id;
     const keys = keyHint(state);
+    const others = frame.servers.filter(({ id, up }) => up && id !== leader).map(({ id }) => id);
+    if (isPartitioned(frame) || !canDecide(frame, others, 'election-majority')) return null;
     if (leader)
       return `${leader} is the leader and wears the crown. Select it${keys(leader.slice(1))} and crash it${keys('C')}. Which server leads next?`;
+    if (frame.ended) return null;
     return state.playing
       ? 'Watch the rings: the first server to time out tries to become leader.'
       : `Press Play${keys('Space')} and watch the election.`;
   },
-  (_, state) =>
-    `Select a server and isolate it${keyHint(state)('I')}${state.layout === 'narrow' ? '' : ', or draw a loop around several'}. Which servers can still commit?`,
-  (_, state) => {
+  ({ servers }, state) =>
+    servers.length < 2
+      ? null
+      : `Select a server and isolate it${keyHint(state)('I')}${state.layout === 'narrow' ? '' : ', or draw a loop around several and cut them off'}. Which servers can still commit?`,
+  (frame, state) => {
     const keys = keyHint(state);
-    return `Select the client and write${keys('A')}. Select the isolated server and read there${keys('R')}: is the value current? Then heal the network${keys('H')}.`;
+    if (frame.clients.length === 0) return null;
+    return `${isPartitioned(frame) ? '' : `Isolate a server${keys('I')}. `}Select the client and write${keys('A')}. Select the isolated server and read there${keys('R')}: is the value current? Then heal the network${keys('H')}.`;
   },
 ];
+
+/** The current hint. A run with faults of its own plays to its end first, because the visitor's faults would spoil what it shows. */
+export function hintText(frame: Frame, state: State): string | null {
+  const text = HINT_TEXTS[state.nextHint];
+  if (!text || frame.protocol !== 'raft' || state.lessons !== null) return null;
+  const tellsItsOwn = state.nextHint === 0 && !frame.ended && FAULT.test(state.written.canonicalAtOpening);
+  if (!tellsItsOwn) return text(frame, state);
+  return `This run has faults of its own. ${state.playing ? 'Watch' : `Press Play${keyHint(state)('Space')} and watch`} how the servers react.`;
+}
 
 /** Adds a key to a hint, except on narrow pages, whose devices rarely have a keyboard. */
 const keyHint =
@@ -32,10 +51,9 @@ const keyHint =
   (key: string): string =>
     layout === 'narrow' ? '' : ` (${key})`;
 
-/** The current hint; nothing after the last one, during lessons, and for two-phase commit. */
+/** The hint with its buttons; nothing after the last one, during lessons, and for two-phase commit. */
 export function hint(frame: Frame, state: State, dispatch: Dispatch): TemplateResult | typeof nothing {
-  const text =
-    frame.protocol === 'raft' && state.lessons === null && HINT_TEXTS[state.nextHint]?.(frame, state);
+  const text = hintText(frame, state);
   if (!text) return nothing;
   return html`<aside class="hint" aria-label="Hint">
     <p>${text}</p>
