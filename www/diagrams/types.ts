@@ -79,6 +79,10 @@ export interface Ui {
   readonly highlight: Highlight;
   /** Whether the cluster is on the stage. Then messages say what they contain, and each server has the end of its log next to it. */
   readonly isOnStage: boolean;
+  /** Whether the stage leaves out the ends of the logs, and gives their room to the servers. */
+  readonly hidesLogEnds?: boolean;
+  /** Whether the cluster is drawn small and shown enlarged. Then its circles are smaller, and none of its text is fine print. */
+  readonly isEnlarged?: boolean;
   /** Whether the run is the trace of another Raft. It shows neither disks nor what a leader knows about its followers. */
   readonly isRecorded?: boolean;
   /** For a trace without times: each line takes 1 ms, and this is the number of the line at time 0. */
@@ -96,6 +100,8 @@ export type DiagramAction =
   | { readonly type: 'gestured'; readonly gesture: Gesture | null }
   /** A gesture ended. `line` is the scenario command that it stands for. */
   | { readonly type: 'gestureDone'; readonly line: string }
+  /** Opens the menu of a group of servers, or adds servers to the group. */
+  | { readonly type: 'siteChosen'; readonly names: readonly Name[] }
   /** The reader clicked on the background. */
   | { readonly type: 'selectionCleared' }
   /** The reader moved the playhead. Playback stops. */

@@ -1205,6 +1205,317 @@ var pictures = (function(exports) {
 	};
 	// www/scenario/partition.ts
 	var partition = (one, other) => `partition ${one.join(" ")} | ${other.join(" ")}`;
+	// www/diagrams/cluster/layout.ts
+	var CAPTION_HEIGHT = 22;
+	var MARGIN = 8;
+	var ROW_GAP = 4;
+	/** With more servers than this, using the available space matters more than a round shape. */
+	var MAX_ROUND = 6;
+	/**
+	* Server sizes from the largest to the smallest. Text lines are dropped before circles get too small for their name.
+	*/
+	var SERVER_SIZES = [
+		...sizes(44, 26, 2),
+		...sizes(27, 14, 1),
+		...sizes(20, 9, 0)
+	];
+	function sizes(largest, smallest, lines) {
+		return Array.from({ length: largest - smallest + 1 }, (_, i) => ({
+			r: largest - i,
+			lines
+		}));
+	}
+	/**
+	* Places the servers on an ellipse, clockwise from S1 at the top, and the clients outside of it, as large as possible
+	* without overlaps. `beside` is free space that is kept on both sides of the servers.
+	*/
+	var layOutCluster = (servers, clients, size, beside = 0, largestRadius = Infinity) => {
+		const key = `${servers} ${clients} ${size.width} ${size.height} ${beside} ${largestRadius}`;
+		if (key !== cached$1?.key) cached$1 = {
+			key,
+			layout: findLayout(servers, clients, size, beside, largestRadius)
+		};
+		return cached$1.layout;
+	};
+	var cached$1;
+	var findLayout = (servers, clients, size, beside, largestRadius) => {
+		const clientLayouts = placeClients(clients, size.width, captionOf(size) ? size.height - CAPTION_HEIGHT : size.height).map(({ boxes, inside }) => ({
+			boxes,
+			inside: {
+				...inside,
+				left: inside.left + beside,
+				right: inside.right - beside
+			}
+		}));
+		for (const serverLayout of SERVER_SIZES.filter(({ r }) => r <= largestRadius)) {
+			const isCrowded = servers > MAX_ROUND && serverLayout.r < 18;
+			for (const clientLayout of isCrowded && serverLayout.lines === 0 ? clientLayouts : clientLayouts.slice(0, 1)) for (const exponent of isCrowded ? [
+				2,
+				3,
+				5
+			] : [2]) {
+				const layout = layOutEllipse(servers, clientLayout, size, serverLayout, exponent);
+				if (layout) return layout;
+			}
+		}
+		return layOutEllipse(servers, clientLayouts[0], size, SERVER_SIZES.at(-1), 2, true);
+	};
+	/** Where a diagram of this size is if it is shown as large as possible in the middle of an area. */
+	var centredIn = (area, { width, height }) => {
+		const zoom = Math.min(area.width / width, area.height / height);
+		return {
+			zoom,
+			left: (area.width - zoom * width) / 2,
+			top: (area.height - zoom * height) / 2
+		};
+	};
+	var captionOf = ({ width, height }) => height < 180 ? null : {
+		x: width / 2,
+		y: height - 8
+	};
+	/** The layout for one server size; undefined if it has overlaps, unless these are accepted. */
+	var layOutEllipse = (servers, clientLayout, size, serverLayout, exponent, acceptsOverlaps = false) => {
+		const { left, right, top, bottom } = clientLayout.inside;
+		const { above, below, beside } = margins(serverLayout);
+		const indices = Array.from({ length: servers }, (_, i) => i / servers);
+		const maxRadius = servers > 4 ? Infinity : serverLayout.r * (1.2 + .62 * servers);
+		for (const aspect of size.height < 200 ? [
+			3.2,
+			2.6,
+			1.9,
+			1.4
+		] : [
+			1.4,
+			1.6,
+			1.9,
+			2.4,
+			3
+		]) {
+			const unit = indices.map((turn) => pointOnEllipse({
+				x: 0,
+				y: 0
+			}, {
+				x: aspect,
+				y: 1
+			}, turn, servers, exponent));
+			const halfWidth = Math.max(.5, ...unit.map((p) => p.x / aspect));
+			const [high, low] = [Math.max(0, ...unit.map((p) => -p.y)), Math.max(0, ...unit.map((p) => p.y))];
+			const available = {
+				x: ((right - left) / 2 - serverLayout.r - beside) / halfWidth,
+				y: (bottom - top - 2 * serverLayout.r - above - below) / Math.max(1, high + low)
+			};
+			if (!acceptsOverlaps && (available.x < 0 || available.y < 0)) return void 0;
+			const widest = clamp(Math.min(available.x, available.y * aspect, maxRadius * 1.15), 0, size.width);
+			const tallest = clamp(Math.min(available.y, available.x * 1.4, maxRadius), 0, size.height);
+			for (let shrink = 1; shrink > .6; shrink -= .05) {
+				const radii = servers === 1 ? {
+					x: 0,
+					y: 0
+				} : {
+					x: widest * shrink,
+					y: tallest * shrink
+				};
+				const middle = (top + above + bottom - below) / 2 + radii.y * (high - low) / 2;
+				const centre = {
+					x: (left + right) / 2,
+					y: middle
+				};
+				const points = indices.map((turn) => pointOnEllipse(centre, radii, turn, servers, exponent));
+				if (!acceptsOverlaps && !hasEnoughSpace(points, serverLayout)) break;
+				const half = serverLayout.r + beside;
+				if (!acceptsOverlaps && points.some((p) => p.x - half < left || p.x + half > right)) continue;
+				const overlapsClient = points.flatMap((p) => boxesOf(p, serverLayout)).some((part) => clientLayout.boxes.some((box) => overlap(part, box)));
+				if (acceptsOverlaps || !overlapsClient) return {
+					...serverLayout,
+					centre,
+					radii,
+					exponent,
+					servers: points,
+					clients: clientLayout.boxes,
+					caption: captionOf(size)
+				};
+			}
+		}
+	};
+	/**
+	* A point of the ellipse. `turn` 0 is the top, and equal turns are equally long arcs. Two servers stand side by side.
+	*/
+	var pointOnEllipse = (centre, radii, turn, servers, exponent = 2) => {
+		const { x, y } = unitPoint(angleAt(turn - (servers === 2 ? .25 : 0), radii.x / (radii.y || 1), exponent), exponent);
+		return {
+			x: centre.x + radii.x * x,
+			y: centre.y + radii.y * y
+		};
+	};
+	/** The point at an angle from the top, on a superellipse of radius 1. */
+	var unitPoint = (angle, exponent) => {
+		const [x, y] = [Math.sin(angle), -Math.cos(angle)];
+		const out = (Math.abs(x) ** exponent + Math.abs(y) ** exponent) ** (-1 / exponent);
+		return {
+			x: x * out,
+			y: y * out
+		};
+	};
+	var STEPS = 180;
+	/** Converts a share of the perimeter to an angle from the top. `aspect` is the ratio of width to height. */
+	var angleAt = (turn, aspect, exponent) => {
+		const lengths = arcLengths(Math.round(aspect * 50), exponent);
+		const whole = lengths[STEPS];
+		const length = (turn - Math.floor(turn)) * whole;
+		const after = lengths.findIndex((l) => l >= length);
+		const [from, to] = [lengths[after - 1] ?? 0, lengths[after]];
+		const step = after - 1 + (to > from ? (length - from) / (to - from) : 1);
+		return (Math.max(0, step) / STEPS + Math.floor(turn)) * 2 * Math.PI;
+	};
+	/** The arc length from the top to each of `STEPS` angles. */
+	var arcLengths = memoize((aspect50, exponent) => {
+		const points = Array.from({ length: 181 }, (_, i) => unitPoint(i / STEPS * 2 * Math.PI, exponent));
+		let length = 0;
+		return points.map(({ x, y }, i) => {
+			const before = points[i - 1];
+			if (before) length += Math.hypot((x - before.x) * aspect50 / 50, y - before.y);
+			return length;
+		});
+	});
+	/** The space that a server needs outside its circle: timer ring, votes or crown above, text below. */
+	var margins = ({ lines }) => [
+		{
+			above: 16,
+			below: 8,
+			beside: 8
+		},
+		{
+			above: 17,
+			below: 23,
+			beside: 8
+		},
+		{
+			above: 21,
+			below: 40,
+			beside: 11
+		}
+	][lines];
+	/** The boxes that a server covers: its circle with the marks around it, and its text. */
+	var boxesOf = (p, serverLayout) => {
+		const { above, below, beside } = margins(serverLayout);
+		const { r, lines } = serverLayout;
+		const circle = {
+			x: p.x - r - beside,
+			y: p.y - r - above,
+			width: 2 * (r + beside),
+			height: 2 * r + above + 8
+		};
+		const half = lines === 1 ? 30 : 42;
+		const textBox = {
+			x: p.x - half,
+			y: p.y + r + 8,
+			width: 2 * half,
+			height: below - 8
+		};
+		return lines === 0 ? [circle] : [circle, textBox];
+	};
+	/** Whether no servers overlap and, for large circles, enough of the links between them is visible. */
+	var hasEnoughSpace = (points, serverLayout) => points.every((a, i) => points.slice(i + 1).every((b) => {
+		const minDistance = serverLayout.r > 20 ? serverLayout.r * (points.length > 6 ? 2.9 : 3.5) : 0;
+		if (Math.hypot(a.x - b.x, a.y - b.y) < minDistance) return false;
+		return !boxesOf(a, serverLayout).some((part) => boxesOf(b, serverLayout).some((other) => overlap(part, other)));
+	}));
+	var overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+	/**
+	* Up to four clients stand in the corners, or in a row above many servers. More clients stand in two columns if the
+	* diagram is wide, otherwise in rows at the bottom.
+	*/
+	var placeClients = (count, width, height) => {
+		const isFew = count <= 4;
+		const boxSize = {
+			width: clamp(width * (isFew ? .3 : .21), isFew ? 92 : 100, 124),
+			height: isFew && height > 250 ? 36 : 22
+		};
+		const [right, low] = [width - MARGIN - boxSize.width, height - boxSize.height];
+		const inside = {
+			left: MARGIN,
+			right: width - MARGIN,
+			top: MARGIN,
+			bottom: height
+		};
+		if (isFew) {
+			const corners = [
+				{
+					x: MARGIN,
+					y: MARGIN
+				},
+				{
+					x: right,
+					y: MARGIN
+				},
+				{
+					x: right,
+					y: low
+				},
+				{
+					x: MARGIN,
+					y: low
+				}
+			];
+			const step = Math.min(boxSize.width + MARGIN, (width - MARGIN) / Math.max(1, count));
+			const row = corners.map((_, i) => ({
+				x: MARGIN + i * step,
+				y: MARGIN,
+				width: step - MARGIN,
+				height: 22
+			}));
+			return [{
+				boxes: corners.slice(0, count).map((corner) => ({
+					...corner,
+					...boxSize
+				})),
+				inside
+			}, {
+				boxes: row.slice(0, count),
+				inside: {
+					...inside,
+					top: 30
+				}
+			}];
+		}
+		if (width > height * 1.25) {
+			const half = Math.ceil(count / 2);
+			const columns = (boxWidth) => {
+				const box = (i) => {
+					const [row, rows] = i < half ? [i, half] : [i - half, count - half];
+					return {
+						x: i < half ? MARGIN : width - MARGIN - boxWidth,
+						y: MARGIN + (row + .5) / rows * (height - MARGIN) - boxSize.height / 2,
+						width: boxWidth,
+						height: boxSize.height
+					};
+				};
+				const [left, right] = [16 + boxWidth, width - 16 - boxWidth];
+				return {
+					boxes: Array.from({ length: count }, (_, i) => box(i)),
+					inside: {
+						...inside,
+						left,
+						right
+					}
+				};
+			};
+			return [columns(boxSize.width), columns(68)];
+		}
+		const top = height - Math.ceil(count / 3) * (boxSize.height + ROW_GAP);
+		const column = (width - 16) / 3;
+		return [{
+			boxes: Array.from({ length: count }, (_, i) => ({
+				x: MARGIN + i % 3 * column + (column - boxSize.width) / 2,
+				y: top + Math.floor(i / 3) * (boxSize.height + ROW_GAP),
+				...boxSize
+			})),
+			inside: {
+				...inside,
+				bottom: top
+			}
+		}];
+	};
 	// www/generated/rules.ts
 	/** For each rule: its name, its section in the paper, the property that it protects, and its text. */
 	var RULES$1 = [
@@ -1868,7 +2179,7 @@ var pictures = (function(exports) {
 			case "PreVoteReply": return reply(diamond(6.5), success);
 			case "AppendEntries": return {
 				...request(circle(8)),
-				signs: strokesOf(entries)
+				signs: entries > 0 ? strokesOf(entries) : []
 			};
 			case "Heartbeat": return request(circle(4));
 			case "InstallSnapshot": return request(square(7.5), LETTER_S);
@@ -2021,8 +2332,8 @@ var pictures = (function(exports) {
     ${alikeOf(s).length > 1 ? pile(r) : A}
     <circle class="body" r=${r} />
     ${s.up ? marksAround(props) : s.unpowered ? A : crossedOut(round(r * .71))}
-    ${nameAndTerm(s, r)}
-    ${badges(s, frame, layout)}
+    ${nameAndTerm(s, r, ui.isEnlarged ? 11 : 10)}
+    ${ui.isRecorded ? A : badges(s, frame, layout)}
     ${lines.slice(0, layout.lines).map((line, i) => {
 			const y = layout.r + (layout.lines < 2 ? 19 : 22) + 13 * i;
 			return b`<text class=${i === 0 ? "role" : "detail"} y=${y}>${line}</text>`;
@@ -2032,16 +2343,16 @@ var pictures = (function(exports) {
 	/**
 	* The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
 	*/
-	var nameAndTerm = (s, r) => {
+	var nameAndTerm = (s, r, smallest) => {
 		if (r < 15) {
-			const size = round(Math.max(10, r * .85));
+			const size = round(Math.max(smallest, r * .85));
 			const out = round(r * .86);
 			const name = b`<text class="name" font-size=${size} y=${round(size * .36)}>${shownName(s)}</text>`;
 			if (s.twoPhase) return name;
 			return b`${name}<circle class="term-dot" r="6.5" cx=${out} cy=${out} /><text class="term-number" x=${out} y=${out + 3.2}>${s.term}</text>`;
 		}
 		const under = s.twoPhase ? lockedKeys(s.twoPhase) : `${r < 25 ? "t" : "term "}${s.term}`;
-		const [name, small] = [round(clamp(r * .46, 12, 19)), round(clamp(r * .33, 10, 13))];
+		const [name, small] = [round(clamp(r * .46, 12, 19)), round(clamp(r * .33, smallest, 13))];
 		return b`<text class="name" font-size=${name} y=${under ? r < 18 ? -2 : -1 : round(name * .36)}>${shownName(s)}</text>
     ${under && b`<text class="in-term" font-size=${small} y=${round(clamp(r * .42, 11, 17))}>${under}</text>`}`;
 	};
@@ -2108,6 +2419,7 @@ var pictures = (function(exports) {
 		const { server: s, frame, ui, layout } = props;
 		if (s.up && s.twoPhase) return twoPhaseState(s.twoPhase, frame);
 		const role = roleOf(props);
+		if (ui.isRecorded && s.role !== "follower" && s.votes.length === 0) return [role];
 		const { gesture } = ui;
 		if (gesture?.type === "timer" && gesture.server === s.id) {
 			const hint = gesture.left < .07 ? "times out now" : "drag to the top";
@@ -2267,11 +2579,24 @@ var pictures = (function(exports) {
 			type: "gestured",
 			gesture: null
 		});
-		const command = event.type === "pointercancel" ? null : commandOf(drag.gesture, context.frame, context.layout);
-		if (command !== null) context.dispatch({
+		const { gesture } = drag;
+		const { frame, layout, ui, dispatch } = context;
+		const line = event.type === "pointercancel" ? null : commandOf(gesture, frame, layout);
+		if (line === null) return;
+		const names = groupOf(gesture, frame, layout, ui);
+		dispatch(names === null ? {
 			type: "gestureDone",
-			line: command
+			line
+		} : {
+			type: "siteChosen",
+			names
 		});
+	};
+	/** The servers and clients whose menu a loop opens. `null` for other gestures, and if the reader has already asked for a partition. */
+	var groupOf = (gesture, frame, layout, { partitionChoice }) => {
+		if (gesture.type !== "loop" || partitionChoice !== null) return null;
+		const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
+		return [...servers, ...clients];
 	};
 	/** The scenario command that a gesture stands for if it ends now; `null` for none. */
 	var commandOf = (gesture, frame, layout) => {
@@ -2328,316 +2653,14 @@ var pictures = (function(exports) {
 		};
 	};
 	var isInBox = ({ x, y }, box) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
-	/** The position of the pointer in the units of the diagram, which may be drawn larger than its size. */
+	/** The position of the pointer in the units of the diagram, which may be enlarged and centred in its element. */
 	var localPoint$1 = (event, { size }) => {
 		const box = event.currentTarget.getBoundingClientRect();
-		const scale = size.cluster.width / (box.width || size.cluster.width);
+		const { zoom, left, top } = centredIn(box.width > 0 ? box : size.cluster, size.cluster);
 		return {
-			x: (event.clientX - box.left) * scale,
-			y: (event.clientY - box.top) * scale
+			x: (event.clientX - box.left - left) / zoom,
+			y: (event.clientY - box.top - top) / zoom
 		};
-	};
-	// www/diagrams/cluster/layout.ts
-	var CAPTION_HEIGHT = 22;
-	var MARGIN = 8;
-	var ROW_GAP = 4;
-	/** With more servers than this, using the available space matters more than a round shape. */
-	var MAX_ROUND = 6;
-	/**
-	* Server sizes from the largest to the smallest. Text lines are dropped before circles get too small for their name.
-	*/
-	var SERVER_SIZES = [
-		...sizes(44, 26, 2),
-		...sizes(27, 14, 1),
-		...sizes(20, 9, 0)
-	];
-	function sizes(largest, smallest, lines) {
-		return Array.from({ length: largest - smallest + 1 }, (_, i) => ({
-			r: largest - i,
-			lines
-		}));
-	}
-	/**
-	* Places the servers on an ellipse, clockwise from S1 at the top, and the clients outside of it, as large as possible
-	* without overlaps. `beside` is free space that is kept on both sides of the servers.
-	*/
-	var layOutCluster = (servers, clients, size, beside = 0) => {
-		const key = `${servers} ${clients} ${size.width} ${size.height} ${beside}`;
-		if (key !== cached$1?.key) cached$1 = {
-			key,
-			layout: findLayout(servers, clients, size, beside)
-		};
-		return cached$1.layout;
-	};
-	var cached$1;
-	var findLayout = (servers, clients, size, beside) => {
-		const clientLayouts = placeClients(clients, size.width, captionOf(size) ? size.height - CAPTION_HEIGHT : size.height).map(({ boxes, inside }) => ({
-			boxes,
-			inside: {
-				...inside,
-				left: inside.left + beside,
-				right: inside.right - beside
-			}
-		}));
-		for (const serverLayout of SERVER_SIZES) {
-			const isCrowded = servers > MAX_ROUND && serverLayout.r < 18;
-			for (const clientLayout of isCrowded && serverLayout.lines === 0 ? clientLayouts : clientLayouts.slice(0, 1)) for (const exponent of isCrowded ? [
-				2,
-				3,
-				5
-			] : [2]) {
-				const layout = layOutEllipse(servers, clientLayout, size, serverLayout, exponent);
-				if (layout) return layout;
-			}
-		}
-		return layOutEllipse(servers, clientLayouts[0], size, SERVER_SIZES.at(-1), 2, true);
-	};
-	var captionOf = ({ width, height }) => height < 180 ? null : {
-		x: width / 2,
-		y: height - 8
-	};
-	/** The layout for one server size; undefined if it has overlaps, unless these are accepted. */
-	var layOutEllipse = (servers, clientLayout, size, serverLayout, exponent, acceptsOverlaps = false) => {
-		const { left, right, top, bottom } = clientLayout.inside;
-		const { above, below, beside } = margins(serverLayout);
-		const indices = Array.from({ length: servers }, (_, i) => i / servers);
-		const maxRadius = servers > 4 ? Infinity : serverLayout.r * (1.2 + .62 * servers);
-		for (const aspect of size.height < 200 ? [
-			3.2,
-			2.6,
-			1.9,
-			1.4
-		] : [
-			1.4,
-			1.6,
-			1.9,
-			2.4,
-			3
-		]) {
-			const unit = indices.map((turn) => pointOnEllipse({
-				x: 0,
-				y: 0
-			}, {
-				x: aspect,
-				y: 1
-			}, turn, servers, exponent));
-			const halfWidth = Math.max(.5, ...unit.map((p) => p.x / aspect));
-			const [high, low] = [Math.max(0, ...unit.map((p) => -p.y)), Math.max(0, ...unit.map((p) => p.y))];
-			const available = {
-				x: ((right - left) / 2 - serverLayout.r - beside) / halfWidth,
-				y: (bottom - top - 2 * serverLayout.r - above - below) / Math.max(1, high + low)
-			};
-			if (!acceptsOverlaps && (available.x < 0 || available.y < 0)) return void 0;
-			const widest = clamp(Math.min(available.x, available.y * aspect, maxRadius * 1.15), 0, size.width);
-			const tallest = clamp(Math.min(available.y, available.x * 1.4, maxRadius), 0, size.height);
-			for (let shrink = 1; shrink > .6; shrink -= .05) {
-				const radii = servers === 1 ? {
-					x: 0,
-					y: 0
-				} : {
-					x: widest * shrink,
-					y: tallest * shrink
-				};
-				const middle = (top + above + bottom - below) / 2 + radii.y * (high - low) / 2;
-				const centre = {
-					x: (left + right) / 2,
-					y: middle
-				};
-				const points = indices.map((turn) => pointOnEllipse(centre, radii, turn, servers, exponent));
-				if (!acceptsOverlaps && !hasEnoughSpace(points, serverLayout)) break;
-				const half = serverLayout.r + beside;
-				if (!acceptsOverlaps && points.some((p) => p.x - half < left || p.x + half > right)) continue;
-				const overlapsClient = points.flatMap((p) => boxesOf(p, serverLayout)).some((part) => clientLayout.boxes.some((box) => overlap(part, box)));
-				if (acceptsOverlaps || !overlapsClient) return {
-					...serverLayout,
-					centre,
-					radii,
-					exponent,
-					servers: points,
-					clients: clientLayout.boxes,
-					caption: captionOf(size)
-				};
-			}
-		}
-	};
-	/**
-	* A point of the ellipse. `turn` 0 is the top, and equal turns are equally long arcs. Two servers stand side by side.
-	*/
-	var pointOnEllipse = (centre, radii, turn, servers, exponent = 2) => {
-		const { x, y } = unitPoint(angleAt(turn - (servers === 2 ? .25 : 0), radii.x / (radii.y || 1), exponent), exponent);
-		return {
-			x: centre.x + radii.x * x,
-			y: centre.y + radii.y * y
-		};
-	};
-	/** The point at an angle from the top, on a superellipse of radius 1. */
-	var unitPoint = (angle, exponent) => {
-		const [x, y] = [Math.sin(angle), -Math.cos(angle)];
-		const out = (Math.abs(x) ** exponent + Math.abs(y) ** exponent) ** (-1 / exponent);
-		return {
-			x: x * out,
-			y: y * out
-		};
-	};
-	var STEPS = 180;
-	/** Converts a share of the perimeter to an angle from the top. `aspect` is the ratio of width to height. */
-	var angleAt = (turn, aspect, exponent) => {
-		const lengths = arcLengths(Math.round(aspect * 50), exponent);
-		const whole = lengths[STEPS];
-		const length = (turn - Math.floor(turn)) * whole;
-		const after = lengths.findIndex((l) => l >= length);
-		const [from, to] = [lengths[after - 1] ?? 0, lengths[after]];
-		const step = after - 1 + (to > from ? (length - from) / (to - from) : 1);
-		return (Math.max(0, step) / STEPS + Math.floor(turn)) * 2 * Math.PI;
-	};
-	/** The arc length from the top to each of `STEPS` angles. */
-	var arcLengths = memoize((aspect50, exponent) => {
-		const points = Array.from({ length: 181 }, (_, i) => unitPoint(i / STEPS * 2 * Math.PI, exponent));
-		let length = 0;
-		return points.map(({ x, y }, i) => {
-			const before = points[i - 1];
-			if (before) length += Math.hypot((x - before.x) * aspect50 / 50, y - before.y);
-			return length;
-		});
-	});
-	/** The space that a server needs outside its circle: timer ring, votes or crown above, text below. */
-	var margins = ({ lines }) => [
-		{
-			above: 16,
-			below: 8,
-			beside: 8
-		},
-		{
-			above: 17,
-			below: 23,
-			beside: 8
-		},
-		{
-			above: 21,
-			below: 40,
-			beside: 11
-		}
-	][lines];
-	/** The boxes that a server covers: its circle with the marks around it, and its text. */
-	var boxesOf = (p, serverLayout) => {
-		const { above, below, beside } = margins(serverLayout);
-		const { r, lines } = serverLayout;
-		const circle = {
-			x: p.x - r - beside,
-			y: p.y - r - above,
-			width: 2 * (r + beside),
-			height: 2 * r + above + 8
-		};
-		const half = lines === 1 ? 30 : 42;
-		const textBox = {
-			x: p.x - half,
-			y: p.y + r + 8,
-			width: 2 * half,
-			height: below - 8
-		};
-		return lines === 0 ? [circle] : [circle, textBox];
-	};
-	/** Whether no servers overlap and, for large circles, enough of the links between them is visible. */
-	var hasEnoughSpace = (points, serverLayout) => points.every((a, i) => points.slice(i + 1).every((b) => {
-		const minDistance = serverLayout.r > 20 ? serverLayout.r * (points.length > 6 ? 2.9 : 3.5) : 0;
-		if (Math.hypot(a.x - b.x, a.y - b.y) < minDistance) return false;
-		return !boxesOf(a, serverLayout).some((part) => boxesOf(b, serverLayout).some((other) => overlap(part, other)));
-	}));
-	var overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-	/**
-	* Up to four clients stand in the corners, or in a row above many servers. More clients stand in two columns if the
-	* diagram is wide, otherwise in rows at the bottom.
-	*/
-	var placeClients = (count, width, height) => {
-		const isFew = count <= 4;
-		const boxSize = {
-			width: clamp(width * (isFew ? .3 : .21), isFew ? 92 : 100, 124),
-			height: isFew && height > 250 ? 36 : 22
-		};
-		const [right, low] = [width - MARGIN - boxSize.width, height - boxSize.height];
-		const inside = {
-			left: MARGIN,
-			right: width - MARGIN,
-			top: MARGIN,
-			bottom: height
-		};
-		if (isFew) {
-			const corners = [
-				{
-					x: MARGIN,
-					y: MARGIN
-				},
-				{
-					x: right,
-					y: MARGIN
-				},
-				{
-					x: right,
-					y: low
-				},
-				{
-					x: MARGIN,
-					y: low
-				}
-			];
-			const step = Math.min(boxSize.width + MARGIN, (width - MARGIN) / Math.max(1, count));
-			const row = corners.map((_, i) => ({
-				x: MARGIN + i * step,
-				y: MARGIN,
-				width: step - MARGIN,
-				height: 22
-			}));
-			return [{
-				boxes: corners.slice(0, count).map((corner) => ({
-					...corner,
-					...boxSize
-				})),
-				inside
-			}, {
-				boxes: row.slice(0, count),
-				inside: {
-					...inside,
-					top: 30
-				}
-			}];
-		}
-		if (width > height * 1.25) {
-			const half = Math.ceil(count / 2);
-			const columns = (boxWidth) => {
-				const box = (i) => {
-					const [row, rows] = i < half ? [i, half] : [i - half, count - half];
-					return {
-						x: i < half ? MARGIN : width - MARGIN - boxWidth,
-						y: MARGIN + (row + .5) / rows * (height - MARGIN) - boxSize.height / 2,
-						width: boxWidth,
-						height: boxSize.height
-					};
-				};
-				const [left, right] = [16 + boxWidth, width - 16 - boxWidth];
-				return {
-					boxes: Array.from({ length: count }, (_, i) => box(i)),
-					inside: {
-						...inside,
-						left,
-						right
-					}
-				};
-			};
-			return [columns(boxSize.width), columns(68)];
-		}
-		const top = height - Math.ceil(count / 3) * (boxSize.height + ROW_GAP);
-		const column = (width - 16) / 3;
-		return [{
-			boxes: Array.from({ length: count }, (_, i) => ({
-				x: MARGIN + i % 3 * column + (column - boxSize.width) / 2,
-				y: top + Math.floor(i / 3) * (boxSize.height + ROW_GAP),
-				...boxSize
-			})),
-			inside: {
-				...inside,
-				bottom: top
-			}
-		}];
 	};
 	// www/diagrams/cluster/log-ends.ts
 	var CELL = {
@@ -3042,6 +3065,11 @@ var pictures = (function(exports) {
 		].filter((drawn) => drawn !== null);
 	};
 	// www/diagrams/cluster/cluster.ts
+	/** In an enlarged diagram, larger circles than these would leave no way for the messages. */
+	var ENLARGED_RADIUS = 34;
+	var hasLogEnds = ({ isOnStage, hidesLogEnds }) => isOnStage && !hidesLogEnds;
+	/** Where the diagram has the servers and clients of this frame. */
+	var layoutOf = ({ servers, clients }, ui) => layOutCluster(servers.length, clients.length, ui.size.cluster, hasLogEnds(ui) ? LOG_END_WIDTH : 0, ui.isEnlarged ? ENLARGED_RADIUS : Infinity);
 	var clusterDiagram = (whole, wholeUi, dispatch) => {
 		const frame = summarize(whole, wholeUi);
 		const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, frame);
@@ -3050,7 +3078,7 @@ var pictures = (function(exports) {
 			flights
 		};
 		const { size } = ui;
-		const layout = layOutCluster(frame.servers.length, frame.clients.length, size.cluster, ui.isOnStage ? LOG_END_WIDTH : 0);
+		const layout = layoutOf(frame, ui);
 		const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
 		const pathOf = ({ from, to }) => messagePath(layout, names.indexOf(from), names.indexOf(to));
 		const listeners = gestureListeners$1(frame, layout, ui, dispatch);
@@ -3064,14 +3092,14 @@ var pictures = (function(exports) {
 			ui.gesture,
 			ui.highlight
 		];
-		return b`<svg class=${classes("picture cluster", ui.partitionChoice && "choosing-sides", ui.gesture && "gesturing")} width=${width} height=${height} viewBox="0 0 ${width} ${height}"
+		return b`<svg class=${classes("picture cluster", ui.isEnlarged && "enlarged", ui.partitionChoice && "choosing-sides", ui.gesture && "gesturing")} width=${width} height=${height} viewBox="0 0 ${width} ${height}"
       role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up} @touchmove=${listeners.hold}
       @click=${{
 			handleEvent: clickListener(listeners.endsDrag, layout, ui, dispatch),
 			capture: true
 		}} >
     ${i$1(inputs, () => b`<rect class="ground" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
-    ${links(frame, layout, ui.selection, dispatch)}
+    ${ui.isRecorded ? A : links(frame, layout, ui.selection, dispatch)}
     ${partitionWalls(frame, layout, pathOf)}
     ${frame.servers.map((s, i) => server({
 			server: s,
@@ -3081,7 +3109,7 @@ var pictures = (function(exports) {
 			ui,
 			dispatch
 		}))}
-    ${ui.isOnStage ? frame.servers.map((s, i) => logEnd(s, layout.servers[i], layout, ui, dispatch)) : A}
+    ${hasLogEnds(ui) ? frame.servers.map((s, i) => logEnd(s, layout.servers[i], layout, ui, dispatch)) : A}
     ${frame.clients.map((c, i) => clientBox(c, layout.clients[i], frame, ui, dispatch))}
     ${c(frame.lost, (m) => m.id, (m) => mapIfPresent(pathOf(m), (path) => lostMessage(m, path, frame.atUs, ui, dispatch)))}`)}
     ${flights ? movingMessages(flights, layout, ui.atUs) : c(frame.messages, (m) => m.id, (m) => mapIfPresent(pathOf(m), (path) => message(m, path, frame.atUs, ui, dispatch)))}
@@ -3134,16 +3162,19 @@ var pictures = (function(exports) {
       </g>`;
 	}));
 	/** The text below the diagram: the command of the current gesture, the sides of a partition, or the legend. */
-	var caption = (frame, layout, { gesture, flights, isOnStage }) => {
+	var caption = (frame, layout, ui) => {
 		if (!layout.caption) return void 0;
 		const { x, y } = layout.caption;
+		const { gesture, flights, isOnStage, isRecorded } = ui;
 		const command = gesture && commandOf(gesture, frame, layout);
+		const group = command && groupOf(gesture, frame, layout, ui);
+		if (group) return b`<text class="caption cut-text" x=${x} y=${y}>${namesOrCount(group)}: cut off, or far away?</text>`;
 		if (command) return b`<text class="caption cut-text mono" x=${x} y=${y}>${command}</text>`;
 		const inBraces = (groups) => groups.map((group) => `{${namesOrCount(group)}}`).join(" | ");
 		if (frame.groups) return b`<text class="caption cut-text" x=${x} y=${y}>${inBraces(frame.groups)}</text>`;
 		const sites = sitesOf(frame);
 		if (sites) return b`<text class="caption" x=${x} y=${y}>${inBraces(sites.groups)} ${sites.latency.replace(/(\d)([mu]?s)/g, "$1 $2")} each way</text>`;
-		return isOnStage ? void 0 : legend$1(frame, flights, x, y);
+		return isOnStage || isRecorded ? void 0 : legend$1(frame, flights, x, y);
 	};
 	/** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */
 	var activeMarks = ({ messages, settings }, flights) => [messages.some(({ heldUs }) => heldUs !== null) || (flights?.some((value, i) => i % 10 === 8 && value >= 0) ?? false), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") !== "0%"];

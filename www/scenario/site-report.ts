@@ -1,48 +1,126 @@
-// Says what the distance between two sites means for a cluster: how long a write takes, and whether elections still work.
+// Says what two sites mean for a cluster: how long a write takes, whether elections still work, and what happens if a site goes dark.
 
 import type { Settings } from '../engine/settings.ts';
 import { duration, list } from '../explain/format.ts';
-import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
+import {
+  canDecide,
+  countText,
+  currentConfiguration,
+  isMajority,
+  leaderOf,
+  majorities,
+} from '../explain/quorum.ts';
+import { rulesOffIn } from '../explain/rules-off.ts';
 import type { Frame } from '../generated/engine.ts';
 import { checkTiming, writeTimeUs } from './timing-checks.ts';
 
-export interface SiteReport {
-  /** How long a write takes, and how long it would take without the distance. */
-  readonly writes: string;
-  readonly elections: string;
-  /** Whether the distance is a problem for elections. */
-  readonly isTooFar: boolean;
+export interface Finding {
+  readonly text: string;
+  readonly isWarning: boolean;
 }
+
+type Names = readonly string[];
+type IsBlocked = (from: string, to: string) => boolean;
 
 /** Two times that differ by less than this share are called equal. */
 const TOLERANCE = 0.1;
 
-const cache: { key: string; report: SiteReport | null } = { key: '', report: null };
+/** The latency of a server that does not answer. No majority waits for it. */
+const NEVER = '3600s';
 
-/** The report about a running cluster; `null` for two-phase commit and for a single voter. The last one is kept, because every render asks for it. */
-export function siteReport(text: string, frame: Frame): SiteReport | null {
-  const { voters } = currentConfiguration(frame);
-  if (frame.protocol !== 'raft' || voters.length < 2) return null;
-  const leader = leaderOf(frame)?.id ?? null;
-  const key = `${leader} ${voters} ${frame.clients[0]?.id} ${text}`;
-  if (key !== cache.key) Object.assign(cache, { key, report: reportOn(frame, voters, leader) });
+const cache: { key: string; report: readonly Finding[] } = { key: '', report: [] };
+
+/** The report about the cluster as it is now; empty for two-phase commit and for a single voter. The last one is kept, because every render asks for it. */
+export function siteReport(frame: Frame, sites: readonly Names[], isBlocked: IsBlocked): readonly Finding[] {
+  const configuration = currentConfiguration(frame);
+  if (frame.protocol !== 'raft' || configuration.voters.length < 2) return [];
+  const { groups, cuts, settings } = frame;
+  const key = JSON.stringify([
+    leaderOf(frame)?.id,
+    configuration,
+    running(frame),
+    sites,
+    groups,
+    cuts,
+    settings,
+    frame.clients[0]?.id,
+  ]);
+  if (key !== cache.key) Object.assign(cache, { key, report: reportOn(frame, sites, isBlocked) });
   return cache.report;
 }
 
-function reportOn(frame: Frame, voters: readonly string[], leader: string | null): SiteReport {
-  const client = frame.clients[0]?.id ?? null;
+const running = ({ servers }: Frame): Names =>
+  servers.filter(({ up, paused }) => up && !paused).map(({ id }) => id);
+
+function reportOn(frame: Frame, sites: readonly Names[], isBlocked: IsBlocked): readonly Finding[] {
+  /** Those of these servers that reach a majority among them. */
+  const withMajority = (ids: Names): Names =>
+    ids.filter((a) =>
+      canDecide(
+        frame,
+        ids.filter((b) => !isBlocked(a, b) && !isBlocked(b, a)),
+        'commit-majority',
+      ),
+    );
+  const all = running(frame);
+  const able = withMajority(all);
+  if (able.length === 0)
+    return [{ text: 'No server reaches a majority, so no write can be committed.', isWarning: true }];
+  const isWhole = frame.groups === null && frame.cuts.length === 0;
+  const outages = sites.map((site) => {
+    const left = all.filter((id) => !site.includes(id));
+    return outage(frame, site, left, withMajority(left).length > 0);
+  });
+  return [...(isWhole ? timing(frame) : [division(all, able)]), ...outages];
+}
+
+/** Who can commit while links are cut. */
+function division(all: Names, able: Names): Finding {
+  const others = all.filter((id) => !able.includes(id));
+  if (others.length === 0)
+    return { text: 'Links are cut, but every running server still reaches a majority.', isWarning: false };
+  const text = `Only ${list(able)} ${able.length > 1 ? 'reach' : 'reaches'} a majority now. ${list(others)} cannot commit writes.`;
+  return { text, isWarning: true };
+}
+
+/** What happens without the servers of a site. `left` are the others that run. */
+function outage(frame: Frame, site: Names, left: Names, goesOn: boolean): Finding {
+  const sets = majorities(currentConfiguration(frame), left, rulesOffIn(frame));
+  const keepsLeader = left.includes(leaderOf(frame)?.id ?? '');
+  const result = goesOn
+    ? `writes go on${keepsLeader ? '' : ' after an election'} with ${countText(sets, frame)}`
+    : `writes stop: ${isMajority(sets) ? 'the others do not reach each other' : `${countText(sets, frame)} is no majority`}`;
+  return { text: `If ${list(site)} ${site.length > 1 ? 'go' : 'goes'} dark, ${result}.`, isWarning: !goesOn };
+}
+
+/** How long a write takes, and whether the distance causes elections. */
+function timing(frame: Frame): readonly Finding[] {
+  const { voters } = currentConfiguration(frame);
+  const up = running(frame).filter((id) => voters.includes(id));
+  const leader = up.find((id) => id === leaderOf(frame)?.id) ?? null;
   const now = frame.settings;
   // Without the latencies of single links, all servers are at one site.
   const near = now.filter(({ target }) => !target.startsWith('latency '));
-  const writeUs = (settings: Settings, id: string) => writeTimeUs(settings, voters, id, client);
+  const down = voters.filter((id) => !up.includes(id));
+  const silent = down.flatMap((from) =>
+    up.map((to) => ({ target: `latency ${from}->${to}`, value: NEVER, atStart: null })),
+  );
+  const [before, after] = [
+    [...near, ...silent],
+    [...now, ...silent],
+  ];
+  const writeUs = (settings: Settings, id: string) =>
+    writeTimeUs(settings, voters, id, frame.clients[0]?.id ?? null);
   const { timeout, warnings } = checkTiming(now, voters, leader);
   const problem = warnings.find(({ group }) => group === 'timing');
   const timeouts = [...new Set(timeout)].map(duration).join(' to ');
-  return {
-    writes: writes(voters, leader, (id) => [writeUs(near, id), writeUs(now, id)]),
-    elections: problem?.text ?? `The distance causes no elections: servers wait ${timeouts} for the leader.`,
-    isTooFar: problem !== undefined,
-  };
+  return [
+    { text: writes(up, leader, (id) => [writeUs(before, id), writeUs(after, id)]), isWarning: false },
+    {
+      text: problem?.text ?? `The distance causes no elections: servers wait ${timeouts} for the leader.`,
+      isWarning: problem !== undefined,
+    },
+  ];
 }
 
 function writes(
@@ -55,9 +133,10 @@ function writes(
   const [before, now] = timesOf(leader ?? voters[0] ?? '');
   const others = voters.filter((id) => isLonger(timesOf(id)[1], now));
   const slowest = Math.max(...others.map((id) => timesOf(id)[1]));
+  const write = leader === null ? `With ${voters[0]} as leader, a write` : 'A write';
   const here = isLonger(now, before)
-    ? `A write takes ${about(now)} instead of ${duration(Number(before.toPrecision(2)))}`
-    : `A write takes ${about(now)}, as before`;
+    ? `${write} takes ${about(now)} instead of ${duration(Number(before.toPrecision(2)))}`
+    : `${write} takes ${about(now)}, as before`;
   const otherwise =
     others.length === 0 ? '' : ` With ${list(others).replace(' and ', ' or ')} as leader: ${about(slowest)}.`;
   return `${here}.${otherwise}`;

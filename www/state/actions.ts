@@ -107,8 +107,6 @@ export type Action =
   /** Runs the scenario with a read mode. With a stale read, the playhead moves to the time at which that read returned. */
   | { readonly type: 'readModeChosen'; readonly mode: string; readonly stale: StaleRead | null }
   | { readonly type: 'operationFound'; readonly seq: number }
-  /** Opens the menu of a group of servers, or adds servers to the group. */
-  | { readonly type: 'siteChosen'; readonly names: readonly Name[] }
   | { readonly type: 'partitionStarted' }
   | { readonly type: 'partitionCancelled' }
   | { readonly type: 'partitionConfirmed'; readonly line: string }

@@ -67,17 +67,11 @@ export function update(state: State, action: Action): State {
     case 'gestured':
       return { ...state, gesture: action.gesture };
     case 'gestureDone':
-      return afterCommand(
-        {
-          ...state,
-          partitionChoice: null,
-          site: circled(action.line),
-          fields: withoutUnsentSettings(state.fields),
-        },
-        action.line,
-      );
-    case 'siteChosen':
-      return { ...update(state, { type: 'selectionCleared' }), site: action.names };
+      return afterCommand({ ...state, partitionChoice: null, site: null }, action.line);
+    case 'siteChosen': {
+      const fields = state.site === null ? withoutUnsentSettings(state.fields) : state.fields;
+      return { ...update(state, { type: 'selectionCleared' }), site: action.names, fields };
+    }
     case 'selectionCleared':
       return {
         ...state,
@@ -250,10 +244,6 @@ function renameBranch(
   const given = name.trim().slice(0, MAX_BRANCH_NAME);
   return given === '' ? others : { ...others, [id]: given };
 }
-
-/** The servers and clients around which the reader has drawn a loop, if the command of the gesture is a partition. */
-const circled = (line: string): readonly Name[] | null =>
-  line.match(/^partition ([^|]+) \|/)?.[1]?.split(' ') ?? null;
 
 /** The editor and the lessons belong to the workbench. */
 const leaveStage = (state: State): State =>

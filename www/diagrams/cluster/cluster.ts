@@ -19,7 +19,7 @@ import {
   type Ui,
 } from '../types.ts';
 import { clientBox } from './client.ts';
-import { commandOf, gestureListeners, localPoint } from './gestures.ts';
+import { commandOf, gestureListeners, groupOf, localPoint } from './gestures.ts';
 import { type ClusterLayout, layOutCluster } from './layout.ts';
 import { LOG_END_WIDTH, logEnd } from './log-ends.ts';
 import { glyph, lostMessage, message, progressOf } from './message.ts';
@@ -32,17 +32,27 @@ import { server } from './server.ts';
 import { sitesOf } from './sites.ts';
 import { violationMarks } from './violation.ts';
 
+/** In an enlarged diagram, larger circles than these would leave no way for the messages. */
+const ENLARGED_RADIUS = 34;
+
+const hasLogEnds = ({ isOnStage, hidesLogEnds }: Ui): boolean => isOnStage && !hidesLogEnds;
+
+/** Where the diagram has the servers and clients of this frame. */
+export const layoutOf = ({ servers, clients }: Frame, ui: Ui): ClusterLayout =>
+  layOutCluster(
+    servers.length,
+    clients.length,
+    ui.size.cluster,
+    hasLogEnds(ui) ? LOG_END_WIDTH : 0,
+    ui.isEnlarged ? ENLARGED_RADIUS : Infinity,
+  );
+
 export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const frame = summarize(whole, wholeUi);
   const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, frame);
   const ui = { ...wholeUi, flights };
   const { size } = ui;
-  const layout = layOutCluster(
-    frame.servers.length,
-    frame.clients.length,
-    size.cluster,
-    ui.isOnStage ? LOG_END_WIDTH : 0,
-  );
+  const layout = layoutOf(frame, ui);
   const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
   const pathOf = ({ from, to }: { from: Name; to: Name }): Path | null =>
     messagePath(layout, names.indexOf(from), names.indexOf(to));
@@ -50,16 +60,16 @@ export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const { width, height } = size.cluster;
   // During playback messages move in every rendering. Everything else changes only with a new frame.
   const inputs = [frame, size, ui.selection, ui.partitionChoice, ui.site, ui.gesture, ui.highlight];
-  return svg`<svg class=${classes('picture cluster', ui.partitionChoice && 'choosing-sides', ui.gesture && 'gesturing')} width=${width} height=${height} viewBox="0 0 ${width} ${height}"
+  return svg`<svg class=${classes('picture cluster', ui.isEnlarged && 'enlarged', ui.partitionChoice && 'choosing-sides', ui.gesture && 'gesturing')} width=${width} height=${height} viewBox="0 0 ${width} ${height}"
       role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up} @touchmove=${listeners.hold}
       @click=${{ handleEvent: clickListener(listeners.endsDrag, layout, ui, dispatch), capture: true }} >
     ${guard(
       inputs,
       () => svg`<rect class="ground" width=${width} height=${height} @click=${dispatching(dispatch, { type: 'selectionCleared' })} />
-    ${links(frame, layout, ui.selection, dispatch)}
+    ${ui.isRecorded ? nothing : links(frame, layout, ui.selection, dispatch)}
     ${partitionWalls(frame, layout, pathOf)}
     ${frame.servers.map((s, i) => server({ server: s, at: layout.servers[i] as Point, layout, frame: whole, ui, dispatch }))}
-    ${ui.isOnStage ? frame.servers.map((s, i) => logEnd(s, layout.servers[i] as Point, layout, ui, dispatch)) : nothing}
+    ${hasLogEnds(ui) ? frame.servers.map((s, i) => logEnd(s, layout.servers[i] as Point, layout, ui, dispatch)) : nothing}
     ${frame.clients.map((c, i) => clientBox(c, layout.clients[i] as ClusterLayout['clients'][number], frame, ui, dispatch))}
     ${repeat(
       frame.lost,
@@ -138,14 +148,14 @@ const links = (
   );
 
 /** The text below the diagram: the command of the current gesture, the sides of a partition, or the legend. */
-const caption = (
-  frame: Frame,
-  layout: ClusterLayout,
-  { gesture, flights, isOnStage }: Ui,
-): TemplateResult | undefined => {
+const caption = (frame: Frame, layout: ClusterLayout, ui: Ui): TemplateResult | undefined => {
   if (!layout.caption) return undefined;
   const { x, y } = layout.caption;
+  const { gesture, flights, isOnStage, isRecorded } = ui;
   const command = gesture && commandOf(gesture, frame, layout);
+  const group = command && groupOf(gesture, frame, layout, ui);
+  if (group)
+    return svg`<text class="caption cut-text" x=${x} y=${y}>${namesOrCount(group)}: cut off, or far away?</text>`;
   if (command) return svg`<text class="caption cut-text mono" x=${x} y=${y}>${command}</text>`;
   const inBraces = (groups: readonly (readonly Name[])[]) =>
     groups.map((group) => `{${namesOrCount(group)}}`).join(' | ');
@@ -153,7 +163,7 @@ const caption = (
   const sites = sitesOf(frame);
   if (sites)
     return svg`<text class="caption" x=${x} y=${y}>${inBraces(sites.groups)} ${sites.latency.replace(/(\d)([mu]?s)/g, '$1 $2')} each way</text>`;
-  return isOnStage ? undefined : legend(frame, flights, x, y);
+  return isOnStage || isRecorded ? undefined : legend(frame, flights, x, y);
 };
 
 /** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */

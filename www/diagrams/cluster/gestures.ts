@@ -1,6 +1,6 @@
 // Turns drags in the cluster diagram into commands. Dragging an election timer to zero makes it fire. A line from one
-// server to another cuts that direction of their link, or mends it. A loop around servers partitions them from the
-// others. A drag of a few pixels is a click. For the keyboard there are the T key, the inspector of a link and the
+// server to another cuts that direction of their link, or mends it. A loop around servers opens the menu of that
+// group. A drag of a few pixels is a click. For the keyboard there are the T key, the inspector of a link and the
 // partition controls.
 
 import type { Frame } from '../../generated/engine.ts';
@@ -8,7 +8,7 @@ import { partition } from '../../scenario/partition.ts';
 import { type Box, isWithin, type Point } from '../geometry.ts';
 import { alikeOf } from '../large-clusters.ts';
 import type { Dispatch, Gesture, Name, Ui } from '../types.ts';
-import type { ClusterLayout } from './layout.ts';
+import { type ClusterLayout, centredIn } from './layout.ts';
 import { FIRES_BELOW } from './server.ts';
 
 /** A pointer that moves less than this, in pixels, is a click and not a drag. */
@@ -130,9 +130,24 @@ const up = (event: PointerEvent, context: GestureContext): void => {
   const drag = drags.get(event.currentTarget as Element);
   if (!drag?.moved) return;
   context.dispatch({ type: 'gestured', gesture: null });
-  const command =
-    event.type === 'pointercancel' ? null : commandOf(drag.gesture, context.frame, context.layout);
-  if (command !== null) context.dispatch({ type: 'gestureDone', line: command });
+  const { gesture } = drag;
+  const { frame, layout, ui, dispatch } = context;
+  const line = event.type === 'pointercancel' ? null : commandOf(gesture, frame, layout);
+  if (line === null) return;
+  const names = groupOf(gesture, frame, layout, ui);
+  dispatch(names === null ? { type: 'gestureDone', line } : { type: 'siteChosen', names });
+};
+
+/** The servers and clients whose menu a loop opens. `null` for other gestures, and if the reader has already asked for a partition. */
+export const groupOf = (
+  gesture: Gesture,
+  frame: Frame,
+  layout: ClusterLayout,
+  { partitionChoice }: Ui,
+): readonly Name[] | null => {
+  if (gesture.type !== 'loop' || partitionChoice !== null) return null;
+  const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
+  return [...servers, ...clients];
 };
 
 /** The scenario command that a gesture stands for if it ends now; `null` for none. */
@@ -193,9 +208,9 @@ const nearestServer = (at: Point, { servers }: ClusterLayout): { i: number; dist
 const isInBox = ({ x, y }: Point, box: Box): boolean =>
   x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 
-/** The position of the pointer in the units of the diagram, which may be drawn larger than its size. */
+/** The position of the pointer in the units of the diagram, which may be enlarged and centred in its element. */
 export const localPoint = (event: MouseEvent, { size }: Ui): Point => {
   const box = (event.currentTarget as Element).getBoundingClientRect();
-  const scale = size.cluster.width / (box.width || size.cluster.width);
-  return { x: (event.clientX - box.left) * scale, y: (event.clientY - box.top) * scale };
+  const { zoom, left, top } = centredIn(box.width > 0 ? box : size.cluster, size.cluster);
+  return { x: (event.clientX - box.left - left) / zoom, y: (event.clientY - box.top - top) / zoom };
 };

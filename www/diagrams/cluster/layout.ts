@@ -41,16 +41,29 @@ function sizes(largest: number, smallest: number, lines: ServerLayout['lines']):
  * Places the servers on an ellipse, clockwise from S1 at the top, and the clients outside of it, as large as possible
  * without overlaps. `beside` is free space that is kept on both sides of the servers.
  */
-export const layOutCluster = (servers: number, clients: number, size: Size, beside = 0): ClusterLayout => {
+export const layOutCluster = (
+  servers: number,
+  clients: number,
+  size: Size,
+  beside = 0,
+  largestRadius = Infinity,
+): ClusterLayout => {
   // The search takes a millisecond, and playback asks for the same layout in every frame.
-  const key = `${servers} ${clients} ${size.width} ${size.height} ${beside}`;
-  if (key !== cached?.key) cached = { key, layout: findLayout(servers, clients, size, beside) };
+  const key = `${servers} ${clients} ${size.width} ${size.height} ${beside} ${largestRadius}`;
+  if (key !== cached?.key)
+    cached = { key, layout: findLayout(servers, clients, size, beside, largestRadius) };
   return cached.layout;
 };
 
 let cached: { readonly key: string; readonly layout: ClusterLayout } | undefined;
 
-const findLayout = (servers: number, clients: number, size: Size, beside: number): ClusterLayout => {
+const findLayout = (
+  servers: number,
+  clients: number,
+  size: Size,
+  beside: number,
+  largestRadius: number,
+): ClusterLayout => {
   const clientLayouts = placeClients(
     clients,
     size.width,
@@ -59,7 +72,7 @@ const findLayout = (servers: number, clients: number, size: Size, beside: number
     boxes,
     inside: { ...inside, left: inside.left + beside, right: inside.right - beside },
   }));
-  for (const serverLayout of SERVER_SIZES) {
+  for (const serverLayout of SERVER_SIZES.filter(({ r }) => r <= largestRadius)) {
     const isCrowded = servers > MAX_ROUND && serverLayout.r < 18;
     for (const clientLayout of isCrowded && serverLayout.lines === 0
       ? clientLayouts
@@ -78,6 +91,12 @@ const findLayout = (servers: number, clients: number, size: Size, beside: number
     2,
     true,
   ) as ClusterLayout;
+};
+
+/** Where a diagram of this size is if it is shown as large as possible in the middle of an area. */
+export const centredIn = (area: Size, { width, height }: Size) => {
+  const zoom = Math.min(area.width / width, area.height / height);
+  return { zoom, left: (area.width - zoom * width) / 2, top: (area.height - zoom * height) / 2 };
 };
 
 const captionOf = ({ width, height }: Size): Point | null =>

@@ -102,7 +102,7 @@ export const glyphOf = ({ kind, entries, success }: ShapeFields): Glyph => {
     case 'PreVoteReply':
       return reply(diamond(6.5), success);
     case 'AppendEntries':
-      return { ...request(circle(8)), signs: strokesOf(entries) };
+      return { ...request(circle(8)), signs: entries > 0 ? strokesOf(entries) : [] }; // a trace may not say how many
     case 'Heartbeat':
       return request(circle(4));
     case 'InstallSnapshot':

@@ -58,8 +58,8 @@ export const server = (props: ServerProps): TemplateResult => {
     ${alikeOf(s).length > 1 ? pile(r) : nothing}
     <circle class="body" r=${r} />
     ${s.up ? marksAround(props) : s.unpowered ? nothing : crossedOut(round(r * 0.71))}
-    ${nameAndTerm(s, r)}
-    ${badges(s, frame, layout)}
+    ${nameAndTerm(s, r, ui.isEnlarged ? 11 : 10)}
+    ${ui.isRecorded ? nothing : badges(s, frame, layout)}
     ${lines.slice(0, layout.lines).map((line, i) => {
       const y = layout.r + (layout.lines < 2 ? 19 : 22) + 13 * i;
       return svg`<text class=${i === 0 ? 'role' : 'detail'} y=${y}>${line}</text>`;
@@ -70,16 +70,16 @@ export const server = (props: ServerProps): TemplateResult => {
 /**
  * The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
  */
-const nameAndTerm = (s: ServerFrame, r: number): TemplateResult => {
+const nameAndTerm = (s: ServerFrame, r: number, smallest: number): TemplateResult => {
   if (r < 15) {
-    const size = round(Math.max(10, r * 0.85));
+    const size = round(Math.max(smallest, r * 0.85));
     const out = round(r * 0.86);
     const name = svg`<text class="name" font-size=${size} y=${round(size * 0.36)}>${shownName(s)}</text>`;
     if (s.twoPhase) return name;
     return svg`${name}<circle class="term-dot" r="6.5" cx=${out} cy=${out} /><text class="term-number" x=${out} y=${out + 3.2}>${s.term}</text>`;
   }
   const under = s.twoPhase ? lockedKeys(s.twoPhase) : `${r < 25 ? 't' : 'term '}${s.term}`;
-  const [name, small] = [round(clamp(r * 0.46, 12, 19)), round(clamp(r * 0.33, 10, 13))];
+  const [name, small] = [round(clamp(r * 0.46, 12, 19)), round(clamp(r * 0.33, smallest, 13))];
   return svg`<text class="name" font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s)}</text>
     ${under && svg`<text class="in-term" font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>`}`;
 };
@@ -162,6 +162,7 @@ const textBelow = (props: ServerProps): string[] => {
   const { server: s, frame, ui, layout } = props;
   if (s.up && s.twoPhase) return twoPhaseState(s.twoPhase, frame);
   const role = roleOf(props);
+  if (ui.isRecorded && s.role !== 'follower' && s.votes.length === 0) return [role]; // the trace shows no votes
   const { gesture } = ui;
   if (gesture?.type === 'timer' && gesture.server === s.id) {
     const hint = gesture.left < FIRES_BELOW ? 'times out now' : 'drag to the top';

@@ -1,12 +1,13 @@
 // The menu next to what the reader has selected on the stage: what can be done there, each with its key.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { type ClusterLayout, layOutCluster } from '../../diagrams/cluster/layout.ts';
+import { layoutOf } from '../../diagrams/cluster/cluster.ts';
+import { type ClusterLayout, centredIn } from '../../diagrams/cluster/layout.ts';
 import { LOG_END_WIDTH } from '../../diagrams/cluster/log-ends.ts';
 import { progressOf } from '../../diagrams/cluster/message.ts';
 import { messagePath } from '../../diagrams/cluster/message-paths.ts';
 import { clamp, type Point, pointOnPath } from '../../diagrams/geometry.ts';
-import type { Name, Selection, Size } from '../../diagrams/types.ts';
+import type { Name, Selection, Size, Ui } from '../../diagrams/types.ts';
 import { isDeposed } from '../../explain/quorum.ts';
 import { downReason } from '../../explain/server-down.ts';
 import { whyNotCommitted } from '../../explain/why-not.ts';
@@ -30,19 +31,24 @@ interface Menu {
   readonly items: readonly Item[];
 }
 
-const MENU_WIDTH = 240;
+const MENU_WIDTH = 280;
 const ITEM_HEIGHT = 32;
+const LINE = { letters: 26, height: 22 };
 
-/** The menu of the selection. `size` is the size of the diagram before it is enlarged by `zoom`. */
+/** The menu of the selection. `ui` is what the diagram is drawn with, before it is enlarged. The menu of a server ends with `forServers`. */
 export function stageMenu(
-  { viewModel: { frame }, state, dispatch }: PageProps,
-  size: Size,
-  zoom: number,
+  props: PageProps,
+  ui: Ui,
+  forServers: TemplateResult | typeof nothing,
 ): TemplateResult | typeof nothing {
+  const { viewModel, state, dispatch } = props;
+  const { frame } = viewModel;
   const { selection } = state;
   const menu = selection && menuOf(selection, frame);
   if (!menu) return nothing;
-  const { left, top } = placeMenu(menu, selection, frame, size, zoom);
+  const last = selection.type === 'server' ? forServers : nothing;
+  const needed = heightOf(menu) + (last === nothing ? 0 : 1.5 * ITEM_HEIGHT);
+  const { left, top } = placeMenu(needed, selection, frame, ui, viewModel.ui.size.cluster);
   // The position is set as a property, because the embedding page may forbid style attributes.
   return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" .style=${`--left:${left}px;--top:${top}px`}>
     <div class="titled"><h2>${menu.title}</h2>
@@ -52,19 +58,27 @@ export function stageMenu(
       (item) =>
         html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => dispatch(actionOf(item))}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`,
     )}
+    ${last}
   </div>`;
 }
 
-/** Places the menu beside the selection. If there is no room, it is below or above. */
-function placeMenu(menu: Menu, selection: Selection, frame: Frame, size: Size, zoom: number) {
-  const layout = layOutCluster(frame.servers.length, frame.clients.length, size, LOG_END_WIDTH);
+/** About how high a menu is. */
+function heightOf({ title, text, items }: Menu): number {
+  const lines = (words: string) => Math.ceil(words.length / LINE.letters);
+  const wrapped = items.reduce((sum, { label }) => sum + lines(label) - 1, lines(title) + lines(text ?? ''));
+  return 38 + items.length * ITEM_HEIGHT + wrapped * LINE.height;
+}
+
+/** Places a menu of this height beside the selection. If there is no room, it is below or above. */
+function placeMenu(needed: number, selection: Selection, frame: Frame, ui: Ui, area: Size) {
+  const layout = layoutOf(frame, ui);
   const at = placeOf(selection, frame, layout);
-  const [x, y] = [at.x * zoom, at.y * zoom];
-  const [width, height] = [size.width * zoom, size.height * zoom];
-  const hasLog = selection.type === 'server' || selection.type === 'entry';
+  const { zoom, ...corner } = centredIn(area, ui.size.cluster);
+  const [x, y] = [corner.left + at.x * zoom, corner.top + at.y * zoom];
+  const { width, height } = area;
+  const hasLog = !ui.hidesLogEnds && (selection.type === 'server' || selection.type === 'entry');
   const gap = (layout.r + 14) * zoom;
   const side = gap + (hasLog ? LOG_END_WIDTH * zoom : 0);
-  const needed = 60 + menu.items.length * ITEM_HEIGHT + (menu.text ? 70 : 0);
   const beside = [x + side, x - side - MENU_WIDTH].find((left) => left >= 0 && left + MENU_WIDTH <= width);
   const below = y + gap + needed <= height ? y + gap : y - gap - needed;
   return {

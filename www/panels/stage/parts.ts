@@ -6,9 +6,8 @@ import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { loading, part } from '../on-demand.ts';
 import { originalRunLink } from '../original-run.ts';
+import { isLow } from './shapes.ts';
 
-/** A window of less than this height has no room for anything below the cluster. */
-const LOW = 480;
 /** A page of less than this width has no room for the list of systems in its toolbar, nor for a menu in a corner of the cluster. */
 const ROOMY = 800;
 /** More dots than this are not readable. */
@@ -18,14 +17,15 @@ type Content = TemplateResult | typeof nothing;
 
 export const isRoomy = ({ layout, page }: State): boolean => layout !== 'narrow' && page.width >= ROOMY;
 
+/** Whether the stage is the page itself, and no part of another one. Then its text is large enough for a projector. */
+export const isWholePage = ({ isEmbedded, chrome }: State): boolean => !isEmbedded && chrome === 'all';
+
 /** The page of a stage, with the open dialog. `look` is a further class. */
 export function stagePage(
   { viewModel, state, dispatch }: PageProps,
   { bar, main, look = '' }: { bar: Content; main: Content; look?: string },
 ): TemplateResult {
-  // In a low window the sentence and the controls are next to the cluster.
-  const isLow = state.page.height < LOW && state.page.width > state.page.height;
-  return html`<div class="page stage ${state.layout} ${isLow ? 'low' : ''} ${look}">
+  return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${isWholePage(state) ? 'whole' : ''} ${look}">
     ${bar}
     <div class="stage-main" role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
     ${state.overlay === null ? nothing : (part('sheets')?.overlay(viewModel, state, dispatch) ?? loading)}

@@ -2,7 +2,7 @@
 // distance that the reader enters.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { isPartitioned } from '../../diagrams/cluster/partition-sides.ts';
+import { isBlocked, isPartitioned } from '../../diagrams/cluster/partition-sides.ts';
 import type { Name } from '../../diagrams/types.ts';
 import { type Settings, settingValue } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
@@ -17,12 +17,6 @@ import { icons } from '../icons.ts';
 
 /** The field with the distance, until it is applied. */
 const FIELD = `${UNSENT_SETTING}distance`;
-
-interface Item {
-  readonly label: string;
-  readonly line: string;
-  readonly isDanger?: boolean;
-}
 
 interface Sides {
   readonly inside: readonly Name[];
@@ -64,7 +58,7 @@ export function siteMenu(props: PageProps, place: SitePlace): TemplateResult {
   const isDivided = [sides.inside, sides.outside].every((side) => side.some(isServer));
   const title = isDivided ? `${sides.inside.join(' ')} ↔ ${sides.outside.join(' ')}` : 'Choose servers';
   const close = () => dispatch({ type: 'selectionCleared' });
-  return html`<div class="stage-menu site ${place === 'corner' ? cornerFor(site, viewModel) : place}" role="group" aria-label=${title} tabindex="-1">
+  return html`<div class="stage-menu site ${place === 'corner' ? cornerFor(site, props) : place}" role="group" aria-label=${title} tabindex="-1">
     <div class="titled"><h2>${title}</h2>
       <button type="button" class="tool small" aria-label="Close the menu" title="Close (Esc)" @click=${close}>${icons.close}</button></div>
     <div class="chips" role="group" aria-label="Servers of the group">${frame.servers.map(
@@ -84,21 +78,36 @@ function actions(sides: Sides, props: PageProps): TemplateResult {
   const parts = hasClients
     ? sides
     : { inside: sides.inside.filter(isServer), outside: sides.outside.filter(isServer) };
-  return html`${distanceForm(sides, distance, props)}
-    ${items(parts, distance, frame).map(
-      ({ label, line, isDanger }) =>
-        html`<button type="button" class="menu-item ${isDanger ? 'danger' : ''}" @click=${() => dispatch({ type: 'commandGiven', line })}>${label}</button>`,
-    )}`;
+  const isCutOff = parts.inside.every((a) => parts.outside.every((b) => isBlocked(a, b, frame)));
+  const command = (label: string, line: string, look = '') =>
+    html`<button type="button" class="button ${look}" @click=${() => dispatch({ type: 'commandGiven', line })}>${label}</button>`;
+  const heal = () => command('Heal the network', 'heal');
+  return html`<div class="buttons">
+      ${isCutOff ? heal() : command('Cut off', partition(parts.inside, parts.outside), 'danger')}
+      ${isPartitioned(frame) && !isCutOff ? heal() : nothing}
+      ${distance === '' ? nothing : command('Remove the distance', `set latency ${settingValue(frame.settings, 'latency')}`)}
+    </div>
+    ${distanceForm(sides, distance, props)}
+    <div class="report" role="status">${distance === '' && !isCutOff ? nothing : report(sides, frame)}</div>`;
+}
+
+/** What the distance or the partition means for the cluster. */
+function report({ inside, outside }: Sides, frame: Frame) {
+  const sites = [inside, outside].map((side) => side.filter(isServer));
+  return siteReport(frame, sites, (from, to) => isBlocked(from, to, frame)).map(
+    ({ text, isWarning }) => html`<p class=${isWarning ? 'warn' : ''}>${text}</p>`,
+  );
 }
 
 /** A cluster of this width leaves its corners free. */
 const ROOMY = 1000;
 
 /** The side on which the menu does not cover the group: next to it if there is room, otherwise opposite. */
-function cornerFor(site: readonly Name[], { frame, ui }: PageProps['viewModel']): 'left' | 'right' {
+function cornerFor(site: readonly Name[], { viewModel: { frame, ui }, state }: PageProps): 'left' | 'right' {
   const turn = (i: number) => Math.sin((2 * Math.PI * i) / frame.servers.length); // clockwise from the top
   const isOnRight = frame.servers.reduce((sum, { id }, i) => sum + (site.includes(id) ? turn(i) : 0), 0) > 0;
-  return isOnRight === ui.size.cluster.width >= ROOMY ? 'right' : 'left';
+  const { width } = ui.isOnStage ? state.page : ui.size.cluster; // on the stage, the menu narrows the cluster
+  return isOnRight === width >= ROOMY ? 'right' : 'left';
 }
 
 /** The latency that all links between the two groups have, if it differs from the usual one; otherwise an empty text. */
@@ -116,7 +125,7 @@ function distanceForm(
   current: string,
   { viewModel, state, dispatch }: PageProps,
 ): TemplateResult {
-  const { frame, undoable, text } = viewModel;
+  const { frame, undoable } = viewModel;
   const typed = state.fields[FIELD] ?? current;
   const latency = withUnit('time', typed);
   const us = parseQuantity('time', latency);
@@ -131,28 +140,10 @@ function distanceForm(
   const edit = (event: Event) =>
     dispatch({ type: 'fieldEdited', name: FIELD, value: (event.target as HTMLInputElement).value });
   const isApplied = current !== '' && current === latency;
-  const found = isApplied ? siteReport(text, frame) : null;
   return html`<form class="distance" @submit=${apply}>
-      <label for="distance">${frame.groups === null ? 'Distance to the others' : 'Or set a distance instead'}</label>
+      <label for="distance">${current === '' ? 'Or move far away' : 'Distance to the others'}</label>
       <input id="distance" class="field" data-keys="number" inputmode="decimal" autocomplete="off" aria-describedby="each-way" .value=${typed.replace(/ms$/, '')} @input=${edit} />
       <span id="each-way">ms each way${us > 0 && us < Infinity ? html` <span class="soft">${duration(2 * us)} round trip</span>` : nothing}</span>
-      <button type="submit" class="button ${isApplied ? '' : 'primary'}">Set</button>
-    </form>
-    <div class="report" role="status">${
-      found === null
-        ? nothing
-        : html`<p>${found.writes}</p><p class=${found.isTooFar ? 'warn' : ''}>${found.elections}</p>`
-    }</div>`;
-}
-
-/** What can be done with the group besides a new distance. */
-function items({ inside, outside }: Sides, distance: string, frame: Frame): readonly Item[] {
-  return [
-    ...(distance === ''
-      ? []
-      : [{ label: 'Remove the distance', line: `set latency ${settingValue(frame.settings, 'latency')}` }]),
-    isPartitioned(frame)
-      ? { label: 'Heal the network', line: 'heal' }
-      : { label: 'Cut off', line: partition(inside, outside), isDanger: true },
-  ];
+      <button type="submit" class="button ${isApplied || typed === '' ? '' : 'primary'}">Set</button>
+    </form>`;
 }

@@ -1,31 +1,33 @@
 // The stage: one large cluster, one sentence, and a way forward. It tells the story of a run, one step at a time.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { summary } from '../../explain/summary.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import { paceAt } from '../../state/pace.ts';
 import { SPEEDS, type State, speedLabel } from '../../state/state.ts';
-import { continueStory, isLatest, rewindStory, type StoryView } from '../../state/story.ts';
+import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { helpLink } from '../help-link.ts';
 import { ownLink } from '../own-link.ts';
 import { scenarioPicker, undoButton } from '../shared-tools.ts';
-import { isRoomy, playButton, progressDots, refusalText, stageBar, stagePage } from './parts.ts';
+import { isRoomy, isWholePage, playButton, progressDots, refusalText, stageBar, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
+import { sentenceOf, stageText } from './sentence.ts';
+import { STORY_SHAPES } from './shapes.ts';
 import { systemPicker } from './system.ts';
 
 /** The rule that *Now break it* switches off: servers may vote twice, so two of them lead in one term. */
 const FIRST_BROKEN = 'one-vote';
 /** From this width on, the toolbar has room for every link. */
-const SPACIOUS = 1100;
+const SPACIOUS = 1240;
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
   return stagePage(props, {
+    look: isWholePage(state) ? 'story' : '',
     bar: state.chrome === 'all' ? bar(props) : nothing,
-    main: html`${stagePicture(props)}${sentence(props)}${state.chrome === 'none' ? nothing : controls(props)}`,
+    main: html`${picture(props)}${sentence(props)}${state.chrome === 'none' ? nothing : controls(props)}`,
   });
 }
 
@@ -42,18 +44,20 @@ function bar(props: PageProps): TemplateResult {
   return stageBar(props, subject, links);
 }
 
-/** What happens at the playhead. A refusal or a new violation comes first. */
-function sentence({ viewModel, state, dispatch }: PageProps): TemplateResult {
-  const { story, violation, frame } = viewModel;
-  const step = story?.steps[story.at];
-  if (state.refusal !== null) return refusalText({ viewModel, state, dispatch });
-  const isCaption = step?.kind === 'caption';
-  if (violation !== null && (story === null || isLatest(violation.seq, story)))
-    return html`<p class="stage-text bad">${violation.text} ${isCaption ? html`<span class="aside">${step.text}</span>` : nothing}</p>`;
-  // A caption can have a condition, which may not hold here.
-  if (isCaption && frame.said === step.text && frame.saidHolds === false)
-    return html`<p class="stage-text">${summary(frame)}${helpLink(frame, state, dispatch)}</p>`;
-  return html`<p class="stage-text">${step?.text} ${step?.aside ? html`<span class="aside">${step.aside}</span>` : nothing}${helpLink(frame, state, dispatch)}</p>`;
+function picture(props: PageProps): TemplateResult {
+  if (!isWholePage(props.state)) return stagePicture(props);
+  // The bar of a phone has no room for the list of systems.
+  return stagePicture(props, {
+    shapes: STORY_SHAPES,
+    forServers: isRoomy(props.state) ? nothing : systemPicker(props),
+  });
+}
+
+function sentence(props: PageProps): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  if (state.refusal !== null) return refusalText(props);
+  const said = sentenceOf(viewModel);
+  return stageText(said, said.isBad ? nothing : helpLink(viewModel.frame, state, dispatch));
 }
 
 function controls({ viewModel, state, dispatch }: PageProps): TemplateResult {
@@ -76,9 +80,21 @@ function controls({ viewModel, state, dispatch }: PageProps): TemplateResult {
     ${main}
     ${playButton({ viewModel, state, dispatch })}
     ${progressDots(story, ({ atUs }) => dispatch({ type: 'stepChosen', atUs, playing: false }))}
-    ${!isRoomy(state) && state.chrome === 'all' ? systemPicker({ viewModel, state, dispatch }) : nothing}
-    ${speed(state, story, frame.atUs, dispatch)}
+    ${extras({ viewModel, state, dispatch }, story)}
   </div>`;
+}
+
+/** What follows the dots: the way back to the start where the story has ended, otherwise the speed. A phone has no lists here. */
+function extras(props: PageProps, story: StoryView): TemplateResult | typeof nothing {
+  const { viewModel, state, dispatch } = props;
+  const { atUs } = viewModel.frame;
+  if (!isWholePage(state))
+    return html`${!isRoomy(state) && state.chrome === 'all' ? systemPicker(props) : nothing}${speed(state, story, atUs, dispatch)}`;
+  const isLastStep = story.at === story.steps.length - 1;
+  const restart = () => dispatch({ type: 'stepChosen', atUs: 0, playing: !state.prefersStill });
+  if (!state.playing && atUs > 0 && (isLastStep || viewModel.violation !== null))
+    return html`<span class="stage-restart"><button type="button" class="link" @click=${restart}>From the start</button></span>`;
+  return isRoomy(state) ? speed(state, story, atUs, dispatch) : nothing;
 }
 
 /** The speed: chosen by the stage, or by the reader. */
@@ -89,7 +105,7 @@ function speed(state: State, { pace }: StoryView, atUs: number, dispatch: Dispat
     const { value } = event.target as HTMLSelectElement;
     dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
   };
-  const why = isRepetition ? 'fast-forward, nothing new' : 'slowed down for the messages';
+  const why = isRepetition ? 'fast-forward' : 'slow motion';
   return html`<label class="stage-speed"><span class="soft">${state.hasOwnSpeed ? '' : `${current} · ${why}`}</span>
     <select class="speed-list" aria-label="Speed" title="Speed (+ and −): simulated time over real time" @change=${choose}>
       <option value="" .selected=${!state.hasOwnSpeed}>Auto</option>

@@ -42,7 +42,8 @@ test.describe('on the stage', () => {
     await expect(leader(page)).toHaveCount(1);
     await expect(system(page)).toHaveValue('etcd');
     await circle(page, 20);
-    await expect(sentence(page)).toContainText('S4 and S5 can no longer reach S1, S2 and S3.');
+    await expect(menu(page).getByRole('textbox', { name: 'Or move far away' })).toBeFocused();
+    await expect(page.getByRole('button', { name: /^Undo set election-timeout / })).toBeVisible(); // the loop has changed nothing
     await page.keyboard.type('80');
     await expect(menu(page)).toContainText('160 ms round trip');
     await page.keyboard.press('Enter');
@@ -54,22 +55,24 @@ test.describe('on the stage', () => {
       /A write takes about \d+ ms, as before\. With S4 or S5 as leader: about \d+ ms\./,
     );
     await expect(report).toContainText('servers wait 1 s to 1.9 s for the leader');
+    await expect(report).toContainText('If S1, S2 and S3 go dark, writes stop');
     expect(await accessibilityProblems(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(menu(page)).toHaveCount(0);
     // A client writes, and the leader stays.
-    await playUntil(page, sentence(page).filter({ hasText: /y=\d+ is committed/ }), 'ArrowRight');
+    await playUntil(page, sentence(page).filter({ hasText: /\w=\d+ is committed/ }), 'ArrowRight');
     await expect(server(page, /^S1, term 1, leader/)).toBeVisible();
     await page.getByRole('button', { name: /^Undo set latency S4->S1 80ms; / }).click();
     await expect(page.getByRole('button', { name: /^Undo set election-timeout / })).toBeVisible();
   });
 
-  test('after a loop, H heals the network and Z takes the partition back', async ({ page }) => {
+  test('after a loop and Cut off, H heals the network and Z takes the partition back', async ({ page }) => {
     await visit(page);
     for (const key of ['h', 'z']) {
       await circle(page, 20);
-      await expect(menu(page).getByRole('textbox')).toBeFocused();
-      await page.keyboard.press(key);
+      await menu(page).getByRole('button', { name: 'Cut off' }).click();
+      await expect(menu(page).getByRole('status')).toContainText('S4 and S5 cannot commit writes.');
+      await menu(page).getByRole('textbox').press(key);
       await expect(menu(page).getByRole('button', { name: 'Cut off' })).toBeVisible();
       await page.keyboard.press('Escape');
     }
@@ -81,9 +84,11 @@ test.describe('on the stage', () => {
     await page.keyboard.press('4');
     await page.keyboard.press('d');
     await expect(menu(page).getByRole('textbox')).toBeFocused();
-    await page.keyboard.press('Shift+Tab'); // S5 is the last server before the field
+    await page.keyboard.press('Shift+Tab');
+    await page.keyboard.press('Shift+Tab'); // S5 is the last server before Cut off
     await page.keyboard.press('Enter');
     await expect(menu(page)).toHaveAccessibleName('S4 S5 ↔ S1 S2 S3 C1');
+    await page.keyboard.press('Tab');
     await page.keyboard.press('Tab');
     await page.keyboard.type('40');
     await page.keyboard.press('Enter');
@@ -97,9 +102,10 @@ test.describe('on the stage', () => {
 
     test('the distance of a group is set without covering the cluster', async ({ page }) => {
       await visit(page);
+      await expect(page.getByRole('group', { name: 'Story' }).getByRole('combobox')).toHaveCount(0);
+      await server(page, /^S4, /).tap();
       await system(page).selectOption('Consul server');
       await expect(leader(page)).toHaveCount(1);
-      await server(page, /^S4, /).tap();
       await page.getByRole('button', { name: 'Move far away…' }).tap();
       await menu(page).getByRole('button', { name: 'S5', exact: true }).tap();
       await menu(page).getByRole('textbox').fill('80');
@@ -118,8 +124,9 @@ test('in the workbench, a distance replaces the partition of a loop and is part 
   await open(page);
   await playUntil(page, leader(page));
   await circle(page, 6);
+  await menu(page).getByRole('button', { name: 'Cut off' }).click();
   await expect(page.getByText('{S4 S5} | {S1 S2 S3}')).toBeVisible();
-  await page.keyboard.type('80');
+  await menu(page).getByRole('textbox').fill('80');
   await page.keyboard.press('Enter');
   await expect(menu(page).getByRole('status')).toContainText('A write takes about');
   await menu(page).getByRole('button', { name: 'Close the menu' }).click();

@@ -11,6 +11,7 @@ import {
   server,
   test,
 } from './page.ts';
+import { smallTexts } from './small-text.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -203,4 +204,31 @@ test('a shared stage opens as a stage', async ({ page }) => {
   await page.goto('about:blank');
   await page.goto(link);
   await expect(story(page)).toBeVisible();
+});
+
+test('no text is smaller than 16 px on a projector', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const isReadableWith = async (selector: string) => {
+    await expect(page.locator(selector).first()).toBeVisible();
+    await expect.poll(() => smallTexts(page), { message: selector }).toEqual([]);
+  };
+  for (const servers of sample([9, 5, 3, 101], 4)) {
+    await page.goto('about:blank');
+    await page.goto(
+      `./#raft+1/servers+${servers}/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/view=stage/at=120ms`,
+    );
+    await isReadableWith('.message .content');
+    await page.keyboard.press('1');
+    await isReadableWith('.menu-item');
+    await page.keyboard.press('d');
+    await page.locator('.site').getByRole('button', { name: 'Cut off' }).click();
+    await isReadableWith('.report p');
+  }
+});
+
+test('a link to the end of a story offers it from the start', async ({ page }) => {
+  await page.goto('./#raft+1/0ms+timeout+S1/500ms+end/view=stage/at=500ms');
+  await button(page, 'From the start').click();
+  await expect(leader(page)).toHaveCount(0);
+  await expect(button(page, 'From the start')).toHaveCount(0);
 });

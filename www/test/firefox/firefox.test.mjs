@@ -29,7 +29,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   });
 
   pageTest(
-    'a loop around a server isolates it, and a line between two servers cuts their link',
+    'a loop around a server offers to cut it off, and a line between two servers cuts their link',
     async (app) => {
       await app.pressUntil('button', LEADER);
       const { x, y } = await app.centre('button', /^S1, /);
@@ -40,8 +40,10 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
         [-75, 70],
       ];
       await app.drag(loop.map(([right, down]) => ({ x: x + right, y: y + down })));
+      await app.click('button', /^Cut off$/);
       await app.find('text', /\{S1\} \| \{S2 S3 S4 S5\}/);
       await app.press('h');
+      await app.press('Escape');
       await app.drag([await app.centre('button', /^S2, /), await app.centre('button', /^S5, /)]);
       await app.find('button', /^Link S2 to S5, cut in this direction/);
     },

@@ -110,6 +110,7 @@ const drawLine = (points: readonly (readonly [number, number])[], given: Partial
   const receive = (action: DiagramAction) => {
     if (action.type === 'gestured') ui = { ...ui, gesture: action.gesture };
     if (action.type === 'gestureDone') lines.push(action.line);
+    if (action.type === 'siteChosen') dispatch(action);
     redraw();
   };
   const redraw = () => render(clusterDiagram(frame, aUi(500, 400, ui), receive), container);
@@ -137,7 +138,7 @@ test('a line drawn from one server to another cuts the link in that direction', 
   );
 });
 
-test('a loop drawn around some servers creates a partition', () => {
+test('a loop drawn around some servers gives no command, but opens their menu', () => {
   const [x, y] = centreOf('S1, ');
   const loop = [
     [x - 70, y - 40],
@@ -145,8 +146,12 @@ test('a loop drawn around some servers creates a partition', () => {
     [x + 70, y + 60],
     [x - 70, y + 60],
   ] as const;
-  expect(drawLine(loop)).toEqual(['partition S1 | S2 S3 S4 S5']);
+  expect(drawLine(loop)).toEqual([]);
+  expect(drawLine(loop, { partitionChoice: [] }), 'the reader has asked for a partition').toEqual([
+    'partition S1 | S2 S3 S4 S5',
+  ]);
   expect(drawLine(loop.map(([a]) => [a, 5] as const))).toEqual([]);
+  expect(actions).toEqual([{ type: 'siteChosen', names: ['S1'] }]);
 });
 
 test('an election timer expires if it is dragged to zero, and not if it is released earlier', () => {

@@ -1,6 +1,7 @@
 // Distances between groups of servers: the commands, the picture, and what the page says about them, compared with simulations.
 
 import { beforeAll, expect, test } from 'vitest';
+import { isBlocked } from '../../diagrams/cluster/partition-sides.ts';
 import { sitesOf, siteWith } from '../../diagrams/cluster/sites.ts';
 import type { Session } from '../../engine/engine.ts';
 import { distanceCommands, sidesOf } from '../../panels/stage/site.ts';
@@ -35,6 +36,23 @@ function measuredMs(session: Session): number {
     .ops.filter(({ returnedUs }) => returnedUs !== null);
   expect(writes.length).toBeGreaterThan(10);
   return writes.reduce((sum, op) => sum + (op.returnedUs ?? 0) - op.invokedUs, 0) / writes.length / 1000;
+}
+
+const SITES = [
+  ['S4', 'S5'],
+  ['S1', 'S2', 'S3'],
+];
+
+function reportOf(session: Session, sites = SITES) {
+  const frame = session.frame(1, 0);
+  return siteReport(frame, sites, (from, to) => isBlocked(from, to, frame));
+}
+
+/** A cluster like etcd whose two sites are 80 ms apart. */
+function twoSites(leader: string): Session {
+  const session = likeEtcd(leader);
+  session.command(distanceCommands(sidesOf(['S4', 'S5'], runTo(session, 1_500_000)), '80ms'));
+  return session;
 }
 
 const numbers = (text = ''): number[] => [...text.matchAll(/([\d.]+) ms/g)].map(([, n]) => Number(n));
@@ -85,15 +103,14 @@ test.each([
   const session = likeEtcd(leader);
   const before = measuredMs(session);
   session.command(distanceCommands(sidesOf(['S4', 'S5'], session.frame(1, 0)), '80ms'));
-  const frame = session.frame(1, 0);
-  const report = siteReport(session.text(), frame);
-  expect(report?.writes).toContain(comparison);
-  const [now = 0, other = 0] = numbers(report?.writes);
+  const [writes, elections] = reportOf(session);
+  expect(writes?.text).toContain(comparison);
+  const [now = 0, other = 0] = numbers(writes?.text);
   const measured = measuredMs(session);
   expect(Math.abs(now / measured - 1), `says ${now} ms, takes ${measured} ms`).toBeLessThan(0.15);
   if (comparison === 'instead of')
     expect(Math.abs(other / before - 1), `says ${other} ms, took ${before} ms`).toBeLessThan(0.15);
-  expect(report?.isTooFar).toBe(false);
+  expect(elections?.isWarning).toBe(false);
   expect(session.frame(1, 0).servers.find(({ role }) => role === 'leader')).toMatchObject({
     id: leader,
     term: 1,
@@ -104,7 +121,39 @@ test('the page warns if the round trip is too long for the election timeout', ()
   const session = ENGINE.open('raft 1\nservers 3\n@0ms timeout S1\n@1s heal\n');
   runTo(session, 500_000);
   session.command(distanceCommands(sidesOf(['S1'], session.frame(1, 0)), '200ms'));
-  const report = siteReport(session.text(), session.frame(1, 0));
-  expect(report?.isTooFar).toBe(true);
-  expect(report?.elections).toContain('election timeout');
+  const [, elections] = reportOf(session, [['S1'], ['S2', 'S3']]);
+  expect(elections?.isWarning).toBe(true);
+  expect(elections?.text).toContain('election timeout');
+});
+
+test.each([
+  ['S1', 0, 'If S4 and S5 go dark, writes go on with 3 of 5 servers.'],
+  ['S4', 0, 'If S4 and S5 go dark, writes go on after an election with 3 of 5 servers.'],
+  ['S4', 1, 'If S1, S2 and S3 go dark, writes stop: 2 of 5 servers is no majority.'],
+])('with %s as leader, site %i goes dark as the page says', (leader, site, text) => {
+  const session = twoSites(leader);
+  expect(reportOf(session)[2 + site]?.text).toBe(text);
+  for (const id of SITES[site] ?? []) session.command(`crash ${id}`);
+  const committedAt = (us: number) => Math.max(...runTo(session, us).servers.map((one) => one.commitIndex));
+  expect(committedAt(8_000_000) < committedAt(10_000_000)).toBe(text.includes('go on'));
+});
+
+test('while the sites are cut off, the page says who can commit, and promises no times', () => {
+  const session = twoSites('S4');
+  session.command('partition S4 S5 | S1 S2 S3');
+  const said = () =>
+    reportOf(session)
+      .map(({ text }) => text)
+      .join(' ');
+  expect(said()).toMatch(/^Only S1, S2 and S3 reach a majority now\. S4 and S5 cannot commit writes\. If /);
+  session.command('crash S1');
+  expect(said()).toBe('No server reaches a majority, so no write can be committed.');
+});
+
+test('if a server near the leader is down, a write waits for the other site', () => {
+  const session = twoSites('S1');
+  session.command('crash S2');
+  const [writes, , outage] = reportOf(session);
+  expect(outage?.text).toContain('If S4 and S5 go dark, writes stop');
+  expect(Math.abs((numbers(writes?.text)[0] ?? 0) / measuredMs(session) - 1)).toBeLessThan(0.15);
 });

@@ -1,0 +1,34 @@
+// The sentence of a stage: what happens at the playhead.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { summary } from '../../explain/summary.ts';
+import { isLatest } from '../../state/story.ts';
+import type { ViewModel } from '../../state/view-model.ts';
+
+export interface Sentence {
+  readonly text: string;
+  readonly aside?: string | null | undefined;
+  readonly isBad?: boolean;
+}
+
+/** A new violation, or else the current step of the story. */
+export function sentenceOf({ story, violation, frame }: ViewModel): Sentence {
+  const step = story?.steps[story.at];
+  const isCaption = step?.kind === 'caption';
+  if (violation !== null && (story === null || isLatest(violation.seq, story)))
+    return { text: violation.text, aside: isCaption ? step.text : null, isBad: true };
+  // A caption can have a condition, which may not hold here.
+  if (isCaption && frame.said === step.text && frame.saidHolds === false) return { text: summary(frame) };
+  return step ?? { text: '' };
+}
+
+/** A text of more characters than this is set in smaller type, so that the picture keeps its room. */
+const LONG = 150;
+
+/** The sentence as a paragraph, with a link at its end. */
+export const stageText = (
+  { text, aside, isBad }: Sentence,
+  link: TemplateResult | typeof nothing = nothing,
+  long = LONG,
+): TemplateResult =>
+  html`<p class="stage-text ${isBad ? 'bad' : ''} ${text.length + (aside?.length ?? 0) > long ? 'long' : ''}">${text} ${aside ? html`<span class="aside">${aside}</span>` : nothing}${link}</p>`;

@@ -1,0 +1,42 @@
+// The sizes at which a stage draws the cluster. The story and the article have only a few, which they scale to their area. So a picture
+// that was drawn ahead, without knowing the window, is the same as the one that the engine draws.
+
+import type { Size } from '../../diagrams/types.ts';
+
+/** A size of the diagram, and the smallest area for which it is chosen. */
+export interface Shape {
+  readonly size: Size;
+  readonly from: Size;
+}
+
+/** The smallest text of an enlarged diagram has 11 px. From this zoom on it has 16 px, which can be read on a projector. */
+export const READABLE_ZOOM = 1.46;
+
+const shape = (width: number, height: number, zoom: number): Shape => ({
+  size: { width, height },
+  from: { width: Math.ceil(width * zoom), height: Math.ceil(height * zoom) },
+});
+
+/** The first shape that fits is chosen. */
+export const STORY_SHAPES: readonly Shape[] = [
+  shape(1000, 480, READABLE_ZOOM),
+  shape(840, 410, READABLE_ZOOM),
+  shape(840, 330, READABLE_ZOOM),
+  shape(560, 520, 1.2),
+  shape(620, 330, 1),
+  shape(380, 470, 0.92),
+  shape(480, 310, 0.92),
+  shape(380, 340, 0.84),
+];
+
+export const ARTICLE_SHAPES: readonly Shape[] = [shape(550, 280, 0.9), shape(360, 290, 0.75)];
+
+/** The size of the diagram for an area. If no shape fits, the diagram is not scaled. */
+export const sizeFor = (shapes: readonly Shape[], area: Size): Size =>
+  shapes.find(({ from }) => area.width >= from.width && area.height >= from.height)?.size ?? area;
+
+/** A window of less than this height has no room for anything below the cluster. */
+const LOW = 480;
+
+/** Whether the sentence and the controls are next to the cluster. */
+export const isLow = ({ width, height }: Size): boolean => height < LOW && width > height;
