@@ -101,6 +101,7 @@ function lessonPage({ name, title, length }, next) {
   // A step is its title, its text, and perhaps the condition for the next step.
   const [first] = steps.map((step) =>
     step
+      .replace(/^(show|mark) .*\n/gm, '')
       .split(/\n\n/)
       .slice(1)
       .filter((part) => !/^(until|task) /.test(part)),

@@ -7,7 +7,7 @@ import type { ExportedFile } from '../export/export.ts';
 import type { DiagnosisFrame } from '../generated/engine.ts';
 import { copyText } from '../panels/clipboard.ts';
 import { loadParts, part } from '../panels/on-demand.ts';
-import { loadWorkbench } from '../panels/page.ts';
+import { loadLessons, loadWorkbench } from '../panels/page.ts';
 import { isSameRun, withoutCaptions } from '../scenario/captions.ts';
 import { catalogNameOf, loadedText, SCENARIO_NOT_LOADED, scenarioText } from '../scenario/catalog.ts';
 import { isMainViolationAhead } from '../scenario/expected-violation.ts';
@@ -120,7 +120,7 @@ export class Effects {
 
   /** Loads the parts of the page that appear on demand. */
   loadParts(): Promise<void> {
-    return this.#showLoaded(loadWorkbench(), loadParts());
+    return this.#showLoaded(loadWorkbench(), loadLessons(), loadParts());
   }
 
   /** Loads the menu of the stage, which the reader's first action may open. */
@@ -189,7 +189,7 @@ export class Effects {
         break;
       case 'lessonsToggled':
       case 'lessonCommanded':
-        void this.#teach(action, state);
+        void this.#teach(action);
         break;
       case 'exportRequested':
         void this.#export(action.request, state);
@@ -438,20 +438,16 @@ export class Effects {
   }
 
   /** Passes an action to the lesson runner. Loads it when the reader opens the lessons for the first time. */
-  async #teach(action: Action, state: State): Promise<void> {
+  async #teach(action: Action): Promise<void> {
     if (this.#lessons === null) {
-      if (state.lessons === null) return;
       try {
         const { LessonRunner } = await import('./lesson-runner.ts');
-        this.#lessons ??= new LessonRunner(this.#host(), this.#state.lessons ?? '');
+        this.#lessons ??= new LessonRunner(this.#host());
       } catch {
         this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
       }
-      return;
     }
-    if (action.type === 'lessonsToggled' && action.open)
-      this.#lessons.do({ type: 'open', name: action.open });
-    if (action.type === 'lessonCommanded') this.#lessons.do(action.command);
+    if (action.type === 'lessonCommanded') this.#lessons?.do(action.command);
   }
 
   async #export(request: ExportRequest, state: State): Promise<void> {

@@ -20,6 +20,7 @@ import { fetchText } from '../scenario/fetch-text.ts';
 import { hasReads } from '../scenario/read-modes.ts';
 import type { Action } from '../state/actions.ts';
 import { layoutFor, parseChrome, parseView } from '../state/layout.ts';
+import { lessonPace } from '../state/lesson.ts';
 import { HINT_COUNT, INITIAL_STATE, SPEEDS, type State, speedOf } from '../state/state.ts';
 import { update } from '../state/store.ts';
 import { isCatchingUp, type ViewModel, ViewModelBuilder } from '../state/view-model.ts';
@@ -178,7 +179,8 @@ export class RaftPlayground extends HTMLElement {
     if (atUs !== null) this.#dispatch({ type: 'scrubbed', atUs });
     if (this.hasAttribute('edit')) this.#dispatch({ type: 'editorToggled' });
     const lesson = this.getAttribute('lesson');
-    if (lesson !== null) this.#dispatch({ type: 'lessonsToggled', open: lesson });
+    if (lesson) this.#dispatch({ type: 'lessonCommanded', command: { type: 'open', name: lesson } });
+    else if (lesson === '') this.#dispatch({ type: 'lessonsToggled' });
     const isStill = restsAtLink || lesson !== null || this.#state.prefersStill;
     if (this.hasAttribute('playing') && !isStill) this.#dispatch({ type: 'playToggled' });
   }
@@ -282,7 +284,7 @@ export class RaftPlayground extends HTMLElement {
   #rendered(): void {
     const { playing, atUs, speed, hasOwnSpeed } = this.#state;
     const running = playing && this.#isVisible && document.visibilityState === 'visible';
-    const pace = hasOwnSpeed ? undefined : this.#viewModel?.story?.pace;
+    const pace = hasOwnSpeed ? undefined : (this.#viewModel?.story?.pace ?? lessonPace(this.#state));
     this.#player.follow(atUs, running, pace ?? SPEEDS[speed] ?? 1);
     // Elements appear and disappear through actions, not through time. Searching for them in every frame would take a tenth of its time.
     const acted = !playing || this.#acted;

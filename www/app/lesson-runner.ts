@@ -3,14 +3,16 @@
 
 import type { Session } from '../engine/engine.ts';
 import type { Frame } from '../generated/engine.ts';
+import { completedLessons, storeCompleted } from '../lessons/completed.ts';
 import type { ConditionContext } from '../lessons/conditions.ts';
-import { fetchLesson, type Goal } from '../lessons/lesson.ts';
+import { fetchLesson, type Goal, type Step } from '../lessons/lesson.ts';
 import { firstDifferenceUs, withCommands } from '../lessons/own-run.ts';
 import type { LessonCommand, LessonProgress, OfferedCommand } from '../lessons/progress.ts';
 import { Since } from '../lessons/since.ts';
-import { offeredCommands } from '../panels/lessons-commands.ts';
 import type { Action } from '../state/actions.ts';
+import { lessonPhase } from '../state/lesson.ts';
 import type { State } from '../state/state.ts';
+import { offeredCommands } from './lesson-commands.ts';
 
 /** The functions of the page that the lesson runner uses. */
 export interface LessonHost {
@@ -41,16 +43,17 @@ export interface PlayResult {
  */
 type Steering = 'reader' | 'help' | 'replay';
 
-const COMPLETED_KEY = 'raft-playground.lessons-done';
 /** The simulated time between two checks of a step's condition. The checks are at fixed times, so all readers pause at the same event. */
 const CHECK_US = 1_000;
 /** Checks lie between whole milliseconds, because commands of scenarios happen at whole milliseconds. */
 const CHECK_OFFSET_US = 500;
+/** The simulated time between two checks that only estimate when a step will end. */
+const ESTIMATE_US = 5_000;
 /** How many log entries a condition sees. */
 const LOG_ENTRIES = 64;
 /** The longest time for which fast-forwarding may block the page at once. */
 const SLICE_MS = 60;
-/** How far *Next* moves the time while the task of a step is still to be done. */
+/** How far *Skip ahead* moves the time while the task of a step is still to be done. */
 const SKIP_US = 300_000;
 /** *Do it for me* gives one command in this time, so that the reader can follow, and repeats a command only after the longer time. */
 const HELP_PAUSE_US = 150_000;
@@ -62,7 +65,11 @@ const NO_PROGRESS: LessonProgress = {
   name: null,
   lesson: null,
   step: 0,
-  done: null,
+  screen: 0,
+  atUs: 0,
+  endUs: null,
+  isJustDone: false,
+  focusRequests: 0,
   captionAtStart: null,
   isOriginalRun: true,
   isChanged: false,
@@ -92,38 +99,42 @@ export class LessonRunner {
   #readTo = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(host: LessonHost, name: string) {
+  constructor(host: LessonHost) {
     this.#host = host;
-    if (name === '') this.#update({});
-    else void this.#open(name);
+    this.#update({});
   }
 
   /** Carries out what the reader asks of the lesson. */
   do(command: LessonCommand): void {
     this.#stopFastForward();
-    const { step } = this.#progress;
     switch (command.type) {
       case 'open':
-        void this.#open(command.name);
+        if (this.#canResume(command.name)) this.#restartStep();
+        else void this.#open(command.name);
         break;
-      case 'list':
+      case 'leave':
         this.#pause();
-        this.#update({ name: null, lesson: null, error: null });
         break;
       case 'next':
         this.#next();
         break;
       case 'back':
-        if (step > 0 && this.#isLessonRun()) this.#returnTo(step - 1);
+        this.#back();
+        break;
+      case 'goTo':
+        this.#goTo(command.step);
         break;
       case 'again':
-        if (this.#isLessonRun()) this.#restartStep();
+        this.#restartStep();
         break;
       case 'help':
-        this.#help();
+        if (this.#help()) this.#runOn();
         break;
-      case 'replay':
-        this.#replay(command.offered);
+      case 'press':
+        this.#press(command.offered);
+        break;
+      case 'focus':
+        this.#update({ focusRequests: this.#progress.focusRequests + 1 });
         break;
     }
   }
@@ -132,6 +143,7 @@ export class LessonRunner {
   play(session: Session, toUs: number, budgetMs: number, unseenFrom?: number): PlayResult | null {
     const goal = this.#goalOf();
     if (goal === null) return null;
+    this.#estimateEnd(session, goal);
     const until = performance.now() + budgetMs;
     let atUs = session.atUs();
     let over = false;
@@ -146,13 +158,25 @@ export class LessonRunner {
       over = session.stoppedAtViolation() || session.isOver();
       if ((atUs === check || over) && this.#holds(session, goal)) {
         this.#complete(session, goal);
-        return { atUs, over: true };
+        return { atUs: session.atUs(), over: true };
       }
       if (over || reached < next) break;
       if (atUs === check && this.#steering === 'help') this.#giveNextCommand(session, goal);
     } while (atUs < toUs && performance.now() < until);
     this.#offer(session, goal);
     return { atUs, over };
+  }
+
+  /** Looks ahead for the end of the step, so that the stage can slow down before it. */
+  #estimateEnd(session: Session, goal: Goal): void {
+    const { endUs, isSearching, isChanged } = this.#progress;
+    const isForeseeable = goal.isTask ? this.#steering === 'replay' : !isChanged;
+    if (endUs !== null || isSearching || !isForeseeable) return;
+    const [fromUs, until] = [session.atUs(), performance.now() + 2 * SLICE_MS];
+    do session.playTo(session.atUs() + ESTIMATE_US, SLICE_MS);
+    while (!session.isOver() && !this.#holds(session, goal) && performance.now() < until);
+    this.#update({ endUs: session.atUs() });
+    session.seek(fromUs);
   }
 
   /** Called after the playhead was moved or a command was given. */
@@ -187,11 +211,17 @@ export class LessonRunner {
     this.#host.dispatch({ type: 'lessonProgressChanged', progress: this.#progress });
   }
 
+  /** Whether the reader is in the middle of this lesson, or has left it there. */
+  #canResume(wanted: string): boolean {
+    const { name, lesson, step, isOriginalRun } = this.#progress;
+    return name === wanted && isOriginalRun && step < (lesson?.steps.length ?? 0) - 1;
+  }
+
   async #open(name: string): Promise<void> {
     this.#update({ name, lesson: null, step: 0, error: null });
     try {
       const { lesson, scenario } = await fetchLesson(name);
-      if (this.#progress.name !== name) return; // the reader has opened another lesson
+      if (this.#host.state().lesson !== name) return; // the reader has left, or has opened another lesson
       this.#pause();
       this.#host.dispatch({ type: 'scenarioApplied', text: scenario });
       const session = this.#host.session();
@@ -204,7 +234,10 @@ export class LessonRunner {
       this.#start(session, 0);
       this.#host.moved(session);
     } catch {
-      if (this.#progress.name === name) this.#update({ name: null, error: NOT_FETCHED });
+      if (this.#host.state().lesson !== name) return;
+      this.#update({ name: null, error: NOT_FETCHED });
+      this.#host.dispatch({ type: 'lessonCommanded', command: { type: 'leave' } });
+      this.#host.dispatch({ type: 'lessonsToggled' });
     }
   }
 
@@ -215,41 +248,66 @@ export class LessonRunner {
     return first !== undefined && title === first.title && seed === first.seed;
   }
 
-  /** The condition of the current step, while the lessons are open and show their own scenario. */
+  get #step(): Step | undefined {
+    return this.#progress.lesson?.steps[this.#progress.step];
+  }
+
+  /** The condition of the current step, while the lesson is open and shows its own scenario. */
   #goalOf(): Goal | null {
-    const { lesson, step, isOriginalRun } = this.#progress;
-    const isOpen = this.#host.state().lessons !== null;
-    return isOpen && isOriginalRun ? (lesson?.steps[step]?.goal ?? null) : null;
+    const isOpen = this.#host.state().lesson !== null;
+    return isOpen && this.#progress.isOriginalRun ? (this.#step?.goal ?? null) : null;
   }
 
   /** Starts a step at the playhead, and stores the place so that the reader can return to it. */
-  #start(session: Session, step: number, done: string | null = null): void {
+  #start(session: Session, step: number, isJustDone = false): void {
     const frame = session.frame(1, 0);
     const last = session.events(frame.seq - 1, 1)[0]?.atUs ?? 0;
     const atUs = last === frame.atUs ? frame.atUs : frame.atUs - 1;
     this.#starts = [...this.#starts.slice(0, step), { atUs, frame, text: this.#ownText }];
-    this.#enter(step, done);
+    this.#enter(step, 0, isJustDone);
     const goal = this.#goalOf();
     if (goal !== null) this.#offer(session, goal);
   }
 
-  #enter(step: number, done: string | null = null): void {
-    this.#since = null;
-    this.#checkedUs = this.#starts[step]?.atUs ?? 0;
-    this.#steering = 'reader';
+  /** Shows a screen of a step that the reader has reached, and moves the playhead to the moment that it describes. */
+  #enter(step: number, screen: number, isJustDone = false): void {
     const { lesson, name, completed } = this.#progress;
-    const ends = lesson !== null && step === lesson.steps.length - 1;
-    const more = ends && name !== null && !completed.includes(name) ? [...completed, name] : completed;
-    if (more !== completed) storeCompleted(more);
-    const captionAtStart = this.#starts[step]?.frame.said ?? null;
-    this.#update({ step, done, captionAtStart, completed: more, isChanged: false, offered: [] });
+    const [start, session] = [this.#starts[step], this.#host.session()];
+    if (!start || !session || !lesson || name === null) return;
+    this.#since = null;
+    this.#checkedUs = start.frame.atUs;
+    this.#steering = 'reader';
+    if (step === lesson.steps.length - 1 && !completed.includes(name)) {
+      this.#update({ completed: [...completed, name] });
+      storeCompleted(this.#progress.completed);
+    }
+    // A question about a replay shows the moment at which the replay will begin.
+    const asks = !isJustDone && screen === this.#lastScreenOf(step);
+    const atUs = (asks ? lesson.steps[step]?.goal?.buttons[0]?.replayFromUs : null) ?? start.atUs;
+    if (Math.abs(session.atUs() - atUs) > 1) session.seek(atUs);
+    const captionAtStart = session.frame(1, 0).said;
+    this.#update({
+      step,
+      screen,
+      atUs,
+      endUs: null,
+      isJustDone,
+      captionAtStart,
+      isChanged: false,
+      offered: [],
+    });
+    this.#host.dispatch({ type: 'windowMoved', ...windowBefore(this.#host.state().window, atUs) });
+  }
+
+  #lastScreenOf(step: number): number {
+    return (this.#progress.lesson?.steps[step]?.screens.length ?? 1) - 1;
   }
 
   #complete(session: Session, goal: Goal): void {
     this.#stopFastForward();
     this.#pause();
     if (goal.isTask) this.#ownText = session.text(); // the next steps continue from what the reader did
-    this.#start(session, this.#progress.step + 1, goal.isTask ? goal.text : null);
+    this.#start(session, this.#progress.step + 1, goal.isTask);
   }
 
   /** Compares the run on the page with the lesson's own run. */
@@ -257,10 +315,9 @@ export class LessonRunner {
     const text = session.text();
     if (text !== this.#followedText) this.#since = null;
     this.#followedText = text;
-    const { lesson, step, isOriginalRun, isChanged } = this.#progress;
+    const { isOriginalRun, isChanged } = this.#progress;
     const isOurs = this.#isLessonRun(session);
-    const isLast = step === (lesson?.steps.length ?? 0) - 1; // the last step holds for every run
-    const differs = isOurs && !isLast && Number.isFinite(firstDifferenceUs(text, this.#ownText));
+    const differs = isOurs && Number.isFinite(firstDifferenceUs(text, this.#ownText));
     if (isOurs !== isOriginalRun || differs !== isChanged)
       this.#update({ isOriginalRun: isOurs, isChanged: differs });
   }
@@ -289,44 +346,74 @@ export class LessonRunner {
   }
 
   #offeredNow(session: Session, goal: Goal): readonly OfferedCommand[] {
-    const context = goal.isTask ? this.#context(session, 0) : null;
-    return context === null ? [] : offeredCommands(goal.buttons, context);
+    return goal.isTask ? offeredCommands(goal.buttons, this.#context(session, 0)) : [];
   }
 
   /** Keeps the buttons of a task up to date with the cluster. */
   #offer(session: Session, goal: Goal): void {
-    const offered = this.#offeredNow(session, goal);
+    const offered = this.#steering === 'reader' ? this.#offeredNow(session, goal) : [];
     if (JSON.stringify(offered) !== JSON.stringify(this.#progress.offered)) this.#update({ offered });
   }
 
-  /** Plays on to the end of the step. If playback runs already, or the reader prefers reduced motion, jumps there. */
+  /** Goes on by one screen. After the last screen of a step, time runs to the next step. */
   #next(): void {
-    if (!this.#isLessonRun()) return;
-    const { lesson, step, isChanged } = this.#progress;
-    if (isChanged && !lesson?.steps[step]?.goal?.isTask) this.#returnTo(step);
-    const session = this.#host.session();
-    if (session === null) return;
-    if (this.#goalOf() === null) {
-      if (step < (lesson?.steps.length ?? 0) - 1) this.#start(session, step + 1); // the step is only text
-    } else if (prefersReducedMotion() || this.#host.state().playing) this.#fastForward();
-    else this.#host.dispatch({ type: 'playToggled' });
+    const { lesson, step, screen } = this.#progress;
+    const [phase, session] = [lessonPhase(this.#host.state()), this.#host.session()];
+    if (phase === null || phase === 'end' || !session || !lesson) return;
+    const hasMore = screen < this.#lastScreenOf(step) || step === lesson.steps.length - 1;
+    if (phase === 'own' || phase === 'done') this.#returnTo(step, screen);
+    else if (phase === 'text' && hasMore) this.#returnTo(step, screen + 1);
+    else if (this.#goalOf() !== null) this.#runOn();
+    else {
+      this.#start(session, step + 1); // no time passes between these two steps
+      this.#host.moved(session);
+    }
   }
 
-  /** Simulates as fast as possible until the step's condition holds. If the reader has a task to do, moves only a little further. */
-  #fastForward(toUs = this.#fastForwardTarget()): void {
+  /** Goes back by one screen, or to the current one if anything has happened since it appeared. */
+  #back(): void {
+    const { step, screen, atUs, isChanged } = this.#progress;
+    const state = this.#host.state();
+    const hasLeft = isChanged || state.playing || Math.abs(state.atUs - atUs) > 1;
+    if (hasLeft) this.#restartStep();
+    else if (screen > 0) this.#returnTo(step, screen - 1);
+    else if (step > 0) this.#returnTo(step - 1, this.#lastScreenOf(step - 1));
+  }
+
+  /** Goes to the first screen of any step, and does the tasks on the way there. */
+  #goTo(wanted: number): void {
+    const { step, lesson } = this.#progress;
+    this.#returnTo(Math.min(step, wanted), 0);
+    const session = this.#host.session();
+    if (!session || !lesson || step >= Math.min(wanted, lesson.steps.length - 1)) return;
+    const goOn = () => {
+      if (this.#progress.step > step) this.#timer = setTimeout(() => this.#goTo(wanted));
+    };
+    if (this.#goalOf() === null) this.#start(session, step + 1);
+    else this.#help();
+    if (this.#progress.step > step) goOn();
+    else this.#fastForward(Number.MAX_SAFE_INTEGER, goOn);
+  }
+
+  /** Plays on to the end of the step. If playback runs already, or the reader prefers reduced motion, jumps there. */
+  #runOn(): void {
+    const { playing, atUs } = this.#host.state();
+    const waitsForReader = this.#step?.goal?.isTask && this.#steering === 'reader';
+    if (!playing && !prefersReducedMotion()) this.#host.dispatch({ type: 'playToggled' });
+    else this.#fastForward(waitsForReader ? atUs + SKIP_US : Number.MAX_SAFE_INTEGER);
+  }
+
+  /** Simulates as fast as possible until the step's condition holds, at most up to a time. */
+  #fastForward(toUs: number, then?: () => void): void {
     const session = this.#host.session();
     if (session === null || this.#goalOf() === null) return;
     if (!this.#progress.isSearching) this.#update({ isSearching: true });
     const came = this.play(session, toUs, SLICE_MS);
     this.#host.moved(session);
-    if (came === null || came.over || came.atUs >= toUs) this.#stopFastForward();
-    else this.#timer = setTimeout(() => this.#fastForward(toUs));
-  }
-
-  #fastForwardTarget(): number {
-    const { lesson, step } = this.#progress;
-    const alone = lesson?.steps[step]?.goal?.isTask && this.#steering === 'reader';
-    return alone ? this.#host.state().atUs + SKIP_US : Number.MAX_SAFE_INTEGER;
+    if (came === null || came.over || came.atUs >= toUs) {
+      this.#stopFastForward();
+      then?.();
+    } else this.#timer = setTimeout(() => this.#fastForward(toUs, then));
   }
 
   #stopFastForward(): void {
@@ -334,65 +421,69 @@ export class LessonRunner {
     if (this.#progress.isSearching) this.#update({ isSearching: false });
   }
 
-  /** Returns to where a step began. What the reader did in tasks after that happens again when time goes on. */
-  #returnTo(step: number): void {
+  /** Shows a screen in the lesson's own run. What the reader did in tasks after that happens again when time goes on. */
+  #returnTo(step: number, screen: number): void {
     const start = this.#starts[step];
-    if (!start) return;
+    if (!start || this.#progress.lesson === null) return;
     if (firstDifferenceUs(this.#ownText, start.text) <= start.atUs) this.#ownText = start.text;
     this.#starts = this.#starts.slice(0, step + 1);
     this.#show(this.#ownText, start.atUs);
-    this.#enter(step);
+    this.#enter(step, screen);
     const session = this.#host.session();
     if (session) this.#host.moved(session);
   }
 
-  /** Returns to where the current step began, without anything that the reader did since. */
+  /** Returns to the current screen, without anything that the reader did since. */
   #restartStep(): void {
-    const { step } = this.#progress;
+    const { step, screen } = this.#progress;
     this.#ownText = this.#starts[step]?.text ?? this.#ownText;
-    this.#returnTo(step);
+    this.#returnTo(step, screen);
   }
 
   /** Shows a run of the lesson's scenario at a time. */
   #show(text: string, atUs: number): void {
     this.#pause();
     const shown = this.#host.session()?.text() ?? '';
-    if (Number.isFinite(firstDifferenceUs(shown, text))) {
+    if (!this.#isLessonRun() || Number.isFinite(firstDifferenceUs(shown, text))) {
       const { canonical, text: written } = this.#scenario;
       this.#host.dispatch({ type: 'scenarioApplied', text: text === canonical ? written : text });
     }
     this.#host.session()?.seek(atUs);
   }
 
-  /** Repeats the lesson's run from a good moment, with a command that changes it there. */
-  #replay({ line, replayFromUs }: OfferedCommand): void {
-    const start = this.#starts[this.#progress.step];
-    if (!start || replayFromUs === null || !this.#isLessonRun()) return;
-    this.#show(withCommands(start.text, replayFromUs, line), replayFromUs);
-    const session = this.#host.session();
-    if (session) this.#host.moved(session);
-    this.#steering = 'replay';
-    this.#next();
+  /** Presses a button of a task, and shows what follows. */
+  #press(offered: OfferedCommand): void {
+    const { step } = this.#progress;
+    if (offered.replayFromUs !== null) this.#replay(offered.line, offered.replayFromUs);
+    else this.#host.dispatch({ type: 'commandGiven', line: offered.line });
+    if (this.#progress.step === step && !this.#host.state().playing) this.#runOn();
   }
 
-  /** Does the step's task for the reader, from where the step began, with the buttons that the reader has. */
-  #help(): void {
-    if (!this.#isLessonRun()) return;
-    this.#restartStep();
+  /** Returns to a moment of the lesson's run, with a command that changes the run there. */
+  #replay(line: string, fromUs: number): void {
+    const start = this.#starts[this.#progress.step];
+    if (!start) return;
+    this.#show(withCommands(start.text, fromUs, line), fromUs);
+    this.#steering = 'replay';
     const session = this.#host.session();
-    const goal = session === null ? null : this.#goalOf();
-    if (session === null || !goal?.isTask) return;
-    const replay = this.#offeredNow(session, goal).find(({ replayFromUs }) => replayFromUs !== null);
-    if (replay) {
-      this.#replay(replay);
-      return;
+    if (session) this.#host.moved(session);
+  }
+
+  /** Begins the step's task anew, and takes it over from the reader. Returns whether time has to run to complete it. */
+  #help(): boolean {
+    const goal = this.#goalOf();
+    if (!goal?.isTask) return false;
+    this.#restartStep();
+    const [session, first] = [this.#host.session(), goal.buttons[0]];
+    if (first && first.replayFromUs !== null) this.#replay(first.command, first.replayFromUs);
+    else if (session) {
+      this.#steering = 'help';
+      this.#given = new Map();
+      this.#lastGivenUs = Number.NEGATIVE_INFINITY;
+      this.#giveNextCommand(session, goal);
+      this.#host.moved(session);
     }
-    this.#steering = 'help';
-    this.#given = new Map();
-    this.#lastGivenUs = Number.NEGATIVE_INFINITY;
-    this.#giveNextCommand(session, goal);
-    this.#host.moved(session);
-    if (this.#goalOf() === goal) this.#next();
+    return this.#goalOf() === goal;
   }
 
   /** Gives the first offered command that was not given lately. */
@@ -415,6 +506,11 @@ export class LessonRunner {
   }
 }
 
+/** Moves the window of the space-time diagram, so that most of it shows the time before a moment. */
+function windowBefore({ fromUs, toUs }: State['window'], atUs: number): State['window'] {
+  return { fromUs: atUs - 0.8 * (toUs - fromUs), toUs: atUs + 0.2 * (toUs - fromUs) };
+}
+
 /** The number of the first event at this time or later. */
 function firstEventFrom(session: Session, atUs: number): number {
   let [low, high] = [0, session.eventCount()];
@@ -428,21 +524,3 @@ function firstEventFrom(session: Session, atUs: number): number {
 
 /** Whether the reader prefers reduced motion. Then nothing plays by itself. */
 const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
-
-/** The names of completed lessons; none where storage is forbidden or holds something else. */
-function completedLessons(): readonly string[] {
-  try {
-    const done: unknown = JSON.parse(localStorage.getItem(COMPLETED_KEY) ?? '[]');
-    return Array.isArray(done) ? done.filter((name) => typeof name === 'string') : [];
-  } catch {
-    return [];
-  }
-}
-
-function storeCompleted(done: readonly string[]): void {
-  try {
-    localStorage.setItem(COMPLETED_KEY, JSON.stringify(done));
-  } catch {
-    // Without storage, completed lessons are forgotten when the page closes.
-  }
-}

@@ -204,11 +204,15 @@ export class Permalink {
     const text = session.text();
     const another = this.#isNewScenario;
     this.#isNewScenario = false;
-    const link = state.lessons === null ? await this.#links.make(text, notesOf(state, text), proves) : '';
-    if (link === null || link === this.#address || this.#host.session() !== session) return;
-    this.#address = link;
+    const link = state.lesson === null ? await this.#links.make(text, notesOf(state, text), proves) : '';
     const query = new URLSearchParams(location.search);
+    // An address that names a lesson follows the reader to the next one.
+    const lesson = query.has('lesson') ? state.lesson : null;
+    const isCurrent = link === this.#address && lesson === query.get('lesson');
+    if (link === null || isCurrent || this.#host.session() !== session) return;
+    this.#address = link;
     for (const name of ['scenario', 'lesson', 'edit']) query.delete(name); // the link names the current run
+    if (lesson !== null) query.set('lesson', lesson);
     const address = `${location.pathname}${query.size > 0 ? `?${query}` : ''}${link && `#${link}`}`;
     history[another ? 'pushState' : 'replaceState'](history.state, '', address);
   }

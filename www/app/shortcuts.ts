@@ -2,6 +2,7 @@
 
 import type { ShownViolation } from '../explain/violations.ts';
 import type { Frame } from '../generated/engine.ts';
+import type { LessonCommand } from '../lessons/progress.ts';
 import {
   actionOf,
   type Item,
@@ -12,6 +13,7 @@ import {
 import type { Action } from '../state/actions.ts';
 import { stepEvidence } from '../state/evidence.ts';
 import { VIEWS } from '../state/layout.ts';
+import { isLessonOnStage, isTimeHeld, lessonPhase } from '../state/lesson.ts';
 import type { State } from '../state/state.ts';
 import { continueStory, rewindStory, type StoryView } from '../state/story.ts';
 import { showWholeRunAction, zoomWindowAction } from '../state/time-window.ts';
@@ -72,8 +74,8 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   z: 'undoRequested',
   e: 'editorToggled',
   l: 'lessonsToggled',
-  g: (state) => inLesson(state, 'next'),
-  G: (state) => inLesson(state, 'back'),
+  g: (state) => inLesson(state, { type: 'next' }),
+  G: (state) => inLesson(state, { type: 'back' }),
   f: 'pauseAtViolationToggled',
   w: (state, frame, violation) => (violation ? stepEvidence(violation, 1) : withServer('w', state, frame)),
   W: (_, __, violation) => violation && stepEvidence(violation, -1),
@@ -91,8 +93,32 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   '?': () => ({ type: 'overlayToggled', overlay: 'help' }),
 };
 
-const inLesson = ({ lessons }: State, type: 'next' | 'back'): Action | null =>
-  lessons === null ? null : { type: 'lessonCommanded', command: { type } };
+const inLesson = ({ lesson }: State, command: LessonCommand): Action | null =>
+  lesson === null ? null : { type: 'lessonCommanded', command };
+
+/** On the stage, the keys that move through a story move through a lesson. */
+function lessonKey(key: string, state: State): LessonCommand | null {
+  const { offered = [], lesson } = state.lessonProgress ?? {};
+  const phase = lessonPhase(state);
+  switch (key) {
+    case 'ArrowRight': {
+      // The arrow only points at the answer to a question, so that nobody answers it by accident.
+      const asks = phase === 'end' || (phase === 'task' && offered.length > 0);
+      return { type: asks ? 'focus' : 'next' };
+    }
+    case 'ArrowLeft':
+      return { type: 'back' };
+    case ' ':
+    case 'k':
+      return isTimeHeld(state) ? { type: 'next' } : null;
+    case 'Home':
+      return { type: 'goTo', step: 0 };
+    case 'End':
+      return { type: 'goTo', step: (lesson?.steps.length ?? 1) - 1 };
+    default:
+      return null;
+  }
+}
 
 /** The action of a key, or `null` if the key has none. Digits select servers. */
 export function shortcut(
@@ -106,6 +132,8 @@ export function shortcut(
     const server = frame.servers[Number(key) - 1];
     return server ? { type: 'serverSelected', id: server.id } : null;
   }
+  const command = isLessonOnStage(state) ? lessonKey(key, state) : null;
+  if (command) return state.overlay === null ? inLesson(state, command) : null;
   const meaning = Object.hasOwn(KEYS, key) ? KEYS[key] : undefined;
   if (!meaning) return withServer(key, state, frame);
   return typeof meaning === 'string' ? { type: meaning } : meaning(state, frame, violation, story);
@@ -135,6 +163,8 @@ export function belongsToFocus(event: KeyboardEvent, target = event.composedPath
   if (input && / |Arrow|Home|End|Page/.test(event.key)) return true;
   if (event.key === 'Escape' || event.key === '?') return false;
   const role = target.closest('[role]')?.getAttribute('role') ?? '';
+  // A lesson keeps the focus on its large button. Space plays there too.
+  if (event.key === ' ' && target.closest('[data-keys=enter]')) return false;
   if (event.key === ' ' || event.key === 'Enter')
     return target.closest('button, a, summary, [role=button], [role=tab]') !== null;
   return (role === 'slider' || role === 'tab') && /Arrow|Home|End|Page/.test(event.key);

@@ -3495,6 +3495,9 @@ var pictures = (function(exports) {
 	// www/diagrams/logs/logs.ts
 	var LEGEND_HEIGHT = 24;
 	var MAX_COLUMN_WIDTH = 74;
+	var HATCH_PATTERN = b`<pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+      <line class="hatch" x1="1" x2="1" y1="0" y2="6" /></pattern>`;
+	var CROWN = "M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z";
 	var logsDiagram = (whole, ui, dispatch) => {
 		const frame = summarize(whole, ui);
 		const { width, height } = ui.size.logs;
@@ -3531,8 +3534,7 @@ var pictures = (function(exports) {
 			capture: true
 		}} @wheel=${listeners.wheel}
       @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up}>
-    <defs><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-      <line class="hatch" x1="1" x2="1" y1="0" y2="6" /></pattern></defs>
+    <defs>${HATCH_PATTERN}</defs>
     <rect class="hit" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
     ${followSwitch(ui, range, left - 10, dispatch)}${overview(frame, range, left, width - left - 8, dispatch)}
     <svg class="indices" x=${left} width=${round(count * column)} height=${round(34 + frame.servers.length * row)}>
@@ -3591,7 +3593,7 @@ var pictures = (function(exports) {
       <rect class="focus" x="3" y="2" width=${layout.left - 8} height=${round(layout.row - 4)} rx="5" />
       <rect class="hit" x="2" y="1" width=${layout.left - 6} height=${round(layout.row - 2)} />
       <text class="name" x="8" y=${middle + (isTall ? -1 : 4.5)}>${shownName(s)}</text>
-      ${s.up && s.role === "leader" ? b`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" transform="translate(${36 + longer} ${side})" />` : A}
+      ${s.up && s.role === "leader" ? b`<path class="crown" d=${CROWN} transform="translate(${36 + longer} ${side})" />` : A}
       ${progress && leader && s.role !== "leader" ? b`<g class="sending ${termClass(leader.term)}" transform="translate(${33 + longer} ${side})"><path d="M0 0${PROGRESS_SHAPES[progress.state].path}" />
             ${inFlight > 0 && layout.left > 50 && longer === 0 ? b`<text x="7" y="3.5">${inFlight}</text>` : A}</g>` : A}
       ${isTall ? b`<text class="in-term" x="8" y=${middle + 12}>${s.up ? termText(s) : downReason(s)}</text>` : A}

@@ -1,5 +1,5 @@
-// Parses and checks the conditions that end the steps of a lesson. Most are expectations of the scenario language, checked at the
-// playhead. lessons/README.md lists them all.
+// Parses and checks the conditions that end the steps of a lesson. They are checked at the playhead.
+// lessons/README.md lists them all.
 
 import { lineOf, settingValue } from '../engine/settings.ts';
 import type { ClientFrame, Frame, ServerFrame } from '../generated/engine.ts';
@@ -69,14 +69,12 @@ const SERVER_CONDITIONS: Readonly<Record<string, (words: Words) => ServerConditi
   next: numberOf((one, frame) => leadersOf(frame)[0]?.progress.find((to) => to.server === one.id)?.nextIndex),
   'voted-for': (words) => (server) => (server.votedFor ?? 'nobody') === words[0],
   state: (words) => (server) => hasPair(server, words[0]),
-  'no-state': (words) => (server) => server.state.every((pair) => pair.key !== words[0]),
   log: (words) => (server) =>
     (server.log.map((entry) => entry.term).join(' ') || 'empty') === words.join(' '),
   entry: (words) => (server) => server.log.some((entry) => entry.text === words.join(' ')),
   voters: (words) => (server) => server.configuration.voters.join(' ') === words.join(' '),
   down: () => (server) => !server.up,
   up: () => (server) => server.up,
-  paused: () => (server) => server.paused,
   blocked: () => (server) => server.twoPhase?.prepared.some((one) => one.blocked) ?? false,
   unlocked: () => (server) => server.twoPhase?.prepared.length === 0,
 };
@@ -97,12 +95,9 @@ const GLOBAL_CONDITIONS: Readonly<Record<string, (words: Words) => FrameConditio
       .some((one) => one.lastIndex > one.commitIndex),
   violation: (words) => (frame) =>
     frame.violations.some((one) => one.property === (words[0] ?? one.property)),
-  'no-violation': () => (frame) => frame.violations.length === 0,
-  linearizable: () => (frame) => frame.linearizable.verdict === 'yes',
   'not-linearizable': () => (frame) => frame.linearizable.verdict === 'no',
   split: () => (frame) => frame.groups !== null,
   whole: () => (frame) => frame.groups === null && frame.cuts.length === 0,
-  ended: () => (frame) => frame.ended,
   setting: (words) => (frame) => frame.settings.map(lineOf).includes(words.join(' ')),
   at: (words) => {
     const wanted = parseTime(words[0]);
@@ -187,8 +182,6 @@ const clientCondition = (id: string, [result = '', value]: readonly string[]): C
     if (current !== null) return result === 'waiting';
     if (result === 'read')
       return last?.outcome === 'ok' && last.text.startsWith('get') && last.value === value;
-    if (result === 'read-nothing')
-      return last?.outcome === 'ok' && last.text.startsWith('get') && last.value === null;
     return last?.outcome === result;
   };
   return ({ frame }) => frame.clients.some((client) => client.id === id && holds(client));

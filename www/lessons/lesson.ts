@@ -2,6 +2,7 @@
 
 import order from '../../lessons/order?raw';
 import { type Condition, type ParsedCondition, parseCondition } from './conditions.ts';
+import { LONGEST_TEXT, type Mark, type Picture, parseMark, parsePictures, type Screen } from './screen.ts';
 
 /** A lesson in the list. */
 export interface LessonSummary {
@@ -44,12 +45,10 @@ export interface TaskButton {
 
 export interface Step {
   readonly title: string;
-  /** The paragraphs. One that begins with a dash is an item of a list. */
-  readonly text: readonly string[];
+  /** One for each paragraph. The last one of a task tells the reader what to do. */
+  readonly screens: readonly Screen[];
   /** `null` for a step that the reader only reads, such as the last one. */
   readonly goal: Goal | null;
-  /** Whether the page compares the ways to read during this step. */
-  readonly showsReads: boolean;
 }
 
 export interface Lesson {
@@ -97,7 +96,11 @@ export function parseLesson(text: string): Lesson {
       1,
       'a lesson needs a title, a length, a source for further reading, and at least two steps',
     );
-  const parsed = steps.map((part, i) => parseStep(part, i === steps.length - 1));
+  const parsed: Step[] = [];
+  for (const part of steps) {
+    const pictures = parsed.at(-1)?.screens.at(-1)?.pictures ?? ['cluster'];
+    parsed.push(parseStep(part, pictures, part === steps.at(-1)));
+  }
   const commands = parsed.flatMap(
     ({ goal }) => goal?.buttons.flatMap(({ command }) => command.split('\n')) ?? [],
   );
@@ -111,27 +114,48 @@ export function parseLesson(text: string): Lesson {
   };
 }
 
-function parseStep(lines: NumberedLine[], isLast: boolean): Step {
+const KEYWORD = /^(until|task|button|replay|show|mark) (.*)$/;
+
+/** Joins the lines of each paragraph, and drops empty lines. Within a paragraph, a line can begin with any word. */
+function joinParagraphs(lines: readonly NumberedLine[]): NumberedLine[] {
+  const joined: NumberedLine[] = [];
+  for (const [number, line] of lines) {
+    const last = joined.at(-1);
+    if (line !== '' && last?.[1] && !KEYWORD.test(last[1])) last[1] += ` ${line}`;
+    else joined.push([number, line]);
+  }
+  return joined.filter(([, line]) => line !== '');
+}
+
+/** `shown` are the pictures of the screen before this step. */
+function parseStep(lines: NumberedLine[], shown: readonly Picture[], isLast: boolean): Step {
   const [[first, heading] = [0, '']] = lines;
   let goal: Goal | null = null;
-  let showsReads = false;
+  let pictures = shown;
+  let mark: Mark | null = null;
   const buttons: TaskButton[] = [];
-  const text = [''];
-  for (const [number, line] of lines.slice(1)) {
-    const isInParagraph = line !== '' && text[text.length - 1] !== ''; // a line in a paragraph can begin with any word
-    const [, word, rest = ''] = isInParagraph ? [] : (/^(until|task|button|replay) (.*)$/.exec(line) ?? []);
-    if (!isInParagraph && line === 'show reads') showsReads = true;
+  const screens: Screen[] = [];
+  for (const [number, line] of joinParagraphs(lines.slice(1))) {
+    const [, word, rest = ''] = KEYWORD.exec(line) ?? [];
+    if (word === 'show') pictures = parseAt(number, parsePictures, rest);
+    else if (word === 'mark') mark = parseAt(number, parseMark, rest);
     else if (word === 'button' || word === 'replay') buttons.push(parseButton(number, word, rest));
     else if (word !== undefined) {
       if (goal !== null) throw errorAt(number, 'a step can have only one "until" or "task"');
       goal = { ...parseGoal(number, rest), isTask: word === 'task', buttons };
-    } else if (line === '' || line.startsWith('- ')) text.push(line);
-    else text.push(`${text.pop()} ${line}`.trim());
+    } else {
+      const { length } = line.replace(/[*`]/g, '');
+      if (length > LONGEST_TEXT)
+        throw errorAt(number, `a paragraph can have ${LONGEST_TEXT} characters, this one has ${length}`);
+      screens.push({ text: line, pictures, mark });
+      mark = null;
+    }
   }
   if (goal !== null && isLast) throw errorAt(first, 'the last step cannot have "until" or "task"');
   if ((goal?.isTask ?? false) !== buttons.length > 0)
     throw errorAt(first, 'a task needs at least one "button" or "replay", and only a task has them');
-  return { title: heading.slice(3), text: text.filter((paragraph) => paragraph !== ''), goal, showsReads };
+  if (screens.length === 0) throw errorAt(first, 'a step needs a paragraph');
+  return { title: heading.slice(3), screens, goal };
 }
 
 /** Splits `WORDS: REST`. */
@@ -141,9 +165,10 @@ function splitAtColon(number: number, text: string, expected: string): [words: s
   return [text.slice(0, at), text.slice(at + 2)];
 }
 
-function parseConditionAt(number: number, text: string): ParsedCondition {
+/** Adds the number of the line to the error of a parser. */
+function parseAt<T>(number: number, parse: (text: string) => T, text: string): T {
   try {
-    return parseCondition(text);
+    return parse(text);
   } catch (thrown) {
     throw errorAt(number, (thrown as Error).message);
   }
@@ -151,7 +176,7 @@ function parseConditionAt(number: number, text: string): ParsedCondition {
 
 function parseGoal(number: number, line: string): ParsedCondition & Pick<Goal, 'text'> {
   const [text, condition] = splitAtColon(number, line, 'WORDS: CONDITION');
-  return { text, ...parseConditionAt(number, condition) };
+  return { text, ...parseAt(number, parseCondition, condition) };
 }
 
 /** Parses `LABEL: COMMAND when CONDITION` of a button, or `500ms LABEL: COMMAND` of a replay. */
@@ -164,7 +189,7 @@ function parseButton(number: number, word: 'button' | 'replay', line: string): T
   return {
     label,
     command: command.replaceAll('; ', '\n'),
-    when: condition === undefined ? null : parseConditionAt(number, condition).holds,
+    when: condition === undefined ? null : parseAt(number, parseCondition, condition).holds,
     replayFromUs: from === undefined ? null : Number(from) * 1000,
   };
 }

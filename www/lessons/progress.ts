@@ -5,13 +5,21 @@ import type { Lesson } from './lesson.ts';
 export interface LessonProgress {
   /** The names of the lessons that the reader has completed. */
   readonly completed: readonly string[];
-  /** The name of the open lesson; `null` while the list is shown. */
+  /** The name of the lesson that the reader opened last. */
   readonly name: string | null;
   readonly lesson: Lesson | null;
   /** The current step, from 0. */
   readonly step: number;
-  /** What the reader has reached by the task before this step; `null` if that was no task, or is longer ago. */
-  readonly done: string | null;
+  /** The current screen of the step, from 0. At the end of the lesson, it is one more than the last. */
+  readonly screen: number;
+  /** The simulated time that the screen describes. */
+  readonly atUs: number;
+  /** About when the step will end; `null` until time runs, and while that depends on the reader. */
+  readonly endUs: number | null;
+  /** Whether the page confirms the task of the previous step, before the first screen of this one. */
+  readonly isJustDone: boolean;
+  /** Counts the requests to move the focus to the lesson's large button. */
+  readonly focusRequests: number;
   /** The scenario's caption at the start of the step. A caption is shown only if it is newer. */
   readonly captionAtStart: string | null;
   /** Whether the page still runs the lesson's scenario. The reader can open another one. */
@@ -26,7 +34,7 @@ export interface LessonProgress {
   readonly error: string | null;
 }
 
-/** A command that the lesson's panel shows as a button. */
+/** A command that a task shows as a button. */
 export interface OfferedCommand {
   readonly label: string;
   /** As in a scenario, but without a time. Several commands have a line each. */
@@ -37,5 +45,7 @@ export interface OfferedCommand {
 
 export type LessonCommand =
   | { readonly type: 'open'; readonly name: string }
-  | { readonly type: 'replay'; readonly offered: OfferedCommand }
-  | { readonly type: 'list' | 'next' | 'back' | 'again' | 'help' };
+  | { readonly type: 'press'; readonly offered: OfferedCommand }
+  | { readonly type: 'goTo'; readonly step: number }
+  /** `again` returns to the current screen, without the reader's changes. `help` does the task for the reader. */
+  | { readonly type: 'next' | 'back' | 'again' | 'help' | 'focus' | 'leave' };

@@ -60,20 +60,17 @@ function diagrams({ viewModel, state, dispatch }: PageProps): TemplateResult {
 function wideLayout(parts: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = parts;
   const { editing } = state;
-  const hasLessons = state.lessons !== null;
   const right = splitPane(
     {
       name: editing ? 'text' : 'lower',
       direction: 'rows',
-      label: `Height of the ${editing ? 'scenario' : hasLessons ? 'lessons' : 'controls'}`,
+      label: `Height of the ${editing ? 'scenario' : 'controls'}`,
     },
     state,
     dispatch,
     editing
       ? scenarioCard(parts)
-      : hasLessons
-        ? lessonsCard(parts)
-        : html`<section class="card controls" aria-label="Controls">${viewContent('controls', viewModel, state, dispatch)}</section>`,
+      : html`<section class="card controls" aria-label="Controls">${viewContent('controls', viewModel, state, dispatch)}</section>`,
     lowerCard(parts),
   );
   return splitPane(
@@ -90,10 +87,10 @@ function wideLayout(parts: PageProps): TemplateResult {
 }
 
 /** Whether the page compares the read modes. A lesson shows the comparison only in the step that explains it. */
-function comparesReads(text: string, { lessons, lessonProgress }: State): boolean {
-  const learns = lessons !== null && lessonProgress?.isOriginalRun;
+function comparesReads(text: string, { lesson, lessonProgress }: State): boolean {
+  const learns = lesson !== null && lessonProgress?.isOriginalRun;
   const step = learns ? lessonProgress.lesson?.steps[lessonProgress.step] : undefined;
-  return hasReads(text) && (step?.showsReads ?? true);
+  return hasReads(text) && (step?.screens.some(({ pictures }) => pictures.includes('reads')) ?? true);
 }
 
 /** The logs. If the read modes are compared, the comparison is below them, or in a tab if there is no room for both. */
@@ -127,15 +124,11 @@ function logsAndReads({ viewModel, state, dispatch }: PageProps): TemplateResult
 const scenarioCard = ({ viewModel, state, dispatch }: PageProps): TemplateResult =>
   html`<section class="card scenario" aria-label="Scenario">${scenarioText(viewModel, state, dispatch)}</section>`;
 
-/** The lessons. On a wide page they replace the controls. */
-const lessonsCard = ({ viewModel, state, dispatch }: PageProps, look = ''): TemplateResult =>
-  html`<section class="card lessons ${look}" aria-label="Lessons" tabindex="-1">${part('lessons')?.lessons(viewModel, state, dispatch) ?? loading}</section>`;
-
-/** The card below the controls, with the events and the inspector. If the text or the lessons replace the controls, they are a tab here. */
+/** The card below the controls, with the events and the inspector. If the text replaces the controls, they are a tab here. */
 function lowerCard({ viewModel, state, dispatch }: PageProps): TemplateResult {
   const items: { id: Tab; label: string }[] = [{ id: 'events', label: 'Events' }];
   if (isInspecting(state)) items.push({ id: 'inspector', label: 'Inspector' });
-  if (state.editing || state.lessons !== null) items.push({ id: 'controls', label: 'Controls' });
+  if (state.editing) items.push({ id: 'controls', label: 'Controls' });
   const chosen = items.find(({ id }) => id === state.tab)?.id ?? 'events';
   const choose = (tab: Tab) => dispatch({ type: 'tabChosen', tab });
   return html`<section class="card lower" aria-label=${items.map(({ label }) => label).join(', ')}>
@@ -150,18 +143,16 @@ function lowerCard({ viewModel, state, dispatch }: PageProps): TemplateResult {
 function mediumLayout(parts: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = parts;
   const { editing } = state;
-  const hasLessons = state.lessons !== null;
   const clusterView = clusterCard({ viewModel, state, dispatch });
-  const upper =
-    editing || hasLessons
-      ? clusterView
-      : splitPane(
-          { name: 'side', direction: 'columns', label: 'Width of the cluster' },
-          state,
-          dispatch,
-          clusterView,
-          detailsCard(parts),
-        );
+  const upper = editing
+    ? clusterView
+    : splitPane(
+        { name: 'side', direction: 'columns', label: 'Width of the cluster' },
+        state,
+        dispatch,
+        clusterView,
+        detailsCard(parts),
+      );
   const left = splitPane(
     { name: 'space-time', direction: 'rows', label: 'Height of the space-time diagram' },
     state,
@@ -169,19 +160,18 @@ function mediumLayout(parts: PageProps): TemplateResult {
     upper,
     diagramCard('space-time', viewContent('space-time', viewModel, state, dispatch)),
   );
-  if (!editing && !hasLessons) return left;
-  const right =
-    hasLessons || isInspecting(state)
-      ? splitPane(
-          { name: 'text', direction: 'rows', label: `Height of the ${hasLessons ? 'lessons' : 'scenario'}` },
-          state,
-          dispatch,
-          hasLessons ? lessonsCard(parts) : scenarioCard(parts),
-          hasLessons ? detailsCard(parts) : lowerCard(parts),
-        )
-      : scenarioCard(parts);
+  if (!editing) return left;
+  const right = isInspecting(state)
+    ? splitPane(
+        { name: 'text', direction: 'rows', label: 'Height of the scenario' },
+        state,
+        dispatch,
+        scenarioCard(parts),
+        lowerCard(parts),
+      )
+    : scenarioCard(parts);
   return splitPane(
-    { name: 'editor', direction: 'columns', label: `Width of the ${hasLessons ? 'lessons' : 'scenario'}` },
+    { name: 'editor', direction: 'columns', label: 'Width of the scenario' },
     state,
     dispatch,
     left,
@@ -210,11 +200,10 @@ function detailsCard({ viewModel, state, dispatch }: PageProps): TemplateResult 
 export const scenarioPage = (parts: PageProps): TemplateResult =>
   html`${scenarioCard(parts)}${inspectorDock(parts)}`;
 
-/** The panel next to a single view or below it: the inspector, the lessons or the controls. It never covers the view. */
+/** The panel next to a single view or below it: the inspector or the controls. It never covers the view. */
 export function dock({ viewModel, state, dispatch }: PageProps, view: View): TemplateResult | typeof nothing {
   const { sheet } = state;
   if (sheet === 'inspector') return inspectorDock({ viewModel, state, dispatch });
-  if (state.lessons !== null && sheet === null) return lessonsCard({ viewModel, state, dispatch }, 'dock');
   if (sheet !== 'controls' || view === 'controls') return nothing;
   return html`<section class="card dock controls" aria-label="Controls">${viewContent('controls', viewModel, state, dispatch)}</section>`;
 }

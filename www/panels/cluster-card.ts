@@ -8,7 +8,7 @@ import { loading, part } from './on-demand.ts';
 
 export function clusterCard(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
-  const hasNeighbour = state.layout === 'wide' || (!state.editing && state.lessons === null);
+  const hasNeighbour = state.layout === 'wide' || !state.editing;
   return html`<section class="card cluster" aria-label="Cluster">
     <div class="card-head"><h2>Cluster</h2>${toolButton('Pictures and data', 'X', icons.save, { type: 'overlayToggled', overlay: 'export' }, dispatch)}</div>
     ${clusterContent(props, hasNeighbour ? 'beside' : 'corner')}

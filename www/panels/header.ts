@@ -78,9 +78,9 @@ export function branchButton(
   </button>`;
 }
 
-/** A button that opens and closes the lessons. */
-export function lessonsButton({ lessons, page }: State, dispatch: Dispatch): TemplateResult {
-  return html`<button type="button" class="tool" id="lessons" aria-label="Lessons" aria-pressed=${lessons !== null} title="Learn Raft, step by step (L)"
+/** A button that opens the list of lessons. */
+export function lessonsButton({ overlay, page }: State, dispatch: Dispatch): TemplateResult {
+  return html`<button type="button" class="tool" aria-label="Lessons" aria-haspopup="dialog" aria-expanded=${overlay === 'lessons'} title="Learn Raft, step by step (L)"
     @click=${() => dispatch({ type: 'lessonsToggled' })}>${icons.lessons}${page.width < 1260 ? nothing : 'Lessons'}</button>`;
 }
 

@@ -31,9 +31,9 @@ export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...ke
   ['S', 'Share the scenario', 's'],
   ['Z', 'Undo the last command or change', 'z'],
   ['E', 'Open or close the scenario’s text. Esc leaves the editor', 'e'],
-  ['L', 'Open or close the lessons', 'l'],
-  ['G', 'Next step of the lesson', 'g'],
-  ['Shift G', 'Previous step of the lesson', 'G'],
+  ['L', 'List the lessons', 'l'],
+  ['G', 'Continue the lesson, also on the workbench', 'g'],
+  ['Shift G', 'Go back in the lesson', 'G'],
   ['F', 'Turn pausing at violations on or off', 'f'],
   [
     'W',

@@ -39,7 +39,7 @@ const HINT_TEXTS: readonly ((frame: Frame, state: State) => string | null)[] = [
 /** The current hint. A run with faults of its own plays to its end first, because the visitor's faults would spoil what it shows. */
 export function hintText(frame: Frame, state: State): string | null {
   const text = HINT_TEXTS[state.nextHint];
-  if (!text || frame.protocol !== 'raft' || state.lessons !== null) return null;
+  if (!text || frame.protocol !== 'raft' || state.lesson !== null) return null;
   const tellsItsOwn = state.nextHint === 0 && !frame.ended && FAULT.test(state.written.canonicalAtOpening);
   if (!tellsItsOwn) return text(frame, state);
   return `This run has faults of its own. ${state.playing ? 'Watch' : `Press Play${keyHint(state)('Space')} and watch`} how the servers react.`;

@@ -6,11 +6,10 @@ import { html } from 'lit-html';
 const LOADERS = {
   /** The groups of controls beyond faults, with the tables that describe the whole scenario language. */
   settings: () => import('./controls/groups.ts'),
-  /** The dialogs: help, properties, branches, export and share. */
+  /** The dialogs: help, properties, branches, lessons, export and share. */
   sheets: () => import('./overlays.ts'),
   /** The comparison of read modes. */
   reads: () => import('./reads.ts'),
-  lessons: () => import('./lessons.ts'),
   /** The settings of real systems. */
   systems: () => import('../scenario/system-presets.ts'),
   /** The menu of a group of servers. */

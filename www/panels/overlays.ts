@@ -1,4 +1,4 @@
-// The dialogs above the page: help, properties, export, sharing and branches.
+// The dialogs above the page: help, properties, export, sharing, lessons and branches.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../state/actions.ts';
@@ -10,6 +10,7 @@ import { exportSheet } from './export.ts';
 import { runFigures } from './figures.ts';
 import { help } from './help.ts';
 import { icons } from './icons.ts';
+import { lessonList } from './lessons/list.ts';
 import { share } from './share.ts';
 import { propertyList } from './violations.ts';
 
@@ -34,6 +35,8 @@ export function overlay(
       return sheet('Pictures and data', exportSheet(viewModel, state, dispatch), close);
     case 'share':
       return sheet('Share', share(viewModel, state, dispatch), close, 'share');
+    case 'lessons':
+      return sheet('Lessons', lessonList({ viewModel, state, dispatch }), close, 'broadest');
     case 'branches':
       return sheet(
         'Branches',

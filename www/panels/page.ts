@@ -1,7 +1,8 @@
 // The page: the stage or the workbench, and what is shown while loading and after errors.
 
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../state/actions.ts';
+import { isLessonOnStage } from '../state/lesson.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { loading } from './on-demand.ts';
@@ -16,9 +17,23 @@ export async function loadWorkbench(): Promise<boolean> {
   return true;
 }
 
+let lessons: typeof import('./lessons/lessons.ts') | null = null;
+
+/** Loads the stage of the lessons. Returns false if it was loaded before. */
+export async function loadLessons(): Promise<boolean> {
+  if (lessons !== null) return false;
+  [lessons] = await Promise.all([import('./lessons/lessons.ts'), import('../style/later-sheets.ts')]);
+  return true;
+}
+
+const LOADING_PART = html`<div class="page centred">${loading}</div>`;
+
 export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
+  if (isLessonOnStage(state)) return lessons?.lessonStage({ viewModel, state, dispatch }) ?? LOADING_PART;
   if (state.soloView === 'stage') return stage(viewModel, state, dispatch);
-  return workbench?.workbench(viewModel, state, dispatch) ?? html`<div class="page centred">${loading}</div>`;
+  const line =
+    state.lesson === null ? nothing : (lessons?.lessonLine({ viewModel, state, dispatch }) ?? loading);
+  return workbench?.workbench(viewModel, state, dispatch, line) ?? LOADING_PART;
 }
 
 /** Shown while the engine loads. */

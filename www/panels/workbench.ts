@@ -33,14 +33,19 @@ import { violationNote } from './violations.ts';
 /** The views that a narrow page shows as tabs. */
 const TABS = ['cluster', 'logs', 'space-time', 'events', 'reads'] as const;
 
-export function workbench(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
+export function workbench(
+  viewModel: ViewModel,
+  state: State,
+  dispatch: Dispatch,
+  lessonLine: TemplateResult | typeof nothing = nothing,
+): TemplateResult {
   const { layout, soloView, chrome } = state;
   const parts = { viewModel, state, dispatch };
   const isNarrow = layout === 'narrow';
   const hasToolbar = chrome === 'all';
   const showsAllViews = soloView === null && !isNarrow;
   return html`<div class="page ${layout} ${soloView === null ? '' : 'alone'}">
-    ${hasToolbar ? header(parts) : nothing}${isNarrow || !hasToolbar ? nothing : layout === 'wide' ? timelineStrip(viewModel, dispatch) : timelineAndClock(viewModel, dispatch)}${notes(viewModel, state, dispatch)}
+    ${hasToolbar ? header(parts) : nothing}${isNarrow || !hasToolbar ? nothing : layout === 'wide' ? timelineStrip(viewModel, dispatch) : timelineAndClock(viewModel, dispatch)}${lessonLine}${notes(viewModel, state, dispatch)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${showsAllViews ? allViews(parts) : singleView(parts)}</div>
     ${chrome === 'time' || (isNarrow && hasToolbar) ? footer(parts) : nothing}${state.overlay === null ? nothing : (part('sheets')?.overlay(viewModel, state, dispatch) ?? loading)}
   </div>`;
@@ -75,13 +80,13 @@ function footer({ viewModel, state, dispatch }: PageProps): TemplateResult {
 const timelineAndClock = (viewModel: ViewModel, dispatch: Dispatch): TemplateResult =>
   html`<div class="where">${timelineStrip(viewModel, dispatch)} ${clock(viewModel.ui.atUs)}</div>`;
 
-/** A single view, or all views as tabs. The inspector, the lessons or the controls are next to it or below it. */
+/** A single view, or all views as tabs. The inspector or the controls are next to it or below it. */
 function singleView(parts: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = parts;
   if (isEditing(state)) return scenarioPage(parts);
   const { soloView, activeView } = state;
   const view = soloView === null || soloView === 'stage' ? activeView : soloView;
-  const docked = state.sheet === null && state.lessons === null ? nothing : dock(parts, view);
+  const docked = state.sheet === null ? nothing : dock(parts, view);
   const content =
     view === 'cluster'
       ? clusterContent(parts, state.layout === 'narrow' ? 'below' : 'corner')
@@ -119,7 +124,7 @@ function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): Template
       : violation === null
         ? hint(frame, state, dispatch)
         : violationNote(viewModel, state, dispatch);
-  const inLesson = state.lessons !== null && state.lessonProgress?.lesson; // the lesson explains the run itself
+  const inLesson = state.lesson !== null; // the lesson explains the run itself
   const help = inLesson ? nothing : helpLink(frame, state, dispatch);
   const caption = inLesson ? null : (captionOf(frame) ?? (help === nothing ? null : summary(frame)));
   if (caption === null && limit === null && note === nothing) return nothing;

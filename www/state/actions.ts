@@ -44,7 +44,8 @@ export type Action =
       readonly typed: boolean;
     }
   | { readonly type: 'editorToggled' }
-  | { readonly type: 'lessonsToggled'; readonly open?: string }
+  /** Opens or closes the list of lessons. */
+  | { readonly type: 'lessonsToggled' }
   | { readonly type: 'lessonCommanded'; readonly command: LessonCommand }
   | { readonly type: 'lessonProgressChanged'; readonly progress: LessonProgress }
   | { readonly type: 'editorLoaded'; readonly available: boolean }

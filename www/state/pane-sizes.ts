@@ -32,8 +32,6 @@ export interface PaneContext {
   readonly paneSizes: Readonly<Partial<Record<Divider, number>>>;
   /** Whether the scenario's text is open. It replaces the controls. */
   readonly editing: boolean;
-  /** `null` while the lessons are closed. They also replace the controls. */
-  readonly lessons?: string | null;
   /** The tab below the scenario's text. The controls need more room than the events. */
   readonly tab?: string;
 }
@@ -42,18 +40,17 @@ export interface PaneContext {
 export function paneSizeOf(divider: Divider, context: PaneContext): PaneSize {
   const { layout, page, paneSizes } = context;
   const wide = layout === 'wide';
-  const learning = typeof context.lessons === 'string';
   const [before, after] = !wide && divider === 'side' ? [240, 240] : MIN_LENGTHS[divider];
   const length = Math.max(1, lengthOf(divider, context));
   const min = clamp(before / length, 0.1, 0.5);
   const max = clamp(1 - after / length, 0.5, 0.9);
-  const column = wide ? clamp(page.width * (learning ? 0.25 : 0.21), 344, 440) : page.width / 2;
+  const column = wide ? clamp(page.width * 0.21, 344, 440) : page.width / 2;
   const defaults: Record<Divider, number> = {
     cluster: 0.476,
     side: 1 - column / length,
     editor: 1 - (wide ? clamp(page.width * 0.44, 400, 680) : page.width * 0.54) / length, // 80 characters, where there is room
     'space-time': wide ? 0.54 : clamp(1 - 238 / length, 0.4, 0.58),
-    lower: wide ? (learning ? 0.62 : 0.56) : 0.5,
+    lower: wide ? 0.56 : 0.5,
     reads: 1 - READS_HEIGHT / length,
     text: context.tab === 'controls' ? 0.36 : wide ? 0.68 : 0.6,
   };

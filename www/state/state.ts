@@ -13,7 +13,7 @@ export type Tab = WorkbenchView | 'inspector';
 /** A panel next to the single view of a narrow page. */
 export type Sheet = 'controls' | 'inspector';
 /** A dialog above the page. `verdict` shows the properties and whether they hold. */
-export type Overlay = 'help' | 'verdict' | 'branches' | 'export' | 'share';
+export type Overlay = 'help' | 'verdict' | 'branches' | 'export' | 'share' | 'lessons';
 
 /** The comparison of the read modes. */
 export interface ReadsState {
@@ -103,8 +103,8 @@ export interface State {
   readonly fields: Fields;
   /** The servers to which the controls apply. If empty, they apply to all servers or to the leader, depending on the control. */
   readonly targets: readonly Name[];
-  /** `null` while the lessons are closed. Otherwise the name of the lesson to open, or an empty text for the list of lessons. */
-  readonly lessons: string | null;
+  /** The name of the open lesson. */
+  readonly lesson: string | null;
   /** The reader's progress; `null` until the lessons have loaded. */
   readonly lessonProgress: LessonProgress | null;
   readonly level: EventLevel;
@@ -200,7 +200,7 @@ export const INITIAL_STATE: State = {
   group: 'faults',
   fields: {},
   targets: [],
-  lessons: null,
+  lesson: null,
   lessonProgress: null,
   level: 'story',
   extraEvents: { before: 0, after: 0 },

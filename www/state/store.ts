@@ -2,6 +2,7 @@
 
 import { clampWindow, followPlayhead } from '../diagrams/geometry.ts';
 import type { Name, Selection } from '../diagrams/types.ts';
+import type { LessonCommand } from '../lessons/progress.ts';
 import type { Action } from './actions.ts';
 import type { Divider, Layout } from './layout.ts';
 import {
@@ -108,19 +109,15 @@ export function update(state: State, action: Action): State {
         draft: action.text,
         errors: action.errors,
         editing: true,
-        lessons: null,
         playing: false,
       };
     case 'editorToggled':
       if (state.soloView === 'scenario') return { ...state, soloView: null, editing: false };
-      return { ...leaveStage(state), editing: !state.editing, lessons: null };
+      return { ...leaveStage(state), editing: !state.editing };
     case 'lessonsToggled':
-      return {
-        ...leaveStage(state),
-        editing: false,
-        sheet: null,
-        lessons: state.lessons === null ? (action.open ?? '') : null,
-      };
+      return update(state, { type: 'overlayToggled', overlay: 'lessons' });
+    case 'lessonCommanded':
+      return afterLessonCommand(state, action.command);
     case 'lessonProgressChanged':
       return { ...state, lessonProgress: action.progress };
     case 'editorLoaded':
@@ -210,7 +207,6 @@ export function update(state: State, action: Action): State {
     case 'branchCompared':
       return { ...state, branches: { ...state.branches, comparedWith: action.id } };
     case 'ticked':
-    case 'lessonCommanded':
     case 'partsLoaded':
     case 'presetChosen':
     case 'systemChosen':
@@ -245,9 +241,18 @@ function renameBranch(
   return given === '' ? others : { ...others, [id]: given };
 }
 
-/** The editor and the lessons belong to the workbench. */
+/** The editor belongs to the workbench. */
 const leaveStage = (state: State): State =>
   state.soloView === 'stage' ? { ...state, soloView: null } : state;
+
+/** A lesson opens on the stage, unless an embedding page has chosen a view. There, moving on closes menus, because they cover the picture. */
+function afterLessonCommand(state: State, command: LessonCommand): State {
+  if (command.type === 'leave') return { ...state, lesson: null, overlay: null };
+  const cleared = { ...update(state, { type: 'selectionCleared' }), refusal: null };
+  if (command.type !== 'open') return state.soloView === 'stage' ? cleared : state;
+  const soloView = (state.isEmbedded ? state.soloView : null) ?? 'stage';
+  return { ...cleared, lesson: command.name, soloView, overlay: null, editing: false };
+}
 
 /** Selects something and opens the inspector. Selecting the same thing again clears the selection. */
 function select(state: State, selection: Selection): State {

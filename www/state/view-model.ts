@@ -3,7 +3,7 @@
 // The builder asks the engine only for what may have changed since the last render. Diagrams and panels get plain data, and a page on
 // which nothing happens asks for nothing. While time runs, update-schedule.ts says which parts get new data in which frame.
 
-import { firstIndexAtEnd, logColumns } from '../diagrams/logs/layout.ts';
+import { firstIndexAtEnd, logColumns, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../diagrams/message-rows.ts';
 import type { SpaceTimeData, Ui } from '../diagrams/types.ts';
 import type { Session } from '../engine/engine.ts';
@@ -33,7 +33,7 @@ export interface ViewModel extends EventList {
   readonly branchComparison: BranchComparison | null;
   /** The violation that the page explains. */
   readonly violation: ShownViolation | null;
-  /** The story of the run. Only known while the stage is shown. */
+  /** The story of the run. Only known while the stage tells it. */
   readonly story: StoryView | null;
   /** The fingerprint of the trace up to the playhead. Only computed while the dialog with the properties is open. */
   readonly fingerprint: string | null;
@@ -48,9 +48,6 @@ export interface ViewModel extends EventList {
 
 /** How many causes are followed back from the selected event. This covers some seconds of simulated time. */
 const LONGEST_CHAIN = 300;
-
-/** How many columns of the logs the stage asks for. It shows the last entries next to each server. */
-const STAGE_LOG_COUNT = 8;
 
 const NO_ARROWS = new Float64Array();
 const NO_MESSAGES: ReadonlySet<number> = new Set();
@@ -115,7 +112,8 @@ export class ViewModelBuilder {
     const { playing } = state;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
     const isOnStage = state.soloView === 'stage';
-    const logCount = isOnStage ? STAGE_LOG_COUNT : logColumns(state.size.logs.width);
+    // A frame ends with empty columns, which the stage does not draw.
+    const logCount = isOnStage ? STAGE_COLUMNS + 2 : logColumns(state.size.logs.width);
     if (this.#frame === null || isOnStage || this.#schedule.isDue('cluster'))
       this.#frame = this.#fetchFrame(state, logCount);
     const frame = this.#frame;
@@ -125,7 +123,7 @@ export class ViewModelBuilder {
     return {
       frame,
       violation,
-      story: isOnStage ? this.#story.build(this.session, frame) : null,
+      story: isOnStage && state.lesson === null ? this.#story.build(this.session, frame) : null,
       fingerprint: state.overlay === 'verdict' ? this.session.fingerprint() : null,
       figures: state.overlay === 'verdict' ? this.session.figures() : null,
       revisions: this.#schedule.revisions,

@@ -2,6 +2,7 @@
 
 import { expect, vi } from 'vitest';
 import type { LessonCommand } from '../lessons/progress.ts';
+import { isTimeHeld, lessonPhase } from '../state/lesson.ts';
 import { startEngine } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 
@@ -40,11 +41,11 @@ export function advanceClockOnRead(ms: number): void {
   });
 }
 
-/** Opens the lessons: the list, or a lesson if it has this name. */
-export async function openLessons(name = '') {
+/** Asks for a lesson, which may not exist. */
+export async function requestLesson(name: string) {
   const { dispatch, state, session, frame } = unrenderedPage();
   dispatch({ type: 'scenarioApplied', text: 'raft 1\n' });
-  dispatch({ type: 'lessonsToggled', open: name });
+  dispatch({ type: 'lessonCommanded', command: { type: 'open', name } });
   await vi.dynamicImportSettled();
   const progress = () => {
     const { lessonProgress } = state();
@@ -57,22 +58,47 @@ export async function openLessons(name = '') {
     vi.runAllTimers();
     expect(progress()).toMatchObject({ step, isSearching: false });
   };
-  return { dispatch, act, expectStep, state, progress, session, frame };
+  /** Reads the texts of the step, up to the last one. */
+  const read = () => {
+    const hasMore = ({ lesson, step, screen, isJustDone } = progress()) =>
+      isJustDone || screen + 1 < (lesson?.steps[step]?.screens.length ?? 0);
+    while (isTimeHeld(state()) && hasMore()) act({ type: 'next' });
+  };
+  return {
+    dispatch,
+    act,
+    read,
+    phase: () => lessonPhase(state()),
+    expectStep,
+    state,
+    progress,
+    session,
+    frame,
+  };
 }
 
-export type LessonPage = Awaited<ReturnType<typeof openLessons>>;
+export type LessonPage = Awaited<ReturnType<typeof requestLesson>>;
 
 export async function openLesson(name: string): Promise<LessonPage> {
-  const page = await openLessons(name);
+  const page = await requestLesson(name);
   await vi.dynamicImportSettled();
   expect(page.progress().lesson).not.toBeNull();
   return page;
 }
 
-/** Goes to a step. *Do it for me* completes the tasks before it. */
-export function goToStep({ act, progress, expectStep }: LessonPage, step: number): void {
+/** Goes to the last text of a step. *Do it for me* completes the tasks before it. */
+export function goToStep({ act, read, progress, expectStep }: LessonPage, step: number): void {
+  read();
   for (let at = progress().step; at < step; at++) {
     act({ type: progress().lesson?.steps[at]?.goal?.isTask ? 'help' : 'next' });
     expectStep(at + 1);
+    read();
   }
+}
+
+/** Presses *Back* until the previous step is shown. */
+export function goBack({ act, progress, expectStep }: LessonPage): void {
+  const { step, screen } = progress();
+  for (let times = 0; times <= screen; times++) act({ type: 'back' });
+  expectStep(step - 1);
 }

@@ -5,6 +5,8 @@ import type { LogColumns } from '../types.ts';
 
 export const HEADER_HEIGHT = 34;
 export const MIN_ROW_HEIGHT = 20;
+/** The most columns that the stage shows: those of Figure 7 in the paper. */
+export const STAGE_COLUMNS = 12;
 
 /** The x coordinate of the first column, right of the servers' names. */
 export const namesWidth = (width: number): number => (width < 420 ? 55 : 62);

@@ -35,6 +35,10 @@ import { snapshotBlock } from './snapshot.ts';
 const LEGEND_HEIGHT = 24;
 const MAX_COLUMN_WIDTH = 74;
 
+export const HATCH_PATTERN = svg`<pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+      <line class="hatch" x1="1" x2="1" y1="0" y2="6" /></pattern>`;
+export const CROWN = 'M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z';
+
 /** What the functions below need to draw. */
 interface DrawContext {
   readonly frame: Frame;
@@ -67,8 +71,7 @@ export const logsDiagram: LogsDiagram = (whole, ui, dispatch) => {
   return svg`<svg class="picture logs" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group" aria-label="Logs"
       @click=${{ handleEvent: listeners.click, capture: true }} @wheel=${listeners.wheel}
       @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up}>
-    <defs><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-      <line class="hatch" x1="1" x2="1" y1="0" y2="6" /></pattern></defs>
+    <defs>${HATCH_PATTERN}</defs>
     <rect class="hit" width=${width} height=${height} @click=${dispatching(dispatch, { type: 'selectionCleared' })} />
     ${followSwitch(ui, range, left - 10, dispatch)}${overview(frame, range, left, width - left - 8, dispatch)}
     <svg class="indices" x=${left} width=${round(count * column)} height=${round(HEADER_HEIGHT + frame.servers.length * row)}>
@@ -144,7 +147,7 @@ const serverLabel = (
       <rect class="focus" x="3" y="2" width=${layout.left - 8} height=${round(layout.row - 4)} rx="5" />
       <rect class="hit" x="2" y="1" width=${layout.left - 6} height=${round(layout.row - 2)} />
       <text class="name" x="8" y=${middle + (isTall ? -1 : 4.5)}>${shownName(s)}</text>
-      ${s.up && s.role === 'leader' ? svg`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" transform="translate(${36 + longer} ${side})" />` : nothing}
+      ${s.up && s.role === 'leader' ? svg`<path class="crown" d=${CROWN} transform="translate(${36 + longer} ${side})" />` : nothing}
       ${
         progress && leader && s.role !== 'leader'
           ? svg`<g class="sending ${termClass(leader.term)}" transform="translate(${33 + longer} ${side})"><path d="M0 0${PROGRESS_SHAPES[progress.state].path}" />
@@ -158,8 +161,8 @@ const serverLabel = (
 
 const termText = (s: ServerFrame): string => (s.twoPhase ? '' : `term ${s.term}`);
 
-const HATCHED = svg`<rect class="sample open" x="2" y="-9" width="13" height="10" rx="2" /><rect class="hatched" x="2" y="-9" width="13" height="10" rx="2" />`;
-const SOLID = svg`<rect class="sample" x="2" y="-9" width="13" height="10" rx="2" />`;
+export const HATCHED = svg`<rect class="sample open" x="2" y="-9" width="13" height="10" rx="2" /><rect class="hatched" x="2" y="-9" width="13" height="10" rx="2" />`;
+export const SOLID = svg`<rect class="sample" x="2" y="-9" width="13" height="10" rx="2" />`;
 
 /** A mark, its meaning, and whether it is visible at present. */
 type LegendItem = readonly [mark: TemplateResult, text: string, isVisible?: boolean];

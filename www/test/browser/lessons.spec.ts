@@ -1,304 +1,164 @@
-// The lessons: opens some of them, goes through all steps with the keyboard, and checks their accessibility. `npm run test:slow` opens all.
+// The lessons on the stage, with the keyboard and by touch. The unit tests play all lessons to their end, and so does `npm run test:slow` here.
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { accessibilityProblems, expect, inTurn, open, sample, server, test } from './page.ts';
+import { smallTexts } from './small-text.ts';
 
-const LESSONS = readFileSync('lessons/order', 'utf8')
-  .trimEnd()
-  .split('\n')
-  .map((line) => {
-    const [name = '', , steps, ...title] = line.split(/ +/);
-    return { name, steps: Number(steps), title: title.join(' ') };
-  });
+const LESSONS = readFileSync('lessons/order', 'utf8').match(/^\S+/gm) ?? [];
 
-const lessonsButton = (page: Page): Locator => page.getByRole('button', { name: 'Lessons', exact: true });
-const help = (page: Page): Locator => page.getByRole('button', { name: 'Do it for me' });
-/** The buttons that a task offers. */
-const controls = (page: Page): Locator =>
-  page.getByRole('group', { name: 'Controls for this task' }).getByRole('button');
-/** The title of the current step. */
-const heading = (page: Page): Locator =>
-  page.getByRole('region', { name: 'Lesson', exact: true }).getByRole('heading');
-const next = (page: Page): Locator =>
-  page.getByRole('button', { name: /^(Next|Let time run|Next lesson)$/, disabled: false });
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const largeButton = (page: Page): Locator => page.getByLabel('Lesson', { exact: true }).locator('.primary');
+/** What the lesson says, and what a screen reader hears. */
+const told = (page: Page): Locator => page.getByRole('status').filter({ has: page.getByRole('heading') });
+const list = (page: Page): Locator => page.getByRole('dialog', { name: 'Lessons' });
 
 async function openLesson(page: Page, name: string): Promise<void> {
   await page.goto(`./?lesson=${name}`);
-  await expect(page.getByRole('progressbar', { name: 'Step' })).toBeVisible();
+  await expect(largeButton(page)).toBeFocused();
 }
 
-async function atStep(page: Page, step: number, steps: number): Promise<void> {
-  await expect(page.getByRole('progressbar', { name: 'Step' })).toHaveAttribute(
-    'aria-valuetext',
-    `${step} of ${steps}`,
-  );
+async function goToStep(page: Page, title: string): Promise<void> {
+  await page.getByRole('button', { name: title }).click();
+  await expect(told(page).getByRole('heading')).toHaveText(title);
 }
 
-const SIZES = [
-  [800, 580],
-  [390, 844],
-  [1440, 900],
-] as const;
-
-/** Checks the accessibility of the current step in both themes, at one of the sizes. `npm run test:slow` checks all sizes. */
-async function expectAccessible(page: Page, where: string, at = 0): Promise<void> {
-  for (const [width, height] of inTurn(SIZES, at)) {
-    await page.setViewportSize({ width, height });
-    for (const colorScheme of ['dark', 'light'] as const) {
-      await page.emulateMedia({ colorScheme });
-      await page.evaluate(
-        () => new Promise((then) => requestAnimationFrame(() => requestAnimationFrame(then))),
-      );
-      expect
-        .soft(await accessibilityProblems(page, '.lessons'), `${where}, ${colorScheme}, ${width}×${height}`)
-        .toEqual([]);
-    }
-  }
-}
-
-/** All lessons have the same elements, and axe takes longer than everything else. */
-const CHECKED_BY_AXE = sample(LESSONS, LESSONS.length);
-
-// The unit tests play all lessons to their end.
-for (const lesson of sample(LESSONS, 3)) {
-  const { name, steps } = lesson;
-  test(`${name}: the keyboard goes through all steps and back, without accessibility problems`, async ({
-    page,
-  }) => {
-    const isChecked = CHECKED_BY_AXE.includes(lesson);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await openLesson(page, name);
-    for (let step = 1; step < steps; step++) {
-      await atStep(page, step, steps);
-      const asked = (await help(page).count()) > 0;
-      if (step > 1) await expect(heading(page)).toBeFocused(); // the keyboard goes on from the new step
-      if (isChecked && (asked || step === 1)) await expectAccessible(page, `step ${step}`, step);
-      await (asked ? help(page) : next(page)).focus();
-      await page.keyboard.press('Enter');
-    }
-    await atStep(page, steps, steps);
-    await expect(page.getByText('Further reading:').getByRole('link').first()).toHaveAttribute(
-      'href',
-      /^https:/,
-    );
-    if (isChecked) await expectAccessible(page, 'last step', steps);
-    for (let step = steps - 1; step >= 1; step--) {
-      await page.keyboard.press('Shift+G');
-      await atStep(page, step, steps);
-    }
-    await page.getByRole('button', { name: 'All lessons' }).press('Enter');
-    const link = page.getByRole('listitem').filter({ has: page.locator(`a[href$="${name}"]`) });
-    await expect(link.getByRole('img', { name: 'done' })).toBeVisible();
+/** Runs in the page: the words and buttons that are not wholly in the window after the next rendering. */
+async function cutOff(stage: Element): Promise<(string | null)[]> {
+  await new Promise(requestAnimationFrame);
+  return [...stage.querySelectorAll('.lesson-words *, .stage-controls *')].flatMap((element) => {
+    const { left, right, bottom } = element.getBoundingClientRect();
+    return left < 0 || right > innerWidth || bottom > innerHeight ? [element.textContent] : [];
   });
 }
 
-test('the list of lessons has no accessibility problems', async ({ page }) => {
-  await open(page);
-  await lessonsButton(page).click();
-  await expect(page.getByRole('listitem').filter({ hasText: ' min, ' })).toHaveCount(LESSONS.length);
-  await expectAccessible(page, 'the list');
-});
-
-/** Completes the current task with the controls that the lesson offers. `press` is how the reader presses a button. */
-async function doTask(
-  page: Page,
-  step: number,
-  steps: number,
-  press: (button: Locator) => Promise<void>,
-): Promise<void> {
-  const isAt = async (wanted: number) =>
-    (await page.getByRole('progressbar', { name: 'Step' }).getAttribute('aria-valuetext')) ===
-    `${wanted} of ${steps}`;
-  await expect(async () => {
-    if ((await isAt(step)) && (await controls(page).count()) > 0) await press(controls(page).first());
-    if (await isAt(step)) await press(next(page)); // time runs only when asked, because the reader prefers reduced motion
-    expect(await isAt(step + 1)).toBe(true);
-  }).toPass({ intervals: [20] });
+/** Goes through all screens of the open lesson. */
+async function goThrough(page: Page, goOn: (label: string) => Promise<void>): Promise<void> {
+  for (let presses = 0; presses < 200; presses++) {
+    await expect.poll(() => page.locator('.stage').evaluate(cutOff)).toEqual([]);
+    const label = await largeButton(page).innerText();
+    if (/^(Next lesson|All lessons)/.test(label)) break;
+    await goOn(label);
+  }
+  await expect(told(page)).toContainText('is complete');
 }
 
-const FIRST_LESSONS = LESSONS.slice(0, 2);
+async function expectAccessible(page: Page, part: string): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expect.poll(() => accessibilityProblems(page, part), colorScheme).toEqual([]);
+  }
+}
 
-for (const { name, title, steps } of FIRST_LESSONS)
-  test(`${name} can be completed with the keyboard alone`, async ({ page }) => {
-    await open(page);
-    /** Moves the focus forwards or backwards until it is on the element. */
-    const tabTo = async (wanted: Locator) => {
-      const isBefore = await wanted.evaluate(
-        (element) =>
-          (document.activeElement?.compareDocumentPosition(element) ?? 0) & Node.DOCUMENT_POSITION_PRECEDING,
-      );
-      for (let presses = 0; presses < 80; presses++) {
-        if (await wanted.evaluate((element) => element.matches(':focus'))) return;
-        await page.keyboard.press(isBefore ? 'Shift+Tab' : 'Tab');
-      }
-      throw new Error(`the keyboard does not reach ${wanted}`);
-    };
-    const press = async (button: Locator) => {
-      await tabTo(button);
-      await page.keyboard.press('Enter');
-    };
+// These have all kinds of picture between them.
+for (const name of process.env.SWEEP ? LESSONS : ['19-figure-7', '11-reading', '13-transfer'])
+  test(`${name}: the keyboard alone leads to the end, and no text is smaller than 16 px`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await openLesson(page, name);
+    await goThrough(page, async (label) => {
+      await expect.poll(() => smallTexts(page)).toEqual([]);
+      await page.keyboard.press(label.startsWith('Continue') ? 'ArrowRight' : 'Enter');
+    });
+    await expect(page.getByRole('link', { name: /^Read / }).first()).toHaveAttribute('href', /^https:/);
     await page.keyboard.press('l');
-    await press(page.getByRole('link', { name: new RegExp(`^${title}`) }));
-    for (let step = 1; step < steps; step++) {
-      await atStep(page, step, steps);
-      await expect(heading(page)).toBeFocused();
-      if ((await help(page).count()) > 0) await doTask(page, step, steps, press);
-      else await press(next(page));
-    }
-    await atStep(page, steps, steps);
-    await expect(heading(page)).toBeFocused();
+    await expect(list(page).locator(`a[href$="${name}"]`).getByRole('img', { name: 'done' })).toBeVisible();
   });
 
 const SMALL_SIZES = [
   { width: 390, height: 844 },
-  { width: 844, height: 390 },
   { width: 667, height: 375 },
+  { width: 844, height: 390 },
 ];
 
 test.describe('by touch', () => {
   test.use({ hasTouch: true });
-  const both = FIRST_LESSONS.flatMap((lesson) => SMALL_SIZES.map((viewport) => ({ ...lesson, viewport })));
-  for (const { name, steps, viewport } of sample(both, 5))
-    test(`${name} can be completed at ${viewport.width}×${viewport.height}`, async ({ page }) => {
-      await page.setViewportSize(viewport);
-      await openLesson(page, name);
-      const tap = async (button: Locator) => {
-        await expect(button).toBeInViewport({ ratio: 1 }); // nobody has to scroll to it
-        await button.tap();
-      };
-      for (let step = 1; step < steps; step++) {
-        await atStep(page, step, steps);
-        if ((await help(page).count()) > 0) await doTask(page, step, steps, tap);
-        else await tap(next(page));
-      }
-      await atStep(page, steps, steps);
-    });
+  for (const [n, name] of sample(LESSONS, 12).entries())
+    for (const viewport of inTurn(SMALL_SIZES, n))
+      test(`${name} can be completed at ${viewport.width}×${viewport.height}`, async ({ page }) => {
+        await page.setViewportSize(viewport);
+        await openLesson(page, name);
+        await goThrough(page, () => largeButton(page).tap());
+      });
 });
 
-test('the controls of tasks fit into small windows', async ({ page }) => {
-  for (const { name, steps } of sample(LESSONS, 3)) {
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await openLesson(page, name);
-    for (let step = 1; step < steps; step++) {
-      await atStep(page, step, steps);
-      const isTask = (await help(page).count()) > 0;
-      for (const size of isTask ? SMALL_SIZES : []) {
-        await page.setViewportSize(size);
-        for (const control of await controls(page).all())
-          await expect.soft(control, `${name} at ${size.width}×${size.height}`).toBeInViewport({ ratio: 1 });
-        expect.soft(await controls(page).count(), name).toBeGreaterThan(0);
-        const text = page.getByRole('region', { name: 'Lesson', exact: true });
-        const height = (await text.boundingBox())?.height ?? 0;
-        expect
-          .soft(height, `room for the text of ${name} at ${size.width}×${size.height}`)
-          .toBeGreaterThan(90);
-      }
-      await page.setViewportSize({ width: 1280, height: 720 });
-      await (isTask ? help(page) : next(page)).click();
-    }
-  }
-});
-
-test('a double click and a held key skip no step, and a solved task is confirmed', async ({ page }) => {
+test('a double click and a held key skip no text, and Space plays and pauses', async ({ page }) => {
   await openLesson(page, '01-consensus');
-  for (let times = 0; times < 3; times++) await page.keyboard.down('g');
-  await page.keyboard.up('g');
-  await atStep(page, 2, 9);
-  await page.keyboard.press('Shift+G');
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await next(page).dblclick();
-  await atStep(page, 1, 9);
-  const skip = page.getByRole('button', { name: 'Skip ahead' });
-  await skip.dblclick();
-  await atStep(page, 2, 9);
-  await expect(skip).toHaveCount(0);
-  for (let step = 2; step < 7; step++) {
-    await next(page).click();
-    await atStep(page, step + 1, 9);
+  await largeButton(page).dblclick();
+  await expect(told(page)).toContainText('Each server has a copy');
+  for (const key of ['ArrowRight', 'Enter']) {
+    await page.keyboard.press('ArrowLeft');
+    await expect(told(page)).toContainText('A service on a single server');
+    for (let times = 0; times < 3; times++) await page.keyboard.down(key);
+    await page.keyboard.up(key);
+    await expect(told(page)).toContainText('Each server has a copy');
   }
-  await controls(page).first().click();
-  await atStep(page, 8, 9);
-  await expect(page.getByText('Done: a client has been told that its write succeeded.')).toBeVisible();
-  await help(page).click();
-  await atStep(page, 9, 9);
+  await goToStep(page, 'Can you store a value?');
+  for (let times = 0; times < 6; times++) await page.keyboard.press('-'); // so that the run cannot end
+  await page.keyboard.press('ArrowRight');
+  await expect(largeButton(page)).toBeFocused();
+  for (const next of ['Pause', 'Play']) {
+    await page.keyboard.press('Space');
+    await expect(button(page, next)).toBeVisible();
+  }
+  await expect(largeButton(page)).toHaveText('Write x=4 ▸');
+  await page.keyboard.press('Enter');
+  await expect(told(page)).toHaveText('✓ Done A client has been told that its write succeeded.');
+  await page.keyboard.press('ArrowRight');
+  await button(page, 'Do it for me').click();
+  await expect(told(page)).toContainText('A write has succeeded while two servers were missing.');
   await expect(server(page, /crashed/)).toHaveCount(2);
-  await page.getByRole('button', { name: 'Back', exact: true }).click();
-  await atStep(page, 8, 9);
+  await page.keyboard.press('ArrowLeft');
   await expect(server(page, /crashed/)).toHaveCount(0);
 });
 
-test('a screen reader hears each step, and the focus stays where the reader works', async ({ page }) => {
-  await openLesson(page, '02-elections');
-  const told = page.getByRole('status').filter({ has: page.getByRole('heading') });
-  await expect(told).toContainText('There is no leader yet');
-  for (let step = 1; step < 5; step++) {
-    await next(page).press('Enter');
-    await atStep(page, step + 1, 8);
-  }
-  await expect(told).toContainText('Your turn. It is done when the cluster has a leader of a later term.');
-  await expect(controls(page)).toHaveText(['Crash S3']);
-  const leading = server(page, /^S3, .*leader/);
-  await leading.press('Enter');
-  await page.getByRole('button', { name: 'Crash', exact: true }).press('Enter');
-  await expect(controls(page)).toHaveCount(0);
-  await page.getByRole('button', { name: 'Restart', exact: true }).focus();
-  await page.keyboard.press('g');
-  await atStep(page, 6, 8);
-  await expect(told).toContainText('A new term, a new leader');
-  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeFocused();
+test('the reader’s own run and the workbench lead back to the same screen', async ({ page }) => {
+  await openLesson(page, '06-figure-8');
+  await goToStep(page, '(c) S1 leads term 4');
+  await expect(page.locator('.marked .content')).toHaveText(['x=1', 'x=1', 'x=1']);
+  await expectAccessible(page, '.stage');
+  await largeButton(page).click();
+  await server(page, /^S2, /).click();
+  await page.getByRole('button', { name: /^Crash/ }).click();
+  await expect(told(page)).toHaveText('Your own run You crashed S2. The lesson waits for you at step 4.');
+  await button(page, 'Back to the lesson').click();
+  await expect(server(page, /^S2, .*follower/)).toBeVisible();
+  await button(page, 'Open the workbench').click();
+  await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('even entry 1 is hatched');
+  await expectAccessible(page, '.lesson-line');
+  await button(page, 'Back to the stage').click();
+  await expect(page.getByRole('main')).toContainText('even entry 1 is hatched');
+  await goToStep(page, 'What if S1 had counted the copies?');
+  await button(page, 'Replay without it ▸').click();
+  await expect(told(page)).toContainText('You broke it');
+  await expectAccessible(page, '.lesson-words');
+  await button(page, 'Leave the lesson').click();
+  await expect(page.getByRole('group', { name: 'Story' })).toBeVisible();
 });
 
-test('the lesson says when the reader has changed its run, and returns to it', async ({ page }) => {
-  await openLesson(page, '01-consensus');
-  await next(page).click();
-  await atStep(page, 2, 9);
-  await server(page, /^S1, /).click();
-  await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByText('You have changed this run.')).toBeVisible();
-  await page.keyboard.press('Escape'); // on a phone, the selected server has the place of the lesson
-  await expectAccessible(page, 'a changed run');
-  await page.getByRole('button', { name: 'Return to it' }).click();
-  await expect(page.getByText('You have changed this run.')).toHaveCount(0);
-  await expect(server(page, /^S1, .*leader/)).toBeVisible();
-});
-
-test('a reader completes a task with the other controls of the page, and closes the lesson', async ({
-  page,
-}) => {
+test('a reader chooses a lesson in the list, and completes a task on the workbench', async ({ page }) => {
   await open(page);
-  await lessonsButton(page).click();
-  await expect(page.getByRole('listitem').filter({ hasText: ' min, ' })).toHaveCount(LESSONS.length);
-  await page.getByRole('link', { name: /^Consensus and the replicated log/ }).press('Enter');
-  await expect(heading(page)).toHaveText('One service, five servers');
-  for (let step = 1; step < 7; step++) {
-    await atStep(page, step, 9);
-    await next(page).click();
-  }
-  await atStep(page, 7, 9);
-  await page.keyboard.press('a'); // a client writes
-  await next(page).click();
-  await atStep(page, 8, 9);
-  for (const id of ['S2', 'S5']) {
-    await server(page, new RegExp(`^${id}, `)).click();
-    await page.getByRole('button', { name: 'Power off', exact: true }).click();
-  }
-  await atStep(page, 8, 9);
-  await page.getByRole('tab', { name: 'Controls' }).click();
-  await page.getByRole('tab', { name: 'Clients' }).click();
-  await page.getByLabel('Key', { exact: true }).fill('colour');
-  await page.getByLabel('Value', { exact: true }).fill('blue');
-  await page.getByRole('button', { name: 'Send', exact: true }).click();
-  await next(page).click();
-  await atStep(page, 9, 9);
-  // After closing and opening, the lesson is at the same step. It notices when another scenario runs.
-  await page.keyboard.press('l');
-  await expect(page.getByRole('progressbar', { name: 'Step' })).toHaveCount(0);
-  await page.keyboard.press('l');
-  await atStep(page, 9, 9);
-  await page.getByRole('combobox', { name: 'Scenario' }).selectOption('split-vote');
-  await page.getByRole('button', { name: 'Restart the lesson' }).click();
-  await atStep(page, 1, 9);
+  await button(page, 'Lessons').click();
+  await expect(list(page).getByRole('listitem')).toHaveCount(LESSONS.length);
+  await expectAccessible(page, '.sheet');
+  await page.getByRole('link', { name: /^Terms and leader election/ }).press('Enter');
+  await expect(largeButton(page)).toBeFocused();
+  await goToStep(page, 'What if the leader fails?');
+  await button(page, 'Open the workbench').click();
+  await page.getByRole('button', { name: 'Power off' }).click();
+  await expect(largeButton(page)).toHaveText('Let time run ▸');
+  await server(page, /^S1, /).focus();
+  await page.keyboard.press('g');
+  await expect(told(page)).toContainText('The cluster has a leader of a later term.');
+  await expect(server(page, /^S1, /)).toBeFocused(); // the focus stays where the reader works
+});
+
+test('the last lesson leads on to writing a Raft', async ({ page }) => {
+  await openLesson(page, LESSONS.at(-1) ?? '');
+  await goToStep(page, 'Only the coordinator can end it');
+  await goThrough(page, () => page.keyboard.press('ArrowRight'));
+  await expect(page.getByRole('link', { name: /^Write your own Raft/ })).toHaveAttribute('href', '?own');
 });
 
 test('if a lesson cannot be loaded or does not exist, the list opens with a message', async ({ page }) => {

@@ -1,14 +1,18 @@
 // How a lesson pauses, goes back, and deals with what the reader does to its run.
 
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { shortcut } from '../../app/shortcuts.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
+import { lessonPace } from '../../state/lesson.ts';
+import { advance } from '../../state/pace.ts';
 import {
   advanceClockOnRead,
   browser,
+  goBack,
   goToStep,
   type LessonPage,
   openLesson,
-  openLessons,
+  requestLesson,
   resetBrowser,
   startLessons,
 } from '../lessons.ts';
@@ -22,7 +26,8 @@ afterEach(() => {
 
 test('pauses when the condition of the step holds, at the same time for every way of playing', async () => {
   browser.reducesMotion = false;
-  const { act, dispatch, state, frame, expectStep } = await openLesson('01-consensus');
+  const { act, dispatch, state, frame, expectStep, read } = await openLesson('01-consensus');
+  read();
   act({ type: 'next' });
   for (let ms = 3; state().playing; ms += 3.3) dispatch({ type: 'ticked', atUs: ms * 1000 });
   expectStep(1);
@@ -43,6 +48,7 @@ test('lets time run after a command in a task, but not in other steps', async ()
   const { dispatch, state } = page;
   dispatch({ type: 'commandGiven', line: 'heal' });
   expect(state().playing).toBe(false);
+  page.act({ type: 'again' });
   browser.reducesMotion = true;
   goToStep(page, 6);
   browser.reducesMotion = false;
@@ -53,13 +59,63 @@ test('lets time run after a command in a task, but not in other steps', async ()
 
 test('confirms a solved task once, and no other step', async () => {
   const page = await openLesson('01-consensus');
-  const { act, progress } = page;
+  const { act, expectStep, phase } = page;
   goToStep(page, 6);
-  expect(progress().done).toBeNull();
-  goToStep(page, 7);
-  expect(progress().done).toBe('a client has been told that its write succeeded');
-  act({ type: 'again' });
-  expect(progress().done).toBeNull();
+  expect(phase()).toBe('task');
+  act({ type: 'help' });
+  expectStep(7);
+  expect(phase()).toBe('done');
+  act({ type: 'next' });
+  expectStep(7);
+  expect(phase()).toBe('task');
+});
+
+test('the keys of the story turn the screens, and none of them answers a question', async () => {
+  const { dispatch, state, frame, progress, phase, session } = await openLesson('01-consensus');
+  const press = (key: string) => {
+    const action = shortcut(key, state(), frame());
+    if (action) dispatch(action);
+    vi.runAllTimers();
+    return `${progress().step}.${progress().screen}`;
+  };
+  const keys = ['ArrowLeft', 'ArrowRight', ' ', 'ArrowRight', 'ArrowLeft', 'Home'];
+  expect(keys.map(press)).toEqual(['0.0', '0.1', '0.2', '1.0', '0.2', '0.0']);
+  const text = session().text();
+  for (let times = 0; times < 30; times++) press('ArrowRight');
+  expect([progress().step, phase(), session().text()]).toEqual([6, 'task', text]);
+  expect(press('End')).toBe('8.0');
+  expect(frame().servers.filter(({ up }) => !up)).toHaveLength(2);
+});
+
+test('plays a long way to the next step in a few seconds, and its end slowly', async () => {
+  const page = await openLesson('14-prevote');
+  const { act, dispatch, state, progress, phase } = page;
+  goToStep(page, 1);
+  advanceClockOnRead(0.1);
+  browser.reducesMotion = false;
+  act({ type: 'next' });
+  expect(phase()).toBe('running');
+  const times = [state().atUs];
+  while (state().playing) {
+    dispatch({ type: 'ticked', atUs: advance(lessonPace(state()) ?? [], state().atUs, 0.1) });
+    times.unshift(state().atUs);
+  }
+  expect(progress().step).toBe(2);
+  expect(times.length, 'tenths of a second').toBeLessThan(65);
+  expect(state().atUs - (times[10] ?? 0), 'in the last second').toBeLessThanOrEqual(20_000);
+});
+
+test('shows no text at a moment that it does not describe', async () => {
+  const page = await openLesson('01-consensus');
+  const { act, dispatch, phase, frame } = page;
+  goToStep(page, 5);
+  const { seq } = frame();
+  for (const atUs of [100_000, 900_000]) {
+    dispatch({ type: 'scrubbed', atUs });
+    expect(phase()).toBe('own');
+    act({ type: 'next' });
+    expect([phase(), frame().seq]).toEqual(['text', seq]);
+  }
 });
 
 test('simulates only a little at a time while a task is open, and can start it again', async () => {
@@ -88,7 +144,9 @@ test('says that the reader has changed the run, and returns to the lesson’s ow
   // The next step would describe another run, even if its condition held.
   dispatch({ type: 'commandGiven', line: 'restart S1' });
   dispatch({ type: 'scrubbed', atUs: 2_000_000 });
-  expect(progress().step).toBe(2);
+  expect([progress().step, page.phase()]).toEqual([2, 'own']);
+  act({ type: 'next' });
+  expect([progress().screen, page.phase(), frame().seq]).toEqual([2, 'text', seq]);
   act({ type: 'next' });
   expectStep(3);
   expect(progress().isChanged).toBe(false);
@@ -123,6 +181,7 @@ test.each(LESSONS)(
       () => dispatch({ type: 'scrubbed', atUs: state().atUs + choose([-60_000, -5_000, 5_000, 60_000]) }),
       () => dispatch({ type: choose(['undoRequested', 'steppedBack', 'storyForward']) }),
       () => act({ type: choose(['back', 'again', 'next']) }),
+      () => act({ type: 'goTo', step: progress().step + 1 }),
     ];
     let stepsSeen = 0;
     for (let times = 0; times < 60 && isStory(page); times++) {
@@ -149,8 +208,8 @@ test('keeps the solution of a task for the steps after it, also after going back
   expectStep(5);
   expect(progress().isChanged).toBe(false);
   const { seq } = frame();
-  act({ type: 'back' });
-  act({ type: 'back' });
+  goBack(page);
+  goBack(page);
   expectStep(3);
   expect(frame().servers[2]).toMatchObject({ up: true });
   goToStep(page, 4);
@@ -181,52 +240,60 @@ test('replays its run with a rule switched off, and returns to the original run'
   const { act, expectStep, progress, session, frame } = page;
   goToStep(page, 6);
   const { seq } = frame();
+  expect(frame().atUs, 'the question shows its moment').toBe(534_000);
   const [replay] = progress().offered;
-  expect(replay).toMatchObject({ line: 'off own-term-commit', replayFromUs: 500_000 });
-  if (replay) act({ type: 'replay', offered: replay });
+  expect(replay).toMatchObject({ line: 'off own-term-commit', replayFromUs: 534_000 });
+  if (replay) act({ type: 'press', offered: replay });
   expectStep(7);
-  expect(session().text()).toMatch(/@500ms +off own-term-commit/);
+  expect(session().text()).toMatch(/@534ms +off own-term-commit/);
   expect(frame().violations.map(({ property }) => property)).toContain('LeaderCompleteness');
   act({ type: 'back' });
   expectStep(6);
   expect(frame()).toMatchObject({ seq, violations: [] });
 });
 
-test('ignores another run, and can restart its own', async () => {
-  const { act, dispatch, state, frame, expectStep, progress } = await openLesson('01-consensus');
+test('ignores another run, and returns from it to the same step', async () => {
+  const page = await openLesson('01-consensus');
+  const { act, dispatch, frame, phase, progress, session } = page;
+  goToStep(page, 1);
+  const fingerprint = session().fingerprint();
   dispatch({ type: 'scenarioApplied', text: 'raft 1\nclients 1\n@0ms timeout S1\n@100ms C1 put x=1\n' });
-  expect(progress().isOriginalRun).toBe(false);
   dispatch({ type: 'scrubbed', atUs: 300_000 });
-  act({ type: 'next' });
-  act({ type: 'again' });
   act({ type: 'help' });
-  expect(progress().step).toBe(0);
-  expect(frame().atUs).toBe(300_000);
-  act({ type: 'open', name: '01-consensus' });
-  await vi.dynamicImportSettled();
-  expect(state().lessonProgress).toMatchObject({ isOriginalRun: true });
+  expect([progress().step, phase(), frame().atUs]).toEqual([1, 'own', 300_000]);
   act({ type: 'next' });
-  expectStep(1);
+  expect([progress().step, phase(), session().fingerprint()]).toEqual([1, 'text', fingerprint]);
 });
 
 test('reaches every step at the same simulated time on a very slow machine', async () => {
-  const { act, expectStep, frame } = await openLesson('01-consensus');
+  const { act, expectStep, frame, read } = await openLesson('01-consensus');
+  read();
   advanceClockOnRead(100); // a slice has used all its time at its first look at the clock
   act({ type: 'next' });
   expectStep(1);
   expect(frame().atUs).toBe(200_500);
 });
 
-test('does nothing while the lessons are closed', async () => {
-  const { dispatch, progress } = await openLesson('01-consensus');
-  dispatch({ type: 'lessonsToggled' });
+test('does nothing after the reader has left, and goes on at the same step', async () => {
+  const page = await openLesson('01-consensus');
+  const { act, dispatch, progress, phase } = page;
+  goToStep(page, 1);
+  act({ type: 'leave' });
   dispatch({ type: 'scrubbed', atUs: 300_000 });
-  expect(progress().step).toBe(0);
+  expect([progress().step, phase()]).toEqual([1, null]);
+  act({ type: 'open', name: '01-consensus' });
+  expect([progress().step, phase()]).toEqual([1, 'text']);
+});
+
+test('keeps the lessons that a reader has completed earlier', async () => {
+  browser.stored['raft-playground.lessons-done'] = '["06-figure-8"]';
+  goToStep(await openLesson('13-transfer'), 6);
+  expect(browser.stored['raft-playground.lessons-done']).toBe('["06-figure-8","13-transfer"]');
 });
 
 test('reports a lesson that cannot be loaded, and works without storage', async () => {
   vi.stubGlobal('localStorage', undefined);
-  const { progress } = await openLessons('no-such');
+  const { progress } = await requestLesson('no-such');
   await vi.dynamicImportSettled();
   expect(progress().error).toContain('could not be loaded');
   expect(progress()).toMatchObject({ name: null, completed: [] });

@@ -4,7 +4,15 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vi
 import { shortcut } from '../../app/shortcuts.ts';
 import { LESSONS, type Lesson } from '../../lessons/lesson.ts';
 import { DEFAULT_SPEED, SPEEDS } from '../../state/state.ts';
-import { browser, goToStep, type LessonPage, openLesson, resetBrowser, startLessons } from '../lessons.ts';
+import {
+  browser,
+  goBack,
+  goToStep,
+  type LessonPage,
+  openLesson,
+  resetBrowser,
+  startLessons,
+} from '../lessons.ts';
 
 beforeAll(startLessons);
 beforeEach(resetBrowser);
@@ -19,7 +27,10 @@ afterEach(() => {
  */
 function minutesOf({ steps }: Lesson, ranUs: number): number {
   const goals = steps.flatMap(({ goal }) => goal ?? []);
-  const words = [...steps.flatMap(({ title, text }) => [title, ...text]), ...goals.map(({ text }) => text)];
+  const words = [
+    ...steps.flatMap(({ title, screens }) => [title, ...screens.map(({ text }) => text)]),
+    ...goals.map(({ text }) => text),
+  ];
   const tasks = goals.filter(({ isTask }) => isTask);
   const buttons = tasks.reduce((sum, task) => sum + task.buttons.length, 0);
   const seconds =
@@ -56,7 +67,7 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
     timeout: 0,
   }, async () => {
     const page = await openLesson(name);
-    const { act, expectStep, progress, frame, session } = page;
+    const { progress, frame, session } = page;
     const marks: { atUs: number; seq: number; fingerprint: string }[] = [];
     const { atUs: firstUs } = frame();
     let ranUs = 0;
@@ -70,8 +81,7 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
     expect(completed).toEqual([name]);
     expect(lesson?.minutes, 'how long it takes').toBe(lesson && minutesOf(lesson, ranUs));
     for (let step = steps - 2; step >= 0; step--) {
-      act({ type: 'back' });
-      expectStep(step);
+      goBack(page);
       const { atUs, seq } = frame();
       expect((marks[step]?.atUs ?? 0) - atUs, `back at step ${step + 1}`).toBeLessThanOrEqual(1);
       expect(seq, `back at step ${step + 1}`).toBe(marks[step]?.seq);
@@ -79,23 +89,32 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
     }
   });
 
-  test('the buttons of each task lead to its goal', { timeout: 0 }, async () => {
+  test('each mark points at an entry in the picture', { timeout: 0 }, async () => {
     const page = await openLesson(name);
-    const { act, dispatch, progress } = page;
-    for (let step = 0; step < steps - 1; step++) {
-      const isTask = progress().lesson?.steps[step]?.goal?.isTask;
-      let [shown, pressed] = [0, 0];
-      for (let presses = 0; isTask && presses < 20 && progress().step === step; presses++) {
-        const { offered } = progress();
-        if (offered.length !== shown) [shown, pressed] = [offered.length, 0];
-        const button = offered[pressed++ % Math.max(1, shown)]; // from left to right
-        if (button && button.replayFromUs !== null) act({ type: 'replay', offered: button });
-        else if (button) dispatch({ type: 'commandGiven', line: button.line });
-        act({ type: 'next' });
-        vi.runAllTimers();
+    for (const [step, { screens }] of page.progress().lesson?.steps.entries() ?? []) {
+      for (const { mark, pictures, text } of screens) {
+        if (mark === null) continue;
+        goToStep(page, step);
+        expect(pictures.join(), text).toMatch(/logs|terms/);
+        expect(
+          page.frame().servers.some(({ id, log }) => log.some((entry) => mark(id, entry))),
+          text,
+        ).toBe(true);
       }
-      letTimeRun(page, step);
     }
+  });
+
+  test('the large button alone leads to the end', { timeout: 0 }, async () => {
+    const page = await openLesson(name);
+    const { act, phase, progress, state } = page;
+    for (let presses = 0; presses < 60 && phase() !== 'end'; presses++) {
+      const [offered, ...others] = phase() === 'task' ? progress().offered : [];
+      expect(others, 'buttons that the page would not show').toEqual([]);
+      act(offered ? { type: 'press', offered } : { type: 'next' });
+      vi.runAllTimers();
+      expect(state().refusal).toBeNull();
+    }
+    expect(phase(), stateOf(page)).toBe('end');
     expect(progress().step).toBe(steps - 1);
   });
 });
@@ -127,6 +146,8 @@ const OTHER_SOLUTIONS: readonly (readonly [lesson: string, step: number, solutio
     7,
     '@500 off own-term-commit; @534 cut S1->S3; @545 crash S1; @565 heal; @585 restart S5; @605 timeout S5; @645 timeout S5',
   ],
+  ['19-figure-7', 9, 'timeout S1; +1 crash S1; +50 timeout S4'],
+  ['19-figure-7', 9, 'timeout S5'],
   ['07-partitions', 9, 'partition S4 S5 | S1 S2 S3'],
   ['08-clients', 9, 'cut S1->C1; C1 put note=1 via S1 within 250ms'],
   ['09-quorums', 6, '@318 off election-majority; @320 timeout S4'],

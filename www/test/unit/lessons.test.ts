@@ -29,7 +29,9 @@ test('lessons name rules by the labels that the page shows', async () => {
   const labels = RULE_CHAPTERS.flatMap(({ rules }) => rules.map(({ label }) => label));
   for (const { name } of LESSONS) {
     const { lesson } = await fetchLesson(name);
-    const quoted = lesson.steps.flatMap(({ text }) => text.join(' ').match(/(?<=“)[^”]+/g) ?? []);
+    const quoted = lesson.steps
+      .flatMap(({ screens }) => screens)
+      .flatMap(({ text }) => text.match(/(?<=“)[^”]+/g) ?? []);
     for (const label of quoted) expect(labels, name).toContain(label);
   }
 });
@@ -42,7 +44,9 @@ read [a paper, §1](https://example.org/paper)
 One line
 until its end.
 
-- an item
+show cluster logs
+mark S1 2..3, x=1
+Another one.
 
 until somebody leads: leader
 
@@ -50,6 +54,7 @@ until somebody leads: leader
 task it is down: down on S1
 button Crash LEADER: crash LEADER; C1 put x=1 when leader
 replay 20ms Without a rule: off one-vote
+Do it.
 
 ## Last
 Done.
@@ -59,7 +64,16 @@ test('a lesson’s text is parsed completely', () => {
   const { title, minutes, reading, steps } = parseLesson(LESSON);
   expect([title, minutes, reading]).toEqual(['A title', 3, [['a paper, §1', 'https://example.org/paper']]]);
   expect(steps.map((step) => step.title)).toEqual(['First', 'Second', 'Last']);
-  expect(steps[0]?.text).toEqual(['One line until its end.', '- an item']);
+  expect(steps.flatMap(({ screens }) => screens).slice(0, 3)).toEqual([
+    { text: 'One line until its end.', pictures: ['cluster'], mark: null },
+    { text: 'Another one.', pictures: ['cluster', 'logs'], mark: expect.any(Function) },
+    { text: 'Do it.', pictures: ['cluster', 'logs'], mark: null },
+  ]);
+  const marked = (server: string) =>
+    ['no-op', 'y=1', 'y=2', 'y=3', 'x=1'].filter((text, i) =>
+      steps[0]?.screens[1]?.mark?.(server, { index: i + 1, text }),
+    );
+  expect([marked('S1'), marked('S2')]).toEqual([['y=1', 'y=2', 'x=1'], ['x=1']]);
   expect(steps[0]?.goal).toMatchObject({ text: 'somebody leads', isTask: false, buttons: [] });
   expect(steps[1]?.goal?.buttons).toEqual([
     {
@@ -78,20 +92,24 @@ test.each([
   ['3 min', '', 'line 1: a lesson needs a title, a length'],
   ['3 min', 'three min', 'line 2: expected "# TITLE", "N min"'],
   ['https://example', 'http://example', 'line 3: expected'],
-  ['until somebody leads: leader', 'until leader', 'line 11: expected WORDS: CONDITION'],
-  ['until somebody leads: leader', 'until x: leeder', 'line 11: there is no condition "leeder"'],
-  ['until somebody leads: leader', 'until x: term', 'line 11: expected a number such as 3 or 3+, found ""'],
-  ['until somebody leads: leader', 'until x: at 3', 'line 11: expected a time such as 600ms, found "3"'],
+  ['until somebody leads: leader', 'until leader', 'line 13: expected WORDS: CONDITION'],
+  ['until somebody leads: leader', 'until x: leeder', 'line 13: there is no condition "leeder"'],
+  ['until somebody leads: leader', 'until x: term', 'line 13: expected a number such as 3 or 3+, found ""'],
+  ['until somebody leads: leader', 'until x: at 3', 'line 13: expected a time such as 600ms, found "3"'],
   [
     'until somebody leads: leader',
     'until a: leader\nuntil b: leader',
-    'line 12: a step can have only one "until" or "task"',
+    'line 14: a step can have only one "until" or "task"',
   ],
-  ['task it is down: down on S1', '', 'line 13: a task needs at least one "button" or "replay"'],
-  ['button Crash LEADER: ', 'button ', 'line 15: expected LABEL: COMMAND'],
-  ['when leader', 'when leeder', 'line 15: there is no condition "leeder"'],
-  ['replay 20ms ', 'replay ', 'line 16: expected "button LABEL: COMMAND" or "replay 500ms LABEL: COMMAND"'],
-  ['Done.', '\nuntil x: leader', 'line 18: the last step cannot have "until" or "task"'],
+  ['task it is down: down on S1', '', 'line 15: a task needs at least one "button" or "replay"'],
+  ['button Crash LEADER: ', 'button ', 'line 17: expected LABEL: COMMAND'],
+  ['when leader', 'when leeder', 'line 17: there is no condition "leeder"'],
+  ['replay 20ms ', 'replay ', 'line 18: expected "button LABEL: COMMAND" or "replay 500ms LABEL: COMMAND"'],
+  ['cluster logs', 'logs reads', 'line 9: expected "cluster", one of'],
+  ['2..3', '2-3', 'line 10: expected servers or entries'],
+  ['Another one.', 'x'.repeat(131), 'line 11: a paragraph can have 130 characters, this one has 131'],
+  ['Done.', '', 'line 21: a step needs a paragraph'],
+  ['Done.', '\nuntil x: leader', 'line 21: the last step cannot have "until" or "task"'],
 ])('the error for a text with %j replaced by %j names the problem', (right, put, says) => {
   expect(() => parseLesson(LESSON.replace(right, put))).toThrow(says);
 });
@@ -130,7 +148,6 @@ describe('conditions', () => {
       'entries 2',
       'synced 2',
       'state x=1 on S2 S3',
-      'no-state y',
       'log 1 1',
       'entry x=1',
       'voted-for S1',
@@ -145,8 +162,6 @@ describe('conditions', () => {
       'seen RequestVote on S1',
       'seen VoteGranted on S3',
       'seen Request on C1',
-      'no-violation',
-      'linearizable',
       'no-leader and split',
       'snapshot 0',
     ])
@@ -163,14 +178,12 @@ describe('conditions', () => {
       'term 2+',
       'committed 3+',
       'state x=2',
-      'some no-state x',
       'log 1',
       'log empty',
       'entry x=2',
       'C1 unknown',
       'C2 ok',
       'C1 read 1',
-      'C1 read-nothing',
       'whole',
       'setting check-quorum on',
       'at 411ms',
@@ -180,8 +193,6 @@ describe('conditions', () => {
       'violation ElectionSafety',
       'not-linearizable',
       'leader and split',
-      'ended',
-      'some paused',
       'some blocked',
       'voters S1 S2',
       'C9 ok',
@@ -191,18 +202,18 @@ describe('conditions', () => {
 
   test('on all running servers do not hold if no server runs', () => {
     const dark = at('raft 1\nservers 3\n@0ms timeout S1\n@200ms crash S1 S2 S3', 210);
-    for (const not of ['up', 'role follower', 'term 1', 'no-state x', 'snapshot 0', 'state x=1 on S9'])
+    for (const not of ['up', 'role follower', 'term 1', 'snapshot 0', 'state x=1 on S9'])
       expect(dark(not), not).toBe(false);
     for (const so of ['down', 'term 1 on S1 S2 S3', 'no-leader', 'crashed 3'])
       expect(dark(so), so).toBe(true);
   });
 
-  test('cover partitions, pauses, clients and the end of a run', () => {
+  test('cover partitions, pauses and clients', () => {
     const two = at(
       'raft 1\nservers 3\nclients 1\n@0ms timeout S1\n@100ms C1 put x=1\n@200ms C1 get x\n@500ms partition S1 | S2 S3\n@600ms timeout S2\n@880ms pause S3\n@900ms end',
       900,
     );
-    for (const so of ['leaders 2', 'leader S2', 'ended', 'C1 read 1', 'seen Paused on S3'])
+    for (const so of ['leaders 2', 'leader S2', 'C1 read 1', 'seen Paused on S3'])
       expect(two(so), so).toBe(true);
     const stale = at(readFileSync('scenarios/stale-read.raft', 'utf8'), 860);
     expect(stale('not-linearizable and C2 read 1')).toBe(true);

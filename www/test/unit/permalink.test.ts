@@ -236,15 +236,20 @@ test('Back and Forward restore the branches and their names', async () => {
   expect(historyEntries).toHaveLength(2);
 });
 
-test('a lesson does not change the address', async () => {
+test('the address names the open lesson, and not its run', async () => {
   address.search = '?lesson=02-elections';
   const { dispatch, effects } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
-  dispatch({ type: 'lessonsToggled' });
+  dispatch({ type: 'lessonCommanded', command: { type: 'open', name: '02-elections' } });
+  await vi.dynamicImportSettled();
   await effects.follow();
   await settle();
   expect(historyEntries.at(-1)).toBe('');
-  dispatch({ type: 'lessonsToggled' });
+  dispatch({ type: 'lessonCommanded', command: { type: 'open', name: '03-split-votes' } });
+  await vi.dynamicImportSettled();
+  await settle();
+  expect(historyEntries.at(-1)).toBe('/?lesson=03-split-votes');
+  dispatch({ type: 'lessonCommanded', command: { type: 'leave' } });
   dispatch({ type: 'steppedForward' });
   await settle();
   expect(historyEntries.at(-1)).toMatch(/^\/#raft\+1/);

@@ -19,10 +19,12 @@ test('selecting a server inspects it, and selecting it again clears the selectio
   expect(deselected.tab).toBe('events');
 });
 
-test('the editor and the lessons open in the workbench', () => {
-  const stage = after(INITIAL_STATE, { type: 'viewChosen', view: 'stage' });
-  for (const action of [{ type: 'editorToggled' }, { type: 'lessonsToggled' }] as const)
-    expect(after(stage, action).soloView).toBeNull();
+test('the editor opens in the workbench, and a lesson on the stage', () => {
+  const open = { type: 'lessonCommanded', command: { type: 'open', name: '01-consensus' } } as const;
+  const stage = after(INITIAL_STATE, open);
+  expect(stage.soloView).toBe('stage');
+  expect(after({ ...INITIAL_STATE, isEmbedded: true, soloView: 'logs' }, open).soloView).toBe('logs');
+  expect(after(stage, { type: 'editorToggled' }).soloView).toBeNull();
   expect(after(stage, { type: 'overlayToggled', overlay: 'share' }).soloView).toBe('stage');
 });
 

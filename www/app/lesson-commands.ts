@@ -7,13 +7,14 @@ import type { ConditionContext } from '../lessons/conditions.ts';
 import type { TaskButton } from '../lessons/lesson.ts';
 import type { OfferedCommand } from '../lessons/progress.ts';
 
-/** The commands that a task offers at this moment, in order. */
+/** The commands that a task offers at this moment, in order. Before the moment at which its step began, there is no context, and only replays are possible. */
 export const offeredCommands = (
   buttons: readonly TaskButton[],
-  context: ConditionContext,
+  context: ConditionContext | null,
 ): readonly OfferedCommand[] =>
-  buttons.flatMap(({ label, command, when, replayFromUs }) => {
-    if (when !== null && !when(context)) return [];
+  buttons.flatMap(({ label, command, when, replayFromUs }): OfferedCommand[] => {
+    if (replayFromUs !== null) return [{ label, line: command, replayFromUs }];
+    if (context === null || (when !== null && !when(context))) return [];
     const [words, line] = [label, command].map((text) => withNames(text, context.frame));
     return words && line ? [{ label: words, line, replayFromUs }] : [];
   });

@@ -1,0 +1,98 @@
+// The buttons of a lesson. One large button always leads on. It stays the same element in the same place, so it keeps the focus.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { Directive, directive, type ElementPart } from 'lit-html/directive.js';
+import { LESSONS } from '../../lessons/lesson.ts';
+import { isTimeHeld } from '../../state/lesson.ts';
+import { playButton, progressDots } from '../stage/parts.ts';
+import type { LessonView } from './view.ts';
+
+export function stageControls(view: LessonView): TemplateResult {
+  const { lesson, step, screen, phase, state, act } = view;
+  const dots = {
+    steps: lesson.steps.map(({ title }) => ({ text: title })),
+    at: lesson.steps.indexOf(step),
+    filled: (step.screens.indexOf(screen) + 1) / step.screens.length,
+  };
+  const help = helpButton(view);
+  const canPlay = !isTimeHeld(state) && phase !== 'end';
+  return html`<div class="stage-controls" role="group" aria-label="Lesson">
+    ${backButton(view)}${largeButton(view)}
+    <div class="lesson-further">
+      <div class="lesson-side">${help === nothing && canPlay ? playButton(view) : help}</div>
+      ${progressDots(dots, (_, index) => act({ type: 'goTo', step: index }))}
+    </div>
+  </div>`;
+}
+
+/** *Back*, or *Undo* in the reader's own run. */
+export function backButton({ phase, progress, state, dispatch, act }: LessonView): TemplateResult {
+  const undoes = phase === 'own' && progress.isChanged;
+  const isFirst = phase === 'text' && progress.step === 0 && progress.screen === 0;
+  const key = state.soloView === 'stage' ? '←' : 'Shift G';
+  const press = () => (undoes ? dispatch({ type: 'undoRequested' }) : act({ type: 'back' }));
+  return html`<button type="button" class="button lesson-back" title=${undoes ? 'Undo the last change (Z)' : `Back (${key})`} aria-disabled=${isFirst}
+    @click=${press}>${undoes ? 'Undo' : '◂ Back'}</button>`;
+}
+
+/** Does a task for the reader. A task with a single button needs no help. */
+export function helpButton({ phase, step, state, act }: LessonView): TemplateResult | typeof nothing {
+  if (phase !== 'task' || state.playing || step.goal?.buttons.length === 1) return nothing;
+  const press = () => {
+    act({ type: 'focus' });
+    act({ type: 'help' });
+  };
+  return html`<button type="button" class="button quiet lesson-help" @click=${press}>Do it for me</button>`;
+}
+
+export function largeButton(view: LessonView): TemplateResult {
+  const { state, progress, phase } = view;
+  const [label, press] = wayOn(view);
+  const isOnStage = state.soloView === 'stage';
+  const key = phase === 'task' || phase === 'end' ? 'Enter' : isOnStage ? '→' : 'G';
+  // Neither a double click nor a held key skips a text.
+  return html`<button type="button" class="button primary" title="Key: ${key}" data-keys="enter"
+    ${takeFocus(progress.focusRequests, isOnStage && !state.isEmbedded && state.overlay === null && state.selection === null && state.site === null)}
+    @keydown=${(event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault()}
+    @click=${(event: MouseEvent) => event.detail !== 2 && press()}>${label}</button>`;
+}
+
+function wayOn({
+  phase,
+  progress,
+  number,
+  state,
+  viewModel,
+  dispatch,
+  act,
+}: LessonView): [label: string, press: () => void] {
+  const next = () => act({ type: 'next' });
+  const [offered, following] = [progress.offered[0], LESSONS[number]];
+  if (phase === 'own') return ['Back to the lesson', next];
+  if (phase === 'end' && following)
+    return ['Next lesson ▸', () => act({ type: 'open', name: following.name })];
+  if (phase === 'end') return ['All lessons', () => dispatch({ type: 'lessonsToggled' })];
+  if (phase === 'task' && viewModel.frame.ended) return ['Try again', () => act({ type: 'again' })];
+  if (phase === 'task' && offered) return [`${offered.label} ▸`, () => act({ type: 'press', offered })];
+  if (state.playing) return ['Skip ahead ▸', next];
+  return [phase === 'task' ? 'Let time run ▸' : 'Continue ▸', next];
+}
+
+/** Focuses an element when the number of requests has grown. With `isDefault`, also when nothing else has the focus. */
+class TakeFocus extends Directive {
+  #requests = 0;
+
+  render(_requests: number, _isDefault: boolean): void {}
+
+  override update({ element }: ElementPart, [requests, isDefault]: [number, boolean]): void {
+    const isRequested = requests !== this.#requests;
+    this.#requests = requests;
+    // A new element is not in the document yet.
+    queueMicrotask(() => {
+      if (isRequested || (isDefault && document.activeElement === document.body))
+        (element as HTMLElement).focus({ preventScroll: true });
+    });
+  }
+}
+
+const takeFocus = directive(TakeFocus);

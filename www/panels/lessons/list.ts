@@ -1,0 +1,33 @@
+// The dialog with all lessons.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { LESSONS, type LessonSummary } from '../../lessons/lesson.ts';
+import type { LessonCommand } from '../../lessons/progress.ts';
+import { breakLink } from '../break-link.ts';
+import type { PageProps } from '../card.ts';
+import { icons } from '../icons.ts';
+import { ownLink } from '../own-link.ts';
+
+export function lessonList({ viewModel, state, dispatch }: PageProps): TemplateResult {
+  const { completed = [], error = null } = state.lessonProgress ?? {};
+  const act = (command: LessonCommand) => dispatch({ type: 'lessonCommanded', command });
+  // Each lesson is a link, so that readers can copy its address.
+  const item = ({ name, title, minutes }: LessonSummary, i: number) => {
+    const open = (event: MouseEvent) => {
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      act({ type: 'open', name });
+      act({ type: 'focus' });
+    };
+    return html`<li><a href="?lesson=${name}" aria-current=${name === state.lesson} @click=${open}>
+      <span class="soft" aria-hidden="true">${i + 1}</span><span>${title}</span>
+      ${completed.includes(name) ? html`<span role="img" aria-label="done">${icons.good}</span>` : html`<span class="soft">${minutes} min</span>`}</a></li>`;
+  };
+  return html`<div class="lesson-list">
+    ${error === null ? nothing : html`<p role="alert">${error}</p>`}
+    ${state.lesson === null ? nothing : html`<button type="button" class="button" @click=${() => act({ type: 'leave' })}>Leave the lesson</button>`}
+    <ol>${LESSONS.map(item)}</ol>
+    <p>${breakLink(state, viewModel, 'Break Raft: switch a rule off and see the shortest disaster')}</p>
+    <p>${ownLink(state, 'Write your own Raft, and see what breaks it')}</p>
+  </div>`;
+}

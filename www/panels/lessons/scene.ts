@@ -1,0 +1,60 @@
+// The pictures of a lesson's screen: the cluster, another picture, or both side by side.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { clamp } from '../../diagrams/geometry.ts';
+import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
+import type { Size, Ui } from '../../diagrams/types.ts';
+import { diagramArea } from '../card.ts';
+import { loading, part } from '../on-demand.ts';
+import { stagePicture } from '../stage/picture.ts';
+import type { LessonView } from './view.ts';
+
+/** The size for which the diagrams are made. In a larger area everything in them is drawn larger. */
+const DESIGN_SIZE: Size = { width: 390, height: 275 };
+const LARGEST_ZOOM = 2.4;
+
+export function scene(view: LessonView): TemplateResult {
+  const { screen, state, phase } = view;
+  const other = otherPicture(view);
+  // Menus open in the cluster, and the reader's commands take effect there.
+  const hasCluster =
+    screen.pictures.includes('cluster') || phase === 'own' || state.selection !== null || state.site !== null;
+  return html`<div class="lesson-scene ${state.page.height > state.page.width ? 'upright' : ''}">
+    ${hasCluster ? html`<div class="lesson-cluster">${stagePicture(view, { hasLogEnds: false })}</div>` : nothing}
+    ${other === null ? nothing : html`<div class="lesson-picture">${other}</div>`}
+  </div>`;
+}
+
+function otherPicture({
+  screen,
+  phase,
+  progress,
+  viewModel,
+  state,
+  dispatch,
+}: LessonView): TemplateResult | null {
+  const { frame, ui, spaceTime } = viewModel;
+  const { pictures } = screen;
+  if (pictures.includes('reads'))
+    return html`<div class="reads-card fill">${part('reads')?.reads(viewModel, state, dispatch) ?? loading}</div>`;
+  if (pictures.includes('space-time'))
+    return html`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${diagramArea('space-time', ui, () => spaceTimeDiagram(spaceTime, zoomed('space-time', ui), dispatch))}</div></div>`;
+  if (!pictures.includes('logs') && !pictures.includes('terms')) return null;
+  const look = {
+    hasOnlyTerms: pictures.includes('terms'),
+    hasIndexes: pictures.includes('indexes'),
+    mark: phase === 'text' || (phase === 'task' && !progress.isChanged) ? screen.mark : null,
+  };
+  return diagramArea('logs', ui, () => stageLogs(frame, zoomed('logs', ui), look, dispatch));
+}
+
+/** Gives a diagram a smaller size than its area has. The style sheet stretches it. */
+function zoomed(name: keyof Ui['size'], ui: Ui): Ui {
+  const { width, height } = ui.size[name];
+  const zoom = clamp(Math.min(width / DESIGN_SIZE.width, height / DESIGN_SIZE.height), 1, LARGEST_ZOOM);
+  return {
+    ...ui,
+    size: { ...ui.size, [name]: { width: Math.round(width / zoom), height: Math.round(height / zoom) } },
+  };
+}

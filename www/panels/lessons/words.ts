@@ -1,0 +1,104 @@
+// What a lesson says at present: a heading, one large text, and perhaps a smaller line.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { summary } from '../../explain/summary.ts';
+import { LESSONS } from '../../lessons/lesson.ts';
+import { labelOf } from '../../scenario/rules.ts';
+import { breakLink } from '../break-link.ts';
+import { ownLink } from '../own-link.ts';
+import type { LessonView } from './view.ts';
+
+interface Words {
+  readonly heading: string;
+  readonly text: string;
+  readonly aside?: string | null;
+  /** Whether the text tells of a violation. */
+  readonly isBad?: boolean;
+}
+
+/** What the reader did by a command, for the commands that the stage offers. */
+const DEEDS: readonly (readonly [command: RegExp, deed: string])[] = [
+  [/^(crash|restart) (S\d+)$/, 'You $1ed $2.'],
+  [/^timeout (S\d+)$/, 'You let $1 time out.'],
+  [/^partition .*$/, 'You split the network.'],
+  [/^heal$/, 'You healed the network.'],
+  [/^cut (\w+)->(\w+)$/, 'You cut the link from $1 to $2.'],
+  [/^(C\d) put .*$/, 'You let $1 write.'],
+  [/^(C\d) get .*$/, 'You let $1 read.'],
+];
+
+export function words(view: LessonView): TemplateResult {
+  const { heading, text, aside, isBad } = wordsOf(view);
+  // The smaller line can change many times a second, which is too often to be read aloud.
+  return html`<div class="lesson-words">
+    <div role="status"><h2>${heading}</h2> <p class=${isBad ? 'bad' : ''}>${formatInline(text)}</p></div>
+    ${aside ? html`<p class="aside">${formatInline(aside)}</p>` : nothing}
+    ${view.phase === 'end' ? links(view) : nothing}
+  </div>`;
+}
+
+function wordsOf(view: LessonView): Words {
+  const { phase, step, screen, progress, number, state, viewModel } = view;
+  const { frame, violation } = viewModel;
+  const goal = step.goal?.text ?? '';
+  switch (phase) {
+    case 'text':
+      return { heading: step.title, text: screen.text };
+    case 'running': {
+      const isNew = frame.said !== progress.captionAtStart && frame.saidHolds !== false;
+      const heading = state.playing || progress.isSearching ? 'Watch' : 'Paused';
+      return { heading, text: `Time runs until ${goal}.`, aside: isNew ? frame.said : null };
+    }
+    case 'task': {
+      const standing = progress.isChanged ? `It is done when ${goal}.` : null;
+      return { heading: step.title, text: screen.text, aside: frame.ended ? 'The run has ended.' : standing };
+    }
+    case 'done': {
+      const text = `${goal.charAt(0).toUpperCase()}${goal.slice(1)}.`;
+      if (violation === null) return { heading: '✓ Done', text };
+      return {
+        heading: '✓ You broke it',
+        text,
+        isBad: true,
+        aside: `${violation.names[0]}: ${violation.text}`,
+      };
+    }
+    case 'own': {
+      const text = `${deed(view)} The lesson waits for you at step ${progress.step + 1}.`;
+      return { heading: 'Your own run', text, aside: violation?.text ?? summary(frame) };
+    }
+    case 'end': {
+      const next = LESSONS[number];
+      return {
+        heading: `✓ Lesson ${number} is complete`,
+        text: next ? `Next: **${next.title}**` : 'This was the last lesson.',
+      };
+    }
+  }
+}
+
+/** Why the page does not show what the lesson's text describes. */
+function deed({ progress, viewModel }: LessonView): string {
+  if (!progress.isOriginalRun) return 'You opened another scenario.';
+  if (!progress.isChanged) return 'You moved to another moment.';
+  const command = viewModel.undoable ?? '';
+  const known = DEEDS.find(([pattern]) => pattern.test(command));
+  return known ? command.replace(...known) : 'You changed the run.';
+}
+
+/** Where a reader can go on after a lesson. */
+function links({ lesson, number, state, viewModel }: LessonView): TemplateResult {
+  return html`<p class="aside links">
+    ${lesson.reading.map(([label, address]) => html`<a class="link" href=${address} target="_blank" rel="noopener">Read ${label}</a>`)}
+    ${lesson.rulesOff.map((rule) => breakLink(state, viewModel, `Break “${labelOf(rule)}”`, { rule }))}
+    ${number === LESSONS.length ? ownLink(state, 'Write your own Raft, and see what breaks it') : nothing}
+  </p>`;
+}
+
+/** Renders `**strong**`, `*emphasized*` and `` `code` `` parts of a text. */
+const formatInline = (text: string): (string | TemplateResult)[] =>
+  text.split(/(\*\*.+?\*\*|\*.+?\*|`.+?`)/).map((part) => {
+    if (part.startsWith('**')) return html`<b>${part.slice(2, -2)}</b>`;
+    if (part.startsWith('*')) return html`<em>${part.slice(1, -1)}</em>`;
+    return part.startsWith('`') ? html`<span class="mono">${part.slice(1, -1)}</span>` : part;
+  });

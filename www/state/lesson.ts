@@ -1,0 +1,58 @@
+// What the open lesson shows at the playhead, and how fast it plays.
+
+import type { Pace } from './pace.ts';
+import type { State } from './state.ts';
+
+/**
+ * - `text`: time stands still, and the reader reads.
+ * - `running`: the run is on its way to the next step.
+ * - `task`: the reader has to make something happen. `done`: it has just happened.
+ * - `own`: the page shows another run or another moment than the text describes.
+ * - `end`: the reader has read the last text.
+ */
+export type LessonPhase = 'text' | 'running' | 'task' | 'done' | 'own' | 'end';
+
+/** The last part of the way to a step shows what the step is about. There a message of 10 ms takes half a second. */
+const LAST_PART_US = 40_000;
+const SLOW = 1 / 50;
+/** The longest time for the way before that, in seconds. */
+const APPROACH_S = 4;
+/** The speed where nobody knows when the step will end. */
+const STEADY = 1 / 10;
+
+export const isLessonOnStage = ({ lesson, soloView }: State): boolean =>
+  lesson !== null && soloView === 'stage';
+
+/** `null` unless a lesson is open and has loaded. */
+export function lessonPhase({ lesson, lessonProgress: progress, atUs, playing }: State): LessonPhase | null {
+  const step = progress?.lesson?.steps[progress.step];
+  if (lesson === null || !progress || !step) return null;
+  const { screen, isChanged } = progress;
+  if (!progress.isOriginalRun) return 'own';
+  if (screen === step.screens.length) return 'end';
+  const isAsTold = !playing && !isChanged && Math.abs(atUs - progress.atUs) <= 1;
+  if (isAsTold && progress.isJustDone) return 'done';
+  if (step.goal?.isTask && (!isAsTold || screen === step.screens.length - 1)) return 'task';
+  if (isAsTold) return 'text';
+  return step.goal !== null && !isChanged && atUs >= progress.atUs ? 'running' : 'own';
+}
+
+/** Whether the reader has a text to read before time goes on. */
+export function isTimeHeld(state: State): boolean {
+  const { lesson, step = 0, screen = 0 } = state.lessonProgress ?? {};
+  const { goal, screens = [] } = lesson?.steps[step] ?? {};
+  const phase = lessonPhase(state);
+  return phase === 'done' || (phase === 'text' && (!goal || screen < screens.length - 1));
+}
+
+/** The pace of a lesson on the stage, if it is known when its step ends. */
+export function lessonPace(state: State): Pace | undefined {
+  const { atUs = 0, endUs = null } = state.lessonProgress ?? {};
+  if (!isLessonOnStage(state) || endUs === null || lessonPhase(state) === 'own') return undefined;
+  const slowFromUs = Math.max(atUs, endUs - LAST_PART_US);
+  return [
+    { fromUs: 0, speed: Math.max(SLOW, (slowFromUs - atUs) / 1e6 / APPROACH_S), isRepetition: false },
+    { fromUs: slowFromUs, speed: SLOW, isRepetition: false },
+    { fromUs: endUs, speed: STEADY, isRepetition: false },
+  ];
+}
