@@ -2,13 +2,13 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { requireBrowser } from './lib/browser.mjs';
 import { serve } from './lib/server.mjs';
-import { run, runAndRead, Stop, say } from './lib/shell.mjs';
+import { run, Stop, say } from './lib/shell.mjs';
 
 const NEXT_PORT = '4173';
 const VITE_PORT = '4174';
@@ -27,8 +27,8 @@ function start(name, program, ...args) {
 /** Installs the package as npm makes it from a folder. */
 async function installPackage(from) {
   const packages = mkdtempSync(inFolder('package-'));
-  const { output } = await runAndRead('npm', ['pack', '--silent', from, '--pack-destination', packages]);
-  const packed = join(packages, output.trim().split('\n').at(-1));
+  await run('npm', ['pack', '--silent', from, '--pack-destination', packages]);
+  const packed = join(packages, readdirSync(packages)[0]);
   if (!(await run('npm', ['install', '--no-save', ...QUIET, packed])))
     throw new Stop('The package could not be installed.');
 }
