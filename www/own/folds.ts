@@ -44,6 +44,10 @@ export function foldsOf(program: string, starter: string, solution: string): rea
     else if (isLater) folds.push({ from, to });
     isOpen = isLater;
   }
+  // The starter ends with a note about still later functions.
+  const last = folds.at(-1);
+  if (isOpen && last && starter.endsWith(program.slice(last.to)))
+    folds[folds.length - 1] = { from: last.from, to: program.trimEnd().length };
   return folds;
 }
 

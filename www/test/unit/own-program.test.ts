@@ -55,6 +55,13 @@ describe('the program', () => {
     expect(hidden(PROGRAM, 'RequestVote', 'Heartbeat', 'Command')).toEqual(['11 lines']);
   });
 
+  test('hides the note at the end of the starter, but not one of the reader', () => {
+    const noted = `${PROGRAM}\n// A note.\n`;
+    const visibleEnd = (starter: string) => noted.slice(foldsOf(noted, starter, '').at(-1)?.to).trim();
+    expect(visibleEnd(noted)).toBe('');
+    expect(visibleEnd(PROGRAM)).toBe('// A note.');
+  });
+
   test('never hides what the reader has written', () => {
     const changed = PROGRAM.replace('Heartbeat(me) {\n', 'Heartbeat(me) {\n  save();\n');
     expect(hidden(changed, 'RequestVote')).toEqual(['11 lines', '1 function for a later stage']);
