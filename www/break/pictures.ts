@@ -10,7 +10,6 @@ const PICTURE: Size = { width: 236, height: 168 };
 const WITH_LOGS: Size = { width: 316, height: 179 };
 /** With more pictures than this, each is too small to show logs. */
 const MOST_WITH_LOGS = 6;
-const NO_SIZE: Size = { width: 0, height: 0 };
 
 /** The storyboard. Its pictures show the ends of the logs if a client has written anything and there is room. */
 export function pictures(panels: readonly Panel[]): TemplateResult {
@@ -33,13 +32,15 @@ function picture(panel: Panel, at: number, hasLogs: boolean): TemplateResult {
 }
 
 /** The cluster at one step, to look at only. */
-export function stillCluster(
-  { frame, highlight }: Pick<Panel, 'frame' | 'highlight'>,
-  size: Size,
-  hasLogs: boolean,
-): TemplateResult {
-  const ui: Ui = {
-    size: { cluster: size, logs: NO_SIZE, 'space-time': NO_SIZE, timeline: NO_SIZE },
+export const stillCluster = (still: Still, size: Size, hasLogs: boolean): TemplateResult =>
+  clusterDiagram(still.frame, { ...stillUi(still, size), isOnStage: hasLogs }, () => {});
+
+type Still = Pick<Panel, 'frame' | 'highlight'>;
+
+/** What a diagram of this size needs to draw one step. */
+export function stillUi({ frame, highlight }: Still, size: Size): Ui {
+  return {
+    size: { cluster: size, logs: size, 'space-time': size, timeline: size },
     selection: null,
     atUs: frame.atUs,
     flights: null,
@@ -51,7 +52,6 @@ export function stillCluster(
     logCount: 1,
     logFollows: true,
     highlight,
-    isOnStage: hasLogs,
+    isOnStage: false,
   };
-  return clusterDiagram(frame, ui, () => {});
 }
