@@ -83,7 +83,7 @@ const single: UserConfig = {
 };
 
 /**
- * The script with which `raft` draws pictures. It is in the repository, so that the command line can be built without Node:
+ * The script with which `raft` draws pictures and traces. It is in the repository, so that the command line can be built without Node:
  * scripts/test/picture-script.test.mjs keeps it up to date. Names and lines stay as they are, which keeps its changes small.
  */
 const pictures: UserConfig = {
@@ -94,7 +94,7 @@ const pictures: UserConfig = {
     ...target,
     minify: false,
     rolldownOptions: {
-      input: 'www/export/headless/main.ts',
+      input: 'www/command-line.ts',
       preserveEntrySignatures: 'strict',
       output: {
         codeSplitting: false,

@@ -3,15 +3,24 @@
 import { RaftPlayground } from './app/element.ts';
 import { helpers } from './app/helpers.ts';
 import { reloadAfterFailedImport } from './app/new-release.ts';
+import { isTrace } from './run/recognize.ts';
 
 helpers.diagnose = async (text, atUs) => (await import('./engine/diagnosis.ts')).diagnose(text, atUs);
 
 const query = new URLSearchParams(location.search);
 const own = document.querySelector('body > raft-playground');
 
+helpers.openTrace = async (given) => {
+  if (own === null || query.has('embed') || !(await isTrace(given))) return false;
+  const page = await import('./run/run-page.ts').catch(() => null); // offline
+  page?.showRun(own, given);
+  return page !== null;
+};
+
 // `?scenario=leader-crash` opens a scenario, `?lesson=02-elections` a lesson, and `?edit` the editor. `?embed` is for iframes.
 // `?break=one-vote` opens another page: the shortest run that does harm without this rule. With `&challenge`, the reader looks for it.
 // `?experiments` opens a third one: charts of many runs. `?own` opens a fourth: the reader writes a Raft.
+// `?run` opens a fifth: the trace of another Raft.
 for (const name of ['scenario', 'lesson', 'edit'])
   if (query.has(name)) own?.setAttribute(name, query.get(name) ?? '');
 if (query.has('embed')) void import('./embed/frame.ts').then(({ embed }) => embed(own, query));
@@ -23,6 +32,7 @@ else if (query.has('experiments') && own)
   );
 else if (query.has('own') && own)
   void import('./own/own-page.ts').then(({ showOwnRaft }) => showOwnRaft(own));
+else if (query.has('run') && own) void import('./run/run-page.ts').then(({ showRun }) => showRun(own));
 else customElements.define('raft-playground', RaftPlayground);
 
 // An iframe on another website gets no service worker.

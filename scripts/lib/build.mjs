@@ -44,8 +44,8 @@ export async function installNpmPackages() {
   });
 }
 
-/** The WebAssembly modules: the engine of the page, and what the page runs in workers. */
-const MODULES = ['raft-wasm', 'raft-worker-wasm'];
+/** The WebAssembly modules: the engine of the page, what the page runs in workers, and the reader of traces. */
+const MODULES = ['raft-wasm', 'raft-worker-wasm', 'raft-import-wasm'];
 
 /** Compiles the WebAssembly modules and writes them with their JavaScript bindings to `www/pkg/`. The element needs only the engine. */
 export async function buildEngine(names = MODULES) {

@@ -27,6 +27,7 @@ import { isCatchingUp, type ViewModel, ViewModelBuilder } from '../state/view-mo
 import { sheets } from '../style/sheets.ts';
 import { Announcer } from './announcer.ts';
 import { Effects } from './effects.ts';
+import { helpers } from './helpers.ts';
 import { hasReadHints, prefersWorkbench, rememberWorkbench } from './memory.ts';
 import { microseconds, ownText } from './own-text.ts';
 import { Player } from './playback.ts';
@@ -386,7 +387,7 @@ export class RaftPlayground extends HTMLElement {
     else if (belongsToFocus(event as KeyboardEvent)) return;
     const data = dataTransfer ?? clipboardData;
     const given = data?.files[0] ?? data?.getData('text'); // empty while it is still dragged
-    if (!given) return;
+    if (!given || (await helpers.openTrace?.(given))) return;
     await this.#loading;
     this.#follow();
     void openPasted(given, this.#dispatch);

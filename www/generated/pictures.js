@@ -155,16 +155,16 @@ var pictures = (function(exports) {
 	// www/engine/settings.ts
 	/** The default of a setting. Rules are on by default. */
 	var defaultOf = (name) => DEFAULTS[name] ?? "on";
-	var nameOf = (target) => target.split(" ", 1)[0] ?? "";
+	var nameOf$1 = (target) => target.split(" ", 1)[0] ?? "";
 	var indexes = /* @__PURE__ */ new WeakMap();
 	/** What was given for a target such as `latency`, `latency S1->S2` or `rule one-vote`, or else for all links or servers. */
 	function givenFor(settings, target) {
 		const index = indexes.get(settings) ?? new Map(settings.map((one) => [one.target, one]));
 		indexes.set(settings, index);
-		return index.get(target) ?? index.get(nameOf(target));
+		return index.get(target) ?? index.get(nameOf$1(target));
 	}
 	/** The value of a target. For a disk or link that is sometimes slower, the usual one. */
-	var settingValue = (settings, target) => givenFor(settings, target)?.value.split(" sometimes ")[0] ?? defaultOf(nameOf(target));
+	var settingValue = (settings, target) => givenFor(settings, target)?.value.split(" sometimes ")[0] ?? defaultOf(nameOf$1(target));
 	// www/explain/format.ts
 	var THIN = " ";
 	/** The name of a server: `S3`. */
@@ -184,6 +184,13 @@ var pictures = (function(exports) {
 	}
 	/** Parts per million as a percentage for the reader: `2.5 %`. */
 	var percent = (ppm) => `${withoutZeros(ppm / 1e4, 2)} %`;
+	/** A range of log entries: `entry 4`, `entries 4–6`. */
+	var entries = (from, through) => from === through ? `entry ${from}` : `entries ${from}–${through}`;
+	/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`. */
+	function list(names) {
+		if (names.length < 2) return names.join("");
+		return `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}`;
+	}
 	function withoutZeros(n, digits = 1) {
 		return inGroups(String(Number(n.toFixed(digits))));
 	}
@@ -603,6 +610,26 @@ var pictures = (function(exports) {
 			toUs: aroundUs + (toUs - aroundUs) * by
 		};
 	};
+	/**
+	* Keeps the playhead in sight. During playback it stays within the first four fifths of the window, so that the past
+	* remains visible. After a jump it is centred.
+	*/
+	function followPlayhead(window, atUs, playing) {
+		const span = window.toUs - window.fromUs;
+		const place = (atUs - window.fromUs) / span;
+		if (place >= 0 && place <= (playing ? .8 : 1)) return window;
+		const wasNear = playing && place > 0 && place < 1.2;
+		return clampWindow(atUs - span * (wasNear ? .8 : .5), atUs + span * (wasNear ? .2 : .5));
+	}
+	/** A window with an allowed length that does not begin before time 0. */
+	function clampWindow(fromUs, toUs) {
+		const span = clamp(Math.round(toUs - fromUs), WINDOW_LENGTH_US.least, WINDOW_LENGTH_US.most);
+		const from = Math.max(0, Math.round(fromUs));
+		return {
+			fromUs: from,
+			toUs: from + span
+		};
+	}
 	// www/diagrams/space-time/layout.ts
 	/** Round times within the scale, far enough apart for labels of `labelWidth` pixels. */
 	var ticks = (s, labelWidth) => {
@@ -658,7 +685,7 @@ var pictures = (function(exports) {
 	};
 	// www/explain/violation-highlight.ts
 	/** The servers, clients, entries, operations and events that are involved in a violation. */
-	var highlightOf = ({ names, entries, ops, stale, events }, lookup) => ({
+	var highlightOf$1 = ({ names, entries, ops, stale, events }, lookup) => ({
 		names: new Set(names),
 		entries: new Set(entries.map(({ server, index }) => `${server} ${index}`)),
 		ops: new Set(ops),
@@ -727,7 +754,7 @@ var pictures = (function(exports) {
 	* SPDX-License-Identifier: BSD-3-Clause
 	*/
 	var t$2 = globalThis;
-	var i$3 = (t) => t;
+	var i$4 = (t) => t;
 	var s$1 = t$2.trustedTypes;
 	var e$3 = s$1 ? s$1.createPolicy("lit-html", { createHTML: (t) => t }) : void 0;
 	var h$1 = "$lit$";
@@ -752,6 +779,7 @@ var pictures = (function(exports) {
 		strings: i,
 		values: s
 	});
+	var T = x(1);
 	var b = x(2);
 	var E = Symbol.for("lit-noChange");
 	var A = Symbol.for("lit-nothing");
@@ -913,8 +941,8 @@ var pictures = (function(exports) {
 		}
 		_$AR(t = this._$AA.nextSibling, s) {
 			for (this._$AP?.(!1, !0, s); t !== this._$AB;) {
-				const s = i$3(t).nextSibling;
-				i$3(t).remove(), t = s;
+				const s = i$4(t).nextSibling;
+				i$4(t).remove(), t = s;
 			}
 		}
 		setConnected(t) {
@@ -1004,6 +1032,15 @@ var pictures = (function(exports) {
 	};
 	var j$1 = t$2.litHtmlPolyfillSupport;
 	j$1?.(S, R), (t$2.litHtmlVersions ??= []).push("3.3.3");
+	var B = (t, i, s) => {
+		const e = s?.renderBefore ?? i;
+		let h = e._$litPart$;
+		if (void 0 === h) {
+			const t = s?.renderBefore ?? null;
+			e._$litPart$ = h = new R(i.insertBefore(c$2(), t), t, void 0, s ?? {});
+		}
+		return h._$AI(t), h;
+	};
 	// node_modules/lit-html/node/directive.js
 	/**
 	* @license
@@ -1022,7 +1059,7 @@ var pictures = (function(exports) {
 		_$litDirective$: t,
 		values: e
 	});
-	var i$2 = class {
+	var i$3 = class {
 		constructor(t) {}
 		get _$AU() {
 			return this._$AM._$AU;
@@ -1044,7 +1081,7 @@ var pictures = (function(exports) {
 	* SPDX-License-Identifier: BSD-3-Clause
 	*/
 	var e$1 = {};
-	var i$1 = e$2(class extends i$2 {
+	var i$2 = e$2(class extends i$3 {
 		constructor() {
 			super(...arguments), this.ot = e$1;
 		}
@@ -1057,7 +1094,7 @@ var pictures = (function(exports) {
 			} else if (this.ot === s) return E;
 			return this.ot = Array.isArray(s) ? Array.from(s) : s, this.render(s, e);
 		}
-	}), { I: t } = Z, i = (o) => o, s = () => document.createComment(""), v = (o, n, e) => {
+	}), { I: t } = Z, i$1 = (o) => o, s = () => document.createComment(""), v = (o, n, e) => {
 		/**
 		* @license
 		* Copyright 2020 Google LLC
@@ -1074,8 +1111,8 @@ var pictures = (function(exports) {
 			if (t !== d || c) {
 				let o = e._$AA;
 				for (; o !== t;) {
-					const t = i(o).nextSibling;
-					i(l).insertBefore(o, d), o = t;
+					const t = i$1(o).nextSibling;
+					i$1(l).insertBefore(o, d), o = t;
 				}
 			}
 		}
@@ -1094,7 +1131,7 @@ var pictures = (function(exports) {
 		for (let l = s; l <= t; l++) r.set(e[l], l);
 		return r;
 	};
-	var c = e$2(class extends i$2 {
+	var c = e$2(class extends i$3 {
 		constructor(e) {
 			if (super(e), e.type !== t$1.CHILD) throw Error("repeat() can only be used in text expressions");
 		}
@@ -2673,10 +2710,10 @@ var pictures = (function(exports) {
 	/** The space that one entry needs on each side of the cluster. */
 	var LOG_END_WIDTH = CELL.width + DISTANCE;
 	/** With this much room on both sides of the servers, two entries are shown. */
-	var WIDE = 620;
+	var WIDE$1 = 620;
 	/** The last commands in the log of a server. An entry has a dashed border until the server knows that it is committed. */
-	var logEnd = (s, at, { r, centre, lines }, { size, selection }, dispatch) => {
-		const count = size.cluster.width >= WIDE ? 2 : 1;
+	var logEnd$1 = (s, at, { r, centre, lines }, { size, selection }, dispatch) => {
+		const count = size.cluster.width >= WIDE$1 ? 2 : 1;
 		const cells = s.log.filter(({ kind }) => kind === "command").slice(-count);
 		const isLeft = at.x < centre.x - 1;
 		const width = cells.length * (CELL.width + CELL.gap) - CELL.gap;
@@ -3098,7 +3135,7 @@ var pictures = (function(exports) {
 			handleEvent: clickListener(listeners.endsDrag, layout, ui, dispatch),
 			capture: true
 		}} >
-    ${i$1(inputs, () => b`<rect class="ground" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
+    ${i$2(inputs, () => b`<rect class="ground" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
     ${ui.isRecorded ? A : links(frame, layout, ui.selection, dispatch)}
     ${partitionWalls(frame, layout, pathOf)}
     ${frame.servers.map((s, i) => server({
@@ -3109,11 +3146,11 @@ var pictures = (function(exports) {
 			ui,
 			dispatch
 		}))}
-    ${hasLogEnds(ui) ? frame.servers.map((s, i) => logEnd(s, layout.servers[i], layout, ui, dispatch)) : A}
+    ${hasLogEnds(ui) ? frame.servers.map((s, i) => logEnd$1(s, layout.servers[i], layout, ui, dispatch)) : A}
     ${frame.clients.map((c, i) => clientBox(c, layout.clients[i], frame, ui, dispatch))}
     ${c(frame.lost, (m) => m.id, (m) => mapIfPresent(pathOf(m), (path) => lostMessage(m, path, frame.atUs, ui, dispatch)))}`)}
     ${flights ? movingMessages(flights, layout, ui.atUs) : c(frame.messages, (m) => m.id, (m) => mapIfPresent(pathOf(m), (path) => message(m, path, frame.atUs, ui, dispatch)))}
-    ${i$1(inputs, () => b`${violationMarks(frame, layout, ui, (m) => mapIfPresent(pathOf(m), (path) => pointOnPath(path, progressOf(m, frame.atUs))))}
+    ${i$2(inputs, () => b`${violationMarks(frame, layout, ui, (m) => mapIfPresent(pathOf(m), (path) => pointOnPath(path, progressOf(m, frame.atUs))))}
     ${drawGesture(ui.gesture, frame, layout)}
     ${caption(frame, layout, ui)}
     ${healButton(frame, layout, size.cluster, dispatch)}`)}
@@ -3206,10 +3243,11 @@ var pictures = (function(exports) {
 			selected: ui.selection?.type === "entry" && ui.selection.server === s.id && ui.selection.index === index,
 			reachable,
 			inViolation: ui.highlight.entries.has(`${s.id} ${index}`),
-			isPlaying: ui.flights !== null
+			isPlaying: ui.flights !== null,
+			showsDisk: !ui.isRecorded
 		};
 		const { text, term } = cell;
-		return b`${i$1([[
+		return b`${i$2([[
 			index,
 			text,
 			term,
@@ -3219,7 +3257,7 @@ var pictures = (function(exports) {
 			s.id
 		].join()], () => drawEntry(cell, s, layout, look, dispatch))}`;
 	};
-	var drawEntry = (cell, s, layout, { committed, applied, disk, selected, reachable, inViolation, isPlaying }, dispatch) => {
+	var drawEntry = (cell, s, layout, { committed, applied, disk, selected, reachable, inViolation, isPlaying, showsDisk }, dispatch) => {
 		const [width, height] = [round(layout.column - 4), layout.cell];
 		const select = dispatching(dispatch, {
 			type: "entrySelected",
@@ -3231,7 +3269,7 @@ var pictures = (function(exports) {
 		const shownText = s.twoPhase ? recordText(cell.text) : isConfiguration ? votersText(cell.text, letters) : cell.text;
 		const text = isConfiguration ? `voters ${cell.text}` : cell.text;
 		const state = s.twoPhase ? "" : `, term ${cell.term}, ${committed ? "committed" : "not known to be committed"}${committed && !applied ? ", not applied yet" : ""}`;
-		const description = `${cell.index}: ${text}${state}, ${disk}`;
+		const description = `${cell.index}: ${text}${state}${showsDisk ? `, ${disk}` : ""}`;
 		return b`<g class=${classes("entry", isConfiguration && "config", s.twoPhase ? serverColour(s) : termClass(cell.term), committed ? "committed" : "open", selected && "selected")} role="button" tabindex=${reachable ? 0 : -1}
       aria-label=${`${s.id} entry ${description}${inViolation ? ", involved in the violation" : ""}`}
       @click=${select} @keydown=${select}>
@@ -3239,7 +3277,7 @@ var pictures = (function(exports) {
     ${committed && !isPlaying ? A : b`<rect class="hatched" width=${width} height=${height} rx=${isConfiguration ? Math.min(12, height / 2) : 4} />`}
     <text class="content" x=${round(width / 2 - (isConfiguration || s.twoPhase ? 0 : 2))} y=${height / 2 + (height > 24 ? 5.5 : 4.5)}>${shortened(shownText, letters)}</text>
     ${s.twoPhase || isConfiguration && shownText.length * 5.8 + 26 > width ? A : b`<text class="of-term" x=${width - (isConfiguration ? 7 : 3)} y=${height > 24 ? 10 : 9}>${cell.term}</text>`}
-    ${durabilityMark(disk, width, height + 3)}
+    ${showsDisk ? durabilityMark(disk, width, height + 3) : A}
     ${inViolation ? b`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM3 3l6 6M9 3l-6 6" />` : A}
     <rect class="focus" x="-1.5" y="-1.5" width=${width + 3} height=${height + 3} rx="5" />
     <title>${description}</title>
@@ -3641,7 +3679,8 @@ var pictures = (function(exports) {
 			progressItem("snapshot", "sends a snapshot")
 		];
 		const { width, height } = ui.size.logs;
-		const all = [...selectedLeader(frame, ui) ? [...progress, ...state] : [...state, ...progress], ...rare];
+		const usual = [...selectedLeader(frame, ui) ? [...progress, ...state] : [...state, ...progress], ...rare];
+		const all = ui.isRecorded ? state.filter(([, text]) => text.includes("commit")) : usual;
 		const written = Math.max(0, ...frame.servers.map(({ log }) => log.at(-1)?.term ?? 0));
 		const termColour = termClass(frame.protocol === "raft" && written || newestTerm(frame));
 		const draw = () => {
@@ -3654,7 +3693,7 @@ var pictures = (function(exports) {
 			});
 			return b`<g class="log-legend ${termColour}" aria-hidden="true">${items}</g>`;
 		};
-		return b`${i$1([
+		return b`${i$2([
 			all.map(([, text, isVisible = true]) => isVisible && text).join(),
 			width,
 			height,
@@ -3768,7 +3807,7 @@ var pictures = (function(exports) {
 	/** Formats a latency in ms. */
 	var formatLatency = (us) => us === null ? "–" : us >= 99950 ? String(Math.round(us / 1e3)) : (us / 1e3).toFixed(1);
 	// www/diagrams/space-time/arrows.ts
-	var LOST = 2;
+	var LOST$1 = 2;
 	var LOST_ON_ARRIVAL = 3;
 	var IN_FLIGHT = 0;
 	/** The largest number of arrows that a browser draws smoothly. */
@@ -3803,7 +3842,7 @@ var pictures = (function(exports) {
 		const perUs = pixelsPerUs(scale);
 		const x = (us) => scale.left + (us - scale.fromUs) * perUs;
 		const [y1, y2] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
-		if (a.fate === LOST) return [
+		if (a.fate === LOST$1) return [
 			x(a.sentUs),
 			y1,
 			x(a.endUs),
@@ -3845,7 +3884,7 @@ var pictures = (function(exports) {
 			};
 			looks.set(classNames, strokes);
 			strokes.lines += arrow.fate === 5 ? wave(ends) : line(ends);
-			if (isLost(arrow)) crosses += cross(ends[2], ends[3]);
+			if (isLost(arrow)) crosses += cross$1(ends[2], ends[3]);
 			else if (arrow.fate === 4) bars += bar(ends[2], ends[3]);
 			else if (arrow.fate !== IN_FLIGHT) strokes.heads += head(ends);
 		}
@@ -3855,7 +3894,7 @@ var pictures = (function(exports) {
     </g>
     ${hint === null ? A : b`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${hint}</text>`}`;
 	};
-	var isLost = ({ fate }) => fate === LOST || fate === LOST_ON_ARRIVAL;
+	var isLost = ({ fate }) => fate === LOST$1 || fate === LOST_ON_ARRIVAL;
 	var [ROUTINE_FLAG, REFUSED_FLAG, LOST_FLAG] = [
 		1,
 		2,
@@ -3889,7 +3928,7 @@ var pictures = (function(exports) {
 		];
 		return `m${round(-ux * 1.5)} ${round(-uy * 1.5)}l${round(-bx - uy * half)} ${round(-by + ux * half)}l${round(2 * uy * half)} ${round(-2 * ux * half)}z`;
 	});
-	var cross = (x, y) => {
+	var cross$1 = (x, y) => {
 		const [l, r, t, b] = [
 			round(x - 3.5),
 			round(x + 3.5),
@@ -3919,7 +3958,7 @@ var pictures = (function(exports) {
 	var isNarrow = ({ inViolation, from, to }) => to - from < MIN_BAR_WIDTH && !inViolation;
 	var barsOf = ({ lanes, frame }, layout, highlight) => {
 		const { scale, barHeight } = layout;
-		const rows = rowsOf(lanes.ops);
+		const rows = rowsOf$1(lanes.ops);
 		return lanes.ops.map((op, i) => {
 			const lane = frame.servers.length + frame.clients.findIndex((c) => c.id === op.client);
 			const from = Math.max(scale.left - OVERHANG, xOf(scale, op.invokedUs));
@@ -3937,7 +3976,7 @@ var pictures = (function(exports) {
 		}).filter(({ from, to }) => to >= scale.left && from <= scale.right);
 	};
 	/** Operations of a client that are under way at once share its lane: for each operation its row, and for each client the number of rows. */
-	var rowsOf = (ops) => {
+	var rowsOf$1 = (ops) => {
 		const ends = /* @__PURE__ */ new Map();
 		return {
 			of: ops.map(({ client, invokedUs, returnedUs }) => {
@@ -4145,7 +4184,7 @@ var pictures = (function(exports) {
 	var onKey = (event, context) => {
 		const { ui } = context;
 		const windowLength = ui.window.toUs - ui.window.fromUs;
-		const command = KEYS[event.key];
+		const command = KEYS$1[event.key];
 		if (!command) return;
 		command({
 			context,
@@ -4265,7 +4304,7 @@ var pictures = (function(exports) {
 			toUs: fromUs + zoomed * (scale.right - scale.left)
 		};
 	};
-	var KEYS = {
+	var KEYS$1 = {
 		ArrowLeft: ({ context, atUs, step }) => scrubTo(atUs - step, context),
 		ArrowRight: ({ context, atUs, step }) => scrubTo(atUs + step, context),
 		Home: ({ context }) => scrubTo(0, context),
@@ -4503,8 +4542,8 @@ var pictures = (function(exports) {
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
     ${unknownFuture(endUs, layout)}
-    <g class="inert">${i$1(inputs, () => b`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout)}${drawOutageLabels(data, layout)}`)}</g>
-    ${i$1([
+    <g class="inert">${i$2(inputs, () => b`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout)}${drawOutageLabels(data, layout)}`)}</g>
+    ${i$2([
 			...inputs,
 			ui.selection,
 			ui.highlight
@@ -4514,14 +4553,14 @@ var pictures = (function(exports) {
 		})}
     ${selectedArrows(data, layout, ui.selection)}
     ${knownFuture(atUs, endUs, layout)}
-    ${i$1([
+    ${i$2([
 			frame.servers.map(shownName).join(),
 			frame.clients.length,
 			width,
 			height,
 			ui.selection
 		], () => laneNames(frame, layout, ui, dispatch))}
-    ${i$1(inputs, () => zoomButtons(layout, ui, dispatch))}
+    ${i$2(inputs, () => zoomButtons(layout, ui, dispatch))}
     ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}
   </svg>`;
 	};
@@ -4649,7 +4688,7 @@ var pictures = (function(exports) {
       @pointerdown=${onScrub} @pointermove=${onScrub} @keydown=${keyListener(atUs, endUs, ui, dispatch)}>
     <rect class="hit" width=${width} height=${height} />
     <rect class="track" x=${scale.left} y=${STRIP.y} width=${scale.right - scale.left} height=${STRIP.height} rx="3" />
-    ${i$1([
+    ${i$2([
 			lanes,
 			scale.toUs,
 			width
@@ -5362,7 +5401,7 @@ ${lines.join("\n")}
 				atUs: frame.atUs,
 				logFrom: firstIndexAtEnd(frame, logCount),
 				logFollows: true,
-				highlight: violation ? highlightOf(get("violationContext", violation.seq), { event }) : NO_HIGHLIGHT,
+				highlight: violation ? highlightOf$1(get("violationContext", violation.seq), { event }) : NO_HIGHLIGHT,
 				selection: null,
 				flights: null,
 				partitionChoice: null,
@@ -5372,6 +5411,1754 @@ ${lines.join("\n")}
 			}
 		};
 	}
+	// www/style/arrangement.css?inline
+	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.bar h1 a {\n  color: inherit;\n  text-decoration: none;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > :is(.tool, .badge) {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
+	// www/style/controls.css?inline
+	var controls_default = "button, input, select, textarea {\n  font: inherit;\n  color: inherit;\n}\n\nbutton {\n  cursor: pointer;\n}\n\nbutton:disabled {\n  cursor: default;\n}\n\n.mono {\n  font-family: var(--mono);\n  font-size: .93em;\n}\n\n.soft {\n  color: var(--ink-soft);\n}\n\n.icon {\n  fill: currentColor;\n  width: 16px;\n  height: 16px;\n  display: block;\n}\n\n.icon .stroke {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.8px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.button, .tool {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  color: var(--ink);\n  border: 0;\n  flex: none;\n}\n\n.button:hover:not(:disabled), .tool:hover:not([aria-disabled=\"true\"]) {\n  background: var(--quiet-hover);\n}\n\n.button:disabled, .tool[aria-disabled=\"true\"] {\n  color: var(--ink-faint);\n  opacity: .55;\n}\n\n.button {\n  min-height: 30px;\n  padding: 3px 12px;\n}\n\na.button {\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.button.danger:not(:disabled) {\n  color: var(--warn);\n}\n\n.button.danger:hover:not(:disabled) {\n  background: var(--warn-soft);\n}\n\n.tool {\n  justify-content: center;\n  align-items: center;\n  gap: 5px;\n  min-width: 34px;\n  height: 34px;\n  padding: 0 8px;\n  font-weight: 600;\n  display: inline-flex;\n}\n\n.tool.small {\n  min-width: 28px;\n  height: 28px;\n  color: var(--ink-soft);\n  background: none;\n  padding: 0 5px;\n}\n\n.narrow .tool {\n  min-width: min(40px, 10.4cqw);\n  height: 40px;\n}\n\n.narrow .tool.small {\n  min-width: 34px;\n  height: 34px;\n}\n\n.link {\n  color: var(--accent);\n  text-align: left;\n  text-decoration: underline;\n  -webkit-text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-underline-offset: 2px;\n  background: none;\n  border: 0;\n  padding: 0;\n}\n\n.link:hover {\n  text-decoration-color: currentColor;\n}\n\n.picker, .speed-list, .field {\n  border: 1px solid var(--line-strong);\n  border-radius: var(--radius-small);\n  background: var(--card);\n  min-width: 0;\n  min-height: 30px;\n  padding: 3px 8px;\n}\n\n.picker {\n  background: var(--quiet);\n  text-overflow: ellipsis;\n  border-color: #0000;\n  flex: 0 360px;\n  width: 100%;\n  min-width: 60px;\n  height: 34px;\n}\n\n.narrow .picker {\n  height: 40px;\n}\n\n.speed-list {\n  background: var(--quiet);\n  border-color: #0000;\n  flex: none;\n  height: 34px;\n}\n\n.narrow .speed-list {\n  height: 40px;\n  padding: 3px 4px;\n}\n\n.medium > .bar {\n  gap: 4px;\n}\n\n.medium > .bar > .speed-list {\n  width: 78px;\n  padding: 3px 4px;\n}\n\n.medium > .bar .tool {\n  min-width: 32px;\n  padding: 0 6px;\n}\n\ninput[type=\"range\"] {\n  accent-color: var(--accent);\n  min-width: 0;\n}\n\n@media (forced-colors: active) {\n  .button, .tool, .badge, .switch, .chip {\n    border: 1px solid;\n  }\n\n  button:is([aria-pressed=\"true\"], [aria-selected=\"true\"], [aria-checked=\"true\"], [aria-current]) {\n    forced-color-adjust: none;\n  }\n\n  .switch:before {\n    background: buttontext;\n  }\n}\n\n.button.small {\n  min-height: 26px;\n  font-size: var(--size-small);\n  padding: 2px 9px;\n}\n\n.button.primary {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.button.primary:hover:not(:disabled) {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.tool[aria-pressed=\"true\"] {\n  background: var(--accent-soft);\n  color: var(--accent);\n}\n\nkbd {\n  border: 1px solid var(--line-strong);\n  min-width: 24px;\n  font: inherit;\n  font-size: var(--size-small);\n  text-align: center;\n  border-bottom-width: 2px;\n  border-radius: 5px;\n  padding: 1px 6px;\n  display: inline-block;\n}\n\n.aside {\n  font-size: var(--size-small);\n}\n\n.titled {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n";
+	// www/style/events.css?inline
+	var events_default = ".events {\n  contain: strict;\n  flex: 1 1 0;\n  min-height: 0;\n  margin-top: 6px;\n  padding: 0 6px 8px;\n}\n\n.events.playing {\n  flex-direction: column;\n  justify-content: flex-end;\n  display: flex;\n  overflow: hidden;\n}\n\n.event > button, .branch, .stale-read {\n  border-radius: var(--radius-small);\n  text-align: left;\n  overflow-wrap: anywhere;\n  background: none;\n  border: 0;\n  padding: 4px 8px;\n}\n\n.event > button:hover, .branch:hover, .stale-read:hover {\n  background: var(--quiet);\n}\n\n.event > button, .stale-read, .because li {\n  grid-template-columns: 74px minmax(0, 1fr);\n  gap: 8px;\n  width: 100%;\n  display: grid;\n}\n\n:is(.event, .because, .stale-read) .when {\n  color: var(--ink-faint);\n  font-size: var(--size-small);\n  text-align: right;\n  line-height: 19px;\n}\n\n.why, .event .why {\n  color: var(--ink-soft);\n}\n\n.event .why {\n  font-size: var(--size-small);\n  display: block;\n}\n\n.event.current > button {\n  background: var(--accent-soft);\n}\n\n:is(.blame, .fall b) .icon {\n  vertical-align: -3px;\n  display: inline-block;\n}\n\n.event.future .what {\n  color: var(--ink-soft);\n}\n\n.event.future .why {\n  display: none;\n}\n\n.event.guilty > button {\n  background: var(--bad-soft);\n}\n\n.event .blame {\n  color: var(--bad);\n}\n\n.event > button[aria-pressed=\"true\"] {\n  box-shadow: inset 0 0 0 1.5px var(--accent);\n}\n\n.because {\n  font-size: var(--size-small);\n  padding: 4px 8px 8px;\n}\n\n.because p {\n  margin-left: 82px;\n}\n\n.because li {\n  margin-top: 3px;\n}\n\n.extend {\n  text-align: center;\n  width: 100%;\n  font-size: var(--size-small);\n  padding: 6px;\n  display: block;\n}\n";
+	// www/style/inspector.css?inline
+	var inspector_default = ".inspect-title {\n  font-size: var(--size-large);\n  color: var(--ink);\n}\n\n.inspect-facts {\n  grid-template-columns: auto minmax(0, 1fr);\n  gap: 4px 14px;\n  display: grid;\n}\n\n.inspect-facts dt {\n  color: var(--ink-soft);\n}\n\n.inspect-facts dd {\n  overflow-wrap: anywhere;\n}\n\n.inspect-facts .chip {\n  padding: 0 8px;\n}\n\n.inspect-table {\n  border-collapse: collapse;\n  font-size: var(--size-small);\n}\n\n.inspect-table :is(th, td) {\n  text-align: left;\n  padding: 2px 10px 2px 0;\n  font-weight: 400;\n}\n\n.inspect-table thead th {\n  color: var(--ink-soft);\n}\n\n.inspect-answer {\n  border-left: 3px solid var(--accent);\n  border-radius: var(--radius-small);\n  background: var(--accent-soft);\n  flex-direction: column;\n  gap: 3px;\n  padding: 8px 12px;\n  display: flex;\n}\n\n.inspect-answer h3 {\n  color: var(--ink);\n}\n";
+	// www/style/panels.css?inline
+	var panels_default = ".panel {\n  flex-direction: column;\n  flex: 1 1 0;\n  gap: 10px;\n  min-height: 0;\n  padding: 12px 14px 14px;\n  display: flex;\n}\n\n:is(.field:user-invalid, .field[aria-invalid=\"true\"]) {\n  border-color: var(--bad);\n}\n\n.chip {\n  background: var(--term, var(--quiet));\n  min-width: 30px;\n  color: var(--on-term, var(--ink));\n  text-align: center;\n  border: 0;\n  border-radius: 12px;\n  padding: 2px 8px;\n  font-weight: 650;\n  display: inline-block;\n}\n\n.chip.toggle {\n  background: var(--card);\n  min-width: 38px;\n  min-height: 30px;\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  border-radius: 15px;\n}\n\n.chip.toggle[aria-pressed=\"true\"] {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.chips, .buttons {\n  flex-wrap: wrap;\n  gap: 6px;\n  display: flex;\n}\n\n.segments {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  display: flex;\n}\n\n.segments button {\n  border-radius: var(--radius-small);\n  min-height: 26px;\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  background: none;\n  border: 0;\n  padding: 2px 8px;\n}\n\n:is(.segments, .tools) [aria-pressed=\"true\"] {\n  background: var(--card);\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  color: var(--ink);\n}\n";
+	// www/style/toolbar.css?inline
+	var toolbar_default = ".tool.absent {\n  visibility: hidden;\n}\n\n.transport {\n  flex: none;\n  gap: 4px;\n  display: flex;\n}\n\n.tool.play {\n  background: var(--accent);\n  min-width: 48px;\n  color: var(--on-accent);\n}\n\n.tool.play:hover {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.narrow .tool.play {\n  min-width: 52px;\n}\n\n.medium > .bar > .views {\n  width: 64px;\n}\n\n.speed {\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n\n.speed-label {\n  text-align: right;\n  width: 6.2ch;\n  color: var(--ink-soft);\n}\n\n.speed input {\n  width: 110px;\n}\n\n.clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.badge {\n  white-space: nowrap;\n  border: 0;\n  border-radius: 17px;\n  flex: none;\n  justify-content: center;\n  align-items: center;\n  gap: 6px;\n  width: 34px;\n  height: 34px;\n  padding: 0;\n  display: inline-flex;\n}\n\n.badge-words {\n  display: none;\n}\n\n@container (width >= 1440px) {\n  .wide .badge.clients {\n    width: 152px;\n  }\n\n  .wide .clients .badge-words {\n    display: inline;\n  }\n}\n\n@container (width >= 1700px) {\n  .wide .badge {\n    width: 170px;\n  }\n\n  .wide .badge-words {\n    display: inline;\n  }\n}\n\n.badge.good {\n  background: var(--good-soft);\n  color: var(--good);\n}\n\n.narrow .badge {\n  height: 40px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.badge.bad {\n  background: var(--bad-soft);\n  color: var(--bad);\n}\n\n.badge.open {\n  background: var(--warn-soft);\n  color: var(--warn);\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.medium .card-head .speed-list {\n  height: 28px;\n  min-height: 28px;\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n";
+	// www/style/violations.css?inline
+	var violations_default = ".fall {\n  border-left: 3px solid var(--bad);\n  border-radius: var(--radius-small);\n  background: var(--bad-soft);\n  flex-wrap: wrap;\n  flex: 100%;\n  align-items: center;\n  gap: 4px 16px;\n  padding: 5px 6px 5px 12px;\n  display: flex;\n}\n\n.fall p {\n  flex: 340px;\n}\n\n.fall b {\n  color: var(--bad);\n}\n\n.fall .when {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n}\n\n.fall .row {\n  flex-wrap: wrap;\n}\n\n.narrow .fall :is(.when, .check) {\n  display: none;\n}\n\n.narrow .fall {\n  flex: none;\n}\n\n.fall .count {\n  font-size: var(--size-small);\n  white-space: nowrap;\n}\n\n.verdict-properties {\n  flex-direction: column;\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties li {\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.verdict-properties li.good > .icon {\n  color: var(--good);\n}\n\n.verdict-properties li.bad :is(.icon, .verdict-word) {\n  color: var(--bad);\n}\n\n.check {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.remedies {\n  flex-direction: column;\n  gap: 12px;\n  display: flex;\n}\n\n.remedies li {\n  flex-wrap: wrap;\n  justify-content: space-between;\n  align-items: center;\n  gap: 4px 12px;\n  display: flex;\n}\n\n.remedies span {\n  flex: 100%;\n}\n";
+	// www/run/recording.css?inline
+	var recording_default = ":host {\n  height: auto;\n  position: fixed;\n  inset: 0;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  font-weight: 400;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 28px;\n  margin: 4px 0 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording.narrow {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n";
+	// www/run/styles.ts
+	/** Gives an element a shadow root with these styles, and more. */
+	function styledShadow(element, more = "") {
+		const sheet = new CSSStyleSheet();
+		const page = [
+			arrangement_default,
+			tokens_default,
+			terms_default,
+			controls_default,
+			toolbar_default,
+			panels_default,
+			events_default
+		];
+		const diagrams = [
+			cluster_default,
+			timeline_default,
+			logs_default,
+			space_time_default,
+			picture_default
+		];
+		sheet.replaceSync([
+			...page,
+			...diagrams,
+			inspector_default,
+			violations_default,
+			recording_default,
+			more
+		].join("\n"));
+		const shadow = element.attachShadow({ mode: "open" });
+		shadow.adoptedStyleSheets = [sheet];
+		return shadow;
+	}
+	// www/state/pace.ts
+	/** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
+	var SLOW = 1 / 80;
+	/** The stretch of a time. */
+	function paceAt(pace, atUs) {
+		return pace[indexAt(pace, atUs)] ?? {
+			fromUs: 0,
+			speed: SLOW,
+			isRepetition: false
+		};
+	}
+	/** Where the playhead is after this many more seconds. */
+	function advance(pace, atUs, seconds) {
+		let [at, left] = [atUs, seconds];
+		for (let i = indexAt(pace, atUs); i < pace.length - 1; i++) {
+			const [{ speed }, { fromUs: end }] = [pace[i], pace[i + 1]];
+			const needed = (end - at) / 1e6 / speed;
+			if (needed > left) return at + left * speed * 1e6;
+			[at, left] = [end, left - needed];
+		}
+		return at + left * paceAt(pace, at).speed * 1e6;
+	}
+	function indexAt(pace, atUs) {
+		let [low, high] = [0, pace.length];
+		while (high - low > 1) {
+			const middle = low + high >> 1;
+			if ((pace[middle]?.fromUs ?? 0) <= atUs) low = middle;
+			else high = middle;
+		}
+		return low;
+	}
+	// www/app/playback.ts
+	/** A longer frame was an interruption (another tab, a busy machine). Playback goes on from there and does not jump. */
+	var LONGEST_FRAME_MS = 100;
+	var Player = class {
+		#host;
+		#handle = null;
+		#last = null;
+		/** Where the playhead should be, with fractions of a microsecond. In slow motion they add up. */
+		#wantedUs = 0;
+		#atUs = 0;
+		#speed = 1;
+		constructor(host) {
+			this.#host = host;
+		}
+		/** Sets where the playhead is, whether it runs, and how fast: in simulated seconds per second, or at the pace of a story. */
+		follow(atUs, running, speed) {
+			if (Math.abs(atUs - this.#wantedUs) >= 1) this.#wantedUs = atUs;
+			this.#atUs = atUs;
+			this.#speed = speed;
+			if (running && this.#handle === null) this.#request();
+			if (!running) this.stop();
+		}
+		stop() {
+			if (this.#handle !== null) this.#host.cancelFrame(this.#handle);
+			this.#handle = null;
+			this.#last = null;
+		}
+		#request() {
+			this.#handle = this.#host.requestFrame((now) => this.#frame(now));
+		}
+		#frame(now) {
+			this.#request();
+			const elapsed = this.#last === null ? 0 : Math.min(now - this.#last, LONGEST_FRAME_MS);
+			this.#last = now;
+			if (typeof this.#speed === "number") this.#wantedUs += elapsed * 1e3 * this.#speed;
+			else this.#wantedUs = advance(this.#speed, this.#wantedUs, elapsed / 1e3);
+			if (Math.floor(this.#wantedUs) > this.#atUs) this.#host.tick(Math.floor(this.#wantedUs));
+		}
+	};
+	// www/break/once-per-frame.ts
+	/** Draws once before the next frame, however often it is asked to. Reports can arrive faster than the screen shows them. */
+	function oncePerFrame(draw) {
+		let isRequested = false;
+		return () => {
+			if (isRequested) return;
+			isRequested = true;
+			requestAnimationFrame(() => {
+				isRequested = false;
+				draw();
+			});
+		};
+	}
+	// www/panels/clipboard.ts
+	/**
+	* Copies a text. Returns whether the browser allows it. Call this within the click, because Safari allows it only there. The text may still
+	* be in the making.
+	*/
+	async function copyText(text) {
+		try {
+			if (typeof text === "string") await navigator.clipboard.writeText(text);
+			else if ("ClipboardItem" in globalThis) await navigator.clipboard.write([new ClipboardItem({ "text/plain": text })]);
+			else await navigator.clipboard.writeText(await (await text).text());
+			return true;
+		} catch {
+			return false;
+		}
+	}
+	/** How long a button says that the link was copied. */
+	var COPIED_MS = 2e3;
+	var Clipboard = class {
+		/** Whether a link has just been copied, or could not be. */
+		copied = null;
+		#changed;
+		constructor(changed) {
+			this.#changed = changed;
+		}
+		async copy(link) {
+			this.copied = await copyText(link) ? "yes" : "no";
+			this.#changed();
+			setTimeout(() => {
+				if (this.copied === "yes") this.copied = null;
+				this.#changed();
+			}, COPIED_MS);
+		}
+	};
+	// www/panels/icons.ts
+	var icon = (shape) => b`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true">${shape}</svg>`;
+	var solid = (d) => icon(b`<path d=${d} />`);
+	/** An icon from lines and dots. */
+	var lines$1 = (d, ...dots) => icon(b`<path class="stroke" d=${d} />${dots.map(([x, y, r]) => b`<circle cx=${x} cy=${y} r=${r} />`)}`);
+	var cross = lines$1("m4 4 8 8M12 4l-8 8");
+	var icons = {
+		start: solid("M3 3h2v10H3zM13 3v10L6 8z"),
+		end: solid("M11 3h2v10h-2zM3 3v10l7-5z"),
+		back: solid("M10 3v10L4 8zM11 3h2v10h-2z"),
+		forward: solid("M6 3v10l6-5zM3 3h2v10H3z"),
+		play: solid("M4 2.5v11L13.5 8z"),
+		pause: solid("M3.5 3h3v10h-3zM9.5 3h3v10h-3z"),
+		branch: lines$1("M4.5 5v6M4.5 9.5c0-2 7-1 7-4", [
+			4.5,
+			3.5,
+			1.7
+		], [
+			4.5,
+			12.5,
+			1.7
+		], [
+			11.5,
+			3.8,
+			1.7
+		]),
+		earlier: lines$1("m9.5 4-4 4 4 4", [
+			13,
+			8,
+			1.5
+		]),
+		later: lines$1("m6.5 4 4 4-4 4", [
+			3,
+			8,
+			1.5
+		]),
+		undo: lines$1("M3 6h6.5a3.5 3.5 0 0 1 0 7H6M5.5 3 2.5 6l3 3"),
+		save: lines$1("M8 2.5V10M4.8 7 8 10l3.2-3M2.5 11v2.5h11V11"),
+		edit: lines$1("M3 13l.7-3.2 7-7 2.5 2.5-7 7zM9 4.5 11.5 7"),
+		whole: lines$1("M2 8h12M5 5 2 8l3 3M11 5l3 3-3 3"),
+		home: lines$1("M2 8.5 8 3l6 5.5M4 7v6.5h8V7"),
+		share: lines$1("M8 10V2.5M5 5l3-3 3 3M4 8H3v5.5h10V8h-1"),
+		lessons: lines$1("M8 4.5C6.5 3 4.5 2.8 2 3v9.5c2.500-.2 4.500 0 6 1.500 1.500-1.500 3.500-1.700 6-1.500V3c-2.500-.2-4.500 0-6 1.500zv9"),
+		close: cross,
+		/** Three operations and a moment at which all of them are in progress. */
+		clients: lines$1("M2 4h8M5 8h8M6 12h8M8 1.5v13"),
+		good: lines$1("m3 8.5 3.2 3.2L13 4.8"),
+		bad: cross
+	};
+	// www/run/replay.ts
+	/** A server before its first step. */
+	var NEW_SERVER = {
+		role: "follower",
+		term: 0,
+		vote: null,
+		commit: 0,
+		log: null,
+		base: null,
+		voters: null
+	};
+	/** What an empty log ends with. */
+	var NO_ENTRY = {
+		before: null,
+		index: 0,
+		term: 0,
+		text: ""
+	};
+	/** The last entry of a log. */
+	var lastOf = (entries, log) => entries[log ?? -1] ?? NO_ENTRY;
+	/** A log without its entries after this index. */
+	function logUpTo(entries, log, index) {
+		let at = log;
+		while (lastOf(entries, at).index > index) at = lastOf(entries, at).before;
+		return at;
+	}
+	/** The entries of a log from one index up to another. */
+	function entriesOf(entries, log, from = 1, to = Infinity) {
+		const found = [];
+		for (let entry = lastOf(entries, logUpTo(entries, log, to)); entry.index >= Math.max(1, from); entry = lastOf(entries, entry.before)) found.push(entry);
+		return found.reverse();
+	}
+	/** How many items at the beginning of a sorted list meet a condition. */
+	function countWhile(sorted, meets) {
+		let [low, high] = [0, sorted.length];
+		while (low < high) {
+			const middle = low + high >>> 1;
+			if (meets(sorted[middle])) low = middle + 1;
+			else high = middle;
+		}
+		return low;
+	}
+	var Replay = class {
+		run;
+		names;
+		endUs;
+		/** The steps that change a server. */
+		changes = [];
+		#changesOf;
+		/** By term and server: the first step in which it has each role, and in which it gives each vote. */
+		#firsts = /* @__PURE__ */ new Map();
+		constructor(run) {
+			this.run = run;
+			this.names = run.servers.map(({ id }) => id);
+			this.endUs = run.steps.at(-1)?.atUs ?? 0;
+			this.#changesOf = new Map(this.names.map((name) => [name, []]));
+			run.steps.forEach(({ server, state }, at) => {
+				if (state === null) return;
+				this.changes.push(at);
+				this.#changesOf.get(server)?.push(at);
+				for (const what of [
+					"",
+					state.role,
+					`for ${state.vote}`
+				]) {
+					const key = `${state.term} ${server} ${what}`;
+					if (!this.#firsts.has(key)) this.#firsts.set(key, at);
+				}
+			});
+		}
+		/** A step that exists. */
+		step(at) {
+			return this.run.steps[at];
+		}
+		messageOf(at) {
+			return this.run.messages[this.run.steps[at]?.message ?? -1];
+		}
+		/** The last step up to a time. */
+		stepAt(atUs) {
+			return countWhile(this.run.steps, (step) => step.atUs <= atUs) - 1;
+		}
+		/** The time of a step, or of the nearest end of the run. */
+		timeOf(at) {
+			return at < 0 ? 0 : this.run.steps[at]?.atUs ?? this.endUs;
+		}
+		/** The steps that change this server. */
+		changesOf(server) {
+			return this.#changesOf.get(server) ?? [];
+		}
+		/** The last step up to this one that changed the server. */
+		lastChange(server, at) {
+			const changes = this.changesOf(server);
+			return changes[countWhile(changes, (change) => change <= at) - 1];
+		}
+		/** The first step of a server in a term: any, the first as leader, or the first with a vote for somebody. */
+		first(server, term, what = "") {
+			return this.#firsts.get(`${term} ${server} ${what}`);
+		}
+		/** The steps up to this one in which servers voted for a candidate. */
+		votesFor(candidate, term, at) {
+			return this.names.flatMap((voter) => this.first(voter, term, `for ${candidate}`) ?? []).filter((vote) => vote <= at);
+		}
+		showsLogs(at) {
+			return this.run.logsUntil === null || at < this.run.logsUntil;
+		}
+		/** A server after a step. Where the trace does not show logs, it has none. */
+		stateOf(server, at) {
+			const state = this.run.steps[this.lastChange(server, at) ?? -1]?.state ?? NEW_SERVER;
+			return this.showsLogs(at) ? state : {
+				...state,
+				log: null,
+				base: null
+			};
+		}
+		clusterAt(at) {
+			return new Map(this.names.map((name) => [name, this.stateOf(name, at)]));
+		}
+		/** Whether the step makes its server the leader. */
+		elects(at) {
+			const { server, state } = this.step(at);
+			return state?.role === "leader" && this.first(server, state.term, "leader") === at;
+		}
+		lastEntry({ log }) {
+			return lastOf(this.run.entries, log);
+		}
+		entryAt({ log }, index) {
+			return entriesOf(this.run.entries, log, index, index)[0];
+		}
+		/** How many entries two logs have in common. */
+		commonLength(one, other) {
+			let [a, b] = [this.lastEntry(one), this.lastEntry(other)];
+			while (a !== b) if (a.index > b.index) a = lastOf(this.run.entries, a.before);
+			else b = lastOf(this.run.entries, b.before);
+			return a.index;
+		}
+		/** The servers that have an entry after a step. */
+		holders(entry, at) {
+			return this.names.filter((name) => this.entryAt(this.stateOf(name, at), entry.index) === entry);
+		}
+	};
+	// www/run/continuation.ts
+	/** The longest log that a `begin` line can have. */
+	var LONGEST_LOG = 64;
+	/** Of longer logs, so many entries are kept. */
+	var SHORTENED_LOG = 12;
+	var failureAt = ({ run }, at) => run.failures.find(({ step }) => step === at);
+	/** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before the mistake. */
+	function continuationOf(replay, at) {
+		const failure = failureAt(replay, at);
+		const { start, cluster, candidates } = failure?.election ? beforeElection(replay, at, failure.election) : after(replay, failure ? at - 1 : at);
+		const stateOf = (name) => cluster.get(name) ?? NEW_SERVER;
+		const voters = stateOf(candidates[0] ?? replay.names[0] ?? "").voters ?? replay.names;
+		const order = replay.names.toSorted((a, b) => Number(voters.includes(b)) - Number(voters.includes(a)));
+		const logs = order.map((name) => entriesOf(replay.run.entries, stateOf(name).log));
+		if (!arePossible(logs)) return "A correct Raft cannot have written these logs, so it cannot take them over. Choose an earlier line.";
+		const indices = keptIndices(logs, failure?.index ?? 0);
+		const latest = Math.max(...logs.map((log) => log.at(-1)?.term ?? 0));
+		const id = (name) => `S${order.indexOf(name) + 1}`;
+		const begins = order.flatMap((name, i) => {
+			const { term, vote } = stateOf(name);
+			const terms = indices.flatMap((index) => logs[i]?.[index - 1]?.term ?? []);
+			const disk = (term < Math.max(1, latest) ? "" : ` term ${term}${vote === null ? "" : ` voted-for ${id(vote)}`}`) + (terms.length === 0 ? "" : ` log ${terms.join(" ")}`);
+			return disk === "" ? [] : `begin ${id(name)}${disk}`;
+		});
+		const lines = [
+			"raft 1",
+			`title ${at < 0 ? "The start" : `Line ${replay.step(at).line}`} of a trace`,
+			`servers ${order.length}`,
+			...voters.length > 0 && voters.length < order.length ? [`voters ${voters.length}`] : [],
+			...begins,
+			...candidates.map((name) => `@0ms timeout ${id(name)}`)
+		];
+		const logless = replay.showsLogs(at) ? "" : " The trace does not show the logs, so they begin empty.";
+		return {
+			text: `${lines.join("\n")}\n`,
+			start: start + logless,
+			cluster,
+			order,
+			indices
+		};
+	}
+	/** Each server as it was before it learned of an election. No message of that term had reached any of them, so these states fit together. */
+	function beforeElection(replay, at, { term, candidates }) {
+		const before = (name) => {
+			const entered = replay.changesOf(name).find((step) => replay.stateOf(name, step).term >= term) ?? Infinity;
+			const state = replay.stateOf(name, Math.min(entered - 1, at));
+			const skipsTerms = candidates.includes(name) && state.term < term - 1;
+			return {
+				...state,
+				...skipsTerms && {
+					term: term - 1,
+					vote: null
+				},
+				...!replay.showsLogs(at) && { log: null }
+			};
+		};
+		return {
+			start: `It repeats the election of term ${term} with the same logs, and with ${list(candidates)} as candidate${candidates.length > 1 ? "s" : ""}.`,
+			cluster: new Map(replay.names.map((name) => [name, before(name)])),
+			candidates
+		};
+	}
+	/** Servers of a scenario begin as followers. So the one that leads or wants to lead asks for votes again. */
+	function after(replay, at) {
+		const cluster = replay.clusterAt(at);
+		const active = [...cluster].filter(([, { role }]) => role !== "follower");
+		active.sort(([, a], [, b]) => b.term - a.term || Number(b.role === "leader") - Number(a.role === "leader"));
+		return {
+			start: at < 0 ? "It starts with empty logs." : `It restarts all servers with their logs, terms and votes after line ${replay.step(at).line}.`,
+			cluster,
+			candidates: active.slice(0, 1).map(([name]) => name)
+		};
+	}
+	/** Whether terms never fall in a log, and the entries of each term come from one leader. */
+	function arePossible(logs) {
+		const known = /* @__PURE__ */ new Map();
+		return logs.every((log) => log.every((entry, i) => {
+			const before = log[i - 1]?.term ?? 0;
+			const key = `${entry.term} ${before === entry.term ? entry.index : "first"}`;
+			if (!known.has(key)) known.set(key, entry);
+			return before <= entry.term && known.get(key) === entry;
+		}));
+	}
+	/**
+	* All indices, if a scenario can hold them. Otherwise the last index of each log, the one that the failure is about, and the newest ones.
+	* Which log is more up to date, and which one is the beginning of another, depends only on the last indices.
+	*/
+	function keptIndices(logs, about) {
+		const ends = logs.map(({ length }) => length);
+		const longest = Math.max(...ends);
+		const kept = new Set([...ends, about].filter((index) => index > 0 && index <= longest));
+		const wanted = longest <= LONGEST_LOG ? longest : SHORTENED_LOG;
+		for (let index = longest; kept.size < wanted; index--) kept.add(index);
+		return [...kept].sort((a, b) => a - b);
+	}
+	/** How the scenario differs from the trace in names and numbers. */
+	function differences({ order, indices }) {
+		const renamed = order.flatMap((name, i) => name === `S${i + 1}` ? [] : `${name} is S${i + 1}`);
+		const longest = indices.at(-1) ?? 0;
+		return [renamed.length === 0 ? "" : `In the scenario, ${list(renamed)}.`, longest === indices.length ? "" : `The scenario keeps ${indices.length} of the ${longest} log indices, among them the end of each log.`].join(" ").trim();
+	}
+	// www/run/explain.ts
+	/** A server's reaction to a message is at most so many steps after it. */
+	var REACTION = 3;
+	function deedsOf(replay, at) {
+		const { server, state, restarts } = replay.step(at);
+		const earlier = replay.stateOf(server, at - 1);
+		const change = {
+			replay,
+			at,
+			server,
+			before: restarts ? {
+				...earlier,
+				role: "follower",
+				commit: 0
+			} : earlier,
+			after: replay.stateOf(server, at)
+		};
+		const changes = state === null ? [] : [
+			role,
+			vote,
+			log,
+			commit,
+			voters
+		].flatMap((tell) => tell(change));
+		const message = replay.messageOf(at);
+		const deeds = [
+			...restarts ? [{
+				what: "restarts",
+				why: "Its term, its vote and its log must survive (Figure 2)."
+			}] : [],
+			...message?.received === at ? [receipt(message)] : [],
+			...changes,
+			...message?.sent === at ? [sending(message)] : []
+		];
+		return deeds.length > 0 ? deeds : [{ what: "prints its state" }];
+	}
+	/** `S1 enters term 4 and votes for S0.` */
+	var sentenceOf = (replay, at) => `${replay.step(at).server} ${list(deedsOf(replay, at).map(({ what }) => what))}.`;
+	/** The earlier steps that led to this one, the latest first. */
+	function causesOf(replay, at) {
+		const causes = new Set(deedsOf(replay, at).flatMap(({ causes = [] }) => causes));
+		const { server } = replay.step(at);
+		const last = replay.run.steps.slice(Math.max(0, at - REACTION), at).findLast((step) => step.server === server);
+		const message = replay.run.messages[last?.message ?? -1];
+		if (message?.to === server && message.received !== null && replay.messageOf(at)?.received !== at) causes.add(message.received);
+		return [...causes].filter((cause) => cause < at).sort((a, b) => b - a);
+	}
+	/** The votes in the election of a failure that Raft forbids. They are usually the bug. */
+	function wrongVotes(replay, { election, step }) {
+		return (election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? []).filter((at) => at < step && deedsOf(replay, at).some(({ isWrong }) => isWrong)).sort((a, b) => a - b);
+	}
+	/** The steps that show a failure, in order. */
+	var evidenceOf = (replay, failure) => [.../* @__PURE__ */ new Set([
+		failure.contradicts ?? failure.step,
+		...wrongVotes(replay, failure),
+		failure.step
+	])].sort((a, b) => a - b);
+	/** `ends with entry 3 of term 2` */
+	var logEnd = ({ index, term }) => index === 0 ? "is empty" : `ends with entry ${index} of term ${term}`;
+	var nameOf = ({ kind, success }) => kind === "Heartbeat" ? "a heartbeat" : `${kind}${success === null ? "" : success ? " (yes)" : " (no)"}`;
+	var sending = (message) => ({
+		what: `sends ${nameOf(message)} to ${message.to}`,
+		...message.received === null && !message.isGuessed && { why: "No line shows that it arrives." }
+	});
+	var receipt = (message) => ({
+		what: `receives ${nameOf(message)} from ${message.from}`,
+		causes: [message.sent],
+		...message.isGuessed && { why: "Several messages fit this line. The newest one is a guess." }
+	});
+	function role({ replay, at, server, before, after: { role, term, voters } }) {
+		if (term < before.term) return [{
+			what: `goes back from term ${before.term} to term ${term}`,
+			why: "A term must never decrease (§5.1).",
+			isWrong: true
+		}];
+		if (role === before.role && term === before.term) return [];
+		switch (role) {
+			case "leader": {
+				const causes = replay.votesFor(server, term, at);
+				const given = causes.length === 0 ? "" : ` The trace shows votes of ${list(causes.map((one) => replay.step(one).server))}.`;
+				return [{
+					what: `becomes leader of term ${term}`,
+					why: `A candidate needs the votes of ${majority(voters ?? replay.names)} (§5.2).${given}`,
+					causes
+				}];
+			}
+			case "candidate": return [{
+				what: `becomes a candidate in term ${term}`,
+				why: "A server starts an election when it hears from no leader (§5.2)."
+			}];
+			case "preCandidate": return [{
+				what: "asks whether it could win an election",
+				why: "A pre-vote changes no term (thesis 9.6)."
+			}];
+			case "follower": return [{
+				what: before.role === "follower" ? `enters term ${term}` : `becomes a follower in term ${term}`,
+				...term > before.term && { why: "A server adopts any later term that it sees (§5.1)." }
+			}];
+		}
+	}
+	var majority = ({ length }) => `${(length >> 1) + 1} of ${length} servers`;
+	function vote({ replay, at, server, before, after }) {
+		const { vote: candidate, term } = after;
+		const earlier = before.term === term ? before.vote : null;
+		if (candidate === earlier) return [];
+		if (candidate === null) return [{
+			what: `forgets its vote for ${earlier}`,
+			why: "A vote counts for the whole term (§5.2)."
+		}];
+		const what = `votes for ${candidate === server ? "itself" : candidate}`;
+		if ((replay.first(candidate, term, "leader") ?? at) < at && !replay.run.failures.some(({ step }) => step === at)) return [{ what }];
+		const others = replay.names.flatMap((name) => name === candidate ? [] : replay.first(server, term, `for ${name}`) ?? []).filter((other) => other < at);
+		if (others.length > 0) return [{
+			what,
+			why: `Raft forbids this vote: ${server} has already voted in term ${term} (§5.2).`,
+			isWrong: true,
+			causes: others
+		}];
+		const stood = replay.first(candidate, term) ?? at;
+		if (candidate === server || stood >= at) return [{ what }];
+		const [own, theirs] = [replay.lastEntry(after), replay.lastEntry(replay.stateOf(candidate, stood))];
+		if (own.index === 0) return [{
+			what,
+			causes: [stood]
+		}];
+		const isWrong = (own.term - theirs.term || own.index - theirs.index) > 0;
+		return [{
+			what,
+			why: isWrong ? `Raft forbids this vote, because the voter’s log is more up to date (§5.4.1). The log of ${server} ${logEnd(own)}. That of ${candidate} ${logEnd(theirs)}.` : "The candidate’s log is at least as up to date as the voter’s, as a vote requires (§5.4.1).",
+			isWrong,
+			causes: [stood]
+		}];
+	}
+	function log({ replay, at, before, after }) {
+		if (!replay.showsLogs(at)) return [];
+		const [kept, old, last] = [
+			replay.commonLength(before, after),
+			replay.lastEntry(before),
+			replay.lastEntry(after)
+		];
+		const base = after.base?.[0] ?? 0;
+		const deeds = [];
+		if (kept < old.index) {
+			const forbids = before.role === "leader" && after.role === "leader" && before.term === after.term ? "A leader must only append to its log (§5.3)." : kept < before.commit ? "A committed entry must stay in the log (§5.3)." : null;
+			deeds.push({
+				what: `removes ${entries(kept + 1, old.index)}`,
+				why: forbids ?? "A follower may remove only entries that conflict with those of the leader (§5.3).",
+				isWrong: forbids !== null
+			});
+		}
+		if (base > (before.base?.[0] ?? 0)) deeds.push({
+			what: `${base > kept ? "installs" : "takes"} a snapshot through entry ${base}`,
+			why: "A snapshot replaces committed entries (§7)."
+		});
+		if (last.index > Math.max(kept, base)) {
+			const elected = replay.names.flatMap((name) => replay.first(name, after.term, "leader") ?? []);
+			deeds.push({
+				what: `appends ${entries(Math.max(kept, base) + 1, last.index)}`,
+				causes: elected
+			});
+		}
+		return deeds;
+	}
+	function commit({ replay, at, before, after }) {
+		if (after.commit === before.commit) return [];
+		if (after.commit < before.commit) return [{
+			what: `lowers its commit index from ${before.commit} to ${after.commit}`,
+			why: "A commit index must not decrease while the server runs (Figure 2).",
+			isWrong: true
+		}];
+		const what = `commits ${entries(before.commit + 1, after.commit)}`;
+		if (after.role !== "leader") return [{
+			what,
+			why: "A follower learns from the leader what is committed (§5.3)."
+		}];
+		const entry = replay.entryAt(after, after.commit);
+		return [{
+			what,
+			why: `A leader may commit an entry of its own term once ${majority(after.voters ?? replay.names)} have it (§5.4.2).` + ((entry && ` Entry ${entry.index} has term ${entry.term}, and the trace shows it on ${list(replay.holders(entry, at))}.`) ?? "")
+		}];
+	}
+	var voters = ({ before, after }) => after.voters === null || after.voters.join() === before.voters?.join() ? [] : [{ what: `counts ${list(after.voters) || "nobody"} as voters` }];
+	/** Why a server may not know that one of its entries is committed. `null` if it knows. */
+	function whyNotCommitted(replay, at, server, entry) {
+		const own = replay.stateOf(server, at);
+		if (own.commit >= entry.index) return null;
+		if (!replay.run.judged.includes("MonotonicCommit")) return "No line of the trace shows a commit.";
+		const voters = own.voters ?? replay.names;
+		const holders = replay.holders(entry, at);
+		const knowing = replay.names.filter((name) => replay.stateOf(name, at).commit >= entry.index);
+		const same = knowing.find((name) => holders.includes(name));
+		if (same) return `${same} has committed it, but ${server} has not learned that yet (§5.3).`;
+		if (knowing.length > 0) return `${knowing[0]} has committed index ${entry.index} without this entry.`;
+		if (2 * holders.filter((name) => voters.includes(name)).length <= voters.length) return `It is only on ${list(holders)}. A commit needs ${majority(voters)} (§5.3).`;
+		return [...replay.clusterAt(at).values()].some(({ role, term }) => role === "leader" && term === entry.term) ? "A majority has it. The leader may commit it once it has their replies (§5.3)." : `A majority has it, but nobody leads its term ${entry.term}. A later leader may commit it only with an entry of its own term (§5.4.2).`;
+	}
+	// www/run/frames.ts
+	/** What only a simulation knows about a server. */
+	var UNTOLD = {
+		up: true,
+		unpowered: false,
+		torn: false,
+		paused: false,
+		stalled: false,
+		leader: null,
+		claimedIndex: null,
+		electionTimer: null,
+		heartbeatTimer: null,
+		progress: [],
+		transfer: null,
+		unsynced: 0,
+		clockAheadUs: 0,
+		state: [],
+		twoPhase: null
+	};
+	/** A frame without servers. Its latency is so long that the space-time diagram goes by the arrows alone to decide whether they are visible. */
+	var EMPTY = {
+		atUs: 0,
+		seq: 0,
+		endUs: 0,
+		scenarioEndUs: null,
+		live: false,
+		ended: false,
+		limit: null,
+		title: "",
+		protocol: "raft",
+		seed: "",
+		settings: [{
+			target: "latency",
+			value: "60s",
+			atStart: null
+		}],
+		servers: [],
+		clients: [],
+		messages: [],
+		lost: [],
+		groups: null,
+		cuts: [],
+		plans: [],
+		violations: [],
+		linearizable: { verdict: "unknown" },
+		said: null,
+		saidHolds: null,
+		branch: 0,
+		version: 0
+	};
+	var momentAt = (replay, at) => ({
+		cluster: replay.clusterAt(at),
+		entries: replay.run.entries
+	});
+	/** The first index to draw: the wanted one, or the one that shows the end of the logs if that is earlier. */
+	function firstIndex({ cluster, entries }, wanted, count) {
+		const longest = Math.max(0, ...[...cluster.values()].map(({ log }) => lastOf(entries, log).index));
+		return Math.max(1, Math.min(wanted ?? Infinity, longest + 2 - count));
+	}
+	/** The servers without their messages. */
+	var stillFrame = (moment, part) => ({
+		...EMPTY,
+		servers: [...moment.cluster].map(([name, state]) => serverFrame(name, state, moment, part))
+	});
+	function frameAt(replay, atUs, part) {
+		const at = replay.stepAt(atUs);
+		return {
+			...stillFrame(momentAt(replay, at), part),
+			atUs,
+			seq: at + 1,
+			endUs: replay.endUs,
+			messages: inFlight(replay, at)
+		};
+	}
+	function serverFrame(id, state, { cluster, entries }, { logFrom, logCount }) {
+		const { role, term, vote, commit, log, base, voters } = state;
+		const lastIndex = lastOf(entries, log).index;
+		const from = Math.max(Math.floor(logFrom), (base?.[0] ?? 0) + 1);
+		const votes = [...cluster].filter(([, other]) => other.term === term && other.vote === id);
+		return {
+			...UNTOLD,
+			id,
+			role,
+			term,
+			lastIndex,
+			votedFor: vote,
+			votes: role === "preCandidate" ? [] : votes.map(([name]) => name),
+			commitIndex: commit,
+			lastApplied: commit,
+			syncedIndex: lastIndex,
+			writtenIndex: lastIndex,
+			configuration: {
+				voters: [...voters ?? cluster.keys()],
+				outgoing: [],
+				learners: []
+			},
+			snapshot: base && {
+				lastIndex: base[0],
+				lastTerm: base[1]
+			},
+			log: entriesOf(entries, log, from, logFrom + logCount).map((entry) => ({
+				...entry,
+				kind: "command"
+			}))
+		};
+	}
+	/** The messages that have been sent and will arrive. Nobody knows how far the others get. */
+	function inFlight(replay, at) {
+		const found = [];
+		replay.run.messages.forEach((message, id) => {
+			const { sent, received } = message;
+			if (sent > at || received === null || received <= at) return;
+			found.push({
+				...message,
+				id,
+				seq: sent,
+				sentUs: replay.timeOf(sent),
+				arrivesUs: replay.timeOf(received),
+				heldUs: null,
+				copy: false,
+				text: ""
+			});
+		});
+		return found.slice(-100);
+	}
+	// node_modules/lit-html/node/directives/keyed.js
+	/**
+	* @license
+	* Copyright 2021 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/ var i = e$2(class extends i$3 {
+		constructor() {
+			super(...arguments), this.key = A;
+		}
+		render(r, t) {
+			return this.key = r, t;
+		}
+		update(r, [t, e]) {
+			return t !== this.key && (p(r), this.key = t), e;
+		}
+	});
+	// www/run/parts.ts
+	/** While the layout changes, an area can be narrower than any diagram. */
+	var NARROWEST = 100;
+	/** The area of a diagram, which is drawn once the area has been measured. */
+	function area({ sizes }, name, draw) {
+		const size = sizes.get(name);
+		return T`${i(name, T`<div class="drawing" data-area=${name}>${size && size.width >= NARROWEST ? draw(size) : A}</div>`)}`;
+	}
+	/** The state of the view for a diagram of this size. One with many rows gets the height that it needs, and scrolls. */
+	function uiFor({ replay, state, at }, moment, size) {
+		const rows = Math.min(replay.names.length, 9);
+		const atLeast = (height) => ({
+			...size,
+			height: Math.max(size.height, height)
+		});
+		const logCount = logColumns(size.width);
+		return {
+			size: {
+				cluster: size,
+				timeline: size,
+				logs: atLeast(minLogsHeight(rows)),
+				"space-time": atLeast(minSpaceTimeHeight(rows, 0))
+			},
+			selection: state.selection,
+			atUs: state.atUs,
+			window: state.window,
+			logCount,
+			logFrom: firstIndex(moment, state.logFrom, logCount),
+			logFollows: state.logFrom === null,
+			highlight: state.failure ? highlightOf(replay, state.failure, at) : NO_HIGHLIGHT,
+			flights: null,
+			partitionChoice: null,
+			site: null,
+			gesture: null,
+			isOnStage: false,
+			isRecorded: true,
+			lineAtStart: replay.run.lineAtStart
+		};
+	}
+	/** The evidence is always marked. Servers and entries are marked at the line that breaks the rule. */
+	function highlightOf(replay, failure, at) {
+		const evidence = evidenceOf(replay, failure);
+		const names = at === failure.step ? failure.servers : [];
+		return {
+			...NO_HIGHLIGHT,
+			names: new Set(names),
+			entries: new Set(names.map((name) => `${name} ${failure.index}`)),
+			events: new Set(evidence),
+			places: evidence.map((seq) => ({
+				seq,
+				atUs: replay.timeOf(seq),
+				name: replay.step(seq).server
+			}))
+		};
+	}
+	/** `line 79`, as a link to that step. */
+	var lineLink = ({ replay, dispatch }, at) => T`<button type="button" class="link" @click=${() => dispatch({
+		type: "lineShown",
+		at
+	})}>line ${replay.step(at).line}</button>`;
+	/** `11,842 lines` */
+	var lineCount = (lines) => `${lines.toLocaleString("en")} line${lines === 1 ? "" : "s"}`;
+	/** The lines of a file that could not be read, with what was expected. */
+	var brokenLines = ({ brokenLines, brokenCount }) => T`<ul class="broken-lines">${brokenLines.map(([line, expected]) => T`<li>Line ${line}: ${expected}</li>`)}
+    ${brokenCount > brokenLines.length ? T`<li>… and ${brokenCount - brokenLines.length} more</li>` : A}</ul>`;
+	// www/run/comparison.ts
+	/** Without a violation, the comparison follows the trace for so many changes. */
+	var NEXT_CHANGES = 6;
+	/** `continued` is a sentence while there is nothing to show. */
+	function comparison(props, continued, clipboard) {
+		const failure = failureAt(props.replay, props.at);
+		return T`<div class="comparison ${props.replay.names.length <= 3 ? "few" : ""}">
+    <section class="card" aria-label="What happened">${happened(props, failure)}</section>
+    <section class="card" aria-label="What the built-in Raft does">
+      ${typeof continued === "string" ? T`<p role="status">${continued}</p>` : builtIn(props, continued, failure, clipboard)}
+    </section>
+  </div>`;
+	}
+	function happened(props, failure) {
+		const { replay, at } = props;
+		const steps = failure ? stepsTo(replay, failure) : replay.changes.filter((step) => step > at).slice(0, NEXT_CHANGES);
+		const last = steps.at(-1) ?? at;
+		return T`<div class="told"><h2>What happened${failure ? "" : " next"}</h2>
+      <ol>${steps.map((step) => T`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
+      ${steps.length === 0 ? T`<p class="soft">No later line changes a server.</p>` : A}
+      ${failure ? outcome(false, `${withSpaces(failure.property)} is violated.`) : A}</div>
+    ${replay.showsLogs(last) ? logs$1({
+			...props,
+			at: last
+		}, "happened", momentAt(replay, last)) : A}`;
+	}
+	/** The evidence of a failure, with all votes of its election. */
+	function stepsTo(replay, failure) {
+		const { election, step } = failure;
+		const votes = election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? [];
+		return [.../* @__PURE__ */ new Set([...evidenceOf(replay, failure), ...votes])].sort((a, b) => a - b);
+	}
+	function builtIn(props, { continuation, answer, link }, failure, clipboard) {
+		const copy = {
+			yes: "Copied",
+			no: "The browser does not allow copying",
+			idle: `Copy the ${link ? "link" : "scenario"}`
+		};
+		return T`<div class="told"><h2>What the built-in Raft does</h2>
+      <p class="soft">${continuation.start}</p>
+      ${answer ? T`<ol>${answer.story.map((sentence) => T`<li>${sentence}</li>`)}</ol>${failure ? outcome(...verdictOf(props.replay, failure, answer)) : A}` : T`<p>This file contains no simulation. Paste this scenario into the playground, or give it to <code class="mono">raft run</code>.</p>`}</div>
+    ${answer ? logs$1({
+			...props,
+			state: {
+				...props.state,
+				failure: null
+			}
+		}, "answer", answer) : T`<pre class="quoted">${continuation.text}</pre>`}
+    <div class="row wrap">
+      ${link ? T`<a class="button primary" href=${link} target="_blank" rel="noopener" title="Play this run, crash servers, cut links and write values">Take over in the playground</a>` : A}
+      <button type="button" class="button" aria-live="polite" @click=${() => clipboard.copy(link ?? continuation.text)}>${copy[clipboard.copied ?? "idle"]}</button>
+      <span class="soft aside">${differences(continuation)}</span>
+    </div>`;
+	}
+	/** Whether the built-in Raft avoids the failure. It cannot if the mistake is in the state that it takes over. */
+	function verdictOf(replay, { contradicts, step, index, servers }, { cluster, entries }) {
+		const [name, leader] = [...cluster].find(([, { role }]) => role === "leader") ?? [];
+		if (leader === void 0) return [false, "These servers elect no leader."];
+		const owner = [contradicts ?? step - 1, step].flatMap((at) => servers.map((server) => replay.stateOf(server, at))).find(({ commit }) => index !== null && commit >= index);
+		const entry = owner && replay.entryAt(owner, index ?? 0);
+		if (entry === void 0) return [true, `${name} is the only leader of term ${leader.term}.`];
+		return entriesOf(entries, leader.log, entry.index, entry.index)[0] === entry ? [true, `The leader ${name} has the committed entry ${entry.index}.`] : [false, `The leader lacks the committed entry ${entry.index} here too. So the mistake is earlier: the entry was committed too soon, or a server lost it.`];
+	}
+	var outcome = (isGood, text) => T`<p class="outcome ${isGood ? "good" : "bad"}" role="status">${isGood ? icons.good : icons.bad}${text}</p>`;
+	var logs$1 = (props, name, moment) => area(props, name, (size) => {
+		const ui = {
+			...uiFor(props, moment, size),
+			selection: null
+		};
+		return logsDiagram(stillFrame(moment, ui), ui, (action) => action.type === "logScrolled" && props.dispatch(action));
+	});
+	// www/run/lanes.ts
+	var [DELIVERED, LOST] = [1, 2];
+	/** A window shows at most so many spans of a server, marks, and commits. */
+	var MOST = 400;
+	var RunLanes = class {
+		/** The whole run, for the timeline. */
+		outline;
+		#replay;
+		#spans;
+		#marks = [];
+		#commits = [];
+		/** How long a message usually takes. `undefined` if no line shows an arrival; then there are no arrows. */
+		#usualUs;
+		#last = null;
+		constructor(replay) {
+			this.#replay = replay;
+			this.#spans = replay.names.map((name) => spansOf(replay, name));
+			for (const at of replay.changes) this.#mark(at);
+			const flights = replay.run.messages.flatMap(({ sent, received }) => received === null ? [] : replay.timeOf(received) - replay.timeOf(sent));
+			this.#usualUs = Float64Array.from(flights).sort()[flights.length >> 1];
+			this.outline = this.#lanes({
+				fromUs: 0,
+				toUs: replay.endUs
+			});
+		}
+		/** What a window shows. The same window gives the same objects, which the diagram then does not draw again. */
+		within(window) {
+			if (this.#last?.window !== window) this.#last = {
+				window,
+				lanes: this.#lanes(window),
+				arrows: this.#arrows(window)
+			};
+			return this.#last;
+		}
+		#mark(at) {
+			const replay = this.#replay;
+			const { server, atUs, restarts } = replay.step(at);
+			const [before, after] = [replay.stateOf(server, at - 1), replay.stateOf(server, at)];
+			const mark = (kind, text) => this.#marks.push({
+				atUs,
+				seq: at,
+				server,
+				kind,
+				text
+			});
+			const removes = replay.showsLogs(at) && replay.commonLength(before, after) < replay.lastEntry(before).index;
+			if (restarts) mark("restarted", "restart");
+			else if (replay.elects(at)) mark("elected", `leader, term ${after.term}`);
+			else if (after.role === "candidate" && after.term !== before.term) mark("timeout", "candidate");
+			else if (removes) mark("truncated", "removes entries");
+			else if (before.role === "leader" && after.role !== "leader") mark("steppedDown", "steps down");
+			if (after.commit > before.commit) this.#commits.push([replay.names.indexOf(server), atUs]);
+		}
+		#lanes({ fromUs, toUs }) {
+			const replay = this.#replay;
+			const isShown = (atUs) => atUs >= fromUs && atUs <= toUs;
+			const spans = this.#spans.flatMap((all) => thinned(all.filter((span) => span.toUs >= fromUs && span.fromUs <= toUs)).map((span, i, kept) => ({
+				...span,
+				toUs: kept[i + 1]?.fromUs ?? span.toUs
+			})));
+			const violations = replay.run.failures.map(({ step, property }) => ({
+				atUs: replay.timeOf(step),
+				seq: step,
+				server: null,
+				kind: "violation",
+				text: property
+			}));
+			return {
+				spans,
+				marks: [...thinned(this.#marks.filter(({ atUs }) => isShown(atUs))), ...violations],
+				commits: thinned(this.#commits.filter(([, atUs]) => isShown(atUs))),
+				ops: [],
+				walls: [],
+				writes: [],
+				thinned: false
+			};
+		}
+		#arrows({ fromUs, toUs }) {
+			const [replay, usualUs] = [this.#replay, this.#usualUs];
+			if (usualUs === void 0) return /* @__PURE__ */ new Float64Array();
+			const lane = (name) => replay.names.indexOf(name);
+			const rows = [];
+			replay.run.messages.forEach(({ from, to, kind, success, term, entries, sent, received, isGuessed }, id) => {
+				const sentUs = replay.timeOf(sent);
+				const endUs = received === null ? sentUs + usualUs / 2 : replay.timeOf(received);
+				if (sentUs > toUs || endUs < fromUs) return;
+				const fate = received === null ? LOST : isGuessed ? 5 : DELIVERED;
+				const look = KINDS.indexOf(kind) + (success === false ? REFUSED : 0);
+				rows.push(sent, id, lane(from), lane(to), look, term, sentUs, endUs, fate, entries);
+			});
+			return new Float64Array(rows);
+		}
+	};
+	function spansOf(replay, server) {
+		let last = {
+			server,
+			fromUs: 0,
+			toUs: replay.endUs,
+			role: "follower",
+			term: 0,
+			up: true,
+			outage: null
+		};
+		const spans = [last];
+		for (const at of replay.changesOf(server)) {
+			const { role, term } = replay.stateOf(server, at);
+			if (role === last.role && term === last.term) continue;
+			last.toUs = replay.timeOf(at);
+			last = {
+				...last,
+				role,
+				term,
+				fromUs: last.toUs,
+				toUs: replay.endUs
+			};
+			spans.push(last);
+		}
+		return spans;
+	}
+	/** All items, or evenly spaced ones if there are too many to draw. */
+	var thinned = (all) => all.filter((_, i) => i % Math.ceil(all.length / MOST) === 0);
+	// www/run/state.ts
+	var SPEEDS = [
+		2,
+		10,
+		50,
+		500
+	];
+	/** How many steps before the playhead the space-time diagram shows at first. */
+	var STEPS_SHOWN = {
+		withMessages: 100,
+		without: 20
+	};
+	/** A run opens at its first violation, otherwise at its end. */
+	function initialState(replay) {
+		const state = {
+			atUs: replay.endUs,
+			playing: false,
+			speed: SPEEDS[1],
+			window: windowAround(replay, replay.run.steps.length - 1),
+			logFrom: null,
+			selection: null,
+			failure: null,
+			tab: "cluster",
+			listsMessages: false,
+			continues: false
+		};
+		const [failure] = replay.run.failures;
+		return failure ? {
+			...showFailure(replay, state, failure),
+			tab: failure.index === null ? "cluster" : "logs"
+		} : state;
+	}
+	function update(replay, state, action) {
+		const at = replay.stepAt(state.atUs);
+		const goTo = (step) => step === void 0 ? state : moveTo(replay, state, replay.timeOf(step));
+		switch (action.type) {
+			case "scrubbed": return {
+				...moveTo(replay, state, action.atUs),
+				logFrom: null
+			};
+			case "stepped": return goTo(at + action.by);
+			case "eventSelected": return goTo(action.seq);
+			case "lineShown": return {
+				...goTo(action.at),
+				tab: "lines",
+				selection: null
+			};
+			case "changeFound": return goTo(neighbour(replay.changes, at, action.by));
+			case "evidenceFound": {
+				const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
+				return goTo(neighbour(evidence, at, action.by) ?? evidence.at(action.by > 0 ? 0 : -1));
+			}
+			case "failureShown": return showFailure(replay, state, action.failure);
+			case "ticked": return state.playing ? play(replay, state, action.atUs) : state;
+			case "playToggled": return {
+				...moveTo(replay, state, state.atUs < replay.endUs ? state.atUs : 0),
+				playing: !state.playing,
+				logFrom: null
+			};
+			case "continueToggled": return {
+				...state,
+				playing: false,
+				continues: !state.continues
+			};
+			case "messagesToggled": return {
+				...state,
+				listsMessages: !state.listsMessages
+			};
+			case "speedChanged": return {
+				...state,
+				speed: action.speed
+			};
+			case "tabChosen": return {
+				...state,
+				tab: action.tab
+			};
+			case "windowMoved": return {
+				...state,
+				window: clampWindow(action.fromUs, action.toUs)
+			};
+			case "zoomed": return {
+				...state,
+				window: zoomWindow(state.window, action.by, state.atUs)
+			};
+			case "wholeRunShown": return {
+				...state,
+				window: clampWindow(0, replay.endUs * 1.02)
+			};
+			case "logScrolled": return {
+				...state,
+				logFrom: action.from
+			};
+			case "serverSelected": return {
+				...state,
+				selection: {
+					...action,
+					type: "server"
+				}
+			};
+			case "messageSelected": return {
+				...state,
+				selection: {
+					...action,
+					type: "message"
+				}
+			};
+			case "entrySelected": return {
+				...state,
+				selection: {
+					...action,
+					type: "entry"
+				}
+			};
+			case "selectionCleared": return {
+				...state,
+				selection: null,
+				continues: false
+			};
+			default: return state;
+		}
+	}
+	var neighbour = (steps, at, by) => by > 0 ? steps.find((step) => step > at) : steps.findLast((step) => step < at);
+	function moveTo(replay, state, wantedUs, playing = false) {
+		const atUs = clamp(wantedUs, 0, replay.endUs);
+		return {
+			...state,
+			atUs,
+			playing,
+			continues: false,
+			window: followPlayhead(state.window, atUs, playing)
+		};
+	}
+	/** Playback stops at a violation and at the end. */
+	function play(replay, state, toUs) {
+		const met = replay.run.failures.find(({ step }) => replay.timeOf(step) > state.atUs && replay.timeOf(step) <= toUs);
+		return met ? showFailure(replay, state, met) : moveTo(replay, state, toUs, toUs < replay.endUs);
+	}
+	var showFailure = (replay, state, failure) => ({
+		...moveTo(replay, state, replay.timeOf(failure.step)),
+		failure,
+		window: windowAround(replay, failure.step),
+		logFrom: failure.index === null ? null : Math.max(1, failure.index - 2)
+	});
+	function windowAround(replay, at) {
+		const steps = replay.run.messages.length > 0 ? STEPS_SHOWN.withMessages : STEPS_SHOWN.without;
+		const [fromUs, atUs] = [replay.timeOf(at - steps), replay.timeOf(at)];
+		return clampWindow(fromUs, atUs + (atUs - fromUs) / 4);
+	}
+	/** The keys of the playground that have a meaning in a recording. */
+	var KEYS = {
+		" ": { type: "playToggled" },
+		k: { type: "playToggled" },
+		ArrowRight: {
+			type: "stepped",
+			by: 1
+		},
+		ArrowLeft: {
+			type: "stepped",
+			by: -1
+		},
+		Home: {
+			type: "scrubbed",
+			atUs: 0
+		},
+		End: {
+			type: "scrubbed",
+			atUs: Infinity
+		},
+		n: {
+			type: "changeFound",
+			by: 1
+		},
+		p: {
+			type: "changeFound",
+			by: -1
+		},
+		w: {
+			type: "evidenceFound",
+			by: 1
+		},
+		W: {
+			type: "evidenceFound",
+			by: -1
+		},
+		"]": {
+			type: "zoomed",
+			by: .5
+		},
+		"[": {
+			type: "zoomed",
+			by: 2
+		},
+		0: { type: "wholeRunShown" },
+		Escape: { type: "selectionCleared" }
+	};
+	// www/panels/tabs.ts
+	/** Tabs that control the element with the id `panel`. */
+	function tabs(label, items, chosen, panel, choose) {
+		const onKey = (event) => {
+			const step = {
+				ArrowRight: 1,
+				ArrowLeft: -1
+			}[event.key];
+			if (step === void 0) return;
+			event.preventDefault();
+			const next = items[(items.findIndex(({ id }) => id === chosen) + step + items.length) % items.length];
+			if (!next) return;
+			choose(next.id);
+			const row = event.currentTarget;
+			requestAnimationFrame(() => row.querySelector("[aria-selected=true]")?.focus());
+		};
+		return T`<div class="tabs" role="tablist" aria-label=${label} @keydown=${onKey}>
+    ${items.map(({ id, label: text, mark }) => T`<button
+        type="button"
+        role="tab"
+        id="${panel}-${id}"
+        aria-selected=${id === chosen}
+        aria-controls=${panel}
+        tabindex=${id === chosen ? 0 : -1}
+        @click=${() => choose(id)}
+      >${text}${mark ? T`<span class="mark" title="This tab has a warning">!</span>` : A}</button>`)}
+  </div>`;
+	}
+	// www/explain/properties.ts
+	var LINEARIZABILITY = "Each client operation takes effect at one moment between its start and its end. Reads in modes that do not promise this are left out (§8).";
+	/** The properties of Figure 3 in the paper's order, then those that the playground checks in addition. */
+	var RAFT = {
+		ElectionSafety: "At most one server becomes leader in a term (§5.2).",
+		LeaderAppendOnly: "A leader never overwrites or deletes entries in its log (§5.3).",
+		LogMatching: "If two logs have an entry with the same index and term, they are identical up to that entry (§5.3).",
+		LeaderCompleteness: "A committed entry is in the logs of the leaders of all later terms (§5.4).",
+		StateMachineSafety: "No two servers apply different entries at the same index (§5.4.3).",
+		Durability: "The term, the vote and the entries that a server reported to others survive its crashes and power losses (§5.2, thesis 3.8).",
+		ReadFreshness: "A linearizable read sees all writes that were acknowledged before it began (§8).",
+		Progress: "A majority that is up and connected has a leader that lasts and serves clients. The check allows ten election timeouts, and at least 10 s (§5.6).",
+		ExactlyOnce: "An operation of a client takes effect at most once, however often the client sends it (§8, thesis 6.3).",
+		MonotonicTerm: "The term of a server never decreases (§5.1).",
+		OneVotePerTerm: "A server votes for at most one candidate in a term (§5.2).",
+		MonotonicCommit: "While a server runs, its commit index never decreases, and the committed entries stay in its log.",
+		QuorumDurability: "Committed entries are on the disks of a majority, and stay there (§5.3, thesis 3.8).",
+		ConfigurationOverlap: "Any majority of a configuration shares a server with any majority of the next one (§6, thesis 4.1).",
+		Linearizability: LINEARIZABILITY
+	};
+	var TWO_PHASE = {
+		Atomicity: "All servers end a transaction in the same way, and a transaction commits only with the votes of all.",
+		Durability: "A vote or a decision is on disk before a server tells others about it.",
+		Linearizability: LINEARIZABILITY
+	};
+	/** The properties that a protocol guarantees, each with its sentence. */
+	var propertiesOf = (protocol) => Object.entries(protocol === "raft" ? RAFT : TWO_PHASE);
+	// www/run/checks.ts
+	/** What a trace must show for a property to be judged. */
+	var NEEDS = [
+		["OneVotePerTerm", "votes"],
+		["MonotonicCommit", "commits"],
+		["LeaderAppendOnly", "logs"],
+		["LogMatching", "logs"],
+		["LeaderCompleteness", "commits and all logs"],
+		["StateMachineSafety", "commits and all logs"]
+	];
+	function checks(props) {
+		const { file, replay: { run } } = props;
+		const open = NEEDS.filter(([property]) => !run.judged.includes(property));
+		const renamed = run.servers.filter(({ id, printed }) => id !== printed);
+		const properties = /* @__PURE__ */ new Set([...run.failures.map(({ property }) => property), ...run.judged]);
+		return T`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
+    ${file.brokenCount === 0 ? A : T`<h2>Skipped</h2>${brokenLines(file)}`}
+    <h2>Not in the trace</h2>
+    <p>A trace does not show disks, timers, clients and cut links. They are neither drawn nor judged.</p>
+    ${run.notes.map((note) => T`<p>${note}</p>`)}
+    ${open.length === 0 ? A : T`<ul>${open.map(([property, needs]) => T`<li>${withSpaces(property)} is not judged: it needs ${needs}.</li>`)}</ul>`}
+    <h2>Judged in the whole run</h2>
+    <ul class="verdict-properties">${[...properties].map((property) => result(props, property))}</ul>
+    ${renamed.length === 0 ? A : T`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
+  </div>`;
+	}
+	function result({ replay, dispatch }, property) {
+		const failure = replay.run.failures.find((one) => one.property === property);
+		const verdict = failure ? T`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({
+			type: "failureShown",
+			failure
+		})}>line ${replay.step(failure.step).line}</button>` : "holds";
+		return T`<li class=${failure ? "bad" : "good"}>${failure ? icons.bad : icons.good}
+    <span><b>${withSpaces(property)}</b> ${verdict}<br /><span class="soft">${new Map(propertiesOf("raft")).get(property)}</span></span></li>`;
+	}
+	// www/panels/facts.ts
+	/** A question about the selection with its answer. Renders nothing if there is no answer. */
+	function answer(question, given, dispatch) {
+		if (given === null) return A;
+		const { text, seq } = typeof given === "string" ? {
+			text: given,
+			seq: null
+		} : given;
+		const show = () => dispatch?.({
+			type: "eventSelected",
+			seq: seq ?? 0
+		});
+		return T`<div class="inspect-answer"><h3>${question}</h3>
+    <p>${text} ${seq !== null && dispatch ? T`<button type="button" class="link" @click=${show}>Show the event</button>` : A}</p></div>`;
+	}
+	var notAvailable = T`<p class="soft">This does not exist at the current time.</p>`;
+	var facts = (rows) => T`<dl class="inspect-facts">${rows.map(([name, value]) => T`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
+	// www/run/inspector.ts
+	function inspector(props) {
+		const [title, body] = about(props, props.state.selection) ?? [];
+		if (title === void 0) return A;
+		return T`<section class="card selection" aria-label="Inspector"><div class="panel" tabindex="0">
+    <div class="titled"><h2 class="inspect-title">${title}</h2>
+      <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => props.dispatch({ type: "selectionCleared" })}>${icons.close}</button></div>
+    ${body}</div></section>`;
+	}
+	function about(props, selection) {
+		const { servers, messages } = props.replay.run;
+		switch (selection?.type) {
+			case "server": return [`Server ${servers.find(({ id }) => id === selection.id)?.printed}`, aboutServer(props, selection.id)];
+			case "entry": return [`Entry ${selection.index} of ${selection.server}`, aboutEntry(props, selection.server, selection.index)];
+			case "message": {
+				const message = messages[selection.id];
+				return [`${message.kind} from ${message.from} to ${message.to}`, aboutMessage(props, message)];
+			}
+			default: return null;
+		}
+	}
+	/** The rows about which the trace says something. */
+	var known = (rows) => facts(rows.filter((row) => row[1] !== false && row[1] !== null));
+	function aboutServer(props, name) {
+		const { replay, at } = props;
+		const [state, changed] = [replay.stateOf(name, at), replay.lastChange(name, at)];
+		if (changed === void 0) return T`<p class="soft">No line has changed this server yet.</p>`;
+		return T`${known([
+			["role", state.role === "preCandidate" ? "pre-candidate" : state.role],
+			["currentTerm", state.term],
+			["votedFor", state.vote],
+			["log", replay.showsLogs(at) && logEnd(replay.lastEntry(state))],
+			["snapshot", state.base && `up to entry ${state.base[0]}, term ${state.base[1]}`],
+			["commitIndex", replay.run.judged.includes("MonotonicCommit") && state.commit],
+			["voters", state.voters && list(state.voters)],
+			["last change", lineLink(props, changed)]
+		])}<code class="quoted">${replay.step(changed).text}</code>`;
+	}
+	function aboutEntry(props, name, index) {
+		const { replay, at } = props;
+		const entry = replay.entryAt(replay.stateOf(name, at), index);
+		if (entry === void 0) return notAvailable;
+		const why = whyNotCommitted(replay, at, name, entry);
+		const commits = (step) => replay.stateOf(name, step).commit >= index;
+		const committed = replay.changesOf(name).findLast((step) => step <= at && commits(step) && !commits(step - 1));
+		return T`${known([
+			["command", entry.text !== "" && T`<span class="mono">${entry.text}</span>`],
+			["term", entry.term],
+			["held by", list(replay.holders(entry, at))],
+			["committed in", why === null && committed !== void 0 && lineLink(props, committed)]
+		])}${answer("Why is this not known to be committed?", why)}`;
+	}
+	function aboutMessage(props, { term, entries, success, sent, received, isGuessed }) {
+		return T`${known([
+			["term", term],
+			["entries", entries > 0 && entries],
+			["answer", success !== null && (success ? "yes" : "no")],
+			["sent in", lineLink(props, sent)],
+			["received in", received === null ? "no line" : lineLink(props, received)]
+		])}${answer("Why is this a guess?", isGuessed ? "Several equal messages were sent, and no id tells them apart. Each arrival is paired with the newest one." : null)}
+    <code class="quoted">${props.replay.step(sent).text}</code>`;
+	}
+	// www/run/lines.ts
+	/** So many rows are before the current one, and after it. */
+	var AROUND = 30;
+	var MOST_CAUSES = 5;
+	function lines(props) {
+		const { replay, state } = props;
+		const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
+		const rows = rowsOf(props);
+		return T`<div class="events" tabindex="0" role="region" aria-label="Lines around the playhead">
+    ${rows.length === 0 ? T`<p class="soft pad">No line changes a server.</p>` : A}
+    <ol>${c(rows, Number, (at) => row(props, at, evidence.includes(at)))}</ol></div>`;
+	}
+	function rowsOf({ replay: { changes, run }, state, at }) {
+		const place = countWhile(changes, (change) => change < at);
+		const near = state.listsMessages ? Array.from({ length: 60 }, (_, i) => at - AROUND + i) : changes.slice(Math.max(0, place - AROUND), place + AROUND);
+		return [.../* @__PURE__ */ new Set([...near, at])].filter((one) => one >= 0 && one < run.steps.length).sort((a, b) => a - b);
+	}
+	function row(props, at, isEvidence) {
+		const { replay, state, dispatch } = props;
+		const isCurrent = at === props.at;
+		return T`<li class=${classes("event", at > props.at && "future", isCurrent && "current", isEvidence && "guilty")}>
+    <button type="button" aria-pressed=${isCurrent} tabindex=${isCurrent ? 0 : -1} @click=${() => dispatch({
+			type: "eventSelected",
+			seq: at
+		})}>
+      <span class="when">${replay.step(at).line}</span>
+      <span class="what">${isEvidence ? T`<b class="blame">${icons.bad}<span class="visually-hidden">evidence:</span></b> ` : A}${sentenceOf(replay, at)}</span>
+    </button>
+    ${isCurrent && !state.playing ? details(props) : A}
+  </li>`;
+	}
+	function details(props) {
+		const { replay, at } = props;
+		const causes = causesOf(replay, at).slice(0, MOST_CAUSES);
+		return T`<div class="line-details">
+    ${deedsOf(replay, at).map(({ why, isWrong }) => why ? T`<p class=${isWrong ? "wrong" : "soft"}>${why}</p>` : A)}
+    <code class="quoted">${replay.step(at).text}</code>
+    ${causes.length === 0 ? A : T`<b>What led to it</b><ul>${causes.map((cause) => T`<li>${lineLink(props, cause)} ${sentenceOf(replay, cause)}</li>`)}</ul>`}
+  </div>`;
+	}
+	// www/run/view.ts
+	var VIEWS = {
+		cluster: ["Cluster", cluster],
+		logs: ["Logs", logs],
+		"space-time": ["Space-time", spaceTime],
+		lines: ["Lines", lines],
+		checks: ["Checks", checks]
+	};
+	/** A narrower page shows one view at a time. */
+	var WIDE = 960;
+	/** `bar` is the content of the top bar. `comparison` replaces the diagrams. */
+	function recordingPage(props, bar, comparison) {
+		const isNarrow = (props.sizes.get("page")?.width ?? WIDE) < WIDE;
+		return T`<div class="page recording ${isNarrow ? "narrow" : "wide"}" data-area="page">
+    <header class="bar">${bar}</header>
+    ${isNarrow ? A : timeControls(props)}
+    <main>${verdict(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
+    ${isNarrow ? timeControls(props) : A}
+  </div>`;
+	}
+	function timeControls(props) {
+		const { replay, lanes, state, at, dispatch } = props;
+		const button = (name, key, icon, action, look = "") => T`<button type="button" class="tool ${look}" aria-label=${name} title="${name} (${key})" @click=${() => dispatch(action)}>${icon}</button>`;
+		const chooseSpeed = (event) => dispatch({
+			type: "speedChanged",
+			speed: Number(event.target.value)
+		});
+		return T`<section class="time" aria-label="Time">
+    <div class="transport">
+      ${button("To the start", "Home", icons.start, {
+			type: "scrubbed",
+			atUs: 0
+		}, "wide-only")}
+      ${button("Step back", "←", icons.back, {
+			type: "stepped",
+			by: -1
+		})}
+      ${button(state.playing ? "Pause" : "Play", "Space", state.playing ? icons.pause : icons.play, { type: "playToggled" }, "play")}
+      ${button("Step forward", "→", icons.forward, {
+			type: "stepped",
+			by: 1
+		})}
+      ${button("To the end", "End", icons.end, {
+			type: "scrubbed",
+			atUs: replay.endUs
+		}, "wide-only")}
+    </div>
+    <select class="speed-list wide-only" aria-label="Speed" @change=${chooseSpeed}>${SPEEDS.map((speed) => T`<option value=${speed} .selected=${speed === state.speed}>${speed} lines/s</option>`)}</select>
+    ${diagram(props, "timeline", (frame, ui) => timeline({
+			frame,
+			lanes: lanes.outline
+		}, ui, dispatch))}
+    <span class="position mono">${at < 0 ? "start" : `line ${replay.step(at).line}`}</span>
+    <button type="button" class="button continue" title=${state.continues ? "Esc" : "The built-in Raft takes over the logs, terms and votes"}
+      @click=${() => dispatch({ type: "continueToggled" })}>${state.continues ? "Back to the trace" : "Continue from here"}</button>
+  </section>`;
+	}
+	function verdict(props) {
+		const { file, replay: { run }, state: { failure }, dispatch } = props;
+		const toChecks = (words) => T`<button type="button" class="link" @click=${() => {
+			dispatch({ type: "selectionCleared" });
+			dispatch({
+				type: "tabChosen",
+				tab: "checks"
+			});
+		}}>${words}</button>`;
+		const skipped = file.brokenCount === 0 ? A : toChecks(`${lineCount(file.brokenCount)} could not be read.`);
+		if (failure) return failureNote(props, failure, skipped);
+		return T`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
+    ${toChecks(`${run.judged.length} properties`)} were judged in ${lineCount(run.lines)}${run.logsUntil ? `, the logs only before line ${run.steps[run.logsUntil]?.line}` : ""}. Another run may still show a bug. ${skipped}</p></div>`;
+	}
+	function failureNote(props, failure, skipped) {
+		const { replay, state, dispatch } = props;
+		const show = () => dispatch({
+			type: "failureShown",
+			failure
+		});
+		const ask = () => {
+			show();
+			dispatch({ type: "continueToggled" });
+		};
+		const [vote] = wrongVotes(replay, failure);
+		return T`<div class="fall">
+    <p><b>${icons.bad} ${withSpaces(failure.property)} is violated in <button type="button" class="link" @click=${show}>line ${replay.step(failure.step).line}</button>:</b>
+      ${failure.text}
+      ${failure.contradicts === null ? A : T`This contradicts ${lineLink(props, failure.contradicts)}.`}
+      ${vote === void 0 ? A : T`Raft forbids the vote in ${lineLink(props, vote)}.`} ${skipped}</p>
+    <button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>
+  </div>`;
+	}
+	function allViews(props) {
+		const card = (tab) => T`<section class="card of-${tab}" aria-label=${VIEWS[tab][0]}>
+    <div class="head"><h2>${VIEWS[tab][0]}</h2>${tools(props, tab)}</div>${VIEWS[tab][1](props)}</section>`;
+		return T`<div class="all-views">${card("cluster")}${card("logs")}${card("space-time")}
+    <div class="stack">${tabbed(props, ["lines", "checks"])}${inspector(props)}</div></div>`;
+	}
+	var oneView = (props) => T`<div class="stack">${tabbed(props, Object.keys(VIEWS))}${inspector(props)}</div>`;
+	function tabbed(props, shown) {
+		const chosen = shown.includes(props.state.tab) ? props.state.tab : "lines";
+		return T`<div class="card">
+    <div class="head">${tabs("Views", shown.map((id) => ({
+			id,
+			label: VIEWS[id][0]
+		})), chosen, "view", (tab) => props.dispatch({
+			type: "tabChosen",
+			tab
+		}))}${tools(props, chosen)}</div>
+    <div id="view" role="tabpanel" aria-labelledby="view-${chosen}">${VIEWS[chosen][1](props)}</div>
+  </div>`;
+	}
+	/** What stands beside the name of a view. */
+	function tools({ replay: { run: { messages } }, state, dispatch }, tab) {
+		if (tab === "lines" && messages.length > 0) return T`<label class="check aside"><input type="checkbox" .checked=${state.listsMessages} @change=${() => dispatch({ type: "messagesToggled" })} /> Messages</label>`;
+		if (tab !== "space-time") return A;
+		const sign = (path, words) => T`<span class="key"><svg width="26" height="12" aria-hidden="true"><path d=${path} /></svg>${words}</span>`;
+		const hasArrows = messages.some(({ received }) => received !== null);
+		return T`<div class="row soft aside">
+    ${hasArrows ? A : `The trace shows no ${messages.length > 0 ? "arrivals of " : ""}messages`}
+    ${messages.some(({ isGuessed }) => isGuessed) ? sign(wave([
+			1,
+			6,
+			25,
+			6
+		]), "guessed") : A}
+    ${hasArrows && messages.some(({ received }) => received === null) ? sign("M17 2l8 8m0 -8l-8 8", "no line shows its arrival") : A}
+    <button type="button" class="tool small" aria-label="Show the whole run" title="Show the whole run (0)" @click=${() => dispatch({ type: "wholeRunShown" })}>${icons.whole}</button>
+  </div>`;
+	}
+	var diagram = (props, name, draw) => area(props, name, (size) => {
+		const ui = uiFor(props, momentAt(props.replay, props.at), size);
+		return draw(frameAt(props.replay, ui.atUs, ui), ui);
+	});
+	function cluster(props) {
+		return diagram(props, "cluster", (frame, ui) => clusterDiagram(frame, ui, props.dispatch));
+	}
+	function logs(props) {
+		if (!props.replay.showsLogs(props.at)) return T`<p class="soft pad">The trace does not show all logs at this line.</p>`;
+		return diagram(props, "logs", (frame, ui) => logsDiagram(frame, ui, props.dispatch));
+	}
+	function spaceTime(props) {
+		const { lanes, state: { window, selection }, dispatch } = props;
+		const chain = new Set(selection?.type === "message" ? [selection.seq] : []);
+		return diagram(props, "space-time", (frame, ui) => spaceTimeDiagram({
+			...lanes.within(window),
+			frame,
+			chain
+		}, ui, dispatch));
+	}
+	// www/run/viewer.ts
+	var Viewer = class {
+		element = document.createElement("div");
+		requestRender = oncePerFrame(() => this.#render());
+		#host;
+		#choices;
+		#sizes = /* @__PURE__ */ new Map([["page", {
+			width: innerWidth,
+			height: innerHeight
+		}]]);
+		#measurer = new ResizeObserver((entries) => this.#resized(entries));
+		#clipboard = new Clipboard(this.requestRender);
+		#player = new Player({
+			tick: (atUs) => this.#dispatch({
+				type: "ticked",
+				atUs
+			}),
+			requestFrame: (callback) => requestAnimationFrame(callback),
+			cancelFrame: (handle) => cancelAnimationFrame(handle)
+		});
+		#shown;
+		#continued = "";
+		#scrolledTo = null;
+		/** Opens the first run that breaks a rule. The files have at least one run. */
+		constructor(files, host) {
+			this.#host = host;
+			this.#choices = files.flatMap((file) => file.runs.map((run) => ({
+				file,
+				run
+			})));
+			this.#shown = opened(this.#choices.find(({ run }) => run.failures.length > 0) ?? this.#choices[0]);
+			this.element.className = "root";
+			window.addEventListener("keydown", this.#keyPressed);
+			this.requestRender();
+		}
+		close() {
+			window.removeEventListener("keydown", this.#keyPressed);
+			this.#player.stop();
+			this.#measurer.disconnect();
+		}
+		#dispatch = (action) => {
+			const { replay, state: before } = this.#shown;
+			const state = update(replay, before, action);
+			this.#shown.state = state;
+			this.#player.follow(state.atUs, state.playing, state.speed * replay.endUs / replay.run.lines / 1e6);
+			if (state.listsMessages !== before.listsMessages || state.playing !== before.playing) this.#scrolledTo = null;
+			if (state.continues && !before.continues) this.#continue();
+			this.requestRender();
+		};
+		async #continue() {
+			const { replay, state: { atUs } } = this.#shown;
+			const continuation = continuationOf(replay, replay.stepAt(atUs));
+			this.#continued = "Starting the cluster…";
+			const continued = typeof continuation === "string" ? continuation : await this.#host.carryOn(replay, continuation);
+			if (this.#shown.replay === replay && this.#shown.state.atUs === atUs) this.#continued = continued;
+			this.requestRender();
+		}
+		#render() {
+			const { replay, state } = this.#shown;
+			const at = replay.stepAt(state.atUs);
+			const props = {
+				...this.#shown,
+				at,
+				sizes: this.#sizes,
+				dispatch: this.#dispatch
+			};
+			const compared = state.continues ? comparison(props, this.#continued, this.#clipboard) : null;
+			const told = state.playing || at < 0 ? "" : `Line ${replay.step(at).line}: ${sentenceOf(replay, at)}`;
+			B(T`${recordingPage(props, this.#bar(), compared)}<p class="visually-hidden" role="status">${told}</p>`, this.element);
+			for (const area of this.element.querySelectorAll("[data-area]")) this.#measurer.observe(area);
+			this.#scrollLines();
+		}
+		#bar() {
+			const { file, replay } = this.#shown;
+			const { home } = this.#host;
+			const choose = (event) => {
+				this.#player.stop();
+				this.#shown = opened(this.#choices[event.target.selectedIndex]);
+				this.requestRender();
+			};
+			const isOneFile = this.#choices.every((choice) => choice.file === file);
+			const option = ({ file, run }, i) => T`<option .selected=${run === replay.run}>${run.failures.length > 0 ? "✗" : "✓"} ${isOneFile ? "" : `${file.file}: `}${run.name ?? `run ${i + 1}`}</option>`;
+			return T`<a class="brand wide-only" href=${home || A}>Raft Playground</a>
+      <h1>${file.file}${this.#choices.length === 1 && replay.run.name ? `: ${replay.run.name}` : ""}</h1>
+      ${this.#choices.length === 1 ? A : T`<select class="picker" aria-label="Run" @change=${choose}>${this.#choices.map(option)}</select>`}
+      <span class="spring"></span>${this.#host.buttons()}`;
+		}
+		/** Scrolls the list to the current line, but only once, so that the reader can scroll away. */
+		#scrollLines() {
+			const row = this.element.querySelector(".event.current");
+			const box = row?.closest(".events");
+			if (row && box && row !== this.#scrolledTo) box.scrollTop = row.offsetTop - Math.max(0, box.clientHeight - row.offsetHeight) * .7;
+			this.#scrolledTo = row;
+		}
+		#resized(entries) {
+			for (const { target, contentRect } of entries) {
+				const name = target.dataset.area ?? "";
+				const [width, height] = [Math.floor(contentRect.width), Math.floor(contentRect.height)];
+				const known = this.#sizes.get(name);
+				if (!target.isConnected) this.#measurer.unobserve(target);
+				else if (width > 0 && (known?.width !== width || known.height !== height)) {
+					this.#sizes.set(name, {
+						width,
+						height
+					});
+					this.#scrolledTo = null;
+					this.requestRender();
+				}
+			}
+		}
+		#keyPressed = (event) => {
+			const action = KEYS[event.key];
+			if (!action || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+			const [target] = event.composedPath();
+			const takesKey = event.key === " " ? "select, input, button, [role=button]" : "select";
+			if (target instanceof Element && target.closest(takesKey)) return;
+			event.preventDefault();
+			this.#dispatch(action);
+		};
+	};
+	function opened({ file, run }) {
+		const replay = new Replay(run);
+		return {
+			file,
+			replay,
+			lanes: new RunLanes(replay),
+			state: initialState(replay)
+		};
+	}
+	// www/run/report.ts
+	/** Shows the runs that an element carries (`raft-cli/src/judge/html.rs`). */
+	async function showReport(element) {
+		const { runs = "", home = "" } = element.dataset;
+		const packed = new Blob([Uint8Array.from(atob(runs), (character) => character.charCodeAt(0))]);
+		const files = await new Response(packed.stream().pipeThrough(new DecompressionStream("deflate"))).json();
+		const viewer = new Viewer(files, {
+			home,
+			buttons: () => A,
+			carryOn: async (_, continuation) => ({
+				continuation,
+				answer: null,
+				link: home === "" ? null : `${home}#${encodeURIComponent(continuation.text)}`
+			})
+		});
+		document.title = `${files[0]?.file} · Raft Playground`;
+		styledShadow(element).append(viewer.element);
+	}
 	exports.draw = draw;
+	exports.showReport = showReport;
 	return exports;
 })({});

@@ -1,8 +1,10 @@
 //! `raft judge`
 
+mod html;
+
 use crate::out::{out, outln};
 use raft_core::{Entry, Payload, Role};
-use raft_import::{BrokenLine, Lines, Reader, Run, Step};
+use raft_import::{BrokenLine, Lines, Reader, Recordings, Run, Step};
 use raft_trace::{ServerState, Violation};
 use serde::Serialize;
 use std::fs::File;
@@ -19,6 +21,9 @@ pub(crate) struct Arguments {
     /// Print one JSON object per file instead of text
     #[arg(long)]
     json: bool,
+    /// Also write a web page with all runs, which opens at the first broken rule
+    #[arg(long, value_name = "PAGE", allow_hyphen_values = true)]
+    html: Option<String>,
 }
 
 const AFTER_HELP: &str = "\
@@ -30,10 +35,13 @@ Exit status: 0 no broken rule, 1 a broken rule, 2 no trace.
 
 Example:
   raft judge output.txt
-  go test -run 3B | raft judge";
+  go test -run 3B | raft judge --html failure.html";
 
 /// A valid line, for those who have none yet.
 const EXAMPLE: &str = r#"{"s":1,"term":2,"role":"leader","vote":1,"commit":1,"log":[[1,"x=1"],[2,"x=2"]]}"#;
+
+/// The first bytes of a file that gzip has compressed.
+const GZIP: [u8; 2] = [0x1f, 0x8b];
 
 /// How much is read at once.
 const CHUNK: usize = 1 << 16;
@@ -51,6 +59,9 @@ struct Report {
     /// The clusters, in the order in which they ended.
     clusters: Vec<Judged>,
     broken_lines: Vec<Broken>,
+    /// The whole runs, if they are needed for a page.
+    #[serde(skip)]
+    recordings: Option<Recordings>,
 }
 
 #[derive(Serialize)]
@@ -107,6 +118,9 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     } else {
         &arguments.files
     };
+    if let Some(path) = &arguments.html {
+        html::check(path, files)?;
+    }
     let mut reports = Vec::new();
     for file in files {
         let report = if file == "-" {
@@ -123,6 +137,13 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         outln!("Not judged, because a trace does not show them: disks, clients, cut links");
     }
     let clusters = || reports.iter().flat_map(|report| &report.clusters);
+    if let Some(path) = arguments.html.as_ref().filter(|_| clusters().next().is_some()) {
+        let files: Vec<_> = reports.iter().flat_map(|report| &report.recordings).collect();
+        html::write(path, &files).map_err(|error| format!("{path}: {error}"))?;
+        if !arguments.json {
+            outln!("Open {path} in a browser to see what happened");
+        }
+    }
     if clusters().any(|cluster| !cluster.violations.is_empty()) {
         return Ok(ExitCode::from(1));
     }
@@ -139,19 +160,25 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 fn judge(name: &str, mut input: impl Read, arguments: &Arguments) -> std::io::Result<Report> {
     let mut report = Report {
         file: name.into(),
+        recordings: arguments.html.as_ref().map(|_| Recordings::new(name)),
         ..Report::default()
     };
     let (mut lines, mut reader) = (Lines::default(), Reader::default());
     let mut chunk = vec![0; CHUNK];
-    loop {
+    for number in 0_u64.. {
         let size = input.read(&mut chunk)?;
         if size == 0 {
             break;
         }
-        lines.push(&chunk[..size], |line| reader.line(line));
+        if number == 0 && chunk.starts_with(&GZIP) {
+            return Err(std::io::Error::other(
+                "expected text, found a compressed file. Try: gzip -dc FILE | raft judge",
+            ));
+        }
+        lines.push(&chunk[..size], |line| report.read(line, &mut reader));
         report.add(&mut reader, arguments);
     }
-    lines.finish(|line| reader.line(line));
+    lines.finish(|line| report.read(line, &mut reader));
     reader.finish();
     report.add(&mut reader, arguments);
     if arguments.json {
@@ -163,9 +190,16 @@ fn judge(name: &str, mut input: impl Read, arguments: &Arguments) -> std::io::Re
 }
 
 impl Report {
+    fn read(&mut self, line: &str, reader: &mut Reader) {
+        self.recordings.iter_mut().for_each(|all| all.line(line));
+        reader.line(line);
+    }
+
     /// Adds what has been read since the last call, and prints it.
     fn add(&mut self, reader: &mut Reader, arguments: &Arguments) {
-        for BrokenLine { number, why } in reader.broken_lines() {
+        for line in reader.broken_lines() {
+            self.recordings.iter_mut().for_each(|all| all.add_broken(&line));
+            let BrokenLine { number, why } = line;
             if self.broken_lines.len() < MOST_NAMED {
                 eprintln!("raft: {}: line {number}: {why}", self.file);
             }
@@ -175,6 +209,7 @@ impl Report {
             });
         }
         for run in reader.ended() {
+            self.recordings.iter_mut().for_each(|all| all.add(&run));
             let judged = Judged::of(&run);
             if !arguments.json {
                 let one_of_several = arguments.files.len() > 1;

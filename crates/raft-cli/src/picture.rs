@@ -2,6 +2,8 @@
 
 mod script;
 
+pub(crate) use script::SCRIPT;
+
 use crate::input::{Files, Named};
 use crate::out::out;
 use crate::run::time;

@@ -15,6 +15,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     ("two-phase", &["raft-core", "serde", "ts-rs"]),
     ("raft-trace", &["raft-core", "two-phase", "serde", "ts-rs"]),
     ("raft-import", &["raft-core", "raft-trace", "serde", "serde_json"]),
+    ("raft-import-wasm", &["raft-import", "serde_json", "wasm-bindgen"]),
     ("raft-scenario", &["raft-core", "raft-trace"]),
     (
         "raft-sim",
@@ -173,6 +174,7 @@ const PAGE_FOLDERS: &[&str] = &[
     "app",
     "break",
     "own",
+    "run",
     "embed",
 ];
 

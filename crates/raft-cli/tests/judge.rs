@@ -84,6 +84,48 @@ fn a_broken_line_does_not_hide_the_others() {
     );
 }
 
+#[test]
+fn the_page_carries_the_run_and_never_replaces_a_trace() {
+    let folder = std::env::temp_dir().join(format!("raft-html-{}", std::process::id()));
+    std::fs::create_dir_all(&folder).expect("a writable folder");
+    let path = |name| folder.join(name).to_string_lossy().into_owned();
+    let (page, trace) = (path("failure.html"), path("output.txt"));
+    assert_eq!(raft(&["judge", "--html", &page], b"ok\n").status.code(), Some(2));
+    assert!(!Path::new(&page).exists(), "there is no page without a trace");
+
+    std::fs::write(&trace, TWO_LEADERS).expect("a writable file");
+    assert_eq!(
+        raft(&["judge", &trace, "--html", &page], b"").status.code(),
+        Some(1)
+    );
+    let html = std::fs::read_to_string(&page).expect("the page");
+    let packed = html
+        .split("data-runs=\"")
+        .nth(1)
+        .and_then(|rest| rest.split('"').next());
+    let packed = data_encoding::BASE64
+        .decode(packed.expect("runs").as_bytes())
+        .expect("Base64");
+    let json = miniz_oxide::inflate::decompress_to_vec_zlib(&packed).expect("compressed data");
+    let files: serde_json::Value = serde_json::from_slice(&json).expect("JSON");
+    let run = &files[0]["runs"][0];
+    assert_eq!(
+        (&run["failures"][0]["step"], &run["steps"][1]["line"]),
+        (&1.into(), &4.into())
+    );
+
+    let refused = raft(&["judge", "--html", &trace], b"");
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("--html would replace"));
+    assert_eq!(std::fs::read_to_string(&trace).expect("the trace"), TWO_LEADERS);
+    let _ = std::fs::remove_dir_all(folder);
+}
+
+#[test]
+fn a_compressed_file_is_recognised() {
+    let output = raft(&["judge"], b"\x1f\x8b\x08");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("gzip -dc FILE | raft judge"));
+}
+
 /// The examples are the same program in several languages, so they print the same steps.
 #[test]
 fn the_examples_print_traces() {
@@ -118,6 +160,11 @@ fn the_examples_print_traces() {
         assert!(
             text.starts_with("standard input: 355 lines of traces, no broken rule"),
             "{program}: {text}"
+        );
+        let on_page = include_bytes!("../../../www/run/example.ndjson");
+        assert!(
+            program != "python3" || broken.stdout.starts_with(on_page),
+            "the page's example is what raft.py prints"
         );
         let judged = raft(&["judge"], &broken.stdout);
         let text = String::from_utf8_lossy(&judged.stdout).into_owned();

@@ -42,18 +42,21 @@ pub(crate) struct Cluster {
     logs_until: Option<usize>,
     /// Whether a server has restarted without saying so.
     is_silent: bool,
+    /// Whether the lines come from etcd/raft.
+    is_etcd: bool,
     notes: Vec<String>,
 }
 
 impl Cluster {
     /// A cluster that runs after this one. Servers of this one may still print.
-    pub(crate) fn next(&self) -> Cluster {
+    pub(crate) fn next(&mut self) -> Cluster {
         let current = self
             .servers
             .iter()
             .filter_map(|server| Some((server.name.clone(), server.process.clone()?)));
+        self.killed.extend(current);
         Cluster {
-            killed: self.killed.iter().cloned().chain(current).collect(),
+            killed: mem::take(&mut self.killed),
             ..Cluster::default()
         }
     }
@@ -74,6 +77,7 @@ impl Cluster {
             self.receive(at, told)?;
         }
         if let Some(state) = &line.state {
+            self.is_etcd |= matches!(state.log, Logged::Length(_));
             self.restart(at, line, state);
             let reads_disk =
                 matches!(state.log, Logged::Length(_)) && state.term == 0 && self.servers[at].term > 0;
@@ -157,6 +161,10 @@ impl Cluster {
         };
         let server = &mut self.servers[at];
         let before = server.process.replace(process.to_string());
+        if before.as_deref() != Some(process) {
+            // A new process can have the address or the id of one that is gone.
+            self.killed.remove(&(server.name.clone(), process.to_string()));
+        }
         let killed = before.filter(|before| before != process);
         let is_other = killed.is_some();
         self.killed
@@ -392,6 +400,14 @@ impl Cluster {
         if let Some(change) = correction(told, &server.log).filter(|_| self.logs_until.is_none()) {
             self.write(at, None, &change);
         }
+        let agrees = told
+            .content
+            .is_some_and(|content| !content.refused && content.term == self.servers[at].term);
+        if agrees && told.kind == "MsgVoteResp" {
+            // The candidate counts this vote, whatever the voter remembers.
+            self.vote(at, Some(Some(to)));
+            self.write(at, None, &Change::none(&self.servers[at].log));
+        }
         let server = &self.servers[at];
         let granted = told
             .content
@@ -441,6 +457,9 @@ impl Cluster {
             servers: self.servers.into_iter().map(|server| server.name).collect(),
             steps: self.steps,
             notes: self.notes,
+            has_real_votes: self.is_etcd,
+            has_times: self.began.is_some(),
+            messages: mem::take(&mut self.messages.known),
             ..Run::default()
         };
         let first = self.events.first().map_or(self.line, |(line, ..)| *line);

@@ -22,7 +22,11 @@ impl Run {
     /// The first violation of each property, in the order of the events.
     #[must_use]
     pub fn judge(&self) -> Vec<Violation> {
-        let (mut monitor, mut votes) = (Monitor::default(), Votes::default());
+        let mut monitor = Monitor::default();
+        let mut votes = Votes {
+            are_real: self.has_real_votes,
+            ..Votes::default()
+        };
         let mut found = Vec::new();
         for event in &self.events {
             monitor.observe(event);
@@ -52,6 +56,7 @@ impl Run {
 /// Checks One Vote Per Term by the votes that servers remember.
 #[derive(Default)]
 struct Votes {
+    are_real: bool,
     terms: BTreeMap<NodeId, Term>,
     given: BTreeMap<(NodeId, Term), NodeId>,
     leaders: BTreeMap<Term, NodeId>,
@@ -79,7 +84,7 @@ impl Votes {
         let term = self.terms.get(&server).copied().unwrap_or_default();
         let first = *self.given.entry((server, term)).or_insert(second);
         // Some programs store the leader here when they learn of it. That is no vote.
-        if first == second || self.leaders.get(&term) == Some(&second) {
+        if first == second || !self.are_real && self.leaders.get(&term) == Some(&second) {
             return None;
         }
         let evidence = Evidence::VotedTwice {

@@ -11,6 +11,9 @@ type Log = SharedVec<Entry>;
 /// The most entries with which a new cluster begins: one for each member.
 const MOST_MEMBERS: u64 = 101;
 
+/// A leader appends fewer entries in one step. If its log grows by more, the trace began after the cluster did.
+const MOST_AT_ONCE: u64 = 10_000;
+
 /// What is needed to rebuild the logs.
 #[derive(Debug, Default)]
 pub(crate) struct Lengths {
@@ -56,7 +59,7 @@ impl Lengths {
         }
         let (kept, term) = match before.role {
             _ if length <= known => (length, 0),
-            Role::Leader => (known, before.term),
+            Role::Leader if length - known <= MOST_AT_ONCE => (known, before.term),
             // A new cluster begins with entries of term 1 that list its members.
             _ if known == 0 && before.term == 1 && length <= MOST_MEMBERS => (0, 1),
             _ => return None,

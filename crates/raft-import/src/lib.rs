@@ -23,6 +23,7 @@ mod marker;
 mod messages;
 mod object;
 mod reader;
+mod recording;
 mod run;
 mod server;
 mod simple;
@@ -30,5 +31,6 @@ mod text;
 
 pub use judge::JUDGED;
 pub use reader::{BrokenLine, Reader};
+pub use recording::Recordings;
 pub use run::{Run, Step};
 pub use text::Lines;

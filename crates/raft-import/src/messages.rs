@@ -14,14 +14,27 @@ type Key = (NodeId, NodeId, String, Option<Content>);
 pub(crate) struct Messages {
     /// For each key: the messages that nobody has received yet, by their id and the position of their event.
     sent: BTreeMap<Key, Vec<(MessageId, usize)>>,
-    count: u32,
+    /// All messages, by their id.
+    pub(crate) known: Vec<Known>,
+}
+
+/// How much a trace says about a message.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Known {
+    /// Whether it shows more than the kind of the message.
+    pub(crate) has_content: bool,
+    /// Whether the line about its arrival fits another message too.
+    pub(crate) is_guessed: bool,
 }
 
 impl Messages {
     /// The event of a message that is sent now. `place` is the position that the event will have.
     pub(crate) fn send(&mut self, packet: Message, told: &Told, at: WorldTime, place: usize) -> Event {
-        let message = MessageId(self.count);
-        self.count += 1;
+        let message = MessageId(self.known.len() as u32); // there are fewer messages than events
+        self.known.push(Known {
+            has_content: told.content.is_some(),
+            is_guessed: false,
+        });
         let key = key(packet.from, packet.to, told);
         self.sent.entry(key).or_default().push((message, place));
         let packet = Packet::Raft { message: packet };
@@ -35,7 +48,11 @@ impl Messages {
     /// Finds the message that arrives: its id and the position of its event. Of equal messages it is the newest, because each
     /// lost message would otherwise move all later ones.
     pub(crate) fn receive(&mut self, from: NodeId, to: NodeId, told: &Told) -> Option<(MessageId, usize)> {
-        self.sent.get_mut(&key(from, to, told))?.pop()
+        let equal = self.sent.get_mut(&key(from, to, told))?;
+        for (message, _) in equal.last_chunk::<2>().into_iter().flatten() {
+            self.known[message.0 as usize].is_guessed = true;
+        }
+        equal.pop()
     }
 
     /// The messages that nobody has received: the positions of their events and their ids, in order.

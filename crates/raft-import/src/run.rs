@@ -1,5 +1,6 @@
 //! A run of one cluster, as events.
 
+use crate::messages::Known;
 use raft_core::NodeId;
 use raft_trace::{ClusterState, Event, Packet, Seq, ServerState, TraceEvent, WorldTime};
 
@@ -20,6 +21,12 @@ pub struct Run {
     pub(crate) logs_until: Option<Seq>,
     /// What the reader had to assume, and what the trace does not show: one sentence each.
     pub notes: Vec<String>,
+    /// Whether the program is known to store only real votes as its vote.
+    pub(crate) has_real_votes: bool,
+    /// Whether the lines say when they were printed.
+    pub(crate) has_times: bool,
+    /// How much the trace says about each message, by its id.
+    pub(crate) messages: Vec<Known>,
 }
 
 /// A server before and after one line.
@@ -86,21 +93,23 @@ impl Run {
     /// Replaces the names of the servers in a sentence of this project, such as `S1`, by those of the trace.
     #[must_use]
     pub fn with_names(&self, sentence: &str) -> String {
-        let words = sentence.split_inclusive(|c: char| !c.is_ascii_alphanumeric());
-        let renamed = words.map(|word| {
-            let name = word.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
-            let id = name.strip_prefix('S').and_then(|id| id.parse().ok());
-            id.map_or_else(
-                || word.into(),
-                |id| self.name_of(NodeId(id)) + &word[name.len()..],
-            )
-        });
-        renamed.collect()
+        renamed(sentence, |server| self.name_of(server))
     }
 }
 
+/// Replaces `S1`, `S2` … in a sentence by other names.
+pub(crate) fn renamed(sentence: &str, name_of: impl Fn(NodeId) -> String) -> String {
+    let words = sentence.split_inclusive(|c: char| !c.is_ascii_alphanumeric());
+    let renamed = words.map(|word| {
+        let name = word.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
+        let id = name.strip_prefix('S').and_then(|id| id.parse().ok());
+        id.map_or_else(|| word.into(), |id| name_of(NodeId(id)) + &word[name.len()..])
+    });
+    renamed.collect()
+}
+
 /// The server that an event of a trace concerns.
-fn server_of(event: &Event) -> Option<NodeId> {
+pub(crate) fn server_of(event: &Event) -> Option<NodeId> {
     match event {
         Event::Noted { server, .. }
         | Event::Written { server, .. }

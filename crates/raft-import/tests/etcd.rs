@@ -148,3 +148,20 @@ fn a_trace_that_begins_in_the_middle_is_judged_without_logs() {
     ];
     assert_eq!(broken(&lines.join("\n")), [("MonotonicCommit", 4)]);
 }
+
+#[test]
+fn a_leader_whose_log_is_suddenly_huge_has_entries_that_no_line_shows() {
+    let line = event("Ready", (1, "Leader", 2, 1, 0, 900_000_000), "");
+    assert!(runs(&line)[0].notes[0].contains("entries that no line shows"));
+}
+
+#[test]
+fn a_second_vote_counts_even_if_it_is_for_the_leader() {
+    let states = [
+        (1, "Leader", 2, 1, 0, 0),
+        (2, "Follower", 2, 3, 0, 0),
+        (2, "Follower", 2, 1, 0, 0),
+    ];
+    let lines = states.map(|state| event("Ready", state, ""));
+    assert_eq!(broken(&lines.join("\n")), [("OneVotePerTerm", 3)]);
+}

@@ -99,3 +99,14 @@ fn lines_of_killed_servers_are_skipped() {
 {"s":0,"process":"0xc","term":1,"role":"leader"}"#;
     assert_eq!(names(text), [Some("A".into()), None]);
 }
+
+#[test]
+fn a_new_process_may_have_the_address_of_one_in_an_earlier_test() {
+    let text = r#"=== RUN   TestOne
+{"s":0,"process":"0xc1","term":1,"role":"leader"}
+=== RUN   TestTwo
+{"s":0,"process":"0xc1","term":0,"role":"follower"}
+{"s":0,"process":"0xc1","term":1,"role":"leader"}
+{"s":1,"process":"0xc2","term":1,"role":"leader"}"#;
+    assert_eq!(broken(text), [("ElectionSafety", 6)]);
+}

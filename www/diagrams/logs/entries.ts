@@ -36,6 +36,8 @@ interface EntryLook {
   readonly inViolation: boolean;
   /** Whether playback runs. */
   readonly isPlaying: boolean;
+  /** A trace does not say where an entry is stored. */
+  readonly showsDisk: boolean;
 }
 
 export const entry = (
@@ -62,7 +64,8 @@ export const entry = (
     ui.selection?.type === 'entry' && ui.selection.server === s.id && ui.selection.index === index;
   const inViolation = ui.highlight.entries.has(`${s.id} ${index}`);
   const isPlaying = ui.flights !== null;
-  const look = { committed, applied, disk, selected, reachable, inViolation, isPlaying } as const;
+  const showsDisk = !ui.isRecorded;
+  const look = { committed, applied, disk, selected, reachable, inViolation, isPlaying, showsDisk } as const;
   const { text, term } = cell;
   const drawn = [index, text, term, ...Object.values(look), layout.column, layout.cell, s.id].join();
   return svg`${guard([drawn], () => drawEntry(cell, s, layout, look, dispatch))}`;
@@ -72,7 +75,7 @@ const drawEntry = (
   cell: LogCell,
   s: ServerFrame,
   layout: LogsLayout,
-  { committed, applied, disk, selected, reachable, inViolation, isPlaying }: EntryLook,
+  { committed, applied, disk, selected, reachable, inViolation, isPlaying, showsDisk }: EntryLook,
   dispatch: Dispatch,
 ): TemplateResult => {
   const [width, height] = [round(layout.column - GAP), layout.cell];
@@ -88,7 +91,7 @@ const drawEntry = (
   const state = s.twoPhase
     ? ''
     : `, term ${cell.term}, ${committed ? 'committed' : 'not known to be committed'}${committed && !applied ? ', not applied yet' : ''}`;
-  const description = `${cell.index}: ${text}${state}, ${disk}`;
+  const description = `${cell.index}: ${text}${state}${showsDisk ? `, ${disk}` : ''}`;
   // Only one row's cells are in the tab order: all of them would be too many stops.
   return svg`<g class=${classes('entry', isConfiguration && 'config', s.twoPhase ? serverColour(s) : termClass(cell.term), committed ? 'committed' : 'open', selected && 'selected')} role="button" tabindex=${reachable ? 0 : -1}
       aria-label=${`${s.id} entry ${description}${inViolation ? ', involved in the violation' : ''}`}
@@ -97,7 +100,7 @@ const drawEntry = (
     ${committed && !isPlaying ? nothing : svg`<rect class="hatched" width=${width} height=${height} rx=${isConfiguration ? Math.min(12, height / 2) : 4} />`}
     <text class="content" x=${round(width / 2 - (isConfiguration || s.twoPhase ? 0 : 2))} y=${height / 2 + (height > 24 ? 5.5 : 4.5)}>${shortened(shownText, letters)}</text>
     ${s.twoPhase || (isConfiguration && shownText.length * 5.8 + 26 > width) ? nothing : svg`<text class="of-term" x=${width - (isConfiguration ? 7 : 3)} y=${height > 24 ? 10 : 9}>${cell.term}</text>`}
-    ${durabilityMark(disk, width, height + 3)}
+    ${showsDisk ? durabilityMark(disk, width, height + 3) : nothing}
     ${inViolation ? svg`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM3 3l6 6M9 3l-6 6" />` : nothing}
     <rect class="focus" x="-1.5" y="-1.5" width=${width + 3} height=${height + 3} rx="5" />
     <title>${description}</title>

@@ -207,7 +207,8 @@ const legend = ({ frame, ui, leader }: DrawContext): TemplateResult => {
     progressItem('snapshot', 'sends a snapshot'),
   ];
   const { width, height } = ui.size.logs;
-  const all = [...(selectedLeader(frame, ui) ? [...progress, ...state] : [...state, ...progress]), ...rare];
+  const usual = [...(selectedLeader(frame, ui) ? [...progress, ...state] : [...state, ...progress]), ...rare];
+  const all = ui.isRecorded ? state.filter(([, text]) => text.includes('commit')) : usual;
   // The legend has the colour of the newest entry: there may be no entry of the newest term yet.
   const written = Math.max(0, ...frame.servers.map(({ log }) => log.at(-1)?.term ?? 0));
   const termColour = termClass((frame.protocol === 'raft' && written) || newestTerm(frame));

@@ -1,4 +1,4 @@
-// Draws pictures for the command line, which has no browser. This file and everything that it imports become one script,
+// Draws pictures for the command line, which has no browser. This file and everything that it imports are part of one script,
 // `www/generated/pictures.js`, which `raft` contains.
 
 import { drawnCount } from '../../diagrams/large-clusters.ts';

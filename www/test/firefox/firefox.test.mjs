@@ -18,6 +18,29 @@ const SPACE_TIME = '[data-picture=space-time] > svg';
 describe('Firefox', { skip: FIREFOX.skip }, () => {
   const { running, pageTest } = browserSuite(FIREFOX);
 
+  pageTest(
+    'a trace is read in a worker, kept and continued, and the file of raft judge opens',
+    async ({ page }) => {
+      const trace = join(process.cwd(), 'www/run/example.ndjson');
+      const inPage = (selector, text) =>
+        [...document.querySelector('raft-run, [data-runs]').shadowRoot.querySelectorAll(selector)].find(
+          (one) => one.textContent.includes(text),
+        );
+      const find = async (selector, text = '') => (await until(page, inPage, selector, text)).asElement();
+      await page.goto(`${running.server.address}?run`);
+      await (await find('input[type=file]')).uploadFile(trace);
+      await (await find('button', 'Keep')).click();
+      await find('button', 'Kept');
+      await page.reload();
+      await (await find('button', 'What should have happened?')).click();
+      await find('.outcome', 'The leader S0 has the committed entry 7.');
+      const file = join(mkdtempSync(join(tmpdir(), 'raft-trace-')), 'failure.html');
+      assert.throws(() => execFileSync('target/debug/raft', ['judge', trace, '--html', file]), { status: 1 });
+      await page.goto(`file://${file}`);
+      await find('.entry', 'x=149');
+    },
+  );
+
   pageTest('a run plays to its end, and on to a new leader after a crash', async (app) => {
     for (let n = 0; n < 3; n += 1) await app.press('+');
     await app.click('button', /^Play$/);

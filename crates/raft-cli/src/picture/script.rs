@@ -7,7 +7,7 @@ use raft_trace::{Seq, WorldTime};
 use rquickjs::{CatchResultExt, Context, Ctx, Function, Object, Runtime};
 
 /// `scripts/test/picture-script.test.mjs` writes this file.
-const SCRIPT: &str = include_str!("../../../../www/generated/pictures.js");
+pub(crate) const SCRIPT: &str = include_str!("../../../../www/generated/pictures.js");
 
 /// Draws the moment at which the session is.
 pub(super) fn draw(session: Session, reads: Option<ReadTable>, request: String) -> Result<String, String> {

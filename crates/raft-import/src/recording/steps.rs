@@ -1,0 +1,210 @@
+//! Groups the events of a run into steps: one for each line that changes a server or tells of a message.
+
+use super::logs::Logs;
+use super::names::{Name, Names};
+use crate::run::{Run, server_of};
+use raft_core::{Body, NodeId, Note, Role};
+use raft_trace::{Event, MessageId, Packet, PacketKind, Seq, TraceEvent};
+use serde::Serialize;
+use std::sync::Arc;
+
+/// The time that a line takes in a trace without times, in µs. Lines of the same time are spread over at most this time.
+const LINE_US: u64 = 1000;
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Step {
+    line: u32,
+    text: Box<str>,
+    at_us: u64,
+    server: Name,
+    state: Option<State>,
+    restarts: bool,
+    message: Option<MessageId>,
+    #[serde(skip)]
+    first_event: Seq,
+}
+
+#[derive(Clone, Debug, Default, Serialize)]
+struct State {
+    role: Role,
+    term: u64,
+    vote: Option<Name>,
+    commit: u64,
+    log: Option<usize>,
+    base: Option<(u64, u64)>,
+    voters: Option<Arc<[Name]>>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Message {
+    from: Name,
+    to: Name,
+    kind: PacketKind,
+    term: u64,
+    entries: usize,
+    success: Option<bool>,
+    sent: usize,
+    received: Option<usize>,
+    is_guessed: bool,
+}
+
+pub(super) struct Steps<'a> {
+    pub(super) steps: Vec<Step>,
+    pub(super) messages: Vec<Message>,
+    pub(super) logs: Logs,
+    states: Vec<State>,
+    run: &'a Run,
+    names: &'a Names,
+    texts: &'a [Box<str>],
+}
+
+impl<'a> Steps<'a> {
+    pub(super) fn of(run: &'a Run, names: &'a Names, texts: &'a [Box<str>]) -> Steps<'a> {
+        let mut steps = Steps {
+            steps: Vec::new(),
+            messages: Vec::new(),
+            logs: Logs::new(run.servers.len()),
+            states: vec![State::default(); run.servers.len()],
+            run,
+            names,
+            texts,
+        };
+        run.events.iter().for_each(|event| steps.add(event));
+        steps
+    }
+
+    /// The position of the step to which an event belongs.
+    pub(super) fn step_of(&self, event: Seq) -> usize {
+        self.steps
+            .partition_point(|step| step.first_event <= event)
+            .saturating_sub(1)
+    }
+
+    /// Gives each step a later time than the one before, so that a time names one step and every arrow points forward.
+    pub(super) fn set_times(&mut self, line_at_start: Option<u32>) {
+        if let Some(start) = line_at_start {
+            self.steps
+                .iter_mut()
+                .for_each(|step| step.at_us = u64::from(step.line.saturating_sub(start)) * LINE_US);
+        }
+        let mut groups = self.steps.chunk_by_mut(|a, b| a.at_us == b.at_us).peekable();
+        let mut last = 0;
+        while let Some(group) = groups.next() {
+            let (from, count) = (group[0].at_us, group.len() as u64);
+            let room = groups
+                .peek()
+                .map_or(LINE_US, |next| next[0].at_us.saturating_sub(from).min(LINE_US));
+            for (step, place) in group.iter_mut().zip(0..) {
+                last = (from + room * place / count).max(last + 1);
+                step.at_us = last;
+            }
+        }
+    }
+
+    fn add(&mut self, event: &TraceEvent) {
+        match &event.event {
+            Event::Sent { message, packet, .. } => self.send(event, *message, packet),
+            Event::Delivered { message } => {
+                let place = message.0 as usize;
+                self.step(event, self.messages[place].to.clone()).message = Some(*message);
+                self.messages[place].received = Some(self.steps.len() - 1);
+            }
+            other => {
+                let Some(server) = server_of(other) else { return };
+                let state = self.change(server, other);
+                let step = self.step(event, self.names.get(server));
+                step.state = Some(state);
+                step.restarts |= matches!(other, Event::Restarted { .. });
+            }
+        }
+    }
+
+    /// The step of an event, which may be a new one. Several objects in one line of the file can be several steps.
+    fn step(&mut self, event: &TraceEvent, server: Name) -> &mut Step {
+        let line = self.run.line_of(event.seq);
+        let is_message = matches!(event.event, Event::Sent { .. } | Event::Delivered { .. });
+        let goes_on = |last: &Step| {
+            last.line == line && last.server == server && !(is_message && last.message.is_some())
+        };
+        if !self.steps.last().is_some_and(goes_on) {
+            self.steps.push(Step {
+                line,
+                text: self.texts.get(line as usize - 1).cloned().unwrap_or_default(),
+                at_us: event.at.0,
+                server,
+                state: None,
+                restarts: false,
+                message: None,
+                first_event: event.seq,
+            });
+        }
+        self.steps.last_mut().expect("there is a step now")
+    }
+
+    fn send(&mut self, event: &TraceEvent, id: MessageId, packet: &Packet) {
+        let Packet::Raft { message } = packet else { return };
+        let from = self.names.get(message.from);
+        self.step(event, from.clone()).message = Some(id);
+        let known = self.run.messages[id.0 as usize];
+        self.messages.push(Message {
+            from,
+            to: self.names.get(message.to),
+            kind: match packet.kind() {
+                PacketKind::Heartbeat if !known.has_content => PacketKind::AppendEntries,
+                kind => kind,
+            },
+            term: message.term.0,
+            entries: match &message.body {
+                Body::AppendEntries { entries, .. } => entries.len(),
+                _ => 0,
+            },
+            success: packet.accepts().filter(|_| known.has_content),
+            sent: self.steps.len() - 1,
+            received: None,
+            is_guessed: known.is_guessed,
+        });
+    }
+
+    /// The state of a server after one of its events.
+    fn change(&mut self, server: NodeId, event: &Event) -> State {
+        let at = server.0 as usize - 1;
+        let state = &mut self.states[at];
+        match event {
+            Event::Crashed { .. } => (state.role, state.commit) = (Role::Follower, 0),
+            Event::Wiped { .. } => {
+                *state = State::default();
+                self.logs.wipe(at);
+            }
+            Event::Committed { through, .. } => state.commit = through.0,
+            Event::Noted {
+                note: Note::Became { role, term },
+                ..
+            } => (state.role, state.term) = (*role, term.0),
+            Event::Noted {
+                note: Note::ConfigurationChanged { configuration, .. },
+                ..
+            } => {
+                state.voters = Some(
+                    configuration
+                        .voters
+                        .iter()
+                        .map(|voter| self.names.get(*voter))
+                        .collect(),
+                );
+            }
+            Event::Written { write, .. } => {
+                state.log = self.logs.write(at, write);
+                if let Some(hard_state) = write.hard_state {
+                    state.vote = hard_state.voted_for.map(|vote| self.names.get(vote));
+                }
+                if let Some(snapshot) = &write.snapshot {
+                    state.base = Some((snapshot.last_index.0, snapshot.last_term.0));
+                }
+            }
+            _ => {}
+        }
+        state.clone()
+    }
+}

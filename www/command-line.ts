@@ -1,0 +1,5 @@
+// Entry point of `www/generated/pictures.js`, the script that `raft` contains. `raft picture` runs it without a browser, and
+// `raft judge --html` writes it into a page.
+
+export { draw } from './export/headless/main.ts';
+export { showReport } from './run/report.ts';

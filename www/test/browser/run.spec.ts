@@ -1,0 +1,80 @@
+// The page Judge a trace, and the file that `raft judge --html` writes.
+
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { accessibilityProblems, expect, open, server, test } from './page.ts';
+
+const EXAMPLE = readFileSync('www/run/example.ndjson', 'utf8');
+const VERDICT = 'Leader Completeness is violated in line 79';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
+
+const paste = (page: Page, text: string) =>
+  page.evaluate((pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', pasted);
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  }, text);
+
+test('a trace that is pasted on the playground leads to the bug, the right outcome and a scenario', async ({
+  page,
+}) => {
+  await open(page);
+  await paste(page, EXAMPLE);
+  await expect(page.getByText(VERDICT)).toBeVisible();
+  await expect(server(page, /^S1, term 9, leader/)).toBeVisible();
+  await expect(page.locator('.event.current')).toBeInViewport();
+  await expect(page.locator('.disk, .on-disk')).toHaveCount(0);
+  await button(page, 'line 77').click();
+  await expect(
+    page.getByText('Raft forbids this vote, because the voter’s log is more up to date'),
+  ).toBeVisible();
+  expect(await accessibilityProblems(page)).toEqual([]);
+
+  await paste(page, '{"s":1,"term":2}');
+  await expect(page.getByRole('alert')).toContainText('Line 1: expected `role`');
+  await button(page, 'Close').click();
+
+  await button(page, 'What should have happened?').click();
+  await expect(page.getByText('The leader S0 has the committed entry 7.')).toBeVisible();
+  await page.goto((await page.getByRole('link', { name: 'Take over' }).getAttribute('href')) ?? '');
+  await server(page, /^S3, term 8/).click();
+  await page.keyboard.press('c');
+  await expect(server(page, /^S3, .*crashed/)).toBeVisible();
+});
+
+test('on a dark phone without workers, a trace of etcd/raft is read, kept and removed', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 760 });
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));
+  await page.goto('./?run');
+  await page.getByLabel('Choose a file').setInputFiles('www/test/traces/etcd-raft.ndjson.gz');
+  await button(page, 'Keep').click();
+  await expect(page).toHaveURL(/\?run=1$/);
+  await page.reload();
+  await expect(page.getByText('No broken rule in this run')).toBeVisible();
+  await expect(button(page, 'Continue from here')).toBeInViewport({ ratio: 1 });
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await button(page, 'Open another').click();
+  await button(page, 'Remove etcd-raft').click();
+  await expect(page.getByText('Kept in this browser')).toHaveCount(0);
+});
+
+test('the file of raft judge opens at the test that fails, and shows markup as text', async ({
+  page,
+}, info) => {
+  const [file, markup] = [info.outputPath('failure.html'), '</script><b>x'];
+  const passing = JSON.stringify({ s: 0, term: 1, role: 'leader', log: [[1, markup]] });
+  spawnSync('target/debug/raft', ['judge', '--html', file], {
+    input: `=== RUN   TestGood\n${passing}\n=== RUN   TestBad\n${EXAMPLE}`,
+  });
+  await page.goto(`file://${file}`);
+  await expect(page.getByText('Leader Completeness is violated in line 82')).toBeVisible();
+  await page.keyboard.press('ArrowLeft');
+  await expect(server(page, /^S1, term 9, candidate/)).toBeVisible();
+  await button(page, 'What should have happened?').click();
+  await expect(page.getByText('@0ms timeout S2')).toBeVisible();
+  await page.getByRole('combobox', { name: 'Run' }).selectOption('✓ TestGood');
+  await expect(page.locator('.quoted')).toHaveText(passing);
+});

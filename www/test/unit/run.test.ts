@@ -1,0 +1,244 @@
+// Traces of other Rafts: how the page reads, explains and continues them.
+
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { arrowAt, GUESSED_FATE } from '../../diagrams/message-rows.ts';
+import { readTrace } from '../../engine/import-run.ts';
+import type { Failure, LinkedEntry, Recording, Recordings } from '../../engine/recording.ts';
+import { answerTo } from '../../run/answer.ts';
+import { verdictOf } from '../../run/comparison.ts';
+import { continuationOf, differences } from '../../run/continuation.ts';
+import { causesOf, deedsOf, sentenceOf, whyNotCommitted, wrongVotes } from '../../run/explain.ts';
+import { frameAt } from '../../run/frames.ts';
+import { RunLanes } from '../../run/lanes.ts';
+import { isTrace } from '../../run/recognize.ts';
+import { entriesOf, Replay } from '../../run/replay.ts';
+import { initialState, update } from '../../run/state.ts';
+import { ENGINE, startEngine } from '../engine.ts';
+
+const module = new WebAssembly.Module(readFileSync('www/pkg/raft_import_wasm_bg.wasm'));
+const EXAMPLE = readFileSync('www/run/example.ndjson', 'utf8');
+/** Five servers of etcd/raft: six leaders, cut links, lost messages and a restart. */
+const ETCD = readFileSync('www/test/traces/etcd-raft.ndjson.gz');
+
+beforeAll(startEngine);
+
+async function read(content: BlobPart, report = (_: number) => {}): Promise<Replay> {
+  const { runs, brokenLines }: Recordings = JSON.parse(
+    await readTrace({ module, file: new File([content], 'test') }, report),
+  );
+  expect(brokenLines).toEqual([]);
+  return new Replay(runs[0] as Recording);
+}
+
+const traceOf = (...lines: object[]) => read(lines.map((line) => JSON.stringify(line)).join('\n'));
+const logOf = (length: number) => Array.from({ length }, (_, i) => [1, `x=${i + 1}`]);
+const failureOf = ({ run }: Replay) => run.failures[0] as Failure;
+
+function continued(replay: Replay, at = failureOf(replay).step) {
+  const continuation = continuationOf(replay, at);
+  if (typeof continuation === 'string') throw new Error(continuation);
+  const answer = answerTo(ENGINE, replay, continuation);
+  if (typeof answer === 'string') throw new Error(answer);
+  return { continuation, answer };
+}
+
+describe('a Raft that votes without comparing logs', () => {
+  test('opens at the violation, which leads to the forbidden votes', async () => {
+    const replay = await read(EXAMPLE);
+    const at = replay.stepAt(initialState(replay).atUs);
+    expect(replay.step(at)).toMatchObject({ line: 79, text: EXAMPLE.split('\n')[78] });
+    expect(sentenceOf(replay, at)).toBe('S1 becomes leader of term 9.');
+    const linesOf = (steps: number[]) => steps.map((step) => replay.step(step).line);
+    expect(linesOf(causesOf(replay, at))).toEqual([78, 77, 74]);
+    expect(linesOf(wrongVotes(replay, failureOf(replay)))).toEqual([77, 78]);
+  });
+
+  test('playback stops at the violation', async () => {
+    const replay = await read(EXAMPLE);
+    const first = initialState(replay);
+    const played = update(
+      replay,
+      { ...first, atUs: 0, playing: true },
+      { type: 'ticked', atUs: replay.endUs },
+    );
+    expect(played).toMatchObject({ atUs: first.atUs, playing: false });
+  });
+
+  test('the built-in Raft refuses the votes and keeps the entry', async () => {
+    const replay = await read(EXAMPLE);
+    const { continuation, answer } = continued(replay);
+    expect(answer.story.slice(0, 2)).toEqual([
+      'S1 asks for votes in term 9.',
+      'S0 and S2 refuse to vote for S1, whose log is less up to date (§5.4.1).',
+    ]);
+    expect(verdictOf(replay, failureOf(replay), answer)).toEqual([
+      true,
+      'The leader S0 has the committed entry 7.',
+    ]);
+    expect(differences(continuation)).toBe('In the scenario, S0 is S1, S1 is S2 and S2 is S3.');
+    expect(ENGINE.linkOf(continuation.text).length).toBeLessThan(300);
+  });
+});
+
+describe('a run of etcd/raft', () => {
+  const lines = gunzipSync(ETCD).toString().trimEnd().split('\n');
+
+  test('breaks no rule, is shown as it was printed, and can be continued anywhere', async () => {
+    const replay = await read(ETCD);
+    expect(replay.run).toMatchObject({ lines: 11_842, failures: [], notes: [] });
+    for (const at of replay.changes) {
+      const { line, server } = replay.step(at);
+      const { state, log } = JSON.parse(lines[line - 1] ?? '').event;
+      const shown = replay.stateOf(server, at);
+      if (state.term > 0)
+        expect([shown.term, shown.commit, replay.lastEntry(shown).index]).toEqual([
+          state.term,
+          state.commit,
+          log,
+        ]);
+      expect(deedsOf(replay, at).filter(({ isWrong }) => isWrong)).toEqual([]);
+    }
+    for (const at of [-1, ...replay.changes.filter((_, i) => i % 20 === 19)]) {
+      const { entries, cluster } = continued(replay, at).answer;
+      const leader = [...cluster.values()].find(({ role }) => role === 'leader');
+      for (const state of replay.clusterAt(at).values())
+        expect(entriesOf(entries, leader?.log ?? null)[state.commit - 1]).toBe(
+          replay.entryAt(state, state.commit),
+        );
+    }
+  });
+
+  // The first line after line 3000 that matches is damaged.
+  test.each([
+    [
+      'ElectionSafety',
+      /"ReceiveAppendEntriesRequest".*"term":(\d+),.*StateFollower.*"term":\1,/,
+      'StateFollower',
+      'StateLeader',
+    ],
+    [
+      'OneVotePerTerm',
+      /"SendAppendEntriesResponse","nid":"(\d)".*?"vote":"(?!\1)[1-9]"/,
+      /("nid":"(\d)".*?"vote":)"\d"/,
+      '$1"$2"',
+    ],
+    [
+      'OneVotePerTerm',
+      /"SendRequestVoteResponse".*"term":(\d+),"vote":"[1-9]".*"term":\1,.*"reject":true/,
+      '"reject":true',
+      '"reject":false',
+    ],
+    // A committed entry gets another term.
+    [
+      'MonotonicCommit',
+      /"SendRequestVoteRequest".*"commit":(\d+)\}.*"log":\1,/,
+      /"logTerm":\d+/,
+      '"logTerm":1',
+    ],
+    ['MonotonicCommit', /"SendAppendEntriesResponse"/, /"commit":\d+/, '"commit":2'],
+  ])('%s is violated in the line that matches %s and is damaged', async (property, where, part, damaged) => {
+    const at = lines.findIndex((line, i) => i > 3000 && where.test(line));
+    const shares: number[] = [];
+    const replay = await read(lines.with(at, lines[at]?.replace(part, damaged) ?? '').join('\n'), (share) =>
+      shares.push(share),
+    );
+    expect([failureOf(replay).property, replay.step(failureOf(replay).step).line]).toEqual([
+      property,
+      at + 1,
+    ]);
+    expect(verdictOf(replay, failureOf(replay), continued(replay).answer)[0]).toBe(true);
+    expect(new Set(shares).size).toBeGreaterThan(5);
+  });
+});
+
+describe('continue from here', () => {
+  const stale = (second: number) =>
+    traceOf(
+      { s: 1, term: 1, role: 'leader', commit: 500, log: logOf(500) },
+      { s: 2, term: 1, role: 'follower', log: logOf(second) },
+      { s: 3, term: 1, role: 'follower', log: logOf(7) },
+      { s: 3, term: 2, role: 'leader', log: logOf(7) },
+    );
+
+  test('long logs are shortened in the scenario, but not in the answer', async () => {
+    const { continuation, answer } = continued(await stale(500));
+    expect(differences(continuation)).toContain('12 of the 500 log indices');
+    const { log = null, commit } = answer.cluster.get('S3') ?? {};
+    expect([commit, entriesOf(answer.entries, log)[249]?.text]).toEqual([501, 'x=250']);
+  });
+
+  test('a commit without a majority is not blamed on the election', async () => {
+    const replay = await stale(7);
+    expect(verdictOf(replay, failureOf(replay), continued(replay).answer)).toEqual([
+      false,
+      expect.stringContaining('the mistake is earlier'),
+    ]);
+  });
+
+  test('only voters vote', async () => {
+    const voters = ['b', 'c'];
+    const replay = await traceOf(
+      { s: 'a', term: 1, role: 'follower', voters },
+      { s: 'c', term: 1, role: 'candidate', voters },
+    );
+    expect(continued(replay, 1).answer.story).toEqual([
+      'c asks for votes in term 2.',
+      'b votes for c.',
+      'c becomes leader of term 2.',
+    ]);
+  });
+
+  test('logs that Raft cannot write are refused', async () => {
+    const replay = await traceOf(
+      ...['a', 'b', 'b'].map((command, s) => ({ s, term: 1, role: 'follower', log: [[1, command]] })),
+    );
+    expect(continuationOf(replay, 2)).toContain('cannot have written these logs');
+  });
+});
+
+test('an arrow is guessed if several messages fit its arrival', async () => {
+  const msg = 'AppendEntries';
+  const replay = await traceOf(
+    { s: 1, to: 2, msg },
+    { s: 1, to: 2, msg },
+    { s: 1, to: 2, msg, id: 7 },
+    { s: 2, by: 1, msg },
+    { s: 2, by: 1, msg, id: 7 },
+  );
+  const { arrows } = new RunLanes(replay).within({ fromUs: 0, toUs: replay.endUs });
+  expect([0, 1, 2].map((row) => arrowAt(arrows, row).fate)).toEqual([2, GUESSED_FATE, 1]);
+  expect(sentenceOf(replay, 0)).toBe('S1 sends AppendEntries to S2.');
+});
+
+test('lines of the same time are separate moments, and a snapshot replaces entries', async () => {
+  const replay = await traceOf(
+    { t: 5, s: 'node-1', term: 1, role: 'leader', commit: 2, log: logOf(3) },
+    { t: 5, s: 'node-0', term: 1, role: 'follower', commit: 2, base: [2, 1], log: [[1, 'x=3']] },
+  );
+  const first = (at: number) => frameAt(replay, replay.timeOf(at), { logFrom: 1, logCount: 9 }).servers[0];
+  expect(first(0)).toMatchObject({ id: 'S0', lastIndex: 0 });
+  expect(first(1)).toMatchObject({ snapshot: { lastIndex: 2 }, log: [{ index: 3, text: 'x=3' }] });
+  expect(sentenceOf(replay, 1)).toContain('installs a snapshot through entry 2, appends entry 3');
+  const why = (at: number) => whyNotCommitted(replay, at, 'S1', replay.run.entries[2] as LinkedEntry);
+  expect(why(0)).toContain('It is only on S1.');
+  expect(why(1)).toContain('A majority has it.');
+});
+
+test('what a trace does not show is not said to hold', async () => {
+  const replay = await traceOf({ s: 1, term: 1, role: 'leader' });
+  expect([replay.run.judged, replay.showsLogs(0)]).toEqual([['ElectionSafety', 'MonotonicTerm'], false]);
+});
+
+test('the playground tells traces from scenarios', async () => {
+  const traces = [
+    EXAMPLE,
+    JSON.stringify({ Output: EXAMPLE }),
+    new File([ETCD], 'a'),
+    new File([Buffer.from(EXAMPLE, 'utf16le')], 'b'),
+  ];
+  for (const trace of traces) expect(await isTrace(trace)).toBe(true);
+  for (const other of ['hello', 'raft 1\nprogram\nconst m = {"term": 1};'])
+    expect(await isTrace(other)).toBe(false);
+});
