@@ -29,7 +29,7 @@ const FEWEST_PANELS = 4;
 /** How much real time one call of the engine may take. All runs found are much shorter. */
 const BUDGET_MS = 2_000;
 /** The log entries that a small picture needs to know. */
-const LOG_ENTRIES = 8;
+export const LOG_ENTRIES = 8;
 /** Steps of at least this weight are always shown if there is room. */
 const TURNING_POINT = 4;
 /** How often a storyboard says the same about other servers, terms or values. */

@@ -7,6 +7,7 @@ import { type Engine, engine } from '../engine/engine.ts';
 import { type Course, course, runnable, type StageReport } from '../engine/own.ts';
 import { download } from '../export/download.ts';
 import { Clipboard } from '../panels/clipboard.ts';
+import '../style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../style/sheets.ts';
 import { marksOfCall, marksOfMistake, movedMarks } from './call-marks.ts';
 import { type FoldedPart, foldsOf } from './folds.ts';
@@ -260,7 +261,8 @@ class RaftOwn extends HTMLElement {
 
   #showMarks(): void {
     const { ran, wrong } = this.#marks;
-    this.#editor?.show([...ran, ...wrong]);
+    const last = [...ran, ...wrong].at(-1);
+    if (last !== undefined) this.#editor?.show(last);
   }
 
   readonly #actions: Actions = {

@@ -21,13 +21,7 @@ import {
   unfoldAll,
   unfoldEffect,
 } from '@codemirror/language';
-import {
-  Annotation,
-  EditorSelection,
-  type EditorState,
-  type Extension,
-  type StateEffect,
-} from '@codemirror/state';
+import { Annotation, type EditorState, type Extension, type StateEffect } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tagHighlighter, tags } from '@lezer/highlight';
 import { completeProgram } from './completion.ts';
@@ -117,15 +111,11 @@ export class ProgramEditor {
     return top !== undefined && top >= start && top <= end ? top : null;
   }
 
-  /** Scrolls these lines into view. If there is no room for all, the last one is in view. */
-  show(lines: readonly number[]): void {
+  /** Scrolls a line to the middle, so that the lines that led to it are in view too. */
+  show(line: number): void {
     const { doc } = this.#view.state;
-    const known = lines.filter((line) => line >= 1 && line <= doc.lines);
-    const last = known.at(-1);
-    if (last === undefined) return;
-    const range = EditorSelection.range(doc.line(Math.min(...known)).from, doc.line(Math.max(...known)).to);
-    this.#view.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 60 }) });
-    this.#view.dispatch({ effects: EditorView.scrollIntoView(doc.line(last).to, { yMargin: 60 }) });
+    if (line < 1 || line > doc.lines) return;
+    this.#view.dispatch({ effects: EditorView.scrollIntoView(doc.line(line).to, { y: 'center' }) });
   }
 
   get hasFocus(): boolean {

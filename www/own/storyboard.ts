@@ -1,8 +1,10 @@
 // Small pictures of a run that breaks a rule: at most four, with the events that they show.
 
 import { html, type TemplateResult } from 'lit-html';
-import { stillCluster } from '../break/pictures.ts';
-import { type Panel, panelsOf, storyOf } from '../break/storyboard.ts';
+import { stillCluster, stillUi } from '../break/pictures.ts';
+import { LOG_ENTRIES, type Panel, panelsOf, storyOf } from '../break/storyboard.ts';
+import { lastIndexOf } from '../diagrams/logs/layout.ts';
+import { stageLogs } from '../diagrams/logs/stage-logs.ts';
 import type { Size } from '../diagrams/types.ts';
 import type { Engine, Session } from '../engine/engine.ts';
 import type { OwnRun } from '../engine/own.ts';
@@ -15,6 +17,9 @@ const VISIBLE = '34 2 352 268';
 /** More servers than this fill the whole width. */
 const FEW = 4;
 const WIDE = '0 0 420 280';
+/** The room for one log entry. The names take one more column, and indexes and legend one more row. */
+const CELL: Size = { width: 60, height: 40 };
+const FEWEST_COLUMNS = 4;
 /** An event has at most this many causes between it and the call that led to it: messages wait for the disk. */
 const MOST_CAUSES = 8;
 
@@ -47,12 +52,26 @@ export const frames = (
   html`<ol class="frames of-${panels.length}" aria-label="The shortest run that breaks the rule">${panels.map(
     (panel, at) => html`<li class=${panel.isHarm ? 'harm' : ''}>
       <button type="button" aria-pressed=${at === chosen} @click=${() => choose(at)}>
-        <span class="drawing" inert aria-hidden="true">${picture(panel)}</span>
+        <span class="drawing" inert aria-hidden="true">${picture(panel, panels)}</span>
         <span class="told"><b>${at + 1}</b> ${panel.text}</span>
       </button></li>`,
   )}</ol>`;
 
-function picture({ frame, highlight }: Panel): TemplateResult {
+/** If the broken rule is about entries, and the whole logs fit, all pictures show them. Otherwise they show the cluster. */
+function picture(panel: Panel, all: readonly Panel[]): TemplateResult {
+  const isAboutEntries = all.some(({ highlight }) => highlight.entries.size > 0);
+  const columns = Math.max(FEWEST_COLUMNS, ...all.map(({ frame }) => lastIndexOf(frame)));
+  return isAboutEntries && columns <= LOG_ENTRIES ? logsPicture(panel, columns) : clusterPicture(panel);
+}
+
+function logsPicture(panel: Panel, columns: number): TemplateResult {
+  const size = { width: (columns + 1) * CELL.width, height: (panel.frame.servers.length + 1) * CELL.height };
+  const look = { hasOnlyTerms: false, hasIndexes: false, mark: null };
+  const logs = stageLogs(panel.frame, stillUi(panel, size), look, () => {});
+  return html`<svg class="visible" viewBox="0 0 ${size.width} ${size.height}">${logs}</svg>`;
+}
+
+function clusterPicture({ frame, highlight }: Panel): TemplateResult {
   const cluster = stillCluster({ frame: { ...frame, clients: [], lost: [] }, highlight }, PICTURE, false);
   return html`<svg class="visible" viewBox=${frame.servers.length > FEW ? WIDE : VISIBLE}>${cluster}</svg>`;
 }

@@ -1,5 +1,6 @@
 // The page "Your own Raft".
 
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { accessibilityProblems, expect, test } from './page.ts';
 
@@ -105,6 +106,24 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await expect(line(page, '// mine')).toBeVisible();
   await page.getByRole('button', { name: 'Open the workbench' }).click();
   await expect(page.getByRole('group', { name: 'Cluster' })).toBeVisible();
+});
+
+test('a rule about entries is told with the logs, beside the message that the function got', async ({
+  page,
+}) => {
+  const solution = readFileSync('crates/raft-lab/src/own/solution.js', 'utf8');
+  const buffer = Buffer.from(solution.replace(/^ *(?:if \(request\.lastLogTerm|\/\/).*\n/gm, ''));
+  await page.goto('./?own');
+  await expect(code(page)).toBeFocused();
+  await page.getByRole('button', { name: 'Versions' }).click();
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'mine.js', mimeType: 'text/javascript', buffer });
+  await expect(page.getByRole('heading', { name: 'Stage 7 · Who may lead' })).toBeVisible();
+  await expect(page.locator('.frames .harm .logs .entry').first()).toBeVisible();
+  await page.locator('.frames .harm button').click();
+  await expect(page.locator('.own-note.got')).toBeInViewport();
+  await expect(page.locator('.own-note.harm')).toBeInViewport();
 });
 
 test('a program comes from a file in any encoding, and earlier versions come back, also on a phone', async ({
