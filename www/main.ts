@@ -3,7 +3,7 @@
 import { RaftPlayground } from './app/element.ts';
 import { helpers } from './app/helpers.ts';
 import { reloadAfterFailedImport } from './app/new-release.ts';
-import { isTrace } from './run/recognize.ts';
+import { isTrace } from './scenario/trace-or-scenario.ts';
 
 helpers.diagnose = async (text, atUs) => (await import('./engine/diagnosis.ts')).diagnose(text, atUs);
 

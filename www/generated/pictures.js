@@ -5426,7 +5426,7 @@ ${lines.join("\n")}
 	// www/style/violations.css?inline
 	var violations_default = ".fall {\n  border-left: 3px solid var(--bad);\n  border-radius: var(--radius-small);\n  background: var(--bad-soft);\n  flex-wrap: wrap;\n  flex: 100%;\n  align-items: center;\n  gap: 4px 16px;\n  padding: 5px 6px 5px 12px;\n  display: flex;\n}\n\n.fall p {\n  flex: 340px;\n}\n\n.fall b {\n  color: var(--bad);\n}\n\n.fall .when {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n}\n\n.fall .row {\n  flex-wrap: wrap;\n}\n\n.narrow .fall :is(.when, .check) {\n  display: none;\n}\n\n.narrow .fall {\n  flex: none;\n}\n\n.fall .count {\n  font-size: var(--size-small);\n  white-space: nowrap;\n}\n\n.verdict-properties {\n  flex-direction: column;\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties li {\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.verdict-properties li.good > .icon {\n  color: var(--good);\n}\n\n.verdict-properties li.bad :is(.icon, .verdict-word) {\n  color: var(--bad);\n}\n\n.check {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.remedies {\n  flex-direction: column;\n  gap: 12px;\n  display: flex;\n}\n\n.remedies li {\n  flex-wrap: wrap;\n  justify-content: space-between;\n  align-items: center;\n  gap: 4px 12px;\n  display: flex;\n}\n\n.remedies span {\n  flex: 100%;\n}\n";
 	// www/run/recording.css?inline
-	var recording_default = ":host {\n  height: auto;\n  position: fixed;\n  inset: 0;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  font-weight: 400;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 28px;\n  margin: 4px 0 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording.narrow {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n";
+	var recording_default = ":host {\n  height: auto;\n  position: fixed;\n  inset: 0;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  font-weight: 400;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 28px;\n  margin: 4px 0 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording.narrow {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.recording .on-disk {\n  display: none;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n";
 	// www/run/styles.ts
 	/** Gives an element a shadow root with these styles, and more. */
 	function styledShadow(element, more = "") {
@@ -5709,6 +5709,16 @@ ${lines.join("\n")}
 		timeOf(at) {
 			return at < 0 ? 0 : this.run.steps[at]?.atUs ?? this.endUs;
 		}
+		/** How many steps are done at a time. The fraction is the way to the next one. */
+		progressAt(atUs) {
+			const at = this.stepAt(atUs);
+			return at + 1 + (atUs - this.timeOf(at)) / Math.max(1, this.timeOf(at + 1) - this.timeOf(at));
+		}
+		/** The inverse of {@link progressAt}. */
+		timeAfter(progress) {
+			const at = Math.floor(progress) - 1;
+			return this.timeOf(at) + progress % 1 * (this.timeOf(at + 1) - this.timeOf(at));
+		}
 		/** The steps that change this server. */
 		changesOf(server) {
 			return this.#changesOf.get(server) ?? [];
@@ -5821,7 +5831,7 @@ ${lines.join("\n")}
 			};
 		};
 		return {
-			start: `It repeats the election of term ${term} with the same logs, and with ${list(candidates)} as candidate${candidates.length > 1 ? "s" : ""}.`,
+			start: `It repeats the election of term ${term} from the same state, with ${list(candidates)} as candidate${candidates.length > 1 ? "s" : ""}.`,
 			cluster: new Map(replay.names.map((name) => [name, before(name)])),
 			candidates
 		};
@@ -6270,6 +6280,8 @@ ${lines.join("\n")}
 	// www/run/comparison.ts
 	/** Without a violation, the comparison follows the trace for so many changes. */
 	var NEXT_CHANGES = 6;
+	/** The votes of a larger election are not listed. */
+	var MOST_VOTES = 10;
 	/** `continued` is a sentence while there is nothing to show. */
 	function comparison(props, continued, clipboard) {
 		const failure = failureAt(props.replay, props.at);
@@ -6297,7 +6309,7 @@ ${lines.join("\n")}
 	function stepsTo(replay, failure) {
 		const { election, step } = failure;
 		const votes = election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? [];
-		return [.../* @__PURE__ */ new Set([...evidenceOf(replay, failure), ...votes])].sort((a, b) => a - b);
+		return [.../* @__PURE__ */ new Set([...evidenceOf(replay, failure), ...votes.length > MOST_VOTES ? [] : votes])].sort((a, b) => a - b);
 	}
 	function builtIn(props, { continuation, answer, link }, failure, clipboard) {
 		const copy = {
@@ -6605,7 +6617,8 @@ ${lines.join("\n")}
 	function windowAround(replay, at) {
 		const steps = replay.run.messages.length > 0 ? STEPS_SHOWN.withMessages : STEPS_SHOWN.without;
 		const [fromUs, atUs] = [replay.timeOf(at - steps), replay.timeOf(at)];
-		return clampWindow(fromUs, atUs + (atUs - fromUs) / 4);
+		const leastUs = replay.run.lineAtStart === null ? 0 : STEPS_SHOWN.without * 1e3;
+		return clampWindow(fromUs, fromUs + Math.max(leastUs, 1.25 * (atUs - fromUs)));
 	}
 	/** The keys of the playground that have a meaning in a recording. */
 	var KEYS = {
@@ -7012,6 +7025,8 @@ ${lines.join("\n")}
 		}, ui, dispatch));
 	}
 	// www/run/viewer.ts
+	/** Real traces have bursts and long pauses. So for the player, each step takes one second. */
+	var STEP_US = 1e6;
 	var Viewer = class {
 		element = document.createElement("div");
 		requestRender = oncePerFrame(() => this.#render());
@@ -7024,9 +7039,9 @@ ${lines.join("\n")}
 		#measurer = new ResizeObserver((entries) => this.#resized(entries));
 		#clipboard = new Clipboard(this.requestRender);
 		#player = new Player({
-			tick: (atUs) => this.#dispatch({
+			tick: (played) => this.#dispatch({
 				type: "ticked",
-				atUs
+				atUs: this.#shown.replay.timeAfter(played / STEP_US)
 			}),
 			requestFrame: (callback) => requestAnimationFrame(callback),
 			cancelFrame: (handle) => cancelAnimationFrame(handle)
@@ -7055,7 +7070,7 @@ ${lines.join("\n")}
 			const { replay, state: before } = this.#shown;
 			const state = update(replay, before, action);
 			this.#shown.state = state;
-			this.#player.follow(state.atUs, state.playing, state.speed * replay.endUs / replay.run.lines / 1e6);
+			this.#player.follow(replay.progressAt(state.atUs) * STEP_US, state.playing, state.speed);
 			if (state.listsMessages !== before.listsMessages || state.playing !== before.playing) this.#scrolledTo = null;
 			if (state.continues && !before.continues) this.#continue();
 			this.requestRender();

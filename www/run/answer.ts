@@ -4,7 +4,7 @@ import type { Name } from '../diagrams/types.ts';
 import { type Engine, isRefusal } from '../engine/engine.ts';
 import type { LinkedEntry, RecordedState } from '../engine/recording.ts';
 import { list } from '../explain/format.ts';
-import type { Frame, Note, ServerFrame, TraceEvent } from '../generated/engine.ts';
+import { type Frame, type Note, ONE_BY_ONE, type ServerFrame, type TraceEvent } from '../generated/engine.ts';
 import type { Continuation } from './continuation.ts';
 import type { Moment } from './frames.ts';
 import { lastOf, logUpTo, NEW_SERVER, type Replay } from './replay.ts';
@@ -97,7 +97,7 @@ function storyOf(events: readonly TraceEvent[], order: readonly Name[]): string[
   }
   return [...told.values()].map(
     ({ servers, verb, rest }) =>
-      `${list(order.filter((name) => servers.has(name)))} ${verb}${servers.size === 1 ? 's' : ''} ${rest}.`,
+      `${servers.size > ONE_BY_ONE ? `${servers.size} servers` : list(order.filter((name) => servers.has(name)))} ${verb}${servers.size === 1 ? 's' : ''} ${rest}.`,
   );
 }
 

@@ -24,6 +24,8 @@ export interface Continued {
 
 /** Without a violation, the comparison follows the trace for so many changes. */
 const NEXT_CHANGES = 6;
+/** The votes of a larger election are not listed. */
+const MOST_VOTES = 10;
 
 /** `continued` is a sentence while there is nothing to show. */
 export function comparison(
@@ -57,7 +59,9 @@ function happened(props: Props, failure: Failure | undefined): TemplateResult {
 function stepsTo(replay: Replay, failure: Failure): number[] {
   const { election, step } = failure;
   const votes = election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? [];
-  return [...new Set([...evidenceOf(replay, failure), ...votes])].sort((a, b) => a - b);
+  return [...new Set([...evidenceOf(replay, failure), ...(votes.length > MOST_VOTES ? [] : votes)])].sort(
+    (a, b) => a - b,
+  );
 }
 
 function builtIn(

@@ -85,7 +85,7 @@ function beforeElection(
     };
   };
   return {
-    start: `It repeats the election of term ${term} with the same logs, and with ${list(candidates)} as candidate${candidates.length > 1 ? 's' : ''}.`,
+    start: `It repeats the election of term ${term} from the same state, with ${list(candidates)} as candidate${candidates.length > 1 ? 's' : ''}.`,
     cluster: new Map(replay.names.map((name) => [name, before(name)])),
     candidates,
   };

@@ -104,6 +104,18 @@ export class Replay {
     return at < 0 ? 0 : (this.run.steps[at]?.atUs ?? this.endUs);
   }
 
+  /** How many steps are done at a time. The fraction is the way to the next one. */
+  progressAt(atUs: number): number {
+    const at = this.stepAt(atUs);
+    return at + 1 + (atUs - this.timeOf(at)) / Math.max(1, this.timeOf(at + 1) - this.timeOf(at));
+  }
+
+  /** The inverse of {@link progressAt}. */
+  timeAfter(progress: number): number {
+    const at = Math.floor(progress) - 1;
+    return this.timeOf(at) + (progress % 1) * (this.timeOf(at + 1) - this.timeOf(at));
+  }
+
   /** The steps that change this server. */
   changesOf(server: Name): readonly number[] {
     return this.#changesOf.get(server) ?? [];

@@ -11,7 +11,7 @@ export type Tab = 'cluster' | 'logs' | 'space-time' | 'lines' | 'checks';
 export interface State {
   readonly atUs: number;
   readonly playing: boolean;
-  /** How many lines playback shows in a second, on average. */
+  /** How many lines playback shows in a second. */
   readonly speed: number;
   readonly window: Ui['window'];
   /** The first log index shown; `null` follows the end. */
@@ -148,7 +148,8 @@ const showFailure = (replay: Replay, state: State, failure: Failure): State => (
 function windowAround(replay: Replay, at: number): Ui['window'] {
   const steps = replay.run.messages.length > 0 ? STEPS_SHOWN.withMessages : STEPS_SHOWN.without;
   const [fromUs, atUs] = [replay.timeOf(at - steps), replay.timeOf(at)];
-  return clampWindow(fromUs, atUs + (atUs - fromUs) / 4);
+  const leastUs = replay.run.lineAtStart === null ? 0 : STEPS_SHOWN.without * 1000; // the axis counts whole lines
+  return clampWindow(fromUs, fromUs + Math.max(leastUs, 1.25 * (atUs - fromUs)));
 }
 
 /** The keys of the playground that have a meaning in a recording. */

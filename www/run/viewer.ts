@@ -37,6 +37,9 @@ interface Shown {
   state: State;
 }
 
+/** Real traces have bursts and long pauses. So for the player, each step takes one second. */
+const STEP_US = 1_000_000;
+
 export class Viewer {
   readonly element = document.createElement('div');
   readonly requestRender = oncePerFrame(() => this.#render());
@@ -46,7 +49,8 @@ export class Viewer {
   readonly #measurer = new ResizeObserver((entries) => this.#resized(entries));
   readonly #clipboard = new Clipboard(this.requestRender);
   readonly #player = new Player({
-    tick: (atUs) => this.#dispatch({ type: 'ticked', atUs }),
+    tick: (played) =>
+      this.#dispatch({ type: 'ticked', atUs: this.#shown.replay.timeAfter(played / STEP_US) }),
     requestFrame: (callback) => requestAnimationFrame(callback),
     cancelFrame: (handle) => cancelAnimationFrame(handle),
   });
@@ -76,7 +80,7 @@ export class Viewer {
     const { replay, state: before } = this.#shown;
     const state = update(replay, before, action);
     this.#shown.state = state;
-    this.#player.follow(state.atUs, state.playing, (state.speed * replay.endUs) / replay.run.lines / 1e6);
+    this.#player.follow(replay.progressAt(state.atUs) * STEP_US, state.playing, state.speed);
     if (state.listsMessages !== before.listsMessages || state.playing !== before.playing)
       this.#scrolledTo = null;
     if (state.continues && !before.continues) void this.#continue();

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, expect, open, server, test } from './page.ts';
+import { accessibilityProblems, expect, open, openEditor, server, test, write } from './page.ts';
 
 const EXAMPLE = readFileSync('www/run/example.ndjson', 'utf8');
 const VERDICT = 'Leader Completeness is violated in line 79';
@@ -21,6 +21,8 @@ test('a trace that is pasted on the playground leads to the bug, the right outco
   page,
 }) => {
   await open(page);
+  await write(await openEditor(page), '{"s":1,"term":2}');
+  await expect(page.locator('#mistake')).toContainText('the trace of another Raft');
   await paste(page, EXAMPLE);
   await expect(page.getByText(VERDICT)).toBeVisible();
   await expect(server(page, /^S1, term 9, leader/)).toBeVisible();

@@ -12,9 +12,9 @@ import { continuationOf, differences } from '../../run/continuation.ts';
 import { causesOf, deedsOf, sentenceOf, whyNotCommitted, wrongVotes } from '../../run/explain.ts';
 import { frameAt } from '../../run/frames.ts';
 import { RunLanes } from '../../run/lanes.ts';
-import { isTrace } from '../../run/recognize.ts';
 import { entriesOf, Replay } from '../../run/replay.ts';
 import { initialState, update } from '../../run/state.ts';
+import { isTrace } from '../../scenario/trace-or-scenario.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 
 const module = new WebAssembly.Module(readFileSync('www/pkg/raft_import_wasm_bg.wasm'));
@@ -226,6 +226,14 @@ test('lines of the same time are separate moments, and a snapshot replaces entri
   expect(why(1)).toContain('A majority has it.');
 });
 
+test('playback takes equally long for each step, however far apart they are', async () => {
+  const replay = await traceOf(...[0, 1, 9001].map((t, s) => ({ t, s, term: 1, role: 'follower' })));
+  expect([2, 2.5, 3, 9].map((progress) => replay.timeAfter(progress))).toEqual([
+    1000, 4_501_000, 9_001_000, 9_001_000,
+  ]);
+  expect([0, 4_501_000, 9_001_000].map((atUs) => replay.progressAt(atUs))).toEqual([0, 2.5, 3]);
+});
+
 test('what a trace does not show is not said to hold', async () => {
   const replay = await traceOf({ s: 1, term: 1, role: 'leader' });
   expect([replay.run.judged, replay.showsLogs(0)]).toEqual([['ElectionSafety', 'MonotonicTerm'], false]);
@@ -239,6 +247,42 @@ test('the playground tells traces from scenarios', async () => {
     new File([Buffer.from(EXAMPLE, 'utf16le')], 'b'),
   ];
   for (const trace of traces) expect(await isTrace(trace)).toBe(true);
-  for (const other of ['hello', 'raft 1\nprogram\nconst m = {"term": 1};'])
+  for (const other of ['hello', 'raft 1 # {"term": 1}', 'raft 1\nprogram\nconst m = {"term": 1};'])
     expect(await isTrace(other)).toBe(false);
+});
+
+test('traces of servers that do anything at all are shown as printed, explained and continued', async () => {
+  let seed = 1;
+  const below = (n: number) => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return seed % n;
+  };
+  const sometimes = (fields: object) => (below(5) === 0 ? fields : {});
+  const line = () => ({
+    s: below(3),
+    term: below(4),
+    role: ['follower', 'candidate', 'leader'][below(3)],
+    vote: below(4) - 1,
+    commit: below(3),
+    log: Array.from({ length: below(4) }, () => [below(4) === 0 ? 2 : 1, 'x']),
+    ...sometimes({ base: [below(3), 1] }),
+    ...sometimes({ started: true, t: below(9) }),
+    ...sometimes({ voters: [below(4), below(4)].slice(below(3)) }),
+    ...sometimes({ msg: 'RequestVote', [below(2) === 0 ? 'to' : 'by']: below(3) }),
+  });
+  for (let n = 0; n < (process.env.SWEEP ? 1000 : 50); n++) {
+    const replay = await traceOf(...Array.from({ length: 1 + below(10) }, line));
+    new RunLanes(replay).within(initialState(replay).window);
+    replay.run.steps.forEach(({ server, text, atUs }, at) => {
+      const { role, term, commit } = JSON.parse(text);
+      const shown = frameAt(replay, atUs, { logFrom: 1, logCount: 9 }).servers.find(
+        ({ id }) => id === server,
+      );
+      expect(shown).toMatchObject({ role, term, commitIndex: commit });
+      expect(JSON.stringify(deedsOf(replay, at))).not.toMatch(/undefined|null|NaN/);
+      const continuation = continuationOf(replay, at);
+      if (typeof continuation !== 'string')
+        expect(answerTo(ENGINE, replay, continuation), continuation.text).toHaveProperty('story');
+    });
+  }
 });
