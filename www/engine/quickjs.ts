@@ -16,7 +16,8 @@ interface Exports extends WebAssembly.Exports {
   qjs_get_exception(): number;
   qjs_get_prop_string(value: number, name: number): number;
   qjs_new_string(text: number, length: number): number;
-  qjs_new_number(number: number): number;
+  qjs_get_array_buffer(value: number, length: number): number;
+  qjs_is_undefined(value: number): number;
   qjs_is_exception(value: number): number;
   qjs_get_string_len(value: number, length: number): number;
   qjs_free_cstring(text: number): void;
@@ -70,6 +71,8 @@ const STACK = 256 << 10;
 const PAGE = 65_536;
 /** What the engine calls the program of the reader. */
 const PROGRAM = 'own-raft.js';
+/** `JS_EVAL_FLAG_STRICT`: scripts run in strict mode, as on the command line. */
+const STRICT = 8;
 /** How many QuickJS wait for the next world. */
 const MOST_IDLE = 4;
 /** A memory that has grown beyond this is not used again, because it never shrinks. */
@@ -88,10 +91,13 @@ class Machine {
   isLoaded = false;
   /** How often QuickJS has asked in this call whether to go on. */
   #asked = 0;
-  // Addresses in the memory of QuickJS: a value, an object, and room for three arguments and a length.
+  // Addresses in the memory of QuickJS: two values, and room for an argument or a length.
   #undefined = 0;
-  #bridge = 0;
+  #call = 0;
   #room = 0;
+  /** Where the words of the bridge begin in `#view`. */
+  #words = 0;
+  #view: Int32Array = new Int32Array();
 
   constructor(module: WebAssembly.Module, patience: number, machines: Machines) {
     const none = () => 0;
@@ -124,8 +130,9 @@ class Machine {
 
   #prepare(): void {
     this.#undefined = this.#quickjs.qjs_get_undefined();
-    this.#room = this.#quickjs.wasm_malloc(16);
-    this.#bridge = 0;
+    this.#room = this.#quickjs.wasm_malloc(4);
+    this.#call = 0;
+    this.#words = 0;
   }
 
   /** Begins with the memory of another QuickJS. */
@@ -157,34 +164,53 @@ class Machine {
     const { instrument } = this.#machines;
     const [text, length] = this.#write(instrument !== null && file === PROGRAM ? instrument(script) : script);
     this.#asked = 0;
-    const result = this.#quickjs.qjs_eval(text, length, name, 0);
+    const result = this.#quickjs.qjs_eval(text, length, name, STRICT);
     this.#quickjs.wasm_free(text);
     this.#quickjs.wasm_free(name);
     this.#quickjs.qjs_free_value(this.#checked(result));
   }
 
-  /** Calls a function of the host through the bridge. Throws what the bridge says about an error. */
-  call(name: string, number: number, text: string): string {
-    this.#asked = 0;
-    const values = [this.#string(name), this.#quickjs.qjs_new_number(number), this.#string(text)];
-    return this.#read(this.#checked(this.#callBridge('call', values)));
+  /** Calls the bridge with words and a text, and its answer replaces the words (`wire.rs`). Throws what the bridge says about an error. */
+  call(words: Int32Array, text: string | undefined): string | undefined {
+    const { qjs_get_array_buffer, qjs_is_undefined, qjs_free_value } = this.#quickjs;
+    this.#call ||= this.#ofBridge('call');
+    this.#words ||= qjs_get_array_buffer(this.#ofBridge('buffer'), this.#room) / 4;
+    const start = this.#words;
+    let heap = this.#heap();
+    for (let n = (words[0] ?? 0) - 1; n >= 0; n--) heap[start + n] = words[n] ?? 0;
+    const result = this.#checked(this.#run(this.#call, text === undefined ? null : this.#string(text)));
+    heap = this.#heap();
+    for (let n = Math.min(heap[start] ?? 0, words.length) - 1; n >= 0; n--) words[n] = heap[start + n] ?? 0;
+    if (qjs_is_undefined(result) === 0) return this.#read(result);
+    qjs_free_value(result);
+    return undefined;
   }
 
-  #callBridge(name: 'call' | 'describe', values: readonly number[]): number {
-    const { qjs_call, qjs_free_value, memory } = this.#quickjs;
-    this.#bridge ||= this.#property(this.#quickjs.qjs_get_global(), 'raftBridge');
-    const called = this.#property(this.#bridge, name);
-    new Uint32Array(memory.buffer, this.#room, values.length).set(values);
-    const result = qjs_call(called, this.#undefined, values.length, this.#room);
-    for (const value of [called, ...values]) qjs_free_value(value);
+  /** The memory. A view becomes empty when the memory grows. */
+  #heap(): Int32Array {
+    if (this.#view.length === 0) this.#view = new Int32Array(this.#quickjs.memory.buffer);
+    return this.#view;
+  }
+
+  /** Calls a function with at most one value, and releases the value. */
+  #run(called: number, value: number | null): number {
+    this.#asked = 0;
+    if (value === null) return this.#quickjs.qjs_call(called, this.#undefined, 0, this.#room);
+    this.#heap()[this.#room / 4] = value;
+    const result = this.#quickjs.qjs_call(called, this.#undefined, 1, this.#room);
+    this.#quickjs.qjs_free_value(value);
     return result;
   }
 
   #checked(result: number): number {
     if (this.#quickjs.qjs_is_exception(result) === 0) return result;
-    this.#asked = 0;
-    const described = this.#callBridge('describe', [this.#quickjs.qjs_get_exception()]);
+    const error = this.#quickjs.qjs_get_exception();
+    const described = this.#run(this.#ofBridge('describe'), error);
     throw this.#quickjs.qjs_is_exception(described) === 0 ? this.#read(described) : '';
+  }
+
+  #ofBridge(name: 'call' | 'describe' | 'buffer'): number {
+    return this.#property(this.#property(this.#quickjs.qjs_get_global(), 'raftBridge'), name);
   }
 
   #property(value: number, name: string): number {
@@ -214,9 +240,8 @@ class Machine {
   /** Reads a string, and releases it. */
   #read(value: number): string {
     const { qjs_get_string_len, qjs_free_cstring, qjs_free_value, memory } = this.#quickjs;
-    const length = this.#room + 12;
-    const address = qjs_get_string_len(value, length);
-    const bytes = new Uint8Array(memory.buffer, address, new Uint32Array(memory.buffer, length, 1)[0]);
+    const address = qjs_get_string_len(value, this.#room);
+    const bytes = new Uint8Array(memory.buffer, address, this.#heap()[this.#room / 4]);
     const text = DECODER.decode(bytes);
     qjs_free_cstring(address);
     qjs_free_value(value);

@@ -1,5 +1,5 @@
-// The program of a benchmark. Where it says so, a second copy of the program does the same on a plain copy of the state, for which the world does
-// nothing. So the time that this copy takes is the program's own.
+// Measures the time of a program itself. In each call, some copies of it do the same on plain states, for which the world does nothing. So the
+// time that a copy adds is the program's own. It also prints a line after every 100 calls of a server, to count them.
 const nothing = () => {};
 const worlds = [
   { send, save, resetElectionTimer },
@@ -26,9 +26,13 @@ const plain = (me) => ({
 });
 const call =
   (name) =>
-  (me, ...given) => {
-    if (TWICE) copies[1][name]((me.second ??= plain(me)), ...given);
-    return copies[0][name](me, ...given);
+  (me, first, second) => {
+    const run = copies[1][name];
+    const states = (me.states ??= Array.from({ length: COPIES }, () => plain(me)));
+    for (let n = 0; n < COPIES; n++) run(states[n], first, second);
+    me.calls = (me.calls ?? 0) + 1;
+    if (me.calls % 100 === 0) console.log();
+    return copies[0][name](me, first, second);
   };
 const ElectionTimeout = call('ElectionTimeout');
 const Heartbeat = call('Heartbeat');

@@ -19,6 +19,9 @@ pub(crate) struct Arguments {
     /// Do a tenth of the work
     #[arg(long)]
     quick: bool,
+    /// Measure only how fast a Raft in JavaScript runs
+    #[arg(long)]
+    programs: bool,
 }
 
 const AFTER_HELP: &str = "\
@@ -41,6 +44,9 @@ const TRIES: usize = 8;
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let quick = arguments.quick;
+    if arguments.programs {
+        return programs::measure(quick).map(|()| ExitCode::SUCCESS);
+    }
     let minutes = if quick { 6 } else { 60 };
     let scenario = parse(SCENARIO)?;
     // First, while the process uses little memory.
@@ -60,7 +66,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     loads(&judged)?;
     flatness(&scenario, minutes);
     judge();
-    programs::measure()?;
+    programs::measure(quick)?;
     Ok(ExitCode::SUCCESS)
 }
 

@@ -1,39 +1,69 @@
-// The first script. It carries texts between Rust and `host.js`: calls and their answers, what the program prints, and errors.
+// The first script. It takes away what a program must not see, keeps what it prints, and describes its errors.
 {
   const FILE = /own-raft\.js:(\d+)/;
-  const MOST_SAID = 1000; // in one call
-  let said = [];
+  const MOST_PRINTED = 1000; // in one call
+  const printed = [];
 
-  // What was printed stands in a line of its own before the answer: `!1,first!1,second`.
-  const encoded = (text) => encodeURIComponent(text.toWellFormed()).replaceAll('!', '%21');
-  const answer = (text) => {
-    if (said.length === 0) return text;
-    const lines = said.map(([server, line]) => `!${server},${encoded(line)}`);
-    said = [];
-    return `${lines.join('')}\n${text}`;
+  // A mistake of the program. Without a line, it is found in the stack.
+  const fail = (text, line) => {
+    throw Object.assign(new Error(text), { line });
   };
-  const CALLS = {
-    load: (number, text) => globalThis.raftHost.load(text, number === 1),
-    start: (_, text) => globalThis.raftHost.start(text),
-    step: (number, text) => globalThis.raftHost.step(number, text),
-    copy: (number) => globalThis.raftHost.copy(number),
-    forget: (number) => globalThis.raftHost.forget(number),
+  const show = (value) => {
+    if (typeof value === 'function') return 'a function';
+    return typeof value === 'object' || typeof value === 'string' ? JSON.stringify(value) : String(value);
   };
-  const bridge = {
-    call: (name, number, text) => answer(String(CALLS[name](number, text))),
-    // The line of the program, if it is known, and below it what is wrong.
-    describe: (error) => {
-      globalThis.raftWatch?.end();
-      if (!(error instanceof Error))
-        return answer(`\n${typeof error === 'string' ? error : 'it threw something that is no error'}`);
-      const line = error.line ?? FILE.exec(error.stack)?.[1] ?? '';
-      return answer(`${line}\n${error.message}`);
-    },
+  const print = (text) => {
+    if (printed.length < MOST_PRINTED) printed.push(text);
   };
-  Object.defineProperty(globalThis, 'raftBridge', { value: Object.freeze(bridge) });
-  globalThis.console = {
-    log: (server, text) => {
-      if (said.length < MOST_SAID) said.push([server, text]);
-    },
+  // Names that differ in one letter, in capitals, or in two neighbouring letters.
+  const similar = (a, b) => {
+    [a, b] = [a.toLowerCase(), b.toLowerCase()];
+    let from = 0;
+    while (from < a.length && a[from] === b[from]) from++;
+    const [x, y] = [a.slice(from), b.slice(from)];
+    return (
+      x === y ||
+      x.slice(1) === y ||
+      x === y.slice(1) ||
+      x.slice(1) === y.slice(1) ||
+      (x[0] === y[1] && x[1] === y[0] && x.slice(2) === y.slice(2))
+    );
   };
+  // The line of the program, if it is known, and below it what is wrong.
+  const describe = (error) => {
+    globalThis.raftWatch?.end();
+    if (!(error instanceof Error))
+      return `\n${typeof error === 'string' ? error : 'it threw something that is no error'}`;
+    return `${error.line ?? FILE.exec(error.stack)?.[1] ?? ''}\n${error.message}`;
+  };
+  // In the order of `Function` in `raft-lab/src/own/call.rs`.
+  const FUNCTIONS = [
+    'ElectionTimeout',
+    'Heartbeat',
+    'Command',
+    'RequestVote',
+    'RequestVoteReply',
+    'AppendEntries',
+    'AppendEntriesReply',
+    'Snapshot',
+    'InstallSnapshot',
+    'InstallSnapshotReply',
+    'Read',
+    'ChangeServers',
+  ];
+  // Rust reads and writes these numbers directly (`wire.rs`).
+  const words = new Int32Array(16_384);
+  // The next script adds `call`, the function that Rust calls.
+  const bridge = { FUNCTIONS, words, buffer: words.buffer, printed, fail, show, print, similar, describe };
+  Object.defineProperty(globalThis, 'raftBridge', { value: bridge });
+
+  // A run must repeat, so there is no chance and no clock.
+  Math.random = () => fail('Math.random is not there: a run must repeat. The world draws the timeouts');
+  for (const name of ['Date', 'performance', 'setTimeout', 'setInterval']) {
+    const get = () => fail(`${name} is not there: a run must repeat. The world has the clocks and timers`);
+    Object.defineProperty(globalThis, name, { get, configurable: true });
+  }
+  for (const name of ['WeakRef', 'FinalizationRegistry', 'Atomics']) delete globalThis[name];
+  const text = (value) => (typeof value === 'string' ? value : show(value));
+  globalThis.console = Object.freeze({ log: (...values) => print(values.map(text).join(' ')) });
 }

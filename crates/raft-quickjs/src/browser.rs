@@ -1,6 +1,6 @@
 //! QuickJS as a WebAssembly module that the page has loaded.
 
-use crate::engine::{MEMORY, PATIENCE};
+use crate::wire::{MEMORY, PATIENCE, WORDS};
 use std::cell::OnceCell;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -28,7 +28,7 @@ extern "C" {
     fn evaluate(this: &Running, file: &str, script: &str) -> Result<(), JsValue>;
 
     #[wasm_bindgen(method, catch)]
-    fn call(this: &Running, function: &str, number: u32, text: &str) -> Result<String, JsValue>;
+    fn call(this: &Running, words: &mut [i32], text: Option<&str>) -> Result<Option<String>, JsValue>;
 }
 
 thread_local! {
@@ -65,18 +65,21 @@ impl Machine {
     }
 
     /// The program is loaded now.
-    pub(crate) fn loaded(&self, key: &str) {
+    pub(crate) fn loaded(&mut self, key: &str) {
         self.0.keep(key);
     }
 
     /// Runs a script. The error is what the bridge says about it.
-    pub(crate) fn evaluate(&self, file: &str, script: &str) -> Result<(), String> {
+    pub(crate) fn evaluate(&mut self, file: &str, script: &str) -> Result<(), String> {
         self.0.evaluate(file, script).map_err(text)
     }
 
-    /// Calls a function of the host through the bridge.
-    pub(crate) fn call(&self, function: &str, number: u32, given: &str) -> Result<String, String> {
-        self.0.call(function, number, given).map_err(text)
+    /// Calls the bridge with these words and this text. Its answer replaces the words.
+    pub(crate) fn call(&mut self, words: &mut [i32; WORDS], given: Option<&str>) -> Result<String, String> {
+        self.0
+            .call(words, given)
+            .map(Option::unwrap_or_default)
+            .map_err(text)
     }
 }
 

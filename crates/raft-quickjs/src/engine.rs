@@ -1,201 +1,179 @@
-//! What a world asks of a program, and what the program says, whatever runs QuickJS.
+//! Loads a program and calls it, whatever runs QuickJS.
 
 use crate::machine::Machine;
-use raft_core::{Durable, Input, NodeId};
-use raft_lab::own::{self, HOST, decoded};
-use raft_scenario::{Changes, Engine, Moment, Program, Said};
-use std::cell::{Cell, RefCell};
-use std::fmt::{self, Debug, Formatter};
+use crate::wire::{self, WORDS};
+use raft_lab::own::{Call, Function, Host, Mistake, Runner, Turn, Wording};
+use raft_scenario::{Engine, Program};
 use std::rc::Rc;
+use std::sync::Arc;
 
 const BRIDGE: &str = include_str!("bridge.js");
+const SOURCE: &str = include_str!("source.js");
+const HOST: &str = include_str!("host.js");
 const WATCH: &str = include_str!("watch.js");
 /// What QuickJS calls the program in the stack of an error. `bridge.js` finds the line there.
 const FILE: &str = "own-raft.js";
-/// How many bytes the program and the states of all servers may take.
-pub(crate) const MEMORY: usize = 256 << 20;
-/// QuickJS counts calls and jumps back, and asks after every 10,000 of them whether to go on. A call ends after this many questions. So it
-/// ends at the same place on every machine.
-pub(crate) const PATIENCE: u32 = 500;
-/// How many lines of the program are kept.
-const MOST_SAID: usize = 10_000;
+/// What it calls all other scripts.
+const OURS: &str = "host.js";
 
-/// A program that runs.
-struct Running {
+/// A program in a QuickJS of its own.
+struct Script {
+    text: Arc<str>,
     machine: Machine,
-    /// When and why the program was called last.
-    now: Cell<Moment>,
-    said: RefCell<Vec<Said>>,
+    words: Box<[i32; WORDS]>,
     /// Why the program cannot even start.
     unusable: Option<Mistake>,
-}
-
-#[derive(Clone, Debug)]
-struct Mistake {
-    text: String,
-    line: Option<u32>,
 }
 
 /// Makes the engine for a world.
 #[must_use]
 pub fn engine(program: &Program) -> Rc<dyn Engine> {
-    Rc::new(Running::new(program, false))
+    Host::engine(program, Script::new(program, false))
 }
 
 /// Like [`engine`], but the program says what it does: after each call one line of JSON, instead of what it prints. The run is the same.
 #[must_use]
 pub fn watched_engine(program: &Program) -> Rc<dyn Engine> {
-    Rc::new(Running::new(program, true))
+    Host::engine(program, Script::new(program, true))
 }
 
-impl Debug for Running {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.write_str("QuickJS")
-    }
-}
-
-impl Running {
-    fn new(program: &Program, is_watched: bool) -> Running {
-        let key = format!("{is_watched} {} {}", program.auto_save, program.text);
-        let mut running = Running {
+impl Script {
+    fn new(program: &Program, is_watched: bool) -> Script {
+        let key = format!("{is_watched} {}", program.text);
+        let mut script = Script {
+            text: Arc::clone(&program.text),
             machine: Machine::new(&key),
-            now: Cell::default(),
-            said: RefCell::default(),
+            words: Box::new([0; WORDS]),
             unusable: None,
         };
-        if !running.machine.is_loaded() {
-            running.unusable = running.load(program, is_watched).err();
-            if running.unusable.is_none() {
-                running.machine.loaded(&key);
+        if !script.machine.is_loaded() {
+            match script.load(is_watched) {
+                Ok(()) => script.machine.loaded(&key),
+                Err(error) => script.unusable = Some(thrown(&error)),
             }
         }
-        running
+        script
     }
 
-    fn load(&self, program: &Program, is_watched: bool) -> Result<(), Mistake> {
-        let mistake = |error: String| self.mistake("the program", &error);
-        for script in [BRIDGE, HOST, if is_watched { WATCH } else { "" }] {
-            self.machine.evaluate("host.js", script).map_err(mistake)?;
-        }
-        let mut after = self.call("load", program.auto_save.into(), &program.text, "the program")?;
-        if is_watched {
-            after = after.replace("raftHost.", "raftWatch.");
-        }
-        for (file, script) in [(FILE, &*program.text), ("host.js", &after)] {
-            self.machine.evaluate(file, script).map_err(mistake)?;
-        }
-        Ok(())
-    }
-
-    /// Calls a function of the host. `during` names what the program is doing.
-    fn call(&self, function: &str, number: u32, text: &str, during: &str) -> Result<String, Mistake> {
-        match self.machine.call(function, number, text) {
-            Ok(answer) => Ok(self.listen(&answer).to_owned()),
-            Err(error) => Err(self.mistake(during, &error)),
-        }
-    }
-
-    /// Keeps what the program has printed, and returns the rest of the answer.
-    fn listen<'a>(&self, answer: &'a str) -> &'a str {
-        let Some((printed, rest)) = answer
-            .strip_prefix('!')
-            .and_then(|answer| answer.split_once('\n'))
-        else {
-            return answer;
+    fn load(&mut self, is_watched: bool) -> Result<(), String> {
+        // Another QuickJS reads the text, so that the first world with a program begins exactly like all later ones.
+        let mut reader = Machine::new("");
+        reader.evaluate(OURS, BRIDGE)?;
+        reader.evaluate(OURS, SOURCE)?;
+        let found = reader.call(&mut self.words, Some(&self.text))?;
+        let (watch, begin) = match is_watched {
+            true => (WATCH, format!("raftWatch.begin({found})")),
+            false => ("", format!("raftBridge.begin({found})")),
         };
-        for line in printed.split('!') {
-            let (server, text) = line.split_once(',').unwrap_or_default();
-            let (server, text) = (
-                server.parse().unwrap_or_default(),
-                decoded(text).unwrap_or_default(),
-            );
-            self.say(NodeId(server), String::from_utf8_lossy(&text).into_owned(), None);
+        for script in [BRIDGE, HOST, watch] {
+            self.machine.evaluate(OURS, script)?;
         }
-        rest
+        self.machine.evaluate(FILE, &self.text)?;
+        self.machine.evaluate(OURS, &begin)
     }
 
-    fn say(&self, server: NodeId, text: String, mistake: Option<Option<u32>>) {
-        let mut said = self.said.borrow_mut();
-        if mistake.is_some() || said.len() < MOST_SAID {
-            let Moment { at, cause } = self.now.get();
-            said.push(Said {
-                at,
-                cause,
-                server,
-                text,
-                is_mistake: mistake.is_some(),
-                line: mistake.flatten(),
+    /// Asks `host.js` for something that does not run the program.
+    fn ask(&mut self, operation: &[i32]) -> String {
+        self.words[0] = operation.len() as i32 + 1;
+        self.words[1..=operation.len()].copy_from_slice(operation);
+        self.machine.call(&mut self.words, None).unwrap_or_default()
+    }
+
+    /// A wrong `nextIndex` or `matchIndex` shows only after the call. Its line is known if no other one sets that field.
+    fn with_line(&self, text: String) -> Mistake {
+        let is_meant = |name: &&str| {
+            text.strip_prefix("me.")
+                .is_some_and(|text| text.starts_with(name))
+        };
+        let line = ["nextIndex[", "matchIndex["]
+            .into_iter()
+            .find(is_meant)
+            .and_then(|name| {
+                let mut lines = (1..).zip(self.text.lines()).filter(|(_, line)| sets(line, name));
+                lines.next().filter(|_| lines.next().is_none())
             });
-        }
-    }
-
-    /// Describes an error: where it happened, and what is wrong.
-    fn mistake(&self, during: &str, error: &str) -> Mistake {
-        let (line, text) = self.listen(error).split_once('\n').unwrap_or_default();
-        let line: Option<u32> = line.parse().ok();
-        let mut text = match text {
-            "interrupted" => format!("{during} did not end"),
-            "" => "the memory is full".into(),
-            _ => text.to_owned(),
-        };
-        if text.ends_with("is not extensible") || text.ends_with("is read-only") {
-            text.push_str(
-                ". Entries, and what is outside the functions, never change. Keep what changes in me",
-            );
-        }
-        let place = line.map_or_else(|| during.to_owned(), |line| format!("{during}, line {line}"));
         Mistake {
-            text: format!("{place}: {text}"),
-            line,
-        }
-    }
-
-    /// The changes that the host reports.
-    fn changes(&self, server: NodeId, answer: Result<String, Mistake>) -> Option<Changes> {
-        let unreadable = || Mistake {
-            text: "the program has changed the functions of the language".into(),
-            line: None,
-        };
-        match answer.and_then(|answer| own::changes(server, &answer).ok_or_else(unreadable)) {
-            Ok(changes) => Some(changes),
-            Err(Mistake { text, line }) => {
-                self.say(server, text, Some(line));
-                None
-            }
+            line: line.map(|(number, _)| number),
+            text,
         }
     }
 }
 
-impl Engine for Running {
-    fn start(&self, now: Moment, server: NodeId, peers: &[NodeId], disk: &Durable) -> (u32, Option<Changes>) {
-        self.now.set(now);
-        let started = match &self.unusable {
-            Some(mistake) => Err(mistake.clone()),
-            None => self.call("start", 0, &own::start_text(server, peers, disk), "the start"),
+/// Whether a line sets a place of a list. `name` ends with the opening bracket.
+fn sets(line: &str, name: &str) -> bool {
+    let mut behind = line
+        .split(name)
+        .skip(1)
+        .filter_map(|rest| Some(rest.split_once(']')?.1.trim_start()));
+    behind.any(|rest| {
+        !rest.starts_with("==")
+            && ["=", "+=", "-=", "++", "--"]
+                .iter()
+                .any(|sign| rest.starts_with(sign))
+    })
+}
+
+/// Reads what the bridge says about an error.
+fn thrown(error: &str) -> Mistake {
+    let (line, text) = error.split_once('\n').unwrap_or_default();
+    Mistake {
+        text: text.to_owned(),
+        line: line.parse().ok(),
+    }
+}
+
+impl Runner for Script {
+    const WORDING: Wording = Wording {
+        me: "me.",
+        missing: "undefined",
+        save: "call save()",
+    };
+
+    fn call(
+        &mut self,
+        state: u32,
+        call: &Call<'_>,
+        turn: &mut Turn<'_>,
+        printed: &mut Vec<String>,
+    ) -> Result<(), Mistake> {
+        if let Some(mistake) = &self.unusable {
+            return Err(mistake.clone());
+        }
+        let json = wire::write(&mut self.words, state, call);
+        let has_printed = match self.machine.call(&mut self.words, json.as_deref()) {
+            Ok(text) => wire::read(&self.words, &text, turn).map_err(|text| self.with_line(text)),
+            Err(error) => {
+                let Mistake { text, line } = thrown(&error);
+                let done = self.ask(&[wire::STOPPED]);
+                let text = wire::read(&self.words, &done, turn).err().unwrap_or(text);
+                Err(Mistake { text, line })
+            }
         };
-        let state = started.as_ref().ok().and_then(|state| state.parse().ok());
-        let changes =
-            started.and_then(|_| self.call("step", state.unwrap_or_default(), "start", "the start"));
-        (state.unwrap_or_default(), self.changes(server, changes))
+        if !matches!(has_printed, Ok(false)) {
+            *printed = wire::printed(&self.ask(&[wire::PRINTED]));
+        }
+        has_printed.map(drop)
     }
 
-    fn step(&self, now: Moment, server: NodeId, state: u32, input: &Input) -> Option<Changes> {
-        self.now.set(now);
-        let (function, text) = own::told(input)?;
-        let answer = self.call("step", state, &text, function);
-        self.changes(server, answer)
+    fn copy(&mut self, from: u32, to: u32) {
+        self.ask(&[wire::COPY, from as i32, to as i32]);
     }
 
-    fn copy(&self, state: u32) -> u32 {
-        let copy = self.call("copy", state, "", "a copy").ok();
-        copy.and_then(|copy| copy.parse().ok()).unwrap_or_default()
-    }
-
-    fn forget(&self, state: u32) {
-        let _ = self.call("forget", state, "", "the end");
-    }
-
-    fn said(&self) -> Vec<Said> {
-        self.said.borrow().clone()
+    fn describe(&self, call: &Call<'_>, Mistake { text, line }: &Mistake) -> String {
+        let during = match call.function {
+            Function::Start => "the program".into(),
+            function => format!("{function:?}"),
+        };
+        let place = line.map_or_else(|| during.clone(), |line| format!("{during}, line {line}"));
+        match text.as_str() {
+            "interrupted" => format!("{place}: {during} did not end"),
+            "" => format!("{place}: the memory is full"),
+            _ if text.ends_with("is not extensible") || text.ends_with("is read-only") => {
+                format!(
+                    "{place}: {text}. Entries, and what is outside the functions, never change. Keep what changes in me"
+                )
+            }
+            _ => format!("{place}: {text}"),
+        }
     }
 }

@@ -5,6 +5,7 @@ mod engine;
 #[cfg_attr(target_arch = "wasm32", path = "browser.rs")]
 #[cfg_attr(not(target_arch = "wasm32"), path = "native.rs")]
 mod machine;
+mod wire;
 
 pub use engine::{engine, watched_engine};
 pub use machine::is_loaded;

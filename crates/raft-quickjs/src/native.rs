@@ -1,9 +1,10 @@
 //! QuickJS as a library.
 
-use crate::engine::{MEMORY, PATIENCE};
-use rquickjs::context::EvalOptions;
-use rquickjs::{Context, Ctx, Function, Object, Runtime, Value};
-use std::cell::Cell;
+use crate::wire::{MEMORY, PATIENCE, WORDS};
+use rquickjs::{ArrayBuffer, Context, Ctx, Error, FromJs, Function, Object, Persistent, Runtime, Value, qjs};
+use std::cell::{Cell, RefCell};
+use std::ffi::CString;
+use std::ptr::NonNull;
 use std::rc::Rc;
 
 /// Whether programs can run. Here they always can.
@@ -12,15 +13,26 @@ pub fn is_loaded() -> bool {
     true
 }
 
+thread_local! {
+    /// The key and the scripts of the program that was loaded last. A search runs thousands of worlds with one program, and compiling it takes
+    /// longer than such a world.
+    static COMPILED: RefCell<Option<(String, Vec<Bytecode>)>> = const { RefCell::new(None) };
+}
+
 /// A QuickJS of its own.
 pub(crate) struct Machine {
+    /// `call` and `buffer` of the bridge. They must be dropped before the context.
+    bridge: Option<(Persistent<Function<'static>>, Persistent<ArrayBuffer<'static>>)>,
     context: Context,
     /// How often QuickJS has asked in this call whether to go on.
     asked: Rc<Cell<u32>>,
+    evaluated: Vec<Bytecode>,
+    is_loaded: bool,
 }
 
 impl Machine {
-    pub(crate) fn new(_: &str) -> Machine {
+    /// A QuickJS that has loaded the program with this key already, if the one before did.
+    pub(crate) fn new(key: &str) -> Machine {
         let runtime = Runtime::new().expect("memory for QuickJS");
         runtime.set_memory_limit(MEMORY);
         let asked = Rc::new(Cell::new(0));
@@ -29,29 +41,60 @@ impl Machine {
             asks.set(asks.get() + 1);
             asks.get() > PATIENCE
         })));
-        Machine {
+        let mut machine = Machine {
+            bridge: None,
             context: Context::full(&runtime).expect("memory for QuickJS"),
             asked,
-        }
+            evaluated: Vec::new(),
+            is_loaded: false,
+        };
+        machine.is_loaded = COMPILED.with_borrow(|compiled| {
+            let runs = |script: &Bytecode| machine.run(|context| script.run(context)).is_ok();
+            compiled
+                .as_ref()
+                .is_some_and(|(known, scripts)| known == key && scripts.iter().all(runs))
+        });
+        machine
     }
 
-    /// Whether the program is loaded already. That takes so little time here that each world does it.
+    /// Whether the program is loaded already.
     pub(crate) fn is_loaded(&self) -> bool {
-        false
+        self.is_loaded
     }
 
-    pub(crate) fn loaded(&self, _: &str) {}
+    /// The program is loaded now.
+    pub(crate) fn loaded(&mut self, key: &str) {
+        COMPILED.set(Some((key.to_owned(), std::mem::take(&mut self.evaluated))));
+    }
 
     /// Runs a script. The error is what the bridge says about it.
-    pub(crate) fn evaluate(&self, file: &str, script: &str) -> Result<(), String> {
-        let mut options = EvalOptions::default();
-        options.filename = Some(file.into());
-        self.run(|context| context.eval_with_options::<Value, _>(script, options).map(drop))
+    pub(crate) fn evaluate(&mut self, file: &str, script: &str) -> Result<(), String> {
+        let compiled = self.run(|context| Bytecode::of(context, file, script))?;
+        self.run(|context| compiled.run(context))?;
+        self.evaluated.push(compiled);
+        Ok(())
     }
 
-    /// Calls a function of the host through the bridge.
-    pub(crate) fn call(&self, function: &str, number: u32, text: &str) -> Result<String, String> {
-        self.run(|context| of_bridge(context, "call")?.call((function, number, text)))
+    /// Calls the bridge with these words and this text. Its answer replaces the words.
+    pub(crate) fn call(&mut self, words: &mut [i32; WORDS], text: Option<&str>) -> Result<String, String> {
+        let (call, buffer) = match &self.bridge {
+            Some(bridge) => bridge.clone(),
+            None => {
+                let bridge = self.run(|context| {
+                    let call: Function = of_bridge(context, "call")?;
+                    let buffer: ArrayBuffer = of_bridge(context, "buffer")?;
+                    Ok((Persistent::save(context, call), Persistent::save(context, buffer)))
+                })?;
+                self.bridge.insert(bridge).clone()
+            }
+        };
+        self.run(|context| {
+            let buffer = buffer.restore(context)?;
+            with_words(&buffer, |shared| copy_words(words, shared))?;
+            let answer: Option<String> = call.restore(context)?.call((text,))?;
+            with_words(&buffer, |shared| copy_words(shared, words))?;
+            Ok(answer.unwrap_or_default())
+        })
     }
 
     fn run<T>(&self, work: impl FnOnce(&Ctx<'_>) -> rquickjs::Result<T>) -> Result<T, String> {
@@ -60,14 +103,83 @@ impl Machine {
             work(&context).map_err(|_| {
                 let error = context.catch();
                 self.asked.set(0);
-                let description =
-                    of_bridge(&context, "describe").and_then(|describe| describe.call((error,)));
-                description.unwrap_or_default()
+                let describe = of_bridge::<Function>(&context, "describe");
+                describe
+                    .and_then(|describe| describe.call((error,)))
+                    .unwrap_or_default()
             })
         })
     }
 }
 
-fn of_bridge<'js>(context: &Ctx<'js>, function: &str) -> rquickjs::Result<Function<'js>> {
-    context.globals().get::<_, Object>("raftBridge")?.get(function)
+fn of_bridge<'js, T: FromJs<'js>>(context: &Ctx<'js>, name: &str) -> rquickjs::Result<T> {
+    context.globals().get::<_, Object>("raftBridge")?.get(name)
+}
+
+fn copy_words(from: &[i32; WORDS], to: &mut [i32; WORDS]) {
+    let used = (from[0] as usize).clamp(1, WORDS);
+    to[..used].copy_from_slice(&from[..used]);
+}
+
+/// Lends the memory of the bridge's words to `work`, which must run no JavaScript. A program could detach it, so it is looked up each time.
+fn with_words(buffer: &ArrayBuffer<'_>, work: impl FnOnce(&mut [i32; WORDS])) -> rquickjs::Result<()> {
+    let bytes = buffer
+        .as_raw()
+        .filter(|bytes| bytes.len() == size_of::<[i32; WORDS]>());
+    let words = bytes
+        .map(NonNull::cast::<[i32; WORDS]>)
+        .filter(|words| words.is_aligned());
+    // SAFETY: size and alignment are checked, `buffer` keeps the memory alive, and nothing else uses it while no JavaScript runs.
+    work(unsafe { words.ok_or(Error::Unknown)?.as_mut() });
+    Ok(())
+}
+
+/// A compiled script. `rquickjs` offers that only for modules, whose names other scripts cannot see.
+struct Bytecode(Vec<u8>);
+
+impl Bytecode {
+    fn of(context: &Ctx<'_>, file: &str, script: &str) -> rquickjs::Result<Bytecode> {
+        let (raw, file, text) = (
+            context.as_raw().as_ptr(),
+            CString::new(file)?,
+            format!("{script}\0"),
+        );
+        let flags = (qjs::JS_EVAL_FLAG_STRICT | qjs::JS_EVAL_FLAG_COMPILE_ONLY) as i32;
+        // SAFETY: both texts end with a zero. `Value` releases the compiled script. QuickJS returns `size` bytes, or null.
+        unsafe {
+            let compiled = qjs::JS_Eval(raw, text.as_ptr().cast(), script.len() as _, file.as_ptr(), flags);
+            let compiled = Value::from_raw(context.clone(), checked(compiled)?);
+            let mut size = 0;
+            let bytes = qjs::JS_WriteObject(
+                raw,
+                &mut size,
+                compiled.as_raw(),
+                qjs::JS_WRITE_OBJ_BYTECODE as i32,
+            );
+            if bytes.is_null() {
+                return Err(Error::Exception);
+            }
+            let copy = std::slice::from_raw_parts(bytes, size as usize).to_vec();
+            qjs::js_free(raw, bytes.cast());
+            Ok(Bytecode(copy))
+        }
+    }
+
+    fn run(&self, context: &Ctx<'_>) -> rquickjs::Result<()> {
+        let (raw, flags) = (context.as_raw().as_ptr(), qjs::JS_READ_OBJ_BYTECODE as i32);
+        // SAFETY: this QuickJS has written the bytes, in `of`. `JS_EvalFunction` releases the script.
+        unsafe {
+            let script = checked(qjs::JS_ReadObject(raw, self.0.as_ptr(), self.0.len() as _, flags))?;
+            qjs::JS_FreeValue(raw, checked(qjs::JS_EvalFunction(raw, script))?);
+        }
+        Ok(())
+    }
+}
+
+fn checked(value: qjs::JSValue) -> rquickjs::Result<qjs::JSValue> {
+    // SAFETY: it reads only the tag of the value.
+    match unsafe { qjs::JS_IsException(value) } {
+        true => Err(Error::Exception),
+        false => Ok(value),
+    }
 }

@@ -105,10 +105,11 @@
       call?.printed.push({ line, text });
     },
   };
+  globalThis.raftLine = undefined;
   globalThis.raftWatch = {
     begin: (functions, constants) => {
       const all = Object.entries(functions).map(([name, run]) => [name, run && watched(name, run)]);
-      globalThis.raftHost.begin(Object.fromEntries(all), constants);
+      globalThis.raftBridge.begin(Object.fromEntries(all), constants);
     },
     end,
   };

@@ -10,11 +10,15 @@ use raft_core::{
 use raft_trace::{Seq, WorldTime};
 use std::fmt::{self, Debug, Formatter};
 use std::hash::{Hash, Hasher};
+use std::panic::RefUnwindSafe;
 use std::rc::Rc;
 use std::sync::Arc;
 
 /// Makes an engine that runs this program for the servers of one world.
 pub type MakeEngine = fn(&Program) -> Rc<dyn Engine>;
+
+/// Like [`MakeEngine`], but the engines may share something, such as a process.
+type Maker = dyn Fn(&Program) -> Rc<dyn Engine> + Send + Sync + RefUnwindSafe;
 
 /// `protocol own`: a program that the servers run instead of the built-in Raft.
 #[derive(Clone)]
@@ -23,8 +27,8 @@ pub struct Program {
     pub text: Arc<str>,
     /// `protocol own auto-save`: whether the world saves the state of a server after each call, as if the program had asked for it.
     pub auto_save: bool,
-    /// What runs it.
-    pub engine: MakeEngine,
+    /// What runs it. The text of a scenario has no say in that.
+    pub engine: Arc<Maker>,
 }
 
 impl Program {
@@ -35,7 +39,7 @@ impl Program {
         Program {
             text: (lines.join("\n") + "\n").into(),
             auto_save,
-            engine,
+            engine: Arc::new(engine),
         }
     }
 

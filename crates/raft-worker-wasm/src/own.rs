@@ -9,6 +9,7 @@ use raft_scenario::{Command, Program, Said, Scenario, Timed};
 use raft_trace::WorldTime;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
+use std::sync::Arc;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -222,7 +223,7 @@ impl Judging {
 pub fn calls_in(text: &str, until_us: f64) -> Result<JsValue, JsError> {
     let mut scenario = parse(text)?;
     if let Some(program) = &mut scenario.program {
-        program.engine = raft_quickjs::watched_engine;
+        program.engine = Arc::new(raft_quickjs::watched_engine);
     }
     let mut run = Run::new(&scenario);
     run.until(WorldTime(until_us.max(0.0) as u64).min(scenario.ends_at()));

@@ -1,0 +1,154 @@
+//! The engine of a world whose servers run a program: it makes the calls, and keeps what the program says.
+
+use super::call::Call;
+use super::given::Wording;
+use super::turn::{Known, Turn};
+use raft_core::{Durable, Entry, Input, NodeId};
+use raft_scenario::{Changes, Engine, Moment, Program, Said};
+use std::cell::RefCell;
+use std::fmt::{self, Debug, Formatter};
+use std::rc::Rc;
+
+/// How many printed lines are kept.
+const MOST_SAID: usize = 10_000;
+
+/// Runs a program for one world. It keeps a state for each server, and for each copy of a server. The number of a state that the world has
+/// dropped is used again.
+pub trait Runner: 'static {
+    /// How to speak of its mistakes.
+    const WORDING: Wording;
+
+    /// Calls the program with a state, which begins anew if the server starts. Reports what it does to `turn`, and adds the lines that it prints.
+    fn call(
+        &mut self,
+        state: u32,
+        call: &Call<'_>,
+        turn: &mut Turn<'_>,
+        printed: &mut Vec<String>,
+    ) -> Result<(), Mistake>;
+
+    /// Makes one state a copy of another.
+    fn copy(&mut self, from: u32, to: u32);
+
+    /// The sentence about a mistake, with the call in which it happened.
+    fn describe(&self, call: &Call<'_>, mistake: &Mistake) -> String;
+}
+
+/// A mistake in a program. It ends the server's process.
+#[derive(Clone, Debug)]
+pub struct Mistake {
+    /// What is wrong.
+    pub text: String,
+    /// The line of the program, if it is known.
+    pub line: Option<u32>,
+}
+
+impl From<String> for Mistake {
+    fn from(text: String) -> Mistake {
+        Mistake { text, line: None }
+    }
+}
+
+/// The [`Engine`] around a [`Runner`].
+pub struct Host<R> {
+    runner: RefCell<R>,
+    auto_save: bool,
+    states: RefCell<Vec<Known>>,
+    /// The numbers of the states that the world has dropped.
+    free: RefCell<Vec<u32>>,
+    said: RefCell<Vec<Said>>,
+}
+
+impl<R: Runner> Host<R> {
+    /// The engine for one world with this program.
+    pub fn engine(program: &Program, runner: R) -> Rc<dyn Engine> {
+        Rc::new(Host {
+            runner: RefCell::new(runner),
+            auto_save: program.auto_save,
+            states: RefCell::default(),
+            free: RefCell::default(),
+            said: RefCell::default(),
+        })
+    }
+
+    fn add(&self, known: Known) -> u32 {
+        let mut states = self.states.borrow_mut();
+        if let Some(state) = self.free.borrow_mut().pop() {
+            states[state as usize] = known;
+            return state;
+        }
+        states.push(known);
+        states.len() as u32 - 1
+    }
+
+    fn call(&self, now: Moment, state: u32, call: &Call<'_>, input: Option<&Input>) -> Option<Changes> {
+        let (mut runner, mut states) = (self.runner.borrow_mut(), self.states.borrow_mut());
+        let mut turn = Turn::new(&mut states[state as usize], input, &R::WORDING);
+        let mut printed = Vec::new();
+        let called = runner.call(state, call, &mut turn, &mut printed);
+        if self.auto_save {
+            turn.save();
+        }
+        let line = |text| Said {
+            at: now.at,
+            cause: now.cause,
+            server: call.server,
+            text,
+            is_mistake: false,
+            line: None,
+        };
+        let mut said = self.said.borrow_mut();
+        if !printed.is_empty() {
+            let room = MOST_SAID.saturating_sub(said.len());
+            said.extend(printed.into_iter().take(room).map(line));
+        }
+        let mistake = match called {
+            Ok(()) => match turn.finish() {
+                Ok(changes) => return Some(changes),
+                Err(text) => text.into(),
+            },
+            Err(mistake) => mistake,
+        };
+        said.push(Said {
+            is_mistake: true,
+            line: mistake.line,
+            ..line(runner.describe(call, &mistake))
+        });
+        None
+    }
+}
+
+impl<R> Debug for Host<R> {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        f.write_str("Host")
+    }
+}
+
+impl<R: Runner> Engine for Host<R> {
+    fn start(&self, now: Moment, server: NodeId, peers: &[NodeId], disk: &Durable) -> (u32, Option<Changes>) {
+        let state = self.add(Known::new(server, peers, disk));
+        let log: Vec<Entry> = disk.log.iter_from(disk.log.base().0.next()).cloned().collect();
+        let call = Call::start(server, peers, disk, &log);
+        (state, self.call(now, state, &call, None))
+    }
+
+    fn step(&self, now: Moment, server: NodeId, state: u32, input: &Input) -> Option<Changes> {
+        let call = Call::of(server, input, &self.states.borrow()[state as usize].log)?;
+        self.call(now, state, &call, Some(input))
+    }
+
+    fn copy(&self, state: u32) -> u32 {
+        let known = self.states.borrow()[state as usize].clone();
+        let copy = self.add(known);
+        self.runner.borrow_mut().copy(state, copy);
+        copy
+    }
+
+    fn forget(&self, state: u32) {
+        self.free.borrow_mut().push(state);
+    }
+
+    fn said(&self) -> Vec<Said> {
+        self.said.borrow().clone()
+    }
+}

@@ -1,0 +1,430 @@
+//! What a program does in one call, whatever its language: checks each deed, and sums them up for the simulation.
+//!
+//! An error is a sentence about a mistake in the program. A broken rule of Raft is no mistake: the run goes on, and its checks name the rule.
+
+use super::given::{self, Fields, Given, Reader, Wording};
+use super::sent;
+use raft_core::{
+    Append, Body, Durable, Entry, HardState, Index, Input, Log, Message, NodeId, Payload, ReadId, Role,
+    Snapshot, Term, Timer,
+};
+use raft_scenario::{Changes, Save};
+
+/// The state of a server, as far as its program has told it.
+#[derive(Clone, Debug)]
+pub(super) struct Known {
+    id: NodeId,
+    role: Role,
+    hard_state: HardState,
+    leader: Option<NodeId>,
+    commit_index: Index,
+    votes: Vec<NodeId>,
+    /// `nextIndex` and `matchIndex` of servers.
+    progress: Vec<(NodeId, [Index; 2])>,
+    pub(super) log: Log,
+    /// The log on disk, if that in memory may differ from it.
+    disk: Option<Earlier>,
+    /// The members before the log, and those that entries name, with their indexes. The last ones hold (§6).
+    members: Vec<(Index, Vec<NodeId>)>,
+}
+
+/// `nextIndex` and `matchIndex` if the program has not set them.
+const NO_PROGRESS: [Index; 2] = [Index(1), Index(0)];
+
+/// A log as it was, and the first index that has been written since.
+#[derive(Clone, Debug)]
+struct Earlier {
+    log: Log,
+    from: Index,
+}
+
+impl Earlier {
+    /// This log is about to change from an index on.
+    fn keep(earlier: &mut Option<Earlier>, log: &Log, from: Index) {
+        let earlier = earlier.get_or_insert_with(|| Earlier {
+            log: log.clone(),
+            from,
+        });
+        earlier.from = earlier.from.min(from);
+    }
+
+    /// Where a later log parts from this one, and what it has from there on.
+    fn change_to(&self, later: &Log) -> Option<Append> {
+        let (base, term) = later.base();
+        let (mut first, mut end) = (base.next(), base);
+        // Otherwise a snapshot has replaced all of this log.
+        if self.log.term_at(base) == Some(term) {
+            (first, end) = (first.max(self.from), self.log.last_index());
+        }
+        while first <= end && self.log.get(first) == later.get(first) {
+            first = first.next();
+        }
+        (first <= end.max(later.last_index())).then(|| Append {
+            first,
+            entries: later.iter_from(first).cloned().collect::<Vec<_>>().into(),
+        })
+    }
+}
+
+impl Known {
+    pub(super) fn new(id: NodeId, peers: &[NodeId], disk: &Durable) -> Known {
+        let (base, _) = disk.log.base();
+        let mut known = Known {
+            id,
+            role: Role::Follower,
+            hard_state: disk.hard_state,
+            leader: None,
+            commit_index: base,
+            votes: Vec::new(),
+            progress: Vec::new(),
+            log: disk.log.clone(),
+            disk: None,
+            members: vec![(Index(0), peers.to_vec())],
+        };
+        known.follow_members(base.next());
+        known
+    }
+
+    fn members(&self) -> &[NodeId] {
+        self.members.last().map_or(&[], |(_, members)| members)
+    }
+
+    /// The log has changed from this index on.
+    fn follow_members(&mut self, from: Index) {
+        self.members.retain(|(index, _)| *index < from);
+        for (index, Entry { payload, .. }) in (from.0..).zip(self.log.iter_from(from)) {
+            if let Payload::Configuration(configuration) = payload {
+                self.members.push((Index(index), configuration.voters.clone()));
+            }
+        }
+    }
+
+    fn followers(&self) -> Vec<(NodeId, Index, Index)> {
+        let of = |peer: &NodeId| {
+            let told = self.progress.iter().find(|(server, _)| server == peer);
+            let [next_index, match_index] = told.map_or(NO_PROGRESS, |(_, indexes)| *indexes);
+            (*peer, next_index, match_index)
+        };
+        self.members()
+            .iter()
+            .filter(|id| **id != self.id)
+            .map(of)
+            .collect()
+    }
+}
+
+/// One call of a program. A [`Runner`](super::Runner) reports to it what the program does.
+#[derive(Debug)]
+pub struct Turn<'a> {
+    known: &'a mut Known,
+    /// `None` when the server starts.
+    input: Option<&'a Input>,
+    wording: &'a Wording,
+    before: Before,
+    /// A new snapshot that is not saved yet.
+    snapshot: Option<Snapshot>,
+    save: Option<Save>,
+    /// The log on disk before this call, if the call has saved another one.
+    overwritten: Option<Earlier>,
+    messages: Vec<Message>,
+    answers: Vec<ReadId>,
+    resets_timer: bool,
+    takes_reads: bool,
+}
+
+/// The server before a call.
+#[derive(Debug)]
+struct Before {
+    leads: bool,
+    term: Term,
+    commit_index: Index,
+    /// `None` as long as the call leaves the log alone.
+    log: Option<Earlier>,
+}
+
+impl<'a> Turn<'a> {
+    pub(super) fn new(known: &'a mut Known, input: Option<&'a Input>, wording: &'a Wording) -> Turn<'a> {
+        Turn {
+            before: Before {
+                leads: known.role == Role::Leader,
+                term: known.hard_state.term,
+                commit_index: known.commit_index,
+                log: None,
+            },
+            known,
+            input,
+            wording,
+            snapshot: None,
+            save: None,
+            overwritten: None,
+            messages: Vec::new(),
+            answers: Vec::new(),
+            resets_timer: matches!(input, None | Some(Input::TimerFired(Timer::Election))),
+            takes_reads: true,
+        }
+    }
+
+    fn received(&self) -> Option<&'a Message> {
+        match self.input? {
+            Input::Message(message) => Some(message),
+            _ => None,
+        }
+    }
+
+    /// A server that the program can know: a member, or the sender of its message, who may have left.
+    fn server(&self, given: &Given) -> Option<NodeId> {
+        let sender = self.received().map(|message| message.from);
+        given
+            .server()
+            .filter(|id| self.known.members().contains(id) || *id == self.known.id || Some(*id) == sender)
+    }
+
+    /// The program sets `role`.
+    pub fn role(&mut self, role: &Given) -> Result<(), String> {
+        let me = self.wording.me;
+        self.known.role = match role {
+            Given::Text(name) if name == "follower" => Role::Follower,
+            Given::Text(name) if name == "candidate" => Role::Candidate,
+            Given::Text(name) if name == "leader" => Role::Leader,
+            _ => return Err(format!("{me}role is {role}, not follower, candidate or leader")),
+        };
+        Ok(())
+    }
+
+    /// The program sets `currentTerm`.
+    pub fn term(&mut self, term: &Given) -> Result<(), String> {
+        let (me, old) = (self.wording.me, self.known.hard_state.term.0);
+        self.known.hard_state.term = match term.number() {
+            Some(new) if new >= old => Term(new),
+            Some(new) => return Err(format!("{me}currentTerm went back from {old} to {new}")),
+            None => return Err(format!("{me}currentTerm must be a number, but it is {term}")),
+        };
+        Ok(())
+    }
+
+    /// The program sets `votedFor`.
+    pub fn vote(&mut self, vote: &Given) -> Result<(), String> {
+        let me = self.wording.me;
+        if vote.server().is_none() && *vote != Given::Null {
+            return Err(format!("{me}votedFor is {vote}, neither a server nor null"));
+        }
+        self.known.hard_state.voted_for = vote.server();
+        Ok(())
+    }
+
+    /// The program sets `commitIndex`.
+    pub fn commit(&mut self, index: &Given) -> Result<(), String> {
+        let me = self.wording.me;
+        let wrong = || format!("{me}commitIndex must be an index, but it is {index}");
+        self.known.commit_index = Index(index.number().ok_or_else(wrong)?);
+        Ok(())
+    }
+
+    /// The program sets `votes`.
+    pub fn votes(&mut self, votes: &[Given]) -> Result<(), String> {
+        let me = self.wording.me;
+        let voter = |given: &Given| {
+            // A server can leave after its vote.
+            let counted = given.server().filter(|id| self.known.votes.contains(id));
+            let wrong = || format!("{me}votes must hold the numbers of servers, but it has {given}");
+            counted.or_else(|| self.server(given)).ok_or_else(wrong)
+        };
+        self.known.votes = votes.iter().map(voter).collect::<Result<_, _>>()?;
+        Ok(())
+    }
+
+    /// The program sets `nextIndex` of a server.
+    pub fn next_index(&mut self, peer: NodeId, index: &Given) -> Result<(), String> {
+        self.progress("nextIndex", 0, peer, index)
+    }
+
+    /// The program sets `matchIndex` of a server.
+    pub fn match_index(&mut self, peer: NodeId, index: &Given) -> Result<(), String> {
+        self.progress("matchIndex", 1, peer, index)
+    }
+
+    fn progress(&mut self, name: &str, which: usize, peer: NodeId, given: &Given) -> Result<(), String> {
+        let (me, least) = (self.wording.me, NO_PROGRESS[which].0);
+        let index = match given.number() {
+            Some(index) if index >= least => index,
+            _ if *given == Given::Missing || self.known.role != Role::Leader || peer == self.known.id => {
+                least
+            }
+            _ => {
+                return Err(format!(
+                    "{me}{name}[{}] must be {least} or more, but it is {given}",
+                    peer.0
+                ));
+            }
+        };
+        let progress = &mut self.known.progress;
+        let place = progress.iter().position(|(server, _)| *server == peer);
+        let place = place.unwrap_or_else(|| {
+            progress.push((peer, NO_PROGRESS));
+            progress.len() - 1
+        });
+        progress[place].1[which] = Index(index);
+        Ok(())
+    }
+
+    /// The program replaces its log from an index on. Without an index: all of it that follows the snapshot.
+    pub fn log(&mut self, from: &Given, entries: &[Given]) -> Result<(), String> {
+        let (least, most) = (self.known.log.base().0.0 + 1, self.known.log.last_index().0 + 1);
+        let first = match from.number() {
+            Some(first) if (least..=most).contains(&first) => Index(first),
+            None if *from == Given::Missing => Index(least),
+            _ => {
+                return Err(format!(
+                    "logFrom must be an index from {least} to {most}, but it is {from}"
+                ));
+            }
+        };
+        let entries = given::entries(&format_args!("{}log", self.wording.me), first.0, entries)?;
+        self.log_changes(first);
+        self.known.log.replace_from(first, &entries);
+        self.known.follow_members(first);
+        Ok(())
+    }
+
+    fn log_changes(&mut self, from: Index) {
+        Earlier::keep(&mut self.before.log, &self.known.log, from);
+        Earlier::keep(&mut self.known.disk, &self.known.log, from);
+    }
+
+    /// The program sets `snapshot`. That replaces the entries up to its last one.
+    pub fn snapshot(&mut self, fields: Fields<'_>) -> Result<(), String> {
+        let (of, wording) = (&format!("{}snapshot", self.wording.me), self.wording);
+        let snapshot = Reader { of, fields, wording }.snapshot()?;
+        let (index, term) = (snapshot.last_index, snapshot.last_term);
+        if (index, term) == self.known.log.base() {
+            return Ok(());
+        }
+        let members = match self.received().map(|message| &message.body) {
+            Some(Body::InstallSnapshot { snapshot }) => snapshot.configuration.voters.clone(),
+            _ => self.known.members().to_vec(),
+        };
+        self.log_changes(index.next());
+        self.known.log.compact(index, term);
+        self.known.members = vec![(Index(0), members)];
+        self.known.follow_members(index.next());
+        self.snapshot = Some(snapshot);
+        Ok(())
+    }
+
+    /// The program saves its term, vote, log and snapshot as they are now. One call makes one write, however often it saves.
+    pub fn save(&mut self) {
+        if let Some(disk) = self.known.disk.take() {
+            Earlier::keep(&mut self.overwritten, &disk.log, disk.from);
+        }
+        let snapshot = self.snapshot.take().or_else(|| self.save.take()?.snapshot);
+        self.save = Some(Save {
+            hard_state: self.known.hard_state,
+            snapshot,
+            append: self
+                .overwritten
+                .as_ref()
+                .and_then(|disk| disk.change_to(&self.known.log)),
+        });
+    }
+
+    /// The program sends a request.
+    pub fn send(&mut self, to: &Given, kind: &str, fields: Fields<'_>) -> Result<(), String> {
+        let from = self.known.id;
+        let peer = self.server(to).filter(|peer| *peer != from);
+        let to = peer.ok_or_else(|| format!("send: there is no other server {to}"))?;
+        let (term, body) = sent::request(kind, fields, self.wording)?;
+        self.messages.push(Message { from, to, term, body });
+        Ok(())
+    }
+
+    /// The program replies to the request for which it was called.
+    pub fn reply(&mut self, fields: Fields<'_>) -> Result<(), String> {
+        let request = self.received().ok_or(sent::NO_REQUEST)?;
+        let (term, body) = sent::reply(&request.body, &self.known.log, fields, self.wording)?;
+        let (from, to) = (self.known.id, request.from);
+        self.messages.push(Message { from, to, term, body });
+        Ok(())
+    }
+
+    /// The program wants a new election timeout.
+    pub fn reset_election_timer(&mut self) {
+        self.resets_timer = true;
+    }
+
+    /// The program answers a read.
+    pub fn answer(&mut self, read: &Given) -> Result<(), String> {
+        let wrong = || format!("answer: expected the number of a read, not {read}");
+        self.answers.push(ReadId(read.number().ok_or_else(wrong)?));
+        Ok(())
+    }
+
+    /// The program has no function for this call. So it refuses a read, even as the leader.
+    pub fn ignore(&mut self) {
+        self.takes_reads = false;
+    }
+
+    /// A leader waits for its next heartbeat, any other server for its election timeout.
+    fn timer(&self) -> Option<Timer> {
+        let was_heartbeat = matches!(self.input, Some(Input::TimerFired(Timer::Heartbeat)));
+        match self.known.role {
+            Role::Leader => (!self.before.leads || was_heartbeat).then_some(Timer::Heartbeat),
+            _ => (self.before.leads || self.resets_timer).then_some(Timer::Election),
+        }
+    }
+
+    /// Checks what may be wrong in the middle of a call, but not after it.
+    fn check(&self) -> Result<(), String> {
+        let Wording { me, save, .. } = self.wording;
+        let (commit, end) = (self.known.commit_index.0, self.known.log.last_index().0);
+        // Whoever removes committed entries breaks a rule, and hears that from the checks of the run.
+        if commit > end && commit != self.before.commit_index.0 {
+            return Err(format!("{me}commitIndex is {commit}, but the log ends at {end}"));
+        }
+        if self.snapshot.is_some() {
+            return Err(format!(
+                "{me}snapshot is not on disk, but the entries that it replaces are gone: {save}"
+            ));
+        }
+        Ok(())
+    }
+
+    pub(super) fn finish(self) -> Result<Changes, String> {
+        self.check()?;
+        let (timer, received) = (self.timer(), self.received());
+        let Turn { known, before, .. } = self;
+        let (role, HardState { term, voted_for }) = (known.role, known.hard_state);
+        if term != before.term {
+            known.leader = None;
+        }
+        if let Some(message) = received.filter(|message| matches!(message.body, Body::AppendEntries { .. }))
+            && (message.term, role) == (term, Role::Follower)
+        {
+            known.leader = Some(message.from);
+        }
+        let leads = role == Role::Leader;
+        let unsaved = self.save.as_ref().and(known.disk.as_ref());
+        Ok(Changes {
+            role,
+            term,
+            voted_for,
+            leader: known.leader,
+            votes: match role {
+                Role::Follower => Vec::new(),
+                _ => known.votes.clone(),
+            },
+            commit_index: known.commit_index,
+            progress: if leads { known.followers() } else { Vec::new() },
+            accepted: match (self.input, &before.log) {
+                (Some(Input::Read { .. }), _) => leads && self.takes_reads,
+                (_, Some(earlier)) => known.log.last_index() > earlier.log.last_index(),
+                (_, None) => false,
+            },
+            log: before.log.and_then(|earlier| earlier.change_to(&known.log)),
+            unsaved: unsaved.and_then(|disk| disk.change_to(&known.log)),
+            save: self.save,
+            messages: self.messages,
+            timer,
+            answers: self.answers,
+        })
+    }
+}
