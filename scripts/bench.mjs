@@ -11,23 +11,32 @@ const TRIES = 3;
 const SEEKS = 1000;
 const EDITS = 50;
 
-execFileSync('cargo', ['run', '--release', '--quiet', '-p', 'raft-cli', '--', 'bench'], { stdio: 'inherit' });
+/** With `--programs`, only the programs of users are measured. */
+const only = process.argv.includes('--programs') ? ['--programs'] : [];
+
+const bench = ['run', '--release', '--quiet', '-p', 'raft-cli', '--', 'bench', ...only];
+const native = execFileSync('cargo', bench, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
+console.log(native.trimEnd());
 
 const { initSync, LongHistory, Run, runProgramsWith, Session } = await import('../www/pkg/raft_wasm.js');
 const { memory } = initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 
 console.log('\nthe same in WebAssembly (Node):');
-speed(SCENARIO, false, MINUTE); // warm-up: the first seconds include compilation
-row('without trace', speed(SCENARIO, false, 10 * MINUTE), '', 'at least 5,000');
-row('trace kept', speed(SCENARIO, true, 10 * MINUTE), '', 'at least 2,000');
-const idle = speed(SCENARIO.replace('@0ms load C1 put every 100ms', ''), false, 6 * MINUTE);
-const busy = speed(SCENARIO.replace('every 100ms', 'every 10ms'), false, 6 * MINUTE);
-row('no writes', idle);
-row('100 writes/s', busy);
-row('  of the speed at none', busy / idle, '', 'at least a third');
-history();
-judge();
+if (only.length === 0) engine();
 await programs();
+
+function engine() {
+  speed(SCENARIO, false, MINUTE); // warm-up: the first seconds include compilation
+  row('without trace', speed(SCENARIO, false, 10 * MINUTE), '', 'at least 5,000');
+  row('trace kept', speed(SCENARIO, true, 10 * MINUTE), '', 'at least 2,000');
+  const idle = speed(SCENARIO.replace('@0ms load C1 put every 100ms', ''), false, 6 * MINUTE);
+  const busy = speed(SCENARIO.replace('every 100ms', 'every 10ms'), false, 6 * MINUTE);
+  row('no writes', idle);
+  row('100 writes/s', busy);
+  row('  of the speed at none', busy / idle, '', 'at least a third');
+  history();
+  judge();
+}
 
 /** Simulated seconds per second of CPU time: the best of several runs. */
 function speed(scenario, keepTrace, untilUs) {
@@ -138,14 +147,19 @@ async function programs() {
   const quickjs = new WebAssembly.Module(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
   runProgramsWith(new module.Machines(quickjs));
   const read = (file) => readFileSync(file, 'utf8');
-  const complete = read('crates/raft-lab/src/own/solution.js').replaceAll('\n', '\n  ');
-  const program = read('crates/raft-cli/src/bench-program.js').replace('PROGRAM', () => complete);
-  const scenario = `${read('crates/raft-cli/src/bench-program.raft')}program\n${program}`;
-  const seconds = (twice) => 15 / speed(scenario.replace('TWICE', twice), false, 15e6);
-  const [once, twice] = [seconds(false), seconds(true)];
-  console.log('a Raft in JavaScript, 3 servers, 5 writes/s:');
-  row('simulated', 15 / once, 's per CPU-second');
-  row('outside the program', 100 * (1 - (twice - once) / once), '% of the time', 'at most 50');
+  const complete = read('crates/raft-lab/src/own/solution.js');
+  const indented = () => complete.replaceAll('\n', '\n  ');
+  const wrapped = read('crates/raft-cli/src/bench-program.js').replace('PROGRAM', indented);
+  const scenario = `${read('crates/raft-cli/src/bench-program.raft')}program\n`;
+  const seconds = (program) => 300 / speed(scenario + program, false, 300e6);
+  const withCopies = (copies) => seconds(wrapped.replaceAll('COPIES', copies));
+  seconds(complete); // warm-up
+  const [whole, own] = [seconds(complete), (withCopies(8) - withCopies(0)) / 8];
+  // The run is the same as the native one, which has counted the calls.
+  const [title, calls] = native.match(/^a Raft in JavaScript.* (\d+) calls:$/m);
+  console.log(title);
+  row('calls', calls / whole, 'per CPU-second');
+  row('outside the program', 100 * (1 - own / whole), '% of the time', 'at most 50');
 }
 
 /** Measures how long the linearizability check of a long history takes. */

@@ -16,7 +16,7 @@ export type OwnTask =
   | { readonly type: 'calls'; readonly text: string; readonly untilUs: number };
 
 /** How many steps of the simulation run between two reports: about a tenth of a second. */
-const SLICE = 1_000;
+const SLICE = 10_000;
 
 let machines: Machines | null = null;
 
@@ -62,45 +62,40 @@ const stagesOf = ({ starter, stages }: RawCourse): Course => ({
 // ---- The judgement ----
 
 /**
- * First come the scenarios of the stages, because they take less than a second. Then random worlds look for rules that the program breaks all
- * the same. All stages take turns, so the search soon meets the faults that matter.
+ * As on the command line, the result is the first stage that fails. But the scenarios of all stages come before any search, because they take
+ * no time.
  */
 function* judged(program: string, stages: readonly number[]): Generator<StageReport> {
-  const passed: Judging[] = [];
-  let isBroken = false;
-  for (const stage of stages) {
-    const judging = Judging.begin(program, stage);
-    const report = judging.report() as StageReport;
-    isBroken = report.state === 'failed';
-    if (!isBroken) passed.push(judging);
-    yield !isBroken && stage === stages.at(-1) ? { ...report, state: 'searching' } : report;
-    if (isBroken && judging.shorten()) yield judging.report() as StageReport;
-    if (isBroken) break;
+  const begun: Judging[] = [];
+  try {
+    for (const stage of stages) {
+      const judging = Judging.begin(program, stage);
+      begun.push(judging);
+      const report = judging.report() as StageReport;
+      yield judging.passes && stage === stages.at(-1) ? { ...report, state: 'searching' } : report;
+      if (judging.passes) continue;
+      judging.advance(SLICE);
+      if (judging.hasFound) yield judging.report() as StageReport;
+      break;
+    }
+    yield* searched(begun);
+  } finally {
+    for (const judging of begun) judging.free();
   }
-  yield* searched(passed, isBroken ? undefined : stages.at(-1));
 }
 
-/** The stage `last` has passed only when nothing is left to try. */
-function* searched(open: readonly Judging[], last: number | undefined): Generator<StageReport> {
-  let attempts = 0;
-  let final: StageReport | undefined;
-  for (let searching = [...open]; searching.length > 0; ) {
-    searching = searching.filter((judging) => judging.advance(SLICE));
-    for (const judging of open) {
-      const report = judging.isBroken && (judging.report() as StageReport);
-      if (report) {
-        yield report;
-        return;
-      }
-    }
-    const tried = open.reduce((sum, judging) => sum + judging.attempts, 0);
-    if (last !== undefined && tried > attempts) {
-      attempts = tried;
-      final ??= open.at(-1)?.report() as StageReport;
-      yield { ...final, attempts, state: 'searching' };
-    }
+/** The last stage has passed only when nothing is left to try. */
+function* searched(begun: readonly Judging[]): Generator<StageReport> {
+  const last = begun.at(-1);
+  const passed = last?.passes ? (last.report() as StageReport) : null;
+  const attempts = () => begun.reduce((sum, judging) => sum + judging.attempts, 0);
+  for (const judging of begun.filter(({ passes }) => passes)) {
+    while (judging.advance(SLICE)) if (passed) yield { ...passed, attempts: attempts(), state: 'searching' };
+    if (judging.passes) continue;
+    yield judging.report() as StageReport;
+    return;
   }
-  if (final) yield { ...final, attempts };
+  if (passed) yield { ...passed, attempts: attempts() };
 }
 
 // ---- The calls ----

@@ -47,7 +47,7 @@ export interface StageReport {
   readonly state: 'searching' | 'passed' | 'failed';
   /** How many runs have tried to break it. */
   readonly attempts: number;
-  /** Why it failed, in one sentence: the broken rule, the mistake, or `No rule is broken. Expected …`. */
+  /** Why it failed, in one sentence: the broken rule, the mistake, or `No rule is broken.` and what the stage waits for. */
   readonly sentence: string | null;
   /** The mistake that ended a server, if there was one. */
   readonly mistake: Mistake | null;

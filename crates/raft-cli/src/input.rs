@@ -1,6 +1,6 @@
 //! The scenarios that a command works on: from files, folders, standard input, links or the command line itself.
 
-use crate::{own, packed};
+use crate::packed;
 use raft_scenario::{Permalink, Scenario, decode, nearest};
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -39,6 +39,11 @@ pub(crate) struct Source {
 }
 
 impl Files {
+    pub(crate) fn one(name: &str) -> Files {
+        let names = vec![name.to_owned()];
+        Files { names }
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.names.is_empty()
     }
@@ -184,7 +189,8 @@ fn bytes(source: impl Read) -> std::io::Result<Vec<u8>> {
 fn parse(source: &Source) -> Result<Named, String> {
     let (text, link) = source.text()?;
     Ok(Named {
-        scenario: Scenario::parse_with(&text, own::ENGINE).map_err(|e| format!("{}: {e}", source.name))?,
+        scenario: Scenario::parse_with(&text, raft_quickjs::engine)
+            .map_err(|e| format!("{}: {e}", source.name))?,
         name: source.name.clone(),
         expected_fingerprint: link.as_ref().and_then(expected_fingerprint),
         release: link.as_ref().and_then(|link| link.note("by")).map(printable),

@@ -6,6 +6,7 @@
 
 mod bench;
 mod check;
+mod completions;
 mod determinism;
 mod explore;
 mod format;
@@ -80,6 +81,7 @@ enum Command {
     Explore(explore::Arguments),
     Determinism(determinism::Arguments),
     Bench(bench::Arguments),
+    Completions(completions::Arguments),
     /// Print the version
     #[command(hide = true)]
     Version(Ignored),
@@ -138,6 +140,7 @@ fn execute(command: &Command) -> Result<ExitCode, String> {
         Command::Explore(arguments) => explore::execute(arguments),
         Command::Determinism(arguments) => determinism::execute(arguments),
         Command::Bench(arguments) => bench::execute(arguments),
+        Command::Completions(arguments) => Ok(completions::execute(arguments, Cli::command())),
         Command::Version(_) => {
             outln!("raft {}", env!("CARGO_PKG_VERSION"));
             Ok(ExitCode::SUCCESS)

@@ -1,37 +1,50 @@
-//! `raft own`
+//! `raft own`. Only its flag `--program` starts a process. The program in a scenario or a link always runs in QuickJS.
 
+mod answer;
+mod pipe;
+mod process;
+mod recording;
 mod report;
 
+use crate::input::Files;
 use crate::link;
 use crate::out::{out, outln};
-use raft_hunt::{ProgramHunt, shrink};
+use pipe::Piped;
+use raft_hunt::Exam;
 use raft_lab::experiments::Run;
-use raft_lab::own::{Judged, STARTER, Stage, stages};
-use raft_scenario::{MakeEngine, Program, Scenario, decode, limits};
+use raft_lab::own::{STARTER, Stage, stages};
+use raft_scenario::{Expected, Program, Scenario, decode, limits};
 pub(crate) use report::mistakes;
 use std::fs::File;
 use std::io::{ErrorKind, Read, Write};
 use std::process::ExitCode;
+use std::time::Duration;
 
-/// What runs the programs of scenarios with `protocol own`.
-pub(crate) const ENGINE: MakeEngine = raft_quickjs::engine;
-
-/// How many random runs a stage tries for each kind of fault.
-const RUNS: u64 = 25;
-
-/// Test a Raft that you have written in JavaScript
+/// Test a Raft that you have written, in JavaScript or in any other language
 #[derive(clap::Args)]
-#[command(override_usage = "raft own [OPTIONS] <FILE>\n       raft own --new <FILE>", after_help = AFTER_HELP)]
+#[command(override_usage = USAGE, after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
-    /// The program
+    /// The program, in JavaScript
     #[arg(value_name = "FILE")]
     file: Option<String>,
+    /// Start this command instead. It reads events and prints answers, as lines of JSON.
+    #[arg(long, value_name = "COMMAND", conflicts_with_all = ["file", "new"])]
+    program: Option<String>,
+    /// How many seconds the command has for one answer
+    #[arg(long, value_name = "SECONDS", default_value_t = 5, value_parser = clap::value_parser!(u64).range(1..=86_400), allow_hyphen_values = true)]
+    timeout: u64,
     /// Write a program to begin with. Never replaces a file.
     #[arg(long, value_name = "FILE", allow_hyphen_values = true, conflicts_with_all = ["file", "stage", "json", "save", "link"])]
     new: Option<String>,
     /// Run only this stage, 1 to 14
     #[arg(long, value_name = "STAGE", allow_hyphen_values = true)]
     stage: Option<usize>,
+    /// How many random runs a stage tries for each kind of fault
+    #[arg(long, value_name = "N", default_value_t = Exam::WORLDS, value_parser = clap::value_parser!(u64).range(..=1_000_000), allow_hyphen_values = true)]
+    runs: u64,
+    /// Run only this scenario, such as one that --save wrote for an earlier version of the program
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true, conflicts_with_all = ["stage", "runs", "new"])]
+    scenario: Option<String>,
     /// Write the run that breaks a rule to FILE, as a scenario with the program
     #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
     save: Option<String>,
@@ -46,9 +59,16 @@ pub(crate) struct Arguments {
     json: bool,
 }
 
+const USAGE: &str = "\
+raft own [OPTIONS] <FILE>
+       raft own [OPTIONS] --program <COMMAND>
+       raft own --new <FILE>";
+
 const AFTER_HELP: &str = "\
 Runs the program on all servers of a simulated cluster, from the first election to changes of the
 members, each time also with random faults. Stops at the first stage that it does not pass.
+
+docs/OWN.md has the lines that a command gets and prints. examples/own has a Raft in Python and in Rust.
 
 Example:
   raft own my-raft.js";
@@ -60,51 +80,51 @@ Write your own Raft in JavaScript, and see which run breaks it:
   raft own my-raft.js         runs it, stage by stage
 
 The file says what to write. Have Figure 2 of the Raft paper beside you.
+A Raft in another language runs with: raft own --program './my-raft'
 ";
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     if let Some(file) = &arguments.new {
         return begin(file);
     }
-    let Some(file) = &arguments.file else {
-        out!("{HOW_TO_BEGIN}");
-        return Ok(ExitCode::SUCCESS);
-    };
     let home = arguments.link.then(|| {
         let home = arguments.home.as_deref().or(link::HOME);
         home.ok_or("the address of the playground is not known: add --home https://…/")
     });
     let home = home.transpose()?;
-    let program = Program::new(&read(file)?, false, ENGINE);
-    let stages = stages(&program);
-    let last = stages.len();
-    let chosen = match arguments.stage {
-        None => 1..=last,
-        Some(only) if (1..=last).contains(&only) => only..=only,
-        Some(only) => return Err(format!("--stage {only}: expected a stage from 1 to {last}")),
-    };
-    for number in chosen {
-        let mut stage = stages[number - 1].clone();
-        let mut judged = stage.judge();
-        if judged.passed()
-            && let Some(scenario) = random_run(&stage)
-        {
-            stage.scenario = scenario;
-            judged = stage.judge();
+    let start = |command| Piped::start(command, Duration::from_secs(arguments.timeout));
+    let piped = arguments.program.as_deref().map(start).transpose()?;
+    let program = match (&piped, &arguments.file) {
+        (Some(piped), _) => piped.program(),
+        (None, Some(file)) => Program::new(&read(file)?, false, raft_quickjs::engine),
+        (None, None) => {
+            out!("{HOW_TO_BEGIN}");
+            return Ok(ExitCode::SUCCESS);
         }
-        let shortest = shortest_run(&stage, &judged);
+    };
+    for stage in chosen(arguments, &program)? {
+        let mut exam = Exam::begin(stage, arguments.runs);
+        exam.advance(u64::MAX);
+        let (stage, mut judged, mut found) = (exam.stage(), exam.judged().clone(), exam.found().cloned());
         // Without a broken rule, the whole scenario shows what is wrong.
-        let failed = shortest.as_ref().unwrap_or(&stage.scenario);
-        let link = match &home {
-            Some(home) if !judged.passed() => Some(link_to(failed, home)?),
-            _ => None,
-        };
+        let mut failed = found.clone().unwrap_or_else(|| stage.scenario.clone());
+        if let Some(piped) = piped.as_ref().filter(|_| !judged.passed()) {
+            // One process serves all servers, so what follows its first mistake says little.
+            if let Some(first) = judged.said.iter().position(|said| said.is_mistake) {
+                judged.said.truncate(first + 1);
+            }
+            failed = piped.recorded(&failed);
+            found = found.and(Some(failed.clone()));
+        }
+        let link = home
+            .filter(|_| !judged.passed())
+            .map(|home| link_to(&failed, home));
+        let made = link.as_ref().and_then(|link| link.as_deref().ok());
         if arguments.json {
-            let report = report::json(&stage, &judged, shortest.as_ref(), link.as_deref())?;
-            outln!("{report}");
+            outln!("{}", report::json(stage, &judged, found.as_ref(), made)?);
         } else {
-            out!("{}", report::text(&stage, &judged, shortest.as_ref()));
-            link.iter().for_each(|link| outln!("{link}"));
+            out!("{}", report::text(stage, &judged, found.as_ref()));
+            made.iter().for_each(|link| outln!("{link}"));
         }
         if judged.passed() {
             continue;
@@ -112,12 +132,44 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         if let Some(to) = &arguments.save {
             std::fs::write(to, failed.to_string()).map_err(|error| format!("{to}: {error}"))?;
         }
-        return Ok(ExitCode::FAILURE);
+        return link.transpose().map(|_| ExitCode::FAILURE);
     }
-    if !arguments.json && arguments.stage.is_none() {
+    if !arguments.json && arguments.stage.is_none() && arguments.scenario.is_none() {
         outln!("Your Raft has passed all stages.");
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// The stages that the user asks for. A scenario of the user is stage 0.
+fn chosen(arguments: &Arguments, program: &Program) -> Result<Vec<Stage>, String> {
+    if let Some(name) = &arguments.scenario {
+        let mut scenario = Files::one(name).read_one()?.scenario;
+        if scenario.protocol != Scenario::default().protocol {
+            return Err(format!("{name}: expected a scenario for Raft"));
+        }
+        // A saved run expects the violation that the program should now avoid.
+        scenario
+            .expects
+            .retain(|expect| !matches!(expect.what, Expected::Violation(_)));
+        let auto_save = scenario.program.is_some_and(|old| old.auto_save);
+        scenario.program = Some(Program {
+            auto_save,
+            ..program.clone()
+        });
+        let goal = "No rule is broken, and what the scenario expects holds.";
+        return Ok(vec![Stage {
+            number: 0,
+            goal,
+            scenario,
+        }]);
+    }
+    let mut stages = stages(program);
+    let last = stages.len();
+    match arguments.stage {
+        None => Ok(stages),
+        Some(only) if (1..=last).contains(&only) => Ok(vec![stages.swap_remove(only - 1)]),
+        Some(only) => Err(format!("--stage {only}: expected a stage from 1 to {last}")),
+    }
 }
 
 /// A link to this run, at the moment when it breaks a rule.
@@ -128,24 +180,6 @@ fn link_to(scenario: &Scenario, home: &str) -> Result<String, String> {
     let fragment = link::fragment(scenario, Some(&run.fingerprint().to_string()), broken);
     let fragment = fragment.map_err(|_| "this program is too long for a link: --save FILE keeps the run")?;
     Ok(format!("{home}#{fragment}"))
-}
-
-/// The scenario of the stage without everything that the first broken rule does not need.
-fn shortest_run(stage: &Stage, judged: &Judged) -> Option<Scenario> {
-    let property = judged.violations.first()?.property();
-    shrink(&stage.scenario, property).map(|shrunk| shrunk.scenario)
-}
-
-/// A program that reaches the goal must also survive random runs with the faults that the stage is about. Returns the first one that breaks it.
-fn random_run(stage: &Stage) -> Option<Scenario> {
-    let program = stage.scenario.program.as_ref()?;
-    let mut hunt = ProgramHunt::new(program, stage.number, RUNS);
-    hunt.advance(u64::MAX);
-    let found = hunt.found()?.scenario.clone();
-    Some(Scenario {
-        title: stage.scenario.title.clone(),
-        ..found
-    })
 }
 
 /// Writes the program with which a user begins.

@@ -207,6 +207,7 @@ fn every_command_has_help_with_an_example() {
         "explore",
         "determinism",
         "bench",
+        "completions",
     ];
     for command in commands {
         assert!(overview.contains(&format!("\n  {command} ")), "{overview}");

@@ -438,7 +438,7 @@ fn unusable_input_gives_one_line_of_error() {
         (
             &["dance"],
             "",
-            "'dance': expected one of run, check, format, reads, picture, markdown, judge, rules, own, sweep, hunt, shrink, soak, histories, explore, determinism, bench",
+            "'dance': expected one of run, check, format, reads, picture, markdown, judge, rules, own, sweep, hunt, shrink, soak, histories, explore, determinism, bench, completions",
         ),
         (
             &["run", "--ladder", "--from", "soon", "-"],

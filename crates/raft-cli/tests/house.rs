@@ -30,10 +30,6 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     ),
     ("raft-explore", &["raft-core", "raft-trace"]),
     (
-        "raft-hunt",
-        &["raft-core", "raft-trace", "raft-scenario", "raft-sim"],
-    ),
-    (
         "raft-lab",
         &[
             "raft-core",
@@ -44,6 +40,10 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "serde",
             "ts-rs",
         ],
+    ),
+    (
+        "raft-hunt",
+        &["raft-core", "raft-trace", "raft-scenario", "raft-sim", "raft-lab"],
     ),
     (
         "raft-quickjs",
@@ -100,6 +100,8 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "raft-quickjs",
             "raft-import",
             "clap",
+            "clap_complete",
+            "shlex",
             "data-encoding",
             "miniz_oxide",
             "pulldown-cmark",
@@ -123,8 +125,8 @@ const ENGINE: &[&str] = &[
     "raft-scenario",
     "raft-sim",
     "raft-explore",
-    "raft-hunt",
     "raft-lab",
+    "raft-hunt",
 ];
 
 /// Words that must not appear in the code of some crates, each with the reason.

@@ -1,11 +1,11 @@
 //! Looks for a short run in which a program of the user breaks a rule of Raft.
 
-use crate::shrink::shrink_with;
-use crate::small_world::try_program;
-use crate::trial::Judge;
-use crate::{Harm, Progress, first_violation};
+use crate::shrink::{commands, shrink};
+use crate::small_world::{try_around, try_program};
+use crate::trial::Trial;
 use raft_core::Rule;
-use raft_scenario::{Command, Program, Scenario};
+use raft_lab::own::Stage;
+use raft_scenario::Scenario;
 use raft_trace::Property;
 
 /// Faults that break a program without one of these rules, and the properties that such a program violates. Each with the stage that asks for them.
@@ -73,121 +73,100 @@ const AIMS: [(usize, &[Rule], &[Property]); 8] = [
     ),
 ];
 
-/// A run in which the program violates a property.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BrokenRun {
-    /// The scenario, with the program. It expects the violation.
-    pub scenario: Scenario,
-    /// What it violates.
-    pub property: Property,
-    /// The number of its commands.
-    pub commands: usize,
-    /// The last stage up to that of the search that asks for this property.
-    pub stage: Option<usize>,
-}
+/// How many worlds of each kind are tried if a rule is broken already, and only a shorter run is wanted.
+const WORLDS_TO_SHORTEN: u64 = 25;
+/// The scenario of a stage is about so many times as long as a small world, so fewer of its kind are tried.
+const LONGER: u64 = 10;
 
-/// A search that the caller continues piece by piece. Its result does not depend on the size of the pieces.
-#[derive(Clone, Debug)]
-pub struct ProgramHunt {
-    program: Program,
-    stage: usize,
+/// A search that the caller continues piece by piece.
+#[derive(Debug)]
+pub(crate) struct ProgramHunt {
+    /// That of the stage, with the program.
+    scenario: Scenario,
     aims: Vec<Rule>,
     properties: Vec<Property>,
+    /// Whether a mistake in the program is a result as well.
+    wants_mistakes: bool,
     steps: u64,
-    worlds: u64,
+    pub(crate) worlds: u64,
+    /// So many worlds are small ones with aimed faults. The rest varies the scenario.
+    aimed: u64,
     most: u64,
-    found: Option<BrokenRun>,
 }
 
 impl ProgramHunt {
     /// A search with the faults that matter to a stage, for violations that a program must have learned to avoid by then. It tries at most this
-    /// many worlds for each kind of fault.
-    #[must_use]
-    pub fn new(program: &Program, stage: usize, each: u64) -> ProgramHunt {
-        let until = AIMS.iter().filter(|(since, ..)| *since <= stage);
-        let aims = AIMS.iter().filter(|(since, ..)| *since == stage);
+    /// many worlds for each kind of fault, and then some around the scenario of the stage.
+    pub(crate) fn new(stage: &Stage, each: u64) -> ProgramHunt {
+        let until = AIMS.iter().filter(|(since, ..)| *since <= stage.number);
+        let properties: Vec<Property> = until.flat_map(|(.., properties)| *properties).copied().collect();
+        let aims = AIMS.iter().filter(|(since, ..)| *since == stage.number);
         let aims: Vec<Rule> = aims.flat_map(|(_, rules, _)| *rules).copied().collect();
+        let aimed = each * aims.len() as u64;
+        let around = if properties.is_empty() { 0 } else { each / LONGER };
         ProgramHunt {
-            program: program.clone(),
-            stage,
-            most: each * aims.len() as u64,
+            scenario: Scenario {
+                expects: Vec::new(),
+                ..stage.scenario.clone()
+            },
             aims,
-            properties: until.flat_map(|(.., properties)| *properties).copied().collect(),
+            properties,
+            wants_mistakes: true,
             steps: 0,
             worlds: 0,
-            found: None,
+            aimed,
+            most: aimed + around,
         }
     }
 
-    /// Looks for violations of this property only.
-    #[must_use]
-    pub fn only(mut self, property: Property) -> ProgramHunt {
-        self.properties = vec![property];
-        self
-    }
-
-    /// Continues for about this many steps of the simulation.
-    pub fn advance(&mut self, steps: u64) -> Progress {
-        let until = self.steps + steps;
-        while self.steps < until && !self.done() {
-            self.try_next();
+    /// Continues for about this many steps of the simulation, or until it has a run in which the program fails.
+    pub(crate) fn advance(&mut self, steps: u64) -> Option<Scenario> {
+        let until = self.steps.saturating_add(steps);
+        while self.steps < until && !self.is_exhausted() {
+            if let Some(found) = self.try_next() {
+                return Some(found);
+            }
         }
-        Progress {
-            work: self.steps,
-            worlds: self.worlds,
-            settled: self.found.is_some(),
-            done: self.done(),
-        }
+        None
     }
 
-    /// The run that was found.
-    #[must_use]
-    pub fn found(&self) -> Option<&BrokenRun> {
-        self.found.as_ref()
+    pub(crate) fn is_exhausted(&self) -> bool {
+        self.worlds >= self.most
     }
 
-    fn done(&self) -> bool {
-        self.found.is_some() || self.worlds >= self.most
-    }
-
-    fn try_next(&mut self) {
+    fn try_next(&mut self) -> Option<Scenario> {
         let kinds = self.aims.len() as u64;
-        let rule = self.aims[(self.worlds % kinds) as usize];
-        let tried = try_program(&self.program, rule, 1 + self.worlds / kinds);
+        let tried = match &self.scenario.program {
+            Some(program) if self.worlds < self.aimed => {
+                let rule = self.aims[(self.worlds % kinds) as usize];
+                try_program(program, rule, 1 + self.worlds / kinds)
+            }
+            _ => try_around(&self.scenario, 1 + self.worlds.saturating_sub(self.aimed)),
+        };
         self.worlds += 1;
         self.steps += tried.steps;
-        let Some(scenario) = tried.scenario else { return };
-        let property = first_violation(&scenario).filter(|property| self.properties.contains(property));
-        self.found = property.and_then(|property| {
-            let (found, steps) = BrokenRun::shortened(&scenario, property);
-            self.steps += steps;
-            let asks = |(since, _, properties): &&(usize, _, &[Property])| {
-                *since <= self.stage && properties.contains(&property)
-            };
-            let stage = AIMS.iter().rev().find(asks).map(|(since, ..)| *since);
-            found.map(|run| BrokenRun { stage, ..run })
-        });
+        let scenario = tried.scenario?;
+        let mut trial = Trial::new(&scenario, None);
+        trial.run_until(scenario.ends_at());
+        if trial.world.said().iter().any(|said| said.is_mistake) {
+            return self.wants_mistakes.then_some(scenario);
+        }
+        let property = trial.violations().first()?.property();
+        let shrunk = self
+            .properties
+            .contains(&property)
+            .then(|| shrink(&scenario, property))??;
+        Some(shrunk.scenario)
     }
 }
 
-impl BrokenRun {
-    /// This scenario without anything that the violation does not need. `None` if there is no violation. Returns the steps as well.
-    #[must_use]
-    pub fn shortened(scenario: &Scenario, property: Property) -> (Option<BrokenRun>, u64) {
-        let mut judge = Judge::new(Harm::Violation(property), None);
-        let shrunk = shrink_with(&mut judge, scenario).map(|scenario| BrokenRun {
-            property,
-            commands: commands(&scenario),
-            stage: None,
-            scenario,
-        });
-        (shrunk, judge.steps)
-    }
-}
-
-fn commands(scenario: &Scenario) -> usize {
-    let commands = scenario.script.iter().map(|timed| &timed.command);
-    commands
-        .filter(|command| !matches!(command, Command::End | Command::Say(..)))
-        .count()
+/// The shortest run that is found for a property which the scenario of a stage violates: a small world, or a part of that scenario.
+pub(crate) fn shortest(stage: &Stage, property: Property) -> Option<Scenario> {
+    let mut hunt = ProgramHunt::new(stage, WORLDS_TO_SHORTEN);
+    (hunt.properties, hunt.wants_mistakes, hunt.most) = (vec![property], false, hunt.aimed);
+    let part = shrink(&stage.scenario, property).map(|shrunk| shrunk.scenario);
+    hunt.advance(u64::MAX)
+        .into_iter()
+        .chain(part)
+        .min_by_key(commands)
 }

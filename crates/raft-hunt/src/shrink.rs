@@ -276,7 +276,7 @@ impl Shrinker<'_> {
 }
 
 /// The number of commands without the last one, which is `end`.
-fn commands(scenario: &Scenario) -> usize {
+pub(crate) fn commands(scenario: &Scenario) -> usize {
     scenario.script.len().saturating_sub(1)
 }
 

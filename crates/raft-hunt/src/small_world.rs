@@ -119,14 +119,15 @@ impl SmallWorld {
         }
     }
 
-    /// The scenario of the run, if it did harm. It ends right after the harm.
+    /// The scenario of the run, if it did harm or its program made a mistake. It ends right after that.
     fn tried(self) -> Tried {
         let SmallWorld {
             trial, mut scenario, ..
         } = self;
+        let mistake = || Some(trial.world.said().iter().find(|said| said.is_mistake)?.at);
         Tried {
             steps: trial.steps,
-            scenario: trial.harmed().map(|at| {
+            scenario: trial.harmed().or_else(mistake).map(|at| {
                 let at = at + Duration::millis(1);
                 let script = &mut scenario.script;
                 script.retain(|timed| timed.at <= at && timed.command != Command::End);

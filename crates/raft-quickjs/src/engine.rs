@@ -127,6 +127,7 @@ impl Runner for Script {
         me: "me.",
         missing: "undefined",
         save: "call save()",
+        texts: ": `for … of` gives the servers in a list, `for … in` their positions as texts",
     };
 
     fn call(

@@ -1,9 +1,10 @@
 //! A program gives the same run natively and in browsers: `www/test/unit/own-programs.test.ts` compares with the same file.
 
+use raft_core::{Durable, Input, NodeId, Timer};
 use raft_lab::experiments::Run;
 use raft_lab::session::Session;
 use raft_quickjs::{engine, watched_engine};
-use raft_scenario::{MakeEngine, Scenario};
+use raft_scenario::{MakeEngine, Moment, Program, Scenario};
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -72,6 +73,45 @@ fn who_watches_a_program_does_not_change_its_run() {
         let votes = calls.filter(|call| call.text.starts_with("{\"name\":\"RequestVote\",\"from\":1,"));
         assert!(votes.count() > 0, "{name}");
     }
+}
+
+#[test]
+fn it_does_not_matter_how_a_program_changes_its_log() {
+    let usual = "me.log.length = index;\n    me.log.push(entry);";
+    let (_, text) = scenarios().swap_remove(7);
+    assert!(text.contains(usual) && text.contains("title Repair a log"));
+    let expected = run(&parsed(&text, engine)).fingerprint();
+    for other in [
+        "me.log.splice(index, Infinity, entry);",
+        "me.log = me.log.slice(0, index).concat([{ ...entry }]);",
+        "while (me.log.length > index) me.log.pop(); me.log[index] = entry;",
+        "const log = me.log.slice(0, index); me.log = log; save(); log.push(entry);",
+    ] {
+        let found = run(&parsed(&text.replace(usual, other), engine)).fingerprint();
+        assert_eq!(found, expected, "{other}");
+    }
+}
+
+#[test]
+fn a_copy_of_a_state_keeps_classes_and_what_is_one_object() {
+    let program = "class Count { n = 0; next() { return ++this.n } }
+function ElectionTimeout(me) {
+  me.count ??= new Count()
+  me.all ??= new Map([[me, me.count]])
+  me.count.next()
+  me.currentTerm = me.all.get(me).n
+}";
+    let engine = engine(&Program::new(program, true, engine));
+    let (now, id, timeout) = (Moment::default(), NodeId(1), Input::TimerFired(Timer::Election));
+    let term = |state| {
+        engine
+            .step(now, id, state, &timeout)
+            .map(|changes| changes.term.0)
+    };
+    let (state, _) = engine.start(now, id, 1, &[], &Durable::default());
+    assert_eq!(term(state), Some(1));
+    let copy = engine.copy(state);
+    assert_eq!([term(copy), term(copy), term(state)], [2, 3, 2].map(Some));
 }
 
 #[test]

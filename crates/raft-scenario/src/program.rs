@@ -129,8 +129,15 @@ impl Hash for Program {
 /// An answer depends only on the program and on the calls before, so that a run repeats. `None` stands for a mistake in the program. The
 /// server's process then ends, as after a crash.
 pub trait Engine: Debug {
-    /// Begins the state of a server that starts from this disk. Returns the number of the state as well.
-    fn start(&self, now: Moment, server: NodeId, peers: &[NodeId], disk: &Durable) -> (u32, Option<Changes>);
+    /// Begins the state of a server that starts from this disk, in a world with so many servers. Returns the number of the state as well.
+    fn start(
+        &self,
+        now: Moment,
+        server: NodeId,
+        servers: u32,
+        peers: &[NodeId],
+        disk: &Durable,
+    ) -> (u32, Option<Changes>);
 
     /// Tells a server that a timer fired, a message arrived, or a client has a command.
     fn step(&self, now: Moment, server: NodeId, state: u32, input: &Input) -> Option<Changes>;

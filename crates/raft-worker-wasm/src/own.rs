@@ -2,9 +2,9 @@
 
 use crate::search::parse;
 use raft_core::Duration;
-use raft_hunt::{BrokenRun, ProgramHunt};
+use raft_hunt::Exam;
 use raft_lab::experiments::Run;
-use raft_lab::own::{Judged, STARTER, Solution, Stage, solution, stages};
+use raft_lab::own::{STARTER, Solution, solution, stages};
 use raft_scenario::{Command, Program, Said, Scenario, Timed};
 use raft_trace::WorldTime;
 use serde::Serialize;
@@ -13,10 +13,6 @@ use std::sync::Arc;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-/// How many random worlds a stage tries for each kind of fault. The slowest of the typical mistakes needs about a hundred.
-const WORLDS: u64 = 100;
-/// How many of them there are if the scenario of the stage breaks a rule already, and only a shorter run is wanted.
-const SMALL_WORLDS: u64 = 25;
 /// How much of a run remains after a mistake.
 const AFTERWARDS: Duration = Duration::millis(10);
 
@@ -64,15 +60,7 @@ pub fn course() -> Result<JsValue, JsError> {
 
 /// A program in a stage: first in its scenario, and then in random worlds with the faults that matter to this stage.
 #[wasm_bindgen]
-pub struct Judging {
-    stage: Stage,
-    judged: Judged,
-    hunt: ProgramHunt,
-    worlds: u64,
-    /// A short run that breaks a rule.
-    run: Option<BrokenRun>,
-    done: bool,
-}
+pub struct Judging(Exam);
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -114,106 +102,73 @@ impl Judging {
         let program = Program::new(program, false, raft_quickjs::engine);
         let stage = stages(&program).into_iter().find(|one| one.number == stage);
         let stage = stage.ok_or_else(|| JsError::new("there is no such stage"))?;
-        let judged = stage.judge();
-        let program = stage.scenario.program.as_ref().unwrap_or(&program);
-        Ok(Judging {
-            hunt: ProgramHunt::new(program, stage.number, WORLDS),
-            done: !judged.passed(),
-            stage,
-            judged,
-            worlds: 0,
-            run: None,
-        })
+        Ok(Judging(Exam::begin(stage, Exam::WORLDS)))
     }
 
-    /// Looks for the shortest run that breaks the rule that the scenario broke. Returns false if it broke none.
-    pub fn shorten(&mut self) -> bool {
-        let Some(violation) = self.judged.violations.first() else {
-            return false;
-        };
-        let (property, stage) = (violation.property(), &self.stage);
-        let program = stage.scenario.program.as_ref();
-        let small = program.and_then(|program| {
-            let mut hunt = ProgramHunt::new(program, stage.number, SMALL_WORLDS).only(property);
-            hunt.advance(u64::MAX);
-            hunt.found().cloned()
-        });
-        let runs = [small, BrokenRun::shortened(&stage.scenario, property).0];
-        self.run = runs.into_iter().flatten().min_by_key(|run| run.commands);
-        self.run.is_some()
-    }
-
-    /// Continues the search for about this many steps of the simulation. Returns whether there is more to do.
+    /// Searches for about this many steps of the simulation, or shortens a scenario that broke a rule. Returns whether there is more to do.
     pub fn advance(&mut self, steps: u32) -> bool {
-        if !self.done {
-            let progress = self.hunt.advance(steps.into());
-            self.worlds = progress.worlds;
-            self.run = self.hunt.found().cloned();
-            self.done = progress.done;
-        }
-        !self.done
+        self.0.advance(steps.into())
     }
 
-    /// Whether a run has broken a rule in this stage, although the scenario of the stage did not.
-    #[wasm_bindgen(getter, js_name = isBroken)]
-    pub fn is_broken(&self) -> bool {
-        self.run.is_some()
+    /// Whether the program has passed so far.
+    #[wasm_bindgen(getter)]
+    pub fn passes(&self) -> bool {
+        self.0.judged().passed()
+    }
+
+    /// Whether a shorter or a random run shows what is wrong.
+    #[wasm_bindgen(getter, js_name = hasFound)]
+    pub fn has_found(&self) -> bool {
+        self.0.found().is_some()
     }
 
     /// How many runs have tried to break the program.
     #[wasm_bindgen(getter)]
     pub fn attempts(&self) -> f64 {
-        (self.worlds + 1) as f64
+        self.0.attempts() as f64
     }
 
     /// What is known so far: a `StageReport` of `www/engine/own.ts`.
     #[wasm_bindgen(unchecked_return_type = "object")]
     pub fn report(&self) -> Result<JsValue, JsError> {
-        let earlier = self.run.as_ref().filter(|_| self.judged.passed());
-        let mistake = self.judged.said.iter().find(|said| said.is_mistake);
-        let passed = self.judged.passed() && self.run.is_none();
-        let scenario = match (&self.run, mistake) {
+        let (stage, judged) = (self.0.stage(), self.0.judged());
+        let (passed, mistake) = (judged.passed(), judged.mistake());
+        let scenario = match (self.0.found(), mistake) {
             _ if passed => None,
-            (Some(run), _) => Some(run.scenario.clone()),
-            (None, Some(mistake)) => Some(ending(&self.stage.scenario, mistake.at)),
-            _ => Some(self.stage.scenario.clone()),
+            (Some(found), _) => Some(found.clone()),
+            (None, Some(mistake)) => Some(ending(&stage.scenario, mistake.at)),
+            _ => Some(stage.scenario.clone()),
         };
-        let shown = scenario.as_ref().map(run_to_end);
-        let violation = shown.as_ref().and_then(|run| run.violations().first().cloned());
-        let said = shown.map_or_else(|| self.judged.said.clone(), |run| run.said());
-        let waits = || {
-            let missed = self.judged.missed.first()?;
-            let why = missed.why.as_ref()?;
-            Some(format!(
-                "No rule is broken. Expected {}, but {why}.",
-                missed.expect
-            ))
-        };
-        let sentence = match (&violation, mistake) {
-            _ if passed => None,
+        let end = scenario.as_ref().unwrap_or(&stage.scenario).ends_at();
+        let violation = judged.violations.first().filter(|violation| violation.at <= end);
+        let printed = judged
+            .said
+            .iter()
+            .filter(|said| !said.is_mistake && said.at <= end);
+        let waits = |missed| format!("No rule is broken. {}", stage.waits_for(missed));
+        let sentence = match (violation, mistake) {
             (_, Some(mistake)) => Some(mistake.text.clone()),
             (Some(violation), _) => Some(violation.evidence.to_string()),
-            _ => waits(),
+            _ => judged.missed.first().map(waits),
         };
         let property = violation.map(|violation| violation.property().to_string());
         to_object(&StageReport {
-            // Faults that matter to one stage can show that another one was passed by luck.
-            stage: earlier.and_then(|run| run.stage).unwrap_or(self.stage.number),
+            stage: stage.number,
             state: if passed { "passed" } else { "failed" },
-            attempts: self.worlds + 1,
+            attempts: self.0.attempts(),
             run: scenario.map(|scenario| OwnRun {
                 harm: match &property {
                     Some(property) => format!("{property} is violated"),
                     None => sentence.clone().unwrap_or_default(),
                 },
                 property: property.unwrap_or_default(),
-                commands: self.run.as_ref().map_or(0, |run| run.commands),
+                commands: self.0.commands(),
                 fewest: false,
                 text: scenario.to_string(),
             }),
             sentence,
             mistake: mistake.map(frame),
-            printed: said.iter().filter(|said| !said.is_mistake).map(frame).collect(),
+            printed: printed.map(frame).collect(),
         })
     }
 }
@@ -228,12 +183,6 @@ pub fn calls_in(text: &str, until_us: f64) -> Result<JsValue, JsError> {
     let mut run = Run::new(&scenario);
     run.until(WorldTime(until_us.max(0.0) as u64).min(scenario.ends_at()));
     to_object(&run.said().iter().map(frame).collect::<Vec<_>>())
-}
-
-fn run_to_end(scenario: &Scenario) -> Run {
-    let mut run = Run::new(scenario);
-    run.until(scenario.ends_at());
-    run
 }
 
 /// The scenario until shortly after this time.

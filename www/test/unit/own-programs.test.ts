@@ -76,7 +76,7 @@ test('each stage has a solution that passes it, and the starter passes none', as
   expect(await judge(stage?.solution.program ?? '')).toMatchObject({ stage: 1, state: 'passed', run: null });
   const failure = await judge(starter);
   expect(failure).toMatchObject({ stage: 1, state: 'failed', mistake: null });
-  expect(failure.sentence).toMatch(/^No rule is broken\. Expected .*, but /);
+  expect(failure.sentence).toMatch(/^No rule is broken\. .* S1 should become the leader\. But /);
   expect(Session.open(failure.run?.text ?? '').text()).toContain('protocol own auto-save');
 });
 
@@ -102,6 +102,18 @@ test('a program that votes twice is told the rule, the shortest run, and the lin
     was: expect.stringMatching(/\d/),
     now: expect.stringMatching(/\d/),
   });
+});
+
+test('the page names the same stage, sentence and run as the command line', async () => {
+  const read = (name: string) => readFileSync(`crates/raft-cli/tests/own/${name}`, 'utf8');
+  const program = read('learner.js').replace(/^.*\/\/ old votes\n/m, '');
+  const { stage, sentence, run } = await lastOf<StageReport>({
+    type: 'judge',
+    program,
+    stages: [1, 2, 3, 4],
+  });
+  const lines = run?.text.split('\nprogram\n')[0];
+  expect(`${stage}\n${run?.harm}: ${sentence}\n${lines}\n`).toBe(read('old-votes.txt'));
 });
 
 test('a program that tells its lines has the same lines', () => {

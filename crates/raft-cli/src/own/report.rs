@@ -7,24 +7,27 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 /// How many lines of the program are shown.
-const LINES: usize = 10;
+const LINES: usize = 20;
 
 pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) -> String {
-    let (number, title) = (stage.number, &stage.scenario.title);
+    let title = match (stage.number, stage.scenario.title.as_str()) {
+        (0, "") => "The scenario".into(),
+        (0, title) => title.into(),
+        (number, title) => format!("{number} {title}"),
+    };
     if judged.passed() {
-        return format!("✓ {number} {title}\n");
+        return format!("✓ {title}\n");
     }
-    let mut out = format!("✗ {number} {title}\n  {}\n", stage.goal);
+    let mut out = format!("✗ {title}\n  {}\n", stage.goal);
     let mistakes = mistakes(&judged.said);
     out.push_str(&mistakes);
     // The rest follows from the first thing that went wrong.
     if let Some(first) = judged.violations.first() {
         let _ = writeln!(out, "  At {}, {first}", ms(first.at.0));
     } else if mistakes.is_empty() {
-        out.push_str("  No rule is broken, but:\n");
+        out.push_str("  No rule is broken.\n");
         for missed in &judged.missed {
-            let why = missed.why.as_deref().unwrap_or_default();
-            let _ = writeln!(out, "  Expected {}, but {why}.", missed.expect);
+            let _ = writeln!(out, "  {}", stage.waits_for(missed));
         }
     }
     let printed: Vec<_> = judged.said.iter().filter(|said| !said.is_mistake).collect();
@@ -68,7 +71,7 @@ pub(super) fn json(
 ) -> Result<String, String> {
     let (mistakes, printed): (Vec<_>, Vec<_>) = judged.said.iter().partition(|said| said.is_mistake);
     let said = |said: &Said| json!({ "server": said.server.to_string(), "atUs": said.at.0, "line": said.line, "text": said.text });
-    let missed = judged.missed.iter().map(|missed| &missed.sentence);
+    let missed = judged.missed.iter().map(|missed| stage.waits_for(missed));
     let violations = judged.violations.iter().map(|violation| {
         json!({ "property": violation.property().name(), "atUs": violation.at.0, "sentence": violation.to_string() })
     });

@@ -42,6 +42,8 @@ pub struct Wording {
     pub missing: &'static str,
     /// How a program saves, as an order.
     pub save: &'static str,
+    /// How a server becomes a text by mistake. It follows "A server is a number".
+    pub texts: &'static str,
 }
 
 impl Given {

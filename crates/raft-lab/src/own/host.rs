@@ -103,7 +103,7 @@ impl<R: Runner> Host<R> {
             said.extend(printed.into_iter().take(room).map(line));
         }
         let mistake = match called {
-            Ok(()) => match turn.finish() {
+            Ok(()) => match turn.finish(now.at) {
                 Ok(changes) => return Some(changes),
                 Err(text) => text.into(),
             },
@@ -125,8 +125,15 @@ impl<R> Debug for Host<R> {
 }
 
 impl<R: Runner> Engine for Host<R> {
-    fn start(&self, now: Moment, server: NodeId, peers: &[NodeId], disk: &Durable) -> (u32, Option<Changes>) {
-        let state = self.add(Known::new(server, peers, disk));
+    fn start(
+        &self,
+        now: Moment,
+        server: NodeId,
+        servers: u32,
+        peers: &[NodeId],
+        disk: &Durable,
+    ) -> (u32, Option<Changes>) {
+        let state = self.add(Known::new(server, servers, peers, disk));
         let log: Vec<Entry> = disk.log.iter_from(disk.log.base().0.next()).cloned().collect();
         let call = Call::start(server, peers, disk, &log);
         (state, self.call(now, state, &call, None))

@@ -1,4 +1,5 @@
-//! The stages in which a Raft grows. Each is a scenario in `scenarios/own/`, whose first line says what to reach.
+//! The stages in which a Raft grows. Each is a scenario in `scenarios/own/`, whose first line says what to reach. The comment above an `expect` line says it
+//! in plain words.
 
 use crate::experiments::{ExpectationResult, Run, check_expectations_of};
 use raft_scenario::{Program, Said, Scenario};
@@ -73,22 +74,53 @@ impl Stage {
     /// Runs the program through the scenario.
     #[must_use]
     pub fn judge(&self) -> Judged {
-        let mut run = Run::new(&self.scenario);
-        let mut missed = check_expectations_of(&self.scenario, &mut run);
+        Judged::of(&self.scenario)
+    }
+
+    /// What the stage still waits for, for somebody who does not know the language of scenarios.
+    #[must_use]
+    pub fn waits_for(&self, missed: &ExpectationResult) -> String {
+        let (expect, why) = (
+            missed.expect.to_string(),
+            missed.why.as_deref().unwrap_or_default(),
+        );
+        let comment = || {
+            let text = SCENARIOS.get(self.number.checked_sub(1)?)?;
+            let (above, _) = text.split_once(&format!("\nexpect {expect}\n"))?;
+            above.lines().last()?.strip_prefix("# ")
+        };
+        match (comment(), expect.split(' ').next()) {
+            (Some(plain), Some("role" | "term")) => format!("{plain} But {why}."),
+            (Some(plain), _) => plain.to_owned(),
+            (None, _) => format!("Expected {expect}, but {why}."),
+        }
+    }
+}
+
+impl Judged {
+    /// Runs a scenario with a program.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Judged {
+        let mut run = Run::new(scenario);
+        let mut missed = check_expectations_of(scenario, &mut run);
         missed.retain(|result| !result.holds);
-        run.until(self.scenario.ends_at());
+        run.until(scenario.ends_at());
         Judged {
             missed,
             violations: run.violations().to_vec(),
             said: run.said(),
         }
     }
-}
 
-impl Judged {
     /// Whether the program has reached the goal without any mistake.
     #[must_use]
     pub fn passed(&self) -> bool {
-        self.missed.is_empty() && self.violations.is_empty() && !self.said.iter().any(|said| said.is_mistake)
+        self.missed.is_empty() && self.violations.is_empty() && self.mistake().is_none()
+    }
+
+    /// The first mistake in the program.
+    #[must_use]
+    pub fn mistake(&self) -> Option<&Said> {
+        self.said.iter().find(|said| said.is_mistake)
     }
 }

@@ -9,11 +9,19 @@ use raft_core::{
     Snapshot, Term, Timer,
 };
 use raft_scenario::{Changes, Save};
+use raft_trace::WorldTime;
+
+/// How many requests a server may send to each other one in a second, because of messages. More are a storm that would never end.
+const MOST_ECHOES: usize = 2_000;
 
 /// The state of a server, as far as its program has told it.
 #[derive(Clone, Debug)]
 pub(super) struct Known {
     id: NodeId,
+    /// How many servers the world has, members or not.
+    servers: u32,
+    /// A second of the run, and how many requests the server has sent in it because of messages.
+    echoes: (u64, usize),
     role: Role,
     hard_state: HardState,
     leader: Option<NodeId>,
@@ -67,10 +75,12 @@ impl Earlier {
 }
 
 impl Known {
-    pub(super) fn new(id: NodeId, peers: &[NodeId], disk: &Durable) -> Known {
+    pub(super) fn new(id: NodeId, servers: u32, peers: &[NodeId], disk: &Durable) -> Known {
         let (base, _) = disk.log.base();
         let mut known = Known {
             id,
+            servers,
+            echoes: (0, 0),
             role: Role::Follower,
             hard_state: disk.hard_state,
             leader: None,
@@ -96,6 +106,31 @@ impl Known {
             if let Payload::Configuration(configuration) = payload {
                 self.members.push((Index(index), configuration.voters.clone()));
             }
+        }
+    }
+
+    fn check_members(&self, entries: &[Entry]) -> Result<(), String> {
+        let is_wrong = |entry: &Entry| match &entry.payload {
+            Payload::Configuration(members) => members.voters.last().is_none_or(|id| id.0 > self.servers),
+            _ => false,
+        };
+        match entries.iter().any(is_wrong) {
+            true => Err(format!(
+                "the servers in an entry must be some of 1 to {}",
+                self.servers
+            )),
+            false => Ok(()),
+        }
+    }
+
+    /// A snapshot must include only entries that the server has.
+    fn check_snapshot(&self, snapshot: &Snapshot) -> Result<(), String> {
+        let (index, end) = (snapshot.last_index.0, self.log.last_index().0);
+        match index > end {
+            true => Err(format!(
+                "the snapshot has lastIncludedIndex {index}, but the log ends at {end}"
+            )),
+            false => Ok(()),
         }
     }
 
@@ -205,7 +240,7 @@ impl<'a> Turn<'a> {
     /// The program sets `votedFor`.
     pub fn vote(&mut self, vote: &Given) -> Result<(), String> {
         let me = self.wording.me;
-        if vote.server().is_none() && *vote != Given::Null {
+        if vote.server().is_none_or(|id| id.0 > self.known.servers) && *vote != Given::Null {
             return Err(format!("{me}votedFor is {vote}, neither a server nor null"));
         }
         self.known.hard_state.voted_for = vote.server();
@@ -280,6 +315,7 @@ impl<'a> Turn<'a> {
             }
         };
         let entries = given::entries(&format_args!("{}log", self.wording.me), first.0, entries)?;
+        self.known.check_members(&entries)?;
         self.log_changes(first);
         self.known.log.replace_from(first, &entries);
         self.known.follow_members(first);
@@ -300,8 +336,13 @@ impl<'a> Turn<'a> {
             return Ok(());
         }
         let members = match self.received().map(|message| &message.body) {
-            Some(Body::InstallSnapshot { snapshot }) => snapshot.configuration.voters.clone(),
-            _ => self.known.members().to_vec(),
+            Some(Body::InstallSnapshot { snapshot }) if index <= snapshot.last_index => {
+                snapshot.configuration.voters.clone()
+            }
+            _ => {
+                self.known.check_snapshot(&snapshot)?;
+                self.known.members().to_vec()
+            }
         };
         self.log_changes(index.next());
         self.known.log.compact(index, term);
@@ -331,8 +372,20 @@ impl<'a> Turn<'a> {
     pub fn send(&mut self, to: &Given, kind: &str, fields: Fields<'_>) -> Result<(), String> {
         let from = self.known.id;
         let peer = self.server(to).filter(|peer| *peer != from);
-        let to = peer.ok_or_else(|| format!("send: there is no other server {to}"))?;
+        let to = peer.ok_or_else(|| match to {
+            Given::Text(_) => format!(
+                "send: there is no other server {to}. A server is a number{}",
+                self.wording.texts
+            ),
+            _ => format!("send: there is no other server {to}"),
+        })?;
         let (term, body) = sent::request(kind, fields, self.wording)?;
+        match &body {
+            Body::AppendEntries { entries, .. } => self.known.check_members(entries)?,
+            Body::InstallSnapshot { snapshot } => self.known.check_snapshot(snapshot)?,
+            _ => {}
+        }
+        self.known.echoes.1 += usize::from(self.received().is_some());
         self.messages.push(Message { from, to, term, body });
         Ok(())
     }
@@ -380,6 +433,9 @@ impl<'a> Turn<'a> {
         if commit > end && commit != self.before.commit_index.0 {
             return Err(format!("{me}commitIndex is {commit}, but the log ends at {end}"));
         }
+        if self.known.echoes.1 > MOST_ECHOES * self.known.servers as usize {
+            return Err("each message leads to further ones, thousands in a second. After a reply, send only to its sender, and only if it lacks entries".into());
+        }
         if self.snapshot.is_some() {
             return Err(format!(
                 "{me}snapshot is not on disk, but the entries that it replaces are gone: {save}"
@@ -388,7 +444,11 @@ impl<'a> Turn<'a> {
         Ok(())
     }
 
-    pub(super) fn finish(self) -> Result<Changes, String> {
+    pub(super) fn finish(self, at: WorldTime) -> Result<Changes, String> {
+        let second = at.0 / 1_000_000;
+        if self.known.echoes.0 != second {
+            self.known.echoes = (second, 0);
+        }
         self.check()?;
         let (timer, received) = (self.timer(), self.received());
         let Turn { known, before, .. } = self;

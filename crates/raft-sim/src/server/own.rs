@@ -114,7 +114,9 @@ impl Server {
         let voters = initial.voters.iter().copied();
         let peers: Vec<NodeId> = voters.filter(|peer| *peer != self.id).collect();
         let at = env.recorder.at;
-        let (number, changes) = own.engine.start(Moment { at, cause }, self.id, &peers, &disk);
+        let (number, changes) = own
+            .engine
+            .start(Moment { at, cause }, self.id, env.servers, &peers, &disk);
         let mut running = Running {
             state: State {
                 engine: Rc::clone(&own.engine),

@@ -1,13 +1,18 @@
 //! `raft own` as people use it who write a Raft themselves: what it says about complete, incomplete and wrong programs.
 
-use raft_hunt::ProgramHunt;
-use raft_lab::own::{Solution, solution};
-use raft_scenario::Program;
+mod learner;
+mod piped;
+mod slow;
+
+use raft_lab::own::{STARTER, Solution, solution};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The last stage with a solution of its own.
 const LAST: usize = 14;
+
+/// A quarter of the usual random runs. `slow.rs` tries all of them.
+const RUNS: &str = "25";
 
 /// A line of `ElectionTimeout`. Mistakes go behind it.
 const IN_ELECTION: &str = "  me.votes = [me.id];\n";
@@ -16,7 +21,7 @@ const IN_ELECTION: &str = "  me.votes = [me.id];\n";
 fn own(name: &str, program: &str, stage: &str) -> (i32, String) {
     let file = temporary(&format!("{name}.js"));
     std::fs::write(&file, program).expect("a writable folder");
-    raft(&["own", "--stage", stage, &file.to_string_lossy()])
+    raft(&["own", "--runs", RUNS, "--stage", stage, &file.to_string_lossy()])
 }
 
 fn raft(arguments: &[&str]) -> (i32, String) {
@@ -51,26 +56,14 @@ fn line_of(text: &str) -> usize {
 fn a_complete_raft_passes_every_stage() {
     let file = temporary("complete.js");
     std::fs::write(&file, solution(LAST).program).expect("a writable folder");
-    let (status, text) = raft(&["own", &file.to_string_lossy()]);
+    let (status, text) = raft(&["own", "--runs", RUNS, &file.to_string_lossy()]);
     assert_eq!(status, 0, "{text}");
     assert_eq!(text.matches('✓').count(), LAST, "{text}");
 }
 
 #[test]
-#[ignore = "takes a minute"]
-fn a_complete_raft_survives_a_thousand_random_runs() {
-    let program = Program::new(&solution(LAST).program, false, raft_quickjs::engine);
-    let mut runs = 0;
-    for stage in 1..=LAST {
-        let mut hunt = ProgramHunt::new(&program, stage, 50);
-        runs += hunt.advance(u64::MAX).worlds;
-        assert_eq!(hunt.found(), None, "stage {stage}");
-    }
-    assert!(runs > 1_000, "{runs}");
-}
-
-#[test]
 fn each_stage_asks_for_something_new() {
+    assert_eq!(own("starter", STARTER, "1").0, 1);
     for stage in 1..=LAST {
         let program = solution(stage).program;
         let name = format!("after-{stage}");
@@ -90,7 +83,7 @@ const BUGS: &[(&str, &str, &str, &str, &str)] = &[
         "  if (me.votedFor !== null && me.votedFor !== request.from) return refusal;\n",
         "",
         "3",
-        "OneVotePerTerm is violated: S1 voted for both S1 and S2 in term 1",
+        "OneVotePerTerm is violated: S1 voted for both S1 and S5 in term 1",
     ),
     (
         "half-is-a-majority",
@@ -104,7 +97,7 @@ const BUGS: &[(&str, &str, &str, &str, &str)] = &[
         "  if (me.role !== \"candidate\" || reply.term !== me.currentTerm) return;",
         "  if (me.role !== \"candidate\") return;",
         "3",
-        "ElectionSafety is violated: S1 became leader of term 4, which already had S2",
+        "ElectionSafety is violated: S1 became leader of term 2, which already had S3",
     ),
     (
         "logs-not-compared",
@@ -112,7 +105,7 @@ const BUGS: &[(&str, &str, &str, &str, &str)] = &[
   if (request.lastLogTerm === lastLogTerm && request.lastLogIndex < lastLogIndex) return refusal;\n",
         "",
         "7",
-        "LeaderCompleteness is violated: S3 leads term 4 without the entry of term 2",
+        "LeaderCompleteness is violated: S3 leads term 2 without the entry of term 1",
     ),
     (
         "longer-log-wins",
@@ -120,28 +113,28 @@ const BUGS: &[(&str, &str, &str, &str, &str)] = &[
   if (request.lastLogTerm === lastLogTerm && request.lastLogIndex < lastLogIndex) return refusal;\n",
         "  if (request.lastLogIndex < lastLogIndex) return refusal;\n",
         "7",
-        "LeaderCompleteness is violated: S3 leads term 4 without the entry of term 2",
+        "LeaderCompleteness is violated: S3 leads term 3 without the entry of term 2",
     ),
     (
         "log-cut-at-every-message",
         "  entries.forEach(",
         "  me.log.length = prevLogIndex + 1;\n  entries.forEach(",
         "8",
-        "MonotonicCommit is violated: S1 removed its log entries",
+        "MonotonicCommit is violated: S2 removed its log entries",
     ),
     (
         "vote-not-saved",
         "  me.votedFor = request.from;\n  save();\n",
         "  me.votedFor = request.from;\n",
         "9",
-        "Durability is violated: S3 voted for S1 in term 1, but this vote is not on its disk",
+        "Durability is violated: S1 voted for S3 in term 1, but this vote is not on its disk",
     ),
     (
         "log-not-saved",
         "  });\n  save();\n",
         "  });\n",
         "9",
-        "QuorumDurability is violated: S1 committed the entry at index 1, which is on the disks of only 1 of 3",
+        "QuorumDurability is violated: S1 committed the entry at index 1, which is on the disks of only 1 of 2",
     ),
     (
         "old-terms-by-counting",
@@ -178,7 +171,7 @@ fn without_a_broken_rule_the_stage_says_what_it_still_expects() {
     assert_eq!(status, 1, "{text}");
     assert!(
         text.contains(
-            "No rule is broken, but:\n  Expected role leader on S2 at 1190ms, but S2 has role follower."
+            "No rule is broken.\n  S2 should time out and lead by 1190 ms. Requests that it refuses must not reset its timer. But S2 has role follower."
         ),
         "{text}"
     );
@@ -253,6 +246,47 @@ const MISTAKES: &[(&str, &str, &str)] = &[
         "me.curentTerm = 1",
         "ElectionTimeout, LINE: me.curentTerm means nothing to the world. Did you mean me.currentTerm?",
     ),
+    (
+        "global",
+        "globalThis.count = 1",
+        "what is outside the functions, never change",
+    ),
+    ("global-date", "globalThis.Date.now()", "LINE: Date is not there"),
+    (
+        "entry",
+        "me.log.push({ command: \"x\" }); save()",
+        "LINE: me.log[1] needs a term, but is {\"command\":\"x\"}",
+    ),
+    (
+        "hole",
+        "me.log[2] = { term: 1 }; save()",
+        "LINE: me.log[1] needs a term, but is undefined",
+    ),
+    (
+        "voter",
+        "me.votes.push(true)",
+        "me.votes must hold the numbers of servers, but it has true",
+    ),
+    (
+        "huge",
+        "me.currentTerm = 2 ** 40",
+        "but it is 1099511627776 (more than 2147483647)",
+    ),
+    (
+        "flood",
+        "for (let n = 0; n < 9000; n++) Heartbeat(me)",
+        "it may send about 1,800 messages",
+    ),
+    (
+        "for-in",
+        "for (const peer in me.peers) send(peer)",
+        "LINE: send: there is no other server \"0\". A server is a number: `for … of` gives",
+    ),
+    (
+        "stranger",
+        "me.log.push({ term: 1, servers: [1, 9] })",
+        "the servers in an entry must be some of 1 to 3",
+    ),
     ("endless", "for (;;) {}", "ElectionTimeout did not end"),
     (
         "memory",
@@ -270,6 +304,40 @@ fn a_mistake_names_the_function_the_line_and_what_was_expected() {
         assert_eq!(status, 1, "{name}: {text}");
         assert!(text.contains(&says), "{name}: {text}");
     }
+}
+
+#[test]
+fn a_wrong_next_index_names_the_only_line_that_sets_it() {
+    let program = "function ElectionTimeout(me) {\n  me.role = 'leader'\n  me.nextIndex[2] = -1\n}";
+    let (_, text) = own("next-index", program, "1");
+    assert!(
+        text.contains("line 3: me.nextIndex[2] must be 1 or more, but it is -1"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_mistake_that_only_a_random_run_shows_fails_the_stage() {
+    let program = with(
+        IN_ELECTION,
+        &format!("{IN_ELECTION}  if (me.peers.length === 4) me.x.y = 1\n"),
+    );
+    let (status, text) = own("rare", &program, "3");
+    assert_eq!(status, 1, "{text}");
+    assert!(
+        text.contains("ElectionTimeout, line") && text.contains("servers 5"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_storm_of_messages_ends_with_a_sentence() {
+    let line = "  for (const read of me.reads) {";
+    let (status, text) = own("storm", &with(line, &format!("  Heartbeat(me);\n{line}")), "1");
+    assert!(
+        status == 1 && text.contains("AppendEntriesReply: each message leads to further ones"),
+        "{text}"
+    );
 }
 
 #[test]

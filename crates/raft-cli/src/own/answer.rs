@@ -1,0 +1,197 @@
+//! Reads the line of JSON with which a process answers an event. [`Turn`] checks the values.
+
+use raft_core::NodeId;
+use raft_lab::own::{Given, Turn};
+use serde_json::{Map, Value};
+
+pub(super) type Object = Map<String, Value>;
+
+const FIELDS: [&str; 16] = [
+    "server",
+    "role",
+    "currentTerm",
+    "votedFor",
+    "snapshot",
+    "log",
+    "logFrom",
+    "commitIndex",
+    "votes",
+    "nextIndex",
+    "matchIndex",
+    "save",
+    "send",
+    "reply",
+    "resetElectionTimer",
+    "answer",
+];
+
+/// How many letters of a line a sentence shows.
+const SHOWN: usize = 400;
+
+/// The beginning of a line, without anything that a terminal would carry out.
+pub(super) fn shown(line: &str) -> String {
+    let mut letters = line
+        .chars()
+        .map(|letter| if letter.is_control() { ' ' } else { letter });
+    let beginning: String = letters.by_ref().take(SHOWN).collect();
+    beginning + letters.next().map_or("", |_| "…")
+}
+
+/// Reads the answer for a server. After an error, nobody knows to which events the next lines belong.
+pub(super) fn parse(line: &str, server: NodeId) -> Result<Object, String> {
+    let answer: Object = serde_json::from_str(line).map_err(|error| match line.starts_with('{') {
+        true => format!("expected one JSON object on one line: {error}"),
+        false => "expected a JSON object. Print everything else to standard error".into(),
+    })?;
+    let id = server.0;
+    match answer.get("server") {
+        Some(named) if *named == id => Ok(answer),
+        Some(Value::Number(other)) => Err(format!(
+            "the answer is for server {other}. Print exactly one line for each event"
+        )),
+        _ => Err(format!("the answer needs \"server\":{id}, as in the event")),
+    }
+}
+
+/// Reports what the program has done: first the changes of its state, then what it wants from the world.
+pub(super) fn report(answer: &Object, turn: &mut Turn<'_>) -> Result<(), String> {
+    if let Some(name) = answer.keys().find(|name| !FIELDS.contains(&name.as_str())) {
+        let (name, known) = (shown(name), FIELDS.join(", "));
+        return Err(format!(
+            "\"{name}\" means nothing to the world. An answer can have {known}"
+        ));
+    }
+    report_state(answer, turn)?;
+    if flag(answer, "save")? {
+        turn.save();
+    }
+    for message in list(answer, "send")? {
+        let (Some(to), Some(kind)) = (message.get("to"), message["kind"].as_str()) else {
+            return Err(
+                r#"each message in send needs a receiver and a kind, as in {"to":2,"kind":"RequestVote",…}"#
+                    .into(),
+            );
+        };
+        turn.send(&given(to), kind, &mut |name| field(message, name))?;
+    }
+    if let Some(reply) = present(answer, "reply") {
+        turn.reply(&mut |name| field(reply, name))?;
+    }
+    if flag(answer, "resetElectionTimer")? {
+        turn.reset_election_timer();
+    }
+    list(answer, "answer")?
+        .iter()
+        .try_for_each(|read| turn.answer(&given(read)))
+}
+
+fn report_state(answer: &Object, turn: &mut Turn<'_>) -> Result<(), String> {
+    if let Some(role) = answer.get("role") {
+        turn.role(&given(role))?;
+    }
+    if let Some(term) = answer.get("currentTerm") {
+        turn.term(&given(term))?;
+    }
+    if let Some(vote) = answer.get("votedFor") {
+        turn.vote(&given(vote))?;
+    }
+    if let Some(snapshot) = present(answer, "snapshot") {
+        turn.snapshot(&mut |name| field(snapshot, name))?;
+    }
+    if answer.contains_key("log") {
+        let (log, from) = (list(answer, "log")?, present(answer, "logFrom"));
+        if log.first().is_some_and(|entry| entry["term"] == 0) {
+            return Err(
+                "log begins with an entry of term 0. Leave it out: the first entry has index 1".into(),
+            );
+        }
+        turn.log(
+            &from.map_or(Given::Missing, given),
+            &log.iter().map(entry).collect::<Vec<_>>(),
+        )?;
+    }
+    if let Some(index) = answer.get("commitIndex") {
+        turn.commit(&given(index))?;
+    }
+    if answer.contains_key("votes") {
+        turn.votes(&list(answer, "votes")?.iter().map(given).collect::<Vec<_>>())?;
+    }
+    for (peer, index) in by_peer(answer, "nextIndex")? {
+        turn.next_index(peer, &index)?;
+    }
+    for (peer, index) in by_peer(answer, "matchIndex")? {
+        turn.match_index(peer, &index)?;
+    }
+    Ok(())
+}
+
+/// Many languages print `null` for what is not there, and Go does so for an empty list.
+fn present<'a>(answer: &'a Object, name: &str) -> Option<&'a Value> {
+    answer.get(name).filter(|value| !value.is_null())
+}
+
+fn list<'a>(answer: &'a Object, name: &str) -> Result<&'a [Value], String> {
+    match present(answer, name) {
+        None => Ok(&[]),
+        Some(Value::Array(items)) => Ok(items),
+        Some(other) => Err(format!("{name} must be a list, but it is {}", given(other))),
+    }
+}
+
+fn flag(answer: &Object, name: &str) -> Result<bool, String> {
+    match present(answer, name) {
+        None => Ok(false),
+        Some(Value::Bool(flag)) => Ok(*flag),
+        Some(other) => Err(format!(
+            "{name} must be true or false, but it is {}",
+            given(other)
+        )),
+    }
+}
+
+fn by_peer(answer: &Object, name: &str) -> Result<Vec<(NodeId, Given)>, String> {
+    let Some(value) = present(answer, name) else {
+        return Ok(Vec::new());
+    };
+    let pair =
+        |(peer, index): (&String, &Value)| Some((NodeId(peer.parse::<u8>().ok()?.into()), given(index)));
+    let pairs = value.as_object().and_then(|all| all.iter().map(pair).collect());
+    pairs.ok_or_else(|| {
+        format!(
+            r#"{name} must hold a number for each peer, as in {{"2":1,"3":1}}, but it is {}"#,
+            given(value)
+        )
+    })
+}
+
+fn field(of: &Value, name: &str) -> Given {
+    match (name, of.get(name)) {
+        ("entries", Some(Value::Null)) => Given::List(Vec::new()),
+        ("entries", Some(Value::Array(entries))) => Given::List(entries.iter().map(entry).collect()),
+        (_, None | Some(Value::Null)) => Given::Missing,
+        (_, Some(value)) => given(value),
+    }
+}
+
+fn entry(value: &Value) -> Given {
+    match value["term"].is_u64() {
+        true => Given::Entry(Box::new([
+            field(value, "term"),
+            field(value, "command"),
+            field(value, "servers"),
+        ])),
+        false => given(value),
+    }
+}
+
+fn given(value: &Value) -> Given {
+    match value {
+        Value::Null => Given::Null,
+        Value::Bool(flag) => Given::Flag(*flag),
+        Value::String(text) => Given::Text(text.clone()),
+        Value::Array(items) => Given::List(items.iter().map(given).collect()),
+        _ => value
+            .as_u64()
+            .map_or_else(|| Given::Other(value.to_string()), Given::Number),
+    }
+}

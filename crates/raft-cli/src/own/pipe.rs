@@ -1,0 +1,264 @@
+//! `raft own --program`: a process runs the Raft of all servers in all worlds.
+//!
+//! The *life* of a server is the events since its start. Answers must depend on nothing else. So a state that the process does not have, because
+//! it is a copy or the process has died, comes back when the process is told that life again.
+
+use super::answer::{self, Object, shown};
+use super::process::{Process, Silence};
+use super::recording::Recording;
+use raft_core::NodeId;
+use raft_lab::experiments::Run;
+use raft_lab::own::{Call, Function, Host, Mistake, Runner, Turn, Wording};
+use raft_scenario::{Program, Scenario};
+use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
+
+/// When a world begins and more bytes of answers are known than this, they are forgotten.
+const MOST_KNOWN: usize = 32 << 20;
+
+const ONLY_EVENTS: &str = "the program has answered the same events differently before. A run must repeat: use no clock, \
+    chance or order of a hash map, and forget everything about a server at Start";
+
+/// The program behind a command.
+#[derive(Clone)]
+pub(super) struct Piped(Arc<Mutex<Shared>>);
+
+/// What all worlds share. Lives are known by their hashes.
+#[derive(Default)]
+struct Shared {
+    program: String,
+    arguments: Vec<String>,
+    patience: Duration,
+    process: Option<Process>,
+    /// The life of each server in the process.
+    lives: BTreeMap<NodeId, u64>,
+    /// What came of the last event of each life. It shows answers that do not repeat, and makes failures repeat without a wait.
+    known: BTreeMap<u64, Outcome>,
+    known_bytes: usize,
+    /// The event at which the program has hung. It is asked nothing more: each of thousands of runs could wait for it.
+    hung_at: Option<String>,
+    recording: Option<Recording>,
+}
+
+/// What came of an event.
+#[derive(Clone, Default)]
+struct Outcome {
+    /// The answer.
+    line: String,
+    /// Another answer to the same events.
+    earlier: String,
+    printed: Vec<String>,
+    failure: Option<String>,
+}
+
+#[derive(Clone, Default)]
+struct Life {
+    events: Vec<String>,
+    hash: u64,
+}
+
+impl Piped {
+    /// Starts a command. Its words are split as a shell does, but no shell runs it.
+    pub(super) fn start(command: &str, patience: Duration) -> Result<Piped, String> {
+        let words = shlex::split(command).ok_or("--program: a quotation mark is not closed")?;
+        let (program, arguments) = words
+            .split_first()
+            .ok_or("--program: expected a command, such as './my-raft'")?;
+        let mut shared = Shared {
+            program: program.clone(),
+            arguments: arguments.to_vec(),
+            patience,
+            ..Shared::default()
+        };
+        shared.process().map_err(|error| {
+            format!("--program: {error}: expected a command, such as './my-raft' or 'python3 my-raft.py'")
+        })?;
+        Ok(Piped(Arc::new(Mutex::new(shared))))
+    }
+
+    fn shared(&self) -> MutexGuard<'_, Shared> {
+        self.0.lock().expect("only one thread")
+    }
+
+    /// The program for scenarios. It has no text, so the command gets into no file and no link.
+    pub(super) fn program(&self) -> Program {
+        let piped = self.clone();
+        let engine = move |program: &Program| {
+            piped.shared().make_room();
+            let runner = InWorld {
+                piped: piped.clone(),
+                lives: BTreeMap::new(),
+                last: Outcome::default(),
+            };
+            Host::engine(program, runner)
+        };
+        Program {
+            text: "".into(),
+            auto_save: false,
+            engine: Arc::new(engine),
+        }
+    }
+
+    /// The same run without the process: its program is a script that gives the same answers.
+    pub(super) fn recorded(&self, scenario: &Scenario) -> Scenario {
+        self.shared().recording = Some(Recording::default());
+        Run::new(scenario).until(scenario.ends_at());
+        let script = self.shared().recording.take().unwrap_or_default().script();
+        let auto_save = scenario.program.as_ref().is_some_and(|program| program.auto_save);
+        Scenario {
+            program: Some(Program::new(&script, auto_save, raft_quickjs::engine)),
+            ..scenario.clone()
+        }
+    }
+}
+
+impl Shared {
+    fn process(&mut self) -> Result<&mut Process, String> {
+        let process = match self.process.take() {
+            Some(process) => process,
+            None => Process::start(&self.program, &self.arguments)
+                .map_err(|error| format!("{} does not start: {error}", self.program))?,
+        };
+        Ok(self.process.insert(process))
+    }
+
+    fn make_room(&mut self) {
+        if self.known_bytes > MOST_KNOWN && self.hung_at.is_none() {
+            self.known.retain(|_, outcome| outcome.failure.is_some());
+            self.known_bytes = 0;
+        }
+    }
+
+    /// Adds an event to a life. Returns what comes of it, and the answer if it has been read already.
+    fn tell(&mut self, server: NodeId, life: &mut Life, event: String) -> (Outcome, Option<Object>) {
+        let has_state = self.lives.get(&server) == Some(&life.hash);
+        let untold = if has_state { life.events.len() } else { 0 };
+        let mut hasher = DefaultHasher::new();
+        (life.hash, &event).hash(&mut hasher);
+        life.hash = hasher.finish();
+        life.events.push(event);
+        let known = self.known.get(&life.hash);
+        if let Some(known) = known.filter(|known| self.hung_at.is_some() || known.failure.is_some()) {
+            return (known.clone(), None);
+        }
+        let mut outcome = Outcome::default();
+        let mut events = life.events[untold..].iter();
+        let answer = events.try_fold(Object::new(), |_, event| self.ask(server, event, &mut outcome));
+        self.lives.insert(server, life.hash);
+        match (&answer, self.known.get(&life.hash)) {
+            (Err(failure), _) => {
+                outcome.failure = Some(failure.clone());
+                self.process = None;
+                self.lives.clear();
+            }
+            (Ok(_), Some(known))
+                if known.line != outcome.line && answer::parse(&known.line, server) != answer =>
+            {
+                outcome.earlier.clone_from(&known.line);
+                outcome.failure = Some(ONLY_EVENTS.into());
+            }
+            _ => {}
+        }
+        self.known_bytes += size_of::<Outcome>()
+            + outcome.line.len()
+            + outcome.printed.iter().map(String::len).sum::<usize>();
+        self.known.insert(life.hash, outcome.clone());
+        (outcome, answer.ok())
+    }
+
+    fn ask(&mut self, server: NodeId, event: &str, outcome: &mut Outcome) -> Result<Object, String> {
+        if let Some(event) = &self.hung_at {
+            return Err(format!(
+                "the program was stopped, because it did not answer {event}"
+            ));
+        }
+        let patience = self.patience;
+        let process = self.process()?;
+        let line = process.ask(event, patience);
+        outcome.line.clear();
+        outcome.printed = process
+            .printed()
+            .unwrap_or_default()
+            .iter()
+            .map(|line| shown(line))
+            .collect();
+        if matches!(line, Err(Silence::Late | Silence::Ended(None))) {
+            self.hung_at = Some(event.to_owned());
+        }
+        outcome.line = line.map_err(|silence| match silence {
+            Silence::Ended(Some(status)) => format!("the program ended without an answer ({status})"),
+            Silence::Ended(None) => "the program closed its standard output without an answer".into(),
+            Silence::EndlessLine => "the answer has more than 4 MB without a line break".into(),
+            Silence::Late => {
+                let advice = match self.known.is_empty() {
+                    true => "End each answer with a line break, and flush standard output. If the program starts slowly, raise --timeout",
+                    false => "The program hangs, or it has not printed and flushed a line for this event",
+                };
+                format!("no answer within {} s. {advice}", patience.as_secs())
+            }
+        })?;
+        answer::parse(&outcome.line, server)
+    }
+}
+
+/// The program in one world.
+struct InWorld {
+    piped: Piped,
+    /// The life behind each state.
+    lives: BTreeMap<u32, Life>,
+    last: Outcome,
+}
+
+impl Runner for InWorld {
+    const WORDING: Wording = Wording {
+        me: "",
+        missing: "missing",
+        texts: ", without quotation marks",
+        save: "answer with \"save\":true",
+    };
+
+    fn call(
+        &mut self,
+        state: u32,
+        call: &Call<'_>,
+        turn: &mut Turn<'_>,
+        printed: &mut Vec<String>,
+    ) -> Result<(), Mistake> {
+        let life = self.lives.entry(state).or_default();
+        if call.function == Function::Start {
+            *life = Life::default();
+        }
+        let mut shared = self.piped.shared();
+        let (outcome, answer) = shared.tell(call.server, life, call.to_string());
+        self.last = outcome;
+        printed.append(&mut self.last.printed);
+        if let Some(failure) = self.last.failure.take() {
+            return Err(failure.into());
+        }
+        let answer = answer.map_or_else(|| answer::parse(&self.last.line, call.server), Ok)?;
+        answer::report(&answer, turn)?;
+        if let Some(recording) = &mut shared.recording {
+            recording.add(call, answer);
+        }
+        Ok(())
+    }
+
+    fn copy(&mut self, from: u32, to: u32) {
+        self.lives.insert(to, self.lives[&from].clone());
+    }
+
+    fn describe(&self, call: &Call<'_>, mistake: &Mistake) -> String {
+        let mut text = format!("{:?}: {}", call.function, shown(&mistake.text));
+        let lines = [
+            ("event: ", &call.to_string()),
+            ("answer:", &self.last.line),
+            ("before:", &self.last.earlier),
+        ];
+        for (name, line) in lines.iter().filter(|(_, line)| !line.is_empty()) {
+            text += &format!("\n    {name} {}", shown(line));
+        }
+        text
+    }
+}

@@ -1,0 +1,52 @@
+//! The stages with a program that follows Figure 2 and is not built like the solution.
+
+use super::{own, raft, temporary};
+use raft_lab::experiments::check_expectations;
+use raft_lab::own::{STARTER, stages};
+use raft_scenario::{Expected, Program};
+use serde_json::Value;
+
+const LEARNER: &str = include_str!("learner.js");
+
+fn without(comment: &str) -> String {
+    let lines = LEARNER.split_inclusive('\n');
+    lines.filter(|line| !line.trim_end().ends_with(comment)).collect()
+}
+
+#[test]
+fn only_stage_8_asks_a_leader_to_go_back() {
+    let before = without("// backing up");
+    for (program, stage, expected) in [(&*before, "7", 0), (&before, "8", 1), (LEARNER, "8", 0)] {
+        let (status, text) = own("learner", program, stage);
+        assert_eq!(status, expected, "{text}");
+    }
+}
+
+#[test]
+fn every_stage_says_in_plain_words_what_it_waits_for() {
+    for stage in stages(&Program::new(STARTER, false, raft_quickjs::engine)) {
+        for result in check_expectations(&stage.scenario) {
+            let sentence = stage.waits_for(&result);
+            assert!(
+                result.expect.what == Expected::NoViolation || sentence.contains(" should "),
+                "{sentence}"
+            );
+        }
+    }
+}
+
+/// `www/test/unit/own-programs.test.ts` compares the page with the same file.
+#[test]
+fn the_command_line_names_the_same_stage_sentence_and_run_as_the_page() {
+    let file = temporary("old-votes.js");
+    std::fs::write(&file, without("// old votes")).expect("a file");
+    let (_, text) = raft(&["own", "--json", &file.to_string_lossy()]);
+    let last: Value = serde_json::from_str(text.lines().last().expect("a stage")).expect("JSON");
+    let [sentence, run] =
+        [&last["violations"][0]["sentence"], &last["shortestRun"]].map(|text| text.as_str().expect("a text"));
+    let (lines, _) = run.split_once("\nprogram\n").expect("a program");
+    assert_eq!(
+        format!("{}\n{sentence}\n{lines}\n", last["stage"]),
+        include_str!("old-votes.txt")
+    );
+}

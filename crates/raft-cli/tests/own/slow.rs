@@ -1,0 +1,49 @@
+//! The long checks: `cargo test -p raft-cli --test own -- --ignored`
+
+use super::{LAST, raft, temporary};
+use raft_core::Change;
+use raft_lab::experiments::Run;
+use raft_lab::own::solution;
+use raft_scenario::{Command, Program};
+use raft_trace::Property;
+
+#[test]
+#[ignore = "takes half a minute"]
+fn the_solution_of_each_stage_survives_all_random_runs_up_to_that_stage() {
+    for stage in 1..=LAST {
+        let file = temporary(&format!("slow-{stage}.js"));
+        std::fs::write(&file, solution(stage).program).expect("a writable folder");
+        let (_, text) = raft(&["own", &file.to_string_lossy()]);
+        assert_eq!(text.matches('✓').count(), stage, "{text}");
+    }
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn a_complete_raft_survives_a_thousand_random_scenarios() {
+    let program = Program::new(&solution(LAST).program, false, raft_quickjs::engine);
+    for seed in 1..=1_000 {
+        let mut scenario = raft_sim::random_scenario(seed);
+        scenario.program = Some(program.clone());
+        let mut run = Run::new(&scenario);
+        run.until(scenario.ends_at());
+        assert_eq!(run.said(), [], "seed {seed}");
+        // A removed server that keeps running deposes leaders. The remedy (§6) needs a clock, and programs have none.
+        let removes = |command: &Command| {
+            matches!(
+                command,
+                Command::Change {
+                    change: Change::Remove(_),
+                    ..
+                }
+            )
+        };
+        let may_stall = scenario.script.iter().any(|timed| removes(&timed.command));
+        for violation in run.violations() {
+            assert!(
+                may_stall && violation.property() == Property::Progress,
+                "seed {seed}: {violation}"
+            );
+        }
+    }
+}
