@@ -1,5 +1,6 @@
 import type { UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { firstPicture } from './scripts/lib/first-picture.ts';
 import { projectAddress } from './scripts/lib/project-address.mjs';
 import {
   inlineEngine,
@@ -27,11 +28,14 @@ const [NESTED_RULES, LIGHT_DARK] = [1, 1 << 20];
 /** The page. What a first visit needs is one file, because one file compresses better than many. */
 const page: UserConfig = {
   ...common,
-  plugins: [preloadEngine, linkPreview],
+  plugins: [preloadEngine, firstPicture(), linkPreview],
   build: {
     ...target,
     modulePreload: { polyfill: false }, // all supported browsers preload modules
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } } },
+    rolldownOptions: {
+      checks: { bundlerTimings: false }, // drawing the first picture is a large part of this short build
+      output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
+    },
   },
 };
 
@@ -106,8 +110,39 @@ const pictures: UserConfig = {
   },
 };
 
+/** A module that draws first pictures without a browser, while a page is built. */
+const drawingAhead = (name: string): UserConfig => ({
+  ...common,
+  resolve: { conditions: ['node'] },
+  plugins: [inlineEngine, plainImports],
+  build: {
+    ...target,
+    outDir: 'dist/embed',
+    emptyOutDir: false,
+    rolldownOptions: {
+      input: `www/embed/ahead/${name}.ts`,
+      preserveEntrySignatures: 'strict',
+      output: { codeSplitting: false, entryFileNames: '[name].js' },
+    },
+  },
+});
+
+/** The script that shows or removes the first picture of the page. */
+const reveal: UserConfig = {
+  ...common,
+  build: { ...target, rolldownOptions: { input: 'www/embed/ahead/reveal.ts', output: { format: 'iife' } } },
+};
+
 /** The builds by Vite's `--mode`. */
-const BUILDS: Readonly<Record<string, UserConfig>> = { embed, whole, single, pictures };
+const BUILDS: Readonly<Record<string, UserConfig>> = {
+  embed,
+  whole,
+  single,
+  pictures,
+  reveal,
+  story: drawingAhead('story'),
+  ahead: drawingAhead('first-picture'),
+};
 
 export default defineConfig(({ mode }) => ({
   ...(BUILDS[mode] ?? page),

@@ -1,4 +1,5 @@
-// Measures how long a new visitor waits on a slow phone: until the first cluster is drawn, and until the first tap on a server has an effect.
+// Measures how long a new visitor waits on a slow phone: until the first picture is painted, until the engine draws the cluster, and until the
+// first tap on a server has an effect.
 // Headless Chromium slows down its processor and its network. The files are compressed with gzip, as most hosts do.
 //
 // `--visits N`   the number of visits (7). Each begins with an empty cache. The result is the median.
@@ -18,12 +19,11 @@ const { values: options } = parseArgs({
 });
 
 const MBIT = 1e6 / 8;
-/** Chromium's preset *Fast 4G*, without the tenth that it takes off. */
-const NETWORK = {
-  offline: false,
-  latency: 165,
-  downloadThroughput: 9 * MBIT,
-  uploadThroughput: 1.5 * MBIT,
+const NETWORKS = {
+  /** Chromium's preset *Fast 4G*, without the tenth that it takes off. */
+  '4G': { latency: 165, downloadThroughput: 9 * MBIT, uploadThroughput: 1.5 * MBIT },
+  /** The line that Lighthouse calls *Slow 4G*. */
+  'slow 4G': { latency: 150, downloadThroughput: 1.6 * MBIT, uploadThroughput: 0.75 * MBIT },
 };
 
 const folder = compressed('dist');
@@ -33,24 +33,27 @@ const browser = await chromium.launch({
   chromiumSandbox: process.getuid?.() !== 0,
 });
 try {
-  const visits = [];
-  for (let n = 0; n < Number(options.visits); n += 1) visits.push(await visit());
-  console.log(`\nMedians of ${visits.length} visits, in seconds:`);
-  console.log(`  first cluster drawn     ${median(visits.map(({ drawn }) => drawn))}`);
-  console.log(`  first tap answered      ${median(visits.map(({ answered }) => answered))} later`);
+  for (const [name, network] of Object.entries(NETWORKS)) {
+    const visits = [];
+    for (let n = 0; n < Number(options.visits); n += 1) visits.push(await visit(network));
+    console.log(`\nMedians of ${visits.length} visits on ${name}, in seconds:`);
+    console.log(`  first picture painted   ${median(visits.map(({ painted }) => painted))}`);
+    console.log(`  engine has taken over   ${median(visits.map(({ drawn }) => drawn))}`);
+    console.log(`  first tap answered      ${median(visits.map(({ answered }) => answered))} later`);
+  }
 } finally {
   await browser.close();
   close();
   rmSync(folder, { recursive: true });
 }
 
-/** Opens the page as a new visitor and taps on a server as soon as it is there. Returns both times in milliseconds. */
-async function visit() {
+/** Opens the page as a new visitor and taps on a server as soon as it is there. Returns the times in milliseconds. */
+async function visit(network) {
   const context = await browser.newContext(devices['Pixel 7']);
   const page = await context.newPage();
   const tools = await context.newCDPSession(page);
   await tools.send('Network.enable');
-  await tools.send('Network.emulateNetworkConditions', NETWORK);
+  await tools.send('Network.emulateNetworkConditions', { offline: false, ...network });
   await tools.send('Emulation.setCPUThrottlingRate', { rate: Number(options.slower) });
   await page.addInitScript(() => {
     /** The time of the first frame with such an element in the playground. */
@@ -73,8 +76,12 @@ async function visit() {
   const menu = page.evaluate(async () => (await window.seen('.stage-menu')) - (await window.tapped));
   await page.locator('[aria-label^="S1, "]').tap({ force: true });
   const answered = await menu;
+  // The page has no content before its first picture.
+  const painted = await page.evaluate(
+    () => performance.getEntriesByName('first-contentful-paint')[0].startTime,
+  );
   await context.close();
-  return { drawn, answered };
+  return { painted, drawn, answered };
 }
 
 /** A copy of a folder in which every file is compressed. */

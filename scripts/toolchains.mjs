@@ -49,6 +49,9 @@ async function crashServer(browser, name, address) {
     if (tries === 60) throw new Stop(`${name} does not answer.`);
     await new Promise((resolve) => setTimeout(resolve, 500)); // the server starts
   }
+  await page.getByRole('button', { name: 'Play', disabled: false }).waitFor();
+  // This view needs the parts that load on demand.
+  await page.locator('raft-playground').evaluate((element) => element.setAttribute('view', 'cluster'));
   await page.getByRole('button', { name: /^S1, / }).click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await page.getByRole('button', { name: /^S1, .*crashed/ }).waitFor();

@@ -96,6 +96,7 @@ async function buildEmbeds() {
   await ifChanged('dist/embed', [...PAGE, 'package.json'], async () => {
     await bundle('the element for other websites', 'embed');
     await bundle('the element as one file', 'whole');
+    await bundle('what draws first pictures for other websites', 'ahead');
     await bundle('the page as one file', 'single');
   });
 }

@@ -5,12 +5,12 @@
 //   linked                runs what the page's address links to, and keeps the address a link to the current run
 //   at                    the time at which to begin, such as `600ms`
 //   playing, speed        starts playback as soon as the element is visible, unless the reader prefers reduced motion
-//   view, controls        shows one view alone; `all`, `time` or `none` of the controls around it
+//   view, controls        shows one view alone; `all`, `time`, `play` or `none` of the controls around it
 //   lesson, edit          opens a lesson, or the editor
 //   theme                 `light` or `dark`; otherwise the system's setting
 // The engine loads when the element becomes visible.
 
-import { render, type TemplateResult } from 'lit-html';
+import { html, render, type TemplateResult } from 'lit-html';
 import type { Size, Ui } from '../diagrams/types.ts';
 import { engine } from '../engine/engine.ts';
 import { engineFailure, loadingPage, loadWorkbench, page, unreadableScenario } from '../panels/page.ts';
@@ -29,7 +29,7 @@ import { Announcer } from './announcer.ts';
 import { Effects } from './effects.ts';
 import { helpers } from './helpers.ts';
 import { hasReadHints, prefersWorkbench, rememberWorkbench } from './memory.ts';
-import { microseconds, ownText } from './own-text.ts';
+import { FIRST_PICTURE, microseconds, ownText } from './own-text.ts';
 import { Player } from './playback.ts';
 import { belongsToFocus, shortcut } from './shortcuts.ts';
 
@@ -148,7 +148,7 @@ export class RaftPlayground extends HTMLElement {
       this.#effects = new Effects(loaded, this.#dispatch);
       this.#dispatch({ type: 'engineLoaded' });
       await this.#openFirst();
-      if (this.#state.soloView === 'stage') void this.#effects.loadMenu();
+      if (this.#state.soloView === 'stage' && this.#state.chrome !== 'play') void this.#effects.loadMenu();
     } catch (thrown) {
       console.error(thrown);
       this.#dispatch({ type: 'engineBroke', message: String(thrown) });
@@ -261,7 +261,16 @@ export class RaftPlayground extends HTMLElement {
       this.#effects?.broke(thrown);
     }
     this.#isRendering = false;
+    this.#replaceFirstPicture();
   };
+
+  /** Measures and draws the first run within one frame, so that no empty frame follows the picture that was drawn ahead. */
+  #replaceFirstPicture(): void {
+    const picture = this.#viewModel && this.querySelector(FIRST_PICTURE);
+    if (!picture) return;
+    picture.remove();
+    this.renderNow();
+  }
 
   #buildViewModel(): ViewModel | null {
     const session = this.#effects?.session ?? null;
@@ -277,7 +286,9 @@ export class RaftPlayground extends HTMLElement {
   #template(): TemplateResult {
     if (this.#state.phase === 'broken') return engineFailure(this.#state, this.#dispatch);
     if (this.#viewModel === null)
-      return this.#state.errors.length > 0 ? unreadableScenario(this.#state) : loadingPage();
+      return this.#state.errors.length > 0
+        ? unreadableScenario(this.#state)
+        : html`<slot name="first-picture">${loadingPage()}</slot>`;
     return page(this.#viewModel, this.#state, this.#dispatch);
   }
 
@@ -400,7 +411,7 @@ export class RaftPlayground extends HTMLElement {
 
   readonly #readerActed = (): void => {
     this.#follow();
-    void this.#effects?.loadParts();
+    if (this.#state.chrome !== 'play') void this.#effects?.loadParts();
   };
 
   /** The element hears its own keys first, so that those of a guest do not reach the page around it. */
@@ -408,6 +419,7 @@ export class RaftPlayground extends HTMLElement {
     // If nothing has the focus, keys are shortcuts only for a playground that fills the page, not for one within an article.
     const wholePage = event.target === document.body && this.clientHeight >= window.innerHeight * 0.9;
     if (event.currentTarget !== this && !wholePage) return;
+    if (this.#state.chrome === 'play' && event.key !== ' ') return; // the other keys belong to the article
     this.#readerActed();
     const isUsed = belongsToFocus(event) || this.#useShortcut(event);
     if (isUsed && this.guest) event.stopPropagation();

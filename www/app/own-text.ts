@@ -3,6 +3,9 @@
 /** The beginning of every scenario that Markdown has wrapped in paragraphs. */
 const SCENARIO = /^\s*raft \d/;
 
+/** Selects the picture that was drawn when the page was built. The element shows it until the engine draws. */
+export const FIRST_PICTURE = '[slot="first-picture"]';
+
 /**
  * The text of a `<script type="text/raft">` or of a code block, or else the element's own text. An element without a scenario can contain
  * something for readers without JavaScript.
@@ -10,12 +13,15 @@ const SCENARIO = /^\s*raft \d/;
 export function ownText(element: Element): string {
   const marked = element.querySelector('script[type="text/raft"], pre');
   const text = textOf(marked ?? element);
-  const isOwn = marked !== null || element.childElementCount === 0 || SCENARIO.test(text);
+  const isOwn = marked !== null || [...element.children].every(isFirstPicture) || SCENARIO.test(text);
   return isOwn ? text.trim() : '';
 }
 
+const isFirstPicture = (node: Node): boolean => node instanceof Element && node.matches(FIRST_PICTURE);
+
 /** The text of a node. Some generators end the lines of a code block only with `<br>`. */
 function textOf(node: Node): string {
+  if (isFirstPicture(node)) return '';
   if (node.nodeName === 'BR') return '\n';
   return node instanceof Text ? node.data : Array.from(node.childNodes, textOf).join('');
 }

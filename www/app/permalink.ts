@@ -151,7 +151,9 @@ export class Permalink {
   #arrange(session: Session, { view, at, speed, play, by, is }: LinkNotes): boolean {
     const { dispatch } = this.#host;
     const shown = parseView(view ?? null);
-    if (shown !== null || this.#host.state().soloView !== null) dispatch({ type: 'viewChosen', view: shown });
+    const { soloView, chrome } = this.#host.state();
+    const isArticle = chrome === 'play'; // stays on the stage, whatever the link's author saw
+    if (!isArticle && (shown !== null || soloView !== null)) dispatch({ type: 'viewChosen', view: shown });
     const fast = SPEEDS.findIndex((one) => String(one) === speed);
     if (fast >= 0) dispatch({ type: 'speedChanged', speed: fast });
     const atUs = Math.round(Number(/^([\d.]{1,15})ms$/.exec(at ?? '')?.[1]) * 1000);

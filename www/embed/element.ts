@@ -1,15 +1,18 @@
 // The element for other websites. It adds a caption, links to the playground and events for the surrounding page.
 
 import { RaftPlayground } from '../app/element.ts';
+import { FIRST_PICTURE } from '../app/own-text.ts';
 import { belongsToFocus } from '../app/shortcuts.ts';
 import { engine } from '../engine/engine.ts';
 import { loadWorkbench } from '../panels/page.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../scenario/catalog.ts';
 import { LinkMaker } from '../scenario/links.ts';
+import { parseChrome, parseView } from '../state/layout.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { sheetOf } from '../style/sheets.ts';
 import style from './embed.css?inline';
+import articleStyle from './in-article.css?inline';
 import unseenStyle from './unseen.css?inline';
 
 /** These attributes choose another run. */
@@ -25,7 +28,10 @@ const MAX_REMEMBERED = 10 * MAX_EVENTS;
 /** Calls a function when the page has nothing else to do. Safari cannot tell. */
 const whenIdle = globalThis.requestIdleCallback ?? ((callback: () => void) => setTimeout(callback, 1000));
 
+const OPEN = 'Open in the playground';
+
 const sheet = sheetOf(style);
+const inArticle = sheetOf(articleStyle);
 const unseen = sheetOf(unseenStyle);
 
 export class EmbeddedPlayground extends RaftPlayground {
@@ -44,10 +50,11 @@ export class EmbeddedPlayground extends RaftPlayground {
   readonly #caption = document.createElement('span');
   readonly #poster = document.createElement('img');
   readonly #content = document.createElement('slot');
-  readonly #open = createLink('Open in the playground');
+  readonly #open = createLink(OPEN);
   readonly #remix = createLink('Remix');
-  /** The scenario text for which the links have been shortened. */
-  #shortenedText = '';
+  /** The short form of the links; `null` until it is known. */
+  #shortLink: string | null = null;
+  #isArticle = false;
   readonly #sent = new Set<string>();
   #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
 
@@ -57,7 +64,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     footer.className = 'about';
     footer.part = 'caption';
     footer.append(this.#caption, this.#open, this.#remix);
-    for (const type of ['pointerover', 'pointerdown', 'focusin'])
+    for (const type of ['pointerover', 'pointerdown', 'focusin', 'click'])
       footer.addEventListener(type, this.#shortenLinks);
     this.#poster.className = 'poster';
     this.#poster.alt = '';
@@ -73,6 +80,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   override connectedCallback(): void {
     super.connectedCallback();
     window.addEventListener('beforeprint', this.#print);
+    this.#caption.hidden = this.querySelector(FIRST_PICTURE) !== null; // which has the caption too
     whenIdle(this.#prepare);
   }
 
@@ -84,7 +92,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   /** Loads early what the playground needs, because a browser that prints does not wait for it. If this fails, the playground says so later. */
   readonly #prepare = (): void => {
     const name = this.getAttribute('scenario') || DEFAULT_SCENARIO;
-    Promise.all([engine(), loadWorkbench(), scenarioText(name)]).catch(() => {});
+    Promise.all([engine(), this.#isArticle || loadWorkbench(), scenarioText(name)]).catch(() => {});
   };
 
   /** Loads a playground that nobody has scrolled to. It is ready in time unless its scenario has an address and must be fetched first. */
@@ -95,7 +103,7 @@ export class EmbeddedPlayground extends RaftPlayground {
 
   override attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (name === 'caption') this.#caption.textContent = value;
-    else if (name === 'home') this.#setLinks(encodeURIComponent(this.#reported.text));
+    else if (name === 'home') this.#setLinks();
     else if (name === 'poster') {
       this.#poster.src = value ?? '';
       this.#poster.hidden = value === null || this.#reported.text !== '';
@@ -106,6 +114,18 @@ export class EmbeddedPlayground extends RaftPlayground {
       if (name === 'scenario') this.#content.textContent = value; // on paper, if the element has no content
       if (before !== value) void this.reopen();
     } else super.attributeChangedCallback(name, before, value);
+    if (name === 'view' || name === 'controls') this.#chooseLook();
+  }
+
+  /** A stage for which the page has asked for nothing more is part of an article. Other views have no single button, but their controls for time. */
+  #chooseLook(): void {
+    const isStage = parseView(this.getAttribute('view')) === 'stage' && !this.matches('[lesson], [edit]');
+    const chrome = parseChrome(this.getAttribute('controls') ?? (isStage ? 'play' : null));
+    this.#isArticle = isStage && chrome === 'play';
+    this.act({ type: 'chromeChosen', chrome: chrome === 'play' && !isStage ? 'time' : chrome });
+    this.#removeSheet(inArticle);
+    if (this.#isArticle) this.shadowRoot?.adoptedStyleSheets.push(inArticle);
+    this.#open.textContent = this.#isArticle ? 'Open in Raft Playground' : OPEN;
   }
 
   /** The playhead, in milliseconds of simulated time. */
@@ -149,9 +169,12 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#poster.hidden = true;
     const previous = this.#reported;
     if (previous.text === '') this.#removeSheet(unseen);
+    this.#caption.hidden = false;
     const isOtherText = previous.text !== text || previous.branch !== branch;
     this.#reported = { run, text, branch, playing, atUs, seq };
-    if (previous.text !== text) this.#setLinks(encodeURIComponent(text));
+    if (previous.text !== text) this.#shortLink = null;
+    if (previous.text !== text || (this.#isArticle && !playing)) this.#setLinks();
+    if (previous.text !== text && this.#isArticle) void this.#shortenLinks(); // only a short link can name the moment
     if (isOtherText || previous.playing !== playing || (!playing && previous.atUs !== atUs))
       this.#send('raft-change', { scenario: text, atUs, playing, branch });
     // A change of the text can cause new events at once. A new scenario starts a new run. A command in the past starts
@@ -177,11 +200,13 @@ export class EmbeddedPlayground extends RaftPlayground {
       shadowRoot.adoptedStyleSheets = shadowRoot.adoptedStyleSheets.filter((other) => other !== sheet);
   }
 
-  /** Points the links at the scenario that is running. */
-  #setLinks(fragment: string): void {
+  /** Points the links at the scenario that is running. The link of an article opens it on the stage, at the same moment. */
+  #setLinks(): void {
+    const fragment = this.#shortLink ?? encodeURIComponent(this.#reported.text);
+    const moment = this.#isArticle && this.#shortLink !== null ? `/view=stage/at=${this.currentTime}ms` : '';
     const home = this.getAttribute('home') ?? EmbeddedPlayground.home;
     this.#open.hidden = this.#remix.hidden = home === '';
-    this.#open.href = `${home}#${fragment}`;
+    this.#open.href = `${home}#${fragment}${moment}`;
     this.#remix.href = `${home}?edit#${fragment}`;
   }
 
@@ -191,14 +216,14 @@ export class EmbeddedPlayground extends RaftPlayground {
    */
   readonly #shortenLinks = async (): Promise<void> => {
     const { text } = this.#reported;
-    if (text === this.#shortenedText) return;
-    this.#shortenedText = text;
+    if (text === '') return;
     try {
-      const fragment = await new LinkMaker(await engine()).make(text, {}, false);
-      if (fragment !== null && text === this.#reported.text) this.#setLinks(fragment);
+      const link = this.#shortLink ?? (await new LinkMaker(await engine()).make(text, {}, false));
+      if (text === this.#reported.text) this.#shortLink = link;
     } catch {
-      this.#shortenedText = ''; // the long link works as well
+      // The long link works as well.
     }
+    this.#setLinks();
   };
 
   #send(type: string, detail: unknown): void {

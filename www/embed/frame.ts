@@ -1,6 +1,6 @@
 // The page inside an `iframe`: reads the parameters of its address and reports its preferred height.
 
-import { parseView, type View } from '../state/layout.ts';
+import { ARTICLE_HEIGHT, parseView, type View } from '../state/layout.ts';
 import { EmbeddedPlayground } from './element.ts';
 
 /** Attributes that can be set by address parameters of the same names. Not `home`: a frame links to its own playground. */
@@ -17,6 +17,9 @@ const PARAMETERS = [
   'link',
   'at',
 ];
+
+/** Release 0.2.0 shared a stage with all its controls, and named the view in the link too. Such frames keep their look. */
+const SHARED_WITH_CONTROLS = /\/by=0\.2\.0\/(.*\/)?view=stage\b/;
 
 /** The type of the message that asks for the height, and of the answer. */
 const MESSAGE_TYPE = 'raft-playground';
@@ -38,9 +41,18 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   for (const name of ['home', 'linked', 'playing']) element?.removeAttribute(name);
   for (const name of PARAMETERS) if (query.has(name)) element?.setAttribute(name, query.get(name) ?? '');
   if (location.hash.length > 1) element?.setAttribute('link', location.hash.slice(1));
+  if (!query.has('controls') && SHARED_WITH_CONTROLS.test(location.hash))
+    element?.setAttribute('controls', 'all');
+  const view = parseView(query.get('view'));
+  const isArticle = view === 'stage' && (element?.getAttribute('controls') ?? 'play') === 'play';
+  if (isArticle) {
+    // The page around the frame shows through beside the link, if both are light or both are dark.
+    document.body.style.background = 'none';
+    document.documentElement.style.colorScheme = query.get('theme') ?? '';
+  }
   customElements.define('raft-playground', EmbeddedPlayground);
   const height = (): number => {
-    const view = parseView(query.get('view'));
+    if (isArticle) return ARTICLE_HEIGHT;
     return view === null ? (innerWidth < 640 ? 700 : 580) : VIEW_HEIGHTS[view];
   };
   if (parent === window) return;

@@ -5101,7 +5101,7 @@ ${lines.join("\n")}
 		attributes;
 		/** The names and classes of the element and of its ancestors: `/text.name./g.server.leader./svg.cluster.` */
 		path;
-		#content = [];
+		childNodes = [];
 		constructor(localName, parent, attributes = /* @__PURE__ */ new Map()) {
 			this.localName = localName;
 			this.parent = parent;
@@ -5113,7 +5113,7 @@ ${lines.join("\n")}
 			return this.children[0] ?? null;
 		}
 		get textContent() {
-			return this.#content.map((part) => typeof part === "string" ? part : part.textContent).join("");
+			return this.childNodes.map((part) => typeof part === "string" ? part : part.textContent).join("");
 		}
 		getAttribute(name) {
 			return this.attributes.get(name) ?? null;
@@ -5122,7 +5122,7 @@ ${lines.join("\n")}
 			return [...this.attributes.keys()];
 		}
 		append(part) {
-			this.#content.push(part);
+			this.childNodes.push(part);
 			if (typeof part !== "string") this.children.push(part);
 		}
 	};

@@ -5,7 +5,7 @@ import { keyed } from 'lit-html/directives/keyed.js';
 import { time } from '../explain/format.ts';
 import { LINK_PENDING } from '../scenario/links.ts';
 import type { Dispatch } from '../state/actions.ts';
-import { VIEW_NAMES, VIEWS } from '../state/layout.ts';
+import { ARTICLE_HEIGHT, VIEW_NAMES, VIEWS } from '../state/layout.ts';
 import { DEFAULT_SPEED, SPEEDS, type State, speedLabel } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { fileName, readFile } from './scenario-file.ts';
@@ -31,9 +31,15 @@ interface Choice {
   readonly play: boolean;
 }
 
+const isEmbedding = (format: string | undefined): boolean => format === 'Frame' || format === 'Tag';
+const isArticle = ({ format, view }: Choice): boolean => isEmbedding(format) && view === STAGE;
+
+/** A link shows what its author sees. In place of the workbench, another page gets the stage, which fits into an article. */
 const choiceOf = ({ fields, soloView, speed, hasOwnSpeed, atUs }: State): Choice => ({
   format: FORMATS.find((format) => format === fields['share way']) ?? 'Link',
-  view: fields['share view'] ?? (soloView === null ? '' : nameOf(soloView)),
+  view:
+    fields['share view'] ??
+    (soloView !== null ? nameOf(soloView) : isEmbedding(fields['share way']) ? STAGE : ''),
   theme: fields['share theme'] ?? '',
   speed: fields['share speed'] ?? (hasOwnSpeed ? String(SPEEDS[speed]) : ''),
   atCurrentTime: (fields['share here'] ?? (atUs > 0 ? 'yes' : '')) !== '',
@@ -47,7 +53,7 @@ const quoted = (text: string): string =>
 
 /** The views, the simplest one first. */
 const VIEW_OPTIONS: readonly (readonly [value: string, label: string])[] = [
-  [STAGE, 'Stage: one step at a time'],
+  [STAGE, 'Stage: one picture, one sentence'],
   ['', 'Workbench: all views'],
   ...VIEWS.filter((view) => view !== 'stage').map((view) => [nameOf(view), VIEW_NAMES[view]] as const),
 ];
@@ -69,7 +75,7 @@ function linkWithOptions(choice: Choice, fragment: string, atUs: number): string
   const speed = ownSpeed(choice);
   const at = momentOf(choice, atUs);
   const options = [
-    view && `/view=${view}`,
+    view && !isArticle(choice) && `/view=${view}`,
     speed && `/speed=${speed}`,
     at && `/at=${at}`,
     at && play && '/play=1',
@@ -119,7 +125,8 @@ export function shareText(
         ['title', title],
         ['loading', 'lazy'],
         ['width', '100%'],
-        ['height', '480'],
+        ['height', String(isArticle(choice) ? ARTICLE_HEIGHT : 480)],
+        ['frameborder', isArticle(choice) && '0'],
       ])}></iframe>`;
   }
 }
@@ -154,7 +161,7 @@ export function share({ frame, text }: ViewModel, state: State, dispatch: Dispat
     <div class="share-choices">
       ${selectOption('View', choice.view, VIEW_OPTIONS, (value) => edit('view', value))}
       ${
-        choice.format === 'Frame' || choice.format === 'Tag'
+        isEmbedding(choice.format)
           ? selectOption(
               'Colours',
               choice.theme,
@@ -168,7 +175,7 @@ export function share({ frame, text }: ViewModel, state: State, dispatch: Dispat
           : nothing
       }
       ${selectOption('Speed', ownSpeed(choice), speedOptions(choice), (value) => edit('speed', value))}
-      ${choice.format === 'Tag' ? nothing : checkbox(`Start at the current time, ${time(atUs)}`, choice.atCurrentTime && atUs > 0, (on) => edit('here', on))}
+      ${checkbox(`Start at the current time, ${time(atUs)}`, choice.atCurrentTime && atUs > 0, (on) => edit('here', on))}
       ${checkbox('Play automatically', choice.play, (on) => edit('play', on))}
     </div>
     ${fragment ? preview(choice, fragment, atUs) : nothing}
@@ -192,8 +199,8 @@ const preview = (choice: Choice, fragment: string, atUs: number): TemplateResult
   const link = linkWithOptions(choice, fragment, atUs);
   const { theme, play } = choice;
   return html`<h3>Preview</h3>${keyed(
-    `${link} ${theme} ${play}`,
-    html`<raft-playground class="share-preview" controls="none" inert link=${link} theme=${theme || nothing} ?playing=${play}></raft-playground>`,
+    `${link} ${theme} ${play} ${isArticle(choice)}`,
+    html`<raft-playground class="share-preview" view=${isArticle(choice) ? STAGE : nothing} controls=${isArticle(choice) ? 'play' : 'none'} inert link=${link} theme=${theme || nothing} ?playing=${play}></raft-playground>`,
   )}`;
 };
 

@@ -25,6 +25,7 @@ type IsBlocked = (from: string, to: string) => boolean;
 /** Two times that differ by less than this share are called equal. */
 const TOLERANCE = 0.1;
 
+const MOST_NAMED = 8;
 /** The latency of a server that does not answer. No majority waits for it. */
 const NEVER = '3600s';
 
@@ -74,12 +75,14 @@ function reportOn(frame: Frame, sites: readonly Names[], isBlocked: IsBlocked): 
   return [...(isWhole ? timing(frame) : [division(all, able)]), ...outages];
 }
 
+const named = (ids: Names): string => (ids.length > MOST_NAMED ? `${ids.length} servers` : list(ids));
+
 /** Who can commit while links are cut. */
 function division(all: Names, able: Names): Finding {
   const others = all.filter((id) => !able.includes(id));
   if (others.length === 0)
     return { text: 'Links are cut, but every running server still reaches a majority.', isWarning: false };
-  const text = `Only ${list(able)} ${able.length > 1 ? 'reach' : 'reaches'} a majority now. ${list(others)} cannot commit writes.`;
+  const text = `Only ${named(able)} ${able.length > 1 ? 'reach' : 'reaches'} a majority now. ${named(others)} cannot commit writes.`;
   return { text, isWarning: true };
 }
 
@@ -90,7 +93,10 @@ function outage(frame: Frame, site: Names, left: Names, goesOn: boolean): Findin
   const result = goesOn
     ? `writes go on${keepsLeader ? '' : ' after an election'} with ${countText(sets, frame)}`
     : `writes stop: ${isMajority(sets) ? 'the others do not reach each other' : `${countText(sets, frame)} is no majority`}`;
-  return { text: `If ${list(site)} ${site.length > 1 ? 'go' : 'goes'} dark, ${result}.`, isWarning: !goesOn };
+  return {
+    text: `If ${named(site)} ${site.length > 1 ? 'go' : 'goes'} dark, ${result}.`,
+    isWarning: !goesOn,
+  };
 }
 
 /** How long a write takes, and whether the distance causes elections. */

@@ -5,11 +5,11 @@ import type { Size } from '../diagrams/types.ts';
 /** `wide`: all views side by side. `medium`: two columns, with some views as tabs. `narrow`: one view at a time. */
 export type Layout = 'wide' | 'medium' | 'narrow';
 
-/** Which controls the page shows around the views: all, only those for time, or none. */
-export const CHROMES = ['all', 'time', 'none'] as const;
+/** Which controls the page shows around the views: all, only those for time, the one button of a stage in an article, or none. */
+export const CHROMES = ['all', 'time', 'play', 'none'] as const;
 export type Chrome = (typeof CHROMES)[number];
 
-/** Reads the attribute `controls`: `all`, `time` or `none`. Any other value means `all`. */
+/** Reads the attribute `controls`. An unknown value means `all`. */
 export const parseChrome = (name: string | null): Chrome =>
   CHROMES.find((chrome) => chrome === name?.trim().toLowerCase()) ?? 'all';
 
@@ -42,6 +42,9 @@ export const VIEW_NAMES: Record<View, string> = {
 /** The view that the attribute `view` names: `cluster`, `logs`, `space-time`, `events`, `reads`, `controls`, `scenario` or `stage`; `null` for all of them. */
 export const parseView = (name: string | null): View | null =>
   VIEWS.find((view) => VIEW_NAMES[view].toLowerCase() === name?.trim().toLowerCase()) ?? null;
+
+/** The height of a stage in an article, with the link below it. embed/in-article.css has it too. */
+export const ARTICLE_HEIGHT = 428;
 
 /** The layout for an element of this size. */
 export function layoutFor({ width, height }: Size): Layout {

@@ -2,6 +2,7 @@
 // a style attribute, so the page works under a strict content security policy.
 
 import arrangement from './arrangement.css?inline';
+import article from './article.css?inline';
 import cluster from './cluster.css?inline';
 import controls from './controls.css?inline';
 import picture from './picture.css?inline';
@@ -59,6 +60,7 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.lessons,
   laterSheets.share,
   sheetOf(stage),
+  sheetOf(article),
   laterSheets.overlays,
 ];
 

@@ -14,7 +14,7 @@ export class HeadlessElement implements SvgElement {
   readonly attributes: ReadonlyMap<string, string>;
   /** The names and classes of the element and of its ancestors: `/text.name./g.server.leader./svg.cluster.` */
   readonly path: string;
-  readonly #content: (HeadlessElement | string)[] = [];
+  readonly childNodes: (HeadlessElement | string)[] = [];
 
   constructor(
     localName: string,
@@ -33,7 +33,7 @@ export class HeadlessElement implements SvgElement {
   }
 
   get textContent(): string {
-    return this.#content.map((part) => (typeof part === 'string' ? part : part.textContent)).join('');
+    return this.childNodes.map((part) => (typeof part === 'string' ? part : part.textContent)).join('');
   }
 
   getAttribute(name: string): string | null {
@@ -45,7 +45,7 @@ export class HeadlessElement implements SvgElement {
   }
 
   append(part: HeadlessElement | string): void {
-    this.#content.push(part);
+    this.childNodes.push(part);
     if (typeof part !== 'string') this.children.push(part);
   }
 }

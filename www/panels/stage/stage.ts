@@ -11,6 +11,7 @@ import type { PageProps } from '../card.ts';
 import { helpLink } from '../help-link.ts';
 import { ownLink } from '../own-link.ts';
 import { scenarioPicker, undoButton } from '../shared-tools.ts';
+import { article } from './article.ts';
 import { isRoomy, isWholePage, playButton, progressDots, refusalText, stageBar, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { sentenceOf, stageText } from './sentence.ts';
@@ -24,6 +25,7 @@ const SPACIOUS = 1240;
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
+  if (state.chrome === 'play') return article(props);
   return stagePage(props, {
     look: isWholePage(state) ? 'story' : '',
     bar: state.chrome === 'all' ? bar(props) : nothing,

@@ -224,12 +224,13 @@ test('the package contains both forms of the element, its types and the files th
       'README.md',
       'assets',
       'custom-elements.json',
+      'first-picture.js',
       'package.json',
       'raft-playground.d.ts',
       'raft-playground.js',
       'raft-playground.whole.js',
       'server.js',
-      ...['preact', 'react', 'solid', 'vue'].map((name) => `types/${name}.d.ts`),
+      ...['first-picture', 'preact', 'react', 'solid', 'vue'].map((name) => `types/${name}.d.ts`),
     ].sort(),
   );
 });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, open, server, test } from './page.ts';
+import { expect, open, rendered, server, test } from './page.ts';
 
 const TEXT = 'raft 1\ntitle A <b>small</b> one\nservers 3\nseed 7\n@100ms timeout S1\n@2s end\n';
 
@@ -89,6 +89,7 @@ for (const how of ['refused', 'missing'])
     await dialog.getByRole('button', { name: 'Copy' }).click();
     await says('Copied'); // with the older browser command
     await dialog.getByRole('button', { name: 'Markdown' }).click();
+    await rendered(page);
     await page.evaluate(() => Object.assign(window, { may: false }));
     await dialog.getByRole('button', { name: 'Copy' }).click();
     await says(/is selected: press Ctrl\+C/);

@@ -88,7 +88,7 @@ test('a menu next to the selected server offers what can be done there, each wit
 });
 
 test('a follower that is cut off says why its entry is not committed', async ({ page }) => {
-  await page.goto('./?embed&view=stage&scenario=minority-partition');
+  await page.goto('./?embed&view=stage&controls=all&scenario=minority-partition');
   await expect(story(page)).toBeVisible();
   const menu = page.locator('.stage-menu');
   const question = menu.getByRole('button', { name: /^Why is .* not known to be committed\?/ });
@@ -96,6 +96,7 @@ test('a follower that is cut off says why its entry is not committed', async ({ 
     await page.keyboard.press('ArrowRight');
     for (const id of ['1', '2']) {
       await page.keyboard.press(id);
+      await rendered(page);
       if ((await question.count()) > 0) return;
     }
     expect(await question.count()).toBe(1);
@@ -184,8 +185,10 @@ for (const colorScheme of ['light', 'dark'] as const)
     expect.soft(await accessibilityProblems(page), 'with a menu').toEqual([]);
   });
 
-test('an embedded stage has no page around it', async ({ page }) => {
-  await page.goto('./?embed&view=stage&scenario=leader-crash');
+test('a frame that release 0.2.0 shared keeps the controls of the stage, and has no page around it', async ({
+  page,
+}) => {
+  await page.goto('./?embed&view=stage#raft+1/by=0.2.0/servers+3/view=stage');
   await expect(story(page)).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);
 });

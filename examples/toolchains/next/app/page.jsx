@@ -3,5 +3,5 @@
 import 'raft-playground';
 
 export default function Page() {
-  return <raft-playground view="cluster" scenario="leader-crash" />;
+  return <raft-playground view="stage" scenario="leader-crash" />;
 }

@@ -1,0 +1,47 @@
+// Draws the cluster ahead of time, in every shape that a stage may choose. A style sheet shows the one that fits.
+
+import { html, type TemplateResult } from 'lit-html';
+import type { Size } from '../../diagrams/types.ts';
+import { engine, isRefusal } from '../../engine/engine.ts';
+import type { Shape } from '../../panels/stage/shapes.ts';
+import { INITIAL_STATE } from '../../state/state.ts';
+import { type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
+import arrangement from '../../style/arrangement.css?inline';
+import cluster from '../../style/cluster.css?inline';
+import controls from '../../style/controls.css?inline';
+import picture from '../../style/picture.css?inline';
+import stage from '../../style/stage.css?inline';
+import terms from '../../style/terms.css?inline';
+import tokens from '../../style/tokens.css?inline';
+
+/** The sentence at a time depends on the events just after it. They must be known however slow the machine is. */
+const AHEAD_US = 100_000;
+
+/** What the stage shows of a scenario at a time. Throws an error that names the line if the scenario is wrong. */
+export async function momentOf(text: string, atUs: number): Promise<ViewModel> {
+  const { open } = await engine();
+  try {
+    const session = open(text);
+    session.seek(atUs);
+    session.lookAhead(atUs + AHEAD_US, Infinity);
+    const viewModel = new ViewModelBuilder(session).build({ ...INITIAL_STATE, soloView: 'stage' }, null);
+    session.free();
+    return viewModel;
+  } catch (thrown) {
+    throw isRefusal(thrown) ? new Error(`This scenario cannot be drawn ahead. ${thrown.message}`) : thrown;
+  }
+}
+
+export const inAllShapes = (shapes: readonly Shape[], draw: (size: Size) => TemplateResult): TemplateResult =>
+  html`<div class="drawing">${shapes.map(({ size }) => draw(size))}</div>`;
+
+/** The sheets of the stage, and rules that choose among these shapes as `sizeFor` does. */
+export function stylesFor(shapes: readonly Shape[]): string {
+  const show = (i: number) =>
+    `.drawing>svg:nth-child(n){display:none}.drawing>svg:nth-child(${i + 1}){display:block}`;
+  const choices = shapes.map(
+    ({ from }, i) => `@container (min-width:${from.width}px) and (min-height:${from.height}px){${show(i)}}`,
+  );
+  const sheets = [arrangement, tokens, terms, controls, cluster, picture, stage];
+  return [...sheets, '.drawing{container-type:size}', show(shapes.length - 1), ...choices.reverse()].join('');
+}

@@ -1,0 +1,44 @@
+// Entry point of `raft-playground/first-picture`: draws the stage of an article while its page is built.
+
+import { html, nothing } from 'lit-html';
+import { microseconds } from '../../app/own-text.ts';
+import { escapeXml } from '../../export/svg.ts';
+import { articleCluster, articleWith } from '../../panels/stage/article.ts';
+import { ARTICLE_SHAPES } from '../../panels/stage/shapes.ts';
+import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
+import { ARTICLE_HEIGHT } from '../../state/layout.ts';
+import { INITIAL_STATE } from '../../state/state.ts';
+import article from '../../style/article.css?inline';
+import embed from '../embed.css?inline';
+import inArticle from '../in-article.css?inline';
+import type { FirstPictureOptions } from '../types/first-picture.d.ts';
+import { inAllShapes, momentOf, stylesFor } from './drawing.ts';
+import { markupOf } from './markup.ts';
+
+/** The picture is as high as the element will be. Its link only holds the place of the real one. */
+const PLACE = `:host{height:inherit;contain:size;contain-intrinsic-height:${ARTICLE_HEIGHT}px}
+.filling{position:absolute;inset:0;display:flex;flex-direction:column}.about a{visibility:hidden}`;
+
+export const styles = [stylesFor(ARTICLE_SHAPES), article, embed, inArticle, PLACE]
+  .join('')
+  .replaceAll('\n', '');
+
+export async function firstPicture(options: FirstPictureOptions = {}): Promise<string> {
+  const { scenario = DEFAULT_SCENARIO, at = '0', theme, caption, stylesheet } = options;
+  const text = options.text ?? (await scenarioText(scenario));
+  if (text === null)
+    throw new Error(`There is no scenario named “${scenario}”. Give your own scenario as “text”.`);
+  const atUs = microseconds(at);
+  if (atUs === null) throw new Error(`“at” must be a time such as 600ms, not “${at}”.`);
+  const viewModel = await momentOf(text, atUs);
+  const picture = inAllShapes(ARTICLE_SHAPES, (size) => articleCluster(viewModel, size));
+  const stage = articleWith(picture, { viewModel, state: INITIAL_STATE, dispatch: () => {} });
+  const style = stylesheet
+    ? `<link rel="stylesheet" href="${escapeXml(stylesheet)}">`
+    : `<style>${styles}</style>`;
+  // In a shadow root, the styles of the picture and those of the page do not meet.
+  return markupOf(html`<span slot="first-picture" theme=${theme ?? nothing}><template shadowrootmode="open"><div class="filling">
+    <div class="root" lang="en" dir="ltr">${stage}</div>
+    <div class="about"><span>${caption}</span><a>Open in Raft Playground</a></div>
+  </div></template></span>`).replace('<div', () => `${style}<div`);
+}

@@ -1,0 +1,19 @@
+// A script of a few hundred bytes that runs long before the page's own. It shows the first picture if the story opens, and else removes it.
+
+import { prefersWorkbench } from '../../app/memory.ts';
+import { FIRST_PICTURE } from '../../app/own-text.ts';
+import { isLow } from '../../panels/stage/shapes.ts';
+import { layoutFor } from '../../state/layout.ts';
+
+/** Other websites add these parameters to their links. Any other one may choose what the page shows. */
+const TRACKING = /^(utm_\w+|ref|\w+clid)$/;
+
+const picture = document.querySelector(FIRST_PICTURE);
+const isPlain =
+  location.hash === '' &&
+  [...new URLSearchParams(location.search).keys()].every((name) => TRACKING.test(name));
+if (isPlain && !prefersWorkbench()) {
+  const size = { width: innerWidth, height: innerHeight };
+  picture?.firstElementChild?.classList.add(layoutFor(size), ...(isLow(size) ? ['low'] : []));
+  picture?.classList.remove('unconfirmed');
+} else picture?.remove();

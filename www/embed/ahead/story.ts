@@ -1,0 +1,33 @@
+// The first picture and sentence of the opening story, for the HTML of the playground's own page. `reveal.ts` decides who sees them.
+
+import { html } from 'lit-html';
+import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
+import { sentenceOf, stageText } from '../../panels/stage/sentence.ts';
+import { STORY_SHAPES } from '../../panels/stage/shapes.ts';
+import { DEFAULT_SCENARIO, loadedText } from '../../scenario/catalog.ts';
+import { inAllShapes, momentOf, stylesFor } from './drawing.ts';
+import { markupOf } from './markup.ts';
+import story from './story.css?inline';
+
+/** The element's styles, for a part of the document. */
+export const styles = `[slot=first-picture]{${(stylesFor(STORY_SHAPES) + story).replace(/:host\((.*?)\)|:host|:root/g, '&$1')}}`;
+
+export async function markup(): Promise<string> {
+  const viewModel = await momentOf(loadedText(DEFAULT_SCENARIO) ?? '', 0);
+  const { frame, ui } = viewModel;
+  const picture = inAllShapes(STORY_SHAPES, (cluster) =>
+    clusterDiagram(frame, { ...ui, size: { ...ui.size, cluster }, isEnlarged: true }, () => {}),
+  );
+  return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
+    <header class="bar"><h1>Raft Playground</h1></header>
+    <main class="stage-main">
+      <div class="stage-picture" role="img" aria-label="A cluster of ${frame.servers.length} servers">${picture}</div>
+      ${stageText(sentenceOf(viewModel))}
+      <div class="stage-controls soft">
+        <p class="starting">Starting the cluster…</p>
+        <noscript>This page simulates servers that agree with the Raft consensus protocol. It needs JavaScript to run them.
+          <a class="link" href="start/">About the playground</a></noscript>
+      </div>
+    </main>
+  </div></div>`);
+}

@@ -1,0 +1,34 @@
+// The stage within an article.
+
+import { accessibilityProblems, expect, open, test } from './page.ts';
+
+test('an article has one button and one link, which opens the same moment', async ({ page }) => {
+  await page.goto('./?embed&view=stage&at=450ms&speed=1#raft+1/0ms+timeout+S1/400ms+crash+S1/460ms+end');
+  const [button, link] = [page.locator('button'), page.getByRole('link')];
+  await expect(page.locator('.stage-text')).toContainText('S1 crashed');
+  await expect(page.locator('.server')).toHaveCount(5);
+  await expect(page.locator('.client, select')).toHaveCount(0);
+  await expect(link).toHaveAttribute('href', /crash\+S1.*\/view=stage\/at=450ms$/);
+  expect(await accessibilityProblems(page, '.article')).toEqual([]);
+  await page.keyboard.press('Tab');
+  await expect(button).toBeFocused();
+  await page.keyboard.press('e'); // opens the editor everywhere else
+  await page.keyboard.press('Space');
+  await expect(button).toHaveAccessibleName('Play again');
+  await page.keyboard.press('Tab');
+  await expect(link).toBeFocused();
+  await expect(link).toHaveAttribute('href', /\/at=460ms$/);
+});
+
+test('the share dialog offers the stage for other pages, also from the workbench', async ({ page }) => {
+  await open(page);
+  await page.keyboard.press('s');
+  const text = page.getByRole('textbox', { name: 'Text to copy' });
+  await page.getByRole('button', { name: 'Tag', exact: true }).click();
+  await expect(text).toHaveValue(/<raft-playground view="stage">/);
+  await page.getByRole('button', { name: 'Frame' }).click();
+  await expect(text).toHaveValue(/^<iframe .*\/by=/);
+  const [, address = ''] = /src="(.*?)"/.exec(await text.inputValue()) ?? [];
+  await page.goto(address.replaceAll('&amp;', '&'));
+  await expect(page.locator('button')).toHaveAccessibleName('Play');
+});

@@ -1,0 +1,127 @@
+// The picture that stands in the HTML until the engine has loaded.
+
+import { pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
+import { expect, rendered, sample, test, usedWorkbench } from './page.ts';
+import { strict } from './policy.mjs';
+
+test.use({ isFirstVisit: true });
+
+const firstPicture = (page: Page) => page.locator('[slot="first-picture"]');
+const servers = (page: Page) => page.locator('.server:visible');
+
+/** Holds these files back. Returns a function that lets them through. */
+async function hold(page: Page, files: RegExp): Promise<() => void> {
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(files, (route) => released.then(() => route.continue()));
+  return release;
+}
+
+/** The text and the place of each server, and of the sentence. */
+const places = (page: Page): Promise<string[]> =>
+  page.locator('.server .name:visible, .stage-text').evaluateAll((parts) =>
+    parts.map((part) => {
+      const { x, y, width } = part.getBoundingClientRect();
+      return `${part.textContent?.trim()} ${[x, y, width].map(Math.round)}`;
+    }),
+  );
+
+/** Checks at each size of the window that the engine draws what the first picture has shown. */
+async function expectNoJump(page: Page, release: () => void, sizes: readonly (readonly [number, number])[]) {
+  await expect(servers(page)).toHaveCount(5);
+  const before = [];
+  for (const [width, height] of sizes) {
+    await page.setViewportSize({ width, height });
+    await rendered(page);
+    before.push({ width, height, drawn: await places(page) });
+  }
+  await expect(firstPicture(page)).toBeVisible();
+  release();
+  await expect(firstPicture(page)).toHaveCount(0);
+  for (const { width, height, drawn } of before) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(() => places(page), { message: `${width} by ${height}` }).toEqual(drawn);
+  }
+}
+
+test('the story is there before the script of the page, and the engine takes over without a jump', async ({
+  page,
+}) => {
+  const release = await hold(page, /\/index-.*\.js$/);
+  await page.goto('./', { waitUntil: 'commit' });
+  await expect(page.locator('.stage-text')).toHaveText(/^Five servers, no leader\./);
+  await expectNoJump(
+    page,
+    release,
+    sample(
+      [
+        [1280, 720],
+        [1920, 1080],
+        [1440, 900],
+        [390, 844],
+        [360, 640],
+        [1024, 700],
+        [768, 1024],
+      ] as const,
+      3,
+    ),
+  );
+});
+
+test('a phone that is held sideways keeps the first picture while the engine loads', async ({ page }) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  const release = await hold(page, /\.wasm$/);
+  await page.goto('./?utm_source=news', { waitUntil: 'domcontentloaded' });
+  await expectNoJump(page, release, [[844, 390]]);
+});
+
+test('a link, another page and the workbench do not begin with the story', async ({ page }) => {
+  await page.route(/\/index-.*\.js$/, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+  for (const address of ['./#raft+1/servers+3', './?own', './']) {
+    if (address === './') await page.evaluate(usedWorkbench);
+    await page.goto(address);
+    await expect(firstPicture(page), address).toHaveCount(0);
+  }
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('the page says what it is and shows the picture', async ({ page }) => {
+    await page.goto('./');
+    await expect(servers(page)).toHaveCount(5);
+    await expect(page.getByRole('heading', { name: 'Raft Playground' })).toBeVisible();
+    expect(await page.locator('noscript').innerText()).toContain('the Raft consensus protocol');
+  });
+});
+
+test('an article that is built ahead has its first picture too', async ({ page }) => {
+  const ahead: typeof import('../../embed/types/first-picture.d.ts') = await import(
+    pathToFileURL('dist/embed/first-picture.js').href
+  );
+  await expect(ahead.firstPicture({ text: 'raft 1\n@1s crash S9' })).rejects.toThrow(/line 2/i);
+  await expect(ahead.firstPicture({ scenario: 'mine' })).rejects.toThrow('no scenario named “mine”');
+  const text = 'raft 1\n@0ms timeout S1\n@90ms say "<b>S1</b> leads & costs $&"\n@1s end';
+  const picture = await ahead.firstPicture({
+    text,
+    at: '100ms',
+    caption: 'A leader',
+    stylesheet: 'post.css',
+  });
+  const body = `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><script type="module" src="embed/raft-playground.js"></script>
+    <raft-playground view="stage" at="100ms" caption="A leader"><script type="text/raft">${text}</script>${picture}</raft-playground>`;
+  await page.route('**/post.html', (route) =>
+    route.fulfill({ body, contentType: 'text/html', headers: strict('/') }),
+  );
+  await page.route('**/post.css', (route) => route.fulfill({ body: ahead.styles, contentType: 'text/css' }));
+  const release = await hold(page, /raft-playground\.js$/);
+  await page.goto('./post.html', { waitUntil: 'commit' });
+  await expect(page.locator('.stage-text')).toHaveText('<b>S1</b> leads & costs $&');
+  await expectNoJump(page, release, [
+    [656, 720],
+    [390, 844],
+  ]);
+});
