@@ -10,7 +10,7 @@ import { firstDifferenceUs, withCommands } from '../lessons/own-run.ts';
 import type { LessonCommand, LessonProgress, OfferedCommand } from '../lessons/progress.ts';
 import { Since } from '../lessons/since.ts';
 import type { Action } from '../state/actions.ts';
-import { lessonPhase } from '../state/lesson.ts';
+import { lessonPhase, SLOW_PART_US } from '../state/lesson.ts';
 import type { State } from '../state/state.ts';
 import { offeredCommands } from './lesson-commands.ts';
 
@@ -67,7 +67,7 @@ const NO_PROGRESS: LessonProgress = {
   step: 0,
   screen: 0,
   atUs: 0,
-  endUs: null,
+  slowUntilUs: null,
   isJustDone: false,
   focusRequests: 0,
   captionAtStart: null,
@@ -169,13 +169,13 @@ export class LessonRunner {
 
   /** Looks ahead for the end of the step, so that the stage can slow down before it. */
   #estimateEnd(session: Session, goal: Goal): void {
-    const { endUs, isSearching, isChanged } = this.#progress;
+    const { slowUntilUs, isSearching, isChanged } = this.#progress;
     const isForeseeable = goal.isTask ? this.#steering === 'replay' : !isChanged;
-    if (endUs !== null || isSearching || !isForeseeable) return;
+    if (slowUntilUs !== null || isSearching || !isForeseeable) return;
     const [fromUs, until] = [session.atUs(), performance.now() + 2 * SLICE_MS];
     do session.playTo(session.atUs() + ESTIMATE_US, SLICE_MS);
     while (!session.isOver() && !this.#holds(session, goal) && performance.now() < until);
-    this.#update({ endUs: session.atUs() });
+    this.#update({ slowUntilUs: session.atUs() });
     session.seek(fromUs);
   }
 
@@ -202,8 +202,9 @@ export class LessonRunner {
   commanded(): void {
     const session = this.#host.session();
     this.#steering = 'reader';
-    if (session && this.#goalOf()?.isTask && !prefersReducedMotion() && !this.#host.state().playing)
-      this.#host.dispatch({ type: 'playToggled' });
+    if (!session || !this.#goalOf()?.isTask) return;
+    this.#update({ slowUntilUs: session.atUs() + SLOW_PART_US });
+    if (!prefersReducedMotion() && !this.#host.state().playing) this.#host.dispatch({ type: 'playToggled' });
   }
 
   #update(change: Partial<LessonProgress>): void {
@@ -290,7 +291,7 @@ export class LessonRunner {
       step,
       screen,
       atUs,
-      endUs: null,
+      slowUntilUs: null,
       isJustDone,
       captionAtStart,
       isChanged: false,
@@ -308,6 +309,7 @@ export class LessonRunner {
     this.#pause();
     if (goal.isTask) this.#ownText = session.text(); // the next steps continue from what the reader did
     this.#start(session, this.#progress.step + 1, goal.isTask);
+    if (this.#host.state().soloView === 'stage') this.#host.dispatch({ type: 'selectionCleared' }); // a menu would cover the result
   }
 
   /** Compares the run on the page with the lesson's own run. */
@@ -465,6 +467,7 @@ export class LessonRunner {
     if (!start) return;
     this.#show(withCommands(start.text, fromUs, line), fromUs);
     this.#steering = 'replay';
+    this.#update({ slowUntilUs: null });
     const session = this.#host.session();
     if (session) this.#host.moved(session);
   }

@@ -14,8 +14,8 @@ export interface LessonProgress {
   readonly screen: number;
   /** The simulated time that the screen describes. */
   readonly atUs: number;
-  /** About when the step will end; `null` until time runs, and while that depends on the reader. */
-  readonly endUs: number | null;
+  /** The end of the part that the stage plays slowly; `null` while there is none. */
+  readonly slowUntilUs: number | null;
   /** Whether the page confirms the task of the previous step, before the first screen of this one. */
   readonly isJustDone: boolean;
   /** Counts the requests to move the focus to the lesson's large button. */

@@ -2,8 +2,8 @@
 
 import type { LogCell } from '../generated/engine.ts';
 
-/** `terms` are logs whose entries show only their term. `indexes` adds the leader's nextIndex and matchIndex to either kind of logs. */
-const PICTURES = ['cluster', 'logs', 'terms', 'space-time', 'reads', 'indexes'] as const;
+/** `terms` are logs whose entries show only their term. `indexes` adds the leader's nextIndex and matchIndex to the logs, `values` what each server stores. */
+const PICTURES = ['cluster', 'logs', 'terms', 'space-time', 'reads', 'indexes', 'values'] as const;
 export type Picture = (typeof PICTURES)[number];
 
 /** Whether a text is about this entry of a server's log. */
@@ -21,7 +21,7 @@ export const LONGEST_TEXT = 130;
 
 /** Parses the words after `show`. Throws an error message if they are wrong. */
 export function parsePictures(text: string): readonly Picture[] {
-  if (!/^(cluster|(cluster )?((logs|terms)( indexes)?|space-time|reads))$/.test(text))
+  if (!/^(cluster|(cluster )?((logs|terms)( indexes)?|logs values|space-time|reads))$/.test(text))
     throw new Error(
       `expected "cluster", one of "logs", "terms", "space-time" and "reads", or both, found "${text}"`,
     );

@@ -12,8 +12,8 @@ import type { State } from './state.ts';
  */
 export type LessonPhase = 'text' | 'running' | 'task' | 'done' | 'own' | 'end';
 
-/** The last part of the way to a step shows what the step is about. There a message of 10 ms takes half a second. */
-const LAST_PART_US = 40_000;
+/** The last part of the way to a step is played slowly, and so is what follows a command in a task. There a message of 10 ms takes half a second. */
+export const SLOW_PART_US = 40_000;
 const SLOW = 1 / 50;
 /** The longest time for the way before that, in seconds. */
 const APPROACH_S = 4;
@@ -45,14 +45,14 @@ export function isTimeHeld(state: State): boolean {
   return phase === 'done' || (phase === 'text' && (!goal || screen < screens.length - 1));
 }
 
-/** The pace of a lesson on the stage, if it is known when its step ends. */
+/** The pace of a lesson on the stage, if a part of it is played slowly. */
 export function lessonPace(state: State): Pace | undefined {
-  const { atUs = 0, endUs = null } = state.lessonProgress ?? {};
-  if (!isLessonOnStage(state) || endUs === null || lessonPhase(state) === 'own') return undefined;
-  const slowFromUs = Math.max(atUs, endUs - LAST_PART_US);
+  const { atUs = 0, slowUntilUs = null } = state.lessonProgress ?? {};
+  if (!isLessonOnStage(state) || slowUntilUs === null || lessonPhase(state) === 'own') return undefined;
+  const slowFromUs = Math.max(atUs, slowUntilUs - SLOW_PART_US);
   return [
     { fromUs: 0, speed: Math.max(SLOW, (slowFromUs - atUs) / 1e6 / APPROACH_S), isRepetition: false },
     { fromUs: slowFromUs, speed: SLOW, isRepetition: false },
-    { fromUs: endUs, speed: STEADY, isRepetition: false },
+    { fromUs: slowUntilUs, speed: STEADY, isRepetition: false },
   ];
 }

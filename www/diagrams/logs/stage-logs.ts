@@ -1,6 +1,7 @@
 // Draws the logs for the stage: the last entries, without scrolling, and with only the marks that a lesson has explained.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { shortened } from '../../explain/operation-result.ts';
 import { leaderOf } from '../../explain/quorum.ts';
 import type { Frame, LogCell, ServerFrame } from '../../generated/engine.ts';
 import type { Mark } from '../../lessons/screen.ts';
@@ -28,6 +29,8 @@ export interface LogsLook {
   readonly hasOnlyTerms: boolean;
   /** Whether the leader's nextIndex and matchIndex are drawn. */
   readonly hasIndexes: boolean;
+  /** Whether each log is followed by the values that its server stores. */
+  readonly hasValues: boolean;
   /** The entries that stand out. All others fade. */
   readonly mark: Mark | null;
 }
@@ -35,14 +38,15 @@ export interface LogsLook {
 const NAMES_WIDTH = 50;
 const HEADER_HEIGHT = 16;
 const LEGEND_HEIGHT = 22;
-const LEAST_COLUMN = 60;
+const LEAST_COLUMN = 56;
 const WIDEST_TERM = 48;
-const HIGHEST_ROW = 54;
+const HIGHEST_ROW = 50;
+const VALUES_WIDTH = 46;
 
 export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispatch): TemplateResult {
   const frame = summarize(whole, ui);
   const { width, height } = ui.size.logs;
-  const room = width - NAMES_WIDTH - 2;
+  const room = width - NAMES_WIDTH - (look.hasValues ? VALUES_WIDTH : 2);
   const count = look.hasOnlyTerms ? STAGE_COLUMNS : clamp(Math.floor(room / LEAST_COLUMN), 3, STAGE_COLUMNS);
   const column = Math.min(room / count, look.hasOnlyTerms ? WIDEST_TERM : room);
   const legendHeight = look.hasOnlyTerms ? 0 : LEGEND_HEIGHT;
@@ -63,12 +67,14 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
           ${look.hasOnlyTerms ? termBox(cell, layout) : entry(cell, s, layout, isSelected(ui.selection, s.id), ui, dispatch)}</g>`,
       )}
       ${s.twoPhase || look.hasOnlyTerms ? nothing : commitBars(s, layout)}
+      ${look.hasValues ? values(s, room + 8, row) : nothing}
       ${leader && progress ? progressMarks(progress, leader, true, layout) : nothing}`;
   };
   return svg`<svg class="picture logs" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group" aria-label="Logs">
     <defs>${HATCH_PATTERN}</defs>
     <g transform="translate(${round(x)} ${round(y)})">
       ${columns(layout).map((index) => svg`<text class="log-index" aria-hidden="true" x=${round(NAMES_WIDTH + columnAt(index, layout) + column / 2)} y="12">${index}</text>`)}
+      ${look.hasValues ? svg`<text class="log-index" aria-hidden="true" x=${width - VALUES_WIDTH / 2} y="12">stores</text>` : nothing}
       ${frame.servers.map(
         (
           s,
@@ -88,6 +94,16 @@ function serverLabel(s: ServerFrame, row: number): TemplateResult {
   return svg`<text class="name" x="2" y=${y}>${shownName(s)}</text>
     ${s.up && s.role === 'leader' ? svg`<path class="crown" d=${CROWN} transform="translate(31 ${y - 4.5})" />` : nothing}
     ${hasState ? svg`<text class="in-term" x="2" y=${y + 13}>${state}</text>` : nothing}`;
+}
+
+/** The values of a server, in at most two lines. */
+function values({ state, up }: ServerFrame, x: number, row: number): TemplateResult[] {
+  const pairs = up ? state.map(({ key, value }) => shortened(`${key}=${value}`, 5)) : [];
+  const lines = pairs.length > 2 ? [pairs[0], '…'] : pairs;
+  return lines.map(
+    (line, i) =>
+      svg`<text class="value" x=${x} y=${round(row / 2 + 11 + 14 * i - 7 * lines.length)}>${line}</text>`,
+  );
 }
 
 const termBox = ({ index, term }: LogCell, { column, cell }: LogsLayout): TemplateResult =>

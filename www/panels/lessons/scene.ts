@@ -3,10 +3,12 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { isSelected } from '../../diagrams/selectable.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { diagramArea } from '../card.ts';
 import { loading, part } from '../on-demand.ts';
+import { actionOf, serverActions } from '../selection-actions.ts';
 import { stagePicture } from '../stage/picture.ts';
 import type { LessonView } from './view.ts';
 
@@ -17,13 +19,33 @@ const LARGEST_ZOOM = 2.4;
 export function scene(view: LessonView): TemplateResult {
   const { screen, state, phase } = view;
   const other = otherPicture(view);
+  const isUpright = state.page.height > state.page.width;
+  const hasSpareRoom = isUpright && screen.pictures.includes('space-time');
   // Menus open in the cluster, and the reader's commands take effect there.
   const hasCluster =
-    screen.pictures.includes('cluster') || phase === 'own' || state.selection !== null || state.site !== null;
-  return html`<div class="lesson-scene ${state.page.height > state.page.width ? 'upright' : ''}">
-    ${hasCluster ? html`<div class="lesson-cluster">${stagePicture(view, { hasLogEnds: false })}</div>` : nothing}
+    screen.pictures.includes('cluster') ||
+    hasSpareRoom ||
+    phase === 'own' ||
+    state.selection !== null ||
+    state.site !== null;
+  return html`<div class="lesson-scene ${isUpright ? 'upright' : ''}">
+    ${hasCluster ? html`<div class="lesson-cluster">${stagePicture(view, { hasLogEnds: false, forServers: handOver(view) })}</div>` : nothing}
     ${other === null ? nothing : html`<div class="lesson-picture">${other}</div>`}
   </div>`;
+}
+
+/** In a task about leadership transfer, the menu of a server offers it. */
+function handOver({
+  step,
+  viewModel: { frame },
+  state,
+  dispatch,
+}: LessonView): TemplateResult | typeof nothing {
+  const server = frame.servers.find(({ id }) => isSelected(state.selection, id));
+  if (!server || !step.goal?.buttons.some(({ command }) => command.startsWith('transfer '))) return nothing;
+  const { transfer } = serverActions(server, frame);
+  if (!transfer.can) return nothing;
+  return html`<button type="button" class="menu-item" @click=${() => dispatch(actionOf(transfer))}>${transfer.label}</button>`;
 }
 
 function otherPicture({
@@ -44,6 +66,7 @@ function otherPicture({
   const look = {
     hasOnlyTerms: pictures.includes('terms'),
     hasIndexes: pictures.includes('indexes'),
+    hasValues: pictures.includes('values'),
     mark: phase === 'text' || (phase === 'task' && !progress.isChanged) ? screen.mark : null,
   };
   return diagramArea('logs', ui, () => stageLogs(frame, zoomed('logs', ui), look, dispatch));

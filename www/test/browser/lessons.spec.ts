@@ -95,6 +95,7 @@ test('a double click and a held key skip no text, and Space plays and pauses', a
     await expect(told(page)).toContainText('Each server has a copy');
   }
   await goToStep(page, 'Can you store a value?');
+  await expect(page.locator('svg.logs .value')).toHaveText(Array(5).fill('x=3'));
   for (let times = 0; times < 6; times++) await page.keyboard.press('-'); // so that the run cannot end
   await page.keyboard.press('ArrowRight');
   await expect(largeButton(page)).toBeFocused();
@@ -152,6 +153,15 @@ test('a reader chooses a lesson in the list, and completes a task on the workben
   await page.keyboard.press('g');
   await expect(told(page)).toContainText('The cluster has a leader of a later term.');
   await expect(server(page, /^S1, /)).toBeFocused(); // the focus stays where the reader works
+});
+
+test('the menu of a server hands over in the task about it', async ({ page }) => {
+  await openLesson(page, '13-transfer');
+  await goToStep(page, 'Can you hand over the leadership?');
+  await server(page, /^S1, /).click();
+  await button(page, 'Hand over to it').click();
+  await page.keyboard.press('g');
+  await expect(told(page)).toContainText('Another server leads after a transfer.');
 });
 
 test('the last lesson leads on to writing a Raft', async ({ page }) => {

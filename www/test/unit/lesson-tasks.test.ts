@@ -138,6 +138,7 @@ const OTHER_SOLUTIONS: readonly (readonly [lesson: string, step: number, solutio
   ['02-elections', 7, 'partition S1 | S2 | S3 | S4 | S5; +900 heal'],
   ['03-split-votes', 6, 'set election-timeout 250ms; +200 power-off S3'],
   ['03-split-votes', 6, 'partition S1 | S2 | S3 | S4 | S5; crash S3'],
+  ['03-split-votes', 6, 'set election-timeout 200ms; crash S3'],
   ['04-commitment', 7, 'partition S1 C1 | S2 S3 S4 S5; C1 put note=1 via S1'],
   ['04-commitment', 7, 'pause S2 S3 S4; C1 del x'],
   ['05-repair', 8, 'restart S1; +100 partition S3 S2 C1 | S1 S4 S5; C1 put q=1 via S3; +600 heal'],
