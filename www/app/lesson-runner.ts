@@ -10,7 +10,7 @@ import { firstDifferenceUs, withCommands } from '../lessons/own-run.ts';
 import type { LessonCommand, LessonProgress, OfferedCommand } from '../lessons/progress.ts';
 import { Since } from '../lessons/since.ts';
 import type { Action } from '../state/actions.ts';
-import { lessonPhase, SLOW_PART_US } from '../state/lesson.ts';
+import { isLessonOnStage, lessonPhase, SLOW_PART_US } from '../state/lesson.ts';
 import type { State } from '../state/state.ts';
 import { offeredCommands } from './lesson-commands.ts';
 
@@ -202,6 +202,7 @@ export class LessonRunner {
   commanded(): void {
     const session = this.#host.session();
     this.#steering = 'reader';
+    if (this.#host.state().selection !== null) this.#closeMenu();
     if (!session || !this.#goalOf()?.isTask) return;
     this.#update({ slowUntilUs: session.atUs() + SLOW_PART_US });
     if (!prefersReducedMotion() && !this.#host.state().playing) this.#host.dispatch({ type: 'playToggled' });
@@ -309,7 +310,12 @@ export class LessonRunner {
     this.#pause();
     if (goal.isTask) this.#ownText = session.text(); // the next steps continue from what the reader did
     this.#start(session, this.#progress.step + 1, goal.isTask);
-    if (this.#host.state().soloView === 'stage') this.#host.dispatch({ type: 'selectionCleared' }); // a menu would cover the result
+    this.#closeMenu();
+  }
+
+  /** On the stage, an open menu would cover what happens. */
+  #closeMenu(): void {
+    if (isLessonOnStage(this.#host.state())) this.#host.dispatch({ type: 'selectionCleared' });
   }
 
   /** Compares the run on the page with the lesson's own run. */

@@ -30,7 +30,7 @@ export interface LogsLook {
   /** Whether the leader's nextIndex and matchIndex are drawn. */
   readonly hasIndexes: boolean;
   /** Whether each log is followed by the values that its server stores. */
-  readonly hasValues: boolean;
+  readonly hasValues?: boolean;
   /** The entries that stand out. All others fade. */
   readonly mark: Mark | null;
 }
@@ -38,7 +38,7 @@ export interface LogsLook {
 const NAMES_WIDTH = 50;
 const HEADER_HEIGHT = 16;
 const LEGEND_HEIGHT = 22;
-const LEAST_COLUMN = 56;
+const LEAST_COLUMN = 60;
 const WIDEST_TERM = 48;
 const HIGHEST_ROW = 50;
 const VALUES_WIDTH = 46;

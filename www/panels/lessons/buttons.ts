@@ -14,13 +14,17 @@ export function stageControls(view: LessonView): TemplateResult {
     at: lesson.steps.indexOf(step),
     filled: (step.screens.indexOf(screen) + 1) / step.screens.length,
   };
+  const choose = (_: unknown, index: number) => {
+    act({ type: 'focus' });
+    act({ type: 'goTo', step: index });
+  };
   const help = helpButton(view);
   const canPlay = !isTimeHeld(state) && phase !== 'end';
   return html`<div class="stage-controls" role="group" aria-label="Lesson">
     ${backButton(view)}${largeButton(view)}
     <div class="lesson-further">
       <div class="lesson-side">${help === nothing && canPlay ? playButton(view) : help}</div>
-      ${progressDots(dots, (_, index) => act({ type: 'goTo', step: index }))}
+      ${progressDots(dots, choose)}
     </div>
   </div>`;
 }

@@ -123,6 +123,11 @@ test('the reader’s own run and the workbench lead back to the same screen', as
   await server(page, /^S2, /).click();
   await page.getByRole('button', { name: /^Crash/ }).click();
   await expect(told(page)).toHaveText('Your own run You crashed S2. The lesson waits for you at step 4.');
+  await button(page, 'Undo').click();
+  await expect(told(page)).toContainText('even entry 1 is hatched');
+  await page.keyboard.press('a');
+  await expect(told(page)).toContainText('You let C1 write.');
+  await expect.poll(() => smallTexts(page)).toEqual([]);
   await button(page, 'Back to the lesson').click();
   await expect(server(page, /^S2, .*follower/)).toBeVisible();
   await button(page, 'Open the workbench').click();
@@ -169,6 +174,13 @@ test('the last lesson leads on to writing a Raft', async ({ page }) => {
   await goToStep(page, 'Only the coordinator can end it');
   await goThrough(page, () => page.keyboard.press('ArrowRight'));
   await expect(page.getByRole('link', { name: /^Write your own Raft/ })).toHaveAttribute('href', '?own');
+});
+
+test('an embedded lesson has the same button and keys', async ({ page }) => {
+  await page.goto('./?embed&lesson=01-consensus');
+  await largeButton(page).click();
+  await page.keyboard.press('ArrowRight');
+  await expect(told(page)).toContainText('This is called consensus.');
 });
 
 test('if a lesson cannot be loaded or does not exist, the list opens with a message', async ({ page }) => {
