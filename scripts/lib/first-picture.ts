@@ -29,13 +29,12 @@ export function firstPicture(): Plugin {
     },
     transformIndexHtml: {
       order: 'post',
-      async handler(html, { bundle = {} }) {
+      handler(html, { bundle = {} }) {
         const reveal = Object.keys(bundle).find((name) => name.startsWith('assets/reveal-'));
-        const markup = await story.markup();
         return html
           .replace('<head>', `$&\n    <link rel="preload" as="script" href="./${reveal}">`)
           .replace(/<noscript>.*<\/noscript>/, `<script src="./${reveal}"></script>`)
-          .replace('</raft-playground>', (end) => markup + end);
+          .replace('</raft-playground>', (end) => story.markup + end);
       },
     },
   };

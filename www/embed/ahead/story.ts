@@ -9,10 +9,31 @@ import { inAllShapes, momentOf, stylesFor } from './drawing.ts';
 import { markupOf } from './markup.ts';
 import story from './story.css?inline';
 
-/** The element's styles, for a part of the document. */
-export const styles = `[slot=first-picture]{${(stylesFor(STORY_SHAPES) + story).replace(/:host\((.*?)\)|:host|:root/g, '&$1')}}`;
+/** The classes that `reveal.ts` may add. */
+const LAYOUTS = ['wide', 'medium', 'narrow', 'low'];
 
-export async function markup(): Promise<string> {
+export const markup = await draw();
+
+/** The element's styles, for a part of the document. */
+export const styles = `[slot=first-picture]{${used(stylesFor(STORY_SHAPES) + story).replace(/:host\((.*?)\)|:host|:root/g, '&$1')}}`;
+
+/** Leaves out the rules that need a class which the picture does not have, because the picture waits for its style sheet. */
+function used(css: string): string {
+  const names = [...markup.matchAll(/ class="(.*?)"/g)].flatMap(([, list = '']) => list.split(' '));
+  const present = new Set([...names, ...LAYOUTS].map((name) => `.${name}`));
+  const canMatch = (selector: string) =>
+    (selector.match(/\.[\w-]+/g) ?? []).every((name) => present.has(name));
+  return css.replace(/([^{};]+)\{[^{}]*\}/g, (rule, selectors: string) =>
+    selectors
+      .replace(/\(.*?\)/g, '')
+      .split(',')
+      .some(canMatch)
+      ? rule
+      : '',
+  );
+}
+
+async function draw(): Promise<string> {
   const viewModel = await momentOf(loadedText(DEFAULT_SCENARIO) ?? '', 0);
   const { frame, ui } = viewModel;
   const picture = inAllShapes(STORY_SHAPES, (cluster) =>
