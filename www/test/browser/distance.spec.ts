@@ -68,7 +68,10 @@ test.describe('on the stage', () => {
 
   test('after a loop and Cut off, H heals the network and Z takes the partition back', async ({ page }) => {
     await visit(page);
+    const place = () => server(page, /^S4, /).locator('.name').boundingBox();
+    const usual = await place();
     for (const key of ['h', 'z']) {
+      await expect.poll(place).toEqual(usual); // the cluster moves aside while the menu is open
       await circle(page, 20);
       await menu(page).getByRole('button', { name: 'Cut off' }).click();
       await expect(menu(page).getByRole('status')).toContainText('S4 and S5 cannot commit writes.');
