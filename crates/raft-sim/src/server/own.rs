@@ -5,7 +5,7 @@ use super::Server;
 use super::process::Process;
 use crate::environment::Environment;
 use raft_core::{
-    Append, Body, Change, Configuration, HardState, Index, Input, Log, Message, NodeId, Note, Output,
+    Append, Body, Change, Configuration, Entry, HardState, Index, Input, Log, Message, NodeId, Note, Output,
     Payload, ProgressState, Role, Snapshot, Span, Term, Timer, Write, WriteId,
 };
 use raft_scenario::{Changes, Engine, Moment, Save};
@@ -298,7 +298,10 @@ impl Running {
                 out.push(Output::Note(Note::Truncated { from, through }));
             }
             self.log.replace_from(from, entries);
-            self.follow_members(out);
+            let names_members = |entry: &Entry| matches!(entry.payload, Payload::Configuration(_));
+            if from <= through || entries.iter().any(names_members) {
+                self.follow_members(out);
+            }
         }
         self.answer(input, new.accepted, out);
         if let Some(save) = new.save {
