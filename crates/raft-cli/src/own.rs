@@ -83,6 +83,8 @@ The file says what to write. Have Figure 2 of the Raft paper beside you.
 A Raft in another language runs with: raft own --program './my-raft'
 ";
 
+const OTHER_LANGUAGE: &str = "A Raft in another language runs with --program COMMAND";
+
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     if let Some(file) = &arguments.new {
         return begin(file);
@@ -195,15 +197,21 @@ fn begin(file: &str) -> Result<ExitCode, String> {
 
 /// Reads a program, however its editor has saved it.
 fn read(file: &str) -> Result<String, String> {
+    if [".py", ".go", ".rs", ".java"]
+        .iter()
+        .any(|ending| file.ends_with(ending))
+    {
+        return Err(format!("{file}: expected JavaScript. {OTHER_LANGUAGE}"));
+    }
     let mut bytes = Vec::new();
     let most = limits::PROGRAM as u64 + 1;
     let read = File::open(file).and_then(|file| file.take(most).read_to_end(&mut bytes));
     read.map_err(|error| format!("{file}: {error}"))?;
     if bytes.len() > limits::PROGRAM {
         return Err(format!(
-            "{file}: expected a program of at most {} bytes",
+            "{file}: expected a program of at most {} bytes. {OTHER_LANGUAGE}",
             limits::PROGRAM
         ));
     }
-    decode(&bytes).ok_or_else(|| format!("{file}: this is not a text"))
+    decode(&bytes).ok_or_else(|| format!("{file}: this is not a text. {OTHER_LANGUAGE}"))
 }

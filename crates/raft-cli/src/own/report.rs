@@ -31,14 +31,11 @@ pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) 
         }
     }
     let printed: Vec<_> = judged.said.iter().filter(|said| !said.is_mistake).collect();
-    for said in &printed[printed.len().saturating_sub(LINES)..] {
-        let _ = writeln!(
-            out,
-            "  At {}, {} printed: {}",
-            ms(said.at.0),
-            said.server,
-            said.text
-        );
+    let last = &printed[printed.len().saturating_sub(LINES)..];
+    for call in last.chunk_by(|one, next| (one.cause, one.server) == (next.cause, next.server)) {
+        let lines: Vec<&str> = call.iter().map(|said| said.text.as_str()).collect();
+        let (at, server) = (ms(call[0].at.0), call[0].server);
+        let _ = writeln!(out, "  At {at}, {server} printed: {}", lines.join("\n    "));
     }
     if let Some(shortest) = shortest {
         let _ = writeln!(out, "  This run breaks it (--save FILE keeps it):");

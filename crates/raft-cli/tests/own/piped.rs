@@ -230,6 +230,12 @@ fn a_command_that_does_not_start_is_unusable_input() {
 }
 
 #[test]
+fn a_file_in_another_language_leads_to_the_flag() {
+    let (status, text) = raft(&["own", "raft.py"]);
+    assert!(status == 2 && text.contains("--program COMMAND"), "{text}");
+}
+
+#[test]
 fn the_program_of_a_scenario_is_never_a_command() {
     let (file, proof) = (temporary("command.raft"), temporary("started"));
     let text = format!(
