@@ -79,22 +79,23 @@ impl Script {
         self.machine.call(&mut self.words, None).unwrap_or_default()
     }
 
-    /// A wrong `nextIndex` or `matchIndex` shows only after the call. Its line is known if no other one sets that field.
+    /// A wrong `nextIndex` or `matchIndex` shows only after the call. So the mistake names the lines that set this field.
     fn with_line(&self, text: String) -> Mistake {
-        let is_meant = |name: &&str| {
-            text.strip_prefix("me.")
-                .is_some_and(|text| text.starts_with(name))
-        };
-        let line = ["nextIndex[", "matchIndex["]
+        let field = text.strip_prefix("me.").unwrap_or_default();
+        let name = ["nextIndex[", "matchIndex["]
             .into_iter()
-            .find(is_meant)
-            .and_then(|name| {
-                let mut lines = (1..).zip(self.text.lines()).filter(|(_, line)| sets(line, name));
-                lines.next().filter(|_| lines.next().is_none())
-            });
-        Mistake {
-            line: line.map(|(number, _)| number),
-            text,
+            .find(|name| field.starts_with(name));
+        let setting = |(number, line)| sets(line, name?).then_some(number);
+        let lines: Vec<u32> = (1..).zip(self.text.lines()).filter_map(setting).collect();
+        match &lines[..] {
+            [] | [_] => Mistake {
+                text,
+                line: lines.first().copied(),
+            },
+            [others @ .., last] => {
+                let others: Vec<String> = others.iter().map(u32::to_string).collect();
+                format!("{text}. Lines {} and {last} set it", others.join(", ")).into()
+            }
         }
     }
 }

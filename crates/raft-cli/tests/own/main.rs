@@ -307,8 +307,14 @@ fn a_mistake_names_the_function_the_line_and_what_was_expected() {
 }
 
 #[test]
-fn a_wrong_next_index_names_the_only_line_that_sets_it() {
+fn a_wrong_next_index_names_the_lines_that_set_it() {
     let program = "function ElectionTimeout(me) {\n  me.role = 'leader'\n  me.nextIndex[2] = -1\n}";
+    let (_, text) = own(
+        "next-index",
+        &program.replace("-1", "1\n  me.nextIndex[2]--"),
+        "1",
+    );
+    assert!(text.contains("but it is 0. Lines 3 and 4 set it"), "{text}");
     let (_, text) = own("next-index", program, "1");
     assert!(
         text.contains("line 3: me.nextIndex[2] must be 1 or more, but it is -1"),
