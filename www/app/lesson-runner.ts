@@ -350,7 +350,7 @@ export class LessonRunner {
     if (frame.seq < this.#readTo) return null;
     for (const event of session.events(this.#readTo, frame.seq - this.#readTo)) this.#since.add(event);
     this.#readTo = frame.seq;
-    return { frame, start: start.frame, since: this.#since };
+    return { session, frame, start: start.frame, since: this.#since };
   }
 
   #offeredNow(session: Session, goal: Goal): readonly OfferedCommand[] {

@@ -1,12 +1,15 @@
 // Parses and checks the conditions that end the steps of a lesson. They are checked at the playhead.
-// lessons/README.md lists them all.
+// The engine judges the expectations of the scenario language. This file has what lessons add: lessons/README.md lists it.
 
+import type { Session } from '../engine/engine.ts';
 import { lineOf, settingValue } from '../engine/settings.ts';
-import type { ClientFrame, Frame, ServerFrame } from '../generated/engine.ts';
+import type { Frame, ServerFrame } from '../generated/engine.ts';
+import { EXPECTATIONS } from '../generated/language.ts';
 import type { Since } from './since.ts';
 
 /** The data that a condition is checked against. */
 export interface ConditionContext {
+  readonly session: Pick<Session, 'holds'>;
   /** The state at the playhead, with the logs from their first entry. */
   readonly frame: Frame;
   /** The state in which the step began. */
@@ -58,44 +61,30 @@ const latestTerm = ({ servers }: Frame): number => Math.max(...servers.map(({ te
 const hasPair = (server: ServerFrame, pair: string | null | undefined): boolean =>
   server.state.some(({ key, value }) => `${key}=${value}` === pair);
 
-/** The conditions on a server. */
+/** The conditions on a server. Unlike the expectations of the same names, `term` and `committed` can ask for at least a number. */
 const SERVER_CONDITIONS: Readonly<Record<string, (words: Words) => ServerCondition>> = {
-  role: (words) => (server) => server.role.toLowerCase() === words[0]?.replace('-', ''),
   term: numberOf((server) => server.term),
   committed: numberOf((server) => server.commitIndex),
   entries: numberOf((server) => server.lastIndex),
   synced: numberOf((server) => server.syncedIndex),
   snapshot: numberOf((server) => server.snapshot?.lastIndex ?? 0),
   next: numberOf((one, frame) => leadersOf(frame)[0]?.progress.find((to) => to.server === one.id)?.nextIndex),
-  'voted-for': (words) => (server) => (server.votedFor ?? 'nobody') === words[0],
-  state: (words) => (server) => hasPair(server, words[0]),
-  log: (words) => (server) =>
-    (server.log.map((entry) => entry.term).join(' ') || 'empty') === words.join(' '),
   entry: (words) => (server) => server.log.some((entry) => entry.text === words.join(' ')),
   voters: (words) => (server) => server.configuration.voters.join(' ') === words.join(' '),
   down: () => (server) => !server.up,
   up: () => (server) => server.up,
-  blocked: () => (server) => server.twoPhase?.prepared.some((one) => one.blocked) ?? false,
   unlocked: () => (server) => server.twoPhase?.prepared.length === 0,
 };
 
 /** The conditions on the whole cluster and the run. */
 const GLOBAL_CONDITIONS: Readonly<Record<string, (words: Words) => FrameCondition>> = {
-  leader: (words) => (frame) => {
-    const id = leadersOf(frame)[0]?.id;
-    return id !== undefined && id === (words[0] ?? id);
-  },
   leaders: countOf(leadersOf),
   crashed: countOf((frame) => frame.servers.filter((server) => !server.up)),
-  'no-leader': () => (frame) => leadersOf(frame).length === 0,
   // A deposed leader cannot commit, a new one soon will.
   uncommitted: () => (frame) =>
     leadersOf(frame)
       .slice(-1)
       .some((one) => one.lastIndex > one.commitIndex),
-  violation: (words) => (frame) =>
-    frame.violations.some((one) => one.property === (words[0] ?? one.property)),
-  'not-linearizable': () => (frame) => frame.linearizable.verdict === 'no',
   split: () => (frame) => frame.groups !== null,
   whole: () => (frame) => frame.groups === null && frame.cuts.length === 0,
   setting: (words) => (frame) => frame.settings.map(lineOf).includes(words.join(' ')),
@@ -177,22 +166,19 @@ const CONDITIONS_SINCE: Readonly<Record<string, (words: Words) => Condition>> = 
 };
 
 /** A condition on a client: that it waits for a reply, or that it is idle and its last operation had this result. */
-const clientCondition = (id: string, [result = '', value]: readonly string[]): Condition => {
-  const holds = ({ current, last }: ClientFrame): boolean => {
-    if (current !== null) return result === 'waiting';
-    if (result === 'read')
-      return last?.outcome === 'ok' && last.text.startsWith('get') && last.value === value;
-    return last?.outcome === result;
-  };
-  return ({ frame }) => frame.clients.some((client) => client.id === id && holds(client));
-};
+const clientCondition =
+  (id: string, result: string): Condition =>
+  ({ frame, session }) =>
+    frame.clients.some((client) => client.id === id && client.current !== null)
+      ? result === 'waiting'
+      : session.holds(`${id} ${result}`);
 
 /** Parses a condition: one or more clauses joined by `and`. Throws an error message if it is wrong. */
 export function parseCondition(text: string): ParsedCondition {
   const clauses = text.split(' and ').map(parseClause);
   return {
     holds: (context) => clauses.every((holds) => holds(context)),
-    needsLogs: /\b(log|entry|lost-write)\b/.test(text),
+    needsLogs: /\b(entry|lost-write)\b/.test(text),
   };
 }
 
@@ -204,20 +190,23 @@ function parseClause(text: string): Condition {
   }
   const isSome = words[0] === 'some';
   const [name = '', ...args] = isSome ? words.slice(1) : words;
-  if (/^C\d$/.test(name)) return clientCondition(name, args);
+  if (/^C\d$/.test(name)) return clientCondition(name, args.join(' '));
   const ofFrame = isSome ? undefined : GLOBAL_CONDITIONS[name]?.(args);
   if (ofFrame) return ({ frame }) => ofFrame(frame);
   const sinceStart = isSome ? undefined : CONDITIONS_SINCE[name]?.(args);
   if (sinceStart) return sinceStart;
-  const parseForServer = SERVER_CONDITIONS[name];
-  if (!parseForServer) throw new Error(`there is no condition "${name}"`);
   const on = args.indexOf('on');
   const ids = on < 0 ? null : args.slice(on + 1);
-  const condition = parseForServer(on < 0 ? args : args.slice(0, on));
-  return ({ frame }) => {
+  const values = on < 0 ? args : args.slice(0, on);
+  const own = SERVER_CONDITIONS[name]?.(values);
+  const expectation = [name, ...values].join(' ');
+  if (!own && !EXPECTATIONS.some((word) => word === name)) throw new Error(`there is no condition "${name}"`);
+  if (!own && !isSome && ids === null) return ({ session }) => session.holds(expectation);
+  return ({ frame, session }) => {
     const servers = frame.servers.filter(({ id, up }) => (ids ? ids.includes(id) : up || name === 'down'));
-    const holds = (server: ServerFrame) => condition(server, frame);
-    // The condition must hold for at least one server. If all are down, "role follower" does not hold.
+    const holds = (server: ServerFrame) =>
+      own?.(server, frame) ?? session.holds(`${expectation} on ${server.id}`);
+    // The condition must hold for at least one server. If all are down, "entries 0" does not hold.
     return isSome ? servers.some(holds) : servers.length > 0 && servers.every(holds);
   };
 }

@@ -97,6 +97,18 @@ impl Scenario {
         })
     }
 
+    /// Parses what follows `expect`, such as `leader S1`, for the servers and clients of this scenario.
+    ///
+    /// # Errors
+    /// Returns the first mistake and its position.
+    pub fn parse_expected(&self, line: &str) -> Result<Expected, ParseError> {
+        read(line, self.world(), |mut parser| {
+            let expected = parser.expected()?;
+            parser.cursor.end_of_line()?;
+            Ok(expected)
+        })
+    }
+
     /// The same cluster without settings and commands.
     fn world(&self) -> Scenario {
         Scenario {

@@ -98,6 +98,11 @@ impl Session {
         self.0.undoable()
     }
 
+    /// Whether an expectation such as `leader S1` holds at the playhead.
+    pub fn holds(&self, expectation: &str) -> bool {
+        self.0.holds(expectation)
+    }
+
     /// The time of the playhead.
     #[wasm_bindgen(js_name = atUs)]
     pub fn at_us(&self) -> f64 {

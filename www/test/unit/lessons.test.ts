@@ -48,11 +48,11 @@ show cluster logs
 mark S1 2..3, x=1
 Another one.
 
-until somebody leads: leader
+until somebody leads: leaders 1+
 
 ## Second
 task it is down: down on S1
-button Crash LEADER: crash LEADER; C1 put x=1 when leader
+button Crash LEADER: crash LEADER; C1 put x=1 when leaders 1+
 replay 20ms Without a rule: off one-vote
 Do it.
 
@@ -92,18 +92,22 @@ test.each([
   ['3 min', '', 'line 1: a lesson needs a title, a length'],
   ['3 min', 'three min', 'line 2: expected "# TITLE", "N min"'],
   ['https://example', 'http://example', 'line 3: expected'],
-  ['until somebody leads: leader', 'until leader', 'line 13: expected WORDS: CONDITION'],
-  ['until somebody leads: leader', 'until x: leeder', 'line 13: there is no condition "leeder"'],
-  ['until somebody leads: leader', 'until x: term', 'line 13: expected a number such as 3 or 3+, found ""'],
-  ['until somebody leads: leader', 'until x: at 3', 'line 13: expected a time such as 600ms, found "3"'],
+  ['until somebody leads: leaders 1+', 'until leader', 'line 13: expected WORDS: CONDITION'],
+  ['until somebody leads: leaders 1+', 'until x: leeder', 'line 13: there is no condition "leeder"'],
   [
-    'until somebody leads: leader',
+    'until somebody leads: leaders 1+',
+    'until x: term',
+    'line 13: expected a number such as 3 or 3+, found ""',
+  ],
+  ['until somebody leads: leaders 1+', 'until x: at 3', 'line 13: expected a time such as 600ms, found "3"'],
+  [
+    'until somebody leads: leaders 1+',
     'until a: leader\nuntil b: leader',
     'line 14: a step can have only one "until" or "task"',
   ],
   ['task it is down: down on S1', '', 'line 15: a task needs at least one "button" or "replay"'],
   ['button Crash LEADER: ', 'button ', 'line 17: expected LABEL: COMMAND'],
-  ['when leader', 'when leeder', 'line 17: there is no condition "leeder"'],
+  ['when leaders 1+', 'when leeder', 'line 17: there is no condition "leeder"'],
   ['replay 20ms ', 'replay ', 'line 18: expected "button LABEL: COMMAND" or "replay 500ms LABEL: COMMAND"'],
   ['cluster logs', 'logs reads', 'line 9: expected "cluster", one of'],
   ['2..3', '2-3', 'line 10: expected servers or entries'],
@@ -124,7 +128,7 @@ describe('conditions', () => {
     const frame = session.frame(1, 64);
     const since = new Since(start);
     for (const event of session.events(start.seq, frame.seq - start.seq)) since.add(event);
-    return (words: string) => parseCondition(words).holds({ frame, start, since });
+    return (words: string) => parseCondition(words).holds({ session, frame, start, since });
   }
 
   test('are checked for a cluster that has lost its leader', () => {
@@ -134,6 +138,8 @@ describe('conditions', () => {
     );
     for (const so of [
       'no-leader',
+      'no-violation',
+      'no-state y',
       'crashed 1',
       'crashed 0+',
       'down on S1',
@@ -167,7 +173,6 @@ describe('conditions', () => {
     ])
       expect(is(so), so).toBe(true);
     for (const not of [
-      'leader',
       'leader S1',
       'leaders 1+',
       'crashed 2+',
@@ -189,10 +194,9 @@ describe('conditions', () => {
       'at 411ms',
       'seen Crashed on S2',
       'seen Truncated',
-      'violation',
       'violation ElectionSafety',
       'not-linearizable',
-      'leader and split',
+      'leaders 1+ and split',
       'some blocked',
       'voters S1 S2',
       'C9 ok',
@@ -220,7 +224,7 @@ describe('conditions', () => {
     const blocks = at(readFileSync('scenarios/two-phase-commit-blocks.raft', 'utf8'), 2_000);
     expect(blocks('blocked on S2 S3 S4 S5 and seen Prepare on S1')).toBe(true);
     const broken = at('raft 1;servers 3;off one-vote\n@100ms timeout S1\n@101ms timeout S2\n@180ms end', 180);
-    expect(broken('violation OneVotePerTerm and violation')).toBe(true);
+    expect(broken('violation OneVotePerTerm and not no-violation')).toBe(true);
   });
 
   test('since the start of a step cover every key, value and server', () => {

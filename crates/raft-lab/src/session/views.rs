@@ -1,6 +1,7 @@
 //! What the page shows of a session. Everything here is computed by [`View`] from the current branch and the playhead.
 
 use super::Session;
+use crate::expected::is_true;
 use crate::view::View;
 use crate::view::frame::{Frame, Lanes, ViolationContext};
 use raft_core::{Index, NodeId};
@@ -81,6 +82,13 @@ impl Session {
     #[must_use]
     pub fn outline(&self) -> Lanes {
         self.view().outline()
+    }
+
+    /// Whether an expectation such as `leader S1` holds at the playhead. One that this scenario cannot have does not hold.
+    #[must_use]
+    pub fn holds(&self, expectation: &str) -> bool {
+        let expected = self.scenario().parse_expected(expectation);
+        expected.is_ok_and(|it| is_true(&it, &self.state.cluster, self.violations(), self.linearizable()))
     }
 
     /// The operation with this number in the current branch.
