@@ -22,6 +22,8 @@ import { systemPicker } from './system.ts';
 const FIRST_BROKEN = 'one-vote';
 /** From this width on, the toolbar has room for every link. */
 const SPACIOUS = 1240;
+/** From this width on, it has room for all but one. */
+const TABLET = 1024;
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
@@ -39,7 +41,7 @@ function bar(props: PageProps): TemplateResult {
     ${isRoomy(state) ? systemPicker(props) : nothing}`;
   const links = html`${viewModel.undoable === null ? nothing : undoButton(viewModel, dispatch)}
     ${isRoomy(state) ? breakLink(state, viewModel, 'Break Raft', { look: 'button quiet' }) : nothing}
-    ${state.page.width < SPACIOUS ? nothing : ownLink(state, 'Write Raft', 'button quiet')}
+    ${state.page.width < TABLET ? nothing : ownLink(state, 'Write Raft', 'button quiet')}
     ${state.home === '' || state.page.width < SPACIOUS ? nothing : html`<a class="button quiet" href="?experiments" title="Ask a question about Raft and run thousands of simulations to answer it">Experiments</a>`}
     <button type="button" class="button quiet" @click=${() => dispatch({ type: 'lessonsToggled' })}>Lessons</button>
     <button type="button" class="button quiet" aria-haspopup="dialog" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'share' })}>Share</button>`;
