@@ -25,6 +25,11 @@ const PARTS = [
     title: 'Your own Raft',
     text: 'Write the functions of the Raft paper in JavaScript, right in the browser. Simulated servers run them, and the page finds the shortest run that breaks them.',
   },
+  {
+    name: 'run',
+    title: 'Judge a trace',
+    text: 'Drop what the servers of your Raft print. The page opens at the line that breaks a rule, and shows what should have happened.',
+  },
 ];
 
 /**

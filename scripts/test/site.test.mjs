@@ -15,6 +15,7 @@ const OPENS = {
   break: (rule) => rule === '' || existsSync(`scenarios/broken/${rule}.raft`),
   experiments: (name) => name === '',
   own: (name) => name === '',
+  run: (name) => name === '',
 };
 
 const sites = {

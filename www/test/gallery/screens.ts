@@ -63,8 +63,8 @@ const MOMENTS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.keyboard.press('End');
   },
   '8-broken': async (page) => {
-    await page.getByRole('button', { name: /^Now break it/ }).click();
-    await goOn(page, 4);
+    await page.getByRole('link', { name: /^Now break it/ }).click();
+    await page.getByRole('heading', { name: 'Two leaders in one term' }).waitFor();
   },
 };
 
@@ -107,6 +107,11 @@ const PREVIEWS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
       .getByRole('status')
       .filter({ hasText: /^[\d,]+ runs$/ })
       .waitFor();
+  },
+  run: async (page) => {
+    await page.goto('./?run');
+    await page.getByRole('button', { name: 'Try a Raft with a bug' }).click();
+    await page.getByRole('button', { name: 'What should have happened?' }).waitFor();
   },
   own: async (page) => {
     await page.goto('./?own');
