@@ -58,7 +58,7 @@ function words(verdict: Verdict, stage: Stage, state: State): TemplateResult {
       // While the reader types, a mistake is no alarm: the line will go on.
       return state.isByHand
         ? html`<div class="own-words"><h2>${name}</h2><p class="bad">${mistake(verdict.report)}</p>
-            ${state.running === null ? nothing : html`<p class="sub">Your last program that worked still runs.</p>`}</div>`
+            ${state.running === null || state.running === state.judged ? nothing : html`<p class="sub">Your last program that worked still runs.</p>`}</div>`
         : html`<div class="own-words"><h2>Stage ${number}</h2><p class="ask">${title}</p><p class="why">${mistake(verdict.report)}</p></div>`;
     case 'missed':
       return html`<div class="own-words"><h2>Stage ${number}</h2><p class="ask">${title}</p><p class="why">${verdict.report.sentence}</p>${goal(stage)}</div>`;
