@@ -2,7 +2,9 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { runnerImport } from 'vite';
+import { chromium } from '@playwright/test';
+import { createServer } from 'vite';
+import { requireBrowser } from './lib/browser.mjs';
 
 const SCENARIO = readFileSync('crates/raft-cli/src/bench.raft', 'utf8');
 const PARTITION = readFileSync('crates/raft-cli/src/bench-partition.raft', 'utf8');
@@ -18,14 +20,14 @@ const bench = ['run', '--release', '--quiet', '-p', 'raft-cli', '--', 'bench', .
 const native = execFileSync('cargo', bench, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
 console.log(native.trimEnd());
 
-const { initSync, LongHistory, Run, runProgramsWith, Session } = await import('../www/pkg/raft_wasm.js');
+const { initSync, LongHistory, Run, Session } = await import('../www/pkg/raft_wasm.js');
 const { memory } = initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 
-console.log('\nthe same in WebAssembly (Node):');
 if (only.length === 0) engine();
 await programs();
 
 function engine() {
+  console.log('\nthe same in WebAssembly (Node):');
   speed(SCENARIO, false, MINUTE); // warm-up: the first seconds include compilation
   row('without trace', speed(SCENARIO, false, 10 * MINUTE), '', 'at least 5,000');
   row('trace kept', speed(SCENARIO, true, 10 * MINUTE), '', 'at least 2,000');
@@ -143,23 +145,50 @@ function row(what, value, unit = '', bar = '') {
 
 /** Measures a complete Raft in JavaScript, and how much of the time the program itself needs. */
 async function programs() {
-  const { module } = await runnerImport('./www/engine/quickjs.ts');
-  const quickjs = new WebAssembly.Module(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
-  runProgramsWith(new module.Machines(quickjs));
   const read = (file) => readFileSync(file, 'utf8');
   const complete = read('crates/raft-lab/src/own/solution.js');
   const indented = () => complete.replaceAll('\n', '\n  ');
   const wrapped = read('crates/raft-cli/src/bench-program.js').replace('PROGRAM', indented);
   const scenario = `${read('crates/raft-cli/src/bench-program.raft')}program\n`;
-  const seconds = (program) => 300 / speed(scenario + program, false, 300e6);
-  const withCopies = (copies) => seconds(wrapped.replaceAll('COPIES', copies));
-  seconds(complete); // warm-up
-  const [whole, own] = [seconds(complete), (withCopies(8) - withCopies(0)) / 8];
+  const versions = [complete, ...[8, 0].map((copies) => wrapped.replaceAll('COPIES', copies))];
+  const texts = versions.map((program) => scenario + program);
+  const [whole, withCopies, withoutCopies] = await inTab(secondsOfRuns, texts);
+  const own = (withCopies - withoutCopies) / 8;
   // The run is the same as the native one, which has counted the calls.
   const [title, calls] = native.match(/^a Raft in JavaScript.* (\d+) calls:$/m);
-  console.log(title);
-  row('calls', calls / whole, 'per CPU-second');
+  console.log(`\nin a tab of Chromium, ${title}`);
+  row('calls', calls / whole, 'per second');
   row('outside the program', 100 * (1 - own / whole), '% of the time', 'at most 50');
+}
+
+/** Calls a function in a tab of Chromium, where it can import the page's sources. */
+async function inTab(work, argument) {
+  const browser = await chromium.launch({ executablePath: await requireBrowser() });
+  const server = await (await createServer({ configFile: false, logLevel: 'error' })).listen();
+  try {
+    const page = await browser.newPage();
+    await page.goto(`${server.resolvedUrls.local[0]}package.json`); // any file that runs nothing
+    return await page.evaluate(work, argument);
+  } finally {
+    await Promise.all([browser.close(), server.close()]);
+  }
+}
+
+/** Runs in the tab. For each scenario with a program, the time of the quickest of five runs. */
+async function secondsOfRuns(texts) {
+  const engine = await import('/www/pkg/raft_wasm.js');
+  const { Machines } = await import('/www/engine/quickjs.ts');
+  const quickjs = await WebAssembly.compileStreaming(fetch('/node_modules/quickjs-wasi/quickjs.wasm'));
+  await engine.default({ module_or_path: '/www/pkg/raft_wasm_bg.wasm' });
+  engine.runProgramsWith(new Machines(quickjs));
+  const seconds = (text) => {
+    const run = engine.Run.open(text, false);
+    const begun = performance.now();
+    run.until(300e6);
+    run.free();
+    return (performance.now() - begun) / 1000;
+  };
+  return texts.map((text) => Math.min(...Array.from({ length: 5 }, () => seconds(text))));
 }
 
 /** Measures how long the linearizability check of a long history takes. */
