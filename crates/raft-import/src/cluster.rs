@@ -280,7 +280,7 @@ impl Cluster {
     fn log_step(&mut self, at: usize, state: &State) -> Result<LogStep, String> {
         let server = &self.servers[at];
         let found = match &state.log {
-            _ if self.logs_until.is_some() => return Ok(LogStep::default()),
+            _ if self.logs_until.is_some() => Ok(LogStep::default()),
             Logged::Untold => {
                 let ends_later =
                     server.shows_log && state.commit.is_some_and(|commit| commit > server.log.len());
@@ -310,7 +310,7 @@ impl Cluster {
                 change.map(step).ok_or(Unclear::Hidden)
             }
             Logged::Entries { base, from, entries } => {
-                Server::compare(&mut self.servers, at, *base, *from, entries)
+                Server::compare(&mut self.servers, at, *base, *from, entries, state.commit)
             }
         };
         self.servers[at].shows_log |= !matches!(state.log, Logged::Untold);

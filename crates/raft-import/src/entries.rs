@@ -32,6 +32,8 @@ pub(crate) struct Printed {
     /// The index of the first entry.
     first: u64,
     entries: String,
+    /// Whether the latest whole log began with an entry that stands for everything before it.
+    has_stand_in: bool,
 }
 
 impl Printed {
@@ -49,10 +51,15 @@ impl Printed {
             Some("]") => Change::none(log),
             Some(more) => Change {
                 kept: known,
-                new: read(&format!("[{}", &more[1..]), known + 1, None)?,
+                new: read(&format!("[{}", &more[1..]), known + 1, None)?.0,
             },
             None => {
-                let mut new = read(entries, first, before)?;
+                let (mut new, skipped) = read(entries, first, before)?;
+                if before.is_some() {
+                    let repeats = self.has_stand_in && !skipped && repeats_base(&new, first, log);
+                    new.drain(..usize::from(repeats));
+                    self.has_stand_in = skipped || repeats;
+                }
                 let old = log.iter_from(first - 1);
                 let same = new.iter().zip(old).take_while(|(new, old)| new == old).count();
                 new.drain(..same);
@@ -74,8 +81,8 @@ impl Printed {
     }
 }
 
-/// Reads entries, of which the first has this index.
-fn read(entries: &str, first: u64, before: Option<u64>) -> Result<Vec<Entry>, String> {
+/// Reads entries, of which the first has this index. Also returns whether an empty entry before them was skipped.
+fn read(entries: &str, first: u64, before: Option<u64>) -> Result<(Vec<Entry>, bool), String> {
     let entries: Vec<&RawValue> =
         serde_json::from_str(entries).map_err(|_| "expected `log` to be a list of [term, command]")?;
     let parts: Vec<Option<Parts>> = entries.iter().map(|entry| Parts::of(entry.get())).collect();
@@ -88,18 +95,28 @@ fn read(entries: &str, first: u64, before: Option<u64>) -> Result<Vec<Entry>, St
         })?;
         Ok(parts.entry())
     };
-    found.map(read).collect()
+    Ok((found.map(read).collect::<Result<_, String>>()?, extra > 0))
 }
 
-/// Many programs keep an entry at the beginning of their log that stands for everything before it. It has the term of the last
-/// entry before the log, and no command. A leader's no-op is the first entry of its term, so it does not look like this.
+/// Whether the printed entries begin with the last entry of the snapshot, with its command or an empty text. In Go,
+/// `log = log[index-base:]` leaves it there. A log that is as before only has the same command twice.
+fn repeats_base(printed: &[Entry], first: u64, log: &SharedVec<Entry>) -> bool {
+    let base = first.checked_sub(2).and_then(|place| log.get(place));
+    let is_base = printed.first().zip(base).is_some_and(|(entry, base)| {
+        entry == base || entry.term == base.term && entry.payload == Payload::Command(Command::new(&b""[..]))
+    });
+    is_base && !log.iter_from(first - 1).eq(printed)
+}
+
+/// Many programs keep an entry at the beginning of their log that stands for everything before it. It has term 0, or the term of
+/// the last entry before the log and no command. A leader's no-op is the first entry of its term, so it does not look like this.
 fn begins_with_stand_in(log: &[Option<Parts>], term: u64) -> bool {
     let Some((Some(first), others)) = log.split_first() else {
         return false;
     };
     let is_empty = |parts: &Parts| parts.command.is_some_and(is_nothing);
     let have_commands = others.is_empty() || others.iter().flatten().any(|parts| !is_empty(parts));
-    first.term == term && (term == 0 || is_empty(first) && have_commands)
+    first.term == 0 || first.term == term && is_empty(first) && have_commands
 }
 
 /// Whether a command is the empty value of some language.
@@ -128,7 +145,7 @@ impl<'a> Parts<'a> {
             }
             _ => (entry, None),
         };
-        let term = whole(term)?;
+        let term = if term == "-1" { 0 } else { whole(term)? };
         Some(Parts { term, command })
     }
 
@@ -144,8 +161,12 @@ impl<'a> Parts<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Change, Printed, read};
-    use raft_core::SharedVec;
+    use super::{Change, Printed};
+    use raft_core::{Entry, SharedVec};
+
+    fn read(entries: &str, first: u64, before: Option<u64>) -> Result<Vec<Entry>, String> {
+        super::read(entries, first, before).map(|(entries, _)| entries)
+    }
 
     #[test]
     fn a_change_leads_from_each_log_to_the_next_one() {

@@ -72,6 +72,7 @@ impl Server {
         base: Option<(u64, u64)>,
         from: Option<u64>,
         entries: &str,
+        commit: Option<u64>,
     ) -> Result<LogStep, Unclear> {
         let has = |server: &Server, (index, term): (u64, u64)| {
             let entry = index.checked_sub(1).and_then(|place| server.log.get(place));
@@ -107,7 +108,9 @@ impl Server {
             .printed
             .compare(first, before, entries, log)
             .map_err(Unclear::Wrong)?;
-        if base.is_none() && from.is_none() && has_lost_beginning(log, server.commit, &change) {
+        // One step can commit entries and replace them with a snapshot.
+        let commit = server.commit.max(commit.unwrap_or(0));
+        if base.is_none() && from.is_none() && has_lost_beginning(log, commit, &change) {
             return Err(Unclear::NoBase);
         }
         let snapshot = base.filter(|(index, _)| *index > server.base || installed.is_some());

@@ -211,6 +211,7 @@ fn log<'a>(fields: &Fields<'a>) -> Result<Logged<'a>, String> {
 
 fn pair(value: &str) -> Option<(u64, u64)> {
     match list(value)?.as_slice() {
+        [index, term] if index == "0" && term == "-1" => Some((0, 0)),
         [index, term] => Some((whole(index)?, whole(term)?)),
         _ => None,
     }

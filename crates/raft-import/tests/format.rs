@@ -87,6 +87,48 @@ fn a_trace_that_begins_after_a_snapshot_is_judged_without_logs() {
 }
 
 #[test]
+fn a_server_that_prints_its_log_is_not_said_to_hide_it() {
+    let text = r#"{"s":1,"term":2,"role":"leader","commit":5,"base":[5,2],"log":[]}
+{"s":2,"term":2,"role":"follower","commit":5,"base":[5,2],"log":[]}"#;
+    let notes = runs(text).remove(0).notes;
+    assert!(
+        notes[0].starts_with("In line 1, S1 has log entries that no line shows."),
+        "{notes:?}"
+    );
+}
+
+#[test]
+fn an_entry_that_stands_for_the_snapshot_is_skipped_in_every_usual_form() {
+    for stand_in in [
+        r#"[1,"a"],"#,
+        r#"[1,""],"#,
+        "[1,null],",
+        "[0,null],",
+        "[-1,null],",
+        "",
+    ] {
+        for next in [r#"[1,"a"]"#, r#"[1,"b"]"#] {
+            let text = format!(
+                r#"{{"s":1,"term":1,"role":"leader","commit":1,"base":[0,-1],"log":[[-1,null],[1,"a"],{next}]}}
+{{"s":2,"term":1,"role":"follower","commit":0,"log":[[0,null],[1,"a"],{next}]}}
+{{"s":1,"term":1,"role":"leader","commit":1,"base":[1,1],"log":[{stand_in}{next}]}}
+{{"s":1,"term":1,"role":"leader","commit":1,"base":[1,1],"log":[{stand_in}{next},[1,"c"]]}}"#
+            );
+            assert_eq!(broken(&text), [], "{text}");
+            assert_eq!(state(&runs(&text)[0]).servers[0].log.last_index().0, 3, "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_snapshot_without_base_can_come_in_the_line_of_its_commit() {
+    let text = r#"{"s":1,"term":1,"role":"leader","commit":0,"log":[[1,"a"]]}
+{"s":1,"term":1,"role":"leader","commit":1,"log":[]}"#;
+    assert_eq!(broken(text), []);
+    assert!(runs(text)[0].notes[0].contains("prints no `base`"));
+}
+
+#[test]
 fn from_replaces_only_the_end_of_the_log() {
     let text = r#"{"s":1,"term":2,"role":"follower","log":[[1,"a"],[1,"b"],[1,"c"]]}
 {"s":1,"term":2,"role":"follower","from":3,"log":[[2,"d"],[2,"e"]]}"#;
