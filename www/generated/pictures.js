@@ -6340,7 +6340,13 @@ ${lines.join("\n")}
 		const owner = [contradicts ?? step - 1, step].flatMap((at) => servers.map((server) => replay.stateOf(server, at))).find(({ commit }) => index !== null && commit >= index);
 		const entry = owner && replay.entryAt(owner, index ?? 0);
 		if (entry === void 0) return [true, `${name} is the only leader of term ${leader.term}.`];
-		return entriesOf(entries, leader.log, entry.index, entry.index)[0] === entry ? [true, `The leader ${name} has the committed entry ${entry.index}.`] : [false, `The leader lacks the committed entry ${entry.index} here too. So the mistake is earlier: the entry was committed too soon, or a server lost it.`];
+		return entriesOf(entries, leader.log, entry.index, entry.index)[0] === entry ? [true, `The leader ${name} has the committed entry ${entry.index}.`] : [false, `The leader lacks the committed entry ${entry.index} here too. ${whyLost(replay, step, entry.index)}`];
+	}
+	/** Where to look for the mistake if the built-in Raft loses a committed entry too. */
+	function whyLost(replay, at, index) {
+		const earlier = replay.run.failures.find(({ step }) => step < at);
+		if (earlier) return `Line ${replay.step(earlier.step).line} has already broken a rule. Continue from there.`;
+		return `So ${replay.names.some((name) => replay.stateOf(name, at - 1).commit >= index) ? "the mistake is earlier: " : ""}the entry was committed too soon, or a server lost it.`;
 	}
 	var outcome = (isGood, text) => T`<p class="outcome ${isGood ? "good" : "bad"}" role="status">${isGood ? icons.good : icons.bad}${text}</p>`;
 	var logs$1 = (props, name, moment) => area(props, name, (size) => {

@@ -108,8 +108,17 @@ export function verdictOf(
     ? [true, `The leader ${name} has the committed entry ${entry.index}.`]
     : [
         false,
-        `The leader lacks the committed entry ${entry.index} here too. So the mistake is earlier: the entry was committed too soon, or a server lost it.`,
+        `The leader lacks the committed entry ${entry.index} here too. ${whyLost(replay, step, entry.index)}`,
       ];
+}
+
+/** Where to look for the mistake if the built-in Raft loses a committed entry too. */
+function whyLost(replay: Replay, at: number, index: number): string {
+  const earlier = replay.run.failures.find(({ step }) => step < at);
+  if (earlier)
+    return `Line ${replay.step(earlier.step).line} has already broken a rule. Continue from there.`;
+  const wasCommitted = replay.names.some((name) => replay.stateOf(name, at - 1).commit >= index);
+  return `So ${wasCommitted ? 'the mistake is earlier: ' : ''}the entry was committed too soon, or a server lost it.`;
 }
 
 const outcome = (isGood: boolean, text: string): TemplateResult =>

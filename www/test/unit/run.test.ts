@@ -177,6 +177,26 @@ describe('continue from here', () => {
     ]);
   });
 
+  test('a commit after the election is not called an earlier mistake', async () => {
+    const replay = await traceOf(
+      { s: 1, term: 1, role: 'leader', commit: 0, log: logOf(1) },
+      { s: 3, term: 2, role: 'follower', log: [] },
+      { s: 2, term: 2, role: 'leader', log: [] },
+      { s: 1, term: 1, role: 'leader', commit: 1, log: logOf(1) },
+    );
+    expect(verdictOf(replay, failureOf(replay), continued(replay).answer)[1]).toContain(
+      'So the entry was committed too soon',
+    );
+  });
+
+  test('a failure that follows from another one leads to the first', async () => {
+    const replay = await read(EXAMPLE);
+    const second = replay.run.failures[1] as Failure;
+    expect(verdictOf(replay, second, continued(replay, second.step).answer)[1]).toContain(
+      'Line 79 has already broken a rule.',
+    );
+  });
+
   test('only voters vote', async () => {
     const voters = ['b', 'c'];
     const replay = await traceOf(
