@@ -125,7 +125,7 @@ test('a visit stores what a reader is likely to open next, and the rest once it 
     });
   await visit(page);
   expect(await stored()).toEqual(expect.arrayContaining([expect.stringMatching(/assets\/editor-/)]));
-  expect((await stored()).filter((url) => /experiments-|worker/.test(url))).toEqual([]);
+  expect((await stored()).filter((url) => /experiments-|worker|quickjs|raft_import/.test(url))).toEqual([]);
   await page.goto(`${server.address}?experiments`);
   await expect.poll(stored).toEqual(expect.arrayContaining([expect.stringMatching(/assets\/experiments-/)]));
 });
