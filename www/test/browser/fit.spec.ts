@@ -110,6 +110,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   yield 'mistake';
   await page.getByRole('button', { name: 'Discard changes' }).click();
   await page.getByRole('button', { name: 'Close the scenario' }).click();
+  await settled(page); // the cluster takes the room of the editor
   await leader(page).click();
   yield 'inspector';
   await page.keyboard.press('i');
