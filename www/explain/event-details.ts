@@ -271,7 +271,7 @@ export function refusal(because: Refusal, off: RulesOff = ALL_ON): string {
     case 'AlreadyVoted':
       return `It already voted for ${serverName(because.candidate)} in this term, and a server votes only once per term (§5.2).`;
     case 'LogBehind':
-      return `${ifOn(off, ['term-before-index'], 'Its own log is more up to date (§5.4.1).')} It ends at entry ${because.ourIndex} of term ${because.ourTerm}, the candidate’s log at entry ${because.theirIndex} of term ${because.theirTerm}.`;
+      return `${ifOn(off, ['term-before-index'], 'Its own log is more up to date (§5.4.1).')} When the request arrived, it ended at entry ${because.ourIndex} of term ${because.ourTerm}, the candidate’s log at entry ${because.theirIndex} of term ${because.theirTerm}.`;
     case 'NoVote':
       return 'It is not a voter in the configuration that it uses (thesis 4.2.1).';
     case 'HearsLeader':

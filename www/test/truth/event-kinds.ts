@@ -189,21 +189,21 @@ export const ELECTION_KINDS: Kinds = {
     [candidate],
     moment,
   ) => areOn('one-vote')([], moment) && serverIn(moment, `S${messageOf(moment)?.to}`).votedFor === candidate,
-  'It ends at entry {n} of term {n}, the candidate’s log at entry {n} of term {n}.': (
-    [index, term, theirs, theirTerm],
-    moment,
-  ) => {
-    const own = serverIn(moment, `S${messageOf(moment)?.to}`);
-    const isAhead = [Number(term), Number(index)] > [Number(theirTerm), Number(theirs)];
-    const hasForgotten = moment.frame.violations.some(({ property }) => property === 'Durability');
-    return (
-      (own.lastIndex === Number(index) || hasForgotten) &&
-      (isAhead ||
-        isOff(moment, 'term-before-index') ||
-        Number(term) > Number(theirTerm) ||
-        (term === theirTerm && Number(index) > Number(theirs)))
-    );
-  },
+  'When the request arrived, it ended at entry {n} of term {n}, the candidate’s log at entry {n} of term {n}.':
+    ([index, term, theirs, theirTerm], moment) => {
+      const own = serverIn(moment, `S${messageOf(moment)?.to}`);
+      const isAhead = [Number(term), Number(index)] > [Number(theirTerm), Number(theirs)];
+      const hasForgotten = moment.frame.violations.some(({ property }) => property === 'Durability');
+      // A reply that waited for the disk repeats this sentence. The log was compared when the request arrived.
+      const isRepeated = moment.event !== null && moment.event.atUs < moment.frame.atUs;
+      return (
+        (own.lastIndex === Number(index) || hasForgotten || isRepeated) &&
+        (isAhead ||
+          isOff(moment, 'term-before-index') ||
+          Number(term) > Number(theirTerm) ||
+          (term === theirTerm && Number(index) > Number(theirs)))
+      );
+    },
 };
 
 const termNow = (moment: Moment): number => {
