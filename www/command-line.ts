@@ -2,4 +2,4 @@
 // `raft judge --html` writes it into a page.
 
 export { draw } from './export/headless/main.ts';
-export { showReport } from './run/report.ts';
+export { showReport } from './pages/judge/report.ts';

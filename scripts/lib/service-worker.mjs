@@ -1,10 +1,10 @@
-// Writes the service worker of the built page with Workbox. www/app/offline.ts registers it.
+// Writes the service worker of the built page with Workbox. www/shell/offline.ts registers it.
 
 import { Stop } from './shell.mjs';
 
 /** The pages Break Raft, Experiments, Your own Raft and Judge a trace, and the diagnosis of a run, with their own engine. Few readers open them, and they weigh as much as a first visit. */
 const RARELY_OPENED =
-  'assets/{*worker*,experiment,break-raft,own-,quickjs,instrument,run-page,import-run,raft_import,search-,diagnosis}*';
+  'assets/{*worker*,experiment,break-page,write-,quickjs,instrument,judge-,raft_import,search-,diagnosis}*';
 
 /**
  * Writes `sw.js`. When the page is idle, it stores the playground with its lessons, scenarios and editor, so that they work offline. It
@@ -39,7 +39,7 @@ export async function writeServiceWorker(folder) {
       {
         urlPattern: ({ url }) => url.href.startsWith(`${self.registration.scope}assets/`),
         handler: 'CacheFirst',
-        options: { cacheName: 'opened-raft-playground' }, // www/app/offline.ts deletes it after a new release
+        options: { cacheName: 'opened-raft-playground' }, // www/shell/offline.ts deletes it after a new release
       },
     ],
   });

@@ -1,9 +1,9 @@
 // The element for other websites. It adds a caption, links to the playground and events for the surrounding page.
 
-import { RaftPlayground } from '../app/element.ts';
-import { FIRST_PICTURE } from '../app/own-text.ts';
-import { belongsToFocus } from '../app/shortcuts.ts';
 import { engine } from '../engine/engine.ts';
+import { RaftPlayground } from '../pages/play/element.ts';
+import { FIRST_PICTURE } from '../pages/play/element-content.ts';
+import { belongsToFocus } from '../pages/play/shortcuts.ts';
 import { loadWorkbench } from '../panels/page.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../scenario/catalog.ts';
 import { LinkMaker } from '../scenario/links.ts';

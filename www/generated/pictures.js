@@ -5425,9 +5425,9 @@ ${lines.join("\n")}
 	var toolbar_default = ".tool.absent {\n  visibility: hidden;\n}\n\n.transport {\n  flex: none;\n  gap: 4px;\n  display: flex;\n}\n\n.tool.play {\n  background: var(--accent);\n  min-width: 48px;\n  color: var(--on-accent);\n}\n\n.tool.play:hover {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.narrow .tool.play {\n  min-width: 52px;\n}\n\n.medium > .bar > .views {\n  width: 64px;\n}\n\n.speed {\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n\n.speed-label {\n  text-align: right;\n  width: 6.2ch;\n  color: var(--ink-soft);\n}\n\n.speed input {\n  width: 110px;\n}\n\n.clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.badge {\n  white-space: nowrap;\n  border: 0;\n  border-radius: 17px;\n  flex: none;\n  justify-content: center;\n  align-items: center;\n  gap: 6px;\n  width: 34px;\n  height: 34px;\n  padding: 0;\n  display: inline-flex;\n}\n\n.badge-words {\n  display: none;\n}\n\n@container (width >= 1440px) {\n  .wide .badge.clients {\n    width: 152px;\n  }\n\n  .wide .clients .badge-words {\n    display: inline;\n  }\n}\n\n@container (width >= 1700px) {\n  .wide .badge {\n    width: 170px;\n  }\n\n  .wide .badge-words {\n    display: inline;\n  }\n}\n\n.badge.good {\n  background: var(--good-soft);\n  color: var(--good);\n}\n\n.narrow .badge {\n  height: 40px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.badge.bad {\n  background: var(--bad-soft);\n  color: var(--bad);\n}\n\n.badge.open {\n  background: var(--warn-soft);\n  color: var(--warn);\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.medium .card-head .speed-list {\n  height: 28px;\n  min-height: 28px;\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n";
 	// www/style/violations.css?inline
 	var violations_default = ".fall {\n  border-left: 3px solid var(--bad);\n  border-radius: var(--radius-small);\n  background: var(--bad-soft);\n  flex-wrap: wrap;\n  flex: 100%;\n  align-items: center;\n  gap: 4px 16px;\n  padding: 5px 6px 5px 12px;\n  display: flex;\n}\n\n.fall p {\n  flex: 340px;\n}\n\n.fall b {\n  color: var(--bad);\n}\n\n.fall .when {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n}\n\n.fall .row {\n  flex-wrap: wrap;\n}\n\n.narrow .fall :is(.when, .check) {\n  display: none;\n}\n\n.narrow .fall {\n  flex: none;\n}\n\n.fall .count {\n  font-size: var(--size-small);\n  white-space: nowrap;\n}\n\n.verdict-properties {\n  flex-direction: column;\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties li {\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.verdict-properties li.good > .icon {\n  color: var(--good);\n}\n\n.verdict-properties li.bad :is(.icon, .verdict-word) {\n  color: var(--bad);\n}\n\n.check {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.remedies {\n  flex-direction: column;\n  gap: 12px;\n  display: flex;\n}\n\n.remedies li {\n  flex-wrap: wrap;\n  justify-content: space-between;\n  align-items: center;\n  gap: 4px 12px;\n  display: flex;\n}\n\n.remedies span {\n  flex: 100%;\n}\n";
-	// www/run/recording.css?inline
+	// www/pages/judge/recording.css?inline
 	var recording_default = ":host {\n  scrollbar-color: var(--line-strong) transparent;\n  height: auto;\n  position: fixed;\n  inset: 0;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  font-weight: 400;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 28px;\n  margin: 4px 0 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording.narrow {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.recording .on-disk {\n  display: none;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n";
-	// www/run/styles.ts
+	// www/pages/judge/styles.ts
 	/** Gives an element a shadow root with these styles, and more. */
 	function styledShadow(element, more = "") {
 		const sheet = new CSSStyleSheet();
@@ -5458,6 +5458,52 @@ ${lines.join("\n")}
 		const shadow = element.attachShadow({ mode: "open" });
 		shadow.adoptedStyleSheets = [sheet];
 		return shadow;
+	}
+	// www/panels/clipboard.ts
+	/**
+	* Copies a text. Returns whether the browser allows it. Call this within the click, because Safari allows it only there. The text may still
+	* be in the making.
+	*/
+	async function copyText(text) {
+		try {
+			if (typeof text === "string") await navigator.clipboard.writeText(text);
+			else if ("ClipboardItem" in globalThis) await navigator.clipboard.write([new ClipboardItem({ "text/plain": text })]);
+			else await navigator.clipboard.writeText(await (await text).text());
+			return true;
+		} catch {
+			return false;
+		}
+	}
+	/** How long a button says that the link was copied. */
+	var COPIED_MS = 2e3;
+	var Clipboard = class {
+		/** Whether a link has just been copied, or could not be. */
+		copied = null;
+		#changed;
+		constructor(changed) {
+			this.#changed = changed;
+		}
+		async copy(link) {
+			this.copied = await copyText(link) ? "yes" : "no";
+			this.#changed();
+			setTimeout(() => {
+				if (this.copied === "yes") this.copied = null;
+				this.#changed();
+			}, COPIED_MS);
+		}
+	};
+	// www/shell/once-per-frame.ts
+	/** Draws once before the next frame, however often it is asked to. Reports can arrive faster than the screen shows them. */
+	function oncePerFrame(draw) {
+		let isRequested = false;
+		return () => {
+			if (isRequested) return;
+			isRequested = true;
+			requestAnimationFrame(() => {
+				isRequested = false;
+				draw();
+			});
+		};
 	}
 	// www/state/pace.ts
 	/** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
@@ -5490,7 +5536,7 @@ ${lines.join("\n")}
 		}
 		return low;
 	}
-	// www/app/playback.ts
+	// www/shell/playback.ts
 	/** A longer frame was an interruption (another tab, a busy machine). Playback goes on from there and does not jump. */
 	var LONGEST_FRAME_MS = 100;
 	var Player = class {
@@ -5527,52 +5573,6 @@ ${lines.join("\n")}
 			if (typeof this.#speed === "number") this.#wantedUs += elapsed * 1e3 * this.#speed;
 			else this.#wantedUs = advance(this.#speed, this.#wantedUs, elapsed / 1e3);
 			if (Math.floor(this.#wantedUs) > this.#atUs) this.#host.tick(Math.floor(this.#wantedUs));
-		}
-	};
-	// www/break/once-per-frame.ts
-	/** Draws once before the next frame, however often it is asked to. Reports can arrive faster than the screen shows them. */
-	function oncePerFrame(draw) {
-		let isRequested = false;
-		return () => {
-			if (isRequested) return;
-			isRequested = true;
-			requestAnimationFrame(() => {
-				isRequested = false;
-				draw();
-			});
-		};
-	}
-	// www/panels/clipboard.ts
-	/**
-	* Copies a text. Returns whether the browser allows it. Call this within the click, because Safari allows it only there. The text may still
-	* be in the making.
-	*/
-	async function copyText(text) {
-		try {
-			if (typeof text === "string") await navigator.clipboard.writeText(text);
-			else if ("ClipboardItem" in globalThis) await navigator.clipboard.write([new ClipboardItem({ "text/plain": text })]);
-			else await navigator.clipboard.writeText(await (await text).text());
-			return true;
-		} catch {
-			return false;
-		}
-	}
-	/** How long a button says that the link was copied. */
-	var COPIED_MS = 2e3;
-	var Clipboard = class {
-		/** Whether a link has just been copied, or could not be. */
-		copied = null;
-		#changed;
-		constructor(changed) {
-			this.#changed = changed;
-		}
-		async copy(link) {
-			this.copied = await copyText(link) ? "yes" : "no";
-			this.#changed();
-			setTimeout(() => {
-				if (this.copied === "yes") this.copied = null;
-				this.#changed();
-			}, COPIED_MS);
 		}
 	};
 	// www/panels/icons.ts
@@ -5624,7 +5624,7 @@ ${lines.join("\n")}
 		good: lines$1("m3 8.5 3.2 3.2L13 4.8"),
 		bad: cross
 	};
-	// www/run/replay.ts
+	// www/pages/judge/replay.ts
 	/** A server before its first step. */
 	var NEW_SERVER = {
 		role: "follower",
@@ -5774,7 +5774,7 @@ ${lines.join("\n")}
 			return this.names.filter((name) => this.entryAt(this.stateOf(name, at), entry.index) === entry);
 		}
 	};
-	// www/run/continuation.ts
+	// www/pages/judge/continuation.ts
 	/** The longest log that a `begin` line can have. */
 	var LONGEST_LOG = 64;
 	/** Of longer logs, so many entries are kept. */
@@ -5875,7 +5875,7 @@ ${lines.join("\n")}
 		const longest = indices.at(-1) ?? 0;
 		return [renamed.length === 0 ? "" : `In the scenario, ${list(renamed)}.`, longest === indices.length ? "" : `The scenario keeps ${indices.length} of the ${longest} log indices, among them the end of each log.`].join(" ").trim();
 	}
-	// www/run/explain.ts
+	// www/pages/judge/explain.ts
 	/** A server's reaction to a message is at most so many steps after it. */
 	var REACTION = 3;
 	function deedsOf(replay, at) {
@@ -6071,7 +6071,7 @@ ${lines.join("\n")}
 		if (2 * holders.filter((name) => voters.includes(name)).length <= voters.length) return `It is only on ${list(holders)}. A commit needs ${majority(voters)} (§5.3).`;
 		return [...replay.clusterAt(at).values()].some(({ role, term }) => role === "leader" && term === entry.term) ? "A majority has it. The leader may commit it once it has their replies (§5.3)." : `A majority has it, but nobody leads its term ${entry.term}. A later leader may commit it only with an entry of its own term (§5.4.2).`;
 	}
-	// www/run/frames.ts
+	// www/pages/judge/frames.ts
 	/** What only a simulation knows about a server. */
 	var UNTOLD = {
 		up: true,
@@ -6212,7 +6212,7 @@ ${lines.join("\n")}
 			return t !== this.key && (p(r), this.key = t), e;
 		}
 	});
-	// www/run/parts.ts
+	// www/pages/judge/parts.ts
 	/** While the layout changes, an area can be narrower than any diagram. */
 	var NARROWEST = 100;
 	/** The area of a diagram, which is drawn once the area has been measured. */
@@ -6277,7 +6277,7 @@ ${lines.join("\n")}
 	/** The lines of a file that could not be read, with what was expected. */
 	var brokenLines = ({ brokenLines, brokenCount }) => T`<ul class="broken-lines">${brokenLines.map(([line, expected]) => T`<li>Line ${line}: ${expected}</li>`)}
     ${brokenCount > brokenLines.length ? T`<li>… and ${brokenCount - brokenLines.length} more</li>` : A}</ul>`;
-	// www/run/comparison.ts
+	// www/pages/judge/comparison.ts
 	/** Without a violation, the comparison follows the trace for so many changes. */
 	var NEXT_CHANGES = 6;
 	/** The votes of a larger election are not listed. */
@@ -6356,7 +6356,7 @@ ${lines.join("\n")}
 		};
 		return logsDiagram(stillFrame(moment, ui), ui, (action) => action.type === "logScrolled" && props.dispatch(action));
 	});
-	// www/run/lanes.ts
+	// www/pages/judge/lanes.ts
 	var [DELIVERED, LOST] = [1, 2];
 	/** A window shows at most so many spans of a server, marks, and commits. */
 	var MOST = 400;
@@ -6477,7 +6477,7 @@ ${lines.join("\n")}
 	}
 	/** All items, or evenly spaced ones if there are too many to draw. */
 	var thinned = (all) => all.filter((_, i) => i % Math.ceil(all.length / MOST) === 0);
-	// www/run/state.ts
+	// www/pages/judge/state.ts
 	var SPEEDS = [
 		2,
 		10,
@@ -6728,7 +6728,7 @@ ${lines.join("\n")}
 	};
 	/** The properties that a protocol guarantees, each with its sentence. */
 	var propertiesOf = (protocol) => Object.entries(protocol === "raft" ? RAFT : TWO_PHASE);
-	// www/run/checks.ts
+	// www/pages/judge/checks.ts
 	/** What a trace must show for a property to be judged. */
 	var NEEDS = [
 		["OneVotePerTerm", "votes"],
@@ -6780,7 +6780,7 @@ ${lines.join("\n")}
 	}
 	var notAvailable = T`<p class="soft">This does not exist at the current time.</p>`;
 	var facts = (rows) => T`<dl class="inspect-facts">${rows.map(([name, value]) => T`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
-	// www/run/inspector.ts
+	// www/pages/judge/inspector.ts
 	function inspector(props) {
 		const [title, body] = about(props, props.state.selection) ?? [];
 		if (title === void 0) return A;
@@ -6842,7 +6842,7 @@ ${lines.join("\n")}
 		])}${answer("Why is this a guess?", isGuessed ? "Several equal messages were sent, and no id tells them apart. Each arrival is paired with the newest one." : null)}
     <code class="quoted">${props.replay.step(sent).text}</code>`;
 	}
-	// www/run/lines.ts
+	// www/pages/judge/lines.ts
 	/** So many rows are before the current one, and after it. */
 	var AROUND = 30;
 	var MOST_CAUSES = 5;
@@ -6882,7 +6882,7 @@ ${lines.join("\n")}
     ${causes.length === 0 ? A : T`<b>What led to it</b><ul>${causes.map((cause) => T`<li>${lineLink(props, cause)} ${sentenceOf(replay, cause)}</li>`)}</ul>`}
   </div>`;
 	}
-	// www/run/view.ts
+	// www/pages/judge/view.ts
 	var VIEWS = {
 		cluster: ["Cluster", cluster],
 		logs: ["Logs", logs],
@@ -7030,7 +7030,7 @@ ${lines.join("\n")}
 			chain
 		}, ui, dispatch));
 	}
-	// www/run/viewer.ts
+	// www/pages/judge/viewer.ts
 	/** Real traces have bursts and long pauses. So for the player, each step takes one second. */
 	var STEP_US = 1e6;
 	var Viewer = class {
@@ -7161,7 +7161,7 @@ ${lines.join("\n")}
 			state: initialState(replay)
 		};
 	}
-	// www/run/report.ts
+	// www/pages/judge/report.ts
 	/** Shows the runs that an element carries (`raft-cli/src/judge/html.rs`). */
 	async function showReport(element) {
 		const { runs = "", home = "" } = element.dataset;

@@ -1,7 +1,7 @@
 // The page's state and the effects of its actions, without rendering. For unit tests.
 
-import { Effects } from '../app/effects.ts';
 import type { Engine, Session } from '../engine/engine.ts';
+import { Effects } from '../pages/play/effects.ts';
 import type { Action } from '../state/actions.ts';
 import { INITIAL_STATE, type State } from '../state/state.ts';
 import { update } from '../state/store.ts';

@@ -172,11 +172,13 @@ const PAGE_FOLDERS: &[&str] = &[
     "export",
     "editor",
     "panels",
-    "experiments",
-    "app",
-    "break",
-    "own",
-    "run",
+    "shell",
+    "pages/lessons",
+    "pages/play",
+    "pages/experiments",
+    "pages/break",
+    "pages/write",
+    "pages/judge",
     "embed",
 ];
 
@@ -310,9 +312,9 @@ fn folders_of_the_page_import_only_from_folders_below() {
                 if above {
                     wrong.push(format!("{} must not import {}", shown(&file), inside.display()));
                 }
-                if inside.starts_with("pkg") && *folder != "engine" {
+                if inside.starts_with("pkg") && *folder != "engine" && !is_task(&file) {
                     wrong.push(format!(
-                        "{}: only engine/ imports the compiled engine",
+                        "{}: only engine/ and tasks import the compiled engine",
                         shown(&file)
                     ));
                 }
@@ -320,6 +322,12 @@ fn folders_of_the_page_import_only_from_folders_below() {
         }
     }
     assert_eq!(wrong, Vec::<String>::new());
+}
+
+/// Whether a file is the work that a page gives to a worker, or starts that work.
+fn is_task(file: &Path) -> bool {
+    let name = file.to_string_lossy();
+    name.ends_with("-task.ts") || name.ends_with("/import.ts")
 }
 
 #[test]

@@ -161,7 +161,7 @@ fn the_examples_print_traces() {
             text.starts_with("standard input: 355 lines of traces, no broken rule"),
             "{program}: {text}"
         );
-        let on_page = include_bytes!("../../../www/run/example.ndjson");
+        let on_page = include_bytes!("../../../www/pages/judge/example.ndjson");
         assert!(
             program != "python3" || broken.stdout.starts_with(on_page),
             "the page's example is what raft.py prints"

@@ -128,7 +128,7 @@ impl Judging {
         self.0.attempts() as f64
     }
 
-    /// What is known so far: a `StageReport` of `www/engine/own.ts`.
+    /// What is known so far: a `StageReport` of `www/pages/write/exam.ts`.
     #[wasm_bindgen(unchecked_return_type = "object")]
     pub fn report(&self) -> Result<JsValue, JsError> {
         let (stage, judged) = (self.0.stage(), self.0.judged());

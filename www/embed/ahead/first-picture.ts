@@ -1,8 +1,8 @@
 // Entry point of `raft-playground/first-picture`: draws the stage of an article while its page is built.
 
 import { html, nothing } from 'lit-html';
-import { microseconds } from '../../app/own-text.ts';
 import { escapeXml } from '../../export/svg.ts';
+import { microseconds } from '../../pages/play/element-content.ts';
 import { articleCluster, articleWith } from '../../panels/stage/article.ts';
 import { ARTICLE_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';

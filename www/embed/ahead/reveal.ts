@@ -1,7 +1,7 @@
 // A script of a few hundred bytes that runs long before the page's own. It shows the first picture if the story opens, and else removes it.
 
-import { prefersWorkbench } from '../../app/memory.ts';
-import { FIRST_PICTURE } from '../../app/own-text.ts';
+import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
+import { prefersWorkbench } from '../../pages/play/memory.ts';
 import { isLow } from '../../panels/stage/shapes.ts';
 import { layoutFor } from '../../state/layout.ts';
 

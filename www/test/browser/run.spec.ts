@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { accessibilityProblems, expect, open, openEditor, server, test, write } from './page.ts';
 
-const EXAMPLE = readFileSync('www/run/example.ndjson', 'utf8');
+const EXAMPLE = readFileSync('www/pages/judge/example.ndjson', 'utf8');
 const VERDICT = 'Leader Completeness is violated in line 79';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name }).first();

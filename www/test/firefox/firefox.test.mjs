@@ -21,7 +21,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   pageTest(
     'a trace is read in a worker, kept and continued, and the file of raft judge opens',
     async ({ page }) => {
-      const trace = join(process.cwd(), 'www/run/example.ndjson');
+      const trace = join(process.cwd(), 'www/pages/judge/example.ndjson');
       const inPage = (selector, text) =>
         [...document.querySelector('raft-run, [data-runs]').shadowRoot.querySelectorAll(selector)].find(
           (one) => one.textContent.includes(text),

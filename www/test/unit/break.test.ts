@@ -2,10 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { tellHarm, withRule } from '../../break/rescue.ts';
-import { commandsOf, solutionOf, startOf } from '../../break/solution.ts';
-import { effort, headline } from '../../break/words.ts';
 import { beginSearch, type FoundRun, type SearchTask } from '../../engine/search-task.ts';
+import { headline } from '../../explain/harm.ts';
+import { tellHarm, withRule } from '../../pages/break/rescue.ts';
+import { commandsOf, solutionOf, startOf } from '../../pages/break/solution.ts';
+import { effort } from '../../pages/break/words.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 
 const module = new WebAssembly.Module(readFileSync('www/pkg/raft_worker_wasm_bg.wasm'));

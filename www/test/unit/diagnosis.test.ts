@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { explain } from '../../engine/diagnosis-run.ts';
+import { explain } from '../../pages/play/diagnosis-task.ts';
 import { withSettings } from '../../scenario/with-settings.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import { update } from '../../state/store.ts';

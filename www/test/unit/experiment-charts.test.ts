@@ -1,15 +1,15 @@
 // The charts of the experiments, drawn from made-up results.
 
 import { describe, expect, test } from 'vitest';
-import type { Plan } from '../../engine/experiment-run.ts';
-import { sorted } from '../../engine/samples.ts';
-import { boldWidth, numberAxis, textWidth, valueAxis } from '../../experiments/chart/axis.ts';
-import { chart } from '../../experiments/chart/chart.ts';
-import { placeLabels, spread } from '../../experiments/chart/labels.ts';
-import type { ChartData, Series } from '../../experiments/chart/types.ts';
-import { type Distribution, NEVER, quantile } from '../../experiments/distribution.ts';
-import { chartData, formsOf } from '../../experiments/model.ts';
-import { numberOf, quantity, shownValue } from '../../experiments/quantities.ts';
+import { boldWidth, numberAxis, textWidth, valueAxis } from '../../pages/experiments/chart/axis.ts';
+import { chart } from '../../pages/experiments/chart/chart.ts';
+import { placeLabels, spread } from '../../pages/experiments/chart/labels.ts';
+import type { ChartData, Series } from '../../pages/experiments/chart/types.ts';
+import { type Distribution, NEVER, quantile } from '../../pages/experiments/distribution.ts';
+import type { Plan } from '../../pages/experiments/experiment-task.ts';
+import { chartData, formsOf } from '../../pages/experiments/model.ts';
+import { numberOf, quantity, shownValue } from '../../pages/experiments/quantities.ts';
+import { sorted } from '../../pages/experiments/samples.ts';
 
 const distribution = (...values: number[]): Distribution =>
   sorted({

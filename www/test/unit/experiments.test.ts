@@ -2,15 +2,15 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Part, Plan } from '../../engine/experiment-run.ts';
-import { Parts, type Runner, work } from '../../engine/parts.ts';
-import { type Samples, sorted } from '../../engine/samples.ts';
-import { BUILT_IN } from '../../experiments/catalog.ts';
-import { NEVER, quantile, rankOf } from '../../experiments/distribution.ts';
-import { draftOf } from '../../experiments/editor.ts';
-import { isSameCluster, publishedFor } from '../../experiments/published.ts';
-import { Collected } from '../../experiments/results.ts';
-import { fold, introduction, unfold } from '../../experiments/text.ts';
+import { BUILT_IN } from '../../pages/experiments/catalog.ts';
+import { NEVER, quantile, rankOf } from '../../pages/experiments/distribution.ts';
+import { draftOf } from '../../pages/experiments/editor.ts';
+import type { Part, Plan } from '../../pages/experiments/experiment-task.ts';
+import { Parts, type Runner, work } from '../../pages/experiments/parts.ts';
+import { isSameCluster, publishedFor } from '../../pages/experiments/published.ts';
+import { Collected } from '../../pages/experiments/results.ts';
+import { type Samples, sorted } from '../../pages/experiments/samples.ts';
+import { fold, introduction, unfold } from '../../pages/experiments/text.ts';
 
 const CASES = 3;
 const RUNS = 157;

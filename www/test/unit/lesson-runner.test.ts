@@ -1,8 +1,8 @@
 // How a lesson pauses, goes back, and deals with what the reader does to its run.
 
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { shortcut } from '../../app/shortcuts.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
+import { shortcut } from '../../pages/play/shortcuts.ts';
 import { lessonPace } from '../../state/lesson.ts';
 import { advance } from '../../state/pace.ts';
 import {

@@ -1,8 +1,8 @@
 // Every lesson runs to its end with the real engine, in several ways that a reader may choose.
 
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { shortcut } from '../../app/shortcuts.ts';
 import { LESSONS, type Lesson } from '../../lessons/lesson.ts';
+import { shortcut } from '../../pages/play/shortcuts.ts';
 import { DEFAULT_SPEED, SPEEDS } from '../../state/state.ts';
 import {
   browser,

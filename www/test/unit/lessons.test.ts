@@ -5,8 +5,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Frame } from '../../generated/engine.ts';
 import { parseCondition } from '../../lessons/conditions.ts';
 import { fetchLesson, LESSONS, parseLesson } from '../../lessons/lesson.ts';
-import { firstDifferenceUs, withCommands } from '../../lessons/own-run.ts';
 import { Since } from '../../lessons/since.ts';
+import { firstDifferenceUs, withCommands } from '../../pages/lessons/original-run.ts';
 import { RULE_CHAPTERS } from '../../scenario/rules.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { originalRun } from '../../app/original-run.ts';
+import { originalRun } from '../../pages/play/original-run.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

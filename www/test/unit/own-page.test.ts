@@ -1,12 +1,12 @@
 // The state of the page "Your own Raft".
 
 import { describe, expect, test } from 'vitest';
-import type { Panel } from '../../break/storyboard.ts';
-import type { Call, Course, StageReport } from '../../engine/own.ts';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
-import { openStage, shownCall, shownStage, verdictOf } from '../../own/selectors.ts';
-import { type Action, INITIAL_STATE, type State } from '../../own/state.ts';
-import { update } from '../../own/update.ts';
+import type { Call, Course, StageReport } from '../../pages/write/exam.ts';
+import { openStage, shownCall, shownStage, verdictOf } from '../../pages/write/selectors.ts';
+import { type Action, INITIAL_STATE, type State } from '../../pages/write/state.ts';
+import { update } from '../../pages/write/update.ts';
+import type { Panel } from '../../shell/storyboard.ts';
 
 const SCENARIO = 'raft 1\nservers 3\n@1s end\n';
 const COURSE: Course = {

@@ -1,13 +1,13 @@
 // What the page "Your own Raft" computes from a program: hidden parts, marks beside its lines, scenarios with it, and versions.
 
 import { describe, expect, test } from 'vitest';
-import type { Call } from '../../engine/own.ts';
-import { marksOfCall, movedMarks } from '../../own/call-marks.ts';
-import { foldLabel, foldsOf } from '../../own/folds.ts';
-import { programOf, programWithout, withBuiltIn, withProgram } from '../../own/programs.ts';
-import { ownFields } from '../../own/selectors.ts';
-import type { Version } from '../../own/state.ts';
-import { withVersion } from '../../own/work.ts';
+import { marksOfCall, movedMarks } from '../../pages/write/call-marks.ts';
+import type { Call } from '../../pages/write/exam.ts';
+import { foldLabel, foldsOf } from '../../pages/write/folds.ts';
+import { programOf, programWithout, withBuiltIn, withProgram } from '../../pages/write/programs.ts';
+import { withVersion } from '../../pages/write/saved-programs.ts';
+import { ownFields } from '../../pages/write/selectors.ts';
+import type { Version } from '../../pages/write/state.ts';
 
 const COMMENT = `${Array.from({ length: 12 }, (_, n) => `// Line ${n + 1}`).join('\n')}\n`;
 const PROGRAM = `${COMMENT}

@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { withLines } from '../../engine/instrument.ts';
-import { work } from '../../engine/own-run.ts';
 import type { Call, Course, StageReport } from '../../engine/own-types.ts';
 import { Machines } from '../../engine/quickjs.ts';
+import { work } from '../../pages/write/write-task.ts';
 import { initSync, linkOf, Run, readLink, runProgramsWith, Session } from '../../pkg/raft_wasm.js';
 
 const compiled = (file: string) => new WebAssembly.Module(readFileSync(file));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Player } from '../../app/playback.ts';
+import { Player } from '../../shell/playback.ts';
 
 /** A player whose frames the test runs one by one. Its simulation reaches every requested time. */
 function createPlayer(speed: number) {

@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { render } from 'lit-html';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { ReadComparison } from '../../app/read-comparison.ts';
 import { readComparisonPicture } from '../../diagrams/read-latencies.ts';
 import type { ReadTable } from '../../generated/engine.ts';
+import { ReadComparison } from '../../pages/play/read-comparison.ts';
 import { reads } from '../../panels/reads.ts';
 import { initSync, ReadModes } from '../../pkg/raft_wasm.js';
 import { hasReads, initialReadMode } from '../../scenario/read-modes.ts';

@@ -4,21 +4,21 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { arrowAt, GUESSED_FATE } from '../../diagrams/message-rows.ts';
-import { readTrace } from '../../engine/import-run.ts';
 import type { Failure, LinkedEntry, Recording, Recordings } from '../../engine/recording.ts';
-import { answerTo } from '../../run/answer.ts';
-import { verdictOf } from '../../run/comparison.ts';
-import { continuationOf, differences } from '../../run/continuation.ts';
-import { causesOf, deedsOf, sentenceOf, whyNotCommitted, wrongVotes } from '../../run/explain.ts';
-import { frameAt } from '../../run/frames.ts';
-import { RunLanes } from '../../run/lanes.ts';
-import { entriesOf, Replay } from '../../run/replay.ts';
-import { initialState, update } from '../../run/state.ts';
+import { answerTo } from '../../pages/judge/answer.ts';
+import { verdictOf } from '../../pages/judge/comparison.ts';
+import { continuationOf, differences } from '../../pages/judge/continuation.ts';
+import { causesOf, deedsOf, sentenceOf, whyNotCommitted, wrongVotes } from '../../pages/judge/explain.ts';
+import { frameAt } from '../../pages/judge/frames.ts';
+import { readTrace } from '../../pages/judge/judge-task.ts';
+import { RunLanes } from '../../pages/judge/lanes.ts';
+import { entriesOf, Replay } from '../../pages/judge/replay.ts';
+import { initialState, update } from '../../pages/judge/state.ts';
 import { isTrace } from '../../scenario/trace-or-scenario.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 
 const module = new WebAssembly.Module(readFileSync('www/pkg/raft_import_wasm_bg.wasm'));
-const EXAMPLE = readFileSync('www/run/example.ndjson', 'utf8');
+const EXAMPLE = readFileSync('www/pages/judge/example.ndjson', 'utf8');
 /** Five servers of etcd/raft: six leaders, cut links, lost messages and a restart. */
 const ETCD = readFileSync('www/test/traces/etcd-raft.ndjson.gz');
 

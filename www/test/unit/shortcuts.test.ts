@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { belongsToFocus, KEYS, shortcut } from '../../app/shortcuts.ts';
+import { belongsToFocus, KEYS, shortcut } from '../../pages/play/shortcuts.ts';
 import { SHORTCUTS } from '../../panels/help.ts';
 import { serverActions } from '../../panels/selection-actions.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';

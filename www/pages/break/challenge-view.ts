@@ -1,0 +1,99 @@
+// The challenge: a strip that says what to do and how far the reader is, and the playground below it.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
+import { headline } from '../../explain/harm.ts';
+import { RULES } from '../../generated/rules.ts';
+import type { ViewModel } from '../../state/view-model.ts';
+import type { FoundRun } from './search.ts';
+import { commandCount } from './words.ts';
+
+/** What the reader has done so far. */
+export interface Attempt {
+  readonly commands: number;
+  /** Whether the harm is done. */
+  readonly isDone: boolean;
+  /** Whether the reader has opened another scenario, or has switched the rule on again. */
+  readonly hasLeft: boolean;
+}
+
+export interface ChallengeView {
+  readonly home: string;
+  readonly rule: string;
+  readonly failure: string | null;
+  /** What the search has found. */
+  readonly solution: FoundRun | null;
+  /** The number of commands to reach. */
+  readonly beat: number;
+  /** The scenario without commands. */
+  readonly start: string | null;
+  readonly round: number;
+  /** The commands that the reader has asked for. */
+  readonly hints: readonly string[];
+  readonly attempt: Attempt;
+  readonly copied: 'yes' | 'no' | null;
+}
+
+export interface ChallengeActions {
+  /** The reader has done something in the playground. */
+  follow(event: CustomEvent<ViewModel>): void;
+  hint(): void;
+  again(): void;
+  copy(): void;
+}
+
+export const challengePage = (view: ChallengeView, actions: ChallengeActions): TemplateResult =>
+  html`<div class="side-page break challenge">
+    <header class="bar">
+      <a class="brand" href=${view.home}>Raft Playground</a>
+      <span class="spring"></span>
+      <a class="button quiet" href="?break=${view.rule}">Show the solution</a>
+    </header>
+    <main><section class="task" aria-labelledby="task">${task(view, actions)}</section>
+    ${
+      view.start === null
+        ? nothing
+        : keyed(
+            view.round,
+            html`<raft-challenge-run view="stage" @progress=${actions.follow}>${view.start}</raft-challenge-run>`,
+          )
+    }</main>
+  </div>`;
+
+function task(view: ChallengeView, actions: ChallengeActions): TemplateResult {
+  const { solution, failure, rule, beat, attempt, hints } = view;
+  const [, , , sentence = ''] = RULES.find(([name]) => name === rule) ?? [];
+  if (solution === null)
+    return html`<div><h1 id="task">Can you break Raft?</h1><p role="status">${failure ?? 'Preparing the challenge…'}</p></div>`;
+  const all = solution.commands;
+  return html`<div class="what">
+      <h1 id="task">${attempt.isDone ? result(attempt.commands, beat) : `Can you make this happen? ${headline(solution)}.`}</h1>
+      <p><b>Switched off:</b> ${sentence}</p>
+      ${hints.length === 0 ? nothing : html`<ol class="hints" aria-label="Hints">${hints.map(hint)}</ol>`}
+    </div>
+    <div class="standing" role="status">${
+      attempt.hasLeft
+        ? 'Another scenario is open, or the rule is on again.'
+        : attempt.isDone
+          ? 'Done!'
+          : html`<b>${attempt.commands}</b> of ${commandCount(beat)} used`
+    }</div>
+    <div class="buttons">
+      ${hints.length < all ? html`<button type="button" class="button" @click=${actions.hint}>${hints.length === 0 ? 'Give me a hint' : 'Next hint'}</button>` : nothing}
+      <button type="button" class="button" @click=${actions.again}>Start again</button>
+      <button type="button" class="button ${attempt.isDone ? 'primary' : ''}" @click=${actions.copy}>${view.copied === 'yes' ? 'Copied' : 'Challenge somebody'}</button>
+      ${view.copied === 'no' ? html`<span class="soft" role="status">Copy the address of this page instead.</span>` : nothing}
+    </div>`;
+}
+
+/** A command of the solution: `@10ms timeout S1`. */
+function hint(line: string): TemplateResult {
+  const [, time = '', unit = '', command = ''] = /^@(\d+)(\w+) +(.*)$/.exec(line) ?? [];
+  return html`<li>at ${time} ${unit === 'us' ? 'µs' : unit}: <code>${command}</code></li>`;
+}
+
+function result(commands: number, beat: number): string {
+  const done = `You broke Raft with ${commands} command${commands === 1 ? '' : 's'}.`;
+  if (commands < beat) return `${done} The challenge allowed ${beat}.`;
+  return commands === beat ? `${done} You have met the challenge.` : `${done} It can be done with ${beat}.`;
+}

@@ -1,0 +1,213 @@
+// The page "Break Raft": the rules on the left, and on the right the shortest run that does harm without one of them.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { headline } from '../../explain/harm.ts';
+import { RULES } from '../../generated/rules.ts';
+import { labelOf, RULE_CHAPTERS } from '../../scenario/rules.ts';
+import { pictures } from '../../shell/storyboard-view.ts';
+import type { Storyboard } from './rescue.ts';
+import type { RunLinks } from './run-links.ts';
+import type { OwnScenario } from './scenario-search.ts';
+import type { OwnActions } from './scenario-search-view.ts';
+import { ownScenario } from './scenario-search-view.ts';
+import type { FoundRun, SearchReport } from './search.ts';
+import { solutionOf } from './solution.ts';
+import { commandCount, effort, isFigure8, tried } from './words.ts';
+
+/** What the page shows. */
+export interface BreakView {
+  readonly home: string;
+  /** The rule that is off. */
+  readonly off: string | null;
+  readonly reports: ReadonlyMap<string, SearchReport>;
+  readonly isSearching: (rule: string) => boolean;
+  readonly isSweeping: boolean;
+  readonly failure: string | null;
+  /** The run that is shown, and its pictures. */
+  readonly shown: {
+    readonly run: FoundRun;
+    readonly board: Storyboard;
+    readonly links: RunLinks;
+    /** The same run with the rule on. */
+    readonly rescued: RunLinks;
+  } | null;
+  /** Whether the reader wants the run in which nothing is luck, if there is one. */
+  readonly prefersPlain: boolean;
+  /** Whether the link has just been copied, or could not be. */
+  readonly copied: 'yes' | 'no' | null;
+  /** Whether the same run with the rule on is shown below. */
+  readonly compares: boolean;
+  readonly own: OwnScenario;
+}
+
+export interface BreakActions {
+  choose(rule: string | null): void;
+  stop(): void;
+  sweep(): void;
+  stopSweep(): void;
+  copy(): void;
+  /** Shows the run in which nothing is luck, or again the one with the fewest commands. */
+  preferPlain(plain: boolean): void;
+  compare(): void;
+  readonly own: OwnActions;
+}
+
+const entry = (rule: string) => RULES.find(([name]) => name === rule);
+
+export const breakPage = (view: BreakView, actions: BreakActions): TemplateResult => html`
+  <div class="side-page break">
+    <header class="bar">
+      <a class="brand" href=${view.home}>Raft Playground</a>
+      <span class="spring"></span>
+      <a class="button quiet" href="?own" title="Write your own Raft in JavaScript, and find the run that breaks it">Write Raft</a>
+      <a class="button quiet to-playground" href="./">Open the playground</a>
+    </header>
+    <main>
+      <h1>Take one rule away. <span>See the shortest way to disaster.</span></h1>
+      <div class="columns">
+        ${ruleList(view, actions)}
+        <div class="results">${view.off === null ? allRulesOn() : result(view, view.off, actions)}${ownScenario(view.own, actions.own)}</div>
+      </div>
+    </main>
+  </div>`;
+
+/** All rules, each with a switch. A narrow page has a list to choose from instead. */
+function ruleList(view: BreakView, actions: BreakActions): TemplateResult {
+  const { off, reports, isSweeping } = view;
+  const broken = [...reports.values()].filter(({ best }) => best !== null).length;
+  const choose = (event: Event) => actions.choose((event.target as HTMLSelectElement).value || null);
+  return html`<section class="card rules" aria-label="The rules of Raft">
+    <label class="chooser"><span>Rule that is off</span>
+      <select class="field" @change=${choose}>
+        <option value="" .selected=${live(off === null)}>None</option>
+        ${RULE_CHAPTERS.map(
+          ({ title, rules }) =>
+            html`<optgroup label=${title}>${rules.map(({ name, label }) => html`<option value=${name} .selected=${live(name === off)}>${label}</option>`)}</optgroup>`,
+        )}
+      </select></label>
+    <div class="switches" @keydown=${moveFocus}>${RULE_CHAPTERS.map(
+      ({ title, rules }) =>
+        html`<h2>${title}</h2>${rules.map(({ name }) => ruleSwitch(name, view, actions))}`,
+    )}</div>
+    <footer>
+      <span role="status">${broken === 0 ? `${RULES.length} rules` : html`<b>${broken} of ${RULES.length}</b> broken`}</span>
+      ${
+        isSweeping
+          ? html`<button type="button" class="button" @click=${actions.stopSweep}>Stop</button>`
+          : broken < RULES.length
+            ? html`<button type="button" class="button" @click=${actions.sweep}>Break them all</button>`
+            : nothing
+      }
+    </footer>
+  </section>`;
+}
+
+function ruleSwitch(rule: string, view: BreakView, actions: BreakActions): TemplateResult {
+  const isOn = rule !== view.off;
+  const best = view.reports.get(rule)?.best;
+  const found = best ? commandCount(best.commands) : view.isSearching(rule) ? 'searching…' : '';
+  const isFirst = view.off === null && rule === RULES[0]?.[0];
+  return html`<button type="button" class="rule ${isOn ? '' : 'off'}" role="switch" aria-checked=${isOn} tabindex=${!isOn || isFirst ? 0 : -1}
+    @click=${() => actions.choose(isOn ? rule : null)}>
+    <span class="switch" aria-hidden="true"></span>
+    <span class="words"><span class="name">${labelOf(rule)}</span><span class="soft">${entry(rule)?.[1]}${found === '' ? '' : ` · ${found}`}</span></span>
+  </button>`;
+}
+
+/** The list is one stop of the Tab key. The arrow keys move within it. */
+function moveFocus(event: KeyboardEvent): void {
+  const all = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('.rule')];
+  const at = all.indexOf(event.target as HTMLElement);
+  const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: all.length - 1 }[event.key];
+  if (next === undefined) return;
+  event.preventDefault();
+  all[next]?.focus();
+}
+
+const allRulesOn = (): TemplateResult => html`<section class="card hint">
+    <h2>All rules are on</h2>
+    <p>Raft keeps its promises: at most one leader in a term, no committed entry is lost, and no read is out of date. Switch a rule off to see which promise it protects.</p>
+  </section>`;
+
+function result(view: BreakView, rule: string, actions: BreakActions): TemplateResult {
+  const { shown, failure } = view;
+  const report = view.reports.get(rule);
+  if (failure !== null && shown === null)
+    return html`<section class="card hint" role="alert"><h2>The search has stopped</h2><p>${failure}</p>
+      <button type="button" class="button primary" @click=${() => actions.choose(rule)}>Try again</button></section>`;
+  const [, section = '', , sentence = ''] = entry(rule) ?? [];
+  const isSearching = view.isSearching(rule);
+  const isPlain = shown !== null && shown.run.text === report?.plain?.text;
+  const standing = isPlain ? 'plain' : isSearching ? 'searching' : 'searched';
+  return html`<section class="card found" aria-labelledby="harm">
+      <div class="top">
+        <div class="headline">
+          <h2 id="harm" class=${shown ? 'bad' : ''}>${shown ? headline(shown.run) : isSearching ? 'Looking for a disaster…' : 'Nothing found yet'}</h2>
+          <p>${shown ? effort(shown.run, standing) : nothing} ${shown && isFigure8(shown.run) ? html`<b>This is Figure 8 of the Raft paper.</b>` : nothing} <span class="soft">${report ? `${tried(report)}.` : nothing}</span>
+            ${isSearching ? html`<button type="button" class="link" @click=${actions.stop}>Stop</button>` : report?.done ? nothing : html`<button type="button" class="link" @click=${() => actions.choose(rule)}>Search on</button>`}
+            ${luck(report, view.prefersPlain, actions)}
+            ${challenge(rule, report)}</p>
+        </div>
+        <p class="visually-hidden" role="status">${shown && !isSearching ? `${headline(shown.run)}. ${effort(shown.run, standing)}` : nothing}</p>
+        ${shown ? buttons(shown.links, view.copied, actions) : nothing}
+      </div>
+      <p class="missing"><b>Switched off:</b> <span>${sentence}</span> <span class="soft">${section}</span></p>
+      ${shown ? pictures(shown.board.panels) : html`<div class="board waiting" aria-hidden="true">${[1, 2, 3, 4].map(() => html`<div></div>`)}</div>`}
+    </section>
+    ${shown ? rescue(shown.board, shown.rescued, sentence, view.compares, actions) : nothing}`;
+}
+
+/** Switches between the shortest run and the shortest one in which nothing is luck, if both are known. */
+function luck(
+  report: SearchReport | undefined,
+  prefersPlain: boolean,
+  actions: BreakActions,
+): TemplateResult | typeof nothing {
+  const { best, plain } = report ?? {};
+  if (!best || !plain || best.text === plain.text) return nothing;
+  const other = prefersPlain
+    ? 'Show the shortest run'
+    : `Show it without luck, in ${commandCount(plain.commands)}`;
+  return html`<button type="button" class="link" @click=${() => actions.preferPlain(!prefersPlain)}>${other}</button>`;
+}
+
+/** The reader can look for the run, unless bad luck is all it takes. */
+function challenge(rule: string, report: SearchReport | undefined): TemplateResult | typeof nothing {
+  const solution = report?.done ? solutionOf(report) : null;
+  return solution === null
+    ? nothing
+    : html`<a class="link" href="?break=${rule}&challenge=${solution.commands}">Can you do it yourself?</a>`;
+}
+
+const buttons = (links: RunLinks, copied: BreakView['copied'], actions: BreakActions): TemplateResult =>
+  html`<div class="buttons">
+    <a class="button primary" href=${links.play}>▶ Play it</a>
+    <a class="button" href=${links.edit}>Edit</a>
+    <button type="button" class="button" @click=${actions.copy}>${copied === 'yes' ? 'Copied' : 'Copy link'}</button>
+    ${copied === 'no' ? html`<span class="soft" role="status">Copy the address of this page instead.</span>` : nothing}
+  </div>`;
+
+/** How the run goes with the rule on. `sentence` states the rule. */
+function rescue(
+  { rescue: { from, instead, panels } }: Storyboard,
+  links: RunLinks,
+  sentence: string,
+  compares: boolean,
+  actions: BreakActions,
+): TemplateResult {
+  const start =
+    from === panels.length ? 'The last step does not happen' : `From step ${from} on, it goes differently`;
+  const because = `${sentence.slice(0, 1).toLowerCase()}${sentence.slice(1)}`;
+  return html`<section class="card rescue" aria-labelledby="rescue">
+    <div class="top">
+      <div><h2 id="rescue">The same run with the rule on</h2>
+        <p>${start}${instead === null ? `, because ${because}` : `: ${instead}`}</p></div>
+      <div class="buttons">
+        <button type="button" class="button" aria-expanded=${compares} @click=${actions.compare}>${compares ? 'Hide the steps' : 'Compare step by step'}</button>
+        <a class="button" href=${links.play}>Play it with the rule on</a>
+      </div>
+    </div>
+    ${compares ? pictures(panels) : nothing}
+  </section>`;
+}

@@ -1,0 +1,67 @@
+// The runs of an experiment. The page runs this file in workers, or in short slices on its own thread.
+
+import { Experiment, initSync } from '../../pkg/raft_worker_wasm.js';
+import { type Samples, sorted } from './samples.ts';
+
+/** What an experiment does: each of its cases runs many times, each time with another seed. */
+export interface Plan {
+  /** The settings that vary: none, one or two. */
+  readonly varied: readonly string[];
+  /** The values of these settings in each case, as in the scenario's text. */
+  readonly cases: readonly (readonly string[])[];
+  /** How often each case runs. */
+  readonly runs: number;
+  /** What is measured, such as `leaderless`. */
+  readonly measure: string;
+}
+
+/** Some runs of a case: from the number `from` up to, but without, `to`. */
+export interface Part {
+  readonly index: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** No value of the engine has more than four decimals. */
+const DIGITS = 10_000;
+
+export class ExperimentRun {
+  readonly plan: Plan;
+  readonly #experiment: Experiment;
+  readonly #factor: number;
+
+  /** `module` is the compiled engine. Throws an `Error` if the text is no experiment. */
+  constructor(module: WebAssembly.Module, text: string) {
+    initSync({ module });
+    const experiment = new Experiment(text);
+    const { varied, cases, runs, measure, unit } = experiment;
+    this.#experiment = experiment;
+    this.#factor = unit === 'ms' ? 1000 : 1;
+    this.plan = {
+      varied,
+      cases: Array.from({ length: cases }, (_, index) => experiment.values(index)),
+      runs,
+      measure,
+    };
+  }
+
+  run({ index, from, to }: Part): Samples {
+    const rows = this.#experiment.run(index, from, to); // each has a run, a time and a value
+    const column = (place: number) => rows.filter((_, at) => at % 3 === place);
+    return sorted({
+      runs: Uint32Array.from(column(0)),
+      begins: column(1),
+      values: column(2).map((value) => Math.round(value * this.#factor * DIGITS) / DIGITS),
+    });
+  }
+
+  /** The text of the scenario of one run. */
+  scenario(index: number, run: number): string {
+    return this.#experiment.scenario(index, run);
+  }
+
+  /** Releases the memory of the experiment. */
+  free(): void {
+    this.#experiment.free();
+  }
+}

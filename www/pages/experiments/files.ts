@@ -1,0 +1,118 @@
+// The files that the reader can save: the chart as a picture, the table for a spreadsheet, and every run as a line.
+
+import { svg } from 'lit-html';
+import { download, pngOf, svgBlob } from '../../export/download.ts';
+import { OffscreenRenderer } from '../../export/offscreen.ts';
+import { sheetOf } from '../../style/sheets.ts';
+import chartSheet from './chart/chart.css?inline';
+import type { Chart } from './chart/chart.ts';
+import { countEnded, type Distribution, mean, NEVER, quantile } from './distribution.ts';
+import { measureOf } from './measures.ts';
+import type { Results } from './results.ts';
+
+export type Format = 'csv' | 'svg' | 'png' | 'jsonl';
+
+/** The texts around an exported chart. */
+export interface Caption {
+  readonly heading: string;
+  readonly title: string;
+  readonly note: string;
+}
+
+const [MARGIN, HEAD, FOOT] = [20, 64, 34];
+const SHARES = [0.01, 0.1, 0.25, 0.5, 0.75, 0.9, 0.99];
+
+/** Saves the results as a file. */
+export async function save(
+  format: Format,
+  stem: string,
+  results: Results,
+  chart: Chart,
+  caption: Caption,
+): Promise<void> {
+  download(`${stem}.${format}`, await content(format, results, chart, caption));
+}
+
+async function content(format: Format, results: Results, chart: Chart, caption: Caption): Promise<Blob> {
+  if (format === 'csv')
+    return new Blob([csv(results.plan, (index) => results.collected.of(index))], { type: 'text/csv' });
+  if (format === 'jsonl') return new Blob(jsonLines(results), { type: 'application/jsonl' });
+  const isPng = format === 'png';
+  const isDark = matchMedia('(prefers-color-scheme: dark)').matches;
+  const picture = drawn(chart, caption, isPng ? (isDark ? 'dark' : 'light') : 'both');
+  return isPng ? pngOf(picture) : svgBlob(picture);
+}
+
+function drawn(
+  { size, draw }: Chart,
+  { heading, title, note }: Caption,
+  theme: 'light' | 'dark' | 'both',
+): string {
+  const renderer = new OffscreenRenderer(theme, [sheetOf(chartSheet)]);
+  try {
+    const [width, height] = [size.width + 2 * MARGIN, size.height + HEAD + FOOT];
+    const picture = svg`<svg class="picture chart" width=${width} height=${height}>
+      <text class="heading" x=${MARGIN} y="30">${heading}</text><text class="subtitle" x=${MARGIN} y="50">${title}</text>
+      <g transform="translate(${MARGIN} ${HEAD})">${draw(null, () => [])}</g>
+      <text class="subtitle" x=${MARGIN} y=${height - 14}>${note}</text></svg>`;
+    return renderer.picture(picture, { title: heading, description: `${title}. ${note}` });
+  } finally {
+    renderer.remove();
+  }
+}
+
+/** The summary of each case, in the units of the engine: times are in µs. */
+export function csv(plan: Results['plan'], dataOf: (index: number) => Distribution): string {
+  const names = [
+    'values',
+    'without_value',
+    'min',
+    ...SHARES.map((share) => `p${100 * share}`),
+    'max',
+    'mean',
+  ];
+  const lines = plan.cases.map((values, index) => {
+    const data = dataOf(index);
+    const { length } = data.values;
+    const ended = countEnded(data);
+    const figures = [0, ...SHARES].map((share) => quantile(data, share));
+    const largest = data.values[ended - 1] ?? NEVER;
+    return [...values, length, length - ended, ...figures, largest, mean(data)].map(field).join(',');
+  });
+  return [[...plan.varied, ...names].map(field).join(','), ...lines, ''].join('\n');
+}
+
+/** A field of a CSV file. A value that does not exist is empty. */
+function field(value: string | number): string {
+  if (typeof value === 'number') return Number.isFinite(value) ? String(Number(value.toFixed(3))) : '';
+  return /[",\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value;
+}
+
+/** One line for each run, as `raft sweep --json` writes it. `raft sweep --merge` reads these lines too. */
+export function jsonLines({
+  plan,
+  collected,
+  scenario,
+}: Pick<Results, 'plan' | 'collected' | 'scenario'>): string[] {
+  const { raw } = measureOf(plan.measure);
+  const seed = BigInt(/^seed (\d+)$/m.exec(scenario(0, 0))?.[1] ?? 0);
+  return plan.cases.flatMap((varied, index) => {
+    const label = varied.map((value, n) => `${plan.varied[n]} ${value}`).join(', ');
+    const { runs, begins, values } = collected.of(index);
+    const samples = new Map<number, { at: number; value: number | null }[]>();
+    for (const [place, run] of runs.entries()) {
+      const value = values[place] ?? NEVER;
+      const sample = { at: begins[place] ?? 0, value: value === NEVER ? null : Math.round(value * raw) };
+      samples.set(run, [...(samples.get(run) ?? []), sample]);
+    }
+    return [...samples]
+      .sort(([a], [b]) => a - b)
+      .map(([run, all]) => {
+        all.sort((a, b) => a.at + (a.value ?? 0) - b.at - (b.value ?? 0)); // as they ended
+        const head = JSON.stringify({ case: index, label, measure: plan.measure, run }).slice(0, -1);
+        const [at, measured] = [all.map((one) => one.at), all.map((one) => one.value)];
+        // A seed can be larger than the numbers of JavaScript.
+        return `${head},"seed":${BigInt.asUintN(64, seed + BigInt(run))},"at":${JSON.stringify(at)},"values":${JSON.stringify(measured)}}\n`;
+      });
+  });
+}

@@ -1,0 +1,144 @@
+// One moment of a recording, in the form that the diagrams draw.
+
+import type { Name } from '../../diagrams/types.ts';
+import type { LinkedEntry, RecordedState } from '../../engine/recording.ts';
+import type { Frame, MessageFrame, ServerFrame } from '../../generated/engine.ts';
+import { type Cluster, entriesOf, lastOf, type Replay } from './replay.ts';
+
+/** Servers, and the entries of their logs. */
+export interface Moment {
+  readonly cluster: Cluster;
+  readonly entries: readonly LinkedEntry[];
+}
+
+/** The part of the logs that is drawn. */
+export interface LogPart {
+  readonly logFrom: number;
+  readonly logCount: number;
+}
+
+/** More messages than this would hide the cluster. */
+const MOST_IN_FLIGHT = 100;
+
+/** What only a simulation knows about a server. */
+const UNTOLD = {
+  up: true,
+  unpowered: false,
+  torn: false,
+  paused: false,
+  stalled: false,
+  leader: null,
+  claimedIndex: null,
+  electionTimer: null,
+  heartbeatTimer: null,
+  progress: [],
+  transfer: null,
+  unsynced: 0,
+  clockAheadUs: 0,
+  state: [],
+  twoPhase: null,
+} satisfies Partial<ServerFrame>;
+
+/** A frame without servers. Its latency is so long that the space-time diagram goes by the arrows alone to decide whether they are visible. */
+const EMPTY: Frame = {
+  atUs: 0,
+  seq: 0,
+  endUs: 0,
+  scenarioEndUs: null,
+  live: false,
+  ended: false,
+  limit: null,
+  title: '',
+  protocol: 'raft',
+  seed: '',
+  settings: [{ target: 'latency', value: '60s', atStart: null }],
+  servers: [],
+  clients: [],
+  messages: [],
+  lost: [],
+  groups: null,
+  cuts: [],
+  plans: [],
+  violations: [],
+  linearizable: { verdict: 'unknown' },
+  said: null,
+  saidHolds: null,
+  branch: 0,
+  version: 0,
+};
+
+export const momentAt = (replay: Replay, at: number): Moment => ({
+  cluster: replay.clusterAt(at),
+  entries: replay.run.entries,
+});
+
+/** The first index to draw: the wanted one, or the one that shows the end of the logs if that is earlier. */
+export function firstIndex({ cluster, entries }: Moment, wanted: number | null, count: number): number {
+  const longest = Math.max(0, ...[...cluster.values()].map(({ log }) => lastOf(entries, log).index));
+  return Math.max(1, Math.min(wanted ?? Infinity, longest + 2 - count));
+}
+
+/** The servers without their messages. */
+export const stillFrame = (moment: Moment, part: LogPart): Frame => ({
+  ...EMPTY,
+  servers: [...moment.cluster].map(([name, state]) => serverFrame(name, state, moment, part)),
+});
+
+export function frameAt(replay: Replay, atUs: number, part: LogPart): Frame {
+  const at = replay.stepAt(atUs);
+  return {
+    ...stillFrame(momentAt(replay, at), part),
+    atUs,
+    seq: at + 1,
+    endUs: replay.endUs,
+    messages: inFlight(replay, at),
+  };
+}
+
+function serverFrame(
+  id: Name,
+  state: RecordedState,
+  { cluster, entries }: Moment,
+  { logFrom, logCount }: LogPart,
+): ServerFrame {
+  const { role, term, vote, commit, log, base, voters } = state;
+  const lastIndex = lastOf(entries, log).index;
+  const from = Math.max(Math.floor(logFrom), (base?.[0] ?? 0) + 1);
+  const votes = [...cluster].filter(([, other]) => other.term === term && other.vote === id);
+  return {
+    ...UNTOLD,
+    id,
+    role,
+    term,
+    lastIndex,
+    votedFor: vote,
+    votes: role === 'preCandidate' ? [] : votes.map(([name]) => name),
+    commitIndex: commit,
+    lastApplied: commit,
+    syncedIndex: lastIndex,
+    writtenIndex: lastIndex,
+    configuration: { voters: [...(voters ?? cluster.keys())], outgoing: [], learners: [] },
+    snapshot: base && { lastIndex: base[0], lastTerm: base[1] },
+    log: entriesOf(entries, log, from, logFrom + logCount).map((entry) => ({ ...entry, kind: 'command' })),
+  };
+}
+
+/** The messages that have been sent and will arrive. Nobody knows how far the others get. */
+function inFlight(replay: Replay, at: number): MessageFrame[] {
+  const found: MessageFrame[] = [];
+  replay.run.messages.forEach((message, id) => {
+    const { sent, received } = message;
+    if (sent > at || received === null || received <= at) return;
+    found.push({
+      ...message,
+      id,
+      seq: sent,
+      sentUs: replay.timeOf(sent),
+      arrivesUs: replay.timeOf(received),
+      heldUs: null,
+      copy: false,
+      text: '',
+    });
+  });
+  return found.slice(-MOST_IN_FLIGHT);
+}

@@ -1,0 +1,128 @@
+// The lanes and arrows of a recording, in the form that the space-time diagram and the timeline draw.
+
+import { GUESSED_FATE, REFUSED } from '../../diagrams/message-rows.ts';
+import type { Name, Ui } from '../../diagrams/types.ts';
+import { KINDS, type LaneMark, type LaneSpan, type Lanes } from '../../generated/engine.ts';
+import type { Replay } from './replay.ts';
+
+const [DELIVERED, LOST] = [1, 2];
+/** A window shows at most so many spans of a server, marks, and commits. */
+const MOST = 400;
+
+export class RunLanes {
+  /** The whole run, for the timeline. */
+  readonly outline: Lanes;
+  readonly #replay: Replay;
+  readonly #spans: readonly LaneSpan[][];
+  readonly #marks: LaneMark[] = [];
+  readonly #commits: [lane: number, atUs: number][] = [];
+  /** How long a message usually takes. `undefined` if no line shows an arrival; then there are no arrows. */
+  readonly #usualUs: number | undefined;
+  #last: { readonly window: Ui['window']; readonly lanes: Lanes; readonly arrows: Float64Array } | null =
+    null;
+
+  constructor(replay: Replay) {
+    this.#replay = replay;
+    this.#spans = replay.names.map((name) => spansOf(replay, name));
+    for (const at of replay.changes) this.#mark(at);
+    const flights = replay.run.messages.flatMap(({ sent, received }) =>
+      received === null ? [] : replay.timeOf(received) - replay.timeOf(sent),
+    );
+    this.#usualUs = Float64Array.from(flights).sort()[flights.length >> 1];
+    this.outline = this.#lanes({ fromUs: 0, toUs: replay.endUs });
+  }
+
+  /** What a window shows. The same window gives the same objects, which the diagram then does not draw again. */
+  within(window: Ui['window']): { readonly lanes: Lanes; readonly arrows: Float64Array } {
+    if (this.#last?.window !== window)
+      this.#last = { window, lanes: this.#lanes(window), arrows: this.#arrows(window) };
+    return this.#last;
+  }
+
+  #mark(at: number): void {
+    const replay = this.#replay;
+    const { server, atUs, restarts } = replay.step(at);
+    const [before, after] = [replay.stateOf(server, at - 1), replay.stateOf(server, at)];
+    const mark = (kind: LaneMark['kind'], text: string) =>
+      this.#marks.push({ atUs, seq: at, server, kind, text });
+    const removes =
+      replay.showsLogs(at) && replay.commonLength(before, after) < replay.lastEntry(before).index;
+    if (restarts) mark('restarted', 'restart');
+    else if (replay.elects(at)) mark('elected', `leader, term ${after.term}`);
+    else if (after.role === 'candidate' && after.term !== before.term) mark('timeout', 'candidate');
+    else if (removes) mark('truncated', 'removes entries');
+    else if (before.role === 'leader' && after.role !== 'leader') mark('steppedDown', 'steps down');
+    if (after.commit > before.commit) this.#commits.push([replay.names.indexOf(server), atUs]);
+  }
+
+  #lanes({ fromUs, toUs }: Ui['window']): Lanes {
+    const replay = this.#replay;
+    const isShown = (atUs: number) => atUs >= fromUs && atUs <= toUs;
+    const spans = this.#spans.flatMap((all) =>
+      thinned(all.filter((span) => span.toUs >= fromUs && span.fromUs <= toUs)).map((span, i, kept) => ({
+        ...span,
+        toUs: kept[i + 1]?.fromUs ?? span.toUs,
+      })),
+    );
+    const violations = replay.run.failures.map(
+      ({ step, property }): LaneMark => ({
+        atUs: replay.timeOf(step),
+        seq: step,
+        server: null,
+        kind: 'violation',
+        text: property,
+      }),
+    );
+    return {
+      spans,
+      marks: [...thinned(this.#marks.filter(({ atUs }) => isShown(atUs))), ...violations],
+      commits: thinned(this.#commits.filter(([, atUs]) => isShown(atUs))),
+      ops: [],
+      walls: [],
+      writes: [],
+      thinned: false,
+    };
+  }
+
+  #arrows({ fromUs, toUs }: Ui['window']): Float64Array {
+    const [replay, usualUs] = [this.#replay, this.#usualUs];
+    if (usualUs === undefined) return new Float64Array();
+    const lane = (name: Name) => replay.names.indexOf(name);
+    const rows: number[] = [];
+    replay.run.messages.forEach(
+      ({ from, to, kind, success, term, entries, sent, received, isGuessed }, id) => {
+        const sentUs = replay.timeOf(sent);
+        const endUs = received === null ? sentUs + usualUs / 2 : replay.timeOf(received);
+        if (sentUs > toUs || endUs < fromUs) return;
+        const fate = received === null ? LOST : isGuessed ? GUESSED_FATE : DELIVERED;
+        const look = KINDS.indexOf(kind) + (success === false ? REFUSED : 0);
+        rows.push(sent, id, lane(from), lane(to), look, term, sentUs, endUs, fate, entries);
+      },
+    );
+    return new Float64Array(rows);
+  }
+}
+
+function spansOf(replay: Replay, server: Name): LaneSpan[] {
+  let last: LaneSpan = {
+    server,
+    fromUs: 0,
+    toUs: replay.endUs,
+    role: 'follower',
+    term: 0,
+    up: true,
+    outage: null,
+  };
+  const spans = [last];
+  for (const at of replay.changesOf(server)) {
+    const { role, term } = replay.stateOf(server, at);
+    if (role === last.role && term === last.term) continue;
+    last.toUs = replay.timeOf(at);
+    last = { ...last, role, term, fromUs: last.toUs, toUs: replay.endUs };
+    spans.push(last);
+  }
+  return spans;
+}
+
+/** All items, or evenly spaced ones if there are too many to draw. */
+const thinned = <T>(all: readonly T[]): T[] => all.filter((_, i) => i % Math.ceil(all.length / MOST) === 0);

@@ -1,0 +1,54 @@
+// The lines around the playhead, one sentence each. The current one also has its text, its rule and its causes.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { repeat } from 'lit-html/directives/repeat.js';
+import { classes } from '../../diagrams/selectable.ts';
+import { icons } from '../../panels/icons.ts';
+import { causesOf, deedsOf, evidenceOf, sentenceOf } from './explain.ts';
+import { lineLink, type Props } from './parts.ts';
+import { countWhile } from './replay.ts';
+
+/** So many rows are before the current one, and after it. */
+const AROUND = 30;
+const MOST_CAUSES = 5;
+
+export function lines(props: Props): TemplateResult {
+  const { replay, state } = props;
+  const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
+  const rows = rowsOf(props);
+  return html`<div class="events" tabindex="0" role="region" aria-label="Lines around the playhead">
+    ${rows.length === 0 ? html`<p class="soft pad">No line changes a server.</p>` : nothing}
+    <ol>${repeat(rows, Number, (at) => row(props, at, evidence.includes(at)))}</ol></div>`;
+}
+
+function rowsOf({ replay: { changes, run }, state, at }: Props): number[] {
+  const place = countWhile(changes, (change) => change < at);
+  const near = state.listsMessages
+    ? Array.from({ length: 2 * AROUND }, (_, i) => at - AROUND + i)
+    : changes.slice(Math.max(0, place - AROUND), place + AROUND);
+  return [...new Set([...near, at])]
+    .filter((one) => one >= 0 && one < run.steps.length)
+    .sort((a, b) => a - b);
+}
+
+function row(props: Props, at: number, isEvidence: boolean): TemplateResult {
+  const { replay, state, dispatch } = props;
+  const isCurrent = at === props.at;
+  return html`<li class=${classes('event', at > props.at && 'future', isCurrent && 'current', isEvidence && 'guilty')}>
+    <button type="button" aria-pressed=${isCurrent} tabindex=${isCurrent ? 0 : -1} @click=${() => dispatch({ type: 'eventSelected', seq: at })}>
+      <span class="when">${replay.step(at).line}</span>
+      <span class="what">${isEvidence ? html`<b class="blame">${icons.bad}<span class="visually-hidden">evidence:</span></b> ` : nothing}${sentenceOf(replay, at)}</span>
+    </button>
+    ${isCurrent && !state.playing ? details(props) : nothing}
+  </li>`;
+}
+
+function details(props: Props): TemplateResult {
+  const { replay, at } = props;
+  const causes = causesOf(replay, at).slice(0, MOST_CAUSES);
+  return html`<div class="line-details">
+    ${deedsOf(replay, at).map(({ why, isWrong }) => (why ? html`<p class=${isWrong ? 'wrong' : 'soft'}>${why}</p>` : nothing))}
+    <code class="quoted">${replay.step(at).text}</code>
+    ${causes.length === 0 ? nothing : html`<b>What led to it</b><ul>${causes.map((cause) => html`<li>${lineLink(props, cause)} ${sentenceOf(replay, cause)}</li>`)}</ul>`}
+  </div>`;
+}

@@ -1,0 +1,92 @@
+// What the views of a recording share.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
+import { logColumns, minLogsHeight } from '../../diagrams/logs/layout.ts';
+import { minSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
+import type { Size, Ui } from '../../diagrams/types.ts';
+import type { Failure, Recordings } from '../../engine/recording.ts';
+import { type Highlight, NO_HIGHLIGHT } from '../../explain/violations.ts';
+import { ONE_BY_ONE } from '../../generated/engine.ts';
+import { evidenceOf } from './explain.ts';
+import { firstIndex, type Moment } from './frames.ts';
+import type { RunLanes } from './lanes.ts';
+import type { Replay } from './replay.ts';
+import type { Dispatch, State } from './state.ts';
+
+/** What each view needs. */
+export interface Props {
+  readonly file: Recordings;
+  readonly replay: Replay;
+  readonly lanes: RunLanes;
+  readonly state: State;
+  /** The step before the playhead. */
+  readonly at: number;
+  /** The measured sizes of the page and of the areas of the diagrams, by name. */
+  readonly sizes: ReadonlyMap<string, Size>;
+  readonly dispatch: Dispatch;
+}
+
+/** While the layout changes, an area can be narrower than any diagram. */
+const NARROWEST = 100;
+
+/** The area of a diagram, which is drawn once the area has been measured. */
+export function area({ sizes }: Props, name: string, draw: (size: Size) => TemplateResult): TemplateResult {
+  const size = sizes.get(name);
+  return html`${keyed(name, html`<div class="drawing" data-area=${name}>${size && size.width >= NARROWEST ? draw(size) : nothing}</div>`)}`;
+}
+
+/** The state of the view for a diagram of this size. One with many rows gets the height that it needs, and scrolls. */
+export function uiFor({ replay, state, at }: Props, moment: Moment, size: Size): Ui {
+  const rows = Math.min(replay.names.length, ONE_BY_ONE);
+  const atLeast = (height: number) => ({ ...size, height: Math.max(size.height, height) });
+  const logCount = logColumns(size.width);
+  return {
+    size: {
+      cluster: size,
+      timeline: size,
+      logs: atLeast(minLogsHeight(rows)),
+      'space-time': atLeast(minSpaceTimeHeight(rows, 0)),
+    },
+    selection: state.selection,
+    atUs: state.atUs,
+    window: state.window,
+    logCount,
+    logFrom: firstIndex(moment, state.logFrom, logCount),
+    logFollows: state.logFrom === null,
+    highlight: state.failure ? highlightOf(replay, state.failure, at) : NO_HIGHLIGHT,
+    flights: null,
+    partitionChoice: null,
+    site: null,
+    gesture: null,
+    isOnStage: false,
+    isRecorded: true,
+    lineAtStart: replay.run.lineAtStart,
+  };
+}
+
+/** The evidence is always marked. Servers and entries are marked at the line that breaks the rule. */
+function highlightOf(replay: Replay, failure: Failure, at: number): Highlight {
+  const evidence = evidenceOf(replay, failure);
+  const names = at === failure.step ? failure.servers : [];
+  return {
+    ...NO_HIGHLIGHT,
+    names: new Set(names),
+    entries: new Set(names.map((name) => `${name} ${failure.index}`)),
+    events: new Set(evidence),
+    places: evidence.map((seq) => ({ seq, atUs: replay.timeOf(seq), name: replay.step(seq).server })),
+  };
+}
+
+/** `line 79`, as a link to that step. */
+export const lineLink = ({ replay, dispatch }: Props, at: number): TemplateResult =>
+  html`<button type="button" class="link" @click=${() => dispatch({ type: 'lineShown', at })}>line ${replay.step(at).line}</button>`;
+
+/** `11,842 lines` */
+export const lineCount = (lines: number): string =>
+  `${lines.toLocaleString('en')} line${lines === 1 ? '' : 's'}`;
+
+/** The lines of a file that could not be read, with what was expected. */
+export const brokenLines = ({ brokenLines, brokenCount }: Recordings): TemplateResult =>
+  html`<ul class="broken-lines">${brokenLines.map(([line, expected]) => html`<li>Line ${line}: ${expected}</li>`)}
+    ${brokenCount > brokenLines.length ? html`<li>… and ${brokenCount - brokenLines.length} more</li>` : nothing}</ul>`;

@@ -1,0 +1,26 @@
+// Starts the file that `raft judge --html` writes.
+
+import { nothing } from 'lit-html';
+import type { Recordings } from '../../engine/recording.ts';
+import { styledShadow } from './styles.ts';
+import { Viewer } from './viewer.ts';
+
+/** Shows the runs that an element carries (`raft-cli/src/judge/html.rs`). */
+export async function showReport(element: HTMLElement): Promise<void> {
+  const { runs = '', home = '' } = element.dataset;
+  const packed = new Blob([Uint8Array.from(atob(runs), (character) => character.charCodeAt(0))]);
+  const files: Recordings[] = await new Response(
+    packed.stream().pipeThrough(new DecompressionStream('deflate')),
+  ).json();
+  const viewer = new Viewer(files, {
+    home,
+    buttons: () => nothing,
+    carryOn: async (_, continuation) => ({
+      continuation,
+      answer: null,
+      link: home === '' ? null : `${home}#${encodeURIComponent(continuation.text)}`,
+    }),
+  });
+  document.title = `${files[0]?.file} · Raft Playground`;
+  styledShadow(element).append(viewer.element);
+}

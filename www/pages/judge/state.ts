@@ -1,0 +1,171 @@
+// What the reader looks at in a recording, and how each action changes that.
+
+import { clamp, clampWindow, followPlayhead, zoomWindow } from '../../diagrams/geometry.ts';
+import type { DiagramAction, Selection, Ui } from '../../diagrams/types.ts';
+import type { Failure } from '../../engine/recording.ts';
+import { evidenceOf } from './explain.ts';
+import type { Replay } from './replay.ts';
+
+export type Tab = 'cluster' | 'logs' | 'space-time' | 'lines' | 'checks';
+
+export interface State {
+  readonly atUs: number;
+  readonly playing: boolean;
+  /** How many lines playback shows in a second. */
+  readonly speed: number;
+  readonly window: Ui['window'];
+  /** The first log index shown; `null` follows the end. */
+  readonly logFrom: number | null;
+  readonly selection: Selection | null;
+  /** The violation that the page explains. */
+  readonly failure: Failure | null;
+  readonly tab: Tab;
+  /** Whether the list also has the lines that only tell of a message. */
+  readonly listsMessages: boolean;
+  /** Whether the built-in Raft continues from the playhead. */
+  readonly continues: boolean;
+}
+
+export type Action =
+  | DiagramAction
+  | { readonly type: 'stepped' | 'changeFound' | 'evidenceFound' | 'zoomed'; readonly by: number }
+  | { readonly type: 'ticked'; readonly atUs: number }
+  | { readonly type: 'playToggled' | 'continueToggled' | 'messagesToggled' | 'wholeRunShown' }
+  | { readonly type: 'failureShown'; readonly failure: Failure }
+  /** Goes to a step and shows its explanation. */
+  | { readonly type: 'lineShown'; readonly at: number }
+  | { readonly type: 'tabChosen'; readonly tab: Tab }
+  | { readonly type: 'speedChanged'; readonly speed: number };
+
+export type Dispatch = (action: Action) => void;
+
+export const SPEEDS = [2, 10, 50, 500] as const;
+
+/** How many steps before the playhead the space-time diagram shows at first. */
+const STEPS_SHOWN = { withMessages: 100, without: 20 };
+
+/** A run opens at its first violation, otherwise at its end. */
+export function initialState(replay: Replay): State {
+  const state: State = {
+    atUs: replay.endUs,
+    playing: false,
+    speed: SPEEDS[1],
+    window: windowAround(replay, replay.run.steps.length - 1),
+    logFrom: null,
+    selection: null,
+    failure: null,
+    tab: 'cluster',
+    listsMessages: false,
+    continues: false,
+  };
+  const [failure] = replay.run.failures;
+  return failure
+    ? { ...showFailure(replay, state, failure), tab: failure.index === null ? 'cluster' : 'logs' }
+    : state;
+}
+
+export function update(replay: Replay, state: State, action: Action): State {
+  const at = replay.stepAt(state.atUs);
+  const goTo = (step: number | undefined) =>
+    step === undefined ? state : moveTo(replay, state, replay.timeOf(step));
+  switch (action.type) {
+    case 'scrubbed':
+      return { ...moveTo(replay, state, action.atUs), logFrom: null };
+    case 'stepped':
+      return goTo(at + action.by);
+    case 'eventSelected':
+      return goTo(action.seq);
+    case 'lineShown':
+      return { ...goTo(action.at), tab: 'lines', selection: null };
+    case 'changeFound':
+      return goTo(neighbour(replay.changes, at, action.by));
+    case 'evidenceFound': {
+      const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
+      return goTo(neighbour(evidence, at, action.by) ?? evidence.at(action.by > 0 ? 0 : -1));
+    }
+    case 'failureShown':
+      return showFailure(replay, state, action.failure);
+    case 'ticked':
+      return state.playing ? play(replay, state, action.atUs) : state;
+    case 'playToggled':
+      return {
+        ...moveTo(replay, state, state.atUs < replay.endUs ? state.atUs : 0),
+        playing: !state.playing,
+        logFrom: null,
+      };
+    case 'continueToggled':
+      return { ...state, playing: false, continues: !state.continues };
+    case 'messagesToggled':
+      return { ...state, listsMessages: !state.listsMessages };
+    case 'speedChanged':
+      return { ...state, speed: action.speed };
+    case 'tabChosen':
+      return { ...state, tab: action.tab };
+    case 'windowMoved':
+      return { ...state, window: clampWindow(action.fromUs, action.toUs) };
+    case 'zoomed':
+      return { ...state, window: zoomWindow(state.window, action.by, state.atUs) };
+    case 'wholeRunShown':
+      return { ...state, window: clampWindow(0, replay.endUs * 1.02) };
+    case 'logScrolled':
+      return { ...state, logFrom: action.from };
+    case 'serverSelected':
+      return { ...state, selection: { ...action, type: 'server' } };
+    case 'messageSelected':
+      return { ...state, selection: { ...action, type: 'message' } };
+    case 'entrySelected':
+      return { ...state, selection: { ...action, type: 'entry' } };
+    case 'selectionCleared':
+      return { ...state, selection: null, continues: false };
+    default:
+      return state; // a recording takes no commands
+  }
+}
+
+const neighbour = (steps: readonly number[], at: number, by: number): number | undefined =>
+  by > 0 ? steps.find((step) => step > at) : steps.findLast((step) => step < at);
+
+function moveTo(replay: Replay, state: State, wantedUs: number, playing = false): State {
+  const atUs = clamp(wantedUs, 0, replay.endUs);
+  return { ...state, atUs, playing, continues: false, window: followPlayhead(state.window, atUs, playing) };
+}
+
+/** Playback stops at a violation and at the end. */
+function play(replay: Replay, state: State, toUs: number): State {
+  const met = replay.run.failures.find(
+    ({ step }) => replay.timeOf(step) > state.atUs && replay.timeOf(step) <= toUs,
+  );
+  return met ? showFailure(replay, state, met) : moveTo(replay, state, toUs, toUs < replay.endUs);
+}
+
+const showFailure = (replay: Replay, state: State, failure: Failure): State => ({
+  ...moveTo(replay, state, replay.timeOf(failure.step)),
+  failure,
+  window: windowAround(replay, failure.step),
+  logFrom: failure.index === null ? null : Math.max(1, failure.index - 2),
+});
+
+function windowAround(replay: Replay, at: number): Ui['window'] {
+  const steps = replay.run.messages.length > 0 ? STEPS_SHOWN.withMessages : STEPS_SHOWN.without;
+  const [fromUs, atUs] = [replay.timeOf(at - steps), replay.timeOf(at)];
+  const leastUs = replay.run.lineAtStart === null ? 0 : STEPS_SHOWN.without * 1000; // the axis counts whole lines
+  return clampWindow(fromUs, fromUs + Math.max(leastUs, 1.25 * (atUs - fromUs)));
+}
+
+/** The keys of the playground that have a meaning in a recording. */
+export const KEYS: Readonly<Record<string, Action>> = {
+  ' ': { type: 'playToggled' },
+  k: { type: 'playToggled' },
+  ArrowRight: { type: 'stepped', by: 1 },
+  ArrowLeft: { type: 'stepped', by: -1 },
+  Home: { type: 'scrubbed', atUs: 0 },
+  End: { type: 'scrubbed', atUs: Infinity },
+  n: { type: 'changeFound', by: 1 },
+  p: { type: 'changeFound', by: -1 },
+  w: { type: 'evidenceFound', by: 1 },
+  W: { type: 'evidenceFound', by: -1 },
+  ']': { type: 'zoomed', by: 0.5 },
+  '[': { type: 'zoomed', by: 2 },
+  0: { type: 'wholeRunShown' },
+  Escape: { type: 'selectionCleared' },
+};

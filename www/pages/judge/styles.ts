@@ -1,0 +1,28 @@
+// The styles of a recording, in the order of `style/sheets.ts`.
+
+import arrangement from '../../style/arrangement.css?inline';
+import cluster from '../../style/cluster.css?inline';
+import controls from '../../style/controls.css?inline';
+import events from '../../style/events.css?inline';
+import inspector from '../../style/inspector.css?inline';
+import logs from '../../style/logs.css?inline';
+import panels from '../../style/panels.css?inline';
+import picture from '../../style/picture.css?inline';
+import spaceTime from '../../style/space-time.css?inline';
+import terms from '../../style/terms.css?inline';
+import timeline from '../../style/timeline.css?inline';
+import tokens from '../../style/tokens.css?inline';
+import toolbar from '../../style/toolbar.css?inline';
+import violations from '../../style/violations.css?inline';
+import recording from './recording.css?inline';
+
+/** Gives an element a shadow root with these styles, and more. */
+export function styledShadow(element: Element, more = ''): ShadowRoot {
+  const sheet = new CSSStyleSheet();
+  const page = [arrangement, tokens, terms, controls, toolbar, panels, events];
+  const diagrams = [cluster, timeline, logs, spaceTime, picture];
+  sheet.replaceSync([...page, ...diagrams, inspector, violations, recording, more].join('\n'));
+  const shadow = element.attachShadow({ mode: 'open' });
+  shadow.adoptedStyleSheets = [sheet];
+  return shadow;
+}

@@ -1,0 +1,181 @@
+// A recording on the page: the verdict, the controls for time, the diagrams and the lines.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
+import { logsDiagram } from '../../diagrams/logs/logs.ts';
+import { wave } from '../../diagrams/space-time/arrows.ts';
+import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
+import { timeline } from '../../diagrams/timeline.ts';
+import type { Ui } from '../../diagrams/types.ts';
+import type { Failure } from '../../engine/recording.ts';
+import { withSpaces } from '../../explain/violations.ts';
+import type { Frame } from '../../generated/engine.ts';
+import { icons } from '../../panels/icons.ts';
+import { tabs } from '../../panels/tabs.ts';
+import { checks } from './checks.ts';
+import { wrongVotes } from './explain.ts';
+import { frameAt, momentAt } from './frames.ts';
+import { inspector } from './inspector.ts';
+import { lines } from './lines.ts';
+import { area, lineCount, lineLink, type Props, uiFor } from './parts.ts';
+import { type Action, SPEEDS, type Tab } from './state.ts';
+
+const VIEWS: Readonly<Record<Tab, readonly [label: string, view: (props: Props) => TemplateResult]>> = {
+  cluster: ['Cluster', cluster],
+  logs: ['Logs', logs],
+  'space-time': ['Space-time', spaceTime],
+  lines: ['Lines', lines],
+  checks: ['Checks', checks],
+};
+
+/** A narrower page shows one view at a time. */
+const WIDE = 960;
+
+/** `bar` is the content of the top bar. `comparison` replaces the diagrams. */
+export function recordingPage(
+  props: Props,
+  bar: TemplateResult,
+  comparison: TemplateResult | null,
+): TemplateResult {
+  const isNarrow = (props.sizes.get('page')?.width ?? WIDE) < WIDE;
+  return html`<div class="page recording ${isNarrow ? 'narrow' : 'wide'}" data-area="page">
+    <header class="bar">${bar}</header>
+    ${isNarrow ? nothing : timeControls(props)}
+    <main>${verdict(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
+    ${isNarrow ? timeControls(props) : nothing}
+  </div>`;
+}
+
+function timeControls(props: Props): TemplateResult {
+  const { replay, lanes, state, at, dispatch } = props;
+  const button = (name: string, key: string, icon: TemplateResult, action: Action, look = '') =>
+    html`<button type="button" class="tool ${look}" aria-label=${name} title="${name} (${key})" @click=${() => dispatch(action)}>${icon}</button>`;
+  const chooseSpeed = (event: Event) =>
+    dispatch({ type: 'speedChanged', speed: Number((event.target as HTMLSelectElement).value) });
+  return html`<section class="time" aria-label="Time">
+    <div class="transport">
+      ${button('To the start', 'Home', icons.start, { type: 'scrubbed', atUs: 0 }, 'wide-only')}
+      ${button('Step back', '←', icons.back, { type: 'stepped', by: -1 })}
+      ${button(state.playing ? 'Pause' : 'Play', 'Space', state.playing ? icons.pause : icons.play, { type: 'playToggled' }, 'play')}
+      ${button('Step forward', '→', icons.forward, { type: 'stepped', by: 1 })}
+      ${button('To the end', 'End', icons.end, { type: 'scrubbed', atUs: replay.endUs }, 'wide-only')}
+    </div>
+    <select class="speed-list wide-only" aria-label="Speed" @change=${chooseSpeed}>${SPEEDS.map((speed) => html`<option value=${speed} .selected=${speed === state.speed}>${speed} lines/s</option>`)}</select>
+    ${diagram(props, 'timeline', (frame, ui) => timeline({ frame, lanes: lanes.outline }, ui, dispatch))}
+    <span class="position mono">${at < 0 ? 'start' : `line ${replay.step(at).line}`}</span>
+    <button type="button" class="button continue" title=${state.continues ? 'Esc' : 'The built-in Raft takes over the logs, terms and votes'}
+      @click=${() => dispatch({ type: 'continueToggled' })}>${state.continues ? 'Back to the trace' : 'Continue from here'}</button>
+  </section>`;
+}
+
+function verdict(props: Props): TemplateResult {
+  const {
+    file,
+    replay: { run },
+    state: { failure },
+    dispatch,
+  } = props;
+  const toChecks = (words: string) =>
+    html`<button type="button" class="link" @click=${() => {
+      dispatch({ type: 'selectionCleared' });
+      dispatch({ type: 'tabChosen', tab: 'checks' });
+    }}>${words}</button>`;
+  const skipped =
+    file.brokenCount === 0 ? nothing : toChecks(`${lineCount(file.brokenCount)} could not be read.`);
+  if (failure) return failureNote(props, failure, skipped);
+  return html`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
+    ${toChecks(`${run.judged.length} properties`)} were judged in ${lineCount(run.lines)}${run.logsUntil ? `, the logs only before line ${run.steps[run.logsUntil]?.line}` : ''}. Another run may still show a bug. ${skipped}</p></div>`;
+}
+
+function failureNote(props: Props, failure: Failure, skipped: unknown): TemplateResult {
+  const { replay, state, dispatch } = props;
+  const show = () => dispatch({ type: 'failureShown', failure });
+  const ask = () => {
+    show();
+    dispatch({ type: 'continueToggled' });
+  };
+  const [vote] = wrongVotes(replay, failure);
+  return html`<div class="fall">
+    <p><b>${icons.bad} ${withSpaces(failure.property)} is violated in <button type="button" class="link" @click=${show}>line ${replay.step(failure.step).line}</button>:</b>
+      ${failure.text}
+      ${failure.contradicts === null ? nothing : html`This contradicts ${lineLink(props, failure.contradicts)}.`}
+      ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`} ${skipped}</p>
+    <button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>
+  </div>`;
+}
+
+function allViews(props: Props): TemplateResult {
+  const card = (tab: Tab) => html`<section class="card of-${tab}" aria-label=${VIEWS[tab][0]}>
+    <div class="head"><h2>${VIEWS[tab][0]}</h2>${tools(props, tab)}</div>${VIEWS[tab][1](props)}</section>`;
+  return html`<div class="all-views">${card('cluster')}${card('logs')}${card('space-time')}
+    <div class="stack">${tabbed(props, ['lines', 'checks'])}${inspector(props)}</div></div>`;
+}
+
+const oneView = (props: Props): TemplateResult =>
+  html`<div class="stack">${tabbed(props, Object.keys(VIEWS) as Tab[])}${inspector(props)}</div>`;
+
+function tabbed(props: Props, shown: readonly Tab[]): TemplateResult {
+  const chosen = shown.includes(props.state.tab) ? props.state.tab : 'lines';
+  const items = shown.map((id) => ({ id, label: VIEWS[id][0] }));
+  return html`<div class="card">
+    <div class="head">${tabs('Views', items, chosen, 'view', (tab) => props.dispatch({ type: 'tabChosen', tab }))}${tools(props, chosen)}</div>
+    <div id="view" role="tabpanel" aria-labelledby="view-${chosen}">${VIEWS[chosen][1](props)}</div>
+  </div>`;
+}
+
+/** What stands beside the name of a view. */
+function tools(
+  {
+    replay: {
+      run: { messages },
+    },
+    state,
+    dispatch,
+  }: Props,
+  tab: Tab,
+): TemplateResult | typeof nothing {
+  if (tab === 'lines' && messages.length > 0)
+    return html`<label class="check aside"><input type="checkbox" .checked=${state.listsMessages} @change=${() => dispatch({ type: 'messagesToggled' })} /> Messages</label>`;
+  if (tab !== 'space-time') return nothing;
+  const sign = (path: string, words: string) =>
+    html`<span class="key"><svg width="26" height="12" aria-hidden="true"><path d=${path} /></svg>${words}</span>`;
+  const hasArrows = messages.some(({ received }) => received !== null);
+  return html`<div class="row soft aside">
+    ${hasArrows ? nothing : `The trace shows no ${messages.length > 0 ? 'arrivals of ' : ''}messages`}
+    ${messages.some(({ isGuessed }) => isGuessed) ? sign(wave([1, 6, 25, 6]), 'guessed') : nothing}
+    ${hasArrows && messages.some(({ received }) => received === null) ? sign('M17 2l8 8m0 -8l-8 8', 'no line shows its arrival') : nothing}
+    <button type="button" class="tool small" aria-label="Show the whole run" title="Show the whole run (0)" @click=${() => dispatch({ type: 'wholeRunShown' })}>${icons.whole}</button>
+  </div>`;
+}
+
+const diagram = (
+  props: Props,
+  name: keyof Ui['size'],
+  draw: (frame: Frame, ui: Ui) => TemplateResult,
+): TemplateResult =>
+  area(props, name, (size) => {
+    const ui = uiFor(props, momentAt(props.replay, props.at), size);
+    return draw(frameAt(props.replay, ui.atUs, ui), ui);
+  });
+
+function cluster(props: Props): TemplateResult {
+  return diagram(props, 'cluster', (frame, ui) => clusterDiagram(frame, ui, props.dispatch));
+}
+
+function logs(props: Props): TemplateResult {
+  if (!props.replay.showsLogs(props.at))
+    return html`<p class="soft pad">The trace does not show all logs at this line.</p>`;
+  return diagram(props, 'logs', (frame, ui) => logsDiagram(frame, ui, props.dispatch));
+}
+
+function spaceTime(props: Props): TemplateResult {
+  const {
+    lanes,
+    state: { window, selection },
+    dispatch,
+  } = props;
+  const chain = new Set(selection?.type === 'message' ? [selection.seq] : []);
+  return diagram(props, 'space-time', (frame, ui) =>
+    spaceTimeDiagram({ ...lanes.within(window), frame, chain }, ui, dispatch),
+  );
+}

@@ -1,0 +1,171 @@
+// Shows recordings in an element: the loop from an action over the new state to the next rendering. The page and the file that
+// `raft judge --html` writes both use it, so it needs no engine.
+
+import { html, nothing, render, type TemplateResult } from 'lit-html';
+import type { Size } from '../../diagrams/types.ts';
+import type { Recording, Recordings } from '../../engine/recording.ts';
+import { Clipboard } from '../../panels/clipboard.ts';
+import { oncePerFrame } from '../../shell/once-per-frame.ts';
+import { Player } from '../../shell/playback.ts';
+import { type Continued, comparison } from './comparison.ts';
+import { type Continuation, continuationOf } from './continuation.ts';
+import { sentenceOf } from './explain.ts';
+import { RunLanes } from './lanes.ts';
+import { Replay } from './replay.ts';
+import { type Action, initialState, KEYS, type State, update } from './state.ts';
+import { recordingPage } from './view.ts';
+
+/** What differs between the page and the file. */
+export interface ViewerHost {
+  /** The address of the front page; empty if it is not known. */
+  readonly home: string;
+  /** The buttons at the end of the top bar. */
+  buttons(): TemplateResult | typeof nothing;
+  /** Runs a continuation, or says why that is not possible. */
+  carryOn(replay: Replay, continuation: Continuation): Promise<Continued | string>;
+}
+
+interface Choice {
+  readonly file: Recordings;
+  readonly run: Recording;
+}
+
+interface Shown {
+  readonly file: Recordings;
+  readonly replay: Replay;
+  readonly lanes: RunLanes;
+  state: State;
+}
+
+/** Real traces have bursts and long pauses. So for the player, each step takes one second. */
+const STEP_US = 1_000_000;
+
+export class Viewer {
+  readonly element = document.createElement('div');
+  readonly requestRender = oncePerFrame(() => this.#render());
+  readonly #host: ViewerHost;
+  readonly #choices: readonly Choice[];
+  readonly #sizes = new Map<string, Size>([['page', { width: innerWidth, height: innerHeight }]]);
+  readonly #measurer = new ResizeObserver((entries) => this.#resized(entries));
+  readonly #clipboard = new Clipboard(this.requestRender);
+  readonly #player = new Player({
+    tick: (played) =>
+      this.#dispatch({ type: 'ticked', atUs: this.#shown.replay.timeAfter(played / STEP_US) }),
+    requestFrame: (callback) => requestAnimationFrame(callback),
+    cancelFrame: (handle) => cancelAnimationFrame(handle),
+  });
+  #shown: Shown;
+  #continued: Continued | string = '';
+  #scrolledTo: Element | null = null;
+
+  /** Opens the first run that breaks a rule. The files have at least one run. */
+  constructor(files: readonly Recordings[], host: ViewerHost) {
+    this.#host = host;
+    this.#choices = files.flatMap((file) => file.runs.map((run) => ({ file, run })));
+    this.#shown = opened(
+      this.#choices.find(({ run }) => run.failures.length > 0) ?? (this.#choices[0] as Choice),
+    );
+    this.element.className = 'root';
+    window.addEventListener('keydown', this.#keyPressed);
+    this.requestRender();
+  }
+
+  close(): void {
+    window.removeEventListener('keydown', this.#keyPressed);
+    this.#player.stop();
+    this.#measurer.disconnect();
+  }
+
+  readonly #dispatch = (action: Action): void => {
+    const { replay, state: before } = this.#shown;
+    const state = update(replay, before, action);
+    this.#shown.state = state;
+    this.#player.follow(replay.progressAt(state.atUs) * STEP_US, state.playing, state.speed);
+    if (state.listsMessages !== before.listsMessages || state.playing !== before.playing)
+      this.#scrolledTo = null;
+    if (state.continues && !before.continues) void this.#continue();
+    this.requestRender();
+  };
+
+  async #continue(): Promise<void> {
+    const {
+      replay,
+      state: { atUs },
+    } = this.#shown;
+    const continuation = continuationOf(replay, replay.stepAt(atUs));
+    this.#continued = 'Starting the cluster…';
+    const continued =
+      typeof continuation === 'string' ? continuation : await this.#host.carryOn(replay, continuation);
+    if (this.#shown.replay === replay && this.#shown.state.atUs === atUs) this.#continued = continued;
+    this.requestRender();
+  }
+
+  #render(): void {
+    const { replay, state } = this.#shown;
+    const at = replay.stepAt(state.atUs);
+    const props = { ...this.#shown, at, sizes: this.#sizes, dispatch: this.#dispatch };
+    const compared = state.continues ? comparison(props, this.#continued, this.#clipboard) : null;
+    const told = state.playing || at < 0 ? '' : `Line ${replay.step(at).line}: ${sentenceOf(replay, at)}`;
+    render(
+      html`${recordingPage(props, this.#bar(), compared)}<p class="visually-hidden" role="status">${told}</p>`,
+      this.element,
+    );
+    for (const area of this.element.querySelectorAll('[data-area]')) this.#measurer.observe(area);
+    this.#scrollLines();
+  }
+
+  #bar(): TemplateResult {
+    const { file, replay } = this.#shown;
+    const { home } = this.#host;
+    const choose = (event: Event) => {
+      this.#player.stop();
+      this.#shown = opened(this.#choices[(event.target as HTMLSelectElement).selectedIndex] as Choice);
+      this.requestRender();
+    };
+    const isOneFile = this.#choices.every((choice) => choice.file === file);
+    const option = ({ file, run }: Choice, i: number) =>
+      html`<option .selected=${run === replay.run}>${run.failures.length > 0 ? '✗' : '✓'} ${isOneFile ? '' : `${file.file}: `}${run.name ?? `run ${i + 1}`}</option>`;
+    return html`<a class="brand wide-only" href=${home || nothing}>Raft Playground</a>
+      <h1>${file.file}${this.#choices.length === 1 && replay.run.name ? `: ${replay.run.name}` : ''}</h1>
+      ${this.#choices.length === 1 ? nothing : html`<select class="picker" aria-label="Run" @change=${choose}>${this.#choices.map(option)}</select>`}
+      <span class="spring"></span>${this.#host.buttons()}`;
+  }
+
+  /** Scrolls the list to the current line, but only once, so that the reader can scroll away. */
+  #scrollLines(): void {
+    const row = this.element.querySelector<HTMLElement>('.event.current');
+    const box = row?.closest('.events');
+    if (row && box && row !== this.#scrolledTo)
+      box.scrollTop = row.offsetTop - Math.max(0, box.clientHeight - row.offsetHeight) * 0.7;
+    this.#scrolledTo = row;
+  }
+
+  #resized(entries: readonly ResizeObserverEntry[]): void {
+    for (const { target, contentRect } of entries) {
+      const name = (target as HTMLElement).dataset.area ?? '';
+      const [width, height] = [Math.floor(contentRect.width), Math.floor(contentRect.height)];
+      const known = this.#sizes.get(name);
+      if (!target.isConnected) this.#measurer.unobserve(target);
+      else if (width > 0 && (known?.width !== width || known.height !== height)) {
+        this.#sizes.set(name, { width, height });
+        this.#scrolledTo = null;
+        this.requestRender();
+      }
+    }
+  }
+
+  readonly #keyPressed = (event: KeyboardEvent): void => {
+    const action = KEYS[event.key];
+    if (!action || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+    const [target] = event.composedPath();
+    const takesKey = event.key === ' ' ? 'select, input, button, [role=button]' : 'select';
+    if (target instanceof Element && target.closest(takesKey)) return;
+    event.preventDefault();
+    this.#dispatch(action);
+  };
+}
+
+function opened({ file, run }: Choice): Shown {
+  const replay = new Replay(run);
+  return { file, replay, lanes: new RunLanes(replay), state: initialState(replay) };
+}

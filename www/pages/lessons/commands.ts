@@ -1,0 +1,67 @@
+// Turns the buttons of a lesson's task into commands for the cluster as it is: `crash LEADER` becomes `crash S3` while S3 leads.
+
+import { leaderOf } from '../../explain/quorum.ts';
+import { suggestOperations } from '../../explain/suggested-operations.ts';
+import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import type { ConditionContext } from '../../lessons/conditions.ts';
+import type { TaskButton } from '../../lessons/lesson.ts';
+import type { OfferedCommand } from '../../lessons/progress.ts';
+
+/** The commands that a task offers at this moment, in order. Before the moment at which its step began, there is no context, and only replays are possible. */
+export const offeredCommands = (
+  buttons: readonly TaskButton[],
+  context: ConditionContext | null,
+): readonly OfferedCommand[] =>
+  buttons.flatMap(({ label, command, when, replayFromUs }): OfferedCommand[] => {
+    if (replayFromUs !== null) return [{ label, line: command, replayFromUs }];
+    if (context === null || (when !== null && !when(context))) return [];
+    const [words, line] = [label, command].map((text) => withNames(text, context.frame));
+    return words && line ? [{ label: words, line, replayFromUs }] : [];
+  });
+
+const PLACEHOLDERS = /\b(LEADER|DEPOSED|FOLLOWERS|FOLLOWER|DOWN|CLIENT|PAIR)\b/g;
+
+/** Replaces the words in capitals. Returns `null` if the cluster has nothing that one of them stands for. */
+function withNames(text: string, frame: Frame): string | null {
+  const followers = followersOf(frame);
+  const [client, , pair] = suggestOperations(frame)?.write.line.split(' ') ?? [];
+  const names: Readonly<Record<string, () => string | undefined>> = {
+    LEADER: () => leaderOf(frame)?.id,
+    DEPOSED: () => deposedLeader(frame)?.id,
+    FOLLOWER: () => followers.pop()?.id, // each one stands for another server
+    FOLLOWERS: () => joined(followers),
+    DOWN: () => joined(frame.servers.filter(({ up }) => !up)),
+    CLIENT: () => client,
+    PAIR: () => pair,
+  };
+  let isComplete = true;
+  const named = text.replace(PLACEHOLDERS, (word) => {
+    const name = names[word]?.();
+    if (name === undefined) isComplete = false;
+    return name ?? '';
+  });
+  const others = frame.servers.map(({ id }) => id).filter((id) => !named.includes(id));
+  return isComplete ? named.replace('OTHERS', others.join(' ')) : null;
+}
+
+const joined = (servers: readonly ServerFrame[]): string | undefined =>
+  servers.map(({ id }) => id).join(' ') || undefined;
+
+/** The running servers that follow the leader, or could, and that it can reach. */
+function followersOf(frame: Frame): ServerFrame[] {
+  const leader = leaderOf(frame)?.id;
+  const groupOf = (id: string) => frame.groups?.find((group) => group.includes(id));
+  const isConnected = (id: string) => {
+    const [own, other] = [groupOf(id), groupOf(leader ?? id)];
+    return !own || !other || own === other; // a server in no group reaches all others
+  };
+  return frame.servers.filter(
+    ({ id, up, paused, role }) => up && !paused && role !== 'leader' && isConnected(id),
+  );
+}
+
+/** The leader of an earlier term, which does not know yet that there is a new one. */
+function deposedLeader(frame: Frame): ServerFrame | undefined {
+  const latest = leaderOf(frame);
+  return frame.servers.find(({ id, up, role }) => up && role === 'leader' && id !== latest?.id);
+}

@@ -1,0 +1,535 @@
+// Runs a lesson: plays the run until the condition of the current step holds, pauses there, and can go back to earlier steps. The
+// engine decides when a step is complete; a lesson never shows anything that the engine did not do.
+
+import type { Session } from '../../engine/engine.ts';
+import type { Frame } from '../../generated/engine.ts';
+import type { ConditionContext } from '../../lessons/conditions.ts';
+import { fetchLesson, type Goal, type Step } from '../../lessons/lesson.ts';
+import type { LessonCommand, LessonProgress, OfferedCommand } from '../../lessons/progress.ts';
+import { Since } from '../../lessons/since.ts';
+import type { Action } from '../../state/actions.ts';
+import { isLessonOnStage, lessonPhase, SLOW_PART_US } from '../../state/lesson.ts';
+import type { State } from '../../state/state.ts';
+import { offeredCommands } from './commands.ts';
+import { completedLessons, storeCompleted } from './completed.ts';
+import { firstDifferenceUs, withCommands } from './original-run.ts';
+
+/** The functions of the page that the lesson runner uses. */
+export interface LessonHost {
+  session(): Session | null;
+  state(): State;
+  dispatch(action: Action): void;
+  /** Tells the page that the playhead was moved. */
+  moved(session: Session): void;
+}
+
+/** The moment at which a step began. */
+interface StepStart {
+  readonly atUs: number;
+  readonly frame: Frame;
+  /** The lesson's own run at that time, as a scenario. */
+  readonly text: string;
+}
+
+/** How far playback came, and whether it stops there. */
+export interface PlayResult {
+  readonly atUs: number;
+  readonly over: boolean;
+}
+
+/**
+ * Who steers the run in a task: the `reader`; the lesson, which presses the offered buttons to `help`; or nobody, while the lesson's run
+ * is repeated with one change (`replay`).
+ */
+type Steering = 'reader' | 'help' | 'replay';
+
+/** The simulated time between two checks of a step's condition. The checks are at fixed times, so all readers pause at the same event. */
+const CHECK_US = 1_000;
+/** Checks lie between whole milliseconds, because commands of scenarios happen at whole milliseconds. */
+const CHECK_OFFSET_US = 500;
+/** The simulated time between two checks that only estimate when a step will end. */
+const ESTIMATE_US = 5_000;
+/** How many log entries a condition sees. */
+const LOG_ENTRIES = 64;
+/** The longest time for which fast-forwarding may block the page at once. */
+const SLICE_MS = 60;
+/** How far *Skip ahead* moves the time while the task of a step is still to be done. */
+const SKIP_US = 300_000;
+/** *Do it for me* gives one command in this time, so that the reader can follow, and repeats a command only after the longer time. */
+const HELP_PAUSE_US = 150_000;
+const HELP_REPEAT_US = 600_000;
+const NOT_FETCHED = 'This lesson could not be loaded. Are you offline?';
+
+const NO_PROGRESS: LessonProgress = {
+  completed: [],
+  name: null,
+  lesson: null,
+  step: 0,
+  screen: 0,
+  atUs: 0,
+  slowUntilUs: null,
+  isJustDone: false,
+  focusRequests: 0,
+  captionAtStart: null,
+  isOriginalRun: true,
+  isChanged: false,
+  isSearching: false,
+  offered: [],
+  error: null,
+};
+
+export class LessonRunner {
+  readonly #host: LessonHost;
+  #progress: LessonProgress = { ...NO_PROGRESS, completed: completedLessons() };
+  /** The scenario as its author wrote it, and in canonical form. */
+  #scenario = { text: '', canonical: '' };
+  /** The lesson's own run in canonical form: its scenario, with the commands that completed its tasks so far. */
+  #ownText = '';
+  /** Where each step began, for the steps that the reader has reached. */
+  #starts: StepStart[] = [];
+  /** The time up to which the condition of a step without a task was checked. */
+  #checkedUs = 0;
+  #steering: Steering = 'reader';
+  /** When *Do it for me* last gave each command, by its button's label, and any command. */
+  #given = new Map<string, number>();
+  #lastGivenUs = Number.NEGATIVE_INFINITY;
+  /** The run whose events `#since` follows, up to the event `#readTo`. */
+  #followedText = '';
+  #since: Since | null = null;
+  #readTo = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(host: LessonHost) {
+    this.#host = host;
+    this.#update({});
+  }
+
+  /** Carries out what the reader asks of the lesson. */
+  do(command: LessonCommand): void {
+    this.#stopFastForward();
+    switch (command.type) {
+      case 'open':
+        if (this.#canResume(command.name)) this.#restartStep();
+        else void this.#open(command.name);
+        break;
+      case 'leave':
+        this.#pause();
+        break;
+      case 'next':
+        this.#next();
+        break;
+      case 'back':
+        this.#back();
+        break;
+      case 'goTo':
+        this.#goTo(command.step);
+        break;
+      case 'again':
+        this.#restartStep();
+        break;
+      case 'help':
+        if (this.#help()) this.#runOn();
+        break;
+      case 'press':
+        this.#press(command.offered);
+        break;
+      case 'focus':
+        this.#update({ focusRequests: this.#progress.focusRequests + 1 });
+        break;
+    }
+  }
+
+  /** Plays on until the step's condition holds. Returns `null` if the step has no condition. */
+  play(session: Session, toUs: number, budgetMs: number, unseenFrom?: number): PlayResult | null {
+    const goal = this.#goalOf();
+    if (goal === null) return null;
+    this.#estimateEnd(session, goal);
+    const until = performance.now() + budgetMs;
+    let atUs = session.atUs();
+    let over = false;
+    do {
+      const check = Math.floor((atUs - CHECK_OFFSET_US) / CHECK_US + 1) * CHECK_US + CHECK_OFFSET_US;
+      const next = Math.min(toUs, check);
+      // While the lesson steers, the run goes on to what the task is about.
+      const pauseFrom = this.#steering === 'reader' ? unseenFrom : undefined;
+      const reached = session.playTo(next, Math.max(1, until - performance.now()), pauseFrom);
+      atUs = session.atUs();
+      this.#checkedUs = Math.max(this.#checkedUs, atUs);
+      over = session.stoppedAtViolation() || session.isOver();
+      if ((atUs === check || over) && this.#holds(session, goal)) {
+        this.#complete(session, goal);
+        return { atUs: session.atUs(), over: true };
+      }
+      if (over || reached < next) break;
+      if (atUs === check && this.#steering === 'help') this.#giveNextCommand(session, goal);
+    } while (atUs < toUs && performance.now() < until);
+    this.#offer(session, goal);
+    return { atUs, over };
+  }
+
+  /** Looks ahead for the end of the step, so that the stage can slow down before it. */
+  #estimateEnd(session: Session, goal: Goal): void {
+    const { slowUntilUs, isSearching, isChanged } = this.#progress;
+    const isForeseeable = goal.isTask ? this.#steering === 'replay' : !isChanged;
+    if (slowUntilUs !== null || isSearching || !isForeseeable) return;
+    const [fromUs, until] = [session.atUs(), performance.now() + 2 * SLICE_MS];
+    do session.playTo(session.atUs() + ESTIMATE_US, SLICE_MS);
+    while (!session.isOver() && !this.#holds(session, goal) && performance.now() < until);
+    this.#update({ slowUntilUs: session.atUs() });
+    session.seek(fromUs);
+  }
+
+  /** Called after the playhead was moved or a command was given. */
+  moved(session: Session): void {
+    if (this.#progress.lesson === null) return;
+    this.#compare(session);
+    const goal = this.#goalOf();
+    if (goal === null || this.#progress.isSearching) return;
+    if (!goal.isTask) this.#checkPassedTime(session);
+    else if (this.#holds(session, goal)) this.#complete(session, goal);
+    else this.#offer(session, goal);
+  }
+
+  /** If the reader has jumped ahead, looks for the moment in between at which the step ends, because the next step describes that one. */
+  #checkPassedTime(session: Session): void {
+    const atUs = session.atUs();
+    if (this.#progress.isChanged || atUs <= this.#checkedUs) return;
+    session.seek(this.#checkedUs);
+    this.#fastForward(atUs);
+  }
+
+  /** Called after a command for the cluster. If the step has a task, playback starts and shows the consequences. */
+  commanded(): void {
+    const session = this.#host.session();
+    this.#steering = 'reader';
+    if (this.#host.state().selection !== null) this.#closeMenu();
+    if (!session || !this.#goalOf()?.isTask) return;
+    this.#update({ slowUntilUs: session.atUs() + SLOW_PART_US });
+    if (!prefersReducedMotion() && !this.#host.state().playing) this.#host.dispatch({ type: 'playToggled' });
+  }
+
+  #update(change: Partial<LessonProgress>): void {
+    this.#progress = { ...this.#progress, ...change };
+    this.#host.dispatch({ type: 'lessonProgressChanged', progress: this.#progress });
+  }
+
+  /** Whether the reader is in the middle of this lesson, or has left it there. */
+  #canResume(wanted: string): boolean {
+    const { name, lesson, step, isOriginalRun } = this.#progress;
+    return name === wanted && isOriginalRun && step < (lesson?.steps.length ?? 0) - 1;
+  }
+
+  async #open(name: string): Promise<void> {
+    this.#update({ name, lesson: null, step: 0, error: null });
+    try {
+      const { lesson, scenario } = await fetchLesson(name);
+      if (this.#host.state().lesson !== name) return; // the reader has left, or has opened another lesson
+      this.#pause();
+      this.#host.dispatch({ type: 'scenarioApplied', text: scenario });
+      const session = this.#host.session();
+      this.#ownText = session?.text() ?? '';
+      this.#scenario = { text: scenario, canonical: this.#ownText };
+      this.#starts = [];
+      this.#update({ lesson, isOriginalRun: true });
+      if (session === null) return;
+      session.seek(lesson.fromUs);
+      this.#start(session, 0);
+      this.#host.moved(session);
+    } catch {
+      if (this.#host.state().lesson !== name) return;
+      this.#update({ name: null, error: NOT_FETCHED });
+      this.#host.dispatch({ type: 'lessonCommanded', command: { type: 'leave' } });
+      this.#host.dispatch({ type: 'lessonsToggled' });
+    }
+  }
+
+  /** Whether the page runs the lesson's scenario, perhaps with commands of the reader. */
+  #isLessonRun(session = this.#host.session()): boolean {
+    const first = this.#starts[0]?.frame;
+    const { title, seed } = session?.frame(1, 0) ?? {};
+    return first !== undefined && title === first.title && seed === first.seed;
+  }
+
+  get #step(): Step | undefined {
+    return this.#progress.lesson?.steps[this.#progress.step];
+  }
+
+  /** The condition of the current step, while the lesson is open and shows its own scenario. */
+  #goalOf(): Goal | null {
+    const isOpen = this.#host.state().lesson !== null;
+    return isOpen && this.#progress.isOriginalRun ? (this.#step?.goal ?? null) : null;
+  }
+
+  /** Starts a step at the playhead, and stores the place so that the reader can return to it. */
+  #start(session: Session, step: number, isJustDone = false): void {
+    const frame = session.frame(1, 0);
+    const last = session.events(frame.seq - 1, 1)[0]?.atUs ?? 0;
+    const atUs = last === frame.atUs ? frame.atUs : frame.atUs - 1;
+    this.#starts = [...this.#starts.slice(0, step), { atUs, frame, text: this.#ownText }];
+    this.#enter(step, 0, isJustDone);
+    const goal = this.#goalOf();
+    if (goal !== null) this.#offer(session, goal);
+  }
+
+  /** Shows a screen of a step that the reader has reached, and moves the playhead to the moment that it describes. */
+  #enter(step: number, screen: number, isJustDone = false): void {
+    const { lesson, name, completed } = this.#progress;
+    const [start, session] = [this.#starts[step], this.#host.session()];
+    if (!start || !session || !lesson || name === null) return;
+    this.#since = null;
+    this.#checkedUs = start.frame.atUs;
+    this.#steering = 'reader';
+    if (step === lesson.steps.length - 1 && !completed.includes(name)) {
+      this.#update({ completed: [...completed, name] });
+      storeCompleted(this.#progress.completed);
+    }
+    // A question about a replay shows the moment at which the replay will begin.
+    const asks = !isJustDone && screen === this.#lastScreenOf(step);
+    const atUs = (asks ? lesson.steps[step]?.goal?.buttons[0]?.replayFromUs : null) ?? start.atUs;
+    if (Math.abs(session.atUs() - atUs) > 1) session.seek(atUs);
+    const captionAtStart = session.frame(1, 0).said;
+    this.#update({
+      step,
+      screen,
+      atUs,
+      slowUntilUs: null,
+      isJustDone,
+      captionAtStart,
+      isChanged: false,
+      offered: [],
+    });
+    this.#host.dispatch({ type: 'windowMoved', ...windowBefore(this.#host.state().window, atUs) });
+  }
+
+  #lastScreenOf(step: number): number {
+    return (this.#progress.lesson?.steps[step]?.screens.length ?? 1) - 1;
+  }
+
+  #complete(session: Session, goal: Goal): void {
+    this.#stopFastForward();
+    this.#pause();
+    if (goal.isTask) this.#ownText = session.text(); // the next steps continue from what the reader did
+    this.#start(session, this.#progress.step + 1, goal.isTask);
+    this.#closeMenu();
+  }
+
+  /** On the stage, an open menu would cover what happens. */
+  #closeMenu(): void {
+    if (isLessonOnStage(this.#host.state())) this.#host.dispatch({ type: 'selectionCleared' });
+  }
+
+  /** Compares the run on the page with the lesson's own run. */
+  #compare(session: Session): void {
+    const text = session.text();
+    if (text !== this.#followedText) this.#since = null;
+    this.#followedText = text;
+    const { isOriginalRun, isChanged } = this.#progress;
+    const isOurs = this.#isLessonRun(session);
+    const differs = isOurs && Number.isFinite(firstDifferenceUs(text, this.#ownText));
+    if (isOurs !== isOriginalRun || differs !== isChanged)
+      this.#update({ isOriginalRun: isOurs, isChanged: differs });
+  }
+
+  /** Whether the step's condition holds now. */
+  #holds(session: Session, goal: Goal): boolean {
+    if (this.#progress.isChanged && !goal.isTask) return false; // the next step would describe another run
+    const context = this.#context(session, goal.needsLogs ? LOG_ENTRIES : 0);
+    return context !== null && goal.holds(context);
+  }
+
+  /** What conditions are checked against. `null` before the start of the step, unless the reader has changed the run there. */
+  #context(session: Session, logEntries: number): ConditionContext | null {
+    const start = this.#starts[this.#progress.step];
+    if (!start) return null;
+    const frame = session.frame(1, logEntries);
+    if (this.#since === null || frame.seq < this.#readTo) {
+      const changedUs = firstDifferenceUs(session.text(), start.text);
+      this.#since = new Since(start.frame);
+      this.#readTo = changedUs < start.atUs ? firstEventFrom(session, changedUs) : start.frame.seq;
+    }
+    if (frame.seq < this.#readTo) return null;
+    for (const event of session.events(this.#readTo, frame.seq - this.#readTo)) this.#since.add(event);
+    this.#readTo = frame.seq;
+    return { session, frame, start: start.frame, since: this.#since };
+  }
+
+  #offeredNow(session: Session, goal: Goal): readonly OfferedCommand[] {
+    return goal.isTask ? offeredCommands(goal.buttons, this.#context(session, 0)) : [];
+  }
+
+  /** Keeps the buttons of a task up to date with the cluster. */
+  #offer(session: Session, goal: Goal): void {
+    const offered = this.#steering === 'reader' ? this.#offeredNow(session, goal) : [];
+    if (JSON.stringify(offered) !== JSON.stringify(this.#progress.offered)) this.#update({ offered });
+  }
+
+  /** Goes on by one screen. After the last screen of a step, time runs to the next step. */
+  #next(): void {
+    const { lesson, step, screen } = this.#progress;
+    const [phase, session] = [lessonPhase(this.#host.state()), this.#host.session()];
+    if (phase === null || phase === 'end' || !session || !lesson) return;
+    const hasMore = screen < this.#lastScreenOf(step) || step === lesson.steps.length - 1;
+    if (phase === 'own' || phase === 'done') this.#returnTo(step, screen);
+    else if (phase === 'text' && hasMore) this.#returnTo(step, screen + 1);
+    else if (this.#goalOf() !== null) this.#runOn();
+    else {
+      this.#start(session, step + 1); // no time passes between these two steps
+      this.#host.moved(session);
+    }
+  }
+
+  /** Goes back by one screen, or to the current one if anything has happened since it appeared. */
+  #back(): void {
+    const { step, screen, atUs, isChanged } = this.#progress;
+    const state = this.#host.state();
+    const hasLeft = isChanged || state.playing || Math.abs(state.atUs - atUs) > 1;
+    if (hasLeft) this.#restartStep();
+    else if (screen > 0) this.#returnTo(step, screen - 1);
+    else if (step > 0) this.#returnTo(step - 1, this.#lastScreenOf(step - 1));
+  }
+
+  /** Goes to the first screen of any step, and does the tasks on the way there. */
+  #goTo(wanted: number): void {
+    const { step, lesson } = this.#progress;
+    this.#returnTo(Math.min(step, wanted), 0);
+    const session = this.#host.session();
+    if (!session || !lesson || step >= Math.min(wanted, lesson.steps.length - 1)) return;
+    const goOn = () => {
+      if (this.#progress.step > step) this.#timer = setTimeout(() => this.#goTo(wanted));
+    };
+    if (this.#goalOf() === null) this.#start(session, step + 1);
+    else this.#help();
+    if (this.#progress.step > step) goOn();
+    else this.#fastForward(Number.MAX_SAFE_INTEGER, goOn);
+  }
+
+  /** Plays on to the end of the step. If playback runs already, or the reader prefers reduced motion, jumps there. */
+  #runOn(): void {
+    const { playing, atUs } = this.#host.state();
+    const waitsForReader = this.#step?.goal?.isTask && this.#steering === 'reader';
+    if (!playing && !prefersReducedMotion()) this.#host.dispatch({ type: 'playToggled' });
+    else this.#fastForward(waitsForReader ? atUs + SKIP_US : Number.MAX_SAFE_INTEGER);
+  }
+
+  /** Simulates as fast as possible until the step's condition holds, at most up to a time. */
+  #fastForward(toUs: number, then?: () => void): void {
+    const session = this.#host.session();
+    if (session === null || this.#goalOf() === null) return;
+    if (!this.#progress.isSearching) this.#update({ isSearching: true });
+    const came = this.play(session, toUs, SLICE_MS);
+    this.#host.moved(session);
+    if (came === null || came.over || came.atUs >= toUs) {
+      this.#stopFastForward();
+      then?.();
+    } else this.#timer = setTimeout(() => this.#fastForward(toUs, then));
+  }
+
+  #stopFastForward(): void {
+    clearTimeout(this.#timer);
+    if (this.#progress.isSearching) this.#update({ isSearching: false });
+  }
+
+  /** Shows a screen in the lesson's own run. What the reader did in tasks after that happens again when time goes on. */
+  #returnTo(step: number, screen: number): void {
+    const start = this.#starts[step];
+    if (!start || this.#progress.lesson === null) return;
+    if (firstDifferenceUs(this.#ownText, start.text) <= start.atUs) this.#ownText = start.text;
+    this.#starts = this.#starts.slice(0, step + 1);
+    this.#show(this.#ownText, start.atUs);
+    this.#enter(step, screen);
+    const session = this.#host.session();
+    if (session) this.#host.moved(session);
+  }
+
+  /** Returns to the current screen, without anything that the reader did since. */
+  #restartStep(): void {
+    const { step, screen } = this.#progress;
+    this.#ownText = this.#starts[step]?.text ?? this.#ownText;
+    this.#returnTo(step, screen);
+  }
+
+  /** Shows a run of the lesson's scenario at a time. */
+  #show(text: string, atUs: number): void {
+    this.#pause();
+    const shown = this.#host.session()?.text() ?? '';
+    if (!this.#isLessonRun() || Number.isFinite(firstDifferenceUs(shown, text))) {
+      const { canonical, text: written } = this.#scenario;
+      this.#host.dispatch({ type: 'scenarioApplied', text: text === canonical ? written : text });
+    }
+    this.#host.session()?.seek(atUs);
+  }
+
+  /** Presses a button of a task, and shows what follows. */
+  #press(offered: OfferedCommand): void {
+    const { step } = this.#progress;
+    if (offered.replayFromUs !== null) this.#replay(offered.line, offered.replayFromUs);
+    else this.#host.dispatch({ type: 'commandGiven', line: offered.line });
+    if (this.#progress.step === step && !this.#host.state().playing) this.#runOn();
+  }
+
+  /** Returns to a moment of the lesson's run, with a command that changes the run there. */
+  #replay(line: string, fromUs: number): void {
+    const start = this.#starts[this.#progress.step];
+    if (!start) return;
+    this.#show(withCommands(start.text, fromUs, line), fromUs);
+    this.#steering = 'replay';
+    this.#update({ slowUntilUs: null });
+    const session = this.#host.session();
+    if (session) this.#host.moved(session);
+  }
+
+  /** Begins the step's task anew, and takes it over from the reader. Returns whether time has to run to complete it. */
+  #help(): boolean {
+    const goal = this.#goalOf();
+    if (!goal?.isTask) return false;
+    this.#restartStep();
+    const [session, first] = [this.#host.session(), goal.buttons[0]];
+    if (first && first.replayFromUs !== null) this.#replay(first.command, first.replayFromUs);
+    else if (session) {
+      this.#steering = 'help';
+      this.#given = new Map();
+      this.#lastGivenUs = Number.NEGATIVE_INFINITY;
+      this.#giveNextCommand(session, goal);
+      this.#host.moved(session);
+    }
+    return this.#goalOf() === goal;
+  }
+
+  /** Gives the first offered command that was not given lately. */
+  #giveNextCommand(session: Session, goal: Goal): void {
+    const atUs = session.atUs();
+    if (atUs < this.#lastGivenUs + HELP_PAUSE_US) return;
+    const keyOf = ({ label }: OfferedCommand) => label.replace(/=.*/, ''); // a write with another value is the same command
+    const next = this.#offeredNow(session, goal).find(
+      (one) => atUs >= (this.#given.get(keyOf(one)) ?? Number.NEGATIVE_INFINITY) + HELP_REPEAT_US,
+    );
+    if (!next) return;
+    session.command(next.line);
+    this.#given.set(keyOf(next), atUs);
+    this.#lastGivenUs = atUs;
+    this.#compare(session);
+  }
+
+  #pause(): void {
+    this.#host.dispatch({ type: 'paused' });
+  }
+}
+
+/** Moves the window of the space-time diagram, so that most of it shows the time before a moment. */
+function windowBefore({ fromUs, toUs }: State['window'], atUs: number): State['window'] {
+  return { fromUs: atUs - 0.8 * (toUs - fromUs), toUs: atUs + 0.2 * (toUs - fromUs) };
+}
+
+/** The number of the first event at this time or later. */
+function firstEventFrom(session: Session, atUs: number): number {
+  let [low, high] = [0, session.eventCount()];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if ((session.events(middle, 1)[0]?.atUs ?? 0) < atUs) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Whether the reader prefers reduced motion. Then nothing plays by itself. */
+const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;

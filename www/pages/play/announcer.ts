@@ -1,0 +1,36 @@
+// Announces to screen readers what has happened, no faster than a listener can follow: on the stage the step of the story, otherwise the
+// latest event.
+
+import { describeEvent } from '../../explain/events.ts';
+import { captionOf } from '../../scenario/captions.ts';
+import type { ViewModel } from '../../state/view-model.ts';
+
+/** The shortest time between two announcements during playback. */
+const PAUSE_MS = 2_500;
+
+export class Announcer {
+  readonly #say: (words: string) => void;
+  #announced: { branch: number; seq: number } | null = null;
+  #at = -Infinity;
+
+  constructor(say: (words: string) => void) {
+    this.#say = say;
+  }
+
+  /** Announces the step or the last event before the playhead, unless it was announced already. `now` is real time in ms. */
+  tell(
+    { past, frame, trace, story }: Pick<ViewModel, 'past' | 'frame' | 'trace' | 'story'>,
+    playing: boolean,
+    now: number,
+  ): void {
+    const step = story?.steps[story.at];
+    const event = step ?? past[past.length - 1];
+    const { branch } = frame;
+    if (!event || (this.#announced?.seq === event.seq && this.#announced.branch === branch)) return;
+    if (playing && now - this.#at < PAUSE_MS) return;
+    this.#announced = { branch, seq: event.seq };
+    this.#at = now;
+    if ('text' in event) this.#say(`${event.text} ${event.aside ?? ''}`.trim());
+    else this.#say(event.event.type === 'Said' ? (captionOf(frame) ?? '') : describeEvent(event, trace).what);
+  }
+}

@@ -1,0 +1,499 @@
+// Carries out the effects of actions, which is all that they do beyond the page's state: they control the engine, open scenarios and load
+// parts of the page.
+
+import { type Engine, isRefusal, type Session } from '../../engine/engine.ts';
+import { prepare } from '../../engine/prepare.ts';
+import type { ExportedFile } from '../../export/export.ts';
+import type { DiagnosisFrame } from '../../generated/engine.ts';
+import { copyText } from '../../panels/clipboard.ts';
+import { loadParts, part } from '../../panels/on-demand.ts';
+import { loadLessons, loadWorkbench } from '../../panels/page.ts';
+import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
+import { catalogNameOf, loadedText, SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
+import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
+import { withHeader } from '../../scenario/header-edits.ts';
+import { makeLink } from '../../scenario/links.ts';
+import type { Action } from '../../state/actions.ts';
+import type { ExportRequest } from '../../state/export-request.ts';
+import {
+  HINT_COUNT,
+  INITIAL_STATE,
+  isEditing,
+  type ScenarioText,
+  type State,
+  UNDO_SCENARIO_CHANGE,
+} from '../../state/state.ts';
+import type { LessonHost, LessonRunner } from '../lessons/runner.ts';
+import { helpers } from './helpers.ts';
+import { rememberHintsRead } from './memory.ts';
+import { navigate, SEARCH_BUDGET_MS } from './navigation.ts';
+import { Permalink } from './permalink.ts';
+import { ReadComparison } from './read-comparison.ts';
+import { scenarioErrors } from './scenario-errors.ts';
+import { type PreviousScenario, ScenarioHistory } from './scenario-history.ts';
+
+/** How long the engine may simulate within one frame of the page. */
+const PLAY_BUDGET_MS = 8;
+/** A longer simulation goes on in slices of this length, so that the page stays responsive. */
+const SLICE_MS = 40;
+/** An edited scenario runs after a pause in typing of this length. */
+const TYPING_PAUSE_MS = 300;
+/** The actions that do something to the cluster. */
+const COMMANDS: ReadonlySet<Action['type']> = new Set(['commandGiven', 'gestureDone', 'partitionConfirmed']);
+const PART_NOT_FETCHED = 'This part of the page could not be loaded. Are you offline?';
+
+/** How a scenario's text is opened. */
+interface OpenOptions {
+  /** Its name in the catalogue, if it is a built-in scenario. */
+  readonly preset: string | null;
+  /** The text as its author wrote it, if the opened text differs from it. `null` keeps the text that the page shows. */
+  readonly written?: ScenarioText | null;
+  /** Whether the reader is typing the text. Then the playhead keeps its time. */
+  readonly typed?: boolean;
+  /** Whether this undoes a change of the scenario, so the current scenario is not kept. */
+  readonly isUndo?: boolean;
+}
+
+/** The same scenario with another header or read mode. The author's text stays on the page. */
+const SAME_AUTHOR: OpenOptions = { preset: null, written: null };
+
+export class Effects {
+  /** Compares the read modes. */
+  readonly reads: ReadComparison;
+  readonly #engine: Engine;
+  readonly #dispatch: (action: Action) => void;
+  /** Keeps a link to the current run in the page's address. */
+  readonly #permalink: Permalink;
+  readonly #history = new ScenarioHistory();
+  #session: Session | null = null;
+  /** The current scenario. If the engine breaks, it starts again from this text. */
+  #text = '';
+  /** The built-in scenario that is being fetched. */
+  #fetching: Action | null = null;
+  #typing: ReturnType<typeof setTimeout> | undefined;
+  /** Playback pauses only at violations from this event on, because it has already paused at the earlier ones. */
+  #unseenFrom = 0;
+  #branch = 0;
+  /** Runs the lessons. `null` until a reader opens them for the first time. */
+  #lessons: LessonRunner | null = null;
+  #state = INITIAL_STATE;
+  #hintsStored = false;
+
+  constructor(engine: Engine, dispatch: (action: Action) => void) {
+    this.#engine = engine;
+    this.#dispatch = dispatch;
+    this.reads = new ReadComparison({
+      open: (text) => engine.compareReads(text),
+      tell: (table, running) => dispatch({ type: 'readsCompared', table, running }),
+      broke: (thrown) => this.broke(thrown),
+    });
+    this.#permalink = new Permalink({
+      ...this.#host(),
+      engine,
+      previousText: () => this.#history.lastRunText(),
+      resumePrevious: () => {
+        const previous = this.#history.pop();
+        if (previous) this.#resume(previous, true);
+      },
+    });
+  }
+
+  /** The current run, once a scenario is open. */
+  get session(): Session | null {
+    return this.#session;
+  }
+
+  /** What undo would remove: the last command, otherwise the last change of the scenario. */
+  get undoable(): string | null {
+    return this.#session?.undoable() ?? (this.#history.isEmpty ? null : UNDO_SCENARIO_CHANGE);
+  }
+
+  /** Opens a link. Returns whether the page stays paused at the time in the link. */
+  openLink(link: string): Promise<boolean> {
+    return this.#permalink.open(link);
+  }
+
+  /** Starts to keep a link to the current run in the page's address. */
+  follow(): void {
+    this.#permalink.follow();
+  }
+
+  /** Loads the parts of the page that appear on demand. */
+  loadParts(): Promise<void> {
+    return this.#showLoaded(loadWorkbench(), loadLessons(), loadParts());
+  }
+
+  /** Loads the menu of the stage, which the reader's first action may open. */
+  loadMenu(): Promise<void> {
+    return this.#showLoaded(loadParts(['menu']));
+  }
+
+  async #showLoaded(...parts: readonly Promise<boolean>[]): Promise<void> {
+    try {
+      const loaded = await Promise.all(parts);
+      if (loaded.some(Boolean)) this.#dispatch({ type: 'partsLoaded' });
+    } catch {
+      // Offline: the panels say that they are loading, and the next action tries again.
+    }
+  }
+
+  /** Carries out an action. `state` is the page's state after the action. */
+  perform(action: Action, state: State): void {
+    this.#state = state;
+    try {
+      this.#perform(action, state);
+      if (state.overlay === 'verdict' && !state.playing) void this.#diagnose(state);
+      this.#permalink.did(action, state);
+    } catch (thrown) {
+      if (isRefusal(thrown)) this.#dispatch({ type: 'commandRefused', message: thrown.message });
+      else this.broke(thrown);
+    }
+  }
+
+  /** Explains what went wrong until now. */
+  async #diagnose({ moves, atUs, diagnosis }: State): Promise<void> {
+    if (!this.#session || !helpers.diagnose || diagnosis?.moves === moves) return;
+    const told = (result?: DiagnosisFrame | null) => this.#dispatch({ type: 'runDiagnosed', moves, result });
+    told();
+    const result = await helpers.diagnose(this.#session.text(), atUs).catch(() => null); // offline
+    if (this.#state.moves === moves) told(result);
+  }
+
+  /** Reports that the engine failed. The run is lost; the scenario is kept and can start again. */
+  broke(thrown: unknown): void {
+    console.error(thrown);
+    this.#session = null; // not freed, because a broken engine cannot free memory
+    this.#history.dropRuns();
+    clearTimeout(this.#typing);
+    this.#dispatch({
+      type: 'engineBroke',
+      message: thrown instanceof Error ? thrown.message : String(thrown),
+    });
+  }
+
+  #perform(action: Action, state: State): void {
+    if (state.nextHint >= HINT_COUNT && !this.#hintsStored) {
+      this.#hintsStored = true;
+      rememberHintsRead();
+    }
+    if (this.#openScenario(action, state)) return;
+    switch (action.type) {
+      case 'engineLoaded':
+      case 'editorToggled':
+      case 'viewChosen':
+      case 'scenarioRefused':
+        if (isEditing(state) && state.editor !== 'loaded') void this.#loadEditor();
+        break;
+      case 'overlayToggled':
+        if (state.overlay === 'share') this.#makeLink(state);
+        break;
+      case 'lessonsToggled':
+      case 'lessonCommanded':
+        void this.#teach(action);
+        break;
+      case 'exportRequested':
+        void this.#export(action.request, state);
+        break;
+      case 'systemChosen':
+        void this.#runLike(action.name);
+        break;
+      case 'undoRequested':
+        this.#undo(state);
+        break;
+      case 'readModeChosen':
+        this.#openReadMode(action, state);
+        break;
+      case 'pauseAtViolationToggled':
+        this.#unseenFrom = 0; // a reader who switches it on wants to see the violations again
+        break;
+      case 'ticked':
+        // A frame that was requested before the pause must not move the playhead.
+        if (this.#session && state.playing) this.#play(this.#session, action.atUs, state.pausesAtViolation);
+        break;
+      default:
+        if (this.#session && navigate(this.#session, action, state)) this.#moved(this.#session);
+        if (COMMANDS.has(action.type)) this.#lessons?.commanded();
+    }
+  }
+
+  /** Opens the scenario that an action chooses, edits or changes. Returns false for all other actions. */
+  #openScenario(action: Action, state: State): boolean {
+    switch (action.type) {
+      case 'presetChosen': {
+        const text = loadedText(action.name);
+        if (text !== null) this.#open(text, state, { preset: action.name });
+        else void this.#fetchScenario(action);
+        return true;
+      }
+      case 'draftEdited':
+        clearTimeout(this.#typing);
+        this.#typing = setTimeout(
+          () => this.#dispatch({ type: 'scenarioApplied', text: action.text, typed: true }),
+          TYPING_PAUSE_MS,
+        );
+        return true;
+      case 'draftDiscarded':
+        clearTimeout(this.#typing);
+        return true;
+      case 'scenarioApplied':
+        this.#open(action.text, state, {
+          preset: catalogNameOf(action.text),
+          typed: action.typed ?? false,
+        });
+        return true;
+      case 'restartRequested':
+        this.#open(this.#text, state, { preset: state.preset, written: null });
+        return true;
+      case 'headerChanged':
+        this.#openChanged(
+          withHeader(this.#canonicalText(), action.word, action.value),
+          state,
+          action.word !== 'title',
+        );
+        return true;
+      case 'startChanged':
+        this.#openChanged(action.text, state);
+        return true;
+      case 'freshSeedRequested':
+        this.#openChanged(withHeader(this.#canonicalText(), 'seed', this.#engine.freshSeed()), state);
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  /** Fetches a built-in scenario, and chooses it again unless the reader has chosen another one meanwhile. */
+  async #fetchScenario(choice: Action & { type: 'presetChosen' }): Promise<void> {
+    this.#fetching = choice;
+    try {
+      const text = await scenarioText(choice.name);
+      if (this.#fetching === choice && text !== null) this.#dispatch(choice);
+    } catch {
+      this.#dispatch({ type: 'commandRefused', message: SCENARIO_NOT_LOADED });
+    }
+  }
+
+  #open(text: string, state: State, options: OpenOptions): void {
+    const { preset, written, typed = false, isUndo = false } = options;
+    this.#fetching = null;
+    if (written !== null) clearTimeout(this.#typing);
+    const preparing = prepare(text);
+    if (preparing !== null) {
+      const refuse = () => this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
+      preparing.then(() => this.#open(text, this.#state, options)).catch(refuse);
+      return;
+    }
+    let session: Session;
+    try {
+      session = this.#engine.open(text);
+    } catch (thrown) {
+      if (!isRefusal(thrown)) throw thrown;
+      const wrong = scenarioErrors(text, this.#engine);
+      this.#dispatch({ type: 'scenarioRefused', text, errors: wrong, typed });
+      return;
+    }
+    const canonical = session.text();
+    if (typed && canonical === this.#session?.text()) {
+      session.free();
+      this.#dispatch({ type: 'scenarioReworded', written: { ...state.written, text, canonical } });
+      return;
+    }
+    // Undo must not restore a draft that now runs, or one that stays in the editor because only the start of the scenario has changed.
+    const kept = typed || written === null ? { ...state, draft: null } : state;
+    if (isUndo) this.#session?.free();
+    else this.#history.push(this.#session, this.#text, kept, typed);
+    const shownText = written === undefined ? { text, canonical, canonicalAtOpening: canonical } : written;
+    this.#show(session, text, { preset, written: shownText, typed });
+    this.#goTo(session, typed ? state.atUs : 0);
+  }
+
+  /** Opens the scenario with another start. If that changes the run, the author's captions may be wrong, so they end. */
+  #openChanged(text: string, state: State, isOtherRun = true): void {
+    this.#open(isOtherRun ? withoutCaptions(text) : text, state, SAME_AUTHOR);
+  }
+
+  #show(
+    session: Session,
+    text: string,
+    details: Omit<Extract<Action, { type: 'scenarioOpened' }>, 'type'>,
+  ): void {
+    this.#session = session;
+    this.#text = text;
+    this.#unseenFrom = 0;
+    this.#dispatch({ type: 'scenarioOpened', ...details });
+  }
+
+  /** Gives the running cluster the settings of a real system, and moves to the first moment with a leader. */
+  async #runLike(name: string): Promise<void> {
+    await this.loadParts();
+    const [systems, session] = [part('systems'), this.#session];
+    if (systems === null) this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
+    if (systems === null || session === null) return;
+    const line = systems.runLike(name, session.text(), session.frame(1, 0));
+    this.#dispatch({ type: 'commandGiven', line });
+    this.#dispatch({ type: 'leaderAwaited' });
+    if (!this.#state.playing && !this.#state.prefersStill) this.#dispatch({ type: 'playToggled' });
+  }
+
+  /** Undoes the last command, otherwise the last change of the scenario. */
+  #undo(state: State): void {
+    if (this.#session?.undo()) {
+      this.#moved(this.#session);
+      return;
+    }
+    const previous = this.#history.pop();
+    if (!previous) return;
+    const { text, atUs, preset, written } = previous;
+    if (previous.session) this.#resume(previous, false);
+    else {
+      this.#open(text, state, { preset, written, isUndo: true });
+      if (this.#session) this.#goTo(this.#session, atUs);
+    }
+    this.#history.endTyping();
+    const draft = previous.draft ?? state.draft;
+    if (draft !== null) this.#dispatch({ type: 'draftEdited', text: draft });
+  }
+
+  /** Returns to a run as the reader left it. The current run is kept in the history, or freed. */
+  #resume(previous: PreviousScenario, keepsCurrent: boolean): void {
+    const { session, text, preset, written, branches } = previous;
+    if (session === null) return;
+    if (keepsCurrent) this.#history.push(this.#session, this.#text, this.#state, false);
+    else this.#session?.free();
+    this.#show(session, text, { preset, written, typed: false, names: branches.names });
+    this.#moved(session);
+  }
+
+  /** Runs this scenario with another read mode, and moves to the same time or to the chosen stale read. */
+  #openReadMode({ mode, stale }: Extract<Action, { type: 'readModeChosen' }>, state: State): void {
+    const { atUs, window } = state;
+    const text = this.reads.text(mode);
+    if (text === null) return;
+    // The numbers of events are those of the run without captions.
+    const isShown = stale === null ? isSameRun(text, this.#canonicalText()) : text === this.#canonicalText();
+    if (!isShown) {
+      this.#open(text, state, SAME_AUTHOR);
+      this.#dispatch({ type: 'windowMoved', ...window });
+    }
+    if (!this.#session) return;
+    if (stale === null) {
+      this.#goTo(this.#session, atUs);
+      return;
+    }
+    this.#session.seek(stale.atUs);
+    this.#moved(this.#session);
+    this.#dispatch({ type: 'operationFound', seq: stale.invoked });
+  }
+
+  /** Moves the playhead to a time. A long simulation goes on in slices until the reader does something else. */
+  #goTo(session: Session, atUs: number, budgetMs = SEARCH_BUDGET_MS): void {
+    const reached = session.playTo(atUs, budgetMs);
+    this.#moved(session);
+    if (reached >= atUs || session.isOver()) return;
+    const { moves } = this.#state;
+    setTimeout(() => {
+      if (this.#session !== session || this.#state.moves !== moves) return;
+      try {
+        this.#goTo(session, atUs, SLICE_MS);
+      } catch (thrown) {
+        this.broke(thrown);
+      }
+    });
+  }
+
+  #play(session: Session, toUs: number, pausesAtViolation: boolean): void {
+    const to = Math.round(toUs);
+    const unseenFrom = pausesAtViolation ? this.#unseenFrom : undefined;
+    const lesson = this.#lessons?.play(session, to, PLAY_BUDGET_MS, unseenFrom) ?? null;
+    const reached = lesson?.atUs ?? session.playTo(to, PLAY_BUDGET_MS, unseenFrom);
+    let pauses = session.stoppedAtViolation();
+    if (pauses) {
+      this.#unseenFrom = session.seq();
+      const { violations } = session.frame(1, 0);
+      pauses = !isMainViolationAhead(session.text(), this.#state.written.canonicalAtOpening, violations);
+    }
+    // If the engine has only used up its time for this frame, playback continues.
+    const over = pauses || lesson?.over || (reached < to && session.isOver());
+    this.#dispatch({ type: 'playheadMoved', atUs: reached, over });
+  }
+
+  /** Called after the playhead has moved or the run has changed. */
+  #moved(session: Session): void {
+    this.#text = session.text();
+    // Another branch has its own violations, at which playback has not paused yet.
+    if (session.branch() !== this.#branch) this.#unseenFrom = Math.min(this.#unseenFrom, session.seq());
+    this.#branch = session.branch();
+    this.#dispatch({ type: 'playheadMoved', atUs: session.atUs(), over: false });
+    this.#lessons?.moved(session);
+  }
+
+  /** The functions of the page that the lesson runner uses. */
+  #host(): LessonHost {
+    return {
+      session: () => this.#session,
+      state: () => this.#state,
+      dispatch: this.#dispatch,
+      moved: (session) => this.#moved(session),
+    };
+  }
+
+  /** Passes an action to the lesson runner. Loads it when the reader opens the lessons for the first time. */
+  async #teach(action: Action): Promise<void> {
+    if (this.#lessons === null) {
+      try {
+        const { LessonRunner } = await import('../lessons/runner.ts');
+        this.#lessons ??= new LessonRunner(this.#host());
+      } catch {
+        this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
+      }
+    }
+    if (action.type === 'lessonCommanded') this.#lessons?.do(action.command);
+  }
+
+  async #export(request: ExportRequest, state: State): Promise<void> {
+    const session = this.#session;
+    if (session === null) return;
+    const tell = (words: string) => this.#dispatch({ type: 'fieldEdited', name: 'exported', value: words });
+    const open = (text: string) => this.#engine.open(text);
+    try {
+      const loaded = import('../../export/export.ts');
+      const file = loaded.then(({ exportFile }) => exportFile(request, { session, state, open }));
+      file.catch(() => {}); // `saveExport` reports it
+      const isCopied = request.format === 'copy' ? copyText(contentOf(file)) : null; // still within the click
+      const { saveExport } = await loaded;
+      await saveExport(file, isCopied, tell);
+    } catch {
+      this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
+    }
+  }
+
+  async #loadEditor(): Promise<void> {
+    try {
+      await import('../../editor/editor.ts');
+      this.#dispatch({ type: 'editorLoaded', available: true });
+    } catch (thrown) {
+      console.warn(thrown);
+      this.#dispatch({ type: 'editorLoaded', available: false });
+    }
+  }
+
+  /** Makes the link that the share dialog shows. */
+  #makeLink({ preset, written }: State): void {
+    const tell = (value: string) => this.#dispatch({ type: 'fieldEdited', name: 'link', value });
+    const text = this.#canonicalText();
+    const notes = preset !== null && text === written.canonical ? { from: preset } : {};
+    void makeLink(this.#engine, text, notes, tell);
+  }
+
+  /** The running scenario in the canonical form of the engine. */
+  #canonicalText(): string {
+    return this.#session?.text() ?? this.#text;
+  }
+}
+
+/** The content of a file that is still being made. */
+async function contentOf(exported: Promise<ExportedFile | string>): Promise<Blob> {
+  const file = await exported;
+  if (typeof file === 'string') throw new Error(file);
+  return file.content;
+}

@@ -1,0 +1,10 @@
+// What only the playground's own page can do, because it needs parts that the element for other pages does not have.
+
+import type { DiagnosisFrame } from '../../generated/engine.ts';
+
+export const helpers: {
+  /** Explains what went wrong in a run until this time. `null`: the run is too long or does not use Raft. */
+  diagnose?: (text: string, atUs: number) => Promise<DiagnosisFrame | null>;
+  /** Opens what was dropped or pasted if it is the trace of another Raft. Returns whether it has done so. */
+  openTrace?: (given: File | string) => Promise<boolean>;
+} = {};

@@ -1,0 +1,63 @@
+// The scenarios that were open before the current one, so that undo and the browser's *Back* can return to them.
+
+import type { Session } from '../../engine/engine.ts';
+import type { State } from '../../state/state.ts';
+
+/** How many previous scenarios are kept. */
+const MOST_PREVIOUS = 20;
+
+/** A scenario that another one replaced. */
+export interface PreviousScenario extends Pick<State, 'preset' | 'written' | 'draft' | 'atUs' | 'branches'> {
+  readonly text: string;
+  /** The run with its branches. Only the most recent scenario keeps it, because a run takes much memory. */
+  readonly session: Session | null;
+}
+
+export class ScenarioHistory {
+  #previous: PreviousScenario[] = [];
+  /** Whether the current run began while its text was being typed. */
+  #isTyping = false;
+
+  get isEmpty(): boolean {
+    return this.#previous.length === 0;
+  }
+
+  /** The text of the most recent scenario's run, if the run is kept. */
+  lastRunText(): string | null {
+    return this.#previous.at(-1)?.session?.text() ?? null;
+  }
+
+  /**
+   * Keeps the current scenario, because another one replaces it. Versions that are typed one after the other count as one, so
+   * undo returns to the scenario before the typing.
+   */
+  push(session: Session | null, text: string, state: State, typed: boolean): void {
+    if (typed && this.#isTyping && session?.undoable() === undefined) session?.free();
+    else if (session !== null) {
+      const { preset, written, draft, branches } = state;
+      const current = { text, session, preset, written, draft, atUs: session.atUs(), branches };
+      this.#previous = [...this.#previous.map(withoutRun), current].slice(-MOST_PREVIOUS);
+    }
+    this.#isTyping = typed;
+  }
+
+  /** Takes the most recent scenario out of the history. */
+  pop(): PreviousScenario | undefined {
+    return this.#previous.pop();
+  }
+
+  /** Ends a series of typed versions. The next typed version begins a new one. */
+  endTyping(): void {
+    this.#isTyping = false;
+  }
+
+  /** Forgets all runs without freeing them, because a broken engine cannot free memory. */
+  dropRuns(): void {
+    this.#previous = this.#previous.map((previous) => ({ ...previous, session: null }));
+  }
+}
+
+function withoutRun(previous: PreviousScenario): PreviousScenario {
+  previous.session?.free();
+  return { ...previous, session: null };
+}

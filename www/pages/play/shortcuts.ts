@@ -1,0 +1,171 @@
+// The page's keyboard shortcuts. The help dialog (panels/help.ts) explains them, and a test checks that it lists all of them.
+
+import type { ShownViolation } from '../../explain/violations.ts';
+import type { Frame } from '../../generated/engine.ts';
+import type { LessonCommand } from '../../lessons/progress.ts';
+import {
+  actionOf,
+  type Item,
+  isPossible,
+  operationItems,
+  serverActions,
+} from '../../panels/selection-actions.ts';
+import type { Action } from '../../state/actions.ts';
+import { stepEvidence } from '../../state/evidence.ts';
+import { VIEWS } from '../../state/layout.ts';
+import { isLessonOnStage, isTimeHeld, lessonPhase } from '../../state/lesson.ts';
+import type { State } from '../../state/state.ts';
+import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
+import { showWholeRunAction, zoomWindowAction } from '../../state/time-window.ts';
+
+/** The actions without parameters. */
+type Plain = {
+  [T in Action['type']]: { readonly type: T } extends Extract<Action, { type: T }> ? T : never;
+}[Action['type']];
+
+type Shortcut =
+  | Plain
+  | ((
+      state: State,
+      frame: Frame,
+      violation: ShownViolation | null,
+      story: StoryView | null,
+    ) => Action | null);
+
+const selectedServer = ({ selection }: State): string | undefined =>
+  selection?.type === 'server' ? selection.id : undefined;
+
+const act = (item: Item | undefined): Action | null => (item ? actionOf(item) : null);
+
+/** What a key does with the selected server. */
+const withServer = (key: string, state: State, frame: Frame): Action | null => {
+  const server = frame.servers.find(({ id }) => id === selectedServer(state));
+  const actions: readonly Item[] = server ? Object.values(serverActions(server, frame)) : [];
+  return act(actions.find((item) => item.key?.toLowerCase() === key && isPossible(item)));
+};
+
+const faster: Shortcut = ({ speed }) => ({ type: 'speedChanged', speed: speed + 1 });
+const slower: Shortcut = ({ speed }) => ({ type: 'speedChanged', speed: speed - 1 });
+
+/** What each key does, by `KeyboardEvent.key`. All other keys belong to the actions of the selected server. */
+export const KEYS: Readonly<Record<string, Shortcut>> = {
+  ' ': 'playToggled',
+  k: 'playToggled',
+  ArrowRight: (state, _, __, story) => (story ? continueStory(state, story) : { type: 'steppedForward' }),
+  '.': 'steppedForward',
+  ArrowLeft: (state, _, __, story) => (story ? rewindStory(state, story) : { type: 'steppedBack' }),
+  ',': 'steppedBack',
+  n: 'storyForward',
+  p: 'storyBack',
+  Home: 'jumpedToStart',
+  End: 'jumpedToEnd',
+  '+': faster,
+  '=': faster,
+  '-': slower,
+  _: slower,
+  ']': (state) => zoomWindowAction(state, 0.5),
+  '[': (state) => zoomWindowAction(state, 2),
+  '0': (_, frame) => showWholeRunAction(frame),
+  // On the stage, a write goes to the selected server, as the menu next to it says.
+  a: (state, frame) =>
+    act(operationItems(frame, state.soloView === 'stage' ? selectedServer(state) : undefined)[0]),
+  r: (state, frame) => act(operationItems(frame, selectedServer(state))[1]),
+  h: () => ({ type: 'commandGiven', line: 'heal' }),
+  z: 'undoRequested',
+  e: 'editorToggled',
+  l: 'lessonsToggled',
+  g: (state) => inLesson(state, { type: 'next' }),
+  G: (state) => inLesson(state, { type: 'back' }),
+  f: 'pauseAtViolationToggled',
+  w: (state, frame, violation) => (violation ? stepEvidence(violation, 1) : withServer('w', state, frame)),
+  W: (_, __, violation) => violation && stepEvidence(violation, -1),
+  v: ({ soloView }) => ({
+    type: 'viewChosen',
+    view: VIEWS[soloView === null ? 0 : VIEWS.indexOf(soloView) + 1] ?? null,
+  }),
+  b: () => ({ type: 'overlayToggled', overlay: 'branches' }),
+  s: () => ({ type: 'overlayToggled', overlay: 'share' }),
+  Escape: ({ overlay, partitionChoice }) => {
+    if (overlay !== null) return { type: 'overlayClosed' };
+    return { type: partitionChoice === null ? 'selectionCleared' : 'partitionCancelled' };
+  },
+  x: () => ({ type: 'overlayToggled', overlay: 'export' }),
+  '?': () => ({ type: 'overlayToggled', overlay: 'help' }),
+};
+
+const inLesson = ({ lesson }: State, command: LessonCommand): Action | null =>
+  lesson === null ? null : { type: 'lessonCommanded', command };
+
+/** On the stage, the keys that move through a story move through a lesson. */
+function lessonKey(key: string, state: State): LessonCommand | null {
+  const { offered = [], lesson } = state.lessonProgress ?? {};
+  const phase = lessonPhase(state);
+  switch (key) {
+    case 'ArrowRight': {
+      // The arrow only points at the answer to a question, so that nobody answers it by accident.
+      const asks = phase === 'end' || (phase === 'task' && offered.length > 0);
+      return { type: asks ? 'focus' : 'next' };
+    }
+    case 'ArrowLeft':
+      return { type: 'back' };
+    case ' ':
+    case 'k':
+      return isTimeHeld(state) ? { type: 'next' } : null;
+    case 'Home':
+      return { type: 'goTo', step: 0 };
+    case 'End':
+      return { type: 'goTo', step: (lesson?.steps.length ?? 1) - 1 };
+    default:
+      return null;
+  }
+}
+
+/** The action of a key, or `null` if the key has none. Digits select servers. */
+export function shortcut(
+  key: string,
+  state: State,
+  frame: Frame,
+  violation: ShownViolation | null = null,
+  story: StoryView | null = null,
+): Action | null {
+  if (/^[1-9]$/.test(key)) {
+    const server = frame.servers[Number(key) - 1];
+    return server ? { type: 'serverSelected', id: server.id } : null;
+  }
+  const command = isLessonOnStage(state) ? lessonKey(key, state) : null;
+  if (command) return state.overlay === null ? inLesson(state, command) : null;
+  const meaning = Object.hasOwn(KEYS, key) ? KEYS[key] : undefined;
+  if (!meaning) return withServer(key, state, frame);
+  return typeof meaning === 'string' ? { type: meaning } : meaning(state, frame, violation, story);
+}
+
+/** The keys that a field for a time needs. All others are shortcuts there. */
+const NUMBER_KEYS = /^([\d.,mus]|Enter|Tab|Backspace|Delete|Home|End|Arrow(Left|Right))$/;
+
+/** Whether a key press is meant for the focused element (text in a field, arrows on a slider, Space on a button) and not for the page. */
+export function belongsToFocus(event: KeyboardEvent, target = event.composedPath()[0]): boolean {
+  const undoes = event.key === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey;
+  if (
+    (!undoes && (event.ctrlKey || event.metaKey)) ||
+    event.altKey ||
+    event.defaultPrevented ||
+    event.isComposing
+  )
+    return true;
+  // The previous action may have removed the focused element.
+  if (!(target instanceof Element && target.isConnected)) return false;
+  if (target.closest('select, [contenteditable]')) return true;
+  if (target.closest('textarea')) return event.key !== 'Escape';
+  const input = target.closest('input');
+  if (input?.dataset.keys === 'number') return NUMBER_KEYS.test(event.key);
+  if (input && !['range', 'checkbox'].includes(input.type))
+    return event.key !== 'Escape' && event.key !== '?';
+  if (input && / |Arrow|Home|End|Page/.test(event.key)) return true;
+  if (event.key === 'Escape' || event.key === '?') return false;
+  const role = target.closest('[role]')?.getAttribute('role') ?? '';
+  // A lesson keeps the focus on its large button. Space plays there too.
+  if (event.key === ' ' && target.closest('[data-keys=enter]')) return false;
+  if (event.key === ' ' || event.key === 'Enter')
+    return target.closest('button, a, summary, [role=button], [role=tab]') !== null;
+  return (role === 'slider' || role === 'tab') && /Arrow|Home|End|Page/.test(event.key);
+}

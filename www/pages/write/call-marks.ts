@@ -1,0 +1,141 @@
+// Turns a call of the program into marks beside its lines: what it got, what each line changed, and what it sent.
+
+import { diffLines } from '../../editor/diff.ts';
+import type { Call, Change, Mistake, Sent } from './exam.ts';
+import type { CodeMarks, Note, Piece } from './marks.ts';
+
+/** The fields whose change breaks a rule. */
+const HARMFUL: Readonly<Record<string, RegExp>> = {
+  ElectionSafety: /^role/,
+  OneVotePerTerm: /^votedFor/,
+  MonotonicTerm: /^currentTerm/,
+  LeaderCompleteness: /^role/,
+  LeaderAppendOnly: /^log/,
+  LogMatching: /^log/,
+  StateMachineSafety: /^commitIndex/,
+  MonotonicCommit: /^(?:log|commitIndex)/,
+  QuorumDurability: /^commitIndex/,
+};
+
+/** A call with more notes than this shows the first ones. */
+const MOST_NOTES = 12;
+
+/** The marks of a call in the program that ran. `broken` is the property that this call violated; empty if it did no harm. */
+export function marksOfCall(program: string, call: Call, broken = ''): CodeMarks {
+  const head = program
+    .split('\n')
+    .findIndex((line) => new RegExp(`^\\s*function +${call.name}\\b`).test(line));
+  const wrong = broken === '' ? [] : harmfulLines(call, broken);
+  const notes = [
+    ...(head === -1 ? [] : [{ line: head + 1, kind: 'got', pieces: gotPieces(call) } as const]),
+    ...changeNotes(call.changes, wrong),
+    ...sentNotes(call),
+    ...call.printed.flatMap(({ line, text }) =>
+      line === null ? [] : [{ line, kind: 'printed', pieces: ['printed ', { code: text }] } as const],
+    ),
+  ];
+  return {
+    ran: [...new Set([...call.lines, ...(head === -1 ? [] : [head + 1])])],
+    wrong,
+    notes: notes.slice(0, MOST_NOTES),
+  };
+}
+
+/** The line that did harm: the last one that changed what the property is about, or else the last one that ran: it answered. */
+function harmfulLines({ changes, lines }: Call, property: string): readonly number[] {
+  const about = changes.filter(({ name, line }) => line !== null && HARMFUL[property]?.test(name));
+  const line = about.at(-1)?.line ?? lines.at(-1);
+  return line ? [line] : [];
+}
+
+function gotPieces({ name, server, from, argument }: Call): readonly Piece[] {
+  const who = { strong: `S${server}` };
+  if (from !== null) return [who, ' got this from ', { strong: `S${from}` }, ': ', { code: argument }];
+  if (name === 'Command') return [who, ' got this from a client: ', { code: argument }];
+  if (name === 'ElectionTimeout') return [who, ' has waited in vain.'];
+  return [who, ' ran this.'];
+}
+
+/** The items by their key, in the order in which each key first occurs. */
+function grouped<Item, Key>(
+  items: readonly Item[],
+  keyOf: (item: Item) => Key,
+): ReadonlyMap<Key, readonly Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
+  return groups;
+}
+
+/** One note for each line, with everything that it changed. */
+function changeNotes(changes: readonly Change[], wrong: readonly number[]): readonly Note[] {
+  const byLine = grouped(changes, ({ line }) => line);
+  return [...byLine].flatMap(([line, changed]) =>
+    line === null
+      ? []
+      : [
+          {
+            line,
+            kind: wrong.includes(line) ? 'harm' : 'changed',
+            pieces: changed.flatMap(({ name, was, now }, at) => [
+              at === 0 ? '' : ' · ',
+              { code: `me.${name}` },
+              ...(was === 'undefined' ? [] : [' was ', { strong: was }, ',']),
+              was === 'undefined' ? ' is now ' : ' now ',
+              { strong: now },
+            ]),
+          } as const,
+        ],
+  );
+}
+
+/** What a line sent, and the reply below the last line. Equal messages share a note. */
+function sentNotes({ sent, returned, lines, from }: Call): readonly Note[] {
+  const alike = grouped(sent, ({ line, kind, fields }: Sent) => JSON.stringify([line, kind, fields]));
+  const notes = [...alike.values()].flatMap((same) => {
+    const [first] = same;
+    if (!first || first.line === null) return [];
+    const to = same.map((one) => `S${one.to}`).join(', ');
+    const pieces = ['sent ', { strong: first.kind }, ' to ', { strong: to }, ': ', { code: first.fields }];
+    return [{ line: first.line, kind: 'sent', pieces } as const];
+  });
+  const last = lines.at(-1);
+  return returned === '' || last === undefined || from === null
+    ? notes
+    : [
+        ...notes,
+        { line: last, kind: 'sent', pieces: ['answered ', { strong: `S${from}` }, ': ', { code: returned }] },
+      ];
+}
+
+/** The line with a mistake, and what is wrong there. */
+export const marksOfMistake = ({ line, text }: Mistake): CodeMarks =>
+  line === null
+    ? { ran: [], wrong: [], notes: [] }
+    : { ran: [], wrong: [line], notes: [{ line, kind: 'mistake', pieces: [withoutPlace(text)] }] };
+
+/** A mistake without the function and the line where it is. */
+export const withoutPlace = (text: string): string => text.replace(/^(?:[\w ]+, )?line \d+: /, '');
+
+/** The same marks after the program has changed. Marks in lines that are gone disappear. */
+export function movedMarks(marks: CodeMarks, before: string, after: string): CodeMarks {
+  if (before === after) return marks;
+  const hunks = diffLines(before.split('\n'), after.split('\n'));
+  const moved = (line: number): number | null => {
+    let shift = 0;
+    for (const { from, to, lines } of hunks) {
+      if (line - 1 < from) break;
+      if (line - 1 < to) return null;
+      shift += lines.length - (to - from);
+    }
+    return line + shift;
+  };
+  const all = (lines: readonly number[]) => lines.flatMap((line) => moved(line) ?? []);
+  return {
+    ran: all(marks.ran),
+    wrong: all(marks.wrong),
+    notes: marks.notes.flatMap((note) => {
+      const line = moved(note.line);
+      return line === null ? [] : [{ ...note, line }];
+    }),
+  };
+}

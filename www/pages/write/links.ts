@@ -1,0 +1,26 @@
+// Links that carry a program and a run, and files with a program.
+
+import type { Engine } from '../../engine/engine.ts';
+import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
+import { LinkMaker, openLink } from '../../scenario/links.ts';
+import { programOf } from './programs.ts';
+
+/** The part of a link after the `#`, for a scenario with a program; `null` if it would be too long. */
+export const linkTo = (engine: Engine, run: string): Promise<string | null> =>
+  new LinkMaker(engine).make(run, {}, false);
+
+/** The scenario with a program in the page's address; `null` if there is none. Throws an error if the link is damaged. */
+export async function linkedRun(engine: Engine, hash: string): Promise<string | null> {
+  const link = hash.length > 1 ? await openLink(engine, hash.slice(1)) : null;
+  return link !== null && programOf(link.text) !== null ? link.text : null;
+}
+
+/** The program in a file: a program, or a scenario with one. Throws an error for the reader. */
+export async function readProgram(engine: Engine, file: File): Promise<string> {
+  if (file.size > 2 * LONGEST_TEXT)
+    throw new Error(`“${file.name}” is too large for a program: it has ${Math.ceil(file.size / 1024)} KiB.`);
+  const text = engine.decodeFile(new Uint8Array(await file.arrayBuffer()));
+  if (text === undefined) throw new Error(`“${file.name}” is not a text file.`);
+  const lines = text.replace(/\r\n?/g, '\n');
+  return programOf(lines) ?? lines;
+}

@@ -1,0 +1,137 @@
+// The right half of the page: one thing at a time. Either the stage with the running cluster, or the shortest run that breaks a rule, or a
+// run to watch, or a solution.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { withoutPlace } from './call-marks.ts';
+import type { Stage, StageReport } from './exam.ts';
+import type { Actions, PageView } from './page-view.ts';
+import { shownStage, stageNumbered, type Verdict, verdictOf } from './selectors.ts';
+import { solutionPane } from './solution-view.ts';
+import type { State, Watched } from './state.ts';
+import { frames } from './storyboard.ts';
+
+export function runPane(page: PageView, actions: Actions): TemplateResult {
+  const { state } = page;
+  const stage = stageNumbered(state, shownStage(state));
+  const content =
+    state.failure !== null
+      ? html`<div class="own-words"><p class="bad">${state.failure}</p></div>`
+      : stage === undefined
+        ? html`<div class="own-words"><p class="sub">Loading…</p></div>`
+        : state.watched !== null
+          ? watchPane(page, state.watched, actions)
+          : state.showsSolution
+            ? solutionPane(state, stage, actions)
+            : stagePane(page, stage, actions);
+  return html`<section class="pane-run" aria-label="Run">${content}</section>`;
+}
+
+function stagePane(page: PageView, stage: Stage, actions: Actions): TemplateResult {
+  const { state } = page;
+  const verdict = verdictOf(state);
+  const { board } = state;
+  const isTold = verdict.type === 'broken' && board !== null && board.text === verdict.report.run?.text;
+  return html`${words(verdict, stage, state)}
+    ${
+      isTold
+        ? frames(board.panels, state.picture, (at) => actions.dispatch({ type: 'pictureChosen', at }))
+        : cluster(page, actions, 'none')
+    }
+    ${isTold ? nothing : printed(verdict)}
+    ${buttons(page, verdict, actions)}`;
+}
+
+/** What the stage asks for, or what the program did. */
+function words(verdict: Verdict, stage: Stage, state: State): TemplateResult {
+  const { number, title } = stage;
+  const name = `Stage ${number} · ${title}`;
+  switch (verdict.type) {
+    case 'begun':
+      return html`<div class="own-words"><h2 class=${number > 1 ? 'good' : ''}>${number > 1 ? `✓ Stage ${number - 1} passed. Next:` : `Stage ${number}`}</h2>
+        <p class="ask">${title}</p>${goal(stage)}</div>`;
+    case 'searching':
+      return html`<div class="own-words"><h2>${name}</h2><p class="ask">It works so far.</p>
+        <p class="sub">${tries(verdict.report.attempts)} to break it found nothing yet.</p></div>`;
+    case 'passed':
+      return html`<div class="own-words"><h2 class="good">✓ Stage ${number}</h2><p class="ask">${title}</p>${goal(stage)}</div>`;
+    case 'mistaken':
+      // While the reader types, a mistake is no alarm: the line will go on.
+      return state.isByHand
+        ? html`<div class="own-words"><h2>${name}</h2><p class="bad">${mistake(verdict.report)}</p>
+            ${state.running === null || state.running === state.judged ? nothing : html`<p class="sub">Your last program that worked still runs.</p>`}</div>`
+        : html`<div class="own-words"><h2>Stage ${number}</h2><p class="ask">${title}</p><p class="why">${mistake(verdict.report)}</p></div>`;
+    case 'missed':
+      return html`<div class="own-words"><h2>Stage ${number}</h2><p class="ask">${title}</p><p class="why">${verdict.report.sentence}</p>${goal(stage)}</div>`;
+    case 'broken':
+      return html`<div class="own-words"><h2>${name}</h2><p class="bad">${verdict.report.sentence}</p></div>`;
+    case 'complete':
+      return html`<div class="own-words"><h2 class="good">✓ All ${state.course?.stages.length} stages</h2><p class="ask">Your Raft works.</p>
+        <p class="sub">${tries(verdict.attempts)} to break it found nothing.</p></div>`;
+  }
+}
+
+const tries = (attempts: number): string =>
+  `${attempts.toLocaleString('en')} ${attempts === 1 ? 'attempt' : 'attempts'}`;
+
+const goal = ({ goal, section }: Stage): TemplateResult =>
+  html`<p class="sub">${goal} <span class="section">${section}</span></p>`;
+
+/** A mistake begins with its line, because the function is in view there. */
+export const mistake = ({ mistake, sentence }: StageReport): string =>
+  mistake === null
+    ? (sentence ?? '')
+    : `${mistake.line === null ? '' : `Line ${mistake.line}: `}${withoutPlace(mistake.text)}`;
+
+/** The last lines that the program printed, if it failed. */
+const MOST_PRINTED = 4;
+function printed(verdict: Verdict): TemplateResult | typeof nothing {
+  const lines = 'report' in verdict ? verdict.report.printed : [];
+  if (lines.length === 0) return nothing;
+  return html`<ol class="own-printed" aria-label="Printed by the program">${lines
+    .slice(-MOST_PRINTED)
+    .map(
+      ({ text, server, atUs }) =>
+        html`<li><span class="soft">S${server}, ${atUs / 1000} ms</span> <code>${text}</code></li>`,
+    )}</ol>`;
+}
+
+const cluster = ({ shown }: PageView, { dispatch }: Actions, controls: 'none' | 'time'): TemplateResult =>
+  shown === null
+    ? html`<div class="own-picture"></div>`
+    : html`<raft-own-run class="own-picture" view="stage" controls=${controls} .run=${shown}
+        @moved=${({ detail }: CustomEvent<number>) => dispatch({ type: 'moved', seq: detail })}></raft-own-run>`;
+
+function buttons({ copied }: PageView, verdict: Verdict, actions: Actions): TemplateResult {
+  const { dispatch } = actions;
+  const isComplete = verdict.type === 'complete';
+  const run = 'report' in verdict ? verdict.report.run : null;
+  const watch = () =>
+    run && dispatch({ type: 'watched', watched: { text: run.text, program: 'mine', atUs: 0 } });
+  return html`<div class="own-go">
+    ${
+      isComplete
+        ? html`<button type="button" class="button primary" @click=${actions.share}>${copied === 'yes' ? 'Link copied' : 'Share your Raft'}</button>`
+        : html`<button type="button" class="button primary" title="Ctrl+Enter" @click=${actions.run}>${verdict.type === 'begun' ? 'Run it ▸' : 'Run it again ▸'}</button>`
+    }
+    ${verdict.type === 'begun' ? html`<span class="soft keys"><kbd>Ctrl</kbd> <kbd>Enter</kbd></span>` : nothing}
+    ${run === null ? nothing : html`<button type="button" class="button" @click=${watch}>Watch this run</button>`}
+    ${isComplete ? nothing : html`<button type="button" class="button quiet" @click=${() => dispatch({ type: 'solutionToggled' })}>Show a solution</button>`}
+    ${copied === 'no' ? html`<span class="soft" role="status">Copying is not allowed here. Save a file instead.</span>` : nothing}
+  </div>`;
+}
+
+/** A run with time travel. The program shows what ran at each step. */
+function watchPane(page: PageView, watched: Watched, actions: Actions): TemplateResult {
+  const { dispatch } = actions;
+  const choose = (program: Watched['program']) => () =>
+    dispatch({ type: 'watched', watched: { ...watched, program } });
+  const option = (program: Watched['program'], label: string) =>
+    html`<button type="button" aria-pressed=${watched.program === program} @click=${choose(program)}>${label}</button>`;
+  return html`<div class="own-watch">
+      <button type="button" class="button quiet" @click=${() => dispatch({ type: 'watched', watched: null })}>◂ Stage ${shownStage(page.state)}</button>
+      <div class="own-switch both" role="group" aria-label="The same run with">
+        ${option(watched.other === undefined ? 'mine' : 'other', watched.other ?? 'Your Raft')}${option('built-in', 'Built-in Raft')}
+      </div>
+    </div>
+    ${cluster(page, actions, 'time')}`;
+}

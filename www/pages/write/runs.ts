@@ -1,0 +1,99 @@
+// Runs the reader's program: judges it stage by stage in a worker, and fetches what it did in the run on the page.
+
+import type { Engine } from '../../engine/engine.ts';
+import { calls, judge, type SolutionPart, type Stage } from './exam.ts';
+import { programWithout } from './programs.ts';
+import { shownRun, verdictOf } from './selectors.ts';
+import type { Dispatch, State } from './state.ts';
+import { tellOwnRun } from './storyboard.ts';
+
+export class Runs {
+  readonly #engine: Engine;
+  readonly #dispatch: Dispatch;
+  #judging = new AbortController();
+  #removing = new AbortController();
+  /** The runs that were fetched last, so that each is fetched once. */
+  #told = '';
+  #called = '';
+
+  constructor(engine: Engine, dispatch: Dispatch) {
+    this.#engine = engine;
+    this.#dispatch = dispatch;
+  }
+
+  /** Judges the program in the editor, instead of the one before. */
+  async run({ text, course }: State, byHand: boolean): Promise<void> {
+    this.#judging.abort();
+    this.#judging = new AbortController();
+    const { signal } = this.#judging;
+    this.#dispatch({ type: 'runBegan', byHand });
+    const stages = (course?.stages ?? []).map(({ number }) => number);
+    await this.#judge(text, stages, signal, 'reported');
+    if (!signal.aborted) this.#dispatch({ type: 'runEnded' });
+  }
+
+  /** Looks for a run that breaks the solution of a stage without one of its parts. */
+  async remove(stage: Stage, { first, last }: SolutionPart): Promise<void> {
+    this.stopRemoval();
+    const { signal } = this.#removing;
+    this.#dispatch({ type: 'partRemoved', first });
+    const stages = Array.from({ length: stage.number }, (_, at) => at + 1);
+    const program = programWithout(stage.solution.program, first, last);
+    await this.#judge(program, stages, signal, 'removalReported');
+  }
+
+  stopRemoval(): void {
+    this.#removing.abort();
+    this.#removing = new AbortController();
+  }
+
+  stop(): void {
+    this.#judging.abort();
+    this.#removing.abort();
+  }
+
+  async #judge(
+    program: string,
+    stages: readonly number[],
+    signal: AbortSignal,
+    type: 'reported' | 'removalReported',
+  ): Promise<void> {
+    try {
+      await judge(program, stages, (report) => signal.aborted || this.#dispatch({ type, report }), signal);
+    } catch (thrown) {
+      if (signal.aborted) return;
+      console.error(thrown);
+      this.#dispatch({ type: 'failed', message: `Your program could not run: ${messageOf(thrown)}` });
+    }
+  }
+
+  /** Fetches what the page needs to show the run of this state. */
+  follow(state: State): void {
+    const verdict = verdictOf(state);
+    const broken = verdict.type === 'broken' ? verdict.report.run : null;
+    if (broken !== null && broken.text !== state.board?.text && broken.text !== this.#told) {
+      this.#told = broken.text;
+      // The page shows the sentence first.
+      setTimeout(() => this.#dispatch({ type: 'told', board: tellOwnRun(this.#engine, broken) }));
+    }
+    const run = shownRun(state);
+    if (run !== null && run !== this.#called) {
+      this.#called = run;
+      void this.#call(run);
+    }
+  }
+
+  async #call(text: string): Promise<void> {
+    try {
+      const list = await calls(text);
+      if (text === this.#called) this.#dispatch({ type: 'called', calls: { text, list } });
+    } catch (thrown) {
+      console.error(thrown); // the page works without marks in the program
+    }
+  }
+}
+
+export const messageOf = (thrown: unknown): string =>
+  thrown instanceof Error
+    ? thrown.message
+    : String((thrown as { message?: string } | null)?.message ?? thrown);

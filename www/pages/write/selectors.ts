@@ -1,0 +1,109 @@
+// What follows from the state of the page.
+
+import type { Call, Stage, StageReport } from './exam.ts';
+import { withBuiltIn, withProgram } from './programs.ts';
+import type { State } from './state.ts';
+
+/** The first stage that the program has not passed. After the last stage, it is the number behind it. */
+export function openStage({ course, reports }: State): number {
+  const stages = course?.stages ?? [];
+  const open = stages.find(({ number }) => reports.get(number)?.state !== 'passed');
+  return open?.number ?? stages.length + 1;
+}
+
+/** The stage on the page. */
+export const shownStage = (state: State): number =>
+  state.chosen ?? Math.min(openStage(state), state.course?.stages.length ?? 1);
+
+export const stageNumbered = (state: State, number: number): Stage | undefined =>
+  state.course?.stages.find((stage) => stage.number === number);
+
+/** What the page says about the program. */
+export type Verdict =
+  /** The reader has just come to this stage: what the program does not reach yet is no news. A whole program that was pasted gets further. */
+  | { readonly type: 'begun' }
+  | { readonly type: 'searching'; readonly report: StageReport }
+  /** The program passes the stage that the reader has chosen. */
+  | { readonly type: 'passed'; readonly report: StageReport }
+  /** The program ended with a mistake. */
+  | { readonly type: 'mistaken'; readonly report: StageReport }
+  /** A rule of Raft is broken. */
+  | { readonly type: 'broken'; readonly report: StageReport }
+  /** No rule is broken, but the goal is not reached. */
+  | { readonly type: 'missed'; readonly report: StageReport }
+  /** All stages are passed. */
+  | { readonly type: 'complete'; readonly attempts: number };
+
+export function verdictOf(state: State): Verdict {
+  const { course, chosen, reports, worked } = state;
+  const stage = shownStage(state);
+  if (course !== null && chosen === null && openStage(state) > course.stages.length)
+    return { type: 'complete', attempts: [...reports.values()].reduce((sum, one) => sum + one.attempts, 0) };
+  const report = reports.get(stage);
+  if (report === undefined) return { type: 'begun' };
+  if (report.state !== 'failed') return { type: report.state, report };
+  if (report.mistake !== null) return { type: 'mistaken', report };
+  if (stage === worked + 1) return { type: 'begun' };
+  return { type: report.run?.property ? 'broken' : 'missed', report };
+}
+
+/** The run on the page, as a scenario with the program; `null` if there is none yet. */
+export function shownRun(state: State): string | null {
+  if (state.watched !== null) return state.watched.text;
+  const verdict = verdictOf(state);
+  if (verdict.type === 'broken' && verdict.report.run) return verdict.report.run.text;
+  return stageRun(state);
+}
+
+/** The last program that ran, in the scenario of the stage. */
+export function stageRun(state: State): string | null {
+  const stage = stageNumbered(state, shownStage(state));
+  return stage === undefined || state.running === null
+    ? null
+    : withProgram(stage.scenario, state.running, stage.number);
+}
+
+/** The text that the cluster on the page runs. */
+export function playedRun(state: State): string | null {
+  const { watched } = state;
+  if (watched !== null) return watched.program === 'built-in' ? withBuiltIn(watched.text) : watched.text;
+  return stageRun(state);
+}
+
+/** The call whose lines are marked; `null` if the reader looks at no single step. */
+export function shownCall(state: State): Call | null {
+  const { calls, watched, board, picture, seq } = state;
+  if (calls === null || calls.text !== shownRun(state)) return null;
+  if (watched !== null) return watched.program !== 'mine' ? null : before(calls.list, seq);
+  if (board === null || board.text !== calls.text || verdictOf(state).type !== 'broken') return null;
+  const causes = board.events[picture] ?? [];
+  const cause = causes.find((event) => calls.list.some((call) => call.seq === event));
+  return calls.list.find((call) => call.seq === cause) ?? before(calls.list, (causes[0] ?? -1) + 1);
+}
+
+/** The last call before the event with this number. */
+const before = (calls: readonly Call[], seq: number): Call | null =>
+  calls.findLast((call) => call.seq < seq) ?? null;
+
+/** The calls in which the line with the cursor ran. */
+export const callsAt = ({ calls, line }: State): readonly Call[] =>
+  (calls?.list ?? []).filter(({ lines }) => lines.includes(line));
+
+/** The fields of `me` that the world knows. */
+const KNOWN = /^(?:id|peers|role|currentTerm|votedFor|log|commitIndex|votes|nextIndex|matchIndex)(?=$|[[.])/;
+
+/** The other fields of `me` on the server of a call, after it. A start begins with none. */
+export function ownFields(calls: readonly Call[], call: Call): readonly (readonly [string, string])[] {
+  const fields = new Map<string, string>();
+  for (const { server, name, seq, changes } of calls) {
+    if (server !== call.server) continue;
+    if (seq > call.seq) break;
+    if (/^start$/i.test(name)) fields.clear();
+    for (const change of changes)
+      if (!KNOWN.test(change.name)) {
+        if (change.now === 'undefined') fields.delete(change.name);
+        else fields.set(change.name, change.now);
+      }
+  }
+  return [...fields];
+}

@@ -1,0 +1,77 @@
+// Small pictures of a run that breaks a rule: at most four, with the events that they show.
+
+import { html, type TemplateResult } from 'lit-html';
+import { lastIndexOf } from '../../diagrams/logs/layout.ts';
+import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import type { Size } from '../../diagrams/types.ts';
+import type { Engine, Session } from '../../engine/engine.ts';
+import { LOG_ENTRIES, type Panel, panelsOf, storyOf } from '../../shell/storyboard.ts';
+import { stillCluster, stillUi } from '../../shell/storyboard-view.ts';
+import type { OwnRun } from './exam.ts';
+import type { Storyboard } from './state.ts';
+
+const MOST_PICTURES = 4;
+/** The size for which a picture is drawn, and the part of it that has servers and messages. The page scales it. */
+const PICTURE: Size = { width: 420, height: 310 };
+const VISIBLE = '34 2 352 268';
+/** More servers than this fill the whole width. */
+const FEW = 4;
+const WIDE = '0 0 420 280';
+/** The room for one log entry. The names take one more column, and indexes and legend one more row. */
+const CELL: Size = { width: 60, height: 40 };
+const FEWEST_COLUMNS = 4;
+/** An event has at most this many causes between it and the call that led to it: messages wait for the disk. */
+const MOST_CAUSES = 8;
+
+export function tellOwnRun(engine: Pick<Engine, 'open'>, run: OwnRun): Storyboard {
+  const session = engine.open(run.text);
+  try {
+    const panels = panelsOf(session, storyOf(session), run, MOST_PICTURES);
+    return { text: run.text, panels, events: panels.map(({ seq }) => withCauses(session, seq)) };
+  } finally {
+    session.free();
+  }
+}
+
+/** An event and its causes, the latest first. */
+function withCauses(session: Session, seq: number): readonly number[] {
+  const found: number[] = [];
+  for (let at: number | null = seq; at !== null && found.length < MOST_CAUSES; ) {
+    found.push(at);
+    at = session.events(at, 1)[0]?.cause ?? null;
+  }
+  return found;
+}
+
+/** The pictures as buttons. The chosen one decides which call the program shows. */
+export const frames = (
+  panels: readonly Panel[],
+  chosen: number,
+  choose: (at: number) => void,
+): TemplateResult =>
+  html`<ol class="frames of-${panels.length}" aria-label="The shortest run that breaks the rule">${panels.map(
+    (panel, at) => html`<li class=${panel.isHarm ? 'harm' : ''}>
+      <button type="button" aria-pressed=${at === chosen} @click=${() => choose(at)}>
+        <span class="drawing" inert aria-hidden="true">${picture(panel, panels)}</span>
+        <span class="told"><b>${at + 1}</b> ${panel.text}</span>
+      </button></li>`,
+  )}</ol>`;
+
+/** If the broken rule is about entries, and the whole logs fit, all pictures show them. Otherwise they show the cluster. */
+function picture(panel: Panel, all: readonly Panel[]): TemplateResult {
+  const isAboutEntries = all.some(({ highlight }) => highlight.entries.size > 0);
+  const columns = Math.max(FEWEST_COLUMNS, ...all.map(({ frame }) => lastIndexOf(frame)));
+  return isAboutEntries && columns <= LOG_ENTRIES ? logsPicture(panel, columns) : clusterPicture(panel);
+}
+
+function logsPicture(panel: Panel, columns: number): TemplateResult {
+  const size = { width: (columns + 1) * CELL.width, height: (panel.frame.servers.length + 1) * CELL.height };
+  const look = { hasOnlyTerms: false, hasIndexes: false, mark: null };
+  const logs = stageLogs(panel.frame, stillUi(panel, size), look, () => {});
+  return html`<svg class="visible" viewBox="0 0 ${size.width} ${size.height}">${logs}</svg>`;
+}
+
+function clusterPicture({ frame, highlight }: Panel): TemplateResult {
+  const cluster = stillCluster({ frame: { ...frame, clients: [], lost: [] }, highlight }, PICTURE, false);
+  return html`<svg class="visible" viewBox=${frame.servers.length > FEW ? WIDE : VISIBLE}>${cluster}</svg>`;
+}

@@ -1,0 +1,100 @@
+// Computes the next state of the page from the current state and an action. A pure function: `write-page.ts` has the effects.
+
+import type { StageReport } from './exam.ts';
+import { openStage, shownStage } from './selectors.ts';
+import { type Action, INITIAL_STATE, type State } from './state.ts';
+
+export function update(state: State, action: Action): State {
+  switch (action.type) {
+    case 'opened':
+      return {
+        ...INITIAL_STATE,
+        course: action.course,
+        text: action.text,
+        worked: action.worked,
+        versions: action.versions,
+        guest: action.guest,
+      };
+    case 'failed':
+      return { ...state, failure: action.message, isJudging: false };
+    case 'typed':
+      return { ...state, text: action.text, notice: null };
+    case 'replaced':
+      return { ...atStage(state), text: action.text, showsFiles: false, guest: null, notice: null };
+    case 'guestKept':
+      return { ...state, guest: null };
+    case 'runBegan':
+      return runBegan(state, action.byHand);
+    case 'reported':
+      return reported(state, action.report);
+    case 'runEnded':
+      return { ...state, isJudging: false };
+    case 'told':
+      return { ...state, board: action.board, picture: action.board.panels.length - 1 };
+    case 'pictureChosen':
+      return { ...state, picture: action.at };
+    case 'called':
+      return { ...state, calls: action.calls };
+    case 'watched':
+      return { ...state, watched: action.watched, view: action.watched ? 'run' : state.view };
+    case 'moved':
+      return state.watched === null ? state : { ...state, seq: action.seq };
+    case 'lineChosen':
+      return { ...state, line: action.line };
+    case 'stageChosen':
+      return { ...atStage(state), chosen: action.stage, view: 'run' };
+    case 'viewChosen':
+      return { ...state, view: action.view };
+    case 'solutionToggled':
+      return { ...state, showsSolution: !state.showsSolution, removal: null, watched: null, view: 'run' };
+    case 'partRemoved':
+      return { ...state, removal: { first: action.first, report: null } };
+    case 'removalReported':
+      return state.removal === null
+        ? state
+        : { ...state, removal: { ...state.removal, report: action.report } };
+    case 'filesToggled':
+      return { ...state, showsFiles: !state.showsFiles };
+    case 'kept':
+      return { ...state, versions: action.versions };
+    case 'noticed':
+      return { ...state, notice: action.notice };
+  }
+}
+
+/** Back to the stage: neither a run to watch nor a solution. */
+const atStage = (state: State): State => ({
+  ...state,
+  watched: null,
+  showsSolution: false,
+  removal: null,
+  chosen: null,
+});
+
+/** The program in the editor runs. The last results stay until there are new ones. */
+function runBegan(state: State, byHand: boolean): State {
+  const hasChanged = state.judged !== '' && state.text !== state.judged;
+  const worked = byHand || hasChanged ? Math.max(state.worked, shownStage(state)) : state.worked;
+  return {
+    ...(byHand || hasChanged ? atStage(state) : state),
+    judged: state.text,
+    isJudging: true,
+    isByHand: byHand,
+    incoming: new Map(),
+    worked,
+    view: byHand ? 'run' : state.view,
+  };
+}
+
+function reported(state: State, report: StageReport): State {
+  const incoming = new Map(state.incoming).set(report.stage, report);
+  // Until the program is as far as before, the last results stay.
+  const isNews = report.state === 'failed' || report.stage >= openStage(state) || state.reports.size === 0;
+  if (!isNews) return { ...state, incoming };
+  return {
+    ...state,
+    incoming,
+    reports: incoming,
+    running: report.mistake === null ? state.judged : state.running,
+  };
+}

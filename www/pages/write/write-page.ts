@@ -1,0 +1,371 @@
+// The element <raft-own>: the page *Your own Raft*. `?own` opens it, and `?own#LINK` the program and the run of a link.
+
+import { render } from 'lit-html';
+import editorSheet from '../../editor/editor.css?inline';
+import { type Engine, engine } from '../../engine/engine.ts';
+import { download } from '../../export/download.ts';
+import { Clipboard } from '../../panels/clipboard.ts';
+import { oncePerFrame } from '../../shell/once-per-frame.ts';
+import { type Course, course, runnable, type StageReport } from './exam.ts';
+import '../../style/later-sheets.ts'; // the pictures of logs need theirs
+import { sheetOf, sheets } from '../../style/sheets.ts';
+import { toldAfter } from './announcement.ts';
+import { marksOfCall, marksOfMistake, movedMarks } from './call-marks.ts';
+import { type FoldedPart, foldsOf } from './folds.ts';
+import { linkedRun, linkTo, readProgram } from './links.ts';
+import { NO_MARKS } from './marks.ts';
+import type { Actions, Shown } from './page-view.ts';
+import programSheet from './program.css?inline';
+import { OwnRun } from './program-cluster.ts';
+import { ProgramEditor } from './program-editor.ts';
+import { programOf } from './programs.ts';
+import { messageOf, Runs } from './runs.ts';
+import { storedWork, storeWork, withVersion } from './saved-programs.ts';
+import {
+  openStage,
+  playedRun,
+  shownCall,
+  shownRun,
+  shownStage,
+  stageNumbered,
+  verdictOf,
+} from './selectors.ts';
+import { type Action, INITIAL_STATE, type State } from './state.ts';
+import { update } from './update.ts';
+import { ownPage } from './view.ts';
+import ownSheet from './write.css?inline';
+
+/** A program runs when the reader has typed nothing for this long. */
+const TYPING_PAUSE_MS = 500;
+/** A step of a run that plays is marked in the program if it lasts this long. */
+const SHORTEST_STEP_MS = 120;
+
+/** Replaces the playground by the page *Your own Raft*. */
+export function showOwnRaft(playground: Element): void {
+  customElements.define('raft-own-run', OwnRun);
+  customElements.define('raft-own', RaftOwn);
+  const page = document.createElement('raft-own');
+  page.setAttribute('home', playground.getAttribute('home') ?? './');
+  playground.replaceWith(page);
+  document.title = 'Your own Raft · Raft Playground';
+}
+
+class RaftOwn extends HTMLElement {
+  readonly #root = document.createElement('div');
+  readonly #clipboard = new Clipboard(() => this.#requestRender());
+  #state: State = INITIAL_STATE;
+  #engine: Engine | null = null;
+  #runs: Runs | null = null;
+  #editor: ProgramEditor | null = null;
+  #typing: ReturnType<typeof setTimeout> | undefined;
+  readonly #requestRender = oncePerFrame(() => this.#render());
+  #shown: Shown | null = null;
+  #shownBy: unknown[] = [];
+  #marks = NO_MARKS;
+  #markedBy: unknown[] = [];
+  #marking: ReturnType<typeof setTimeout> | undefined;
+  #told = '';
+  /** How far the program got, as last told. */
+  #settled = '';
+
+  constructor() {
+    super();
+    const shadow = this.attachShadow({ mode: 'open' });
+    shadow.adoptedStyleSheets = [...sheets, ...[editorSheet, programSheet, ownSheet].map(sheetOf)];
+    this.#root.className = 'root';
+    shadow.append(this.#root);
+    this.#root.addEventListener('pointerdown', this.#pressed);
+  }
+
+  connectedCallback(): void {
+    window.addEventListener('keydown', this.#keyPressed);
+    window.addEventListener('pagehide', this.#store);
+    for (const type of ['dragover', 'drop']) window.addEventListener(type, this.#dropped);
+    this.#render();
+    void this.#start();
+  }
+
+  disconnectedCallback(): void {
+    window.removeEventListener('keydown', this.#keyPressed);
+    window.removeEventListener('pagehide', this.#store);
+    for (const type of ['dragover', 'drop']) window.removeEventListener(type, this.#dropped);
+    this.#runs?.stop();
+    this.#editor?.destroy();
+  }
+
+  async #start(): Promise<void> {
+    try {
+      const [loaded, learned] = await Promise.all([engine(), course(), runnable()]);
+      this.#engine = loaded;
+      this.#runs = new Runs(loaded, this.#dispatch);
+      await this.#open(loaded, learned);
+    } catch (thrown) {
+      console.error(thrown);
+      this.#dispatch({ type: 'failed', message: `The page could not load: ${messageOf(thrown)}` });
+    }
+  }
+
+  /** Opens the program of a link, or else the reader's work, or else the starter. */
+  async #open(engine: Engine, course: Course): Promise<void> {
+    const work = storedWork();
+    const mine = work?.text ?? course.starter;
+    let notice: string | null = null;
+    const run = await linkedRun(engine, location.hash).catch((thrown: unknown) => {
+      notice = messageOf(thrown);
+      return null;
+    });
+    const text = (run === null ? null : programOf(run)) ?? mine;
+    const isGuest = text !== mine && mine !== course.starter;
+    const { worked = 0, versions = [] } = work ?? {};
+    this.#dispatch({ type: 'opened', course, text, worked, versions, guest: isGuest ? { mine } : null });
+    if (notice !== null) this.#dispatch({ type: 'noticed', notice });
+    this.#edit();
+    if (run !== null) this.#dispatch({ type: 'watched', watched: { text: run, program: 'mine', atUs: 0 } });
+    this.#run(false);
+  }
+
+  #edit(): void {
+    const parent = this.#root.querySelector<HTMLElement>('.own-editor');
+    if (parent === null || this.shadowRoot === null) return;
+    this.#editor = new ProgramEditor(parent, this.shadowRoot, this.#state.text, {
+      typed: (text) => this.#typed(text),
+      run: () => this.#run(true),
+      moved: (line) => this.#dispatch({ type: 'lineChosen', line }),
+    });
+    this.#fold();
+    if (!matchMedia('(pointer: coarse)').matches) this.#editor.begin();
+  }
+
+  /** Hides what the reader does not need yet. */
+  #fold(): void {
+    this.#editor?.fold(this.#folds());
+  }
+
+  /** Shows the functions that the next stage needs. */
+  #unfold(): void {
+    this.#editor?.unfold(this.#folds());
+  }
+
+  #folds(): readonly FoldedPart[] {
+    const { course, text } = this.#state;
+    const stage = stageNumbered(this.#state, openStage(this.#state)) ?? course?.stages.at(-1);
+    return course && stage ? foldsOf(text, course.starter, stage.solution.program) : [];
+  }
+
+  #typed(text: string): void {
+    this.#dispatch({ type: 'typed', text });
+    clearTimeout(this.#typing);
+    this.#typing = setTimeout(() => this.#run(false), TYPING_PAUSE_MS);
+  }
+
+  #run(byHand: boolean): void {
+    clearTimeout(this.#typing);
+    void this.#runs?.run(this.#state, byHand);
+  }
+
+  readonly #dispatch = (action: Action): void => {
+    const before = this.#state;
+    this.#state = update(before, action);
+    if (this.#state === before) return;
+    if (action.type === 'runBegan') this.#settled = '';
+    if (action.type === 'runBegan' && action.byHand) this.#told = ''; // the same sentence is read again
+    if (openStage(this.#state) > openStage(before)) this.#unfold();
+    if (action.type === 'reported' && action.report.state !== 'passed') this.#settle(action.report);
+    if (action.type === 'runEnded') this.#store();
+    if (action.type === 'solutionToggled' || action.type === 'stageChosen') this.#runs?.stopRemoval();
+    this.#requestRender();
+    if (this.#state.showsFiles !== before.showsFiles) this.#focusFiles(this.#state.showsFiles);
+  };
+
+  /** It is known how far the program gets: it becomes a version, and a screen reader says the result. */
+  #settle({ stage, state }: StageReport): void {
+    const result = `${stage} ${state}`;
+    if (result === this.#settled) return; // only more attempts
+    this.#settled = result;
+    const { judged, versions, course } = this.#state;
+    const passed = openStage(this.#state) - 1;
+    if (judged !== course?.starter)
+      this.#dispatch({
+        type: 'kept',
+        versions: withVersion(versions, { at: Date.now(), passed, text: judged }),
+      });
+    this.#store();
+    this.#told = toldAfter(this.#state);
+  }
+
+  /** Stores the work. A program from a link is stored only as a version. */
+  readonly #store = (): void => {
+    const { course, text, worked, versions, guest } = this.#state;
+    if (course === null || (text === course.starter && versions.length === 0)) return;
+    const stored = storeWork({ text: guest?.mine ?? text, worked, versions }, Date.now());
+    if (stored !== versions) this.#dispatch({ type: 'kept', versions: stored });
+  };
+
+  #render(): void {
+    const state = this.#state;
+    this.#runs?.follow(state);
+    render(
+      ownPage(
+        {
+          state,
+          home: this.getAttribute('home') ?? './',
+          copied: this.#clipboard.copied,
+          shown: this.#nowShown(),
+          told: this.#told,
+        },
+        this.#actions,
+      ),
+      this.#root,
+    );
+    this.#mark();
+  }
+
+  /** What the cluster shows. It begins again only if the run or the chosen moment is another. */
+  #nowShown(): Shown | null {
+    const text = playedRun(this.#state);
+    const { watched } = this.#state;
+    if (text === null) return null;
+    if (text !== this.#shownBy[0] || watched !== this.#shownBy[1])
+      this.#shown = { text, atUs: watched?.atUs ?? 0, plays: watched === null || watched.atUs === 0 };
+    this.#shownBy = [text, watched];
+    return this.#shown;
+  }
+
+  /** Marks the chosen step in the program, and its mistake. */
+  #mark(): void {
+    const state = this.#state;
+    const call = shownCall(state);
+    const verdict = verdictOf(state);
+    const mistake = verdict.type === 'mistaken' ? verdict.report.mistake : null;
+    const isHarm =
+      verdict.type === 'broken' && state.watched === null && state.board?.panels[state.picture]?.isHarm;
+    const broken = isHarm ? (verdict.report.run?.property ?? '') : '';
+    const by = [call, mistake, broken];
+    if (by.every((part, at) => part === this.#markedBy[at])) return;
+    this.#markedBy = by;
+    const program = programOf(call === null ? '' : (shownRun(state) ?? '')) ?? state.judged;
+    const marks = mistake !== null ? marksOfMistake(mistake) : call && marksOfCall(program, call, broken);
+    clearTimeout(this.#marking);
+    // A run that plays passes some steps too quickly to be read.
+    this.#marking = setTimeout(
+      () => {
+        if (this.#editor === null) return;
+        this.#marks = movedMarks(marks ?? NO_MARKS, program.trimEnd(), this.#editor.text.trimEnd());
+        this.#editor.mark(this.#marks);
+        // After a pause in typing, the text stays where it is.
+        if (state.isByHand || state.watched !== null || !this.#editor.hasFocus) this.#showMarks();
+      },
+      state.watched === null ? 0 : SHORTEST_STEP_MS,
+    );
+  }
+
+  #showMarks(): void {
+    const { ran, wrong } = this.#marks;
+    const last = [...ran, ...wrong].at(-1);
+    if (last !== undefined) this.#editor?.show(last);
+  }
+
+  readonly #actions: Actions = {
+    dispatch: this.#dispatch,
+    run: () => this.#run(true),
+    share: () => void this.#share(),
+    openWorkbench: () => void this.#openWorkbench(),
+    showCode: () => {
+      this.#dispatch({ type: 'viewChosen', view: 'code' });
+      setTimeout(() => this.#showMarks(), SHORTEST_STEP_MS); // the editor is visible then
+    },
+    replace: (text) => this.#replace(text),
+    keepGuest: () => {
+      const { guest, versions } = this.#state;
+      if (guest === null) return;
+      this.#dispatch({ type: 'guestKept' });
+      const mine = { at: Date.now(), passed: 0, text: guest.mine };
+      this.#dispatch({ type: 'kept', versions: withVersion(versions, mine) });
+      this.#store();
+    },
+    openFile: (file) => void this.#openFile(file),
+    saveFile: () =>
+      download('my-raft.js', new Blob([this.#state.text], { type: 'text/javascript;charset=utf-8' })),
+    remove: (part) => {
+      const stage = stageNumbered(this.#state, shownStage(this.#state));
+      if (stage) void this.#runs?.remove(stage, part);
+    },
+  };
+
+  #replace(text: string): void {
+    const { text: before, versions, course, guest } = this.#state;
+    if (before !== course?.starter && guest === null) {
+      const version = { at: Date.now(), passed: openStage(this.#state) - 1, text: before };
+      this.#dispatch({ type: 'kept', versions: withVersion(versions, version) });
+    }
+    this.#dispatch({ type: 'replaced', text });
+    this.#editor?.open(text);
+    this.#fold();
+    this.#run(false);
+  }
+
+  async #openFile(file: File): Promise<void> {
+    if (this.#engine === null) return;
+    try {
+      this.#replace(await readProgram(this.#engine, file));
+    } catch (thrown) {
+      this.#dispatch({ type: 'noticed', notice: messageOf(thrown) });
+    }
+  }
+
+  /** Copies a link to the program and the run on the page. */
+  async #share(): Promise<void> {
+    const link = await this.#link();
+    if (link === null) return;
+    history.replaceState(history.state, '', `?own#${link}`);
+    await this.#clipboard.copy(location.href);
+  }
+
+  async #openWorkbench(): Promise<void> {
+    this.#store();
+    const link = await this.#link(playedRun(this.#state));
+    if (link !== null) location.href = `./#${link}`;
+  }
+
+  async #link(run = shownRun(this.#state)): Promise<string | null> {
+    if (this.#engine === null || run === null) return null;
+    const link = await linkTo(this.#engine, run);
+    if (link === null)
+      this.#dispatch({
+        type: 'noticed',
+        notice: 'This program is too long for a link. Save it as a file instead: Versions, Save as a file.',
+      });
+    return link;
+  }
+
+  /** A click beside the open panel closes it. */
+  readonly #pressed = (event: Event): void => {
+    const isInside = event
+      .composedPath()
+      .some((at) => at instanceof Element && at.matches('.own-files, .to-files'));
+    if (this.#state.showsFiles && !isInside) this.#dispatch({ type: 'filesToggled' });
+  };
+
+  /** Moves the focus into the panel that has just opened, and back after it has closed. */
+  #focusFiles(isOpen: boolean): void {
+    requestAnimationFrame(() => {
+      const wasInside = this.shadowRoot?.activeElement == null;
+      if (isOpen) this.#root.querySelector<HTMLElement>('.own-files button')?.focus();
+      else if (wasInside) this.#root.querySelector<HTMLElement>('.to-files')?.focus();
+    });
+  }
+
+  /** Ctrl+Enter runs the program from anywhere. The editor has its own. */
+  readonly #keyPressed = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape' && this.#state.showsFiles) this.#dispatch({ type: 'filesToggled' });
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.defaultPrevented) return;
+    event.preventDefault();
+    this.#run(true);
+  };
+
+  readonly #dropped = (event: Event): void => {
+    event.preventDefault();
+    const [file] = (event as DragEvent).dataTransfer?.files ?? [];
+    if (event.type === 'drop' && file) void this.#openFile(file);
+  };
+}
