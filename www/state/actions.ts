@@ -9,7 +9,7 @@ import type { HeaderWord } from '../scenario/header-edits.ts';
 import type { Group } from '../scenario/vocabulary.ts';
 import type { ExportRequest } from './export-request.ts';
 import type { Chrome, Divider, Layout, View, WorkbenchView } from './layout.ts';
-import type { BranchesState, Overlay, ScenarioText, Sheet, Tab } from './state.ts';
+import type { BranchesState, Overlay, ScenarioText, Sheet, StagePanel, Tab } from './state.ts';
 
 /** Applies an action to the page's state and runs its effects. */
 export type Dispatch = (action: Action) => void;
@@ -122,6 +122,8 @@ export type Action =
   | { readonly type: 'viewChosen'; readonly view: View | null }
   | { readonly type: 'activeViewChosen'; readonly view: WorkbenchView }
   | { readonly type: 'sheetToggled'; readonly sheet: Sheet }
+  /** Opens a panel of the stage, or closes it if it is open. */
+  | { readonly type: 'stagePanelToggled'; readonly panel: StagePanel }
   | { readonly type: 'tabChosen'; readonly tab: Tab }
   /** The parts of the page that load on demand are ready to be shown. */
   | { readonly type: 'partsLoaded' }

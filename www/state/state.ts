@@ -14,6 +14,8 @@ export type Tab = WorkbenchView | 'inspector';
 export type Sheet = 'controls' | 'inspector';
 /** A dialog above the page. `verdict` shows the properties and whether they hold. */
 export type Overlay = 'help' | 'verdict' | 'branches' | 'export' | 'share' | 'lessons';
+/** A panel that the stage shows in place of the logs. */
+export type StagePanel = 'timeouts' | 'reads';
 
 /** The comparison of the read modes. */
 export interface ReadsState {
@@ -89,6 +91,7 @@ export interface State {
   /** The view that a narrow page shows. */
   readonly activeView: WorkbenchView;
   readonly sheet: Sheet | null;
+  readonly stagePanel: StagePanel | null;
   readonly window: Ui['window'];
   readonly selection: Selection | null;
   readonly partitionChoice: readonly Name[] | null;
@@ -189,6 +192,7 @@ export const INITIAL_STATE: State = {
   soloView: null,
   activeView: 'cluster',
   sheet: null,
+  stagePanel: null,
   size: { cluster: NO_SIZE, logs: NO_SIZE, 'space-time': NO_SIZE, timeline: NO_SIZE },
   window: { fromUs: 0, toUs: WINDOW_US },
   selection: null,

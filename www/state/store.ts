@@ -167,6 +167,8 @@ export function update(state: State, action: Action): State {
       return { ...state, activeView: action.view, editing: false };
     case 'sheetToggled':
       return { ...state, sheet: state.sheet === action.sheet ? null : action.sheet };
+    case 'stagePanelToggled':
+      return { ...state, stagePanel: state.stagePanel === action.panel ? null : action.panel };
     case 'tabChosen':
       return { ...state, tab: action.tab };
     case 'groupChosen':
