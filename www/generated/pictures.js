@@ -1241,7 +1241,7 @@ var pictures = (function(exports) {
   </g>`;
 	};
 	// www/scenario/partition.ts
-	var partition = (one, other) => `partition ${one.join(" ")} | ${other.join(" ")}`;
+	var partition = (...groups) => `partition ${groups.map((group) => group.join(" ")).join(" | ")}`;
 	// www/diagrams/cluster/layout.ts
 	var CAPTION_HEIGHT = 22;
 	var MARGIN = 8;

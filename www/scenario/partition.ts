@@ -1,9 +1,11 @@
-// The command that divides the network.
+// The commands that divide the network.
+
+import type { Frame } from '../generated/engine.ts';
 
 type Names = readonly string[];
 
-export const partition = (one: Names, other: Names): string =>
-  `partition ${one.join(' ')} | ${other.join(' ')}`;
+export const partition = (...groups: readonly Names[]): string =>
+  `partition ${groups.map((group) => group.join(' ')).join(' | ')}`;
 
 /** Separates some servers from all others. */
 export const partitionFrom = (side: Names, servers: readonly { readonly id: string }[]): string =>
@@ -11,3 +13,30 @@ export const partitionFrom = (side: Names, servers: readonly { readonly id: stri
     side,
     servers.map(({ id }) => id).filter((id) => !side.includes(id)),
   );
+
+/** Where a server or client can go: to the group with this index, into a new group, or into none, so that it reaches all groups. */
+export type Destination = number | 'alone' | 'between';
+
+/** The command that moves servers or clients to another side of the network; `null` if nothing would change. */
+export function moveCommand(
+  { groups, cuts, servers, clients }: Pick<Frame, 'groups' | 'cuts' | 'servers' | 'clients'>,
+  who: Names,
+  to: Destination,
+): string | null {
+  const before = groups ?? [[...servers, ...clients].map(({ id }) => id)];
+  const stays = (name: string) => !who.includes(name);
+  const after = before
+    .map((group, i) => [...group.filter(stays), ...(i === to ? who : [])])
+    .concat(to === 'alone' ? [[...who]] : [])
+    .filter((group) => group.length > 0)
+    .map(inOrder);
+  const sides = (all: readonly Names[]) => String(all.map((group) => inOrder(group).join(' ')).sort());
+  if (sides(after) === sides(before)) return null;
+  if (after.length > 1) return partition(...after);
+  // `heal` also mends the links that were cut one by one.
+  return groups && ['heal', ...cuts.map(({ from, to }) => `cut ${from}->${to}`)].join('\n');
+}
+
+/** Servers before clients, each by number. */
+const inOrder = (names: Names): Names =>
+  [...names].sort((a, b) => b.charCodeAt(0) - a.charCodeAt(0) || Number(a.slice(1)) - Number(b.slice(1)));

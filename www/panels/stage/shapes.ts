@@ -40,3 +40,7 @@ const LOW = 480;
 
 /** Whether the sentence and the controls are next to the cluster. */
 export const isLow = ({ width, height }: Size): boolean => height < LOW && width > height;
+
+/** Whether the logs, or a panel in their place, are below the cluster. Otherwise they are beside it. */
+export const isStacked = (page: Size): boolean =>
+  page.height > page.width || (page.width < 640 && !isLow(page));

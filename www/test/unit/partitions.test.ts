@@ -1,7 +1,9 @@
-// The buttons for common partitions.
+// The commands that divide the network: the buttons for common partitions, and moves from one side to another.
 
 import { expect, test } from 'vitest';
 import { partitions } from '../../panels/controls/network.ts';
+import { moveCommand } from '../../scenario/partition.ts';
+import { aClient, aFrame, aServer } from '../frames.ts';
 
 const names = (n: number) => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 const lines = (text: string | undefined) => (text ? text.split('\n') : []);
@@ -43,4 +45,21 @@ test('the buttons partition clusters of any size, and do nothing if there is not
   }
   expect(partitions(names(2), 'S1').Bridge).toBe('');
   expect(partitions(names(3), 'S1').Ring).toBe('');
+});
+
+test('a server or client moves to another side, to a side of its own, or between the sides', () => {
+  const whole = aFrame(
+    [1, 2, 3].map((n) => aServer(n)),
+    { clients: [aClient(1)] },
+  );
+  expect(moveCommand(whole, ['S2'], 'alone')).toBe('partition S1 S3 C1 | S2');
+  expect(moveCommand(whole, ['C1'], 'between')).toBeNull();
+  const split = { ...whole, groups: [['S3', 'C1', 'S1'], ['S2']] };
+  expect(moveCommand(split, ['S1'], 1)).toBe('partition S3 C1 | S1 S2');
+  expect(moveCommand(split, ['S1'], 'alone')).toBe('partition S3 C1 | S2 | S1');
+  expect(moveCommand(split, ['C1'], 'between')).toBe('partition S1 S3 | S2');
+  expect(moveCommand(split, ['S1'], 0)).toBeNull();
+  expect(moveCommand(split, ['S2'], 'alone')).toBeNull();
+  expect(moveCommand(split, ['S2'], 0)).toBe('heal');
+  expect(moveCommand({ ...split, cuts: [{ from: 'S1', to: 'S3' }] }, ['S2'], 0)).toBe('heal\ncut S1->S3');
 });
