@@ -9,6 +9,7 @@ import {
   plainImports,
   preloadEngine,
   singleFilePage,
+  siteBar,
   withoutPrograms,
 } from './scripts/lib/vite-plugins.ts';
 
@@ -28,7 +29,7 @@ const [NESTED_RULES, LIGHT_DARK] = [1, 1 << 20];
 /** The page. What a first visit needs is one file, because one file compresses better than many. */
 const page: UserConfig = {
   ...common,
-  plugins: [preloadEngine, firstPicture(), linkPreview],
+  plugins: [preloadEngine, siteBar, firstPicture(), linkPreview],
   build: {
     ...target,
     modulePreload: { polyfill: false }, // all supported browsers preload modules

@@ -3,7 +3,7 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, posix } from 'node:path';
 import { Marked, Renderer } from 'marked';
-import { escaped, htmlPage, summary, upFrom } from './html.mjs';
+import { escaped, htmlPage, summary } from './html.mjs';
 
 const DECISIONS = 'docs/decisions';
 
@@ -28,8 +28,8 @@ export function writeDocs(site, address) {
     .map((source) => ({ path: pages.get(source), title: titleOf(source, texts.get(source)) }));
   for (const [source, path] of pages) {
     const { html, description } = render(texts.get(source), { source, path, pages, site, address });
-    const title = `${titleOf(source, texts.get(source))} · Documentation`;
-    const body = `${header(path)}
+    const title = `${titleOf(source, texts.get(source))} · Docs`;
+    const body = `<a class="to-pages" href="#pages">All pages of the docs</a>
 <div class="docs">
 <main class="text">
 ${html}</main>
@@ -39,7 +39,7 @@ ${navigation(menu, path)}
     const picture = 'start/pictures/playground.png';
     writeFileSync(
       `${site}/${path}`,
-      htmlPage({ title, description, path, picture, body }, address?.homepage),
+      htmlPage({ title, description, path, picture, body, current: 'docs' }, address?.homepage),
     );
   }
 }
@@ -149,13 +149,10 @@ function picture(href, { source, path, site }) {
 
 const relative = (from, to) => posix.relative(dirname(from), to);
 
-const header = (path) =>
-  `<header class="bar"><a href="${upFrom(path)}start/">Raft Playground</a> <a href="${upFrom(path)}">Play</a> <a class="to-pages" href="#pages">All pages</a></header>`;
-
 function navigation(menu, path) {
   const links = menu.map(({ path: page, title }) => {
     const current = page === path ? ' aria-current="page"' : '';
     return `<li><a href="${relative(path, page)}"${current}>${escaped(title)}</a></li>`;
   });
-  return `<nav id="pages" aria-label="Documentation">\n<ul>${links.join('\n')}</ul>\n</nav>`;
+  return `<nav id="pages" aria-label="Docs">\n<ul>${links.join('\n')}</ul>\n</nav>`;
 }

@@ -24,7 +24,7 @@ export function firstPicture(): Plugin {
       this.emitFile({ type: 'asset', name: 'reveal.js', source: await scriptOf('reveal') });
     },
     transform: {
-      filter: { id: /\/style\/page\.css$/ },
+      filter: { id: /\/shell\/document\.css$/ },
       handler: (css) => css + story.styles,
     },
     transformIndexHtml: {

@@ -1,6 +1,7 @@
 // The front page introduces the playground and links to its lessons and scenarios. Each scenario has a small picture, drawn from its run.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { bar } from './bar.mjs';
 import { lessons, scenarioGroups } from './catalog.mjs';
 import { escaped, withPreview } from './html.mjs';
 import { HEIGHT, WIDTH } from './run-picture.mjs';
@@ -17,13 +18,14 @@ export function writeFrontPage(site, address) {
       `<h3>${escaped(question)}</h3>\n<ul class="scenarios">${entries.map(scenarioCard).join('\n')}</ul>`,
   );
   const page = readFileSync('www/start/index.html', 'utf8')
+    .replace('BAR', () => bar('../'))
     .replace('LESSONS', () => lessons().map(lessonCard).join('\n'))
     .replace('SCENARIOS', () => groups.join('\n'));
   mkdirSync(`${site}/start`, { recursive: true });
   const preview = { path: 'start/', picture: 'start/pictures/playground.png' };
   writeFileSync(`${site}/start/index.html`, withPreview(page, preview, address));
   // The website uses the playground's colours.
-  const sheets = ['www/style/tokens.css', 'www/start/start.css', 'www/start/text.css'];
+  const sheets = ['www/style/tokens.css', 'www/shell/bar.css', 'www/start/start.css', 'www/start/text.css'];
   writeFileSync(`${site}/start/start.css`, sheets.map((file) => readFileSync(file, 'utf8')).join('\n'));
 }
 

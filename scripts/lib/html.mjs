@@ -1,5 +1,7 @@
 // The parts that all pages around the playground share.
 
+import { bar } from './bar.mjs';
+
 /** Text as HTML. */
 export const escaped = (text) =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
@@ -36,10 +38,10 @@ export function withPreview(html, { path, picture }, address) {
 /**
  * A page below `start/` or `docs/`.
  *
- * @param {{ title: string, description: string, path: string, picture: string, body: string }} page
+ * @param {{ title: string, description: string, path: string, picture: string, body: string, current?: string }} page `current` is its name in the bar
  * @param {string | undefined} address of the website
  */
-export function htmlPage({ title, description, path, picture, body }, address) {
+export function htmlPage({ title, description, path, picture, body, current }, address) {
   const up = upFrom(path);
   const page = `<!doctype html>
 <html lang="en">
@@ -53,7 +55,10 @@ export function htmlPage({ title, description, path, picture, body }, address) {
     <link rel="stylesheet" href="${up}start/start.css" />
   </head>
   <body>
+    ${bar(up, current)}
+    <div class="content">
 ${body}
+    </div>
   </body>
 </html>
 `;

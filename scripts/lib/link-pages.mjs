@@ -22,7 +22,7 @@ const PARTS = [
   },
   {
     name: 'own',
-    title: 'Your own Raft',
+    title: 'Write Raft',
     text: 'Write the functions of the Raft paper in JavaScript, right in the browser. Simulated servers run them, and the page finds the shortest run that breaks them.',
   },
   {
@@ -147,8 +147,7 @@ function about({ path, title, text }, { image, caption = '' }, links) {
     ([query, label], n) =>
       `<a class="button${n === 0 ? ' primary' : ''}" href="${up}${query}">${escaped(label)}</a>`,
   );
-  return `<header class="bar"><a href="${up}start/">Raft Playground</a> <a href="${up}docs/">Documentation</a></header>
-<main class="text about">
+  return `<main class="text about">
 <h1>${escaped(title)}</h1>
 ${text}
 <p class="actions">${buttons.join(' ')}</p>

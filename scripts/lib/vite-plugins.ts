@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
+import { bar } from './bar.mjs';
 import { elementsManifest } from './elements-manifest.ts';
 import { withPreview } from './html.mjs';
 import { projectAddress } from './project-address.mjs';
@@ -31,6 +32,14 @@ export const preloadEngine: Plugin = {
           },
         })),
   },
+};
+
+const PLACE_OF_BAR = /<!-- bar -->/;
+
+/** Puts the bar of the website above the playground. */
+export const siteBar: Plugin = {
+  name: 'site-bar',
+  transformIndexHtml: (html) => html.replace(PLACE_OF_BAR, bar('./').replace('site-bar', '$& unconfirmed')),
 };
 
 /** Adds what chats show next to a link to the playground. */
@@ -90,7 +99,8 @@ export const singleFilePage: Plugin = {
       const style = readFileSync('www/style/page.css', 'utf8');
       const page = readFileSync('index.html', 'utf8')
         .replace(/<link rel="stylesheet".*>/, () => `<style>${style}</style>`)
-        .replace(/ home="\S+"/, '') // the front page is another file
+        .replace(PLACE_OF_BAR, '')
+        .replace(/ home="\S+"/, '') // the other pages are other files
         .replace(
           /<script .*<\/script>/,
           // `</script` within the code would end the script.

@@ -11,7 +11,7 @@ const BUILT = ['index.html', 'embed/raft-playground.js'];
 /** What the playground opens, by the parameter of its address. */
 const OPENS = {
   scenario: (name) => existsSync(`scenarios/${name}.raft`),
-  lesson: (name) => existsSync(`lessons/${name}/lesson.md`),
+  lesson: (name) => name === '' || existsSync(`lessons/${name}/lesson.md`),
   break: (rule) => rule === '' || existsSync(`scenarios/broken/${rule}.raft`),
   experiments: (name) => name === '',
   own: (name) => name === '',

@@ -60,6 +60,28 @@ export function beginSearch(module: WebAssembly.Module, task: SearchTask): Runni
   }
 }
 
+/** How many steps of the simulation pass between two reports: about a tenth of a second in a worker, and 5 ms on the page's thread. */
+const [SLICE, SHORT_SLICE] = [100_000, 5_000];
+
+export interface SearchInput {
+  readonly module: WebAssembly.Module;
+  readonly task: SearchTask;
+}
+
+/** Reports until the search is over. */
+export function* searchTask({ module, task }: SearchInput, isOnPage: boolean): Generator<SearchReport> {
+  const search = beginSearch(module, task);
+  try {
+    for (let done = false; !done; ) {
+      const report = search.advance(isOnPage ? SHORT_SLICE : SLICE);
+      yield report;
+      done = report.done;
+    }
+  } finally {
+    search.free();
+  }
+}
+
 class PieceByPiece implements RunningSearch {
   readonly #search: Search;
 

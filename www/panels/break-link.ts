@@ -1,9 +1,7 @@
 // Links to the page "Break Raft". They exist only on the playground's own website.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { carryScenario } from '../scenario/carried.ts';
 import type { State } from '../state/state.ts';
-import type { ViewModel } from '../state/view-model.ts';
 
 interface Options {
   readonly rule?: string | undefined;
@@ -12,14 +10,12 @@ interface Options {
   readonly name?: string;
 }
 
-/** A link to the shortest run that does harm without this rule. The scenario on the screen goes along, so that the reader can break it too. */
+/** A link to the shortest run that does harm without this rule. */
 export const breakLink = (
   { home }: State,
-  { text }: ViewModel,
   label: string,
   { rule = '', look = 'link', name }: Options = {},
 ): TemplateResult | typeof nothing =>
   home === ''
     ? nothing
-    : html`<a class=${look} aria-label=${name ?? nothing} href=${rule === '' ? '?break' : `?break=${rule}`} title="See the shortest run that does harm without ${rule === '' ? 'a rule of Raft' : 'this rule'}"
-        @click=${() => carryScenario(text)}>${label}</a>`;
+    : html`<a class=${look} aria-label=${name ?? nothing} href=${rule === '' ? '?break' : `?break=${rule}`} title="See the shortest run that does harm without ${rule === '' ? 'a rule of Raft' : 'this rule'}">${label}</a>`;

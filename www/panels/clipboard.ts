@@ -16,6 +16,16 @@ export async function copyText(text: string | Promise<Blob>): Promise<boolean> {
   }
 }
 
+/** Copies the text of a field, and returns what to tell the reader. If the browser does not allow that, the text is selected instead. */
+export async function copyField(field: HTMLInputElement | HTMLTextAreaElement): Promise<string> {
+  if (await copyText(field.value)) return 'Copied';
+  field.focus();
+  field.select();
+  return document.execCommand('copy')
+    ? 'Copied'
+    : 'The browser does not allow the page to copy. The text is selected: press Ctrl+C, or ⌘C on a Mac.';
+}
+
 /** How long a button says that the link was copied. */
 const COPIED_MS = 2_000;
 

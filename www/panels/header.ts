@@ -1,4 +1,4 @@
-// The parts of the toolbar that only the workbench has: the results of the checks, the branches, sharing and help.
+// The parts of the toolbar that only the workbench has: the results of the checks, the branches, the views and help.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { withSpaces } from '../explain/violations.ts';
@@ -8,14 +8,6 @@ import { parseView, VIEW_NAMES, VIEWS } from '../state/layout.ts';
 import { isEditing, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { icons } from './icons.ts';
-
-/** The name of the playground, as a link to the front page. With less room it is an icon. With even less, only the help has the link. */
-export function title({ home, page: { width } }: State): TemplateResult {
-  const name = 'Raft Playground';
-  const roomy = width >= 1560;
-  const leads = home !== '' && width >= 1180;
-  return html`<h1 class=${roomy || leads ? '' : 'visually-hidden'}>${leads ? html`<a class=${roomy ? '' : 'tool'} href=${home} aria-label="${name}: front page" title="Front page with the lessons and pictures of all scenarios">${roomy ? name : icons.home}</a>` : name}</h1>`;
-}
 
 /** A button that opens and closes the scenario's text. */
 export function editButton(state: State, dispatch: Dispatch): TemplateResult {
@@ -78,12 +70,6 @@ export function branchButton(
   </button>`;
 }
 
-/** A button that opens the list of lessons. */
-export function lessonsButton({ overlay, page }: State, dispatch: Dispatch): TemplateResult {
-  return html`<button type="button" class="tool" aria-label="Lessons" aria-haspopup="dialog" aria-expanded=${overlay === 'lessons'} title="Learn Raft, step by step (L)"
-    @click=${() => dispatch({ type: 'lessonsToggled' })}>${icons.lessons}${page.width < 1260 ? nothing : 'Lessons'}</button>`;
-}
-
 /** A list that chooses between all views and a single one. On a small page it appears only while a single view is shown. */
 export function viewList(
   { soloView, layout, page }: State,
@@ -94,19 +80,10 @@ export function viewList(
     dispatch({ type: 'viewChosen', view: parseView((event.target as HTMLSelectElement).value) });
   return html`<select class="speed-list views" aria-label="Views shown" title="Show one view alone (V)" @change=${choose}>
     <option value="" .selected=${soloView === null}>${layout === 'wide' ? 'All views' : 'All'}</option>
-    ${VIEWS.map((view) => html`<option .selected=${view === soloView}>${VIEW_NAMES[view]}</option>`)}
+    ${VIEWS.filter((view) => view !== 'stage').map((view) => html`<option .selected=${view === soloView}>${VIEW_NAMES[view]}</option>`)}
   </select>`;
 }
 
-/** The buttons for sharing and for help. */
-export const shareAndHelpButtons = (state: State, dispatch: Dispatch): TemplateResult[] =>
-  (
-    [
-      ['share', 'Share', 'Share (S)', icons.share],
-      ['help', 'Help', 'Keys and colours (?)', '?'],
-    ] as const
-  ).map(
-    ([overlay, label, title, shown]) =>
-      html`<button type="button" class="tool" aria-label=${label} title=${title} aria-haspopup="dialog"
-    aria-expanded=${state.overlay === overlay} @click=${() => dispatch({ type: 'overlayToggled', overlay })}>${shown}</button>`,
-  );
+export const helpButton = ({ overlay }: State, dispatch: Dispatch): TemplateResult =>
+  html`<button type="button" class="tool" aria-label="Help" title="Keys and colours (?)" aria-haspopup="dialog"
+    aria-expanded=${overlay === 'help'} @click=${() => dispatch({ type: 'overlayToggled', overlay: 'help' })}>?</button>`;

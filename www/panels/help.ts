@@ -1,10 +1,9 @@
 // The help dialog. It explains keys, gestures, shapes and colours.
 
-import { html, nothing, svg, type TemplateResult } from 'lit-html';
+import { html, svg, type TemplateResult } from 'lit-html';
 import { glyph } from '../diagrams/cluster/message.ts';
 import { legendOf } from '../diagrams/cluster/message-shapes.ts';
 import type { Dispatch } from '../state/actions.ts';
-import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 
 /** Each row has the label of a key, its effect, and the `KeyboardEvent.key` values that have this effect. */
@@ -57,14 +56,9 @@ const GESTURES: readonly (readonly [where: string, effect: string])[] = [
   ['Drag the lines between panes', 'to resize them, or use the arrow keys.'],
 ];
 
-export function help({ frame }: ViewModel, { home, soloView }: State, dispatch: Dispatch): TemplateResult {
+export function help({ frame }: ViewModel, dispatch: Dispatch): TemplateResult {
   const save = () => dispatch({ type: 'overlayToggled', overlay: 'export' });
-  const showStage = () => {
-    dispatch({ type: 'overlayClosed' });
-    dispatch({ type: 'viewChosen', view: 'stage' });
-  };
-  return html`<p class="row wrap"><button type="button" class="button small" @click=${save}>Save pictures and data</button>
-    ${soloView === 'stage' ? nothing : html`<button type="button" class="button small" @click=${showStage}>Show the stage</button>`}${home === '' ? nothing : html` <a class="button small" href=${home}>Front page</a>`}</p>
+  return html`<p class="row wrap"><button type="button" class="button small" @click=${save}>Save pictures and data</button></p>
     <dl class="help-keys">${SHORTCUTS.map(([label, effect]) => html`<dt><kbd>${label}</kbd></dt><dd>${effect}</dd>`)}
       <dt><kbd>1</kbd>–<kbd>9</kbd></dt><dd>Select a server</dd></dl>
     <ul class="help-shapes">${legendOf(frame.protocol).map(({ shape, text }) => html`<li>${svg`<svg class="picture cluster" width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true"><g class="message term-0">${glyph(shape)}</g></svg>`}${text}</li>`)}</ul>

@@ -1,4 +1,4 @@
-// The dialogs above the page: help, properties, export, sharing, lessons and branches.
+// The dialogs above the page: help, properties, export, sharing, scenarios, lessons and branches.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../state/actions.ts';
@@ -8,6 +8,7 @@ import { branches } from './branches.ts';
 import { diagnosisOf } from './diagnosis.ts';
 import { exportSheet } from './export.ts';
 import { runFigures } from './figures.ts';
+import { gallery } from './gallery.ts';
 import { help } from './help.ts';
 import { icons } from './icons.ts';
 import { lessonList } from './lessons/list.ts';
@@ -24,7 +25,7 @@ export function overlay(
     case null:
       return nothing;
     case 'help':
-      return sheet('Help', help(viewModel, state, dispatch), close);
+      return sheet('Help', help(viewModel, dispatch), close);
     case 'verdict':
       return sheet(
         viewModel.frame.protocol === 'raft' ? 'Properties of Raft' : 'Properties of two-phase commit',
@@ -34,7 +35,9 @@ export function overlay(
     case 'export':
       return sheet('Pictures and data', exportSheet(viewModel, state, dispatch), close);
     case 'share':
-      return sheet('Share', share(viewModel, state, dispatch), close, 'share');
+      return sheet('Share or embed', share(viewModel, state, dispatch), close, 'share');
+    case 'scenarios':
+      return sheet('Scenarios', gallery({ viewModel, state, dispatch }), close, 'scenarios');
     case 'lessons':
       return sheet('Lessons', lessonList({ viewModel, state, dispatch }), close, 'broadest');
     case 'branches':

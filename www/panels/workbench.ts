@@ -12,21 +12,14 @@ import { allViews, dock, scenarioPage, viewContent } from './arrangement.ts';
 import { diagramArea, type PageProps } from './card.ts';
 import { clusterContent } from './cluster-card.ts';
 import { levels } from './events.ts';
-import {
-  branchButton,
-  checkResults,
-  editButton,
-  lessonsButton,
-  shareAndHelpButtons,
-  title,
-  viewList,
-} from './header.ts';
+import { branchButton, checkResults, editButton, helpButton, viewList } from './header.ts';
 import { helpLink } from './help-link.ts';
 import { hint } from './hints.ts';
 import { loading, part } from './on-demand.ts';
 import { originalRunLink } from './original-run.ts';
-import { scenarioPicker, undoButton } from './shared-tools.ts';
+import { undoButton } from './shared-tools.ts';
 import { tabs } from './tabs.ts';
+import { scenarioTitle, titleRow } from './title-row.ts';
 import { clock, playbackButtons, speedList, speedSlider } from './transport.ts';
 import { violationNote } from './violations.ts';
 
@@ -51,20 +44,19 @@ export function workbench(
   </div>`;
 }
 
-function header({ viewModel, state, dispatch }: PageProps): TemplateResult {
+function header(props: PageProps): TemplateResult {
+  const { viewModel, state, dispatch } = props;
   const { frame } = viewModel;
   const { layout } = state;
   const time =
     layout === 'narrow'
       ? nothing
-      : html`${playbackButtons(state, frame, dispatch)} ${state.page.width < 1260 ? speedList(state, dispatch) : speedSlider(state, dispatch)} ${layout === 'wide' ? clock(viewModel.ui.atUs) : nothing}`;
-  return html`<div class="bar" role=${state.isEmbedded ? nothing : 'banner'}>
-    ${state.isEmbedded ? nothing : title(state)}
-    ${scenarioPicker(state, frame.title, dispatch)} ${layout === 'narrow' && state.soloView !== null ? nothing : editButton(state, dispatch)} ${lessonsButton(state, dispatch)} ${time}
+      : html`${playbackButtons(state, frame, dispatch)} ${state.page.width < 1400 ? speedList(state, dispatch) : speedSlider(state, dispatch)} ${layout === 'wide' ? clock(viewModel.ui.atUs) : nothing}`;
+  const tools = html`${layout === 'narrow' && state.soloView !== null ? nothing : editButton(state, dispatch)} ${time}
     <span class="spring"></span>
     ${undoButton(viewModel, dispatch)} ${branchButton(viewModel, state, dispatch)}
-    ${checkResults(viewModel, state, dispatch)} ${viewList(state, dispatch)} ${shareAndHelpButtons(state, dispatch)}
-  </div>`;
+    ${checkResults(viewModel, state, dispatch)} ${viewList(state, dispatch)} ${helpButton(state, dispatch)}`;
+  return titleRow(props, scenarioTitle(props), tools);
 }
 
 /** The controls for time. On a narrow page they are at the bottom, within reach of the thumbs. */

@@ -33,6 +33,8 @@ export interface LinkNotes {
 export interface OpenedLink {
   readonly text: string;
   readonly notes: LinkNotes;
+  /** False if the text has another length than the link says. Older links say none. */
+  readonly isWhole: boolean;
 }
 
 /**
@@ -46,8 +48,10 @@ export async function openLink(engine: Pick<Engine, 'readLink'>, link: string): 
   const text = deflate === undefined ? read.text : await decompress(deflate, Number(length));
   if (text === null) throw new Error('This link is damaged: its scenario is incomplete.');
   await prepare(text);
-  return { text, notes };
+  return { text, notes, isWhole: length === undefined || Number(length) === byteLength(text) };
 }
+
+const byteLength = (text: string): number => new TextEncoder().encode(text).length;
 
 /** The scenario that a link's `from` names. */
 export const scenarioNamed = (from: string): string => from.replace(SLASH, '/');
@@ -74,14 +78,13 @@ export async function makeLink(
 }
 
 /** The functions of the engine that links need. */
-type LinkEngine = Pick<Engine, 'linkOf' | 'open' | 'version'>;
+type LinkEngine = Pick<Engine, 'linkOf' | 'readLink' | 'open' | 'version'>;
 
 /** Makes links. It keeps the compressed text and the fingerprint of the latest scenario. */
 export class LinkMaker {
   readonly #engine: LinkEngine;
-  #text = '';
-  #fragment = '';
-  #fingerprint: string | null | undefined;
+  #latest: { readonly text: string; readonly encoded: Promise<Encoded>; fingerprint?: string | null } | null =
+    null;
 
   constructor(engine: LinkEngine) {
     this.#engine = engine;
@@ -89,49 +92,53 @@ export class LinkMaker {
 
   /** The part of the link after the `#`; `null` if it would be too long. */
   async make(text: string, notes: LinkNotes, withFingerprint: boolean): Promise<string | null> {
-    if (text !== this.#text) {
-      this.#text = text;
-      this.#fingerprint = undefined;
-      this.#fragment = this.#engine.linkOf(text);
-      if (this.#fragment.length > LONGEST_UNCOMPRESSED) {
-        const compressed = `raft+1/${await compress(text)}`;
-        if (text === this.#text && compressed.length < this.#fragment.length) this.#fragment = compressed;
-      }
-    }
-    const fragment = this.#fragment;
-    if (withFingerprint && this.#fingerprint === undefined) {
-      const fingerprint = await this.fingerprint(text);
-      if (text === this.#text) this.#fingerprint = fingerprint;
-    }
-    const is = text === this.#text ? this.#fingerprint?.slice(0, DIGITS) : undefined;
-    const by = is === undefined ? undefined : this.#engine.version();
+    if (text !== this.#latest?.text) this.#latest = { text, encoded: this.#encode(text) };
+    const made = this.#latest;
+    const { fragment, length } = await made.encoded;
+    if (withFingerprint && made.fingerprint === undefined)
+      made.fingerprint = await fingerprintOf(this.#engine, text);
+    const is = made.fingerprint?.slice(0, DIGITS);
+    const proof = is === undefined ? {} : { by: this.#engine.version(), is, length };
     const written = (parts: Readonly<Record<string, string | undefined>>) =>
       Object.entries(parts)
         .map(([name, value]) => (value === undefined ? '' : `/${name}=${value.replace('/', SLASH)}`))
         .join('');
-    // The fingerprint comes first. So if a program cuts the end of a link off, the page notices it.
+    // The length comes first. So if a program cuts the end of a link off, the page notices it.
     const format = /^raft\+1/.exec(fragment)?.[0] ?? '';
-    const link = `${format}${written({ by, is })}${fragment.slice(format.length)}${written({ ...notes })}`;
+    const link = `${format}${written(proof)}${fragment.slice(format.length)}${written({ ...notes })}`;
     return link.length > LONGEST_LINK ? null : link;
   }
 
-  /** The fingerprint that `raft run` prints for this scenario. It is computed in slices, so that the page stays responsive; `null` if that takes too long. */
-  async fingerprint(text: string): Promise<string | null> {
-    const run = this.#engine.open(text);
-    const endUs = endOf(run.text());
-    try {
-      for (let before = -1, spent = 0; spent < SEARCH_MS; spent += SLICE_MS) {
-        const reached = run.playTo(endUs, SLICE_MS / 4);
-        const fingerprint = run.fingerprint(); // continues from the previous slice
-        if (reached >= endUs) return fingerprint;
-        if (reached === before) return null; // the run is longer than the engine can keep
-        before = reached;
-        await new Promise((resolve) => setTimeout(resolve, SLICE_MS / 2));
-      }
-      return null;
-    } finally {
-      run.free();
+  async #encode(text: string): Promise<Encoded> {
+    const fragment = this.#engine.linkOf(text);
+    const compressed = fragment.length > LONGEST_UNCOMPRESSED ? `raft+1/${await compress(text)}` : fragment;
+    if (compressed.length < fragment.length) return { fragment: compressed, length: undefined };
+    return { fragment, length: String(byteLength(this.#engine.readLink(fragment)?.text ?? '')) };
+  }
+}
+
+/** A scenario in a link, and the length of its text. A compressed scenario has its length already. */
+interface Encoded {
+  readonly fragment: string;
+  readonly length: string | undefined;
+}
+
+/** The fingerprint that `raft run` prints for this scenario. It is computed in slices, so that the page stays responsive; `null` if that takes too long. */
+export async function fingerprintOf(engine: Pick<Engine, 'open'>, text: string): Promise<string | null> {
+  const run = engine.open(text);
+  const endUs = endOf(run.text());
+  try {
+    for (let before = -1, spent = 0; spent < SEARCH_MS; spent += SLICE_MS) {
+      const reached = run.playTo(endUs, SLICE_MS / 4);
+      const fingerprint = run.fingerprint(); // continues from the previous slice
+      if (reached >= endUs) return fingerprint;
+      if (reached === before) return null; // the run is longer than the engine can keep
+      before = reached;
+      await new Promise((resolve) => setTimeout(resolve, SLICE_MS / 2));
     }
+    return null;
+  } finally {
+    run.free();
   }
 }
 

@@ -1,21 +1,5 @@
-// Carries the scenario on the screen to another page of the playground, in the same tab.
+// Carries the scenario on the screen to another page, in the same tab. If that fails, the other page begins with an example.
 
-const STORAGE = 'raft-playground.carried';
+import { Stored } from './storage.ts';
 
-/** Keeps a scenario for the page that opens next. */
-export function carryScenario(text: string): void {
-  try {
-    sessionStorage.setItem(STORAGE, text);
-  } catch {
-    // Storage is forbidden or full. Then the other page begins with an example.
-  }
-}
-
-/** The scenario that the reader comes from. */
-export function carriedScenario(): string | null {
-  try {
-    return sessionStorage.getItem(STORAGE);
-  } catch {
-    return null;
-  }
-}
+export const carriedScenario = new Stored('raft-playground.carried', 'tab');

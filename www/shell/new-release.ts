@@ -1,5 +1,7 @@
 // Finds out whether the server has a newer release than this page, whose files may be gone.
 
+import { Stored } from './storage.ts';
+
 /**
  * Reloads the page when a part of it cannot be fetched because a new release has replaced the files. The address restores the run.
  * When the page is offline, or the file is missing for another reason, it stays as it is.
@@ -8,14 +10,13 @@ export function reloadAfterFailedImport(): void {
   window.addEventListener('vite:preloadError', async () => {
     const release = await newerRelease();
     // A cache between server and page may still answer with the old page: never reload twice for the same release.
-    if (release === null || sessionStorage.getItem(RELOADED_FOR) === release) return;
-    sessionStorage.setItem(RELOADED_FOR, release);
-    location.reload();
+    if (release === null || reloadedFor.read() === release) return;
+    if (reloadedFor.write(release) === null) location.reload();
   });
 }
 
-/** The key under which the browser's session stores the release for which the page was reloaded. */
-const RELOADED_FOR = 'reloaded for release';
+/** The release for which this tab was reloaded. */
+const reloadedFor = new Stored('reloaded for release', 'tab');
 
 /** The main script's address on the server if it differs from this page's, or `null`. Its name has a hash of all that it imports. */
 export async function newerRelease(): Promise<string | null> {

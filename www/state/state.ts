@@ -13,7 +13,7 @@ export type Tab = WorkbenchView | 'inspector';
 /** A panel next to the single view of a narrow page. */
 export type Sheet = 'controls' | 'inspector';
 /** A dialog above the page. `verdict` shows the properties and whether they hold. */
-export type Overlay = 'help' | 'verdict' | 'branches' | 'export' | 'share' | 'lessons';
+export type Overlay = 'help' | 'verdict' | 'branches' | 'export' | 'share' | 'lessons' | 'scenarios';
 
 /** The comparison of the read modes. */
 export interface ReadsState {

@@ -3,6 +3,7 @@
 import branches from './branches.css?inline';
 import events from './events.css?inline';
 import exporting from './export.css?inline';
+import gallery from './gallery.css?inline';
 import help from './help.css?inline';
 import inspector from './inspector.css?inline';
 import lessons from './lessons.css?inline';
@@ -24,6 +25,7 @@ const texts: Record<keyof typeof laterSheets, string> = {
   branches,
   events,
   exporting,
+  gallery,
   help,
   inspector,
   lessons,

@@ -8,6 +8,7 @@ import controls from './controls.css?inline';
 import picture from './picture.css?inline';
 import stage from './stage.css?inline';
 import terms from './terms.css?inline';
+import titleRow from './title-row.css?inline';
 import tokens from './tokens.css?inline';
 
 /** The style sheets of parts that the page loads on demand. Until then they are empty and hold their places. `later-sheets.ts` fills them. */
@@ -15,6 +16,7 @@ export const laterSheets = {
   branches: new CSSStyleSheet(),
   events: new CSSStyleSheet(),
   exporting: new CSSStyleSheet(),
+  gallery: new CSSStyleSheet(),
   help: new CSSStyleSheet(),
   inspector: new CSSStyleSheet(),
   lessons: new CSSStyleSheet(),
@@ -59,7 +61,9 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.exporting,
   laterSheets.lessons,
   laterSheets.share,
+  laterSheets.gallery,
   sheetOf(stage),
+  sheetOf(titleRow),
   sheetOf(article),
   laterSheets.overlays,
 ];

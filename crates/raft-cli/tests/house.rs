@@ -312,7 +312,8 @@ fn folders_of_the_page_import_only_from_folders_below() {
                 if above {
                     wrong.push(format!("{} must not import {}", shown(&file), inside.display()));
                 }
-                if inside.starts_with("pkg") && *folder != "engine" && !is_task(&file) {
+                let may_load = *folder == "engine" || shown(&file).ends_with("-task.ts");
+                if inside.starts_with("pkg") && !may_load {
                     wrong.push(format!(
                         "{}: only engine/ and tasks import the compiled engine",
                         shown(&file)
@@ -322,12 +323,6 @@ fn folders_of_the_page_import_only_from_folders_below() {
         }
     }
     assert_eq!(wrong, Vec::<String>::new());
-}
-
-/// Whether a file is the work that a page gives to a worker, or starts that work.
-fn is_task(file: &Path) -> bool {
-    let name = file.to_string_lossy();
-    name.ends_with("-task.ts") || name.ends_with("/import.ts")
 }
 
 #[test]

@@ -1,19 +1,21 @@
-// A script of a few hundred bytes that runs long before the page's own. It shows the first picture if the story opens, and else removes it.
+// A script of a few hundred bytes that runs long before the page's own. It shows the bar, and the first picture if the story opens.
 
 import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
 import { prefersWorkbench } from '../../pages/play/memory.ts';
 import { isLow } from '../../panels/stage/shapes.ts';
+import { placeBar } from '../../shell/bar.ts';
 import { layoutFor } from '../../state/layout.ts';
 
 /** Other websites add these parameters to their links. Any other one may choose what the page shows. */
 const TRACKING = /^(utm_\w+|ref|\w+clid)$/;
 
+placeBar();
 const picture = document.querySelector(FIRST_PICTURE);
 const isPlain =
   location.hash === '' &&
   [...new URLSearchParams(location.search).keys()].every((name) => TRACKING.test(name));
 if (isPlain && !prefersWorkbench()) {
-  const size = { width: innerWidth, height: innerHeight };
+  const size = { width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight };
   picture?.firstElementChild?.classList.add(layoutFor(size), ...(isLow(size) ? ['low'] : []));
   picture?.classList.remove('unconfirmed');
 } else picture?.remove();

@@ -5,6 +5,8 @@ import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { sentenceOf, stageText } from '../../panels/stage/sentence.ts';
 import { STORY_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, loadedText } from '../../scenario/catalog.ts';
+import { SCENARIOS } from '../../scenario/catalog-titles.ts';
+import titleRow from '../../style/title-row.css?inline';
 import { inAllShapes, momentOf, stylesFor } from './drawing.ts';
 import { markupOf } from './markup.ts';
 import story from './story.css?inline';
@@ -15,7 +17,7 @@ const LAYOUTS = ['wide', 'medium', 'narrow', 'low'];
 export const markup = await draw();
 
 /** The element's styles, for a part of the document. */
-export const styles = `[slot=first-picture]{${used(stylesFor(STORY_SHAPES) + story).replace(/:host\((.*?)\)|:host|:root/g, '&$1')}}`;
+export const styles = `[slot=first-picture]{${used(stylesFor(STORY_SHAPES) + titleRow + story).replace(/:host\((.*?)\)|:host|:root/g, '&$1')}}`;
 
 /** Leaves out the rules that need a class which the picture does not have, because the picture waits for its style sheet. */
 function used(css: string): string {
@@ -40,7 +42,7 @@ async function draw(): Promise<string> {
     clusterDiagram(frame, { ...ui, size: { ...ui.size, cluster }, isEnlarged: true }, () => {}),
   );
   return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
-    <header class="bar"><h1>Raft Playground</h1></header>
+    <section class="bar title-row" aria-label="Tools"><h1 class="title"><button type="button" disabled><span>${SCENARIOS.find(({ name }) => name === DEFAULT_SCENARIO)?.title}</span></button></h1></section>
     <main class="stage-main">
       <div class="stage-picture" role="img" aria-label="A cluster of ${frame.servers.length} servers">${picture}</div>
       ${stageText(sentenceOf(viewModel))}

@@ -1,106 +1,93 @@
 // The element <raft-break>: the page "Break Raft". `?break` opens it, and `?break=RULE` opens it with this rule off.
 
-import { render } from 'lit-html';
+import type { TemplateResult } from 'lit-html';
 import { type Engine, engine } from '../../engine/engine.ts';
 import { prepareWorkers } from '../../engine/worker-module.ts';
+import { headline } from '../../explain/harm.ts';
 import { RULES } from '../../generated/rules.ts';
-import { Clipboard } from '../../panels/clipboard.ts';
-import { oncePerFrame } from '../../shell/once-per-frame.ts';
+import { query } from '../../shell/address.ts';
+import { messageOf } from '../../shell/errors.ts';
+import { PageHistory } from '../../shell/history.ts';
+import { createPage, Page } from '../../shell/page.ts';
+import type { Shared } from '../../shell/share-dialog.ts';
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import sidePageSheet from '../../style/side-page.css?inline';
 import breakSheet from './break.css?inline';
-import { defineChallenge } from './challenge.ts';
+import { createChallenge } from './challenge.ts';
 import { tellHarm, withRule } from './rescue.ts';
 import { linksTo } from './run-links.ts';
-import { type Asked, OwnSearch } from './scenario-search.ts';
+import { type Asked, ScenarioSearch } from './scenario-search.ts';
 import { Searches } from './searches.ts';
 import { type BreakView, breakPage } from './view.ts';
 
-/** Replaces the playground by the page "Break Raft", or by its challenge. */
-export function showBreakRaft(playground: Element, query: URLSearchParams): void {
-  const name = query.has('challenge') ? 'raft-challenge' : 'raft-break';
-  customElements.define('raft-break', RaftBreak);
-  defineChallenge();
-  const page = document.createElement(name);
-  page.setAttribute('home', playground.getAttribute('home') ?? './');
-  page.setAttribute('rule', query.get('break') ?? '');
-  page.setAttribute('beat', query.get('challenge') ?? '');
-  playground.replaceWith(page);
-  document.title = 'Break Raft · Raft Playground';
-}
+export const create = (): HTMLElement =>
+  query().has('challenge') ? createChallenge() : createPage('raft-break', BreakPage);
 
-class RaftBreak extends HTMLElement {
-  readonly #root = document.createElement('div');
+class BreakPage extends Page {
+  readonly #history = new PageHistory('break');
   #engine: Engine | null = null;
   #searches: Searches | null = null;
   #off: string | null = null;
   #shown: BreakView['shown'] = null;
-  readonly #clipboard = new Clipboard(() => this.#requestRender());
   #prefersPlain = false;
   #compares = false;
-  readonly #own = new OwnSearch(() => this.#requestRender());
+  readonly #own = new ScenarioSearch(() => this.requestRender());
   /** Why the engine did not load. */
   #failure: string | null = null;
-  readonly #requestRender = oncePerFrame(() => this.#render());
 
   constructor() {
-    super();
-    const shadow = this.attachShadow({ mode: 'open' });
-    shadow.adoptedStyleSheets = [...sheets, ...[sidePageSheet, breakSheet].map(sheetOf)];
-    this.#root.className = 'root';
-    shadow.append(this.#root);
+    super([...sheets, ...[sidePageSheet, breakSheet].map(sheetOf)]);
   }
 
-  connectedCallback(): void {
-    const wanted = this.getAttribute('rule') ?? '';
-    const [rule] = RULES.find(([name]) => name === wanted) ?? RULES[0];
-    this.#off = rule;
-    this.#render();
+  protected begin(): void {
+    [this.#off] = RULES.find(([name]) => name === query().get('break')) ?? RULES[0];
+    this.render();
     this.#showRule();
     void this.#start();
+  }
+
+  protected override async shared(): Promise<Shared> {
+    const { run } = this.#shown ?? {};
+    return {
+      link: location.href,
+      about: this.#off === null ? 'It opens this page.' : 'It opens this page with the same rule off.',
+      ...(run && this.#engine && { run: { title: headline(run), fragment: this.#engine.linkOf(run.text) } }),
+    };
   }
 
   async #start(): Promise<void> {
     prepareWorkers();
     try {
       this.#engine = await engine();
-      this.#searches = new Searches(this.#engine.version(), () => this.#requestRender());
+      this.#searches = new Searches(this.#engine.version(), () => this.requestRender());
       this.#searches.choose(this.#off);
     } catch (thrown) {
       console.error(thrown);
-      this.#failure = String(thrown);
-      this.#requestRender();
+      this.#failure = messageOf(thrown);
+      this.requestRender();
     }
   }
 
   /** Scrolls the list to the rule that is off. The page stays where it is. */
   #showRule(): void {
-    const list = this.#root.querySelector<HTMLElement>('.switches');
-    const rule = this.#root.querySelector<HTMLElement>('.rule.off');
+    const list = this.root.querySelector<HTMLElement>('.switches');
+    const rule = this.root.querySelector<HTMLElement>('.rule.off');
     if (list && rule) list.scrollTop = rule.offsetTop - list.clientHeight / 2;
-  }
-
-  disconnectedCallback(): void {
-    this.#searches?.choose(null);
-    this.#searches?.stopSweep();
-    this.#own.stop();
   }
 
   readonly #choose = (rule: string | null): void => {
     this.#off = rule;
-    this.#clipboard.copied = null;
     this.#prefersPlain = false;
     this.#searches?.choose(rule);
-    history.replaceState(history.state, '', rule === null ? '?break' : `?break=${rule}`);
+    this.#history.replace(rule === null ? '?break' : `?break=${rule}`);
     if (this.#failure !== null) location.reload(); // the engine loads only once
-    this.#requestRender();
+    this.requestRender();
   };
 
-  #render(): void {
+  protected view(): TemplateResult {
     const searches = this.#searches;
     this.#tell();
     const view: BreakView = {
-      home: this.getAttribute('home') ?? './',
       off: this.#off,
       reports: searches?.reports ?? new Map(),
       isSearching: (rule) => searches?.isSearching(rule) ?? rule === this.#off,
@@ -108,7 +95,6 @@ class RaftBreak extends HTMLElement {
       failure: searches?.failure ?? this.#failure,
       shown: this.#shown,
       prefersPlain: this.#prefersPlain,
-      copied: this.#clipboard.copied,
       compares: this.#compares,
       own: this.#own.view,
     };
@@ -117,14 +103,13 @@ class RaftBreak extends HTMLElement {
       stop: () => searches?.stopChosen(),
       sweep: () => searches?.sweep(),
       stopSweep: () => searches?.stopSweep(),
-      copy: () => void this.#clipboard.copy(location.href),
       preferPlain: (plain: boolean) => {
         this.#prefersPlain = plain;
-        this.#requestRender();
+        this.requestRender();
       },
       compare: () => {
         this.#compares = !this.#compares;
-        this.#requestRender();
+        this.requestRender();
       },
       own: {
         type: (text: string) => this.#own.type(text),
@@ -132,7 +117,7 @@ class RaftBreak extends HTMLElement {
         stop: () => this.#own.stop(),
       },
     };
-    render(breakPage(view, actions), this.#root);
+    return breakPage(view, actions);
   }
 
   /** Makes the storyboard of the run to show, unless it is shown already. */

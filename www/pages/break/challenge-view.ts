@@ -18,7 +18,6 @@ export interface Attempt {
 }
 
 export interface ChallengeView {
-  readonly home: string;
   readonly rule: string;
   readonly failure: string | null;
   /** What the search has found. */
@@ -31,7 +30,6 @@ export interface ChallengeView {
   /** The commands that the reader has asked for. */
   readonly hints: readonly string[];
   readonly attempt: Attempt;
-  readonly copied: 'yes' | 'no' | null;
 }
 
 export interface ChallengeActions {
@@ -39,16 +37,11 @@ export interface ChallengeActions {
   follow(event: CustomEvent<ViewModel>): void;
   hint(): void;
   again(): void;
-  copy(): void;
+  share(): void;
 }
 
 export const challengePage = (view: ChallengeView, actions: ChallengeActions): TemplateResult =>
   html`<div class="side-page break challenge">
-    <header class="bar">
-      <a class="brand" href=${view.home}>Raft Playground</a>
-      <span class="spring"></span>
-      <a class="button quiet" href="?break=${view.rule}">Show the solution</a>
-    </header>
     <main><section class="task" aria-labelledby="task">${task(view, actions)}</section>
     ${
       view.start === null
@@ -63,8 +56,9 @@ export const challengePage = (view: ChallengeView, actions: ChallengeActions): T
 function task(view: ChallengeView, actions: ChallengeActions): TemplateResult {
   const { solution, failure, rule, beat, attempt, hints } = view;
   const [, , , sentence = ''] = RULES.find(([name]) => name === rule) ?? [];
+  const showSolution = html`<a class="button" href="?break=${rule}">Show the solution</a>`;
   if (solution === null)
-    return html`<div><h1 id="task">Can you break Raft?</h1><p role="status">${failure ?? 'Preparing the challenge…'}</p></div>`;
+    return html`<div><h1 id="task">Can you break Raft?</h1><p role="status">${failure ?? 'Preparing the challenge…'}</p></div>${showSolution}`;
   const all = solution.commands;
   return html`<div class="what">
       <h1 id="task">${attempt.isDone ? result(attempt.commands, beat) : `Can you make this happen? ${headline(solution)}.`}</h1>
@@ -80,9 +74,9 @@ function task(view: ChallengeView, actions: ChallengeActions): TemplateResult {
     }</div>
     <div class="buttons">
       ${hints.length < all ? html`<button type="button" class="button" @click=${actions.hint}>${hints.length === 0 ? 'Give me a hint' : 'Next hint'}</button>` : nothing}
+      ${showSolution}
       <button type="button" class="button" @click=${actions.again}>Start again</button>
-      <button type="button" class="button ${attempt.isDone ? 'primary' : ''}" @click=${actions.copy}>${view.copied === 'yes' ? 'Copied' : 'Challenge somebody'}</button>
-      ${view.copied === 'no' ? html`<span class="soft" role="status">Copy the address of this page instead.</span>` : nothing}
+      <button type="button" class="button ${attempt.isDone ? 'primary' : ''}" @click=${actions.share}>Challenge somebody</button>
     </div>`;
 }
 

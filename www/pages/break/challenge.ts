@@ -1,9 +1,12 @@
 // The elements <raft-challenge> and <raft-challenge-run>: the reader tries to do the harm in as few commands as the search.
 // `?break=RULE&challenge=5` opens the challenge to do it with five commands.
 
-import { render } from 'lit-html';
+import type { TemplateResult } from 'lit-html';
 import { RULES } from '../../generated/rules.ts';
-import { Clipboard } from '../../panels/clipboard.ts';
+import { query } from '../../shell/address.ts';
+import { messageOf } from '../../shell/errors.ts';
+import { createPage, Page } from '../../shell/page.ts';
+import type { Shared } from '../../shell/share-dialog.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import sidePageSheet from '../../style/side-page.css?inline';
@@ -14,9 +17,9 @@ import { type Attempt, type ChallengeActions, type ChallengeView, challengePage 
 import { type FoundRun, startSearch } from './search.ts';
 import { commandsOf, solutionOf, startOf } from './solution.ts';
 
-export function defineChallenge(): void {
-  customElements.define('raft-challenge', RaftChallenge);
+export function createChallenge(): HTMLElement {
   customElements.define('raft-challenge-run', ChallengeRun);
+  return createPage('raft-challenge', ChallengePage);
 }
 
 /** The playground within the challenge. Its event `progress` tells the page around it what the reader does. */
@@ -28,9 +31,7 @@ class ChallengeRun extends RaftPlayground {
   }
 }
 
-class RaftChallenge extends HTMLElement {
-  readonly #root = document.createElement('div');
-  readonly #clipboard = new Clipboard(() => this.#render());
+class ChallengePage extends Page {
   #rule = '';
   #solution: FoundRun | null = null;
   #failure: string | null = null;
@@ -40,16 +41,11 @@ class RaftChallenge extends HTMLElement {
   #round = 0;
 
   constructor() {
-    super();
-    const shadow = this.attachShadow({ mode: 'open' });
-    shadow.adoptedStyleSheets = [...sheets, ...[sidePageSheet, breakSheet, challengeSheet].map(sheetOf)];
-    this.#root.className = 'root';
-    shadow.append(this.#root);
+    super([...sheets, ...[sidePageSheet, breakSheet, challengeSheet].map(sheetOf)]);
   }
 
-  connectedCallback(): void {
-    const wanted = this.getAttribute('rule') ?? '';
-    this.#rule = (RULES.find(([name]) => name === wanted) ?? RULES[0])[0];
+  protected begin(): void {
+    [this.#rule] = RULES.find(([name]) => name === query().get('break')) ?? RULES[0];
     startSearch(
       { type: 'without', rule: this.#rule },
       {
@@ -59,16 +55,29 @@ class RaftChallenge extends HTMLElement {
           if (this.#solution === null)
             this.#failure =
               'There is no challenge for this rule. “Show the solution” tells what happens without it.';
-          this.#render();
+          this.requestRender();
         },
         failed: (thrown) => {
           console.error(thrown);
-          this.#failure = String(thrown);
-          this.#render();
+          this.#failure = messageOf(thrown);
+          this.requestRender();
         },
       },
     );
-    this.#render();
+  }
+
+  /** The number of commands to reach. */
+  get #beat(): number {
+    return Number(query().get('challenge')) || this.#solution?.commands || 0;
+  }
+
+  protected override async shared(): Promise<Shared> {
+    const { commands, isDone } = this.#attempt;
+    const beat = isDone ? commands : this.#beat;
+    return {
+      link: new URL(`?break=${this.#rule}&challenge=${beat}`, location.href).href,
+      about: `It challenges somebody to break Raft ${isDone ? 'with as few commands as you did' : 'without this rule'}.`,
+    };
   }
 
   /** Called whenever the playground shows something new. */
@@ -84,40 +93,33 @@ class RaftChallenge extends HTMLElement {
     const attempt = { commands: own.length, isDone, hasLeft };
     if (JSON.stringify(attempt) === JSON.stringify(this.#attempt)) return;
     this.#attempt = attempt;
-    this.#render();
+    this.requestRender();
   }
 
-  #render(): void {
+  protected view(): TemplateResult {
     const solution = this.#solution;
-    const beat = Number(this.getAttribute('beat')) || solution?.commands || 0;
     const view: ChallengeView = {
-      home: this.getAttribute('home') ?? './',
       rule: this.#rule,
       failure: this.#failure,
       solution,
-      beat,
+      beat: this.#beat,
       start: solution === null ? null : startOf(solution.text),
       round: this.#round,
       hints: solution === null ? [] : commandsOf(solution.text).slice(0, this.#hints),
       attempt: this.#attempt,
-      copied: this.#clipboard.copied,
     };
     const actions: ChallengeActions = {
       follow: ({ detail }) => this.#follow(detail),
       hint: () => {
         this.#hints += 1;
-        this.#render();
+        this.requestRender();
       },
       again: () => {
         this.#round += 1;
-        this.#render();
+        this.requestRender();
       },
-      copy: () => {
-        const { commands, isDone } = this.#attempt;
-        const link = new URL(`?break=${this.#rule}&challenge=${isDone ? commands : beat}`, location.href);
-        void this.#clipboard.copy(link.href);
-      },
+      share: this.share,
     };
-    render(challengePage(view, actions), this.#root);
+    return challengePage(view, actions);
   }
 }

@@ -5,9 +5,9 @@ import { live } from 'lit-html/directives/live.js';
 import { headline } from '../../explain/harm.ts';
 import { pictures } from '../../shell/storyboard-view.ts';
 import type { RunLinks } from './run-links.ts';
-import type { Asked, OwnScenario } from './scenario-search.ts';
+import type { Asked, SearchedScenario } from './scenario-search.ts';
 
-export interface OwnActions {
+export interface ScenarioActions {
   type(text: string): void;
   ask(asked: Asked): void;
   stop(): void;
@@ -16,7 +16,7 @@ export interface OwnActions {
 /** How many random runs the search tries at most. */
 const MOST_RUNS = 10_000;
 
-export function ownScenario(own: OwnScenario, actions: OwnActions): TemplateResult {
+export function scenarioCard(own: SearchedScenario, actions: ScenarioActions): TemplateResult {
   const { text, isSearching, asked, report, found } = own;
   const type = (event: Event) => actions.type((event.target as HTMLTextAreaElement).value);
   const runs = report?.worlds ?? 0;
@@ -55,7 +55,7 @@ function answer({
   report,
   problem,
   found,
-}: OwnScenario): TemplateResult | typeof nothing {
+}: SearchedScenario): TemplateResult | typeof nothing {
   if (problem !== null) return html`<p class="problem">${problem}</p>`;
   if (found !== null) {
     const { run, before } = found;

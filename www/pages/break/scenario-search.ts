@@ -1,8 +1,9 @@
 // The card *Your own scenario*: looks for seeds and faults that break a scenario of the reader, or shortens a run that violates a property.
 
 import { type Engine, isParseError, isRefusal } from '../../engine/engine.ts';
-import { carriedScenario, carryScenario } from '../../scenario/carried.ts';
 import { openLink } from '../../scenario/links.ts';
+import { carriedScenario } from '../../shell/carried.ts';
+import { messageOf } from '../../shell/errors.ts';
 import { type Panel, tellRun } from '../../shell/storyboard.ts';
 import { linksTo, type RunLinks } from './run-links.ts';
 import { type FoundRun, type SearchReport, startSearch } from './search.ts';
@@ -21,7 +22,7 @@ clients 1
 export type Asked = 'around' | 'shrink';
 
 /** What the card shows. */
-export interface OwnScenario {
+export interface SearchedScenario {
   readonly text: string;
   /** What the reader has asked for, since the text last changed. */
   readonly asked: Asked | null;
@@ -30,12 +31,12 @@ export interface OwnScenario {
   /** Why there is no result. */
   readonly problem: string | null;
   /** The run that was found. */
-  readonly found: FoundByOwn | null;
+  readonly found: Finding | null;
 }
 
 const IDLE = { asked: null, isSearching: false, report: null, problem: null, found: null };
 
-interface FoundByOwn {
+interface Finding {
   readonly run: FoundRun;
   readonly panels: readonly Panel[];
   readonly links: RunLinks;
@@ -43,8 +44,8 @@ interface FoundByOwn {
   readonly before: number;
 }
 
-export class OwnSearch {
-  #view: OwnScenario = { ...IDLE, text: carriedScenario() ?? EXAMPLE };
+export class ScenarioSearch {
+  #view: SearchedScenario = { ...IDLE, text: carriedScenario.read() ?? EXAMPLE };
   readonly #changed: () => void;
   #stop: (() => void) | null = null;
 
@@ -52,14 +53,14 @@ export class OwnSearch {
     this.#changed = changed;
   }
 
-  get view(): OwnScenario {
+  get view(): SearchedScenario {
     return this.#view;
   }
 
   /** The reader has typed another text. */
   type(text: string): void {
     this.stop();
-    carryScenario(text);
+    carriedScenario.write(text);
     this.#update({ ...IDLE, text });
   }
 
@@ -104,7 +105,7 @@ export class OwnSearch {
     this.#update({ isSearching: false, problem: sentenceFor(thrown) });
   }
 
-  #update(change: Partial<OwnScenario>): void {
+  #update(change: Partial<SearchedScenario>): void {
     this.#view = { ...this.#view, ...change };
     this.#changed();
   }
@@ -112,7 +113,7 @@ export class OwnSearch {
 
 function sentenceFor(thrown: unknown): string {
   if (isRefusal(thrown) && isParseError(thrown)) return `Line ${thrown.line}: ${thrown.message}`;
-  return thrown instanceof Error || isRefusal(thrown) ? thrown.message : String(thrown);
+  return messageOf(thrown);
 }
 
 /** The scenario in a text or link, in canonical form. Throws what the engine throws if it has errors. */

@@ -1,12 +1,17 @@
-// Starts searches for runs that do harm: each in its own worker, or on the page's thread where workers are not allowed.
+// Starts searches for runs that do harm, each in its own worker.
 
-import type { SearchReport, SearchTask } from '../../engine/search-task.ts';
+import type { SearchInput, SearchReport, SearchTask } from '../../engine/search-task.ts';
 import { workerModule } from '../../engine/worker-module.ts';
+import { runTask, type TaskSource } from '../../shell/worker.ts';
 
 export type { FoundRun, SearchReport, SearchTask } from '../../engine/search-task.ts';
 
-/** How many steps of the simulation run at once on the page's thread: about five milliseconds. */
-const SHORT_SLICE = 5_000;
+const SEARCH: TaskSource<SearchInput, SearchReport> = {
+  worker: () => new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module' }),
+  load: async () => (await import('../../engine/search-task.ts')).searchTask,
+  name: 'The search',
+  deadlineMs: 120_000, // shortening a long run is one piece
+};
 
 /** Receives what a search finds. */
 export interface SearchListener {
@@ -18,58 +23,8 @@ export interface SearchListener {
 export function startSearch(task: SearchTask, listener: SearchListener): () => void {
   const stopping = new AbortController();
   const { signal } = stopping;
-  const heard: SearchListener = {
-    reported: (report) => signal.aborted || listener.reported(report),
-    failed: (thrown) => signal.aborted || listener.failed(thrown),
-  };
   workerModule()
-    .then((module) => signal.aborted || inWorker(module, task, heard, signal))
-    .catch(heard.failed);
+    .then((module) => runTask(SEARCH, { module, task }, { signal, report: listener.reported }))
+    .catch((thrown: unknown) => signal.aborted || listener.failed(thrown));
   return () => stopping.abort();
-}
-
-function inWorker(
-  module: WebAssembly.Module,
-  task: SearchTask,
-  listener: SearchListener,
-  signal: AbortSignal,
-): void {
-  const here = () => void onThisThread(module, task, listener, signal).catch(listener.failed);
-  let worker: Worker;
-  try {
-    worker = new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module' });
-  } catch {
-    here(); // the page's security policy forbids workers
-    return;
-  }
-  const end = () => worker.terminate();
-  signal.addEventListener('abort', end);
-  worker.addEventListener('message', ({ data }: MessageEvent<SearchReport>) => {
-    if (data.done) end();
-    listener.reported(data);
-  });
-  worker.addEventListener('error', (event) => {
-    event.preventDefault();
-    end();
-    if (!signal.aborted) here();
-  });
-  worker.postMessage({ module, task });
-}
-
-/** Searches in short slices, so that the page stays responsive. */
-async function onThisThread(
-  module: WebAssembly.Module,
-  task: SearchTask,
-  { reported }: SearchListener,
-  signal: AbortSignal,
-): Promise<void> {
-  const { beginSearch } = await import('../../engine/search-task.ts');
-  const search = beginSearch(module, task);
-  for (let done = false; !done && !signal.aborted; ) {
-    const report = search.advance(SHORT_SLICE);
-    reported(report);
-    done = report.done;
-    await new Promise((resolve) => setTimeout(resolve));
-  }
-  search.free();
 }

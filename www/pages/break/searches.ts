@@ -1,10 +1,12 @@
 // The searches of the page: one for the rule that the reader has switched off, and one that goes through all other rules if the reader wants.
 
 import { RULES } from '../../generated/rules.ts';
+import { messageOf } from '../../shell/errors.ts';
+import { Stored } from '../../shell/storage.ts';
 import { type SearchReport, startSearch } from './search.ts';
 
 /** Where finished searches are kept while the tab is open, so that going back shows them at once. */
-const STORAGE = 'raft-playground.broken-rules';
+const finished = new Stored('raft-playground.broken-rules', 'tab');
 
 interface Running {
   readonly rule: string;
@@ -88,7 +90,7 @@ export class Searches {
         },
         failed: (thrown) => {
           console.error(thrown);
-          this.failure = thrown instanceof Error ? thrown.message : String(thrown);
+          this.failure = messageOf(thrown);
           this.#chosen = this.#sweep = null;
           this.#changed();
         },
@@ -98,22 +100,11 @@ export class Searches {
 
   #keep(): void {
     const done = [...this.reports].filter(([, report]) => report.done);
-    try {
-      sessionStorage.setItem(STORAGE, JSON.stringify({ version: this.#version, done }));
-    } catch {
-      // Storage is forbidden or full.
-    }
+    finished.write(JSON.stringify({ version: this.#version, done })); // if that fails, the page searches again
   }
 }
 
 function restored(version: string): readonly (readonly [string, SearchReport])[] {
-  try {
-    const kept = JSON.parse(sessionStorage.getItem(STORAGE) ?? '{}') as {
-      version?: string;
-      done?: [string, SearchReport][];
-    };
-    return kept.version === version ? (kept.done ?? []) : [];
-  } catch {
-    return [];
-  }
+  const kept = finished.readJson() as { version?: string; done?: [string, SearchReport][] } | null;
+  return kept?.version === version ? (kept.done ?? []) : [];
 }

@@ -8,16 +8,15 @@ import { labelOf, RULE_CHAPTERS } from '../../scenario/rules.ts';
 import { pictures } from '../../shell/storyboard-view.ts';
 import type { Storyboard } from './rescue.ts';
 import type { RunLinks } from './run-links.ts';
-import type { OwnScenario } from './scenario-search.ts';
-import type { OwnActions } from './scenario-search-view.ts';
-import { ownScenario } from './scenario-search-view.ts';
+import type { SearchedScenario } from './scenario-search.ts';
+import type { ScenarioActions } from './scenario-search-view.ts';
+import { scenarioCard } from './scenario-search-view.ts';
 import type { FoundRun, SearchReport } from './search.ts';
 import { solutionOf } from './solution.ts';
 import { commandCount, effort, isFigure8, tried } from './words.ts';
 
 /** What the page shows. */
 export interface BreakView {
-  readonly home: string;
   /** The rule that is off. */
   readonly off: string | null;
   readonly reports: ReadonlyMap<string, SearchReport>;
@@ -34,11 +33,9 @@ export interface BreakView {
   } | null;
   /** Whether the reader wants the run in which nothing is luck, if there is one. */
   readonly prefersPlain: boolean;
-  /** Whether the link has just been copied, or could not be. */
-  readonly copied: 'yes' | 'no' | null;
   /** Whether the same run with the rule on is shown below. */
   readonly compares: boolean;
-  readonly own: OwnScenario;
+  readonly own: SearchedScenario;
 }
 
 export interface BreakActions {
@@ -46,28 +43,21 @@ export interface BreakActions {
   stop(): void;
   sweep(): void;
   stopSweep(): void;
-  copy(): void;
   /** Shows the run in which nothing is luck, or again the one with the fewest commands. */
   preferPlain(plain: boolean): void;
   compare(): void;
-  readonly own: OwnActions;
+  readonly own: ScenarioActions;
 }
 
 const entry = (rule: string) => RULES.find(([name]) => name === rule);
 
 export const breakPage = (view: BreakView, actions: BreakActions): TemplateResult => html`
   <div class="side-page break">
-    <header class="bar">
-      <a class="brand" href=${view.home}>Raft Playground</a>
-      <span class="spring"></span>
-      <a class="button quiet" href="?own" title="Write your own Raft in JavaScript, and find the run that breaks it">Write Raft</a>
-      <a class="button quiet to-playground" href="./">Open the playground</a>
-    </header>
     <main>
       <h1>Take one rule away. <span>See the shortest way to disaster.</span></h1>
       <div class="columns">
         ${ruleList(view, actions)}
-        <div class="results">${view.off === null ? allRulesOn() : result(view, view.off, actions)}${ownScenario(view.own, actions.own)}</div>
+        <div class="results">${view.off === null ? allRulesOn() : result(view, view.off, actions)}${scenarioCard(view.own, actions.own)}</div>
       </div>
     </main>
   </div>`;
@@ -150,7 +140,7 @@ function result(view: BreakView, rule: string, actions: BreakActions): TemplateR
             ${challenge(rule, report)}</p>
         </div>
         <p class="visually-hidden" role="status">${shown && !isSearching ? `${headline(shown.run)}. ${effort(shown.run, standing)}` : nothing}</p>
-        ${shown ? buttons(shown.links, view.copied, actions) : nothing}
+        ${shown ? buttons(shown.links) : nothing}
       </div>
       <p class="missing"><b>Switched off:</b> <span>${sentence}</span> <span class="soft">${section}</span></p>
       ${shown ? pictures(shown.board.panels) : html`<div class="board waiting" aria-hidden="true">${[1, 2, 3, 4].map(() => html`<div></div>`)}</div>`}
@@ -180,12 +170,10 @@ function challenge(rule: string, report: SearchReport | undefined): TemplateResu
     : html`<a class="link" href="?break=${rule}&challenge=${solution.commands}">Can you do it yourself?</a>`;
 }
 
-const buttons = (links: RunLinks, copied: BreakView['copied'], actions: BreakActions): TemplateResult =>
+const buttons = (links: RunLinks): TemplateResult =>
   html`<div class="buttons">
     <a class="button primary" href=${links.play}>▶ Play it</a>
     <a class="button" href=${links.edit}>Edit</a>
-    <button type="button" class="button" @click=${actions.copy}>${copied === 'yes' ? 'Copied' : 'Copy link'}</button>
-    ${copied === 'no' ? html`<span class="soft" role="status">Copy the address of this page instead.</span>` : nothing}
   </div>`;
 
 /** How the run goes with the rule on. `sentence` states the rule. */

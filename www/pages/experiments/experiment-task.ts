@@ -65,3 +65,22 @@ export class ExperimentRun {
     this.#experiment.free();
   }
 }
+
+/** Some runs of the experiment with this text. */
+export interface ExperimentInput {
+  readonly module: WebAssembly.Module;
+  readonly text: string;
+  readonly part: Part;
+}
+
+/** The experiment of the last input. A worker gets many parts of it. */
+let open: { readonly text: string; readonly experiment: ExperimentRun } | null = null;
+
+export function* experimentTask({ module, text, part }: ExperimentInput): Generator<Samples> {
+  if (open?.text !== text) {
+    const experiment = new ExperimentRun(module, text);
+    open?.experiment.free();
+    open = { text, experiment };
+  }
+  yield open.experiment.run(part);
+}

@@ -1,12 +1,16 @@
 // The element <raft-experiments>: the page "Experiments". `?experiments` opens it, `?experiments=NAME` opens a built-in experiment, and
 // `?experiments#LINK` one of the reader's own.
 
-import { render } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
 import { type Engine, engine, isParseError, isRefusal } from '../../engine/engine.ts';
 import { prepareWorkers } from '../../engine/worker-module.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
-import { Clipboard } from '../../panels/clipboard.ts';
 import { LinkMaker, openLink } from '../../scenario/links.ts';
+import { query } from '../../shell/address.ts';
+import { messageOf } from '../../shell/errors.ts';
+import { PageHistory } from '../../shell/history.ts';
+import { createPage, Page } from '../../shell/page.ts';
+import type { Shared } from '../../shell/share-dialog.ts';
 import panelSheet from '../../style/panels.css?inline';
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import sidePageSheet from '../../style/side-page.css?inline';
@@ -27,18 +31,10 @@ const REDRAW_MS = 120;
 /** How long the page may merge results before it does something else. */
 const MERGE_MS = 20;
 
-/** Replaces the playground by the page "Experiments". */
-export function showExperiments(playground: Element, name: string): void {
-  customElements.define('raft-experiments', RaftExperiments);
-  const page = document.createElement('raft-experiments');
-  page.setAttribute('home', playground.getAttribute('home') ?? './');
-  page.setAttribute('name', name);
-  playground.replaceWith(page);
-  document.title = 'Experiments · Raft Playground';
-}
+export const create = (): HTMLElement => createPage('raft-experiments', ExperimentsPage);
 
-class RaftExperiments extends HTMLElement {
-  readonly #root = document.createElement('div');
+class ExperimentsPage extends Page {
+  readonly #history = new PageHistory('experiments');
   #engine: Engine | null = null;
   #chosen: BuiltIn | null = null;
   #draft = draftOf('');
@@ -48,42 +44,44 @@ class RaftExperiments extends HTMLElement {
   #outcome: OutcomeBuilder | null = null;
   #form: Form | null = null;
   #mark: Mark | null = null;
-  readonly #clipboard = new Clipboard(() => this.#requestRender());
   #width = 0;
   /** Whether the experiment is too long for a link. */
   #isTooLong = false;
   /** The number of the latest run of a text. */
   #latest = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #frame = 0;
   readonly #resizing = new ResizeObserver(() => this.#measure());
 
   constructor() {
-    super();
-    const shadow = this.attachShadow({ mode: 'open' });
-    shadow.adoptedStyleSheets = [
-      ...sheets,
-      ...[panelSheet, sidePageSheet, chartSheet, experimentsSheet].map(sheetOf),
-    ];
-    this.#root.className = 'root';
-    shadow.append(this.#root);
+    super([...sheets, ...[panelSheet, sidePageSheet, chartSheet, experimentsSheet].map(sheetOf)]);
   }
 
-  connectedCallback(): void {
-    const name = this.getAttribute('name');
-    const linked = location.hash.length > 1;
-    this.#chosen = linked ? null : (BUILT_IN.find((one) => one.name === name) ?? BUILT_IN[0] ?? null);
-    this.#draft = draftOf(this.#chosen?.text ?? '');
-    this.#render();
-    this.#resizing.observe(this.#root);
-    window.addEventListener('hashchange', this.#follow);
+  protected begin(signal: AbortSignal): void {
+    this.#chooseAddressed();
+    this.#resizing.observe(this.root);
+    this.#history.listen(() => {
+      this.#chooseAddressed();
+      void this.#start();
+    }, signal);
     void this.#start();
   }
 
-  disconnectedCallback(): void {
-    this.#resizing.disconnect();
-    window.removeEventListener('hashchange', this.#follow);
-    this.#results?.close();
+  /** Chooses the built-in experiment that the address names, unless it has a link. */
+  #chooseAddressed(): void {
+    const named = BUILT_IN.find(({ name }) => name === query().get('experiments')) ?? BUILT_IN[0];
+    this.#chosen = location.hash.length > 1 ? null : (named ?? null);
+    if (this.#chosen !== null) this.#draft = draftOf(this.#chosen.text);
+  }
+
+  protected override async shared(): Promise<Shared> {
+    const save = () => this.#actions.save('svg');
+    return {
+      link: this.#isTooLong ? null : location.href,
+      about: this.#isTooLong
+        ? 'This experiment is too long for a link. Pass its text on instead.'
+        : 'It runs this experiment again, with the same results.',
+      embedding: html`<p class="soft">Put the chart into your page as a picture. <button type="button" class="link" @click=${save}>Save it as SVG</button></p>`,
+    };
   }
 
   async #start(): Promise<void> {
@@ -98,7 +96,7 @@ class RaftExperiments extends HTMLElement {
   }
 
   /** Opens the link in the address. */
-  readonly #follow = async (): Promise<void> => {
+  async #follow(): Promise<void> {
     const { hash } = location;
     if (this.#engine === null || hash.length < 2) return;
     try {
@@ -111,13 +109,12 @@ class RaftExperiments extends HTMLElement {
     } catch (thrown) {
       this.#fail(thrown);
     }
-  };
+  }
 
   #fail(thrown: unknown): void {
     console.error(thrown);
-    this.#failure =
-      thrown instanceof Error ? thrown.message : String((thrown as { message?: string }).message);
-    this.#requestRender();
+    this.#failure = messageOf(thrown);
+    this.requestRender();
   }
 
   /** Runs the text in the editor. If it has a mistake, shows where, and keeps the results so far. */
@@ -126,7 +123,7 @@ class RaftExperiments extends HTMLElement {
     this.#latest += 1;
     const number = this.#latest;
     this.#failure = this.#error = null;
-    this.#requestRender();
+    this.requestRender();
     if (this.#engine === null) {
       location.reload(); // the engine loads only once
       return;
@@ -148,7 +145,7 @@ class RaftExperiments extends HTMLElement {
       if (isRefusal(thrown) && isParseError(thrown)) this.#refuse(thrown);
       else this.#fail(thrown);
     }
-    this.#requestRender();
+    this.requestRender();
   }
 
   /** Shows an error in its line, which may be in the part of the text that is hidden. */
@@ -168,7 +165,7 @@ class RaftExperiments extends HTMLElement {
     const known = BUILT_IN.find((one) => one.text === text);
     const link = known ? null : await new LinkMaker(engine).make(text, {}, false);
     const address = known ? `?experiments=${known.name}` : `?experiments#${link ?? ''}`;
-    history.replaceState(history.state, '', address);
+    this.#history.replace(address);
     this.#isTooLong = !known && link === null;
   }
 
@@ -178,29 +175,26 @@ class RaftExperiments extends HTMLElement {
       this.#timer = undefined;
       const hasMore = this.#results?.advance(MERGE_MS) ?? false;
       this.#outcome?.invalidate();
-      this.#requestRender();
+      this.requestRender();
       if (hasMore) this.#progress();
     }, REDRAW_MS);
   }
 
   #measure(): void {
-    const plot = this.#root.querySelector('.plot');
+    const plot = this.root.querySelector('.plot');
     const width = Math.floor(plot?.clientWidth ?? 0);
     if (width === this.#width || width === 0) return;
     this.#width = width;
-    this.#requestRender();
+    this.requestRender();
   }
 
-  #requestRender(): void {
-    this.#frame ||= requestAnimationFrame(() => {
-      this.#frame = 0;
-      this.#render();
-    });
+  protected override render(): void {
+    super.render();
+    if (this.#width === 0) this.#measure();
   }
 
-  #render(): void {
+  protected view(): TemplateResult {
     const view: ExperimentsView = {
-      home: this.getAttribute('home') ?? './',
       builtIn: BUILT_IN,
       chosen: this.#chosen,
       draft: this.#draft,
@@ -210,11 +204,8 @@ class RaftExperiments extends HTMLElement {
         this.#width === 0
           ? null
           : (this.#outcome?.build(this.#draft.text, this.#width, this.#form, this.#mark) ?? null),
-      copied: this.#clipboard.copied,
-      isTooLong: this.#isTooLong,
     };
-    render(experimentsPage(view, this.#actions), this.#root);
-    if (this.#width === 0) this.#measure();
+    return experimentsPage(view, this.#actions);
   }
 
   readonly #actions: ExperimentsActions = {
@@ -226,24 +217,23 @@ class RaftExperiments extends HTMLElement {
     edit: (draft) => {
       if (draft.text !== this.#draft.text) this.#error = null;
       this.#draft = draft;
-      this.#requestRender();
+      this.requestRender();
     },
     run: () => void this.#run(),
     stop: () => {
       this.#results?.stop();
       this.#progress();
     },
-    copyLink: () => void this.#clipboard.copy(location.href),
     save: (format) => void this.#save(format).catch((thrown: unknown) => this.#fail(thrown)),
     chooseForm: (form) => {
       this.#form = form;
       this.#mark = null;
-      this.#requestRender();
+      this.requestRender();
     },
     point: (mark) => {
       if (mark?.index === this.#mark?.index && mark?.share === this.#mark?.share) return;
       this.#mark = mark;
-      this.#requestRender();
+      this.requestRender();
     },
     move: (key) => {
       const outcome = this.#outcome?.build(this.#draft.text, this.#width, this.#form, this.#mark);

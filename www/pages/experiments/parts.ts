@@ -10,7 +10,6 @@ const FIRST = 4;
 export class Parts {
   readonly #next: number[];
   readonly #runs: number;
-  readonly #returned: Part[] = [];
 
   constructor(cases: number, runs: number) {
     this.#next = new Array<number>(cases).fill(0);
@@ -18,13 +17,11 @@ export class Parts {
   }
 
   get isEmpty(): boolean {
-    return this.#returned.length === 0 && this.#next.every((next) => next >= this.#runs);
+    return this.#next.every((next) => next >= this.#runs);
   }
 
   /** At most `size` runs of the case that has come least far. So all cases grow at the same time, and the reader soon sees the picture. */
   take(size: number): Part | null {
-    const returned = this.#returned.pop();
-    if (returned !== undefined) return returned;
     const from = Math.min(...this.#next);
     if (from >= this.#runs || this.#next.length === 0) return null;
     const index = this.#next.indexOf(from);
@@ -32,37 +29,26 @@ export class Parts {
     this.#next[index] = to;
     return { index, from, to };
   }
-
-  /** Takes back runs that were begun but not finished. */
-  giveBack(part: Part): void {
-    this.#returned.push(part);
-  }
 }
 
 /** Carries out some runs. */
 export type Runner = (part: Part) => Promise<Samples>;
 
-/** Lets a runner work until nothing is left. Each part takes it about `targetMs`. Rejects if the runner fails; its part is given back. */
+/** Lets a runner work until nothing is left. Each part takes it about `targetMs`. Rejects if the runner fails. */
 export async function work(
   runner: Runner,
   parts: Parts,
-  targetMs: number,
+  targetMs: () => number,
   report: (part: Part, samples: Samples) => void,
   signal: AbortSignal,
 ): Promise<void> {
   let size = FIRST;
   for (let part = parts.take(size); part !== null && !signal.aborted; part = parts.take(size)) {
     const began = performance.now();
-    let samples: Samples;
-    try {
-      samples = await runner(part);
-    } catch (thrown) {
-      parts.giveBack(part);
-      throw thrown;
-    }
+    const samples = await runner(part);
     if (signal.aborted) return;
     report(part, samples);
     const perRun = Math.max(0.001, performance.now() - began) / (part.to - part.from);
-    size = Math.max(1, Math.min(4 * size, Math.round(targetMs / perRun)));
+    size = Math.max(1, Math.min(4 * size, Math.round(targetMs() / perRun)));
   }
 }

@@ -1,5 +1,6 @@
 // Collects the results of an experiment while it runs.
 
+import { messageOf } from '../../shell/errors.ts';
 import type { Distribution } from './distribution.ts';
 import { type Experiment, openExperiment, type Part, type Plan } from './runs.ts';
 import { EMPTY, merged, type Samples } from './samples.ts';
@@ -79,7 +80,7 @@ export class Results {
       finished: () => end(null),
       failed: (thrown) => {
         console.error(thrown);
-        end(thrown instanceof Error ? thrown.message : String(thrown));
+        end(messageOf(thrown));
       },
     });
   }

@@ -1,14 +1,28 @@
 // Runs experiments: in one worker for each core of the machine, or on the page's thread where workers are not allowed.
 
 import { workerModule } from '../../engine/worker-module.ts';
-import { ExperimentRun, type Part, type Plan } from './experiment-task.ts';
-import { Parts, type Runner, work } from './parts.ts';
-import type { Samples } from './samples.ts';
+import { TaskRunner, type TaskSource } from '../../shell/worker.ts';
+import {
+  type ExperimentInput,
+  ExperimentRun,
+  experimentTask,
+  type Part,
+  type Plan,
+} from './experiment-task.ts';
+import { Parts, work } from './parts.ts';
+import { EMPTY, type Samples } from './samples.ts';
 
 export type { Part, Plan } from './experiment-task.ts';
 
 /** How long a worker works until it reports, and how long the page's thread works until it does something else. */
 const [WORKER_MS, SLICE_MS] = [60, 8];
+
+const RUNS: TaskSource<ExperimentInput, Samples> = {
+  worker: () => new Worker(new URL('./experiment-worker.ts', import.meta.url), { type: 'module' }),
+  load: async () => experimentTask,
+  name: 'A run of the experiment',
+  deadlineMs: 300_000, // one run can simulate hours
+};
 
 /** Receives the results of an experiment. */
 export interface ExperimentListener {
@@ -34,7 +48,7 @@ export async function openExperiment(text: string): Promise<Experiment> {
   const own = new ExperimentRun(module, text);
   return {
     plan: own.plan,
-    start: (listener) => start(module, text, own, listener),
+    start: (listener) => start(module, text, own.plan, listener),
     scenario: (index, run) => own.scenario(index, run),
     free: () => own.free(),
   };
@@ -43,50 +57,23 @@ export async function openExperiment(text: string): Promise<Experiment> {
 function start(
   module: WebAssembly.Module,
   text: string,
-  own: ExperimentRun,
+  { cases, runs }: Plan,
   listener: ExperimentListener,
 ): () => void {
   const stopping = new AbortController();
   const { signal } = stopping;
-  const { cases, runs } = own.plan;
   const parts = new Parts(cases.length, runs);
   const report = (part: Part, samples: Samples) => listener.reported(part, samples);
-  const onThisThread: Runner = async (part) => {
-    await new Promise((resolve) => setTimeout(resolve));
-    return own.run(part);
+  const inWorker = () => {
+    const runner = new TaskRunner(RUNS, signal);
+    const run = async (part: Part) => (await runner.run({ module, text, part })) ?? EMPTY;
+    return work(run, parts, () => (runner.isOnPage ? SLICE_MS : WORKER_MS), report, signal);
   };
-  const all = async () => {
-    // One core is left for the page, so that it responds at once.
-    const count = Math.min(Math.max(1, navigator.hardwareConcurrency - 1 || 1), cases.length * runs);
-    const workers = Array.from({ length: count }, () => inWorker(module, text, signal));
-    await Promise.allSettled(workers.map((runner) => work(runner, parts, WORKER_MS, report, signal)));
-    // What is left has no worker that could do it.
-    await work(onThisThread, parts, SLICE_MS, report, signal);
-    if (!signal.aborted) listener.finished();
-    stopping.abort();
-  };
-  all().catch((thrown: unknown) => signal.aborted || listener.failed(thrown));
+  // One core is left for the page, so that it responds at once.
+  const count = Math.min(Math.max(1, navigator.hardwareConcurrency - 1 || 1), cases.length * runs);
+  Promise.all(Array.from({ length: count }, inWorker))
+    .then(() => signal.aborted || listener.finished())
+    .catch((thrown: unknown) => signal.aborted || listener.failed(thrown))
+    .finally(() => stopping.abort());
   return () => stopping.abort();
-}
-
-/** A runner in a worker of its own. It rejects if the worker fails or cannot start. */
-function inWorker(module: WebAssembly.Module, text: string, signal: AbortSignal): Runner {
-  let worker: Worker;
-  try {
-    worker = new Worker(new URL('./experiment-worker.ts', import.meta.url), { type: 'module' });
-  } catch (thrown) {
-    return () => Promise.reject(thrown); // the page's security policy forbids workers
-  }
-  signal.addEventListener('abort', () => worker.terminate());
-  worker.postMessage({ module, text });
-  return (part) =>
-    new Promise((resolve, reject) => {
-      worker.onmessage = ({ data }: MessageEvent<Samples>) => resolve(data);
-      worker.onerror = (event) => {
-        event.preventDefault();
-        worker.terminate();
-        reject(new Error(event.message || 'The worker could not start.'));
-      };
-      worker.postMessage(part);
-    });
 }

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
-import type { Clipboard } from '../../panels/clipboard.ts';
+import { opensHere } from '../../shell/history.ts';
 import type { BuiltIn } from './catalog.ts';
 import type { Chart } from './chart/chart.ts';
 import type { Arrow, Form, Mark } from './chart/types.ts';
@@ -15,7 +15,6 @@ import type { Row } from './rows.ts';
 
 /** What the page shows. */
 export interface ExperimentsView {
-  readonly home: string;
   readonly builtIn: readonly BuiltIn[];
   /** The experiment that the text in the editor began as; `null` if it came with a link. */
   readonly chosen: BuiltIn | null;
@@ -24,10 +23,6 @@ export interface ExperimentsView {
   /** Why the page cannot run experiments. */
   readonly failure: string | null;
   readonly outcome: Outcome | null;
-  /** Whether the link has just been copied, or could not be. */
-  readonly copied: Clipboard['copied'];
-  /** Whether the experiment is too long for a link. */
-  readonly isTooLong: boolean;
 }
 
 /** The results so far. */
@@ -59,7 +54,6 @@ export interface ExperimentsActions {
   edit(draft: Draft): void;
   run(): void;
   stop(): void;
-  copyLink(): void;
   save(format: Format): void;
   chooseForm(form: Form): void;
   point(mark: Mark | null): void;
@@ -71,12 +65,6 @@ export interface ExperimentsActions {
 
 export const experimentsPage = (view: ExperimentsView, actions: ExperimentsActions): TemplateResult => html`
   <div class="side-page experiments">
-    <header class="bar">
-      <a class="brand" href=${view.home}>Raft Playground</a>
-      <span class="spring"></span>
-      <a class="button quiet to-break" href="?break">Break Raft</a>
-      <a class="button quiet" href="./">Open the playground</a>
-    </header>
     <main>
       <h1>${heading(view)}</h1>
       <div class="columns">
@@ -95,7 +83,7 @@ const heading = ({ chosen, outcome }: ExperimentsView): TemplateResult => {
 function list({ builtIn, chosen }: ExperimentsView, actions: ExperimentsActions): TemplateResult {
   const change = (event: Event) => actions.choose((event.target as HTMLSelectElement).value);
   const click = (event: MouseEvent, name: string) => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return; // a new tab or window
+    if (!opensHere(event)) return;
     event.preventDefault();
     actions.choose(name);
   };
@@ -130,12 +118,9 @@ function own(view: ExperimentsView, actions: ExperimentsActions): TemplateResult
       }
       ${save('csv', 'CSV', 'Save the table for a spreadsheet')}
       ${save('svg', 'SVG', 'Save the chart as a picture of any size')}
-      <button type="button" class="button" title="Copy a link to this experiment" ?disabled=${view.isTooLong} @click=${actions.copyLink}>${view.copied === 'yes' ? 'Copied' : 'Link'}</button>
       <details class="more" @click=${closeAfterChoice} @focusout=${closeIfLeft}><summary class="button" aria-label="More formats" title="More formats">⋯</summary>
         <div>${save('png', 'PNG', 'Save the chart as a picture')}${save('jsonl', 'JSON Lines', 'Save every run as one line')}</div></details>
     </div>
-    ${view.copied === 'no' ? html`<p class="soft" role="status">Copy the address of this page instead.</p>` : nothing}
-    ${view.isTooLong ? html`<p class="soft" role="status">This experiment is too long for a link.</p>` : nothing}
   </section>`;
 }
 

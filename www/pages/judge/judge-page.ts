@@ -1,123 +1,144 @@
 // The element <raft-run>: the page *Judge a trace*. `?run` opens it, and `?run=ID` a trace that the reader has kept.
 
-import { html, nothing, render, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { engine } from '../../engine/engine.ts';
 import type { Recordings } from '../../engine/recording.ts';
+import { download } from '../../export/download.ts';
 import { LinkMaker } from '../../scenario/links.ts';
-import { oncePerFrame } from '../../shell/once-per-frame.ts';
+import { query } from '../../shell/address.ts';
+import { messageOf } from '../../shell/errors.ts';
+import { PageHistory } from '../../shell/history.ts';
+import { createPage, Page } from '../../shell/page.ts';
+import { failureOf, notStored } from '../../shell/storage.ts';
 import { answerTo } from './answer.ts';
+import { entryOf, fileOf, type TraceEntry } from './entries.ts';
 import example from './example.ndjson?raw';
-import { importTrace } from './import.ts';
-import { forget, type Kept, keep, keptTraces } from './kept.ts';
+import { judgeTrace } from './judge.ts';
+import { type Kept, keptTraces } from './kept.ts';
 import opening from './opening.css?inline';
 import { brokenLines } from './parts.ts';
 import { EXAMPLE_LINE, problemNote, progressNote, startPage } from './start-view.ts';
-import { styledShadow } from './styles.ts';
+import { recordingSheet } from './styles.ts';
 import { Viewer, type ViewerHost } from './viewer.ts';
 
-/** Replaces the playground by this page. `given` is a trace that the reader has dropped or pasted on the playground. */
-export function showRun(playground: Element, given?: File | string): void {
-  if (!playground.isConnected) return; // the reader has pasted twice
-  customElements.define('raft-run', RaftRun);
-  const page = new RaftRun();
-  page.setAttribute('home', playground.getAttribute('home') ?? './');
-  if (given !== undefined) {
-    history.pushState(null, '', '?run');
-    window.addEventListener('popstate', () => location.reload());
-    void page.open(given);
-  }
-  playground.replaceWith(page);
-  document.title = 'Judge a trace · Raft Playground';
+/** `given` is a trace that the reader has dropped or pasted on the playground. */
+export function create(given?: File | string): HTMLElement {
+  const page = createPage('raft-run', JudgePage);
+  page.given = given;
+  return page;
 }
 
-class RaftRun extends HTMLElement {
-  readonly #root = styledShadow(this, opening);
-  readonly #requestRender = oncePerFrame(() => this.#render());
+class JudgePage extends Page {
+  given: File | string | undefined;
+  readonly #history = new PageHistory<TraceEntry>('judge');
   /** `id` is that of a kept trace. */
   #shown: { readonly viewer: Viewer; readonly file: File; id: number | 'storing' | null } | null = null;
   #reading: { readonly name: string; readonly stop: AbortController; share: number } | null = null;
   #problem: TemplateResult | null = null;
   #kept: readonly Kept[] = [];
 
-  connectedCallback(): void {
-    for (const type of ['dragover', 'drop', 'paste']) window.addEventListener(type, this.#received);
-    this.#render();
-    void this.#openKept(new URLSearchParams(location.search).get('run'));
+  constructor() {
+    super([recordingSheet(opening)]);
   }
 
-  /** Reads a trace and shows it. If it is none, the page says why and stays as it is. */
-  async open(given: File | string, id: number | null = null): Promise<void> {
+  protected begin(signal: AbortSignal): void {
+    for (const type of ['dragover', 'drop', 'paste'])
+      window.addEventListener(type, this.#received, { signal });
+    this.#history.listen(() => void this.#followAddress(), signal);
+    signal.addEventListener('abort', () => this.#close());
+    void this.#listKept();
+    void (this.given === undefined ? this.#followAddress() : this.#open(this.given, 'replace'));
+  }
+
+  /** Shows what the current entry of the history stands for: a kept trace, one that was open, or none. */
+  async #followAddress(): Promise<void> {
+    this.#close();
+    const [wanted, entry] = [query().get('run'), this.#history.state];
+    if (wanted) {
+      await this.#listKept();
+      if (query().get('run') !== wanted) return;
+      const kept = this.#kept.find(({ id }) => String(id) === wanted);
+      if (kept) await this.#read(new File([kept.content], kept.name), kept.id);
+      else this.#tell(NOT_KEPT);
+    } else if (entry !== null) {
+      const file = fileOf(entry);
+      if (file) await this.#read(file);
+      else
+        this.#tell(html`<p>“${entry.name}” is too large for the browser’s history. Open its file again.</p>`);
+    }
+  }
+
+  /** Opens a new trace, and gives it an entry in the history. */
+  async #open(given: File | string, entry: 'push' | 'replace' = 'push'): Promise<void> {
+    const file = await this.#read(given);
+    if (file !== null) this.#history[entry]('?run', await entryOf(file));
+  }
+
+  /** Reads a trace and shows it. If it is none, the page says why and stays as it is, and the result is `null`. */
+  async #read(given: File | string, id: number | null = null): Promise<File | null> {
     this.#reading?.stop.abort();
-    const reading = {
-      name: typeof given === 'string' ? 'Pasted lines' : given.name,
-      stop: new AbortController(),
-      share: 0,
-    };
+    const name = typeof given === 'string' ? 'Pasted lines' : given.name;
+    const reading = { name, stop: new AbortController(), share: 0 };
     this.#reading = reading;
     this.#tell(null);
-    const report = (share: number) => {
+    const progress = (share: number) => {
       reading.share = share;
-      this.#requestRender();
+      this.requestRender();
     };
     try {
       // A copy, because the next test may replace the file before the reader keeps it.
-      const file = new File([typeof given === 'string' ? given : await given.arrayBuffer()], reading.name);
-      const read = await importTrace(file, report, reading.stop.signal);
-      if (read.runs.length === 0) this.#tell(noTrace(read));
-      else
-        this.#show({
-          viewer: new Viewer([read], { home: this.#home, buttons: this.#buttons, carryOn }),
-          file,
-          id,
-        });
+      const file = new File([typeof given === 'string' ? given : await given.arrayBuffer()], name);
+      const read = await judgeTrace(file, progress, reading.stop.signal);
+      if (read.runs.length > 0) {
+        this.#shown?.viewer.close();
+        this.#shown = { viewer: new Viewer([read], { buttons: this.#buttons, carryOn }), file, id };
+        return file;
+      }
+      this.#tell(noTrace(read));
     } catch (thrown) {
-      if (!reading.stop.signal.aborted) this.#tell(unreadable(reading.name, thrown));
+      if (!reading.stop.signal.aborted) this.#tell(unreadable(name, thrown));
+    } finally {
+      if (this.#reading === reading) this.#reading = null;
+      this.requestRender();
     }
-    if (this.#reading === reading) this.#reading = null;
-    this.#requestRender();
+    return null;
   }
 
-  get #home(): string {
-    return this.getAttribute('home') ?? './';
-  }
-
-  #show(shown: { viewer: Viewer; file: File; id: number | null } | null): void {
+  #close(): void {
+    this.#reading?.stop.abort();
     this.#shown?.viewer.close();
-    this.#shown = shown;
-    history.replaceState(null, '', shown?.id ? `?run=${shown.id}` : '?run');
-    this.#requestRender();
+    this.#shown = null;
+    this.#tell(null);
+  }
+
+  #goTo(address: string): void {
+    this.#history.push(address);
+    void this.#followAddress();
   }
 
   #tell(problem: TemplateResult | null): void {
     this.#problem = problem;
-    this.#requestRender();
+    this.requestRender();
   }
 
   async #listKept(): Promise<void> {
-    this.#kept = await keptTraces().catch(() => []); // this browser stores nothing
-    this.#requestRender();
-  }
-
-  async #openKept(wanted: string | null): Promise<void> {
-    await this.#listKept();
-    const kept = this.#kept.find(({ id }) => String(id) === wanted);
-    if (kept) await this.open(new File([kept.content], kept.name), kept.id);
-    else if (wanted)
-      this.#tell(
-        html`<p>This browser does not have that trace. A trace stays in the browser that kept it: to share one, send its file.</p>`,
-      );
+    this.#kept = await keptTraces.all().catch(() => []); // this browser stores nothing
+    this.requestRender();
   }
 
   readonly #keep = async (): Promise<void> => {
     const shown = this.#shown;
     if (shown === null || shown.id !== null) return;
+    const { file } = shown;
     shown.id = 'storing';
-    shown.id = await keep(shown.file).catch(() => null);
-    if (shown.id === null)
-      this.#tell(
-        html`<p>The browser has not stored the trace. It has no room, or stores nothing for this page.</p>`,
-      );
-    else if (shown === this.#shown) history.replaceState(null, '', `?run=${shown.id}`);
+    try {
+      shown.id = await keptTraces.add({ name: file.name, since: Date.now(), content: file });
+      if (shown === this.#shown) this.#history.replace(`?run=${shown.id}`);
+    } catch (thrown) {
+      shown.id = null;
+      this.#tell(html`<p>${notStored(failureOf(thrown), 'this trace')}
+        <button type="button" class="link" @click=${() => download(file.name, file)}>Save it as a file</button></p>`);
+    }
     shown.viewer.requestRender();
     await this.#listKept();
   };
@@ -125,7 +146,7 @@ class RaftRun extends HTMLElement {
   readonly #buttons = (): TemplateResult => {
     const isKept = typeof this.#shown?.id === 'number';
     return html`<button type="button" class="button" aria-disabled=${isKept} @click=${this.#keep}>${isKept ? '✓ Kept' : 'Keep'}<span class="wide-only"> in this browser</span></button>
-      <button type="button" class="button" @click=${() => this.#show(null)}>Open another</button>`;
+      <button type="button" class="button" @click=${() => this.#goTo('?run')}>Open another</button>`;
   };
 
   readonly #received = (event: Event): void => {
@@ -135,28 +156,23 @@ class RaftRun extends HTMLElement {
     event.preventDefault();
     const data = dataTransfer ?? clipboardData;
     const given = data?.files[0] ?? data?.getData('text');
-    if (given && event.type !== 'dragover') void this.open(given);
+    if (given && event.type !== 'dragover') void this.#open(given);
   };
 
-  #render(): void {
+  protected view(): TemplateResult {
     const reading = this.#reading;
     const page =
       this.#shown?.viewer.element ??
-      startPage(
-        { home: this.#home, kept: this.#kept },
-        {
-          open: (given) => void this.open(given),
-          openExample: () => void this.open(new File([example], 'A Raft with a bug')),
-          forget: (id) => void forget(id).finally(() => this.#listKept()),
-        },
-      );
+      startPage(this.#kept, {
+        open: (given) => void this.#open(given),
+        openExample: () => void this.#open(new File([example], 'A Raft with a bug')),
+        openKept: (id) => this.#goTo(`?run=${id}`),
+        forget: (id) => void keptTraces.remove(id).finally(() => this.#listKept()),
+      });
     const progress = reading
       ? progressNote(reading.name, reading.share, () => reading.stop.abort())
       : nothing;
-    render(
-      html`${this.#problem ? problemNote(this.#problem, () => this.#tell(null)) : progress}${page}`,
-      this.#root,
-    );
+    return html`${this.#problem ? problemNote(this.#problem, () => this.#tell(null)) : progress}${page}`;
   }
 }
 
@@ -169,9 +185,11 @@ const carryOn: ViewerHost['carryOn'] = async (replay, continuation) => {
   return { continuation, answer, link: fragment && new URL(`./#${fragment}`, location.href).href };
 };
 
+const NOT_KEPT = html`<p>This browser does not have that trace. A trace stays in the browser that kept it: to share one, send its file.</p>`;
+
 const noTrace = (read: Recordings): TemplateResult =>
   html`<p><b>No line of a trace was found in “${read.file}”.</b></p>${read.brokenCount > 0 ? brokenLines(read) : nothing}
     <p>Expected lines such as</p><code class="quoted">${EXAMPLE_LINE}</code>`;
 
 const unreadable = (name: string, thrown: unknown): TemplateResult =>
-  html`<p><b>“${name}” could not be read.</b> It may be damaged or too large for a browser, or you may be offline.</p><code class="quoted">${String(thrown)}</code>`;
+  html`<p><b>“${name}” could not be read.</b> It may be damaged or too large for a browser, or you may be offline.</p><code class="quoted">${messageOf(thrown)}</code>`;

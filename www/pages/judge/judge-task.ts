@@ -2,7 +2,7 @@
 
 import { Import, initSync } from '../../pkg/raft_import_wasm.js';
 
-export interface ImportTask {
+export interface TraceFile {
   readonly module: WebAssembly.Module;
   readonly file: File;
 }
@@ -10,19 +10,26 @@ export interface ImportTask {
 /** So many bytes are read between two reports. */
 const PIECE = 1 << 18;
 
-/** Returns the `Recordings` of a file as JSON. `report` gets the share that has been read, and may throw to stop. */
-export async function readTrace(
-  { module, file }: ImportTask,
-  report: (share: number) => void,
-): Promise<string> {
+/** Yields the share of the file that it has read, now and then, and in the end its `Recordings` as JSON. */
+export async function* judgeTask({ module, file }: TraceFile): AsyncGenerator<number | string> {
   initSync({ module });
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-  const bytes = piecesOf(file, report);
+  let share = 0;
+  const bytes = piecesOf(file, (read) => {
+    share = read;
+  });
   const isGzip = first === 0x1f && second === 0x8b;
   const pieces = (isGzip ? bytes.pipeThrough(new DecompressionStream('gzip')) : bytes).getReader();
   const reading = new Import(file.name);
-  for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) reading.push(piece.value);
-  return reading.finish();
+  let unreported = 0;
+  for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) {
+    reading.push(piece.value);
+    unreported += piece.value.length;
+    if (unreported < PIECE) continue;
+    unreported = 0;
+    yield share;
+  }
+  yield reading.finish();
 }
 
 function piecesOf(file: File, report: (share: number) => void): ReadableStream<Uint8Array<ArrayBuffer>> {

@@ -1,9 +1,6 @@
-// The worker that reads a trace. It posts the share that it has read, and then the result or an error.
+// The worker that reads and judges a trace.
 
-import { type ImportTask, readTrace } from './judge-task.ts';
+import { serve } from '../../shell/worker.ts';
+import { judgeTask } from './judge-task.ts';
 
-const post = (message: number | string | { failure: string }) => self.postMessage(message);
-
-self.addEventListener('message', ({ data }: MessageEvent<ImportTask>) =>
-  readTrace(data, post).then(post, (thrown: Error) => post({ failure: thrown.message })),
-);
+serve(judgeTask);

@@ -1,8 +1,8 @@
 // Starts the file that `raft judge --html` writes.
 
-import { nothing } from 'lit-html';
+import { html, nothing } from 'lit-html';
 import type { Recordings } from '../../engine/recording.ts';
-import { styledShadow } from './styles.ts';
+import { recordingSheet } from './styles.ts';
 import { Viewer } from './viewer.ts';
 
 /** Shows the runs that an element carries (`raft-cli/src/judge/html.rs`). */
@@ -13,8 +13,7 @@ export async function showReport(element: HTMLElement): Promise<void> {
     packed.stream().pipeThrough(new DecompressionStream('deflate')),
   ).json();
   const viewer = new Viewer(files, {
-    home,
-    buttons: () => nothing,
+    buttons: () => html`<a class="brand wide-only" href=${home || nothing}>Raft Playground</a>`,
     carryOn: async (_, continuation) => ({
       continuation,
       answer: null,
@@ -22,5 +21,7 @@ export async function showReport(element: HTMLElement): Promise<void> {
     }),
   });
   document.title = `${files[0]?.file} · Raft Playground`;
-  styledShadow(element).append(viewer.element);
+  const shadow = element.attachShadow({ mode: 'open' });
+  shadow.adoptedStyleSheets = [recordingSheet()];
+  shadow.append(viewer.element);
 }

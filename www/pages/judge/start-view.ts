@@ -1,23 +1,20 @@
 // The page before a trace is open: where to put one, how to print one, and the traces that the reader has kept.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { opensHere } from '../../shell/history.ts';
 import type { Kept } from './kept.ts';
-
-export interface StartView {
-  readonly home: string;
-  readonly kept: readonly Kept[];
-}
 
 export interface StartActions {
   open(given: File | string): void;
   openExample(): void;
+  openKept(id: number): void;
   forget(id: number): void;
 }
 
 export const EXAMPLE_LINE =
   '{"s":1,"term":2,"role":"leader","vote":1,"commit":1,"log":[[1,"x=1"],[2,"x=2"]]}';
 
-export function startPage({ home, kept }: StartView, actions: StartActions): TemplateResult {
+export function startPage(kept: readonly Kept[], actions: StartActions): TemplateResult {
   const chosen = ({ target }: { target: HTMLInputElement }) => {
     const [file] = target.files ?? [];
     if (file) actions.open(file);
@@ -28,7 +25,6 @@ export function startPage({ home, kept }: StartView, actions: StartActions): Tem
     actions.open(String(new FormData(event.target as HTMLFormElement).get('lines')));
   };
   return html`<div class="page opening">
-    <header class="bar"><a class="brand" href=${home}>Raft Playground</a><span class="spring"></span><a class="button" href="./">Open the playground</a></header>
     <main>
       <h1>Judge a trace. <span>See the line in which your own Raft breaks a rule.</span></h1>
       <form class="card drop" @submit=${typed}>
@@ -50,10 +46,16 @@ export function startPage({ home, kept }: StartView, actions: StartActions): Tem
   </div>`;
 }
 
-const keptRow = ({ id, name, since }: Kept, actions: StartActions): TemplateResult =>
-  html`<li class="row"><a class="link" href="?run=${id}">${name}</a><span class="spring"></span>
+function keptRow({ id, name, since }: Kept, actions: StartActions): TemplateResult {
+  const open = (event: MouseEvent) => {
+    if (!opensHere(event)) return;
+    event.preventDefault();
+    actions.openKept(id);
+  };
+  return html`<li class="row"><a class="link" href="?run=${id}" @click=${open}>${name}</a><span class="spring"></span>
     <span class="soft aside">${new Date(since).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' })}</span>
     <button type="button" class="button small" aria-label="Remove ${name}" @click=${() => actions.forget(id)}>Remove</button></li>`;
+}
 
 /** Shown above the page while a file is read. */
 export const progressNote = (name: string, share: number, stop: () => void): TemplateResult =>

@@ -16,13 +16,11 @@ import toolbar from '../../style/toolbar.css?inline';
 import violations from '../../style/violations.css?inline';
 import recording from './recording.css?inline';
 
-/** Gives an element a shadow root with these styles, and more. */
-export function styledShadow(element: Element, more = ''): ShadowRoot {
+/** These styles, and more. */
+export function recordingSheet(more = ''): CSSStyleSheet {
   const sheet = new CSSStyleSheet();
   const page = [arrangement, tokens, terms, controls, toolbar, panels, events];
   const diagrams = [cluster, timeline, logs, spaceTime, picture];
   sheet.replaceSync([...page, ...diagrams, inspector, violations, recording, more].join('\n'));
-  const shadow = element.attachShadow({ mode: 'open' });
-  shadow.adoptedStyleSheets = [sheet];
-  return shadow;
+  return sheet;
 }

@@ -31,7 +31,7 @@ const VIEWS: Readonly<Record<Tab, readonly [label: string, view: (props: Props) 
 /** A narrower page shows one view at a time. */
 const WIDE = 960;
 
-/** `bar` is the content of the top bar. `comparison` replaces the diagrams. */
+/** `bar` is the content of the row with the title. `comparison` replaces the diagrams. */
 export function recordingPage(
   props: Props,
   bar: TemplateResult,
@@ -39,7 +39,7 @@ export function recordingPage(
 ): TemplateResult {
   const isNarrow = (props.sizes.get('page')?.width ?? WIDE) < WIDE;
   return html`<div class="page recording ${isNarrow ? 'narrow' : 'wide'}" data-area="page">
-    <header class="bar">${bar}</header>
+    <section class="bar" aria-label="Trace">${bar}</section>
     ${isNarrow ? nothing : timeControls(props)}
     <main>${verdict(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
     ${isNarrow ? timeControls(props) : nothing}

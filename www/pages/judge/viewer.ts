@@ -17,10 +17,8 @@ import { recordingPage } from './view.ts';
 
 /** What differs between the page and the file. */
 export interface ViewerHost {
-  /** The address of the front page; empty if it is not known. */
-  readonly home: string;
-  /** The buttons at the end of the top bar. */
-  buttons(): TemplateResult | typeof nothing;
+  /** What stands at the end of the row with the title. */
+  buttons(): TemplateResult;
   /** Runs a continuation, or says why that is not possible. */
   carryOn(replay: Replay, continuation: Continuation): Promise<Continued | string>;
 }
@@ -116,7 +114,6 @@ export class Viewer {
 
   #bar(): TemplateResult {
     const { file, replay } = this.#shown;
-    const { home } = this.#host;
     const choose = (event: Event) => {
       this.#player.stop();
       this.#shown = opened(this.#choices[(event.target as HTMLSelectElement).selectedIndex] as Choice);
@@ -125,8 +122,7 @@ export class Viewer {
     const isOneFile = this.#choices.every((choice) => choice.file === file);
     const option = ({ file, run }: Choice, i: number) =>
       html`<option .selected=${run === replay.run}>${run.failures.length > 0 ? '✗' : '✓'} ${isOneFile ? '' : `${file.file}: `}${run.name ?? `run ${i + 1}`}</option>`;
-    return html`<a class="brand wide-only" href=${home || nothing}>Raft Playground</a>
-      <h1>${file.file}${this.#choices.length === 1 && replay.run.name ? `: ${replay.run.name}` : ''}</h1>
+    return html`<h1>${file.file}${this.#choices.length === 1 && replay.run.name ? `: ${replay.run.name}` : ''}</h1>
       ${this.#choices.length === 1 ? nothing : html`<select class="picker" aria-label="Run" @change=${choose}>${this.#choices.map(option)}</select>`}
       <span class="spring"></span>${this.#host.buttons()}`;
   }

@@ -1,21 +1,16 @@
 // Remembers in the browser which lessons the reader has completed.
 
-const COMPLETED_KEY = 'raft-playground.lessons-done';
+import { Stored } from '../../shell/storage.ts';
 
-/** The names of completed lessons; none where storage is forbidden or holds something else. */
+const completed = new Stored('raft-playground.lessons-done');
+
+/** The names of completed lessons; none where storage is blocked or holds something else. */
 export function completedLessons(): readonly string[] {
-  try {
-    const done: unknown = JSON.parse(localStorage.getItem(COMPLETED_KEY) ?? '[]');
-    return Array.isArray(done) ? done.filter((name) => typeof name === 'string') : [];
-  } catch {
-    return [];
-  }
+  const done = completed.readJson();
+  return Array.isArray(done) ? done.filter((name) => typeof name === 'string') : [];
 }
 
+/** Adds lessons to those that this tab or another one has stored. Without storage, they are forgotten when the page closes. */
 export function storeCompleted(done: readonly string[]): void {
-  try {
-    localStorage.setItem(COMPLETED_KEY, JSON.stringify(done));
-  } catch {
-    // Without storage, completed lessons are forgotten when the page closes.
-  }
+  completed.write(JSON.stringify([...new Set([...completedLessons(), ...done])]));
 }

@@ -14,3 +14,7 @@ export function explain({ module, text, atUs }: DiagnosedRun): DiagnosisFrame | 
   initSync({ module });
   return diagnose(text, atUs);
 }
+
+export function* diagnosisTask(run: DiagnosedRun): Generator<DiagnosisFrame | null> {
+  yield explain(run);
+}

@@ -1,5 +1,6 @@
 // The worker that explains a run.
 
-import { type DiagnosedRun, explain } from './diagnosis-task.ts';
+import { serve } from '../../shell/worker.ts';
+import { diagnosisTask } from './diagnosis-task.ts';
 
-self.addEventListener('message', ({ data }: MessageEvent<DiagnosedRun>) => self.postMessage(explain(data)));
+serve(diagnosisTask);

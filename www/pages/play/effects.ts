@@ -27,7 +27,7 @@ import type { LessonHost, LessonRunner } from '../lessons/runner.ts';
 import { helpers } from './helpers.ts';
 import { rememberHintsRead } from './memory.ts';
 import { navigate, SEARCH_BUDGET_MS } from './navigation.ts';
-import { Permalink } from './permalink.ts';
+import { Places } from './places.ts';
 import { ReadComparison } from './read-comparison.ts';
 import { scenarioErrors } from './scenario-errors.ts';
 import { type PreviousScenario, ScenarioHistory } from './scenario-history.ts';
@@ -63,7 +63,7 @@ export class Effects {
   readonly #engine: Engine;
   readonly #dispatch: (action: Action) => void;
   /** Keeps a link to the current run in the page's address. */
-  readonly #permalink: Permalink;
+  readonly places: Places;
   readonly #history = new ScenarioHistory();
   #session: Session | null = null;
   /** The current scenario. If the engine breaks, it starts again from this text. */
@@ -87,7 +87,7 @@ export class Effects {
       tell: (table, running) => dispatch({ type: 'readsCompared', table, running }),
       broke: (thrown) => this.broke(thrown),
     });
-    this.#permalink = new Permalink({
+    this.places = new Places({
       ...this.#host(),
       engine,
       previousText: () => this.#history.lastRunText(),
@@ -106,16 +106,6 @@ export class Effects {
   /** What undo would remove: the last command, otherwise the last change of the scenario. */
   get undoable(): string | null {
     return this.#session?.undoable() ?? (this.#history.isEmpty ? null : UNDO_SCENARIO_CHANGE);
-  }
-
-  /** Opens a link. Returns whether the page stays paused at the time in the link. */
-  openLink(link: string): Promise<boolean> {
-    return this.#permalink.open(link);
-  }
-
-  /** Starts to keep a link to the current run in the page's address. */
-  follow(): void {
-    this.#permalink.follow();
   }
 
   /** Loads the parts of the page that appear on demand. */
@@ -143,7 +133,7 @@ export class Effects {
     try {
       this.#perform(action, state);
       if (state.overlay === 'verdict' && !state.playing) void this.#diagnose(state);
-      this.#permalink.did(action, state);
+      this.places.did(action);
     } catch (thrown) {
       if (isRefusal(thrown)) this.#dispatch({ type: 'commandRefused', message: thrown.message });
       else this.broke(thrown);

@@ -47,8 +47,8 @@ const SCENARIO_EVENTS = ['dragover', 'drop', 'paste'];
  */
 const RENDER_BEFORE = ['keydown', 'pointerdown', 'click', 'blur', 'submit'];
 
-/** Attributes that say what to show. Without them and without a link, a new visitor sees the stage. */
-const NAMED = ['scenario', 'src', 'lesson', 'edit', 'view'];
+/** Attributes that say what to show. Without them, a lesson and a link, a new visitor sees the stage. */
+const NAMED = ['scenario', 'src', 'edit', 'view'];
 
 export class RaftPlayground extends HTMLElement {
   static readonly observedAttributes: readonly string[] = ['view', 'controls', 'speed'];
@@ -73,6 +73,8 @@ export class RaftPlayground extends HTMLElement {
   #requestedFrame: number | null = null;
   #isRendering = false;
   #isVisible = false;
+  /** Whether the first scenario is open. */
+  #isOpen = false;
   /** Resolves when the engine has loaded and the first scenario is open. `null` until the element becomes visible. */
   #loading: Promise<void> | null = null;
   /** Whether the reader did anything since the last rendering. Otherwise only time has passed, and little has to be rendered. */
@@ -111,7 +113,8 @@ export class RaftPlayground extends HTMLElement {
     this.#sight.observe(this);
     document.addEventListener('visibilitychange', this.#render);
     window.addEventListener('keydown', this.#keyPressed);
-    for (const type of ['pointerdown', 'dragenter']) this.addEventListener(type, this.#readerActed);
+    for (const type of ['pointerdown', 'click', 'dragenter'])
+      this.addEventListener(type, this.#readerActed, { capture: true });
     if (this.hasAttribute('linked'))
       for (const type of SCENARIO_EVENTS) window.addEventListener(type, this.#scenarioReceived);
     const { guest } = this;
@@ -153,6 +156,9 @@ export class RaftPlayground extends HTMLElement {
       this.#effects = new Effects(loaded, this.#dispatch);
       this.#dispatch({ type: 'engineLoaded' });
       await this.#openFirst();
+      this.#isOpen = true;
+      if (this.hasAttribute('linked')) this.#effects.places.listen();
+      if (this.#link() !== '') this.#follow();
       if (this.#state.soloView === 'stage' && this.#state.chrome !== 'play') void this.#effects.loadMenu();
     } catch (thrown) {
       console.error(thrown);
@@ -162,25 +168,21 @@ export class RaftPlayground extends HTMLElement {
 
   /** The link to open first: the attribute `link`, or the page's address. */
   #link(): string {
-    const follows = this.hasAttribute('linked') && !this.hasAttribute('lesson');
+    const follows = this.hasAttribute('linked') && !this.getAttribute('lesson');
     return this.getAttribute('link') ?? (follows ? location.hash.slice(1) : '');
   }
 
   /** Whether a visitor opens the playground itself, without a link, and did not use the workbench last time. */
   #isFirstVisit(): boolean {
-    const isNamed = this.#link() !== '' || NAMED.some((name) => this.hasAttribute(name));
+    const isNamed =
+      this.#link() !== '' || this.getAttribute('lesson') || NAMED.some((name) => this.hasAttribute(name));
     return this.hasAttribute('linked') && !isNamed && !prefersWorkbench();
   }
 
   async #openFirst(): Promise<void> {
-    const own = ownText(this);
-    const src = this.getAttribute('src');
     const link = this.#link();
-    const restsAtLink = link !== '' && (await this.#effects?.openLink(link));
-    if (link !== '') this.#follow();
-    else if (own !== '') this.#dispatch({ type: 'scenarioApplied', text: own });
-    else if (src !== null) await this.#openFrom(src);
-    else await this.#openNamed(this.getAttribute('scenario') || DEFAULT_SCENARIO);
+    const restsAtLink = link !== '' && (await this.#effects?.places.open(link));
+    if (link === '') await this.#openUnlinked();
     const atUs = microseconds(this.getAttribute('at') ?? '');
     if (atUs !== null) this.#dispatch({ type: 'scrubbed', atUs });
     if (this.hasAttribute('edit')) this.#dispatch({ type: 'editorToggled' });
@@ -189,6 +191,14 @@ export class RaftPlayground extends HTMLElement {
     else if (lesson === '') this.#dispatch({ type: 'lessonsToggled' });
     const isStill = restsAtLink || lesson !== null || this.#state.prefersStill;
     if (this.hasAttribute('playing') && !isStill) this.#dispatch({ type: 'playToggled' });
+  }
+
+  async #openUnlinked(): Promise<void> {
+    const own = ownText(this);
+    const src = this.getAttribute('src');
+    if (own !== '') this.#dispatch({ type: 'scenarioApplied', text: own });
+    else if (src !== null) await this.#openFrom(src);
+    else await this.#openNamed(this.getAttribute('scenario') || DEFAULT_SCENARIO);
   }
 
   /** Opens the scenario at an address. If it cannot be fetched, opens the first built-in scenario and says why. */
@@ -228,6 +238,18 @@ export class RaftPlayground extends HTMLElement {
   /** Changes the playground as a reader would. The embedded element uses it for its page. */
   protected act(action: Action): void {
     this.#dispatch(action);
+  }
+
+  /** Like {@link act}, for what the reader does outside the element. */
+  protected async actForReader(action: Action): Promise<void> {
+    await this.ready();
+    this.#readerActed();
+    this.#dispatch(action);
+  }
+
+  /** Writes the run and its moment into the address, so that *Back* returns here. */
+  protected async leave(): Promise<void> {
+    await this.#effects?.places.leave();
   }
 
   /** Loads the playground even if it is out of sight. Resolves when its scenario is open. */
@@ -316,7 +338,8 @@ export class RaftPlayground extends HTMLElement {
     this.#announcer.tell(this.#viewModel, playing, performance.now());
     this.#scrollEvents();
     const sheet = acted ? this.#root.querySelector<HTMLElement>('.sheet') : null;
-    if (sheet && !sheet.contains(this.shadowRoot?.activeElement ?? null)) sheet.focus();
+    if (sheet && !sheet.contains(this.shadowRoot?.activeElement ?? null))
+      focusFirst(sheet, 'input[type=search]');
     if (acted) this.#focusMenu();
   }
 
@@ -327,9 +350,7 @@ export class RaftPlayground extends HTMLElement {
     const isNew = this.#menuOpener === null || focused === null; // another menu can replace the one with the focus
     if (menu !== null && isNew) {
       this.#menuOpener ??= focused ?? this.#root;
-      // On a touch screen the focus in a field would open the keyboard, which covers the cluster.
-      const field = matchMedia('(hover: hover)').matches ? menu.querySelector<HTMLElement>('input') : null;
-      (field ?? menu).focus({ preventScroll: true });
+      focusFirst(menu, 'input');
     } else if (menu === null && this.#menuOpener !== null) {
       if (focused === null) (this.#menuOpener as HTMLElement | SVGElement).focus({ preventScroll: true });
       this.#menuOpener = null;
@@ -403,7 +424,7 @@ export class RaftPlayground extends HTMLElement {
     else if (belongsToFocus(event as KeyboardEvent)) return;
     const data = dataTransfer ?? clipboardData;
     const given = data?.files[0] ?? data?.getData('text'); // empty while it is still dragged
-    if (!given || (await helpers.openTrace?.(given))) return;
+    if (!given || (await helpers.openTrace?.(given, () => this.leave()))) return;
     await this.#loading;
     this.#follow();
     void openPasted(given, this.#dispatch);
@@ -411,7 +432,7 @@ export class RaftPlayground extends HTMLElement {
 
   /** After the reader's first action, the page's address becomes a link to the run. */
   readonly #follow = (): void => {
-    if (this.hasAttribute('linked')) this.#effects?.follow();
+    if (this.#isOpen && this.hasAttribute('linked')) this.#effects?.places.follow();
   };
 
   readonly #readerActed = (): void => {
@@ -441,4 +462,10 @@ export class RaftPlayground extends HTMLElement {
     if (!skipsText) this.#dispatch(action);
     return true;
   }
+}
+
+/** Focuses a field of a menu or dialog, or else the whole. On a touch screen the focus in a field would open the keyboard, which covers it. */
+function focusFirst(whole: HTMLElement, field: string): void {
+  const first = matchMedia('(hover: hover)').matches ? whole.querySelector<HTMLElement>(field) : null;
+  (first ?? whole).focus({ preventScroll: true });
 }

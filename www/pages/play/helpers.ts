@@ -5,6 +5,6 @@ import type { DiagnosisFrame } from '../../generated/engine.ts';
 export const helpers: {
   /** Explains what went wrong in a run until this time. `null`: the run is too long or does not use Raft. */
   diagnose?: (text: string, atUs: number) => Promise<DiagnosisFrame | null>;
-  /** Opens what was dropped or pasted if it is the trace of another Raft. Returns whether it has done so. */
-  openTrace?: (given: File | string) => Promise<boolean>;
+  /** Opens what was dropped or pasted if it is the trace of another Raft. Returns whether it has done so. It calls `leave` first. */
+  openTrace?: (given: File | string, leave: () => Promise<void>) => Promise<boolean>;
 } = {};

@@ -1,28 +1,13 @@
 // Remembers across visits that a reader has seen the hints for newcomers, and whether the stage or the workbench was used last. Where
 // storage is forbidden, each visit is like the first.
 
-const HINTS_READ = 'raft-playground.hints-read';
-const WORKBENCH = 'raft-playground.workbench';
+import { Stored } from '../../shell/storage.ts';
 
-export const hasReadHints = (): boolean => read(HINTS_READ);
-export const rememberHintsRead = (): void => write(HINTS_READ, true);
+const hintsRead = new Stored('raft-playground.hints-read');
+const workbench = new Stored('raft-playground.workbench');
 
-export const prefersWorkbench = (): boolean => read(WORKBENCH);
-export const rememberWorkbench = (used: boolean): void => write(WORKBENCH, used);
+export const hasReadHints = (): boolean => hintsRead.read() !== null;
+export const rememberHintsRead = (): void => void hintsRead.write('1');
 
-function read(key: string): boolean {
-  try {
-    return localStorage.getItem(key) !== null;
-  } catch {
-    return false;
-  }
-}
-
-function write(key: string, value: boolean): void {
-  try {
-    if (value) localStorage.setItem(key, '1');
-    else localStorage.removeItem(key);
-  } catch {
-    // Storage is forbidden.
-  }
-}
+export const prefersWorkbench = (): boolean => workbench.read() !== null;
+export const rememberWorkbench = (used: boolean): void => void workbench.write(used ? '1' : null);

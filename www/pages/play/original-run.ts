@@ -1,14 +1,55 @@
-// Earlier releases of the page stay available under `releases/`, next to the current one.
+// Earlier builds of the page stay available under `releases/`, next to the current one (scripts/lib/releases.mjs). One release can have
+// several builds whose runs differ.
 
-/** The address of a link's run in the release that made the link. `undefined` if this host does not keep that release. */
-export async function originalRun(release: string, link: string): Promise<string | undefined> {
-  if (!/^\d+\.\d+\.\d+$/.test(release)) return;
-  const folder = new URL('releases/', document.baseURI);
+import type { Engine } from '../../engine/engine.ts';
+import { fingerprintOf } from '../../scenario/links.ts';
+
+/** The bindings of the engine of any build. */
+interface EarlierEngine {
+  default(): Promise<unknown>;
+  readonly Session: Pick<Engine, 'open'>;
+}
+
+/**
+ * The address of a link in the build of its release that gives the link's fingerprint. If none does, a build whose fingerprint is not known.
+ * `undefined` if this host keeps no such build.
+ */
+export async function originalRun(
+  release: string,
+  link: string,
+  text: string,
+  is: string,
+): Promise<string | undefined> {
+  let untried: string | undefined;
+  for (const folder of await buildsOf(release)) {
+    const found = await fingerprintIn(folder, text);
+    if (found?.startsWith(is)) return `${folder}#${link}`;
+    if (found === null) untried ??= `${folder}#${link}`;
+  }
+  return untried;
+}
+
+/** The folders of the builds of a release, the newest first. */
+async function buildsOf(release: string): Promise<readonly string[]> {
+  const releases = new URL('releases/', document.baseURI);
   try {
-    const answer = await fetch(new URL('versions.txt', folder)); // every build has this list
+    const answer = await fetch(new URL('versions.txt', releases)); // every build has this list
     const kept = answer.ok ? (await answer.text()).split('\n') : [];
-    return kept.includes(release) ? `${folder}${release}/#${link}` : undefined;
+    return kept
+      .filter((name) => /^\d+\.\d+\.\d+(?=$|-\w+$)/.exec(name)?.[0] === release)
+      .map((name) => `${releases}${name}/`);
   } catch {
-    return; // offline
+    return []; // offline
+  }
+}
+
+/** `null` if the run is too long, or if the engine alone cannot run it, because it has a program. */
+async function fingerprintIn(folder: string, text: string): Promise<string | null> {
+  try {
+    const engine: EarlierEngine = await import(/* @vite-ignore */ `${folder}engine/raft_wasm.js`);
+    await engine.default();
+    return await fingerprintOf(engine.Session, text);
+  } catch {
+    return null;
   }
 }

@@ -1,11 +1,11 @@
-// Keeps a link to the current run in the page's address, and opens links in the address.
+// Opens a link to a run, and tells the reader if the page does not show what its author saw.
 
 import type { Engine, Session } from '../../engine/engine.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import {
   FIRST_RELEASE,
-  LinkMaker,
+  fingerprintOf,
   type LinkNotes,
   type OpenedLink,
   openLink,
@@ -16,16 +16,15 @@ import { parseView, VIEW_NAMES } from '../../state/layout.ts';
 import { DEFAULT_SPEED, INITIAL_STATE, SPEEDS, type State } from '../../state/state.ts';
 import { originalRun } from './original-run.ts';
 
-/** The shortest time between two updates of the address. */
-const PAUSE_MS = 1000;
 /** Longer links are refused without reading them. */
 const LONGEST_LINK = 4 * LONGEST_TEXT;
 /** How long the page may simulate to reach the time in a link, and how long one slice of this is. */
 const SEARCH_MS = 2000;
 const SLICE_MS = 40;
 
-const differs = (release: string): string =>
-  `This link was made with release ${release}, which ran the same scenario a little differently. You may not see exactly what its author saw.`;
+const DIFFERS = 'This run differs from the one that the author of the link saw.';
+const otherRelease = (theirs: string, ours: string): string =>
+  `This link was made with release ${theirs}. This page is release ${ours}, and runs the same scenario differently.`;
 const CHANGED = 'This link was cut off or changed, so you may not see what its author saw.';
 const TOO_LONG = 'This link is longer than a link can be. The page keeps the current run.';
 const NO_LINK = 'This address links to no scenario: after the #, a link begins with “raft+1”.';
@@ -44,56 +43,20 @@ export interface PermalinkHost {
   resumePrevious(): void;
 }
 
-export class Permalink {
+export class LinkOpener {
   readonly #host: PermalinkHost;
-  readonly #links: LinkMaker;
-  #follows = false;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  /** Whether another scenario was opened since the last update. Then the browser's *Back* returns to the previous one. */
-  #isNewScenario = false;
-  #isOpening = false;
-  /** The link in the address, as it was last written or opened. */
-  #address = '';
 
   constructor(host: PermalinkHost) {
     this.#host = host;
-    this.#links = new LinkMaker(host.engine);
-  }
-
-  /** Starts to update the address when the run changes, and to open a link when the address changes. */
-  follow(): void {
-    if (this.#follows) return;
-    this.#follows = true;
-    window.addEventListener('hashchange', this.#wentElsewhere);
-    if (this.#address === '') void this.#write(false); // so that *Back* can return to this run
   }
 
   /** Opens a link. Returns whether the page stays paused at the time in the link. */
   async open(link: string): Promise<boolean> {
-    if (link === '' || link === this.#address) return false;
-    this.#address = link;
-    this.#wait();
-    const text = await this.#read(link);
-    if (typeof text === 'string') {
-      this.#refuse(text);
-      return false;
-    }
-    return text.stays;
-  }
-
-  /** Called after every action: updates the address after a pause. */
-  did(action: Action, { playing }: State): void {
-    if (!this.#follows) return;
-    const { type } = action;
-    if (type === 'scenarioOpened' && action.written !== null && !action.typed)
-      this.#isNewScenario = this.#address !== '' && !this.#isOpening;
-    if (playing && (type === 'playheadMoved' || type === 'ticked')) return;
-    this.#timer ??= setTimeout(() => void this.#write(!this.#host.state().playing), PAUSE_MS);
-  }
-
-  #wait(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    if (link === '') return false;
+    const read = await this.#read(link);
+    if (typeof read !== 'string') return read.stays;
+    this.#refuse(read);
+    return false;
   }
 
   /** Reads and opens a link. Returns a sentence if it cannot be read. */
@@ -107,17 +70,18 @@ export class Permalink {
       return (thrown as Error).message;
     }
     if (opened === null) return NO_LINK;
-    const { text, notes } = opened;
+    const { text, notes, isWhole } = opened;
     if (text.length > LONGEST_TEXT) return TOO_LONG;
     const choice = await this.#choice(text, notes.from);
     const before = session();
-    this.#isOpening = true;
     if (this.#isPrevious(text)) this.#host.resumePrevious();
     else dispatch(choice);
-    this.#isOpening = false;
     const now = session();
+    if (!isWhole) dispatch({ type: 'commandRefused', message: CHANGED });
     if (now === null || now === before) return { stays: true }; // refused: the page shows the errors
-    return { stays: this.#arrange(now, notes) };
+    const stays = this.#arrange(now, notes);
+    if (isWhole) void this.#compare(now.text(), link, notes);
+    return { stays };
   }
 
   /** Whether this is the previous run: then the reader goes back to it. */
@@ -147,8 +111,8 @@ export class Permalink {
     }
   }
 
-  /** Applies the rest of the link: view, speed, time and fingerprint. Returns whether the page stays paused at that time. */
-  #arrange(session: Session, { view, at, speed, play, by, is }: LinkNotes): boolean {
+  /** Applies the rest of the link: view, speed and time. Returns whether the page stays paused at that time. */
+  #arrange(session: Session, { view, at, speed, play }: LinkNotes): boolean {
     const { dispatch } = this.#host;
     const shown = parseView(view ?? null);
     const { soloView, chrome } = this.#host.state();
@@ -158,7 +122,6 @@ export class Permalink {
     if (fast >= 0) dispatch({ type: 'speedChanged', speed: fast });
     const atUs = Math.round(Number(/^([\d.]{1,15})ms$/.exec(at ?? '')?.[1]) * 1000);
     if (atUs > 0) this.#goTo(session, atUs);
-    if (is !== undefined) void this.#compare(session.text(), is, by ?? FIRST_RELEASE);
     return atUs > 0 && play === undefined;
   }
 
@@ -175,48 +138,24 @@ export class Permalink {
     if (reached < atUs && reached > before && performance.now() < until) setTimeout(on);
   }
 
-  /** Compares the run's fingerprint with the link's. If they differ, says so and offers the run of the release that made the link. */
-  async #compare(text: string, is: string, release: string): Promise<void> {
+  /** Compares the run's fingerprint with the link's. If they differ, says so and offers the build in which they do not. */
+  async #compare(text: string, link: string, { is = '', by = FIRST_RELEASE }: LinkNotes): Promise<void> {
     if (!/^[\da-f]{4,16}$/.test(is)) return;
-    const link = this.#address;
-    const found = await this.#links.fingerprint(text);
-    if (found === null || found.startsWith(is)) return;
-    const isOurs = release === this.#host.engine.version();
-    const original = this.#follows && !isOurs ? await originalRun(release, link) : undefined;
-    const message = isOurs ? CHANGED : differs(release);
-    if (this.#host.session()?.text() === text)
-      this.#host.dispatch({ type: 'commandRefused', message, originalRun: original });
+    const { engine, session, state, dispatch } = this.#host;
+    const found = await fingerprintOf(engine, text);
+    if (found === null || found.startsWith(is) || session()?.text() !== text) return;
+    const message = by === engine.version() ? DIFFERS : otherRelease(by.slice(0, 20), engine.version());
+    dispatch({ type: 'commandRefused', message });
+    if (state().home === '') return; // only the playground's own website keeps earlier builds
+    const original = await originalRun(by, link, text, is);
+    if (original && state().refusal === message)
+      dispatch({ type: 'commandRefused', message, originalRun: original });
   }
 
   #refuse(message: string): void {
     const { session, dispatch } = this.#host;
     if (session() === null) dispatch({ type: 'presetChosen', name: DEFAULT_SCENARIO });
     dispatch({ type: 'commandRefused', message });
-  }
-
-  readonly #wentElsewhere = (): void => {
-    void this.open(location.hash.slice(1));
-  };
-
-  async #write(proves: boolean): Promise<void> {
-    this.#wait();
-    const session = this.#host.session();
-    const state = this.#host.state();
-    if (session === null || state.errors.length > 0) return;
-    const text = session.text();
-    const another = this.#isNewScenario;
-    this.#isNewScenario = false;
-    const link = state.lesson === null ? await this.#links.make(text, notesOf(state, text), proves) : '';
-    const query = new URLSearchParams(location.search);
-    // An address that names a lesson follows the reader to the next one.
-    const lesson = query.has('lesson') ? state.lesson : null;
-    const isCurrent = link === this.#address && lesson === query.get('lesson');
-    if (link === null || isCurrent || this.#host.session() !== session) return;
-    this.#address = link;
-    for (const name of ['scenario', 'lesson', 'edit']) query.delete(name); // the link names the current run
-    if (lesson !== null) query.set('lesson', lesson);
-    const address = `${location.pathname}${query.size > 0 ? `?${query}` : ''}${link && `#${link}`}`;
-    history[another ? 'pushState' : 'replaceState'](history.state, '', address);
   }
 }
 

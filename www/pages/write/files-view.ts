@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Actions } from './page-view.ts';
+import { MOST_VERSIONS } from './saved-programs.ts';
 import type { State, Version } from './state.ts';
 
 export function filesPanel(state: State, actions: Actions): TemplateResult {
@@ -22,7 +23,7 @@ export function filesPanel(state: State, actions: Actions): TemplateResult {
     <h2>Earlier versions</h2>
     ${
       earlier.length === 0
-        ? html`<p class="soft">None yet. This browser keeps them while you work.</p>`
+        ? html`<p class="soft">None yet. ${state.unsaved === null ? `This browser keeps the last ${MOST_VERSIONS}.` : nothing}</p>`
         : html`<ol>${earlier.map((version) => html`<li><button type="button" @click=${() => actions.replace(version.text)}>${named(version)}</button></li>`)}</ol>`
     }
   </div>`;

@@ -29,8 +29,6 @@ export interface Actions {
 
 export interface PageView {
   readonly state: State;
-  readonly home: string;
-  readonly copied: 'yes' | 'no' | null;
   /** What the cluster shows; `null` before anything has run. */
   readonly shown: Shown | null;
   /** What a screen reader says after a run. */

@@ -7,7 +7,7 @@ import { RaftPlayground } from '../play/element.ts';
 import type { Shown } from './page-view.ts';
 import sheet from './program-cluster.css?inline';
 
-export class OwnRun extends RaftPlayground {
+export class ProgramCluster extends RaftPlayground {
   protected override readonly guest = true;
   #shown: Shown | null = null;
   #seq = -1;

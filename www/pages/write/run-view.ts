@@ -11,20 +11,24 @@ import type { State, Watched } from './state.ts';
 import { frames } from './storyboard.ts';
 
 export function runPane(page: PageView, actions: Actions): TemplateResult {
+  return html`<section class="pane-run" aria-label="Run">${content(page, actions)}</section>`;
+}
+
+function content(page: PageView, actions: Actions): TemplateResult {
   const { state } = page;
   const stage = stageNumbered(state, shownStage(state));
-  const content =
-    state.failure !== null
-      ? html`<div class="own-words"><p class="bad">${state.failure}</p></div>`
-      : stage === undefined
-        ? html`<div class="own-words"><p class="sub">Loading…</p></div>`
-        : state.watched !== null
-          ? watchPane(page, state.watched, actions)
-          : state.showsSolution
-            ? solutionPane(state, stage, actions)
-            : stagePane(page, stage, actions);
-  return html`<section class="pane-run" aria-label="Run">${content}</section>`;
+  if (state.failure !== null) return html`<div class="own-words"><p class="bad">${state.failure}</p></div>`;
+  if (stage === undefined) return html`<div class="own-words"><p class="sub">Loading…</p></div>`;
+  if (state.watched !== null) return watchPane(page, state.watched, actions);
+  if (state.showsSolution) return solutionPane(state, stage, actions);
+  return state.refusal === null ? stagePane(page, stage, actions) : refusalPane(state.refusal, actions);
 }
+
+const refusalPane = (refusal: string, actions: Actions): TemplateResult =>
+  html`<div class="own-words" role="alert"><h2>Your program was stopped</h2><p class="bad">${refusal}</p>
+      <p class="sub">No stage was judged.</p></div>
+    <div class="own-picture"></div>
+    <div class="own-go"><button type="button" class="button primary" title="Ctrl+Enter" @click=${actions.run}>Run it again ▸</button></div>`;
 
 function stagePane(page: PageView, stage: Stage, actions: Actions): TemplateResult {
   const { state } = page;
@@ -38,7 +42,7 @@ function stagePane(page: PageView, stage: Stage, actions: Actions): TemplateResu
         : cluster(page, actions, 'none')
     }
     ${isTold ? nothing : printed(verdict)}
-    ${buttons(page, verdict, actions)}`;
+    ${buttons(verdict, actions)}`;
 }
 
 /** What the stage asks for, or what the program did. */
@@ -101,7 +105,7 @@ const cluster = ({ shown }: PageView, { dispatch }: Actions, controls: 'none' | 
     : html`<raft-own-run class="own-picture" view="stage" controls=${controls} .run=${shown}
         @moved=${({ detail }: CustomEvent<number>) => dispatch({ type: 'moved', seq: detail })}></raft-own-run>`;
 
-function buttons({ copied }: PageView, verdict: Verdict, actions: Actions): TemplateResult {
+function buttons(verdict: Verdict, actions: Actions): TemplateResult {
   const { dispatch } = actions;
   const isComplete = verdict.type === 'complete';
   const run = 'report' in verdict ? verdict.report.run : null;
@@ -110,13 +114,12 @@ function buttons({ copied }: PageView, verdict: Verdict, actions: Actions): Temp
   return html`<div class="own-go">
     ${
       isComplete
-        ? html`<button type="button" class="button primary" @click=${actions.share}>${copied === 'yes' ? 'Link copied' : 'Share your Raft'}</button>`
+        ? html`<button type="button" class="button primary" @click=${actions.share}>Share your Raft</button>`
         : html`<button type="button" class="button primary" title="Ctrl+Enter" @click=${actions.run}>${verdict.type === 'begun' ? 'Run it ▸' : 'Run it again ▸'}</button>`
     }
     ${verdict.type === 'begun' ? html`<span class="soft keys"><kbd>Ctrl</kbd> <kbd>Enter</kbd></span>` : nothing}
     ${run === null ? nothing : html`<button type="button" class="button" @click=${watch}>Watch this run</button>`}
     ${isComplete ? nothing : html`<button type="button" class="button quiet" @click=${() => dispatch({ type: 'solutionToggled' })}>Show a solution</button>`}
-    ${copied === 'no' ? html`<span class="soft" role="status">Copying is not allowed here. Save a file instead.</span>` : nothing}
   </div>`;
 }
 

@@ -1,6 +1,7 @@
 // Runs the reader's program: judges it stage by stage in a worker, and fetches what it did in the run on the page.
 
 import type { Engine } from '../../engine/engine.ts';
+import { messageOf } from '../../shell/errors.ts';
 import { calls, judge, type SolutionPart, type Stage } from './exam.ts';
 import { programWithout } from './programs.ts';
 import { shownRun, verdictOf } from './selectors.ts';
@@ -12,6 +13,7 @@ export class Runs {
   readonly #dispatch: Dispatch;
   #judging = new AbortController();
   #removing = new AbortController();
+  #calling = new AbortController();
   /** The runs that were fetched last, so that each is fetched once. */
   #told = '';
   #called = '';
@@ -50,6 +52,7 @@ export class Runs {
   stop(): void {
     this.#judging.abort();
     this.#removing.abort();
+    this.#calling.abort();
   }
 
   async #judge(
@@ -59,11 +62,10 @@ export class Runs {
     type: 'reported' | 'removalReported',
   ): Promise<void> {
     try {
-      await judge(program, stages, (report) => signal.aborted || this.#dispatch({ type, report }), signal);
+      await judge(program, stages, (report) => this.#dispatch({ type, report }), signal);
     } catch (thrown) {
       if (signal.aborted) return;
-      console.error(thrown);
-      this.#dispatch({ type: 'failed', message: `Your program could not run: ${messageOf(thrown)}` });
+      this.#dispatch({ type: 'refused', message: messageOf(thrown) });
     }
   }
 
@@ -84,16 +86,10 @@ export class Runs {
   }
 
   async #call(text: string): Promise<void> {
-    try {
-      const list = await calls(text);
-      if (text === this.#called) this.#dispatch({ type: 'called', calls: { text, list } });
-    } catch (thrown) {
-      console.error(thrown); // the page works without marks in the program
-    }
+    this.#calling.abort();
+    this.#calling = new AbortController();
+    // If this fails, the page works without marks in the program.
+    const list = await calls(text, this.#calling.signal).catch(() => null);
+    if (list !== null) this.#dispatch({ type: 'called', calls: { text, list } });
   }
 }
-
-export const messageOf = (thrown: unknown): string =>
-  thrown instanceof Error
-    ? thrown.message
-    : String((thrown as { message?: string } | null)?.message ?? thrown);

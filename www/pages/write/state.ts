@@ -1,5 +1,6 @@
-// What the page *Your own Raft* stores. `update.ts` changes it, and `selectors.ts` computes what follows from it.
+// What the page *Write Raft* stores. `update.ts` changes it, and `selectors.ts` computes what follows from it.
 
+import type { StorageFailure } from '../../shell/storage.ts';
 import type { Panel } from '../../shell/storyboard.ts';
 import type { Call, Course, StageReport } from './exam.ts';
 
@@ -55,6 +56,8 @@ export interface State {
   readonly course: Course | null;
   /** Why the page cannot run programs. */
   readonly failure: string | null;
+  /** Why the last program got no verdict, such as a function that did not end. */
+  readonly refusal: string | null;
   /** The program in the editor. */
   readonly text: string;
   /** The program that runs, or ran last. */
@@ -85,6 +88,8 @@ export interface State {
   readonly showsSolution: boolean;
   readonly removal: Removal | null;
   readonly versions: readonly Version[];
+  /** Why the browser does not store the program. */
+  readonly unsaved: StorageFailure | null;
   readonly showsFiles: boolean;
   /** A program that came with a link. The reader's own is kept until the reader chooses. */
   readonly guest: { readonly mine: string } | null;
@@ -95,6 +100,7 @@ export interface State {
 export const INITIAL_STATE: State = {
   course: null,
   failure: null,
+  refusal: null,
   text: '',
   judged: '',
   isJudging: false,
@@ -114,6 +120,7 @@ export const INITIAL_STATE: State = {
   showsSolution: false,
   removal: null,
   versions: [],
+  unsaved: null,
   showsFiles: false,
   guest: null,
   notice: null,
@@ -130,6 +137,7 @@ export type Action =
       readonly guest: State['guest'];
     }
   | { readonly type: 'failed'; readonly message: string }
+  | { readonly type: 'refused'; readonly message: string }
   | { readonly type: 'typed'; readonly text: string }
   /** Another program is in the editor: a file, an earlier version, the starter, or the reader's own after that of a link. */
   | { readonly type: 'replaced'; readonly text: string }
@@ -150,7 +158,7 @@ export type Action =
   | { readonly type: 'partRemoved'; readonly first: number }
   | { readonly type: 'removalReported'; readonly report: StageReport }
   | { readonly type: 'filesToggled' }
-  | { readonly type: 'kept'; readonly versions: readonly Version[] }
+  | { readonly type: 'kept'; readonly versions: readonly Version[]; readonly unsaved: State['unsaved'] }
   | { readonly type: 'noticed'; readonly notice: string | null };
 
 export type Dispatch = (action: Action) => void;

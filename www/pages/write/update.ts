@@ -17,6 +17,14 @@ export function update(state: State, action: Action): State {
       };
     case 'failed':
       return { ...state, failure: action.message, isJudging: false };
+    case 'refused':
+      return {
+        ...atStage(state),
+        refusal: action.message,
+        isJudging: false,
+        reports: new Map(),
+        view: state.isByHand || state.watched ? 'run' : state.view,
+      };
     case 'typed':
       return { ...state, text: action.text, notice: null };
     case 'replaced':
@@ -56,7 +64,7 @@ export function update(state: State, action: Action): State {
     case 'filesToggled':
       return { ...state, showsFiles: !state.showsFiles };
     case 'kept':
-      return { ...state, versions: action.versions };
+      return { ...state, versions: action.versions, unsaved: action.unsaved };
     case 'noticed':
       return { ...state, notice: action.notice };
   }
@@ -77,6 +85,7 @@ function runBegan(state: State, byHand: boolean): State {
   const worked = byHand || hasChanged ? Math.max(state.worked, shownStage(state)) : state.worked;
   return {
     ...(byHand || hasChanged ? atStage(state) : state),
+    refusal: null,
     judged: state.text,
     isJudging: true,
     isByHand: byHand,

@@ -1,6 +1,7 @@
-// The page *Your own Raft*: the program on the left, what it does on the right, the stages below.
+// The page *Write Raft*: the program on the left, what it does on the right, the stages below.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { notStored } from '../../shell/storage.ts';
 import { codeBar } from './code-bar.ts';
 import { filesPanel } from './files-view.ts';
 import type { Actions, PageView } from './page-view.ts';
@@ -17,10 +18,11 @@ const VIEWS: readonly (readonly [View, string])[] = [
   ['stages', 'Stages'],
 ];
 
-export function ownPage(page: PageView, actions: Actions): TemplateResult {
+export function writePage(page: PageView, actions: Actions): TemplateResult {
   const { state } = page;
   return html`<div class="page stage own show-${state.view}">
     ${bar(page, actions)}
+    ${unsavedNotice(state, actions)}
     <main class="own-main">
       <section class="pane-code" aria-label="Program">
         ${guest(state, actions)}
@@ -36,10 +38,9 @@ export function ownPage(page: PageView, actions: Actions): TemplateResult {
   </div>`;
 }
 
-const bar = ({ state, home, copied }: PageView, actions: Actions): TemplateResult => html`
-  <header class="bar">
-    <a class="brand wide-only" href=${home}>Raft Playground</a>
-    <h1 class="name">Your own Raft</h1>
+const bar = ({ state }: PageView, actions: Actions): TemplateResult => html`
+  <section class="bar" aria-label="Tools">
+    <h1 class="name">Write Raft</h1>
     <div class="own-switch" role="group" aria-label="View">${VIEWS.map(
       ([view, label]) =>
         html`<button type="button" aria-pressed=${state.view === view} @click=${() => actions.dispatch({ type: 'viewChosen', view })}>${label}</button>`,
@@ -47,11 +48,16 @@ const bar = ({ state, home, copied }: PageView, actions: Actions): TemplateResul
     <span class="spring wide-only"></span>
     <a class="button quiet wide-only" href=${PAPER} target="_blank" rel="noopener" title="The Raft paper, opened at Figure 2">Figure 2</a>
     <button type="button" class="button quiet to-files" aria-haspopup="dialog" aria-expanded=${state.showsFiles} @click=${() => actions.dispatch({ type: 'filesToggled' })}>Versions</button>
-    <button type="button" class="button quiet wide-only" title="Copies a link to your program and this run" @click=${actions.share}>${copied === 'yes' ? 'Link copied' : 'Share'}</button>
-    <button type="button" class="button to-workbench wide-only" title="This run with all views and controls" ?disabled=${hasNoRun(state)} @click=${actions.openWorkbench}>Open the workbench</button>
-  </header>`;
+    <button type="button" class="button to-workbench wide-only" title="This run with all views and controls" ?disabled=${hasNoRun(state)} @click=${actions.openWorkbench}>Open in the workbench</button>
+  </section>`;
 
 const hasNoRun = ({ running, watched }: State): boolean => running === null && watched === null;
+
+const unsavedNotice = ({ unsaved }: State, actions: Actions): TemplateResult | typeof nothing =>
+  unsaved === null
+    ? nothing
+    : html`<p class="own-notice" role="alert">${notStored(unsaved, 'your program')} Your changes are lost when you close this page.
+        <button type="button" class="link" @click=${actions.saveFile}>Save as a file</button></p>`;
 
 /** A program from a link is shown, but the reader's own is not lost. */
 const guest = ({ guest, notice }: State, actions: Actions): TemplateResult | typeof nothing =>
@@ -81,11 +87,11 @@ function ladder(state: State, dispatch: Dispatch): TemplateResult {
 }
 
 /** On a phone, one large button: the next thing to do. */
-function foot({ state, copied }: PageView, actions: Actions): TemplateResult {
+function foot({ state }: PageView, actions: Actions): TemplateResult {
   const verdict = verdictOf(state).type;
   const [label, act] =
     verdict === 'complete' && state.view !== 'code'
-      ? [copied === 'yes' ? 'Link copied' : 'Share your Raft', actions.share]
+      ? ['Share your Raft', actions.share]
       : state.view === 'run' && ['broken', 'mistaken', 'missed', 'begun'].includes(verdict)
         ? ['Show the code', actions.showCode]
         : ['Run it ▸', actions.run];

@@ -1,11 +1,13 @@
-// The element <raft-own>: the page *Your own Raft*. `?own` opens it, and `?own#LINK` the program and the run of a link.
+// The element <raft-own>: the page *Write Raft*. `?own` opens it, and `?own#LINK` the program and the run of a link.
 
-import { render } from 'lit-html';
+import type { TemplateResult } from 'lit-html';
 import editorSheet from '../../editor/editor.css?inline';
 import { type Engine, engine } from '../../engine/engine.ts';
 import { download } from '../../export/download.ts';
-import { Clipboard } from '../../panels/clipboard.ts';
-import { oncePerFrame } from '../../shell/once-per-frame.ts';
+import { messageOf } from '../../shell/errors.ts';
+import { PageHistory } from '../../shell/history.ts';
+import { createPage, Page } from '../../shell/page.ts';
+import type { Shared } from '../../shell/share-dialog.ts';
 import { type Course, course, runnable, type StageReport } from './exam.ts';
 import '../../style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../../style/sheets.ts';
@@ -16,11 +18,11 @@ import { linkedRun, linkTo, readProgram } from './links.ts';
 import { NO_MARKS } from './marks.ts';
 import type { Actions, Shown } from './page-view.ts';
 import programSheet from './program.css?inline';
-import { OwnRun } from './program-cluster.ts';
+import { ProgramCluster } from './program-cluster.ts';
 import { ProgramEditor } from './program-editor.ts';
-import { programOf } from './programs.ts';
-import { messageOf, Runs } from './runs.ts';
-import { storedWork, storeWork, withVersion } from './saved-programs.ts';
+import { programOf, withProgram } from './programs.ts';
+import { Runs } from './runs.ts';
+import { SavedPrograms } from './saved-programs.ts';
 import {
   openStage,
   playedRun,
@@ -32,7 +34,7 @@ import {
 } from './selectors.ts';
 import { type Action, INITIAL_STATE, type State } from './state.ts';
 import { update } from './update.ts';
-import { ownPage } from './view.ts';
+import { writePage } from './view.ts';
 import ownSheet from './write.css?inline';
 
 /** A program runs when the reader has typed nothing for this long. */
@@ -40,25 +42,23 @@ const TYPING_PAUSE_MS = 500;
 /** A step of a run that plays is marked in the program if it lasts this long. */
 const SHORTEST_STEP_MS = 120;
 
-/** Replaces the playground by the page *Your own Raft*. */
-export function showOwnRaft(playground: Element): void {
-  customElements.define('raft-own-run', OwnRun);
-  customElements.define('raft-own', RaftOwn);
-  const page = document.createElement('raft-own');
-  page.setAttribute('home', playground.getAttribute('home') ?? './');
-  playground.replaceWith(page);
-  document.title = 'Your own Raft · Raft Playground';
+const TOO_LONG = 'This program is too long for a link. Save it as a file instead: Versions, Save as a file.';
+
+export function create(): HTMLElement {
+  customElements.define('raft-own-run', ProgramCluster);
+  return createPage('raft-own', WritePage);
 }
 
-class RaftOwn extends HTMLElement {
-  readonly #root = document.createElement('div');
-  readonly #clipboard = new Clipboard(() => this.#requestRender());
+class WritePage extends Page {
+  readonly #history = new PageHistory('write');
+  #saved: SavedPrograms | null = null;
+  /** When the reader's own program was last changed. */
+  #editedAt = 0;
   #state: State = INITIAL_STATE;
   #engine: Engine | null = null;
   #runs: Runs | null = null;
   #editor: ProgramEditor | null = null;
   #typing: ReturnType<typeof setTimeout> | undefined;
-  readonly #requestRender = oncePerFrame(() => this.#render());
   #shown: Shown | null = null;
   #shownBy: unknown[] = [];
   #marks = NO_MARKS;
@@ -69,36 +69,33 @@ class RaftOwn extends HTMLElement {
   #settled = '';
 
   constructor() {
-    super();
-    const shadow = this.attachShadow({ mode: 'open' });
-    shadow.adoptedStyleSheets = [...sheets, ...[editorSheet, programSheet, ownSheet].map(sheetOf)];
-    this.#root.className = 'root';
-    shadow.append(this.#root);
-    this.#root.addEventListener('pointerdown', this.#pressed);
+    super([...sheets, ...[editorSheet, programSheet, ownSheet].map(sheetOf)]);
+    this.root.addEventListener('pointerdown', this.#pressed);
   }
 
-  connectedCallback(): void {
-    window.addEventListener('keydown', this.#keyPressed);
-    window.addEventListener('pagehide', this.#store);
-    for (const type of ['dragover', 'drop']) window.addEventListener(type, this.#dropped);
-    this.#render();
-    void this.#start();
+  protected begin(signal: AbortSignal): void {
+    window.addEventListener('keydown', this.#keyPressed, { signal });
+    // A phone may end a hidden page without `pagehide`.
+    for (const type of ['pagehide', 'visibilitychange'])
+      window.addEventListener(type, this.#store, { signal });
+    for (const type of ['dragover', 'drop']) window.addEventListener(type, this.#dropped, { signal });
+    void this.#start(signal);
   }
 
-  disconnectedCallback(): void {
-    window.removeEventListener('keydown', this.#keyPressed);
-    window.removeEventListener('pagehide', this.#store);
-    for (const type of ['dragover', 'drop']) window.removeEventListener(type, this.#dropped);
-    this.#runs?.stop();
-    this.#editor?.destroy();
-  }
-
-  async #start(): Promise<void> {
+  async #start(signal: AbortSignal): Promise<void> {
     try {
       const [loaded, learned] = await Promise.all([engine(), course(), runnable()]);
+      const saved = new SavedPrograms(learned.starter);
       this.#engine = loaded;
       this.#runs = new Runs(loaded, this.#dispatch);
-      await this.#open(loaded, learned);
+      this.#saved = saved;
+      saved.listen(this.#showSaved, signal);
+      const open = () => this.#open(loaded, learned, saved);
+      this.#history.listen(() => {
+        this.#store();
+        void open();
+      }, signal);
+      await open();
     } catch (thrown) {
       console.error(thrown);
       this.#dispatch({ type: 'failed', message: `The page could not load: ${messageOf(thrown)}` });
@@ -106,17 +103,16 @@ class RaftOwn extends HTMLElement {
   }
 
   /** Opens the program of a link, or else the reader's work, or else the starter. */
-  async #open(engine: Engine, course: Course): Promise<void> {
-    const work = storedWork();
-    const mine = work?.text ?? course.starter;
+  async #open(engine: Engine, course: Course, saved: SavedPrograms): Promise<void> {
     let notice: string | null = null;
     const run = await linkedRun(engine, location.hash).catch((thrown: unknown) => {
       notice = messageOf(thrown);
       return null;
     });
+    const { text: mine, at, worked, versions } = saved.work;
     const text = (run === null ? null : programOf(run)) ?? mine;
     const isGuest = text !== mine && mine !== course.starter;
-    const { worked = 0, versions = [] } = work ?? {};
+    this.#editedAt = text === mine || isGuest ? at : Date.now();
     this.#dispatch({ type: 'opened', course, text, worked, versions, guest: isGuest ? { mine } : null });
     if (notice !== null) this.#dispatch({ type: 'noticed', notice });
     this.#edit();
@@ -125,8 +121,9 @@ class RaftOwn extends HTMLElement {
   }
 
   #edit(): void {
-    const parent = this.#root.querySelector<HTMLElement>('.own-editor');
+    const parent = this.root.querySelector<HTMLElement>('.own-editor');
     if (parent === null || this.shadowRoot === null) return;
+    this.#editor?.destroy();
     this.#editor = new ProgramEditor(parent, this.shadowRoot, this.#state.text, {
       typed: (text) => this.#typed(text),
       run: () => this.#run(true),
@@ -160,6 +157,7 @@ class RaftOwn extends HTMLElement {
 
   #run(byHand: boolean): void {
     clearTimeout(this.#typing);
+    this.#store();
     void this.#runs?.run(this.#state, byHand);
   }
 
@@ -171,9 +169,9 @@ class RaftOwn extends HTMLElement {
     if (action.type === 'runBegan' && action.byHand) this.#told = ''; // the same sentence is read again
     if (openStage(this.#state) > openStage(before)) this.#unfold();
     if (action.type === 'reported' && action.report.state !== 'passed') this.#settle(action.report);
-    if (action.type === 'runEnded') this.#store();
+    if (['typed', 'replaced', 'guestKept'].includes(action.type)) this.#edited();
     if (action.type === 'solutionToggled' || action.type === 'stageChosen') this.#runs?.stopRemoval();
-    this.#requestRender();
+    this.requestRender();
     if (this.#state.showsFiles !== before.showsFiles) this.#focusFiles(this.#state.showsFiles);
   };
 
@@ -182,41 +180,45 @@ class RaftOwn extends HTMLElement {
     const result = `${stage} ${state}`;
     if (result === this.#settled) return; // only more attempts
     this.#settled = result;
-    const { judged, versions, course } = this.#state;
-    const passed = openStage(this.#state) - 1;
-    if (judged !== course?.starter)
-      this.#dispatch({
-        type: 'kept',
-        versions: withVersion(versions, { at: Date.now(), passed, text: judged }),
-      });
+    this.#keep(this.#state.judged, openStage(this.#state) - 1);
     this.#store();
     this.#told = toldAfter(this.#state);
+  }
+
+  /** The reader has changed the program. If it is their own, a reload opens it, and no longer the link. */
+  #edited(): void {
+    if (this.#state.guest !== null) return;
+    this.#editedAt = Date.now();
+    if (location.hash !== '') this.#history.replace('?own');
+  }
+
+  #keep(text: string, passed: number): void {
+    this.#saved?.keep({ at: Date.now(), passed, text });
+    this.#showSaved();
   }
 
   /** Stores the work. A program from a link is stored only as a version. */
   readonly #store = (): void => {
     const { course, text, worked, versions, guest } = this.#state;
-    if (course === null || (text === course.starter && versions.length === 0)) return;
-    const stored = storeWork({ text: guest?.mine ?? text, worked, versions }, Date.now());
-    if (stored !== versions) this.#dispatch({ type: 'kept', versions: stored });
+    if (course === null) return;
+    this.#saved?.save({ text: guest?.mine ?? text, at: this.#editedAt, worked });
+    if (guest !== null && versions.every((version) => version.text !== text)) this.#keep(text, 0);
+    this.#showSaved();
   };
 
-  #render(): void {
-    const state = this.#state;
-    this.#runs?.follow(state);
-    render(
-      ownPage(
-        {
-          state,
-          home: this.getAttribute('home') ?? './',
-          copied: this.#clipboard.copied,
-          shown: this.#nowShown(),
-          told: this.#told,
-        },
-        this.#actions,
-      ),
-      this.#root,
-    );
+  readonly #showSaved = (): void => {
+    const saved = this.#saved;
+    if (saved !== null)
+      this.#dispatch({ type: 'kept', versions: saved.work.versions, unsaved: saved.failure });
+  };
+
+  protected view(): TemplateResult {
+    return writePage({ state: this.#state, shown: this.#nowShown(), told: this.#told }, this.#actions);
+  }
+
+  protected override render(): void {
+    this.#runs?.follow(this.#state);
+    super.render();
     this.#mark();
   }
 
@@ -268,7 +270,7 @@ class RaftOwn extends HTMLElement {
   readonly #actions: Actions = {
     dispatch: this.#dispatch,
     run: () => this.#run(true),
-    share: () => void this.#share(),
+    share: this.share,
     openWorkbench: () => void this.#openWorkbench(),
     showCode: () => {
       this.#dispatch({ type: 'viewChosen', view: 'code' });
@@ -278,9 +280,8 @@ class RaftOwn extends HTMLElement {
     keepGuest: () => {
       const { guest, versions } = this.#state;
       if (guest === null) return;
+      if (versions.every(({ text }) => text !== guest.mine)) this.#keep(guest.mine, 0);
       this.#dispatch({ type: 'guestKept' });
-      const mine = { at: Date.now(), passed: 0, text: guest.mine };
-      this.#dispatch({ type: 'kept', versions: withVersion(versions, mine) });
       this.#store();
     },
     openFile: (file) => void this.#openFile(file),
@@ -293,11 +294,7 @@ class RaftOwn extends HTMLElement {
   };
 
   #replace(text: string): void {
-    const { text: before, versions, course, guest } = this.#state;
-    if (before !== course?.starter && guest === null) {
-      const version = { at: Date.now(), passed: openStage(this.#state) - 1, text: before };
-      this.#dispatch({ type: 'kept', versions: withVersion(versions, version) });
-    }
+    this.#keep(this.#state.text, openStage(this.#state) - 1);
     this.#dispatch({ type: 'replaced', text });
     this.#editor?.open(text);
     this.#fold();
@@ -313,29 +310,26 @@ class RaftOwn extends HTMLElement {
     }
   }
 
-  /** Copies a link to the program and the run on the page. */
-  async #share(): Promise<void> {
-    const link = await this.#link();
-    if (link === null) return;
-    history.replaceState(history.state, '', `?own#${link}`);
-    await this.#clipboard.copy(location.href);
+  protected override async shared(): Promise<Shared> {
+    const { text } = this.#state;
+    const stage = stageNumbered(this.#state, shownStage(this.#state));
+    const run = shownRun(this.#state) ?? (stage && withProgram(stage.scenario, text, stage.number));
+    if (!run) return { link: location.href, about: 'It opens this page.' };
+    const fragment = await linkTo(await engine(), run);
+    if (fragment === null) return { link: null, about: TOO_LONG };
+    return {
+      link: new URL(`?own#${fragment}`, location.href).href,
+      about: 'It contains your program and this run. It is not sent to any server.',
+      run: { title: 'My Raft', fragment },
+    };
   }
 
   async #openWorkbench(): Promise<void> {
-    this.#store();
-    const link = await this.#link(playedRun(this.#state));
-    if (link !== null) location.href = `./#${link}`;
-  }
-
-  async #link(run = shownRun(this.#state)): Promise<string | null> {
-    if (this.#engine === null || run === null) return null;
+    const run = playedRun(this.#state);
+    if (this.#engine === null || run === null) return;
     const link = await linkTo(this.#engine, run);
-    if (link === null)
-      this.#dispatch({
-        type: 'noticed',
-        notice: 'This program is too long for a link. Save it as a file instead: Versions, Save as a file.',
-      });
-    return link;
+    if (link === null) this.#dispatch({ type: 'noticed', notice: TOO_LONG });
+    else location.href = `./#${link}`;
   }
 
   /** A click beside the open panel closes it. */
@@ -350,8 +344,8 @@ class RaftOwn extends HTMLElement {
   #focusFiles(isOpen: boolean): void {
     requestAnimationFrame(() => {
       const wasInside = this.shadowRoot?.activeElement == null;
-      if (isOpen) this.#root.querySelector<HTMLElement>('.own-files button')?.focus();
-      else if (wasInside) this.#root.querySelector<HTMLElement>('.to-files')?.focus();
+      if (isOpen) this.root.querySelector<HTMLElement>('.own-files button')?.focus();
+      else if (wasInside) this.root.querySelector<HTMLElement>('.to-files')?.focus();
     });
   }
 

@@ -29,11 +29,15 @@ function load({ engine, quickjs }: OwnModules): Machines {
   return machines;
 }
 
+export interface WriteInput {
+  readonly modules: OwnModules;
+  readonly task: OwnTask;
+}
+
+export type WriteOutput = Course | StageReport | readonly Call[];
+
 /** Does a task piece by piece. The last value that it yields is the answer. */
-export async function* work(
-  modules: OwnModules,
-  task: OwnTask,
-): AsyncGenerator<Course | StageReport | readonly Call[]> {
+export async function* writeTask({ modules, task }: WriteInput): AsyncGenerator<WriteOutput> {
   const loaded = load(modules);
   if (task.type === 'course') yield stagesOf(course() as RawCourse);
   else if (task.type === 'judge') yield* judged(task.program, task.stages);

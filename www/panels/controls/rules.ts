@@ -24,7 +24,7 @@ function row({ name, label, description }: Rule, panel: Panel): TemplateResult {
   const content = html`<span class="setting-name">${label}${holds ? nothing : html` <b class="off-word">off</b>`}</span>
     <button type="button" class="link" aria-label="why? ${label}" title="Open a scenario that shows a violation without this rule"
       @click=${() => panel.dispatch({ type: 'presetChosen', name: `broken/${name}` })}>why?</button>
-    ${breakLink(panel.state, panel.viewModel, 'break it', { rule: name, name: `break it: ${label}` })}
+    ${breakLink(panel.state, 'break it', { rule: name, name: `break it: ${label}` })}
     ${toggle(label, name, holds, () => panel.dispatch({ type: 'commandGiven', line }))}`;
   return withExplanation(name, content, description, line, panel, `setting rule ${holds ? '' : 'broken'}`);
 }

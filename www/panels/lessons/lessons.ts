@@ -2,7 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { PageProps } from '../card.ts';
-import { isRoomy, refusalText, stageBar, stagePage } from '../stage/parts.ts';
+import { isRoomy, refusalText, stagePage } from '../stage/parts.ts';
+import { titleButton, titleRow } from '../title-row.ts';
 import { backButton, helpButton, largeButton, stageControls } from './buttons.ts';
 import { scene } from './scene.ts';
 import { type LessonView, lessonView } from './view.ts';
@@ -23,22 +24,21 @@ export function lessonStage(props: PageProps): TemplateResult {
 
 function bar(props: PageProps, view: LessonView | null): TemplateResult {
   const { state, dispatch } = props;
-  const subject = html`<button type="button" class="button quiet lesson-name" title="All lessons (L)" aria-haspopup="dialog"
-    @click=${() => dispatch({ type: 'lessonsToggled' })}><span><span class="soft">Lesson ${view?.number}</span> ${view?.lesson.title}</span><span aria-hidden="true">▾</span></button>`;
+  const title = titleButton(
+    props,
+    html`<span class="soft">Lesson ${view?.number}</span> ${view?.lesson.title}`,
+    'lessons',
+    'All lessons (L)',
+  );
   const leave = html`<button type="button" class="button quiet" @click=${() => dispatch({ type: 'lessonCommanded', command: { type: 'leave' } })}>Leave the lesson</button>`;
-  return stageBar(props, subject, isRoomy(state) ? leave : nothing);
+  return titleRow(props, title, html`<span class="spring"></span>${isRoomy(state) ? leave : nothing}`);
 }
 
 export function lessonLine(props: PageProps): TemplateResult | typeof nothing {
   const view = lessonView(props);
   if (view === null) return nothing;
-  const toStage = () => {
-    props.dispatch({ type: 'selectionCleared' }); // its menu would cover the cluster
-    props.dispatch({ type: 'viewChosen', view: 'stage' });
-  };
   return html`<section class="lesson-line lesson-${view.phase}" aria-label="Lesson">
     ${words(view)}
-    <div class="lesson-moves">${backButton(view)}${largeButton(view)}${helpButton(view)}
-      <button type="button" class="button" @click=${toStage}>${isRoomy(props.state) ? 'Back to the stage' : 'Stage'}</button></div>
+    <div class="lesson-moves">${backButton(view)}${largeButton(view)}${helpButton(view)}</div>
   </section>`;
 }

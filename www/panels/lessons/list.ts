@@ -3,12 +3,10 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { LESSONS, type LessonSummary } from '../../lessons/lesson.ts';
 import type { LessonCommand } from '../../lessons/progress.ts';
-import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { ownLink } from '../own-link.ts';
 
-export function lessonList({ viewModel, state, dispatch }: PageProps): TemplateResult {
+export function lessonList({ state, dispatch }: PageProps): TemplateResult {
   const { completed = [], error = null } = state.lessonProgress ?? {};
   const act = (command: LessonCommand) => dispatch({ type: 'lessonCommanded', command });
   // Each lesson is a link, so that readers can copy its address.
@@ -27,7 +25,5 @@ export function lessonList({ viewModel, state, dispatch }: PageProps): TemplateR
     ${error === null ? nothing : html`<p role="alert">${error}</p>`}
     ${state.lesson === null ? nothing : html`<button type="button" class="button" @click=${() => act({ type: 'leave' })}>Leave the lesson</button>`}
     <ol>${LESSONS.map(item)}</ol>
-    <p>${breakLink(state, viewModel, 'Break Raft: switch a rule off and see the shortest disaster')}</p>
-    <p>${ownLink(state, 'Write your own Raft, and see what breaks it')}</p>
   </div>`;
 }

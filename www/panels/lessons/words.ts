@@ -5,7 +5,6 @@ import { summary } from '../../explain/summary.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { labelOf } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
-import { ownLink } from '../own-link.ts';
 import type { LessonView } from './view.ts';
 
 interface Words {
@@ -87,11 +86,11 @@ function deed({ progress, viewModel }: LessonView): string {
 }
 
 /** Where a reader can go on after a lesson. */
-function links({ lesson, number, state, viewModel }: LessonView): TemplateResult {
+function links({ lesson, number, state }: LessonView): TemplateResult {
   return html`<p class="aside links">
     ${lesson.reading.map(([label, address]) => html`<a class="link" href=${address} target="_blank" rel="noopener">Read ${label}</a>`)}
-    ${lesson.rulesOff.map((rule) => breakLink(state, viewModel, `Break “${labelOf(rule)}”`, { rule }))}
-    ${number === LESSONS.length ? ownLink(state, 'Write your own Raft, and see what breaks it') : nothing}
+    ${lesson.rulesOff.map((rule) => breakLink(state, `Break “${labelOf(rule)}”`, { rule }))}
+    ${number === LESSONS.length && state.home !== '' ? html`<a class="link" href="?own">Write Raft yourself, and see what breaks it</a>` : nothing}
   </p>`;
 }
 

@@ -32,18 +32,6 @@ export function stagePage(
   </div>`;
 }
 
-/** The bar: the product's name and `subject` on the left, `links` and the way to the workbench on the right. */
-export function stageBar({ state, dispatch }: PageProps, subject: Content, links: Content): TemplateResult {
-  const isNarrow = state.layout === 'narrow';
-  return html`<div class="bar" role=${state.isEmbedded ? nothing : 'banner'}>
-    ${state.isEmbedded ? nothing : html`<h1 class=${isNarrow ? 'visually-hidden' : ''}>Raft Playground</h1>`}
-    ${subject}
-    <span class="spring"></span>
-    ${links}
-    <button type="button" class="button to-workbench" title="All views and controls" @click=${() => dispatch({ type: 'viewChosen', view: null })}>${isNarrow ? 'Workbench' : 'Open the workbench'}</button>
-  </div>`;
-}
-
 /** Why the reader's last command was refused. It takes the place of the sentence. */
 export function refusalText({ state, dispatch }: PageProps): TemplateResult {
   return html`<p class="stage-text bad" role="alert">${state.refusal} ${originalRunLink(state.originalRun)} <button type="button" class="link" @click=${() => dispatch({ type: 'refusalDismissed' })}>Close</button></p>`;

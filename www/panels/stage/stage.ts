@@ -9,10 +9,10 @@ import type { ViewModel } from '../../state/view-model.ts';
 import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { helpLink } from '../help-link.ts';
-import { ownLink } from '../own-link.ts';
-import { scenarioPicker, undoButton } from '../shared-tools.ts';
+import { undoButton } from '../shared-tools.ts';
+import { scenarioTitle, titleRow } from '../title-row.ts';
 import { article } from './article.ts';
-import { isRoomy, isWholePage, playButton, progressDots, refusalText, stageBar, stagePage } from './parts.ts';
+import { isRoomy, isWholePage, playButton, progressDots, refusalText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { sentenceOf, stageText } from './sentence.ts';
 import { STORY_SHAPES } from './shapes.ts';
@@ -20,10 +20,6 @@ import { systemPicker } from './system.ts';
 
 /** The rule that *Now break it* switches off: servers may vote twice, so two of them lead in one term. */
 const FIRST_BROKEN = 'one-vote';
-/** From this width on, the toolbar has room for every link. */
-const SPACIOUS = 1240;
-/** From this width on, it has room for all but one. */
-const TABLET = 1024;
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
@@ -37,15 +33,12 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
 
 function bar(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
-  const subject = html`${scenarioPicker(state, viewModel.frame.title, dispatch)}
-    ${isRoomy(state) ? systemPicker(props) : nothing}`;
-  const links = html`${viewModel.undoable === null ? nothing : undoButton(viewModel, dispatch)}
-    ${isRoomy(state) ? breakLink(state, viewModel, 'Break Raft', { look: 'button quiet' }) : nothing}
-    ${state.page.width < TABLET ? nothing : ownLink(state, 'Write Raft', 'button quiet')}
-    ${state.home === '' || state.page.width < SPACIOUS ? nothing : html`<a class="button quiet" href="?experiments" title="Ask a question about Raft and run thousands of simulations to answer it">Experiments</a>`}
-    <button type="button" class="button quiet" @click=${() => dispatch({ type: 'lessonsToggled' })}>Lessons</button>
-    <button type="button" class="button quiet" aria-haspopup="dialog" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'share' })}>Share</button>`;
-  return stageBar(props, subject, links);
+  const undo = viewModel.undoable === null ? nothing : undoButton(viewModel, dispatch);
+  return titleRow(
+    props,
+    scenarioTitle(props),
+    html`<span class="spring"></span>${isRoomy(state) ? systemPicker(props) : nothing}${undo}`,
+  );
 }
 
 function picture(props: PageProps): TemplateResult {
@@ -77,7 +70,7 @@ function controls({ viewModel, state, dispatch }: PageProps): TemplateResult {
       ? html`<button type="button" class="button primary" title="Space" @click=${() => dispatch({ type: 'playToggled' })}>Play again</button>`
       : state.home === ''
         ? html`<button type="button" class="button primary" @click=${breakIt}>Now break it ▸</button>`
-        : breakLink(state, viewModel, 'Now break it ▸', { rule: FIRST_BROKEN, look: 'button primary' })
+        : breakLink(state, 'Now break it ▸', { rule: FIRST_BROKEN, look: 'button primary' })
     : html`<button type="button" class="button primary" title="Continue (→)" @click=${() => dispatch(continueStory(state, story))}>Continue ▸</button>`;
   return html`<div class="stage-controls" role="group" aria-label="Story">
     <button type="button" class="button" title="Back (←)" aria-disabled=${frame.atUs === 0} @click=${() => dispatch(rewindStory(state, story))}>◂ Back</button>

@@ -70,6 +70,7 @@ test('a reader breaks a scenario that comes from the playground, and shortens an
   page,
 }) => {
   await page.goto('./#raft+1/servers+3/1000ms+crash+S2/view=stage');
+  await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
   await page.getByRole('link', { name: 'Break Raft' }).click();
   const scenario = page.getByRole('textbox', { name: 'Your scenario' });
   await expect(scenario).toHaveValue(/crash S2/);

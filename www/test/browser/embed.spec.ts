@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { hosts } from './hosts.ts';
-import { expect, test } from './page.ts';
+import { expect, scenarioTitle, test } from './page.ts';
 
 const embedded = (page: Page, id: string) => page.locator(`raft-playground#${id}`);
 
@@ -24,7 +24,7 @@ test('five elements on a page of another origin share one script', async ({ page
   await embedded(page, 'src').scrollIntoViewIfNeeded();
   await expect(embedded(page, 'src').getByRole('button', { name: /^S5, / })).toBeVisible();
   await expect(embedded(page, 'src').getByRole('button', { name: 'Play' })).toBeVisible();
-  await expect(embedded(page, 'src').getByRole('combobox', { name: 'Scenario' })).toHaveCount(0);
+  await expect(scenarioTitle(embedded(page, 'src'))).toHaveCount(0);
   await page.locator('iframe').scrollIntoViewIfNeeded();
   const frame = page.frameLocator('iframe');
   await expect(frame.getByRole('button', { name: 'Play' })).toBeVisible();
@@ -249,9 +249,7 @@ test('an unknown scenario causes an error message, and an author’s own scenari
   await page.goto('post.html');
   await expect(embedded(page, 'none').getByText('There is no scenario named “no-such”')).toBeVisible();
   await embedded(page, 'own').scrollIntoViewIfNeeded();
-  await expect(
-    embedded(page, 'own').getByRole('combobox', { name: 'Scenario' }).locator('option:checked'),
-  ).toHaveText('My own');
+  await expect(scenarioTitle(embedded(page, 'own'))).toHaveText('My own');
 });
 
 test('the page controls the element like a video', async ({ page }) => {

@@ -93,7 +93,7 @@ test.describe('without JavaScript', () => {
   test('the page says what it is and shows the picture', async ({ page }) => {
     await page.goto('./');
     await expect(servers(page)).toHaveCount(5);
-    await expect(page.getByRole('heading', { name: 'Raft Playground' })).toBeVisible();
+    await expect(page.getByRole('link', { name: 'Raft Playground' })).toBeVisible();
     expect(await page.locator('noscript').innerText()).toContain('the Raft consensus protocol');
   });
 });

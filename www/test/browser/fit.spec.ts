@@ -12,6 +12,7 @@ import {
   openEditor,
   playUntil,
   runText,
+  scenarioTitle,
   test,
 } from './page.ts';
 
@@ -122,7 +123,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   await page.keyboard.press('p');
   await page.keyboard.press('c');
   yield 'branches';
-  expect((await page.getByRole('combobox', { name: 'Scenario' }).boundingBox())?.width).toBeGreaterThan(90);
+  expect((await scenarioTitle(page).boundingBox())?.width).toBeGreaterThan(90);
   for (const name of ['Help', /properties hold/, /branches/]) {
     await page.getByRole('button', { name, exact: true }).click();
     yield String(name);

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { accessibilityProblems, expect, inTurn, open, sample, server, test } from './page.ts';
+import { accessibilityProblems, expect, goToPage, inTurn, open, sample, server, test } from './page.ts';
 import { smallTexts } from './small-text.ts';
 
 const LESSONS = readFileSync('lessons/order', 'utf8').match(/^\S+/gm) ?? [];
@@ -130,10 +130,10 @@ test('the reader’s own run and the workbench lead back to the same screen', as
   await expect.poll(() => smallTexts(page)).toEqual([]);
   await button(page, 'Back to the lesson').click();
   await expect(server(page, /^S2, .*follower/)).toBeVisible();
-  await button(page, 'Open the workbench').click();
+  await button(page, 'Workbench').click();
   await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('even entry 1 is hatched');
   await expectAccessible(page, '.lesson-line');
-  await button(page, 'Back to the stage').click();
+  await button(page, 'Stage').click();
   await expect(page.getByRole('main')).toContainText('even entry 1 is hatched');
   await goToStep(page, 'What if S1 had counted the copies?');
   await button(page, 'Replay without it ▸').click();
@@ -145,13 +145,13 @@ test('the reader’s own run and the workbench lead back to the same screen', as
 
 test('a reader chooses a lesson in the list, and completes a task on the workbench', async ({ page }) => {
   await open(page);
-  await button(page, 'Lessons').click();
+  await goToPage(page, 'Lessons');
   await expect(list(page).getByRole('listitem')).toHaveCount(LESSONS.length);
   await expectAccessible(page, '.sheet');
   await page.getByRole('link', { name: /^Terms and leader election/ }).press('Enter');
   await expect(largeButton(page)).toBeFocused();
   await goToStep(page, 'What if the leader fails?');
-  await button(page, 'Open the workbench').click();
+  await button(page, 'Workbench').click();
   await page.getByRole('button', { name: 'Power off' }).click();
   await expect(largeButton(page)).toHaveText('Let time run ▸');
   await server(page, /^S1, /).focus();

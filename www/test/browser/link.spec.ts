@@ -1,12 +1,11 @@
 // Links to a run: opening them, updating the address, going back, and links with errors.
 
 import type { Page } from '@playwright/test';
-import { chooseScenario, expect, open, server, test, timeMs } from './page.ts';
+import { chooseScenario, expect, open, scenarioTitle, server, test, timeMs } from './page.ts';
 
 const LINK =
   '#raft+1/title+Three+of+them/servers+3/seed+7/100ms+timeout+S1/600ms+C1+put+x=1/2000ms+end/at=700.5ms/view=space-time';
 
-const picker = (page: Page) => page.getByRole('combobox', { name: 'Scenario' }).locator('option:checked');
 const hash = (page: Page) => page.evaluate(() => location.hash);
 
 async function ready(page: Page): Promise<void> {
@@ -16,7 +15,7 @@ async function ready(page: Page): Promise<void> {
 test('a link opens the run that its author saw, also after a reload', async ({ page }) => {
   await page.goto(`./${LINK}`);
   await ready(page);
-  await expect(picker(page)).toHaveText(/^Three of them/);
+  await expect(scenarioTitle(page)).toContainText('Three of them');
   await expect(page.getByRole('heading', { name: 'Space-time' })).toBeVisible();
   await expect.poll(() => timeMs(page)).toBe(700.5);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
@@ -41,7 +40,7 @@ test('a link can carry a program that the servers run, and only then the page lo
   const link = `raft+1/title+Own/protocol+own/servers+3/100ms+timeout+S2/1000ms+end/program/${program}`;
   await page.goto('about:blank');
   await page.goto(`./#${link}/at=500ms`);
-  await expect(picker(page)).toHaveText(/^Own/);
+  await expect(scenarioTitle(page)).toContainText('Own');
   await expect(server(page, /^S2, .*leader/)).toBeVisible();
   expect(loaded.filter((address) => address.includes('quickjs'))).not.toEqual([]);
   await page.keyboard.press(',');
@@ -61,7 +60,7 @@ test('the address contains the reader’s commands, and Back returns to the prev
   await expect.poll(() => hash(page)).toContain('+crash+S1/');
   const crashed = await page.evaluate(() => location.href);
   await page.goBack();
-  await expect(picker(page)).toHaveText(/^Electing a leader/);
+  await expect(scenarioTitle(page)).toContainText('Electing a leader');
   await page.goForward();
   await expect(server(page, /^S1, .*crashed/)).toBeVisible();
   await page.goto('about:blank');
@@ -84,13 +83,26 @@ test('errors in a link are reported with their position, and the current run con
   await expect(server(page, /^S\d, /)).toHaveCount(3);
 });
 
-test('the page warns if a link gives a different run than on its author’s page', async ({ page }) => {
+test('a link whose run differs today leads to the build that gives its fingerprint', async ({ page }) => {
+  const fingerprints = { '0.2.0': 'ffffffff', '0.2.0-bd70c6d': '01234567' };
+  await page.route('**/releases/versions.txt', (route) =>
+    route.fulfill({ body: Object.keys(fingerprints).join('\n') }),
+  );
+  for (const [build, fingerprint] of Object.entries(fingerprints)) {
+    const run = `{ text: () => text, playTo: (us) => us, fingerprint: () => '${fingerprint}', free() {} }`;
+    const body = `export default async () => {}; export const Session = { open: (text) => (${run}) };`;
+    await page.route(`**/releases/${build}/engine/raft_wasm.js`, (route) =>
+      route.fulfill({ body, contentType: 'text/javascript' }),
+    );
+  }
   await page.goto('./#raft%201;servers%203;@1s%20end');
-  await ready(page);
   await expect(server(page, /^S\d, /)).toHaveCount(3);
-  await page.goto('./#raft+1/servers+4/1s+end/is=01234567');
-  await expect(page.getByRole('alert')).toContainText('ran the same scenario a little differently');
+  const link = '#raft+1/by=0.2.0/is=01234567/servers+4/1s+end';
+  await page.goto(`./${link}`);
+  await expect(page.getByRole('alert')).toContainText('This link was made with release 0.2.0.');
   await expect(server(page, /^S\d, /)).toHaveCount(4);
+  const original = page.getByRole('link', { name: 'Open the original run' });
+  await expect(original).toHaveAttribute('href', new URL(`releases/0.2.0-bd70c6d/${link}`, page.url()).href);
 });
 
 test('a paused page does not change its address', async ({ page }) => {

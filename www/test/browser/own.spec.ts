@@ -1,4 +1,4 @@
-// The page "Your own Raft".
+// The page "Write Raft".
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
@@ -91,9 +91,11 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await page.getByRole('button', { name: 'Built-in Raft' }).click();
   await expect(page.locator('.own-note')).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Share' }).click();
-  await expect(page).toHaveURL(/\?own#raft\+1\//);
-  const link = page.url();
+  await page.getByRole('button', { name: 'Share or embed' }).click();
+  await expect(page.getByRole('textbox', { name: 'The frame' })).toHaveValue(/^<iframe src="http\S+\?embed/);
+  const link = await page.getByRole('textbox', { name: 'The link' }).inputValue();
+  expect(link).toMatch(/\?own#raft\+1\//);
+  expect(await accessibilityProblems(page)).toEqual([]);
   await page.goto('./?own');
   await line(page, 'function ElectionTimeout').click();
   await page.keyboard.press('End');
@@ -104,7 +106,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await expect(line(page, '// mine')).toHaveCount(0);
   await page.getByRole('button', { name: 'Back to mine' }).click();
   await expect(line(page, '// mine')).toBeVisible();
-  await page.getByRole('button', { name: 'Open the workbench' }).click();
+  await page.getByRole('button', { name: 'Open in the workbench' }).click();
   await expect(page.getByRole('group', { name: 'Cluster' })).toBeVisible();
 });
 
@@ -152,4 +154,45 @@ test('a program comes from a file in any encoding, and earlier versions come bac
   await page.getByRole('button', { name: 'Versions' }).click();
   await page.getByRole('button', { name: 'Save as a file' }).click();
   expect((await saved).suggestedFilename()).toBe('my-raft.js');
+});
+
+test('two tabs lose no program, the newest one opens, and a full storage is told at once', async ({
+  page,
+  context,
+}) => {
+  const other = await context.newPage();
+  await page.goto('./?own');
+  const before = {
+    text: 'function Heartbeat(me) {}',
+    worked: 1,
+    versions: [{ at: 1, passed: 2, text: '// old' }],
+  };
+  await page.evaluate(
+    (work) => localStorage.setItem('raft-playground.own-raft', JSON.stringify(work)),
+    before,
+  );
+  await Promise.all([page.reload(), other.goto('./?own')]);
+  await writeAfter(page, 'function Heartbeat', '\n// first');
+  await writeAfter(other, 'function Heartbeat', '\n\n// second');
+  await other.goto('about:blank');
+  await page.reload();
+  await expect(line(page, '// second')).toBeVisible();
+  await page.getByRole('button', { name: 'Versions' }).click();
+  await expect(page.getByRole('button', { name: /2 stages passed/ })).toBeVisible();
+  await page.getByRole('button', { name: /2 lines/ }).click();
+  await expect(line(page, '// first')).toBeVisible();
+
+  await page.evaluate(() => {
+    for (let size = 1 << 22, n = 0; size > 0; n += 1)
+      try {
+        localStorage.setItem(`filler ${n}`, 'x'.repeat(size));
+      } catch {
+        size >>= 1;
+      }
+  });
+  await writeAfter(page, '// first', ', and more than fits into the storage');
+  await expect(page.getByRole('alert')).toContainText('The browser has no room to store your program.');
+  const saved = page.waitForEvent('download');
+  await page.getByRole('alert').getByRole('button', { name: 'Save as a file' }).click();
+  expect(readFileSync(await (await saved).path(), 'utf8')).toContain('more than fits');
 });

@@ -69,11 +69,23 @@ export async function open(page: Page, title?: string): Promise<void> {
   if (title !== undefined) await chooseScenario(page, title);
 }
 
-/** Chooses a preset scenario and waits until it runs. */
+/** The title of the running scenario, which opens the gallery. */
+export const scenarioTitle = (within: Page | Locator): Locator => within.getByTitle('Choose a scenario');
+
+/** Chooses a built-in scenario in the gallery, and waits until it runs. */
 export async function chooseScenario(page: Page, title: string): Promise<void> {
-  const picker = page.getByRole('combobox', { name: 'Scenario' });
-  await picker.selectOption({ label: title });
-  await expect(picker.locator('option:checked')).toHaveText(title);
+  await scenarioTitle(page).click();
+  await page.locator(`.gallery [aria-label="${title}"]`).click();
+  await expect(page.locator('.gallery')).toHaveCount(0);
+  await expect(scenarioTitle(page)).toHaveText(title);
+}
+
+/** Follows a link of the bar, also where it is in a menu. */
+export async function goToPage(page: Page, name: string): Promise<void> {
+  const bar = page.getByRole('banner');
+  if (await bar.getByRole('button', { name: 'Menu' }).isVisible())
+    await bar.getByRole('button', { name: 'Menu' }).click();
+  await bar.getByRole('link', { name, exact: true }).click();
 }
 
 /** A server in the cluster diagram. Its accessible name contains its term and role. */

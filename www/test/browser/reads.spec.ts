@@ -1,6 +1,6 @@
 // The comparison of the read modes.
 
-import { expect, leader, open, playUntil, test, timeMs } from './page.ts';
+import { expect, leader, open, playUntil, scenarioTitle, test, timeMs } from './page.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -30,7 +30,7 @@ test('all read modes are compared, and a click on a stale read opens its run', a
     'aria-pressed',
     'true',
   );
-  await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue('four-ways-to-read');
+  await expect(scenarioTitle(page)).toHaveText('Five ways to read');
 });
 
 test('the axis shows the share of reads that were answered within a time, with the pointer and with the arrow keys', async ({

@@ -3,7 +3,16 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, expect, open, openEditor, server, test, write } from './page.ts';
+import {
+  accessibilityProblems,
+  expect,
+  open,
+  openEditor,
+  scenarioTitle,
+  server,
+  test,
+  write,
+} from './page.ts';
 
 const EXAMPLE = readFileSync('www/pages/judge/example.ndjson', 'utf8');
 const VERDICT = 'Leader Completeness is violated in line 79';
@@ -44,6 +53,13 @@ test('a trace that is pasted on the playground leads to the bug, the right outco
   await server(page, /^S3, term 8/).click();
   await page.keyboard.press('c');
   await expect(server(page, /^S3, .*crashed/)).toBeVisible();
+
+  await page.goBack();
+  await expect(page.getByText(VERDICT)).toBeVisible();
+  await page.goBack();
+  await expect(scenarioTitle(page)).toContainText('Electing a leader');
+  await page.goForward();
+  await expect(page.getByText(VERDICT)).toBeVisible();
 });
 
 test('on a dark phone without workers, a trace of etcd/raft is read, kept and removed', async ({ page }) => {
@@ -59,6 +75,9 @@ test('on a dark phone without workers, a trace of etcd/raft is read, kept and re
   await expect(button(page, 'Continue from here')).toBeInViewport({ ratio: 1 });
   expect(await accessibilityProblems(page)).toEqual([]);
   await button(page, 'Open another').click();
+  await page.goBack();
+  await expect(page.getByText('No broken rule in this run')).toBeVisible();
+  await page.goForward();
   await button(page, 'Remove etcd-raft').click();
   await expect(page.getByText('Kept in this browser')).toHaveCount(0);
 });

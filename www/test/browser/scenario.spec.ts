@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import {
   chooseControls,
+  chooseScenario,
   expect,
   expectProblems,
   leader,
@@ -11,6 +12,7 @@ import {
   rendered,
   runText,
   sample,
+  scenarioTitle,
   server,
   test,
 } from './page.ts';
@@ -44,18 +46,13 @@ test('changing the number of servers or the seed restarts the scenario', async (
 test('preset scenarios have the recorded fingerprint', async ({ page }) => {
   const known = readFileSync('crates/raft-lab/tests/fingerprints.txt', 'utf8').trim().split('\n');
   await open(page);
-  const picker = page.getByRole('combobox', { name: 'Scenario' });
-  const names = await picker
-    .locator('option')
-    .evaluateAll((all) => all.map((one) => (one as HTMLOptionElement).value));
-  expect(names).toEqual(known.map((line) => line.split(' ')[0]));
+  const order = readFileSync('scenarios/order', 'utf8');
   // A short polling interval, because each result appears within a few milliseconds.
   const soon = { intervals: [5] };
   // The unit tests compare all scenarios with the same module.
-  for (const line of sample(known, 6)) {
+  for (const line of sample(known, 18)) {
     const [name = '', fingerprint = '', events = ''] = line.split(' ');
-    await picker.selectOption(name);
-    await expect.poll(() => picker.inputValue(), soon).toBe(name);
+    await chooseScenario(page, new RegExp(`^${name} +(.*)`, 'm').exec(order)?.[1] ?? '');
     await page.keyboard.press('End');
     await page.locator('button.badge').first().press('Enter');
     const told = `${events} events with the fingerprint ${fingerprint}`;
@@ -90,7 +87,7 @@ test('the page reports a failure of the engine and restarts the scenario', async
     (window as { breakEngine?: boolean }).breakEngine = false;
   });
   await page.getByRole('button', { name: 'Restart the scenario' }).click();
-  await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue('split-vote');
+  await expect(scenarioTitle(page)).toHaveText('A split vote, resolved in the next term');
   await page.keyboard.press('ArrowRight');
   await expect(server(page, /^S1, /)).toBeVisible();
   expectProblems(page);

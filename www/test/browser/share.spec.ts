@@ -2,12 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, open, rendered, server, test } from './page.ts';
+import { expect, open, rendered, scenarioTitle, server, test } from './page.ts';
 
 const TEXT = 'raft 1\ntitle A <b>small</b> one\nservers 3\nseed 7\n@100ms timeout S1\n@2s end\n';
 
 const toCopy = (page: Page) => page.getByRole('textbox', { name: 'Text to copy' });
-const picker = (page: Page) => page.getByRole('combobox', { name: 'Scenario' }).locator('option:checked');
 
 /** Drops a file on the page, or pastes a text. */
 const give = (
@@ -35,7 +34,7 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   await page.keyboard.press('n');
   await page.keyboard.press('s');
   const dialog = page.getByRole('dialog', { name: 'Share' });
-  await expect(toCopy(page)).toHaveValue(/#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/.*\/at=[\d.]+ms$/);
+  await expect(toCopy(page)).toHaveValue(/#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/length=\d+\/.*\/at=[\d.]+ms$/);
   await dialog.getByRole('combobox', { name: 'View' }).selectOption('Space-time');
   await expect(toCopy(page)).toHaveValue(/\/view=space-time\//);
   await dialog.getByRole('button', { name: 'Markdown' }).click();
@@ -55,7 +54,7 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(picker(page)).toHaveText('Electing a leader and committing a value'); // not "(changed)"
+  await expect(scenarioTitle(page)).toHaveText('Electing a leader and committing a value'); // not "(changed)"
   await expect(page.getByRole('heading', { name: 'Space-time' })).toBeVisible();
 });
 
@@ -108,7 +107,7 @@ test('a scenario is saved as a file and opened again by choosing, dropping and p
   await open(page);
   await give(page, 'drop', { name: 'small.raft', bytes: [...Buffer.from(TEXT)] });
   await expect(server(page, /^S\d, /)).toHaveCount(3);
-  await expect(picker(page)).toContainText('A <b>small</b> one');
+  await expect(scenarioTitle(page)).toContainText('A <b>small</b> one');
   await page.getByRole('button', { name: 'Share' }).click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),

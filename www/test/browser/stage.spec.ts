@@ -29,13 +29,13 @@ test('a first visit shows the stage, and a later one what was used last', async 
   await visit(page);
   await expect(sentence(page)).toHaveText(/^Five servers, no leader\./);
   await expect(page.getByRole('tab')).toHaveCount(0);
-  await button(page, 'Open the workbench').click();
+  await button(page, 'Workbench').click();
   await expect(story(page)).toHaveCount(0);
   await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
   await page.goto('about:blank');
   await page.goto('./');
   await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
-  await page.getByRole('combobox', { name: 'Views shown' }).selectOption('Stage');
+  await button(page, 'Stage').click();
   await expect(story(page)).toBeVisible();
   await page.goto('about:blank');
   await visit(page);

@@ -1,7 +1,7 @@
 // The front page.
 
 import { readFileSync } from 'node:fs';
-import { accessibilityProblems, expect, open, server, test } from './page.ts';
+import { accessibilityProblems, expect, scenarioTitle, server, test } from './page.ts';
 
 test('the front page shows a running cluster and links to every scenario', async ({ page }) => {
   await page.goto('./start/');
@@ -19,29 +19,7 @@ test('the front page shows a running cluster and links to every scenario', async
   expect(picture).toMatch(/\.t1\{stroke:#/);
   await page.getByRole('link', { name: 'The leader crashes' }).click();
   await expect(server(page, /^S5, /)).toBeVisible();
-  await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue('leader-crash');
-});
-
-test('the playground links to its front page from its name, or from the help if the name is hidden', async ({
-  page,
-}) => {
-  for (const [width, height] of [
-    [1920, 1080],
-    [1280, 800],
-    [800, 580],
-    [390, 844],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await open(page);
-    const name = page.getByRole('heading', { level: 1 }).getByRole('link', { name: 'Raft Playground' });
-    const isWide = width >= 1180;
-    await expect(name).toHaveCount(isWide ? 1 : 0);
-    if (!isWide) await page.keyboard.press('?');
-    await (isWide ? name : page.getByRole('link', { name: 'Front page' })).click();
-    await expect(page.getByRole('heading', { level: 2, name: 'Scenarios' })).toBeVisible();
-    await page.getByRole('link', { name: 'Open the playground', exact: true }).click();
-    await expect(server(page, /^S5, /)).toBeVisible();
-  }
+  await expect(scenarioTitle(page)).toHaveText('The leader crashes');
 });
 
 for (const colorScheme of ['light', 'dark'] as const)
@@ -79,5 +57,5 @@ for (const colorScheme of ['light', 'dark'] as const)
 test('a page for a link opens its scenario', async ({ page }) => {
   await page.goto('./start/scenarios/leader-crash.html');
   await page.getByRole('link', { name: 'Play it' }).click();
-  await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue('leader-crash');
+  await expect(scenarioTitle(page)).toHaveText('The leader crashes');
 });

@@ -178,7 +178,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
 
   pageTest('a copied link opens the same run, and diagrams and the trace are saved', async (app) => {
     await app.pressUntil('button', LEADER);
-    await app.click('button', /^Share$/);
+    await app.page.click('.site-share');
     await until(app.page, () =>
       /\/is=\w{8}\//.test(
         document.querySelector('raft-playground').shadowRoot.querySelector('textarea')?.value ?? '',

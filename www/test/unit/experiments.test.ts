@@ -39,14 +39,7 @@ async function collect(runners: readonly Runner[], targetMs: number): Promise<Co
     if (part.from % 2 === 0) collected.merge(0.1); // somebody looks while it runs
   };
   const { signal } = new AbortController();
-  await Promise.allSettled(runners.map((one) => work(one, parts, targetMs, report, signal)));
-  await work(
-    runner(() => 0),
-    parts,
-    targetMs,
-    report,
-    signal,
-  );
+  await Promise.all(runners.map((one) => work(one, parts, () => targetMs, report, signal)));
   expect(parts.isEmpty).toBe(true);
   expect(collected.done).toBe(CASES * RUNS);
   collected.merge();
@@ -64,19 +57,9 @@ describe('the results', () => {
     expect(measured(1, one.of(1).runs[median] ?? 0)).toBe(one.of(1).values[median]);
   });
 
-  test('are complete if a worker fails or none can start', async () => {
-    let calls = 0;
-    const failing: Runner = (part) => {
-      calls += 1;
-      return calls > 2 ? Promise.reject(new Error('the worker died')) : runner(() => 0)(part);
-    };
-    const whole = await collect([runner(() => 0)], 1);
-    const rescued = await collect([failing, runner(() => 1)], 30);
-    const alone = await collect([() => Promise.reject(new Error('no workers'))], 30);
-    for (let index = 0; index < CASES; index += 1) {
-      expect(rescued.of(index)).toEqual(whole.of(index));
-      expect(alone.of(index)).toEqual(whole.of(index));
-    }
+  test('are not complete if a worker fails, and the error says why', async () => {
+    const failing: Runner = () => Promise.reject(new Error('the worker died'));
+    await expect(collect([failing, runner(() => 1)], 30)).rejects.toThrow('the worker died');
   });
 
   test('all cases grow at the same time', () => {
@@ -95,7 +78,7 @@ describe('the results', () => {
     await work(
       runner(() => 0),
       new Parts(CASES, RUNS),
-      1,
+      () => 1,
       report,
       stopping.signal,
     );

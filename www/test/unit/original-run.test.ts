@@ -12,15 +12,17 @@ function hostWith(...releases: string[]): void {
   }));
 }
 
-test('a link opens in the release that made it, if the host keeps that release', async () => {
-  hostWith('0.1.0');
-  expect(await originalRun('0.1.0', 'raft+1/at=5ms')).toBe(
-    'https://example.org/raft/releases/0.1.0/#raft+1/at=5ms',
-  );
-  expect(await originalRun('0.2.0', 'raft+1')).toBeUndefined();
+const original = (release: string) => originalRun(release, 'raft+1/at=5ms', 'raft 1', '01234567');
+
+// These builds have no engine that could tell their fingerprints. test/browser/link.spec.ts has some that do.
+test('a link opens in the newest build of its release, if the host keeps that release', async () => {
+  hostWith('0.1.0', '0.2.0', '0.2.0-bd70c6d');
+  expect(await original('0.2.0')).toBe('https://example.org/raft/releases/0.2.0/#raft+1/at=5ms');
+  expect(await original('0.2')).toBeUndefined();
 });
 
 test('a release is a version and no other address', async () => {
-  hostWith('../../elsewhere');
-  expect(await originalRun('../../elsewhere', 'raft+1')).toBeUndefined();
+  hostWith('../../elsewhere', '..');
+  expect(await original('../../elsewhere')).toBeUndefined();
+  expect(await original('..')).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-// The state of the page "Your own Raft".
+// The state of the page "Write Raft".
 
 import { describe, expect, test } from 'vitest';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';

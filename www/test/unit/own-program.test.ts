@@ -1,13 +1,11 @@
-// What the page "Your own Raft" computes from a program: hidden parts, marks beside its lines, scenarios with it, and versions.
+// What the page "Write Raft" computes from a program: hidden parts, marks beside its lines, and scenarios with it.
 
 import { describe, expect, test } from 'vitest';
 import { marksOfCall, movedMarks } from '../../pages/write/call-marks.ts';
 import type { Call } from '../../pages/write/exam.ts';
 import { foldLabel, foldsOf } from '../../pages/write/folds.ts';
 import { programOf, programWithout, withBuiltIn, withProgram } from '../../pages/write/programs.ts';
-import { withVersion } from '../../pages/write/saved-programs.ts';
 import { ownFields } from '../../pages/write/selectors.ts';
-import type { Version } from '../../pages/write/state.ts';
 
 const COMMENT = `${Array.from({ length: 12 }, (_, n) => `// Line ${n + 1}`).join('\n')}\n`;
 const PROGRAM = `${COMMENT}
@@ -109,21 +107,4 @@ test('the page lists the fields of a server that the world does not know, until 
   const restart: Call = { ...CALL, seq: 9, name: 'start', changes: [] };
   expect(ownFields([CALL, restart], CALL)).toEqual([['heard', '2']]);
   expect(ownFields([CALL, restart], restart)).toEqual([]);
-});
-
-describe('versions', () => {
-  const version = (at: number, text: string, passed = 0): Version => ({ at, text, passed });
-  const lines = (count: number): string => Array.from({ length: count }, (_, n) => `line ${n}`).join('\n');
-
-  test('keep one of several small steps', () => {
-    const first = withVersion([], version(0, lines(20)));
-    expect(withVersion(first, version(1_000, `${lines(20)}\nnew`))).toHaveLength(1);
-    expect(withVersion(first, version(600_000, `${lines(20)}\nnew`))).toHaveLength(2);
-    expect(withVersion(first, version(1_000, `${lines(20)}\nnew`, 1))).toHaveLength(2);
-  });
-
-  test('never lose a program to another one', () => {
-    const first = withVersion([], version(0, lines(20)));
-    expect(withVersion(first, version(1_000, 'another program'))).toHaveLength(2);
-  });
 });

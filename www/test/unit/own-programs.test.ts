@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { withLines } from '../../engine/instrument.ts';
 import type { Call, Course, StageReport } from '../../engine/own-types.ts';
 import { Machines } from '../../engine/quickjs.ts';
-import { work } from '../../pages/write/write-task.ts';
+import { type OwnTask, writeTask } from '../../pages/write/write-task.ts';
 import { initSync, linkOf, Run, readLink, runProgramsWith, Session } from '../../pkg/raft_wasm.js';
 
 const compiled = (file: string) => new WebAssembly.Module(readFileSync(file));
@@ -31,9 +31,9 @@ beforeAll(() => {
   runProgramsWith(new Machines(modules.quickjs));
 });
 
-async function lastOf<T>(task: Parameters<typeof work>[1]): Promise<T> {
+async function lastOf<T>(task: OwnTask): Promise<T> {
   let last: unknown;
-  for await (const found of work(modules, task)) last = found;
+  for await (const found of writeTask({ modules, task })) last = found;
   return last as T;
 }
 

@@ -2,8 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import type { Effects } from '../../pages/play/effects.ts';
 import { compress, decompress } from '../../scenario/link-compression.ts';
-import { LinkMaker } from '../../scenario/links.ts';
+import { fingerprintOf, LinkMaker } from '../../scenario/links.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
@@ -13,7 +14,7 @@ const PUBLISHED_LINKS = readFileSync('crates/raft-cli/tests/links.txt', 'utf8').
 
 const address = { pathname: '/', search: '', hash: '' };
 let historyEntries: string[] = [];
-let onHashChange = () => {};
+let onArrival = () => {};
 
 beforeAll(startEngine);
 beforeEach(() => {
@@ -21,7 +22,8 @@ beforeEach(() => {
   historyEntries = [''];
   Object.assign(address, { search: '', hash: '' });
   const go = (push: boolean) => (_: unknown, __: string, to: string) => {
-    address.hash = to.includes('#') ? to.slice(to.indexOf('#')) : '';
+    const { search, hash } = new URL(to, 'https://example.org');
+    Object.assign(address, { search, hash });
     historyEntries.splice(push ? historyEntries.length : historyEntries.length - 1, 1, to);
   };
   vi.stubGlobal('location', address);
@@ -29,7 +31,7 @@ beforeEach(() => {
   vi.stubGlobal('window', {
     performance, // the engine's clock
     addEventListener: (type: string, listener: () => void) => {
-      if (type === 'hashchange') onHashChange = listener;
+      if (type === 'popstate') onArrival = listener;
     },
   });
 });
@@ -43,12 +45,17 @@ async function settle(): Promise<void> {
   }
 }
 
+function follow({ places }: Effects): void {
+  places.listen();
+  places.follow();
+}
+
 async function openLink(link: string) {
   address.hash = `#${link}`;
   const page = unrenderedPage();
-  const staysPaused = page.effects.openLink(link);
+  const staysPaused = page.effects.places.open(link);
   await settle();
-  void page.effects.follow();
+  follow(page.effects);
   return { ...page, staysPaused: await staysPaused };
 }
 
@@ -57,7 +64,7 @@ test.each(PUBLISHED_LINKS.map((line) => line.split(' ')))(
   async (fingerprint = '', link = '') => {
     const { text, refusals } = await openLink(link.replace(/^.*#/, ''));
     vi.useRealTimers();
-    const isSame = (await new LinkMaker(ENGINE).fingerprint(text())) === fingerprint;
+    const isSame = (await fingerprintOf(ENGINE, text())) === fingerprint;
     const differs = [expect.stringContaining('made with release 0.1.0')];
     expect(refusals).toEqual(isSame || !link.includes('/is=') ? [] : differs);
   },
@@ -136,8 +143,11 @@ test('the page warns if the run differs from the one that was shared', async () 
   expect((await openLink(`${ENGINE.linkOf(TEXT)}/is=01234567`)).refusals).toEqual([
     expect.stringContaining('made with release 0.1.0'),
   ]);
-  expect((await openLink(`${ENGINE.linkOf(TEXT)}/by=0.3.0/is=01234567`)).refusals).toEqual([
-    expect.stringContaining('made with release 0.3.0'),
+  expect((await openLink(`${ENGINE.linkOf(TEXT)}/by=9.9.9/is=01234567`)).refusals).toEqual([
+    expect.stringContaining('made with release 9.9.9'),
+  ]);
+  expect((await openLink(`${ENGINE.linkOf(TEXT)}/by=${ENGINE.version()}/is=01234567`)).refusals).toEqual([
+    'This run differs from the one that the author of the link saw.',
   ]);
 });
 
@@ -151,13 +161,13 @@ test('an invalid or damaged link gives an error message and does not change the 
     [`raft+1/${'x'.repeat(300_000)}`, /longer than a link can be/],
   ] as const) {
     address.hash = `#${link}`;
-    onHashChange();
+    onArrival();
     await settle();
     expect(page.refusals.at(-1)).toMatch(sentence);
     expect(page.text()).toBe(text);
   }
   address.hash = '#raft+1/1s+crahs+S1';
-  onHashChange();
+  onArrival();
   await settle();
   expect(page.state()).toMatchObject({ editing: true, errors: [{ line: 2, nearest: 'crash' }] });
   expect(page.text()).toBe(text);
@@ -166,7 +176,7 @@ test('an invalid or damaged link gives an error message and does not change the 
 test('the address follows the reader’s actions at most once a second, but not playback', async () => {
   const { dispatch, effects } = unrenderedPage();
   dispatch({ type: 'scenarioApplied', text: TEXT });
-  await effects.follow();
+  follow(effects);
   await settle();
   expect(historyEntries).toHaveLength(1);
   expect(address.hash).toMatch(/2s\+end|2000ms\+end/);
@@ -192,14 +202,14 @@ test('the address follows the reader’s actions at most once a second, but not 
 test('the browser’s Back button returns to the previous scenario', async () => {
   const { dispatch, text, effects } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
-  await effects.follow();
+  follow(effects);
   await settle();
   dispatch({ type: 'scenarioApplied', text: TEXT });
   await settle();
   expect(historyEntries).toHaveLength(2);
   expect(historyEntries[0]).toContain('/from=first-value');
   address.hash = historyEntries[0]?.replace('/', '') ?? '';
-  onHashChange();
+  onArrival();
   await settle();
   expect(text()).toContain('title');
   expect(historyEntries).toHaveLength(2);
@@ -208,7 +218,7 @@ test('the browser’s Back button returns to the previous scenario', async () =>
 test('Back and Forward restore the branches and their names', async () => {
   const { dispatch, state, session, text, effects } = unrenderedPage();
   dispatch({ type: 'scenarioApplied', text: TEXT });
-  await effects.follow();
+  follow(effects);
   dispatch({ type: 'scrubbed', atUs: 700_000 });
   dispatch({ type: 'scrubbed', atUs: 300_000 });
   dispatch({ type: 'commandGiven', line: 'crash S1' });
@@ -219,7 +229,7 @@ test('Back and Forward restore the branches and their names', async () => {
   await settle();
   const goTo = async (link: string | undefined) => {
     address.hash = link?.replace('/', '') ?? '';
-    onHashChange();
+    onArrival();
     await settle();
   };
   const [one, other] = historyEntries;
@@ -242,25 +252,30 @@ test('the address names the open lesson, and not its run', async () => {
   dispatch({ type: 'presetChosen', name: 'first-value' });
   dispatch({ type: 'lessonCommanded', command: { type: 'open', name: '02-elections' } });
   await vi.dynamicImportSettled();
-  await effects.follow();
+  follow(effects);
   await settle();
-  expect(historyEntries.at(-1)).toBe('');
+  expect(historyEntries).toEqual(['/?lesson=02-elections']);
   dispatch({ type: 'lessonCommanded', command: { type: 'open', name: '03-split-votes' } });
   await vi.dynamicImportSettled();
   await settle();
-  expect(historyEntries.at(-1)).toBe('/?lesson=03-split-votes');
+  expect(historyEntries).toEqual(['/?lesson=02-elections', '/?lesson=03-split-votes']);
   dispatch({ type: 'lessonCommanded', command: { type: 'leave' } });
   dispatch({ type: 'steppedForward' });
   await settle();
   expect(historyEntries.at(-1)).toMatch(/^\/#raft\+1/);
 });
 
-test('a link whose end was cut off is noticed', async () => {
-  const run = ENGINE.open(TEXT);
-  run.seek(2_000_000);
-  const proof = `/by=${ENGINE.version()}/is=${run.fingerprint().slice(0, 8)}/`;
-  const link = ENGINE.linkOf(TEXT).replace('/', proof);
+test('a link is called cut off only if its text is, even where the run stays the same', async () => {
+  const link =
+    (await vi.waitFor(() => new LinkMaker(ENGINE).make(`${TEXT}expect leader S1\n`, {}, true))) ?? '';
   expect((await openLink(link)).refusals).toEqual([]);
+  expect((await openLink(link.replaceAll('+', '%2B'))).refusals).toEqual([]);
   const { refusals } = await openLink(link.slice(0, link.lastIndexOf('/')));
   expect(refusals).toEqual([expect.stringContaining('cut off')]);
+});
+
+test('a whole link of release 0.2.0 whose run differs today is not called damaged', async () => {
+  const text = readFileSync('scenarios/leader-crash.raft', 'utf8');
+  const { refusals } = await openLink(ENGINE.linkOf(text).replace('/', '/by=0.2.0/is=ecc4863e/'));
+  expect(refusals).toEqual([expect.stringMatching(/^This link was made with release 0\.2\.0\. /)]);
 });

@@ -10,7 +10,7 @@ import { verdictOf } from '../../pages/judge/comparison.ts';
 import { continuationOf, differences } from '../../pages/judge/continuation.ts';
 import { causesOf, deedsOf, sentenceOf, whyNotCommitted, wrongVotes } from '../../pages/judge/explain.ts';
 import { frameAt } from '../../pages/judge/frames.ts';
-import { readTrace } from '../../pages/judge/judge-task.ts';
+import { judgeTask } from '../../pages/judge/judge-task.ts';
 import { RunLanes } from '../../pages/judge/lanes.ts';
 import { entriesOf, Replay } from '../../pages/judge/replay.ts';
 import { initialState, update } from '../../pages/judge/state.ts';
@@ -25,9 +25,11 @@ const ETCD = readFileSync('www/test/traces/etcd-raft.ndjson.gz');
 beforeAll(startEngine);
 
 async function read(content: BlobPart, report = (_: number) => {}): Promise<Replay> {
-  const { runs, brokenLines }: Recordings = JSON.parse(
-    await readTrace({ module, file: new File([content], 'test') }, report),
-  );
+  let json = '';
+  for await (const output of judgeTask({ module, file: new File([content], 'test') }))
+    if (typeof output === 'number') report(output);
+    else json = output;
+  const { runs, brokenLines }: Recordings = JSON.parse(json);
   expect(brokenLines).toEqual([]);
   return new Replay(runs[0] as Recording);
 }

@@ -1,0 +1,35 @@
+// The bar at the top of every page of the website. It is plain HTML, so it is there before any script, and also without one.
+// www/shell/bar.css has its style, and www/shell/bar.ts what the pages of the playground add to it.
+
+/** The name of each page, its title, and its address within the website. */
+export const PAGES = [
+  ['play', 'Play', ''],
+  ['lessons', 'Lessons', '?lesson'],
+  ['break', 'Break Raft', '?break'],
+  ['experiments', 'Experiments', '?experiments'],
+  ['write', 'Write Raft', '?own'],
+  ['judge', 'Judge a trace', '?run'],
+  ['docs', 'Docs', 'docs/'],
+];
+
+const LOGO =
+  '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 6 5 18h14z"/><circle cx="12" cy="6" r="4.5"/><circle cx="5" cy="18" r="3.5"/><circle cx="19" cy="18" r="3.5"/></svg>';
+
+/**
+ * The bar as HTML.
+ *
+ * @param {string} up the way from the page to the folder of the website
+ * @param {string} [current] the name of the page
+ */
+export function bar(up, current) {
+  const links = PAGES.map(
+    ([name, title, address]) =>
+      `<a href="${up + address}" data-page="${name}"${name === current ? ' aria-current="page"' : ''}>${title}</a>`,
+  );
+  return `<header class="site-bar">
+      <a class="site-name" href="${up}start/">${LOGO}<span>Raft Playground</span></a>
+      <nav id="site-pages" aria-label="Pages" popover>${links.join('')}</nav>
+      <button type="button" class="site-share" aria-haspopup="dialog" hidden><span>Share<span class="site-long"> or embed</span></span></button>
+      <button type="button" class="site-menu" popovertarget="site-pages">Menu</button>
+    </header>`;
+}

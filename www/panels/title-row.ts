@@ -1,0 +1,63 @@
+// The row above the stage and above the workbench: the title of the scenario on the left, and the switch between both on the right.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { SCENARIOS } from '../scenario/catalog-titles.ts';
+import type { Overlay } from '../state/state.ts';
+import type { PageProps } from './card.ts';
+import { icons, lines } from './icons.ts';
+
+type Content = TemplateResult | typeof nothing;
+
+const STAGE = lines('M3 13.5h10', [8, 3, 2], [3.5, 8.5, 2], [12.5, 8.5, 2]);
+const WORKBENCH = lines('M2 2.5h12v11H2zM8 2.5v7M2 9.5h12');
+
+export function titleRow(props: PageProps, title: TemplateResult, tools: Content): TemplateResult {
+  const { isEmbedded } = props.state;
+  return html`<div class="bar title-row" role=${isEmbedded ? nothing : 'region'} aria-label=${isEmbedded ? nothing : 'Tools'}>
+    ${isEmbedded ? html`<div class="title">${title}</div>` : html`<h1 class="title">${title}</h1>`}
+    ${tools}${withoutBar(props)}${viewSwitch(props)}
+  </div>`;
+}
+
+/** A title that opens a dialog with its alternatives. */
+export const titleButton = (
+  { dispatch }: PageProps,
+  title: TemplateResult | string,
+  overlay: Overlay,
+  hint: string,
+): TemplateResult =>
+  html`<button type="button" title=${hint} aria-haspopup="dialog"
+    @click=${() => dispatch(overlay === 'lessons' ? { type: 'lessonsToggled' } : { type: 'overlayToggled', overlay })}><span>${title}</span>${icons.down}</button>`;
+
+/** The title of the scenario. It opens the gallery. */
+export function scenarioTitle(props: PageProps): TemplateResult {
+  const { preset, lessonProgress } = props.state;
+  const { title } = props.viewModel.frame;
+  const listed = SCENARIOS.find((one) => (preset === null ? one.title === title : one.name === preset));
+  // A scenario with the title of a built-in one is a changed one, except for the scenario of a lesson.
+  const isChanged = listed && preset === null && !(lessonProgress?.isOriginalRun && lessonProgress.lesson);
+  const shown = `${listed?.title ?? (title || 'Your scenario')}${isChanged ? ' (changed)' : ''}`;
+  return titleButton(props, shown, 'scenarios', 'Choose a scenario');
+}
+
+/** Where the playground is no page of its own website, it has no bar. Then this row leads to the lessons and shares. */
+function withoutBar({ state, dispatch }: PageProps): Content {
+  if (state.home !== '') return nothing;
+  return html`<button type="button" class="tool" aria-label="Lessons" title="Lessons (L)" aria-haspopup="dialog"
+      @click=${() => dispatch({ type: 'lessonsToggled' })}>${icons.lessons}</button>
+    <button type="button" class="tool" aria-label="Share or embed" title="Share or embed (S)" aria-haspopup="dialog"
+      @click=${() => dispatch({ type: 'overlayToggled', overlay: 'share' })}>${icons.share}</button>`;
+}
+
+function viewSwitch({ state, dispatch }: PageProps): TemplateResult {
+  const option = (view: 'stage' | null, icon: TemplateResult, label: string, hint: string) => {
+    const choose = () => {
+      if (view === 'stage') dispatch({ type: 'selectionCleared' }); // its menu would cover the cluster
+      dispatch({ type: 'viewChosen', view });
+    };
+    return html`<button type="button" aria-label=${label} title="${label}: ${hint}" aria-pressed=${(state.soloView === 'stage') === (view === 'stage')}
+      @click=${choose}>${icon}<span>${label}</span></button>`;
+  };
+  return html`<div class="view-switch" role="group" aria-label="View">
+    ${option('stage', STAGE, 'Stage', 'one picture, one sentence')}${option(null, WORKBENCH, 'Workbench', 'all views and controls')}</div>`;
+}

@@ -1,0 +1,18 @@
+// Which page an address shows. The parameters never change, because links contain them.
+
+/** The pages beside the playground, and the parameter that opens each of them. If an address has several, the first one counts. */
+const PARAMETERS = { break: 'break', experiments: 'experiments', write: 'own', judge: 'run' } as const;
+
+/** The pages that have an element of their own. The lessons are in the element of `play`. */
+export type PageName = 'play' | keyof typeof PARAMETERS;
+
+export const query = (): URLSearchParams => new URLSearchParams(location.search);
+
+/** Whether the page is in a frame on another website. */
+export const isFrame = (): boolean => query().has('embed');
+
+/** The page that the address shows. */
+export function addressedPage(): PageName {
+  const names = Object.keys(PARAMETERS) as (keyof typeof PARAMETERS)[];
+  return names.find((name) => query().has(PARAMETERS[name])) ?? 'play';
+}

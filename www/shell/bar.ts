@@ -1,0 +1,40 @@
+// What the pages add to the bar, which is part of the HTML (scripts/lib/bar.mjs): which of them is shown, and what it can share.
+
+import { addressedPage, isFrame, type PageName, query } from './address.ts';
+
+const inBar = <Found extends HTMLElement>(selector: string): Found | null =>
+  document.querySelector<Found>(`.site-bar ${selector}`);
+
+/** The bar's link to a page. */
+export const linkTo = (name: PageName | 'lessons'): HTMLElement | null => inBar(`[data-page=${name}]`);
+
+/** Shows the bar as the address needs it, or removes it from a frame. */
+export function placeBar(): void {
+  const bar = document.querySelector('.site-bar');
+  if (isFrame()) bar?.remove();
+  bar?.classList.remove('unconfirmed');
+  const page = addressedPage();
+  markPage(page === 'play' && query().has('lesson') ? 'lessons' : page);
+}
+
+/** Marks a page in the bar, and gives the tab its title. */
+export function markPage(name: PageName | 'lessons'): void {
+  const link = linkTo(name);
+  if (link === null || link.hasAttribute('aria-current')) return;
+  inBar('[aria-current]')?.removeAttribute('aria-current');
+  link.setAttribute('aria-current', 'page');
+  document.title = name === 'play' ? 'Raft Playground' : `${link.textContent} · Raft Playground`;
+}
+
+/** Closes the menu of a narrow page. */
+export function closeMenu(): void {
+  inBar('nav')?.togglePopover?.(false);
+}
+
+/** Shows *Share or embed* in the bar, with what it does. `null` hides it. */
+export function offerShare(share: (() => void) | null): void {
+  const button = inBar('.site-share');
+  if (button === null) return;
+  button.hidden = share === null;
+  button.onclick = share;
+}

@@ -1,0 +1,41 @@
+// The browser's history. Each place that a reader can return to has an entry, and only this file writes entries.
+
+import { addressedPage, type PageName } from './address.ts';
+
+/** The entries of one page. `State` is what an entry remembers beyond its address. */
+export class PageHistory<State = null> {
+  readonly #page: PageName;
+
+  constructor(page: PageName) {
+    this.#page = page;
+  }
+
+  /** Whether the current entry belongs to this page. */
+  get isCurrent(): boolean {
+    return addressedPage() === this.#page;
+  }
+
+  /** What the current entry remembers; `null` if the reader has typed its address or followed a link. */
+  get state(): State | null {
+    return this.isCurrent ? history.state : null;
+  }
+
+  /** Adds an entry, so that *Back* returns to the current one. */
+  push(address: string, state: State | null = null): void {
+    history.pushState(state, '', address);
+  }
+
+  /** Changes the current entry, unless the reader has gone to another page meanwhile. */
+  replace(address: string, state: State | null = null): void {
+    if (this.isCurrent) history.replaceState(state, '', address);
+  }
+
+  /** Calls `arrived` when *Back*, *Forward* or a changed address leads to an entry of this page. */
+  listen(arrived: () => void, signal?: AbortSignal): void {
+    window.addEventListener('popstate', () => this.isCurrent && arrived(), signal && { signal });
+  }
+}
+
+/** Whether a click on a link opens it in this tab. */
+export const opensHere = ({ button, ctrlKey, metaKey, shiftKey, altKey }: MouseEvent): boolean =>
+  button === 0 && !(ctrlKey || metaKey || shiftKey || altKey);

@@ -1,0 +1,57 @@
+// What the elements of all pages beside the playground share: a shadow root with styles, one rendering a frame, and the bar's offer to share.
+
+import { render } from 'lit-html';
+import { offerShare } from './bar.ts';
+import { oncePerFrame } from './once-per-frame.ts';
+import type { Shared } from './share-dialog.ts';
+
+export abstract class Page extends HTMLElement {
+  protected readonly root = document.createElement('div');
+  /** Renders the page before the next frame. */
+  protected readonly requestRender = oncePerFrame(() => this.render());
+  #shown = new AbortController();
+
+  constructor(sheets: readonly CSSStyleSheet[]) {
+    super();
+    const shadow = this.attachShadow({ mode: 'open' });
+    shadow.adoptedStyleSheets = [...sheets];
+    this.root.className = 'root';
+    shadow.append(this.root);
+  }
+
+  /** Starts the page. `signal` aborts when another page replaces it. */
+  protected abstract begin(signal: AbortSignal): void;
+
+  /** What the page shows now. */
+  protected abstract view(): unknown;
+
+  /** What the reader can pass on. A page without this method has nothing to share. */
+  protected shared?(): Promise<Shared>;
+
+  /** Opens the dialog *Share or embed*. */
+  protected readonly share = async (): Promise<void> => {
+    const [{ showShareDialog }, shared] = await Promise.all([import('./share-dialog.ts'), this.shared?.()]);
+    if (shared) showShareDialog(shared, this.root);
+  };
+
+  connectedCallback(): void {
+    this.#shown = new AbortController();
+    offerShare(this.shared ? this.share : null);
+    this.begin(this.#shown.signal);
+    this.render();
+  }
+
+  disconnectedCallback(): void {
+    this.#shown.abort();
+  }
+
+  protected render(): void {
+    render(this.view(), this.root);
+  }
+}
+
+/** Creates the element of a page. */
+export function createPage<Created extends HTMLElement>(tag: string, page: new () => Created): Created {
+  if (customElements.get(tag) === undefined) customElements.define(tag, page);
+  return new page();
+}

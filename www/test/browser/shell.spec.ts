@@ -1,0 +1,77 @@
+// What all pages share: the bar, and the browser's history.
+
+import type { Page } from '@playwright/test';
+import { expect, goToPage, scenarioTitle, server, test } from './page.ts';
+
+test.use({ isFirstVisit: true });
+
+const PAGES = ['Play', 'Lessons', 'Break Raft', 'Experiments', 'Write Raft', 'Judge a trace', 'Docs'];
+
+const bar = (page: Page) => page.getByRole('banner');
+const current = (page: Page) => page.locator('.site-bar [aria-current=page]');
+const view = (page: Page, name: string) =>
+  page.getByRole('group', { name: 'View' }).getByRole('button', { name });
+
+test('every page has the same bar, which is a menu on a phone, and a frame has none', async ({ page }) => {
+  await page.route('**/raft_worker_wasm_bg*', () => {}); // no search or experiment needs to run
+  await page.goto('./start/');
+  for (const name of PAGES) {
+    await goToPage(page, name);
+    await expect(current(page)).toHaveText(name);
+    await expect(bar(page).getByRole('navigation').getByRole('link')).toHaveText(PAGES);
+    const shares = name !== 'Judge a trace' && name !== 'Docs';
+    await expect(bar(page).getByRole('button', { name: 'Share or embed' })).toHaveCount(shares ? 1 : 0);
+  }
+  await page.goBack();
+  await expect(current(page)).toHaveText('Judge a trace');
+  await page.setViewportSize({ width: 320, height: 640 });
+  await expect(bar(page).getByRole('link')).toHaveText(['Raft Playground']);
+  await goToPage(page, 'Play');
+  await expect(bar(page).getByRole('button')).toHaveText([/^Share/, 'Menu']);
+  await expect(bar(page).getByRole('button', { name: 'Menu' })).toBeInViewport({ ratio: 1 });
+  await page.goto('./?embed');
+  await expect(server(page, /^S1, /)).toBeVisible();
+  await expect(page.locator('.site-bar')).toHaveCount(0);
+});
+
+test('Back and Forward lead through stage, workbench, lessons and other pages, and keep the run', async ({
+  page,
+}) => {
+  const crashed = server(page, /^S2, .*crashed/);
+  const lessons = page.getByRole('dialog', { name: 'Lessons' });
+  await page.goto('./');
+  await expect(server(page, /^S2, /)).toBeVisible();
+  const place = await page.getByRole('group', { name: 'View' }).boundingBox();
+  await view(page, 'Workbench').click();
+  await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
+  expect(await page.getByRole('group', { name: 'View', exact: true }).boundingBox()).toEqual(place);
+  for (const key of ['n', '2', 'c']) await page.keyboard.press(key);
+  await goToPage(page, 'Lessons');
+  await lessons.getByRole('link', { name: /^Terms and leader election/ }).click();
+  await expect(page).toHaveURL(/\?lesson=02-elections$/);
+  await goToPage(page, 'Docs');
+  await expect(current(page)).toHaveText('Docs');
+
+  await page.goBack();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Lesson 2');
+  await page.goBack();
+  await expect(lessons).toBeVisible();
+  await page.goBack();
+  await expect(lessons).toHaveCount(0);
+  await expect(view(page, 'Workbench')).toHaveAttribute('aria-pressed', 'true');
+  await expect(crashed).toBeVisible();
+  await page.goBack();
+  await expect(view(page, 'Stage')).toHaveAttribute('aria-pressed', 'true');
+  await expect(crashed).toBeVisible();
+  await expect(current(page)).toHaveText('Play');
+  for (let n = 0; n < 3; n += 1) await page.goForward();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Lesson 2');
+  await expect(current(page)).toHaveText('Lessons');
+
+  await goToPage(page, 'Play');
+  await scenarioTitle(page).click();
+  await expect(page.getByRole('searchbox')).toBeFocused();
+  await page.keyboard.type('split vote next');
+  await page.keyboard.press('Enter');
+  await expect(scenarioTitle(page)).toHaveText('A split vote, resolved in the next term');
+});
