@@ -1,0 +1,25 @@
+// Reads and judges the trace of another Raft.
+
+import { importModule } from '../../engine/import-module.ts';
+import type { Recordings } from '../../engine/recording.ts';
+import { runTask, type TaskSource } from '../../shell/worker.ts';
+import type { TraceFile } from './judge-task.ts';
+
+const JUDGING: TaskSource<TraceFile, number | string> = {
+  worker: () => new Worker(new URL('./judge-worker.ts', import.meta.url), { type: 'module' }),
+  load: async () => (await import('./judge-task.ts')).judgeTask,
+  name: 'Reading the trace',
+  deadlineMs: 120_000,
+};
+
+/** The judged runs in a file. `progress` gets the share that has been read. */
+export async function judgeTrace(
+  file: File,
+  progress: (share: number) => void,
+  signal: AbortSignal,
+): Promise<Recordings> {
+  const report = (output: number | string) => typeof output === 'number' && progress(output);
+  return JSON.parse(
+    String(await runTask(JUDGING, { module: await importModule(), file }, { signal, report })),
+  );
+}
