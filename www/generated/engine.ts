@@ -732,7 +732,9 @@ returnedUs: number | null,
 /** How it ended. */
 outcome: OpOutcome,
 /** The value that a get read; `null` if the key does not exist, and for other operations. */
-value: string | null, };
+value: string | null,
+/** Whether it is a get that missed a write which was acknowledged before it started. */
+stale: boolean, };
 
 /** An operation of a client. All operations are numbered together from 0, in the order in which they began. */
 export type OpId = number;

@@ -55,6 +55,7 @@ export const anOp = (client: string, text: string, given: Partial<OpFrame> = {})
   returnedUs: null,
   outcome: 'waiting',
   value: null,
+  stale: false,
   ...given,
 });
 

@@ -382,6 +382,8 @@ pub struct OpFrame {
     pub outcome: OpOutcome,
     /// The value that a get read; `null` if the key does not exist, and for other operations.
     pub value: Option<String>,
+    /// Whether it is a get that missed a write which was acknowledged before it started.
+    pub stale: bool,
 }
 
 /// How an operation ended for its client.

@@ -271,6 +271,7 @@ fn in_progress(client: ClientId, current: &Invocation) -> OpFrame {
         returned_us: None,
         outcome: OpOutcome::Waiting,
         value: None,
+        stale: false,
     }
 }
 

@@ -7,6 +7,7 @@ mod arrows;
 pub mod frame;
 mod frame_builder;
 mod labels;
+mod operations;
 mod orders;
 mod refusals;
 mod server_faults;

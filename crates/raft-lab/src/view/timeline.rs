@@ -3,10 +3,11 @@
 
 use super::arrows::Arrows;
 use super::frame::{MarkKind, Outage};
+use super::operations::{Op, Operations};
 use super::server_faults::ServerFault;
 use raft_core::{Index, NodeId, Note, Role, SharedVec, Term, Timer, Write, WriteId};
 use raft_scenario::limits;
-use raft_trace::{ClientId, Endpoint, Event, OpId, Operation, Outcome, Seq, TraceEvent, WorldTime};
+use raft_trace::{Endpoint, Event, OpId, Seq, TraceEvent, WorldTime};
 use std::sync::Arc;
 use two_phase::{Record, TransactionId};
 
@@ -18,8 +19,7 @@ pub(crate) struct Timeline {
     marks: SharedVec<Mark>,
     /// Apart from messages, these are the most frequent events, so they have a list of their own.
     commits: SharedVec<Commit>,
-    /// By operation number, which is also the order of their start.
-    ops: SharedVec<Op>,
+    ops: Operations,
     /// The operations of each client, in order. Operations of one client do not overlap.
     ops_by_client: Vec<SharedVec<OpId>>,
     /// Clock jumps: the server, and the size of the jump in µs.
@@ -66,16 +66,6 @@ pub(crate) struct Commit {
     through: Index,
 }
 
-/// An operation of a client.
-#[derive(Clone, Debug)]
-pub(crate) struct Op {
-    pub(crate) client: ClientId,
-    pub(crate) operation: Operation,
-    pub(crate) invoked_at: WorldTime,
-    pub(crate) invoked_seq: Seq,
-    pub(crate) returned: Option<(WorldTime, Outcome)>,
-}
-
 /// The history of one server, and the term on its disk, with which it restarts after a crash.
 #[derive(Clone, Debug, Default)]
 struct Lane {
@@ -102,21 +92,11 @@ impl Timeline {
                 op,
                 operation,
             } => {
-                debug_assert_eq!(u64::from(op.0), self.ops.len());
-                self.ops.push(Op {
-                    client: *client,
-                    operation: operation.clone(),
-                    invoked_at: at,
-                    invoked_seq: seq,
-                    returned: None,
-                });
+                debug_assert_eq!(u64::from(op.0), self.ops.all.len());
+                self.ops.invoked(*client, operation, event);
                 self.ops_by_client[client.0 as usize - 1].push(*op);
             }
-            Event::Returned { op, outcome, .. } => {
-                if let Some(op) = self.ops.get_mut(op.0.into()) {
-                    op.returned = Some((at, outcome.clone()));
-                }
-            }
+            Event::Returned { op, outcome, .. } => self.ops.returned(*op, outcome, event),
             Event::ClockJumped { server, by } => self.clock_jumps.push((seq, *server, *by)),
             Event::Committed { server, through } => self.commits.push(Commit {
                 at,
@@ -332,7 +312,7 @@ impl Timeline {
 
     /// The operation with this number, if it exists.
     pub(crate) fn get_op(&self, op: OpId) -> Option<&Op> {
-        self.ops.get(op.0.into())
+        self.ops.all.get(op.0.into())
     }
 
     /// The sum of all jumps of a server's clock before a position, in µs.
@@ -356,7 +336,7 @@ impl Timeline {
         spans * size_of::<Span>() as u64
             + self.marks.len() * size_of::<Mark>() as u64
             + self.commits.len() * size_of::<Commit>() as u64
-            + self.ops.len() * (size_of::<Op>() + size_of::<OpId>()) as u64
+            + self.ops.all.len() * (size_of::<Op>() + size_of::<OpId>()) as u64
             + self.arrows.heap_bytes()
     }
 }

@@ -244,6 +244,7 @@ impl View<'_> {
             returned_us: returned.map(|(at, _)| at.0),
             outcome: returned.map_or(OpOutcome::Waiting, |(_, outcome)| outcome.into()),
             value,
+            stale: op.stale,
         }
     }
 }
