@@ -98,16 +98,29 @@ export const arc = (r: number, fraction: number): string => {
   return `M0 ${-r}A${r} ${r} 0 ${fraction > 0.5 ? 1 : 0} 1 ${x} ${y}`;
 };
 
-/** The point where the line from the middle of a box to `target` crosses the edge of the box. */
-export const edgePoint = (box: Box, target: Point): Point => {
-  const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-  const [dx, dy] = [target.x - middle.x, target.y - middle.y];
-  const reach = Math.min(
-    dx === 0 ? Infinity : box.width / 2 / Math.abs(dx),
-    dy === 0 ? Infinity : box.height / 2 / Math.abs(dy),
-  );
-  return interpolate(middle, target, Math.min(1, reach));
+/** The point where the line from a point in a box to `target` crosses the edge of the box. */
+export const exitPoint = (box: Box, from: Point, target: Point): Point => {
+  const share = (at: number, to: number, low: number, length: number) =>
+    to === at ? Infinity : ((to > at ? low + length : low) - at) / (to - at);
+  const shares = [share(from.x, target.x, box.x, box.width), share(from.y, target.y, box.y, box.height)];
+  return interpolate(from, target, Math.min(1, ...shares));
 };
+
+/** The same from the middle of the box. */
+export const edgePoint = (box: Box, target: Point): Point =>
+  exitPoint(box, { x: box.x + box.width / 2, y: box.y + box.height / 2 }, target);
+
+/** Boxes that only touch do not overlap, even after rounding errors. */
+export const overlap = (a: Box, b: Box): boolean =>
+  Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > 0.01 &&
+  Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > 0.01;
+
+export const isInBox = ({ x, y }: Point, box: Box): boolean =>
+  x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+
+/** The first text that has at most this many letters, or else the last one. */
+export const firstFitting = (texts: readonly string[], letters: number): string =>
+  texts.find(({ length }) => length <= letters) ?? texts.at(-1) ?? '';
 
 /** Whether a point lies inside a closed polygon. */
 export const isWithin = ({ x, y }: Point, loop: readonly Point[]): boolean =>

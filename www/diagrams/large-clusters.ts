@@ -2,12 +2,13 @@
 // the same state are drawn as one, and the messages of that one stand for those of all.
 
 import { type Frame, type LaneSpan, type Lanes, ONE_BY_ONE, type ServerFrame } from '../generated/engine.ts';
+import { sitesOf } from './cluster/sites.ts';
 import { ROW_LENGTH } from './message-rows.ts';
 import type { Name, SpaceTimeData, Ui } from './types.ts';
 
 /** How many of them are drawn because they matter, such as leaders. The others are examples of the rest. */
 const MOST_CHOSEN = 6;
-/** With more states than this, only the servers that run are told apart from those that do not. */
+/** With more states than this, servers are told apart only by their side and by whether they run. */
 const MOST_STATES = 3;
 
 /** A server that stands for several of the same state. */
@@ -42,18 +43,24 @@ export const namesOrCount = (names: readonly Name[]): string => {
 };
 
 /** The frame as it is drawn. Up to nine servers are drawn one by one, and the frame stays the same. */
-export const summarize = (frame: Frame, ui: Ui): Frame => {
+export const summarize = (frame: Frame, ui: Ui): Frame => summaryOf(frame, ui, ONE_BY_ONE);
+
+/** The same, but no server stands for one on another side of the network. With many sides, more than nine are drawn. */
+export const summarizeBySide = (frame: Frame, ui: Ui): Frame => summaryOf(frame, ui, Infinity);
+
+/** The last summary of each size. A diagram is drawn many times from the same frame, and draws again what is not the same object. */
+const lastSummaries = new Map<
+  number,
+  { readonly frame: Frame; readonly key: string; readonly summary: Frame }
+>();
+
+const summaryOf = (frame: Frame, ui: Ui, most: number): Frame => {
   if (frame.servers.length <= ONE_BY_ONE) return frame;
-  return summaryOf(frame, namesInFocus(frame, ui));
-};
-
-/** The last summary. A diagram is drawn many times from the same frame, and draws again what is not the same object. */
-let lastFrame: { readonly frame: Frame; readonly key: string; readonly summary: Frame } | undefined;
-
-const summaryOf = (frame: Frame, focus: readonly Name[]): Frame => {
+  const focus = namesInFocus(frame, ui);
   const key = focus.join();
+  let lastFrame = lastSummaries.get(most);
   if (lastFrame?.frame !== frame || lastFrame.key !== key) {
-    const servers = choose(frame, focus);
+    const servers = choose(frame, focus, most);
     const { own, any } = placesOf(frame, servers);
     const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
     const place = new Map(names.map((name, i) => [name, i]));
@@ -72,6 +79,7 @@ const summaryOf = (frame: Frame, focus: readonly Name[]): Frame => {
       cuts: moved(frame.cuts),
     };
     lastFrame = { frame, key, summary };
+    lastSummaries.set(most, lastFrame);
   }
   return lastFrame.summary;
 };
@@ -92,7 +100,7 @@ const namesInFocus = (frame: Frame, { selection, highlight, gesture, partitionCh
 };
 
 /** Chooses the servers to draw: those in focus, leaders, candidates, and one for all others of each state. */
-const choose = (frame: Frame, focus: readonly Name[]): ServerFrame[] => {
+const choose = (frame: Frame, focus: readonly Name[], most = ONE_BY_ONE): ServerFrame[] => {
   const newest = Math.max(...frame.servers.filter(({ up }) => up).map(({ term }) => term), 0);
   const weight = ({ id, up, role, term }: ServerFrame): number => {
     if (focus.includes(id)) return 3;
@@ -106,8 +114,12 @@ const choose = (frame: Frame, focus: readonly Name[]): ServerFrame[] => {
     .slice(0, MOST_CHOSEN)
     .map(({ server }) => server);
   const others = frame.servers.filter((server) => !chosen.includes(server));
-  const fine = groupBy(others, (server) => stateOf(server, frame));
-  const groups = fine.length > MOST_STATES ? groupBy(others, ({ up }) => String(up)) : fine;
+  const sides = frame.groups ?? sitesOf(frame)?.groups ?? [];
+  const sideOf = ({ id }: ServerFrame) => sides.findIndex((side) => side.includes(id));
+  const fine = groupBy(others, (server) => `${sideOf(server)} ${stateOf(server, frame)}`);
+  const bySide =
+    fine.length > MOST_STATES ? groupBy(others, (server) => `${sideOf(server)} ${server.up}`) : fine;
+  const groups = chosen.length + bySide.length > most ? groupBy(others, ({ up }) => String(up)) : bySide;
   // The largest group gives some of its servers as examples.
   const largest = groups.reduce((a, b) => (b.length > a.length ? b : a), []);
   const examples = largest.splice(
@@ -122,12 +134,11 @@ const choose = (frame: Frame, focus: readonly Name[]): ServerFrame[] => {
 };
 
 /** What must be the same in servers that are drawn as one. Small differences that pass are ignored. */
-const stateOf = (s: ServerFrame, { groups, servers }: Frame): string => {
+const stateOf = (s: ServerFrame, { servers }: Frame): string => {
   const condition = [s.up, s.unpowered, s.paused, s.stalled].join();
-  const side = groups?.findIndex((group) => group.includes(s.id)) ?? -1;
   const isBehind =
     s.up && s.lastIndex + FAR_BEHIND < Math.max(...servers.map(({ commitIndex }) => commitIndex));
-  return `${condition} ${s.role} ${side} ${isBehind}`;
+  return `${condition} ${s.role} ${isBehind}`;
 };
 
 /** A server that lacks more committed entries than this differs from the others. */

@@ -36,7 +36,7 @@ export type Selection =
 export type Gesture =
   /** The end of an election timer is dragged. `left` is the share that would remain, from 0 to 1. */
   | { readonly type: 'timer'; readonly server: Name; readonly left: number }
-  /** A line is drawn from a server or client to `at`. `to` is the server or client there, if any. */
+  /** A server or client is dragged to `at`. `to` is the server or client there, if the drag would cut or mend their link. */
   | { readonly type: 'line'; readonly from: Name; readonly to: Name | null; readonly at: Point }
   /** A loop is drawn around servers and clients. */
   | { readonly type: 'loop'; readonly points: readonly Point[] };
@@ -77,11 +77,11 @@ export interface Ui {
   readonly logFollows: boolean;
   /** The servers, entries, events and operations involved in a violation, to be highlighted. */
   readonly highlight: Highlight;
-  /** Whether the cluster is on the stage. Then messages say what they contain, and each server has the end of its log next to it. */
+  /** Whether the cluster is on the stage. Then messages say what they contain. */
   readonly isOnStage: boolean;
-  /** Whether the stage leaves out the ends of the logs, and gives their room to the servers. */
-  readonly hidesLogEnds?: boolean;
-  /** Whether the cluster is drawn small and shown enlarged. Then its circles are smaller, and none of its text is fine print. */
+  /** Whether servers and clients glide to another side of the network. Otherwise they jump. */
+  readonly glides?: boolean;
+  /** Whether the cluster is drawn small and shown enlarged. Then it has smaller circles, no fine print, and no line at the bottom. */
   readonly isEnlarged?: boolean;
   /** Whether the run is the trace of another Raft. It shows neither disks nor what a leader knows about its followers. */
   readonly isRecorded?: boolean;
@@ -138,7 +138,7 @@ export interface TimelineData {
   readonly lanes: Lanes;
 }
 
-/** Draws servers on an ellipse, with their timers, the messages in flight, partitions, cut links and clients. */
+/** Draws servers with their timers, the messages in flight, the islands of a partition, cut links and clients. */
 export type ClusterDiagram = (frame: Frame, ui: Ui, dispatch: Dispatch) => TemplateResult;
 /** Draws one row per server and one column per log index. */
 export type LogsDiagram = (frame: Frame, ui: Ui, dispatch: Dispatch) => TemplateResult;

@@ -2,15 +2,17 @@
 // use SMIL and share one clock. Viewers who prefer reduced motion see a single moment.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
-import { layOutCluster } from '../diagrams/cluster/layout.ts';
-import { message, progressOf } from '../diagrams/cluster/message.ts';
-import { messagePath } from '../diagrams/cluster/message-paths.ts';
+import { clusterDiagram, layoutOf } from '../diagrams/cluster/cluster.ts';
+import { lossOf, message, progressOf } from '../diagrams/cluster/message.ts';
+import { pathOf } from '../diagrams/cluster/message-paths.ts';
 import { clamp, type Path, pointOnPath, round } from '../diagrams/geometry.ts';
-import type { Size, Ui } from '../diagrams/types.ts';
-import type { Frame, LostFrame, MessageFrame } from '../generated/engine.ts';
+import { GLIDE_MS } from '../diagrams/glide.ts';
+import { summarizeBySide } from '../diagrams/large-clusters.ts';
+import type { Name, Size, Ui } from '../diagrams/types.ts';
+import type { Frame, LostFrame, MessageFrame, ServerFrame } from '../generated/engine.ts';
 import { captionOf } from '../scenario/captions.ts';
 import { REST_S } from '../state/export-request.ts';
+import { glideOf, type Period, scaleOf } from './glides.ts';
 import type { PictureRenderer, PictureTexts } from './renderer.ts';
 import { svgLines } from './svg.ts';
 
@@ -44,8 +46,9 @@ export function sampleTimes({ fromUs, toUs, seconds }: AnimationScript): number[
 
 /** The layers from bottom to top. */
 const LAYERS = [
+  'bridge',
+  'island',
   'link',
-  'wall',
   'cut-mark',
   'server',
   'timers',
@@ -62,11 +65,14 @@ type VisibleRanges = [from: number, to: number][];
 
 interface Part {
   readonly layer: number;
+  /** The server or client that it shows. */
+  readonly name: Name | undefined;
   readonly lines: readonly string[];
   readonly visibleRanges: VisibleRanges;
 }
 
 interface Timer {
+  readonly name: Name;
   readonly className: string;
   readonly transform: string;
   readonly r: number;
@@ -74,8 +80,9 @@ interface Timer {
   readonly remaining: number[];
 }
 
+/** A message during one period. */
 interface Flight {
-  readonly frame: Frame;
+  readonly period: Period;
   readonly first: MessageFrame;
   last: MessageFrame;
   /** The last time at which the message was in flight. */
@@ -89,8 +96,11 @@ export class Animation {
   readonly #renderer: PictureRenderer;
   readonly #parts = new Map<string, Part>();
   readonly #timers = new Map<string, Timer>();
-  readonly #messages = new Map<number, Flight>();
-  readonly #lost = new Map<number, { readonly lost: LostFrame; readonly frame: Frame }>();
+  readonly #messages = new Map<string, Flight>();
+  /** The ids of the messages that are drawn. */
+  readonly #drawn = new Set<number>();
+  readonly #periods: Period[] = [];
+  readonly #lost = new Map<number, { readonly lost: LostFrame; readonly period: Period }>();
   #stillPicture: { readonly distanceUs: number; readonly lines: readonly string[] } = {
     distanceUs: Infinity,
     lines: [],
@@ -100,32 +110,35 @@ export class Animation {
 
   constructor(script: AnimationScript, ui: Ui, renderer: PictureRenderer) {
     this.#script = script;
-    this.#ui = { ...ui, flights: null, size: { ...ui.size, cluster: script.size } };
+    this.#ui = { ...ui, flights: null, glides: false, size: { ...ui.size, cluster: script.size } };
     this.#renderer = renderer;
     this.#height = script.size.height;
   }
 
   /** Adds the next sample. */
-  addFrame(frame: Frame): void {
+  addFrame(whole: Frame): void {
     const { size, stillUs } = this.#script;
+    const frame = summarizeBySide(whole, this.#ui);
+    const period = this.#periodOf(whole);
     const captionTexts = captionLines(captionOf(frame), size);
     this.#height = Math.max(this.#height, size.height + captionTexts.length * CAPTION.pitch);
     const drawing = this.#renderer.draw(
-      svg`<svg class="picture">${clusterDiagram(frame, this.#ui, () => {})}${captionTexts.map(
+      svg`<svg class="picture">${clusterDiagram(whole, this.#ui, () => {})}${captionTexts.map(
         (line, i) =>
           svg`<text class="export-text" x=${size.width / 2} y=${size.height + CAPTION.edge + CAPTION.pitch * i}>${line}</text>`,
       )}</svg>`,
     );
     const [cluster, ...captionElements] = drawing.children as unknown as [Element, ...Element[]];
-    for (const child of [...cluster.children, ...captionElements]) this.#addPart(child);
-    const servers = cluster.querySelectorAll('.server');
+    const members = [...cluster.querySelectorAll('.server, .client')];
+    const scale = this.#scale(period);
+    for (const child of cluster.children)
+      this.#addPart(child, scale, period.layout.names[members.indexOf(child)]);
+    for (const element of captionElements) this.#addPart(element, '');
     frame.servers.forEach((server, i) => {
-      const timerElement = servers[i]?.querySelector('.timer');
-      if (server.electionTimer && timerElement)
-        this.#addTimer(servers[i] as Element, timerElement, server.electionTimer, frame.atUs);
+      this.#addTimer(members[i] as Element, server, scale, frame.atUs);
     });
-    for (const message of frame.messages) this.#addMessage(message, frame);
-    for (const lost of frame.lost) if (!this.#lost.has(lost.id)) this.#lost.set(lost.id, { lost, frame });
+    for (const message of frame.messages) this.#addMessage(message, period, frame.atUs);
+    for (const lost of frame.lost) if (!this.#lost.has(lost.id)) this.#lost.set(lost.id, { lost, period });
     const distanceUs = Math.abs(frame.atUs - stillUs);
     if (distanceUs < this.#stillPicture.distanceUs) {
       const lines = [cluster, ...captionElements].flatMap((element) =>
@@ -136,7 +149,24 @@ export class Animation {
     this.#sampleCount += 1;
   }
 
-  #addPart(element: Element): void {
+  /** The period of a sample. A new one begins when somebody has gone to another side. */
+  #periodOf(frame: Frame): Period {
+    const layout = layoutOf(frame, this.#ui);
+    const last = this.#periods.at(-1);
+    if (last?.layout.arrangement === layout.arrangement) return last;
+    if (last) last.toUs = frame.atUs;
+    const period = { layout, fromUs: frame.atUs, toUs: Infinity };
+    this.#periods.push(period);
+    return period;
+  }
+
+  /** The transform that fits a period's layout into the picture; empty if it fits anyway. */
+  #scale({ layout }: Period): string {
+    const scale = scaleOf(layout, this.#script.size);
+    return scale === 1 ? '' : `scale(${formatShort(scale)})`;
+  }
+
+  #addPart(element: Element, scale: string, name?: Name): void {
     const classes = element.getAttribute('class')?.split(' ') ?? [];
     if (classes.includes('message')) return; // messages and timers are animated separately
     const lines = svgLines(element, this.#renderer, ['timer', 'title']).map(
@@ -145,10 +175,10 @@ export class Animation {
     if (lines.length === 0) return;
     const layer = Math.max(
       0,
-      LAYERS.findIndex((name) => classes.includes(name)),
+      LAYERS.findIndex((one) => classes.includes(one)),
     );
-    const key = lines.join('\n');
-    const part = this.#parts.get(key) ?? { layer, lines, visibleRanges: [] };
+    const key = `${scale}${lines.join('\n')}`;
+    const part = this.#parts.get(key) ?? { layer, name, lines: scaled(scale, lines), visibleRanges: [] };
     this.#parts.set(key, part);
     const last = part.visibleRanges.at(-1);
     if (last?.[1] === this.#sampleCount) last[1] += 1;
@@ -157,16 +187,18 @@ export class Animation {
 
   #addTimer(
     server: Element,
-    timerElement: Element,
-    timer: { setUs: number; deadlineUs: number },
+    { id: name, electionTimer: timer }: ServerFrame,
+    scale: string,
     atUs: number,
   ): void {
+    const timerElement = server.querySelector('.timer');
+    if (!timer || !timerElement) return;
     const className = this.#renderer.classOf(timerElement);
-    const transform = server.getAttribute('transform') ?? '';
+    const transform = `${scale} ${server.getAttribute('transform')}`.trim();
     const r = Number(/^M0 -([\d.]+)/.exec(timerElement.getAttribute('d') ?? '')?.[1]);
     if (!className || !(r > 0)) return;
-    const key = `${className} ${transform}`;
-    const existing = this.#timers.get(key) ?? { className, transform, r, remaining: [] };
+    const key = `${name} ${className} ${transform} ${r}`;
+    const existing = this.#timers.get(key) ?? { name, className, transform, r, remaining: [] };
     this.#timers.set(key, existing);
     existing.remaining[this.#sampleCount] = clamp(
       (timer.deadlineUs - atUs) / Math.max(1, timer.deadlineUs - timer.setUs),
@@ -175,11 +207,12 @@ export class Animation {
     );
   }
 
-  #addMessage(message: MessageFrame, frame: Frame): void {
+  #addMessage(message: MessageFrame, period: Period, atUs: number): void {
     if (this.#script.withoutHeartbeats && isHeartbeat(message)) return;
-    const existing = this.#messages.get(message.id);
-    if (existing) Object.assign(existing, { last: message, lastSeenUs: frame.atUs });
-    else this.#messages.set(message.id, { frame, first: message, last: message, lastSeenUs: frame.atUs });
+    const key = `${message.id} ${period.fromUs}`;
+    const first = this.#messages.get(key)?.first ?? message;
+    this.#messages.set(key, { period, first, last: message, lastSeenUs: atUs });
+    this.#drawn.add(message.id);
   }
 
   /** Returns the animated document. */
@@ -188,11 +221,15 @@ export class Animation {
     const height = this.#height + CAPTION.edge;
     const parts = [...this.#parts.values()];
     const layers = LAYERS.map((name, i) => {
-      if (name === 'timers') return [...this.#timers.values()].flatMap((timer) => this.#drawTimer(timer));
+      if (name === 'timers')
+        return this.#gliding([...this.#timers.values()], (timer) => this.#drawTimer(timer));
       if (name === 'messages')
         return [...this.#messages.values()].flatMap((flight) => this.#drawMessage(flight));
       if (name === 'lost') return [...this.#lost.values()].flatMap((entry) => this.#drawLost(entry));
-      return parts.filter(({ layer }) => layer === i).flatMap((part) => this.#drawPart(part));
+      return this.#gliding(
+        parts.filter(({ layer }) => layer === i),
+        (part) => this.#drawPart(part),
+      );
     });
     const elements = [...layers.flat(), ...this.#progress(size.width, height)];
     const defs = [...this.#shapes].map(([shape, name]) => `<g id="${name}">${shape}</g>`);
@@ -214,6 +251,20 @@ export class Animation {
       ],
       css,
     );
+  }
+
+  /** Draws things. Those of one server or client glide with it. */
+  #gliding<T extends Pick<Part, 'name'>>(things: readonly T[], draw: (thing: T) => string[]): string[] {
+    const { size, seconds } = this.#script;
+    const length = GLIDE_MS / 1000 / (seconds + REST_S);
+    return [...new Set(things.map(({ name }) => name))].flatMap((name) => {
+      const lines = things.filter((thing) => thing.name === name).flatMap(draw);
+      const steps = name ? glideOf(name, this.#periods, size, (us) => this.#positionOf(us), length) : [];
+      if (steps.length === 0) return lines;
+      const [values, times] = [steps.map(([, offset]) => offset), steps.map(([time]) => formatShort(time))];
+      const motion = `<animateTransform attributeName="transform" type="translate" values="${values.join(';')}" keyTimes="${times.join(';')}"${this.#looping()}/>`;
+      return [`<g>${motion}`, ...lines, '</g>'];
+    });
   }
 
   /** The shapes of messages, by their markup: many messages share one. */
@@ -280,18 +331,21 @@ export class Animation {
     ];
   }
 
-  #drawMessage({ frame, first, last, lastSeenUs }: Flight): string[] {
-    const { fromUs, toUs } = this.#script;
-    const path = this.#pathOf(frame, first);
+  #drawMessage({ period, first, last, lastSeenUs }: Flight): string[] {
+    const { toUs } = this.#script;
+    const path = pathOf(period.layout, first);
     const lost = this.#lost.get(first.id)?.lost;
-    const lastUs = lost?.lostUs ?? (last.heldUs === null ? last.arrivesUs : lastSeenUs);
-    const [startUs, endUs] = [Math.max(fromUs, first.sentUs), Math.min(toUs, lastUs)];
+    const lastUs = Math.min(
+      period.toUs,
+      lost?.lostUs ?? (last.heldUs === null ? last.arrivesUs : lastSeenUs),
+    );
+    const [startUs, endUs] = [Math.max(period.fromUs, first.sentUs), Math.min(toUs, lastUs)];
     if (!path || endUs <= startUs) return [];
     const [from, to] = [this.#positionOf(startUs), this.#positionOf(endUs)];
     const stopAt = last.heldUs === null ? to : Math.min(to, Math.max(from, this.#positionOf(last.heldUs)));
     const [startProgress, endProgress] = [
       progressOf(first, startUs),
-      lost && !lost.onArrival ? 0.5 : progressOf(last, endUs),
+      lost && lost.lostUs <= endUs ? lossOf(lost, path) : progressOf(last, endUs),
     ].map(formatShort);
     const { start, control, end } = path;
     const at = (p: { x: number; y: number }) => `${round(p.x)} ${round(p.y)}`;
@@ -307,21 +361,12 @@ export class Animation {
     const motion = `<animateMotion path="${data}" keyPoints="${points.map(([, point]) => point).join(';')}" keyTimes="${points.map(([time]) => formatShort(time)).join(';')}" calcMode="linear"${this.#looping()}/>`;
     // A message that is still in flight at the end keeps its place until the animation starts again.
     const visibleRange = [from, lastUs > toUs ? 1 : to] as const;
-    return [
-      `${this.#openVisible([visibleRange])}${motion}<use href="#${this.#shapeId(last, path, frame)}"/></g>`,
-    ];
+    return scaled(this.#scale(period), [
+      `${this.#openVisible([visibleRange])}${motion}<use href="#${this.#shapeId(last, path)}"/></g>`,
+    ]);
   }
 
-  #pathOf(
-    { servers, clients }: Frame,
-    { from, to }: { readonly from: string; readonly to: string },
-  ): Path | null {
-    const lanes = [...servers, ...clients].map(({ id }) => id);
-    const layout = layOutCluster(servers.length, clients.length, this.#script.size);
-    return messagePath(layout, lanes.indexOf(from), lanes.indexOf(to));
-  }
-
-  #shapeId(m: MessageFrame, path: Path, frame: Frame): string {
+  #shapeId(m: MessageFrame, path: Path): string {
     const halfWay = (m.sentUs + m.arrivesUs) / 2;
     const drawing = message(
       { ...m, heldUs: m.heldUs === null ? null : halfWay },
@@ -330,9 +375,7 @@ export class Animation {
       { ...this.#ui, selection: null },
       () => {},
     );
-    const drawn = this.#renderer.draw(
-      svg`<svg class="picture cluster" width=${frame.servers.length}>${drawing}</svg>`,
-    );
+    const drawn = this.#renderer.draw(svg`<svg class="picture cluster">${drawing}</svg>`);
     const shape = [...(drawn.firstElementChild?.children ?? [])]
       .flatMap((child) => svgLines(child, this.#renderer, ['title', 'focus']))
       .filter((line) => !line.startsWith('<title'))
@@ -343,16 +386,19 @@ export class Animation {
     return id;
   }
 
-  #drawLost({ lost, frame }: { readonly lost: LostFrame; readonly frame: Frame }): string[] {
-    if (this.#script.withoutHeartbeats && !this.#messages.has(lost.id)) return [];
-    const path = this.#pathOf(frame, lost);
+  #drawLost({ lost, period }: { readonly lost: LostFrame; readonly period: Period }): string[] {
+    if (this.#script.withoutHeartbeats && !this.#drawn.has(lost.id)) return [];
+    const path = pathOf(period.layout, lost);
     if (!path) return [];
-    const { x, y } = pointOnPath(path, lost.onArrival ? 1 : 0.5);
+    const { x, y } = pointOnPath(path, lossOf(lost, path));
     const className = this.#classOf(svg`<path class="lost-mark" d="M0 0" />`);
-    const visibleRange = [this.#positionOf(lost.lostUs), this.#positionOf(lost.lostUs + FADE_US)] as const;
-    if (visibleRange[0] === visibleRange[1]) return [];
+    const visibleRange = [
+      this.#positionOf(Math.max(period.fromUs, lost.lostUs)),
+      this.#positionOf(Math.min(period.toUs, lost.lostUs + FADE_US)),
+    ] as const;
+    if (visibleRange[0] >= visibleRange[1]) return [];
     return [
-      `${this.#openVisible([visibleRange], ` transform="translate(${round(x)} ${round(y)})"`)}<path class="${className}" d="M-5 -5L5 5M5 -5L-5 5"/></g>`,
+      `${this.#openVisible([visibleRange], ` transform="${this.#scale(period)}translate(${round(x)} ${round(y)})"`)}<path class="${className}" d="M-5 -5L5 5M5 -5L-5 5"/></g>`,
     ];
   }
 
@@ -368,6 +414,9 @@ export class Animation {
     return (drawn && this.#renderer.classOf(drawn)) ?? '';
   }
 }
+
+const scaled = (scale: string, lines: readonly string[]): string[] =>
+  scale === '' ? [...lines] : [`<g transform="${scale}">`, ...lines, '</g>'];
 
 const isHeartbeat = ({ kind, success }: MessageFrame): boolean =>
   kind === 'Heartbeat' || (kind === 'AppendEntriesReply' && success === true);

@@ -98,8 +98,15 @@ export class PictureRenderer implements ClassNames {
   /** Returns a diagram as a document, without elements of the classes in `excluded`. */
   picture(template: TemplateResult, texts: PictureTexts, excluded: readonly string[] = []): string {
     const drawn = this.draw(template);
-    const size = { width: Number(drawn.getAttribute('width')), height: Number(drawn.getAttribute('height')) };
-    return this.document(size, texts, svgLines(drawn, this, [...excluded, ZOOM_HINT]).slice(1, -1));
+    // A crowded cluster is scaled down on the page. In a file it gets the room that it needs.
+    const box =
+      drawn.getAttribute('viewBox') ?? `0 0 ${drawn.getAttribute('width')} ${drawn.getAttribute('height')}`;
+    const [, , width = 0, height = 0] = box.split(' ').map(Number);
+    return this.document(
+      { width, height },
+      texts,
+      svgLines(drawn, this, [...excluded, ZOOM_HINT]).slice(1, -1),
+    );
   }
 
   /** Returns a document of these lines, with all classes created so far. */

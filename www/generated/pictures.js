@@ -241,6 +241,39 @@ var pictures = (function(exports) {
 		target: target.slice(name.length + 1),
 		value: settingValue(settings, target)
 	}] : []);
+	// www/diagrams/cluster/sites.ts
+	/** With more sites than this, a picture of them says nothing. */
+	var MOST_SITES = 3;
+	/** The sites of the servers; `null` if all servers are at one. */
+	var sitesOf = ({ servers, clients, settings }) => {
+		const distances = /* @__PURE__ */ new Map();
+		const [, usual] = rangeOf(settings, "latency");
+		for (const { target, value: text } of exceptions(settings, "latency")) {
+			const [us] = rangeOf(settings, `latency ${target}`);
+			if (us > usual && target.includes("->")) distances.set(target.replace("->", " "), {
+				text,
+				us
+			});
+		}
+		if (distances.size === 0) return null;
+		const isNear = (a, b) => !distances.has(`${a} ${b}`) || !distances.has(`${b} ${a}`);
+		const groups = [];
+		for (const { id } of servers) {
+			const near = groups.filter((group) => group.some((other) => isNear(id, other)));
+			for (const group of near) groups.splice(groups.indexOf(group), 1);
+			groups.push([...near.flat(), id].sort());
+		}
+		if (groups.length < 2 || groups.length > MOST_SITES) return null;
+		const siteOf = (id) => groups.findIndex((group) => group.includes(id));
+		const between = [...distances].filter(([link]) => !link.includes("C") && new Set(link.split(" ").map(siteOf)).size > 1).map(([, distance]) => distance).sort((a, b) => a.us - b.us);
+		const texts = [.../* @__PURE__ */ new Set([between[0]?.text ?? "", between.at(-1)?.text ?? ""])];
+		const isAt = (client, site) => groups.every((group) => group.some((server) => isNear(client, server)) === (group === site));
+		return {
+			groups,
+			clients: groups.map((site) => clients.map(({ id }) => id).filter((id) => isAt(id, site))),
+			latency: texts.join(" to ").replace(/(\d)([mu]?s)/g, "$1 $2")
+		};
+	};
 	/** Added to the kind of a reply that refuses, and to the kind of a copy. */
 	var [REFUSED, COPY] = [100, 200];
 	/**
@@ -275,7 +308,7 @@ var pictures = (function(exports) {
 	// www/diagrams/large-clusters.ts
 	/** How many of them are drawn because they matter, such as leaders. The others are examples of the rest. */
 	var MOST_CHOSEN = 6;
-	/** With more states than this, only the servers that run are told apart from those that do not. */
+	/** With more states than this, servers are told apart only by their side and by whether they run. */
 	var MOST_STATES = 3;
 	/** The servers for which this one stands: itself, and in a summary all servers that are drawn as one with it. */
 	var alikeOf = (server) => server.alike ?? [server.id];
@@ -298,16 +331,18 @@ var pictures = (function(exports) {
 		return servers.length > 9 ? [`${servers.length} servers`, ...clients].join(" ") : names.join(" ");
 	};
 	/** The frame as it is drawn. Up to nine servers are drawn one by one, and the frame stays the same. */
-	var summarize = (frame, ui) => {
+	var summarize = (frame, ui) => summaryOf(frame, ui, 9);
+	/** The same, but no server stands for one on another side of the network. With many sides, more than nine are drawn. */
+	var summarizeBySide = (frame, ui) => summaryOf(frame, ui, Infinity);
+	/** The last summary of each size. A diagram is drawn many times from the same frame, and draws again what is not the same object. */
+	var lastSummaries = /* @__PURE__ */ new Map();
+	var summaryOf = (frame, ui, most) => {
 		if (frame.servers.length <= 9) return frame;
-		return summaryOf(frame, namesInFocus(frame, ui));
-	};
-	/** The last summary. A diagram is drawn many times from the same frame, and draws again what is not the same object. */
-	var lastFrame;
-	var summaryOf = (frame, focus) => {
+		const focus = namesInFocus(frame, ui);
 		const key = focus.join();
+		let lastFrame = lastSummaries.get(most);
 		if (lastFrame?.frame !== frame || lastFrame.key !== key) {
-			const servers = choose(frame, focus);
+			const servers = choose(frame, focus, most);
 			const { own, any } = placesOf(frame, servers);
 			const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
 			const place = new Map(names.map((name, i) => [name, i]));
@@ -332,6 +367,7 @@ var pictures = (function(exports) {
 					cuts: moved(frame.cuts)
 				}
 			};
+			lastSummaries.set(most, lastFrame);
 		}
 		return lastFrame.summary;
 	};
@@ -351,7 +387,7 @@ var pictures = (function(exports) {
 		];
 	};
 	/** Chooses the servers to draw: those in focus, leaders, candidates, and one for all others of each state. */
-	var choose = (frame, focus) => {
+	var choose = (frame, focus, most = 9) => {
 		const newest = Math.max(...frame.servers.filter(({ up }) => up).map(({ term }) => term), 0);
 		const weight = ({ id, up, role, term }) => {
 			if (focus.includes(id)) return 3;
@@ -363,8 +399,11 @@ var pictures = (function(exports) {
 			weight: weight(server)
 		})).filter((one) => one.weight > 0).sort((a, b) => b.weight - a.weight).slice(0, MOST_CHOSEN).map(({ server }) => server);
 		const others = frame.servers.filter((server) => !chosen.includes(server));
-		const fine = groupBy(others, (server) => stateOf(server, frame));
-		const groups = fine.length > MOST_STATES ? groupBy(others, ({ up }) => String(up)) : fine;
+		const sides = frame.groups ?? sitesOf(frame)?.groups ?? [];
+		const sideOf = ({ id }) => sides.findIndex((side) => side.includes(id));
+		const fine = groupBy(others, (server) => `${sideOf(server)} ${stateOf(server, frame)}`);
+		const bySide = fine.length > MOST_STATES ? groupBy(others, (server) => `${sideOf(server)} ${server.up}`) : fine;
+		const groups = chosen.length + bySide.length > most ? groupBy(others, ({ up }) => String(up)) : bySide;
 		const largest = groups.reduce((a, b) => b.length > a.length ? b : a, []);
 		const examples = largest.splice(0, Math.min(9 - chosen.length - groups.length, largest.length - 1));
 		const representatives = groups.map((group) => {
@@ -381,16 +420,15 @@ var pictures = (function(exports) {
 		].sort((a, b) => numberOf(a.id) - numberOf(b.id));
 	};
 	/** What must be the same in servers that are drawn as one. Small differences that pass are ignored. */
-	var stateOf = (s, { groups, servers }) => {
+	var stateOf = (s, { servers }) => {
 		const condition = [
 			s.up,
 			s.unpowered,
 			s.paused,
 			s.stalled
 		].join();
-		const side = groups?.findIndex((group) => group.includes(s.id)) ?? -1;
 		const isBehind = s.up && s.lastIndex + FAR_BEHIND < Math.max(...servers.map(({ commitIndex }) => commitIndex));
-		return `${condition} ${s.role} ${side} ${isBehind}`;
+		return `${condition} ${s.role} ${isBehind}`;
 	};
 	/** A server that lacks more committed entries than this differs from the others. */
 	var FAR_BEHIND = 20;
@@ -579,16 +617,22 @@ var pictures = (function(exports) {
 		const [x, y] = [round(r * Math.sin(angle)), round(-r * Math.cos(angle))];
 		return `M0 ${-r}A${r} ${r} 0 ${fraction > .5 ? 1 : 0} 1 ${x} ${y}`;
 	};
-	/** The point where the line from the middle of a box to `target` crosses the edge of the box. */
-	var edgePoint = (box, target) => {
-		const middle = {
-			x: box.x + box.width / 2,
-			y: box.y + box.height / 2
-		};
-		const [dx, dy] = [target.x - middle.x, target.y - middle.y];
-		const reach = Math.min(dx === 0 ? Infinity : box.width / 2 / Math.abs(dx), dy === 0 ? Infinity : box.height / 2 / Math.abs(dy));
-		return interpolate(middle, target, Math.min(1, reach));
+	/** The point where the line from a point in a box to `target` crosses the edge of the box. */
+	var exitPoint = (box, from, target) => {
+		const share = (at, to, low, length) => to === at ? Infinity : ((to > at ? low + length : low) - at) / (to - at);
+		const shares = [share(from.x, target.x, box.x, box.width), share(from.y, target.y, box.y, box.height)];
+		return interpolate(from, target, Math.min(1, ...shares));
 	};
+	/** The same from the middle of the box. */
+	var edgePoint = (box, target) => exitPoint(box, {
+		x: box.x + box.width / 2,
+		y: box.y + box.height / 2
+	}, target);
+	/** Boxes that only touch do not overlap, even after rounding errors. */
+	var overlap = (a, b) => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > .01 && Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > .01;
+	var isInBox = ({ x, y }, box) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+	/** The first text that has at most this many letters, or else the last one. */
+	var firstFitting = (texts, letters) => texts.find(({ length }) => length <= letters) ?? texts.at(-1) ?? "";
 	/** Whether a point lies inside a closed polygon. */
 	var isWithin = ({ x, y }, loop) => loop.reduce((inside, a, i) => {
 		const b = loop[(i + 1) % loop.length];
@@ -691,9 +735,9 @@ var pictures = (function(exports) {
 		ops: new Set(ops),
 		stale,
 		events: new Set(events),
-		places: events.flatMap((seq) => lookup.event(seq) ?? []).map(placeOf)
+		places: events.flatMap((seq) => lookup.event(seq) ?? []).map(placeOf$1)
 	});
-	function placeOf({ seq, atUs, event }) {
+	function placeOf$1({ seq, atUs, event }) {
 		return {
 			seq,
 			atUs,
@@ -1180,6 +1224,54 @@ var pictures = (function(exports) {
 			return this.ut = a, p(s, v$2), E;
 		}
 	});
+	/** What glides. */
+	var MOVING = ".server, .client, .log-row";
+	/** What connects them. It is drawn at their new places, so it appears as they arrive. */
+	var FOLLOWING = ".link, .message, .cut-mark, .bridge, .in-violation";
+	var placeOf = (element) => (element.getAttribute("transform")?.match(/-?[\d.]+/g) ?? []).map(Number);
+	var Glide = class extends i$3 {
+		#arrangement = null;
+		#wasDragged = false;
+		#running = [];
+		/** `arrangement` changes when parts go elsewhere; it is `null` if they should jump. A part that was dragged glides from the pointer. */
+		render(_arrangement, _isDragged = false) {
+			return E;
+		}
+		update({ element }, [arrangement, isDragged = false]) {
+			const hasChanged = arrangement !== this.#arrangement;
+			if (arrangement !== null && this.#arrangement !== null && (hasChanged || this.#wasDragged && !isDragged)) {
+				const before = [...element.querySelectorAll(MOVING)].map((part) => [part, placeOf(part)]);
+				queueMicrotask(() => this.#start(element, before, hasChanged));
+			}
+			[this.#arrangement, this.#wasDragged] = [arrangement, isDragged];
+			return E;
+		}
+		#start(diagram, before, hasChanged) {
+			const isHurried = this.#running.some(({ playState }) => playState === "running");
+			for (const animation of this.#running) animation.cancel();
+			if (isHurried) return;
+			const timing = {
+				duration: 500,
+				easing: "ease-in-out"
+			};
+			const fade = (selector, opacity) => [...hasChanged ? diagram.querySelectorAll(selector) : []].map((part) => part.animate({ opacity }, timing));
+			this.#running = [
+				...before.map(([part, [x = 0, y = 0]]) => {
+					const [toX = 0, toY = 0] = placeOf(part);
+					return part.animate({ translate: [`${x - toX}px ${y - toY}px`, "0 0"] }, timing);
+				}),
+				...fade(".island", [0, 1]),
+				...fade(FOLLOWING, [
+					0,
+					0,
+					0,
+					1
+				])
+			];
+		}
+	};
+	/** To be bound to any property of the diagram's element. */
+	var glide$1 = e$2(Glide);
 	// www/diagrams/selectable.ts
 	/** A listener for `click` and `keydown` that dispatches an action on a click, Enter or Space. */
 	var dispatching = (dispatch, action) => (event) => {
@@ -1219,84 +1311,885 @@ var pictures = (function(exports) {
 	};
 	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
 	var shortened = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
-	// www/diagrams/cluster/client.ts
-	var clientBox = (client, box, frame, ui, dispatch) => {
-		const op = client.current ?? client.last;
-		const text = op ? `${operationResult(op)}${client.waiting > 0 ? ` +${client.waiting}` : ""}` : "idle";
-		const isPartitioned = frame.groups?.some((group) => group.includes(client.id)) ?? false;
-		const selected = isSelected(ui.selection, client.id) || (ui.partitionChoice ?? ui.site ?? []).includes(client.id);
+	// www/diagrams/cluster/message-shapes.ts
+	var plain = {
+		entries: 1,
+		success: null,
+		heldUs: null,
+		copy: false
+	};
+	/** The meaning of each shape, the most common ones first. */
+	var LEGEND = [
+		{
+			shape: {
+				...plain,
+				kind: "RequestVote"
+			},
+			text: "vote?"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "AppendEntries"
+			},
+			text: "entries"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Heartbeat"
+			},
+			text: "heartbeat"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "AppendEntriesReply"
+			},
+			text: "reply"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Request"
+			},
+			text: "request"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "RequestVoteReply",
+				success: true
+			},
+			text: "vote"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "AppendEntriesReply",
+				success: false
+			},
+			text: "refused"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Response",
+				success: true
+			},
+			text: "client reply"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "PreVote"
+			},
+			text: "pre-vote"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "TimeoutNow"
+			},
+			text: "timeout now"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "InstallSnapshot"
+			},
+			text: "snapshot"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "ReadIndex"
+			},
+			text: "read index"
+		}
+	];
+	var TWO_PHASE_LEGEND = [
+		{
+			shape: {
+				...plain,
+				kind: "Request"
+			},
+			text: "request"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Prepare"
+			},
+			text: "prepare"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Vote",
+				success: true
+			},
+			text: "yes"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Decision",
+				success: true
+			},
+			text: "commit"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Decision",
+				success: false
+			},
+			text: "abort"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Acknowledgement"
+			},
+			text: "acknowledged"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Inquiry"
+			},
+			text: "inquiry"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Uncertain"
+			},
+			text: "uncertain"
+		},
+		{
+			shape: {
+				...plain,
+				kind: "Response",
+				success: true
+			},
+			text: "client reply"
+		}
+	];
+	/** Marks that any message may have. */
+	var MARKS = [{
+		shape: {
+			...plain,
+			kind: "Acknowledgement",
+			heldUs: 0
+		},
+		text: "held"
+	}, {
+		shape: {
+			...plain,
+			kind: "Acknowledgement",
+			copy: true
+		},
+		text: "copy"
+	}];
+	/** The legend of a protocol. Marks that are in use come first. */
+	var legendOf = (protocol, ...inUse) => [
+		...MARKS.filter((_, i) => inUse[i]),
+		...protocol === "raft" ? LEGEND : TWO_PHASE_LEGEND,
+		...MARKS.filter((_, i) => !inUse[i])
+	];
+	/** The classes of the parts of messages, in the order in which they are drawn. */
+	var PARTS = "tail,glyph answer,glyph,glyph answer,sign,sign no,sign on-solid,held-mark".split(",");
+	/** An empty path for each part. */
+	var noParts = () => PARTS.map(() => "");
+	/** Adds a message at a place to the paths: its shape, sign and marks, but not its tail. `fate` is as in `Session.flights`. */
+	var addParts = (parts, m, shape, x, y) => {
+		const at = `M${x} ${y}`;
+		if (m.copy) parts[1] += at + COPY_OFFSET + shape.body;
+		parts[shape.solid ? 2 : 3] += at + shape.body;
+		if (shape.signs.length > 0) parts[shape.solid ? 6 : m.refused ? 5 : 4] += signsAt(shape, x, y);
+		if (m.fate >= 0) parts[7] += at + HELD_MARK;
+	};
+	var drawParts = (parts) => parts.map((path, i) => b`<path class=${PARTS[i]} d=${path} />`);
+	/** Two bars that stop a held message. */
+	var HELD_MARK = "m-11 -11v22m22 -22v22";
+	/** The offset of the outline behind a copy. */
+	var COPY_OFFSET = "m3.5 -3.5";
+	var glyphOf = ({ kind, entries, success }) => {
+		switch (kind) {
+			case "RequestVote": return request(diamond(8), QUESTION_MARK);
+			case "TimeoutNow": return request(diamond(8), EXCLAMATION_MARK);
+			case "RequestVoteReply": return reply(diamond(8), success);
+			case "PreVote": return {
+				...request(diamond(8), QUESTION_MARK),
+				solid: false
+			};
+			case "PreVoteReply": return reply(diamond(6.5), success);
+			case "AppendEntries": return {
+				...request(circle(8)),
+				signs: entries > 0 ? strokesOf(entries) : []
+			};
+			case "Heartbeat": return request(circle(4));
+			case "InstallSnapshot": return request(square(7.5), LETTER_S);
+			case "Prepare": return request(hexagon(8.5), QUESTION_MARK);
+			case "Vote": return reply(hexagon(8), success);
+			case "Decision": return request(hexagon(8.5), success ? TICK : CROSS);
+			case "Uncertain": return {
+				...request(circle(7), QUESTION_MARK),
+				solid: false
+			};
+			case "Request":
+			case "Query": return request(square(6));
+			case "Response": return reply(square(6.5), success);
+			default:
+				if (!MESSAGES[kind].isReply) return request(circle(8), QUESTION_MARK);
+				return success === false ? reply(circle(6.5), false) : reply(circle(4.5), null);
+		}
+	};
+	/** The signs of a shape at a position, as one path. */
+	var signsAt = ({ signs }, x, y) => signs.map(([path, right]) => `M${x + right} ${y}${path}`).join("");
+	var request = (body, sign) => ({
+		solid: true,
+		body,
+		signs: sign ? [[sign, 0]] : []
+	});
+	var reply = (body, accepts) => ({
+		solid: false,
+		body,
+		signs: accepts === null ? [] : [[accepts ? TICK : CROSS, 0]]
+	});
+	var diamond = (r) => `m${-r} 0l${r} ${-r}l${r} ${r}l${-r} ${r}z`;
+	var circle = (r) => `m${-r} 0a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0z`;
+	var hexagon = (r) => {
+		const [x, y] = [r / 2, r * .87];
+		return `m${-r} 0l${r - x} ${-y}h${2 * x}l${r - x} ${y}l${x - r} ${y}h${-2 * x}z`;
+	};
+	var square = (r) => `m${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}z`;
+	var TICK = "m-3 0.2l2.1 2.2l4.1 -4.8";
+	var CROSS = "m-2.5 -2.5l5 5m0 -5l-5 5";
+	var QUESTION_MARK = "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4";
+	var EXCLAMATION_MARK = "m0 -4.2v5m0 2.8v0.4";
+	var LETTER_S = "m2.4 -2.9c-1.5 -1.3 -5 -1 -5 0.8c0 2.3 5 1.6 5 3.9c0 1.9 -3.6 2 -5 0.6";
+	var PLUS_SIGN = "m-3.5 0h7m-3.5 -3.5v7";
+	/** The digits 0 to 9, centred in a field of 4 by 7. */
+	var DIGITS = [
+		"m-1.9 -1.6c0 -2.6 3.8 -2.6 3.8 0v3.2c0 2.6 -3.8 2.6 -3.8 0z",
+		"m-1.4 -2l1.7 -1.5v7",
+		"m-1.9 -1.9c0.2 -2.2 3.8 -2.2 3.8 0.2c0 1.4 -3.8 3.4 -3.8 5.2h3.9",
+		"m-1.9 -2.6c0.8 -1.3 3.6 -1.3 3.6 0.8c0 1 -0.8 1.6 -1.9 1.6c1.4 0 2.2 0.7 2.2 1.8c0 2.4 -3.4 2.4 -4 0.8",
+		"m1 3.5v-7l-3.2 4.8h4.6",
+		"m1.7 -3.5h-3.2l-0.3 3.1c1 -0.9 3.8 -0.9 3.8 1.6c0 2.8 -3.2 2.8 -4 1.2",
+		"m1.6 -3c-2 -1.2 -3.5 0.6 -3.5 3.6c0 3.8 3.9 3.8 3.9 0.9c0 -2.6 -3.6 -2.4 -3.9 -0.4",
+		"m-1.9 -3.5h3.8l-2.6 7",
+		"m0 -0.3c-2.2 0 -2.2 -3.2 0 -3.2s2.2 3.2 0 3.2c-2.6 0 -2.6 3.8 0 3.8s2.6 -3.8 0 -3.8",
+		"m-1.6 3c2 1.2 3.5 -0.6 3.5 -3.6c0 -3.8 -3.9 -3.8 -3.9 -0.9c0 2.6 3.6 2.4 3.9 0.4"
+	];
+	/** The strokes of a number of up to two digits. Larger numbers are shown as a plus sign. */
+	var strokesOf = (n) => {
+		const digit = (d) => DIGITS[d % 10];
+		if (n > 99) return [[PLUS_SIGN, 0]];
+		return n < 10 ? [[digit(n), 0]] : [[digit(Math.floor(n / 10)), -2.7], [digit(n), 2.7]];
+	};
+	// www/diagrams/cluster/message.ts
+	/** How far from both ends a held message is drawn, as a share of its path. */
+	var HELD_MARGIN = .3;
+	/** The radius of the area that reacts to a click or touch. */
+	var HIT_RADIUS = 13;
+	/**
+	* The share of its path that a message has covered. A held message stays clear of both ends, where a server would hide
+	* it.
+	*/
+	var progressOf = ({ sentUs, arrivesUs, heldUs }, atUs) => {
+		const done = clamp(((heldUs ?? atUs) - sentUs) / Math.max(1, arrivesUs - sentUs), 0, 1);
+		return heldUs === null ? done : clamp(done, HELD_MARGIN, .7);
+	};
+	var message = (m, path, atUs, ui, dispatch) => {
+		const at = pointOnPath(path, progressOf(m, atUs));
+		const covered = Math.hypot(at.x - path.start.x, at.y - path.start.y);
+		const isSelected = ui.selection?.type === "message" && ui.selection.id === m.id;
 		const select = dispatching(dispatch, {
-			type: "clientSelected",
-			id: client.id
+			type: "messageSelected",
+			id: m.id,
+			seq: m.seq
 		});
-		const isOneLine = box.height < 30;
-		const maxLetters = Math.floor((box.width - (isOneLine ? 32 : 16)) / 6.7);
-		return b`<g class=${classes("client", op?.outcome ?? "idle", isPartitioned && "partitioned", selected && "selected")}
-      role="button" tabindex="0" aria-label="Client ${client.id}, ${text}" aria-pressed=${selected}
-      transform="translate(${round(box.x)} ${round(box.y)})" @click=${select} @keydown=${select}>
-    <rect class="focus" x="-3" y="-3" width=${round(box.width + 6)} height=${box.height + 6} rx="9" />
-    <rect class="body" width=${round(box.width)} height=${box.height} rx="6" />
-    <text class="name" x="8" y=${isOneLine ? 15 : 14}>${isOneLine ? client.id : `client ${client.id}`}</text>
-    <text class="operation" x=${isOneLine ? 26 : 8} y=${isOneLine ? 15 : 28.5}>${shortened(text, maxLetters)}</text>
+		const [tailLength, halfWidth] = m.kind === "Heartbeat" ? [16, 2] : [26, 3.2];
+		return b`<g class=${classes("message", messageColour(m), m.heldUs !== null && "held", isSelected && "selected")} role="button" tabindex="0"
+      aria-label=${describe(m)} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
+    <path class="tail" d=${tail$1(Math.min(covered, tailLength), halfWidth)} transform="rotate(${round(at.turn)})" />
+    <circle class="hit" r=${HIT_RADIUS} />
+    <circle class="focus" r="11" />
+    ${ui.isOnStage ? labelled(m) : glyph(m)}
+    <title>${describe(m)}</title>
   </g>`;
 	};
-	// www/scenario/partition.ts
-	var partition = (...groups) => `partition ${groups.map((group) => group.join(" ")).join(" | ")}`;
-	// www/diagrams/cluster/layout.ts
-	var CAPTION_HEIGHT = 22;
-	var MARGIN = 8;
-	var ROW_GAP = 4;
-	/** With more servers than this, using the available space matters more than a round shape. */
-	var MAX_ROUND = 6;
-	/**
-	* Server sizes from the largest to the smallest. Text lines are dropped before circles get too small for their name.
-	*/
+	/** A message with its content in words, for the stage. Small messages such as heartbeats have none. */
+	var labelled = (m) => {
+		const text = contentOf(m);
+		if (text === "") return glyph(m);
+		const width = Math.max(22, 8 + text.length * 6.6);
+		const isRequest = m.success === null;
+		return b`<rect class=${classes("glyph", !isRequest && "answer")} x=${-width / 2} y="-9" width=${width} height="18" rx="9" />
+    <text class=${classes("content", isRequest && "on-solid", m.success === false && "no")} y="4">${text}</text>
+    ${m.heldUs === null ? A : b`<path class="held-mark" d="M0 0${HELD_MARK}" />`}`;
+	};
+	var contentOf = ({ kind, success, text }) => {
+		switch (kind) {
+			case "RequestVote":
+			case "PreVote": return "vote?";
+			case "RequestVoteReply":
+			case "PreVoteReply": return success ? "yes" : "no";
+			case "AppendEntries":
+			case "Request":
+			case "Query": return shortened(text.replace(/^put /, "").replace(/^(get \S+) .*/, "$1"), 16);
+			default: return success === false ? "no" : "";
+		}
+	};
+	/** How long the cross of a lost message takes to fade, in µs of simulated time. */
+	var FADE_US = 3e4;
+	/** The share of its path after which a message was lost. */
+	var lossOf = ({ onArrival }, { endsAtShore }) => onArrival || endsAtShore ? 1 : .5;
+	/** Draws a cross where a message was lost a moment ago. A trail leads from the sender to a cross at the shore. */
+	var lostMessage = (m, path, atUs, ui, dispatch) => {
+		const at = pointOnPath(path, lossOf(m, path));
+		const back = ({ x, y }) => `${round(x - at.x)} ${round(y - at.y)}`;
+		const opacity = clamp(1 - (atUs - m.lostUs) / FADE_US, 0, 1);
+		const select = dispatching(dispatch, {
+			type: "messageSelected",
+			id: m.id,
+			seq: m.seq
+		});
+		const isSelected = ui.selection?.type === "message" && ui.selection.id === m.id;
+		return b`<g class=${classes("message lost", messageColour(m), isSelected && "selected")} role="button" tabindex="-1"
+      aria-label="${m.from} to ${m.to}, lost" opacity=${round(opacity)}
+      transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
+    ${path.endsAtShore ? b`<path class="trail" d="M0 0Q${back(path.control)} ${back(path.start)}" />` : b`<path class="tail" d=${tail$1(20, 2.5)} transform="rotate(${round(at.turn)})" />`}
+    <circle class="hit" r=${HIT_RADIUS} />
+    <circle class="focus" r="11" />
+    <path class="lost-mark" d="M-5 -5L5 5M5 -5L-5 5" />
+  </g>`;
+	};
+	/** A tail that gets thinner towards the sender. */
+	var tail$1 = (length, halfWidth) => `M0 ${-halfWidth}L${round(-length)} 0L0 ${halfWidth}Z`;
+	/** The shape of a message with its sign and marks. */
+	var glyph = (m) => {
+		const parts = noParts();
+		addParts(parts, {
+			refused: m.success === false,
+			copy: m.copy,
+			fate: m.heldUs ?? -1
+		}, glyphOf(m), 0, 0);
+		return drawParts(parts).filter((_, i) => parts[i]);
+	};
+	var describe = (m) => {
+		const verdict = m.success === null ? "" : m.success ? ", yes" : ", no";
+		const term = m.term === null ? "" : `, term ${m.term}`;
+		const marks = `${m.copy ? ", a copy" : ""}${m.heldUs === null ? "" : ", held"}`;
+		return `${m.from} to ${m.to}, ${MESSAGES[m.kind].does}${term}${verdict}${marks}${m.text && ": "}${m.text}`;
+	};
+	// www/diagrams/cluster/partition-sides.ts
+	/** Whether no message gets from `from` to `to`. */
+	var isBlocked = (from, to, frame) => {
+		if (frame.cuts.some((cut) => cut.from === from && cut.to === to)) return true;
+		const [a, b] = [sideOf(from, frame), sideOf(to, frame)];
+		return a >= 0 && b >= 0 && a !== b;
+	};
+	/** The side of the partition on which a server or client is; -1 if it reaches all sides. */
+	var sideOf = (name, frame) => frame.groups?.findIndex((group) => group.includes(name)) ?? -1;
+	/** The size of the button that heals the network. */
+	var HEAL_BUTTON = {
+		width: 52,
+		height: 24
+	};
+	/** Whether the network is partitioned or a link is cut. */
+	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
+	// www/diagrams/cluster/caption.ts
+	/** `hint` says what the gesture will do. Without a line of its own, it covers the bottom of the diagram. */
+	function caption(frame, { size, hasCaption }, { flights, isOnStage, isRecorded }, hint) {
+		const [x, y] = [round(size.width / 2), round(size.height - 8)];
+		if (hint === null) return hasCaption && !isOnStage && !isRecorded ? legend$1(frame, flights, x, y) : void 0;
+		const width = hint.length * 6.6 + 24;
+		return b`<rect class="hint-ground" x=${round(x - width / 2)} y=${y - 15} width=${round(width)} height="22" rx="11" />
+    <text class="caption cut-text" x=${x} y=${y}>${hint}</text>`;
+	}
+	/** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */
+	var activeMarks = ({ messages, settings }, flights) => [messages.some(({ heldUs }) => heldUs !== null) || (flights?.some((value, i) => i % 10 === 8 && value >= 0) ?? false), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") !== "0%"];
+	var legend$1 = (frame, flights, x, y) => {
+		const newest = newestTerm(frame);
+		const all = legendOf(frame.protocol, ...activeMarks(frame, flights));
+		const halfWidth = (shape) => shape.heldUs === null ? 9 : 14;
+		const itemWidth = ({ shape, text }) => text.length * 5.8 + 10 + 2 * halfWidth(shape);
+		const ends = all.map((_, i) => all.slice(0, i + 1).reduce((sum, item) => sum + itemWidth(item), 0));
+		const available = 2 * x - 8 - (isPartitioned(frame) ? 2 * HEAL_BUTTON.width : 0);
+		const items = all.filter((_, i) => ends[i] < available);
+		let left = x - items.reduce((sum, item) => sum + itemWidth(item), 0) / 2;
+		return b`<g class="legend ${termClass(newest)}" aria-hidden="true">${items.map((item) => {
+			const at = left + halfWidth(item.shape);
+			left += itemWidth(item);
+			return b`<g class="message" transform="translate(${round(at)} ${y - 4})">${glyph(item.shape)}</g>
+      <text class="caption start" x=${round(at + halfWidth(item.shape) + 2)} y=${y}>${item.text}</text>`;
+		})}</g>`;
+	};
+	// www/diagrams/cluster/server-room.ts
+	var sizes = (largest, smallest, lines) => Array.from({ length: largest - smallest + 1 }, (_, i) => ({
+		r: largest - i,
+		lines
+	}));
+	/** From the largest to the smallest. Text lines are dropped before circles get too small for their name. */
 	var SERVER_SIZES = [
-		...sizes(44, 26, 2),
+		...sizes(44, 24, 2),
 		...sizes(27, 14, 1),
 		...sizes(20, 9, 0)
 	];
-	function sizes(largest, smallest, lines) {
-		return Array.from({ length: largest - smallest + 1 }, (_, i) => ({
-			r: largest - i,
-			lines
-		}));
-	}
-	/**
-	* Places the servers on an ellipse, clockwise from S1 at the top, and the clients outside of it, as large as possible
-	* without overlaps. `beside` is free space that is kept on both sides of the servers.
-	*/
-	var layOutCluster = (servers, clients, size, beside = 0, largestRadius = Infinity) => {
-		const key = `${servers} ${clients} ${size.width} ${size.height} ${beside} ${largestRadius}`;
-		if (key !== cached$1?.key) cached$1 = {
-			key,
-			layout: findLayout(servers, clients, size, beside, largestRadius)
+	/** Servers of this size are not crowded: there is room for messages between them. */
+	var isSpacious = ({ r, lines }) => r > 20 && lines > 0;
+	/** The space outside the circle, by the number of text lines: timer ring, votes or crown above, and text of a width below. */
+	var MARGINS = [
+		{
+			above: 16,
+			below: 8,
+			beside: 8,
+			text: 0
+		},
+		{
+			above: 17,
+			below: 23,
+			beside: 8,
+			text: 72
+		},
+		{
+			above: 19,
+			below: 38,
+			beside: 11,
+			text: 88
+		}
+	];
+	/** The size of a server with all that belongs to it, and how far below its top the centre of the circle is. */
+	function cellOf({ r, lines }) {
+		const { above, below, beside, text } = MARGINS[lines];
+		return {
+			width: Math.max(2 * (r + beside), text),
+			height: 2 * r + above + below,
+			top: r + above
 		};
-		return cached$1.layout;
-	};
-	var cached$1;
-	var findLayout = (servers, clients, size, beside, largestRadius) => {
-		const clientLayouts = placeClients(clients, size.width, captionOf(size) ? size.height - CAPTION_HEIGHT : size.height).map(({ boxes, inside }) => ({
-			boxes,
-			inside: {
-				...inside,
-				left: inside.left + beside,
-				right: inside.right - beside
-			}
+	}
+	/** The boxes that a server covers: its circle with the marks around it, and its text. */
+	function boxesOf({ x, y }, { r, lines }) {
+		const { above, below, beside, text } = MARGINS[lines];
+		const circle = {
+			x: x - r - beside,
+			y: y - r - above,
+			width: 2 * (r + beside),
+			height: 2 * r + above + 8
+		};
+		return lines === 0 ? [circle] : [circle, {
+			x: x - text / 2,
+			y: y + r + 8,
+			width: text,
+			height: below - 8
+		}];
+	}
+	/** Whether no servers overlap and, for large circles, enough of the links between them is visible. */
+	function hasEnoughSpace(points, look) {
+		const least = isSpacious(look) ? look.r * (points.length > 6 ? 2.9 : 3.5) : 0;
+		return points.every((a, i) => points.slice(i + 1).every((b) => Math.hypot(a.x - b.x, a.y - b.y) >= least && !boxesOf(a, look).some((part) => boxesOf(b, look).some((other) => overlap(part, other)))));
+	}
+	// www/diagrams/cluster/ring.ts
+	/** With more servers than this, using the available space matters more than a round shape. */
+	var MAX_ROUND = 6;
+	/** How many times as wide as high a ring may be. The roundest one that fits is chosen. */
+	var ASPECTS = [
+		1.5,
+		1.9,
+		2.4,
+		3.2
+	];
+	/** Servers with a larger radius rather shrink than stand on a flat ring. */
+	var FLATTENS_UP_TO = 25;
+	/** The centres of `count` servers on a ring; `undefined` if they do not fit. */
+	function inRing(count, box, look) {
+		const cell = cellOf(look);
+		const room = {
+			x: (box.width - cell.width) / 2,
+			y: box.height - cell.height
+		};
+		if (room.x <= 0 || room.y <= 0) return void 0;
+		const longest = count > 4 ? Infinity : look.r * (1.5 + .7 * count);
+		for (const exponent of count > MAX_ROUND && look.r < 18 ? [
+			2,
+			3,
+			5
+		] : [2]) for (const aspect of look.r > FLATTENS_UP_TO ? ASPECTS.slice(0, 2) : ASPECTS) {
+			const wide = Math.min(room.x, room.y / 1.8 * aspect, longest * 1.15);
+			const high = Math.min(room.y / 1.8, room.x * 1.7, longest);
+			const unit = unitRing(Math.round(50 * wide / high), count, exponent);
+			const span = 1 + Math.max(...unit.map(({ y }) => y));
+			const rx = wide / Math.max(...unit.map(({ x }) => Math.abs(x)));
+			const ry = Math.min(room.y / span, high * 1.8 / Math.min(span, 1.8));
+			const top = box.y + cell.top + (room.y - ry * span) / 2;
+			const points = unit.map(({ x, y }) => ({
+				x: box.x + box.width / 2 + rx * x,
+				y: top + ry * (1 + y)
+			}));
+			if (hasEnoughSpace(points, look)) return points;
+		}
+	}
+	var STEPS = 180;
+	/** Points on a superellipse of radius 1. They are equally far apart once it is `aspect50` / 50 times as wide as high. */
+	var unitRing = memoize((aspect50, count, exponent) => {
+		const at = (step) => {
+			const angle = step / STEPS * 2 * Math.PI;
+			const [x, y] = [Math.sin(angle), -Math.cos(angle)];
+			const out = (Math.abs(x) ** exponent + Math.abs(y) ** exponent) ** (-1 / exponent);
+			return {
+				x: x * out,
+				y: y * out
+			};
+		};
+		const outline = Array.from({ length: 181 }, (_, step) => at(step));
+		let whole = 0;
+		const lengths = outline.map(({ x, y }, step) => {
+			const before = outline[step - 1];
+			if (before) whole += Math.hypot((x - before.x) * aspect50 / 50, y - before.y);
+			return whole;
+		});
+		return Array.from({ length: count }, (_, i) => {
+			const length = i / count * whole;
+			const after = lengths.findIndex((one) => one > length);
+			const [from = 0, to = 1] = lengths.slice(after - 1);
+			return at(after - 1 + (length - from) / (to - from));
+		});
+	});
+	/** The centres of `count` servers in rows, as far apart as possible; `undefined` if they do not fit. */
+	function inRows(count, box, look) {
+		const cell = cellOf(look);
+		const most = isSpacious(look) ? 2 : look.lines > 0 ? 3 : count;
+		const grids = Array.from({ length: most }, (_, i) => ({
+			columns: i + 1,
+			rows: Math.ceil(count / (i + 1))
 		}));
-		for (const serverLayout of SERVER_SIZES.filter(({ r }) => r <= largestRadius)) {
-			const isCrowded = servers > MAX_ROUND && serverLayout.r < 18;
-			for (const clientLayout of isCrowded && serverLayout.lines === 0 ? clientLayouts : clientLayouts.slice(0, 1)) for (const exponent of isCrowded ? [
-				2,
-				3,
-				5
-			] : [2]) {
-				const layout = layOutEllipse(servers, clientLayout, size, serverLayout, exponent);
-				if (layout) return layout;
+		const roominess = ({ columns, rows }) => Math.min(box.width / columns / cell.width, box.height / rows / cell.height);
+		const [best] = grids.filter(({ rows }) => rows <= most).sort((a, b) => roominess(b) - roominess(a));
+		if (!best || roominess(best) < 1) return void 0;
+		const { columns, rows } = best;
+		const pitch = (room, cells, least) => Math.min(room / Math.max(1, cells - 1), Math.max(least, 6.5 * look.r));
+		const dx = pitch(box.width - cell.width, columns, cell.width);
+		const dy = pitch(box.height - cell.height, rows, cell.height);
+		const top = box.y + cell.top + (box.height - cell.height - dy * (rows - 1)) / 2;
+		const missing = columns * rows - count;
+		const points = Array.from({ length: count }, (_, i) => {
+			const row = Math.floor((i + missing) / columns);
+			const column = row === 0 ? i + missing / 2 : (i + missing) % columns;
+			return {
+				x: box.x + box.width / 2 + dx * (column - (columns - 1) / 2),
+				y: top + dy * row
+			};
+		});
+		return hasEnoughSpace(points, look) ? points : void 0;
+	}
+	// www/diagrams/cluster/zones.ts
+	var cache$2 = /* @__PURE__ */ new WeakMap();
+	/** The zones in the order in which they stand. The islands are in the order of `frame.groups`. */
+	function zonesOf(frame) {
+		const zones = cache$2.get(frame) ?? divide(frame);
+		cache$2.set(frame, zones);
+		return zones;
+	}
+	function divide(frame) {
+		const zone = (kind, has) => ({
+			kind,
+			servers: frame.servers.map(({ id }) => id).filter(has),
+			clients: frame.clients.map(({ id }) => id).filter(has)
+		});
+		const sites = frame.groups ? null : sitesOf(frame);
+		const groups = frame.groups ?? sites?.groups.map((servers, i) => [...servers, ...sites.clients[i] ?? []]);
+		if (!groups) return [zone("whole", () => true)];
+		const zones = groups.map((group) => zone(sites ? "site" : "island", (name) => group.includes(name)));
+		const between = zone("between", (name) => !groups.some((group) => group.includes(name)));
+		if (membersOf(between).length > 0) zones.splice(Math.ceil(zones.length / 2), 0, between);
+		return zones.filter((one) => membersOf(one).length > 0);
+	}
+	var membersOf = ({ servers, clients }) => [...servers, ...clients];
+	/** Whether a zone is drawn as a piece of land. */
+	var isLand = ({ kind }) => kind === "island" || kind === "site";
+	// www/diagrams/cluster/seats.ts
+	var PADDING$1 = 5;
+	var GAP$1 = 4;
+	/** The least sizes of a heading: one line, two lines, or a few signs. */
+	var HEADINGS = {
+		line: {
+			width: 132,
+			height: 16
+		},
+		lines: {
+			width: 76,
+			height: 28
+		},
+		signs: {
+			width: 36,
+			height: 14
+		}
+	};
+	/** The least sizes of a client: one line, two lines, or one line with signs for words. */
+	var CLIENTS = {
+		line: {
+			width: 126,
+			height: 24
+		},
+		lines: {
+			width: 80,
+			height: 34
+		},
+		signs: {
+			width: 80,
+			height: 20
+		}
+	};
+	var WIDEST_CLIENT = 260;
+	/** `undefined` if the zone does not fit into the box. */
+	function seatsIn(zone, box, look) {
+		const width = box.width - 10;
+		const height = isLand(zone) ? headingsFor(look).find((one) => one.width <= width)?.height : 0;
+		if (height === void 0) return void 0;
+		const heading = {
+			x: box.x + PADDING$1,
+			y: box.y + PADDING$1,
+			width,
+			height
+		};
+		const inside = {
+			...heading,
+			y: heading.y + height,
+			height: box.height - 10 - height
+		};
+		const count = zone.clients.length;
+		const sizes = [
+			CLIENTS.line,
+			CLIENTS.lines,
+			...isSpacious(look) ? [] : [CLIENTS.signs]
+		];
+		const ways = count === 0 ? [{
+			clients: [],
+			rest: inside
+		}] : sizes.flatMap((size) => clientsIn(count, inside, size));
+		for (const { clients, rest } of ways) {
+			if (rest.width < 0 || rest.height < 0) continue;
+			if (zone.servers.length === 0) {
+				const [dx, dy] = [(rest.x - inside.x > 0 ? rest.width : 0) / 2, (rest.x === inside.x ? rest.height : 0) / 2];
+				return {
+					heading,
+					servers: [],
+					clients: clients.map((one) => ({
+						...one,
+						x: one.x + dx,
+						y: one.y - dy
+					}))
+				};
+			}
+			const servers = serversIn(zone, rest, look);
+			if (servers) return {
+				heading,
+				servers,
+				clients
+			};
+		}
+	}
+	var headingsFor = ({ lines }) => lines > 0 ? [HEADINGS.line, HEADINGS.lines] : Object.values(HEADINGS);
+	/** A whole cluster always stands on a ring. */
+	function serversIn({ kind, servers: { length } }, box, look) {
+		if (length < 3) return inRows(length, box, look);
+		return inRing(length, box, look) ?? (kind === "whole" ? void 0 : inRows(length, box, look));
+	}
+	/** The ways to place clients of at least this size, each with the rest of the box: in rows at the bottom, and in columns on the left. */
+	function clientsIn(count, box, { width, height }) {
+		const [across, down] = [width + GAP$1, height + GAP$1];
+		const [perRow, perColumn] = [Math.floor((box.width + GAP$1) / across), Math.floor((box.height + GAP$1) / down)];
+		if (perRow < 1 || perColumn < 1) return [];
+		const grid = (columns, pitch, middle, top) => Array.from({ length: count }, (_, i) => {
+			const row = Math.floor(i / columns);
+			return {
+				x: middle + pitch * (i % columns - Math.min(columns, count - row * columns) / 2) + GAP$1 / 2,
+				y: top + row * down,
+				width: pitch - GAP$1,
+				height
+			};
+		});
+		const rows = Math.ceil(count / perRow);
+		const inRow = Math.ceil(count / rows);
+		const above = box.height - rows * down + GAP$1;
+		const pitch = Math.min((box.width + GAP$1) / inRow, count === 1 ? WIDEST_CLIENT : 1.4 * across);
+		const columns = Math.ceil(count / perColumn);
+		const left = columns * across - GAP$1;
+		const top = box.y + (box.height + GAP$1 - Math.ceil(count / columns) * down) / 2;
+		return [{
+			clients: grid(inRow, pitch, box.x + box.width / 2, box.y + above),
+			rest: {
+				...box,
+				height: above
+			}
+		}, {
+			clients: grid(columns, across, box.x + left / 2, top),
+			rest: {
+				...box,
+				x: box.x + left,
+				width: box.width - left
+			}
+		}];
+	}
+	/** About how wide a zone of this height must be. */
+	function widthFor(zone, height, look) {
+		const [servers, clients] = [zone.servers.length, zone.clients.length];
+		const cell = cellOf(look);
+		const room = height - 10 - (isLand(zone) ? HEADINGS.line.height : 0);
+		const fitting = (free, one) => Math.max(1, Math.floor(free / one));
+		const clientHeight = CLIENTS.lines.height + GAP$1;
+		const clientsWidth = Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + GAP$1);
+		const isBeside = clients > 0 && room - clientHeight < cell.height;
+		const rows = fitting(room - (clients > 0 ? clientHeight : 0), cell.height);
+		const serversWidth = Math.max(Math.ceil(servers / rows), Math.min(3, Math.ceil(servers / 2))) * cell.width;
+		const heading = isLand(zone) ? headingsFor(look).at(-1)?.width ?? 0 : 0;
+		const content = isBeside ? serversWidth + clientsWidth : Math.max(serversWidth, clientsWidth);
+		return Math.max(content, heading) + 10;
+	}
+	/** The height of a zone of this width that has only clients. */
+	function stripHeight({ clients }, width) {
+		const perRow = Math.max(1, Math.floor((width - 10 + GAP$1) / (CLIENTS.line.width + GAP$1)));
+		return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP$1) - GAP$1 + 10;
+	}
+	// www/diagrams/cluster/layout.ts
+	var CAPTION_HEIGHT = 22;
+	/** A lower diagram has no room for a caption. */
+	var LOWEST_WITH_CAPTION = 180;
+	/** In an enlarged diagram, larger circles than these would leave no way for the messages. */
+	var ENLARGED_RADIUS = 29;
+	/** The search takes about a millisecond, and playback asks for the same layout in every frame. A storyboard shows several at once. */
+	var cache$1 = /* @__PURE__ */ new Map();
+	var MOST_CACHED = 32;
+	/** Places the zones in rows, with servers as large as possible. Nothing overlaps. An enlarged diagram has no caption. */
+	function layOutCluster(zones, size, isEnlarged = false) {
+		const arrangement = arrangementOf(zones);
+		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged}`;
+		const known = cache$1.get(key);
+		if (known) return known;
+		if (cache$1.size >= MOST_CACHED) cache$1.clear();
+		const hasCaption = !isEnlarged && size.height >= LOWEST_WITH_CAPTION;
+		const layout = {
+			...search(zones, size, hasCaption, SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS)),
+			arrangement,
+			hasCaption
+		};
+		cache$1.set(key, layout);
+		return layout;
+	}
+	var arrangementOf = (zones) => zones.map((zone) => `${zone.kind} ${membersOf(zone).join(" ")}`).join();
+	function search(zones, given, hasCaption, looks) {
+		for (let scale = 1;; scale *= 1.15) {
+			const size = {
+				width: Math.max(1, given.width) * scale,
+				height: Math.max(1, given.height) * scale
+			};
+			const area = {
+				x: 1,
+				y: 1,
+				width: size.width - 2,
+				height: size.height - 2 - (hasCaption ? CAPTION_HEIGHT : 0)
+			};
+			for (const look of looks) for (let rows = 1; rows <= zones.length; rows += 1) {
+				const placed = place(zones, boxesFor(zones, rows, area, look), look);
+				if (placed) return {
+					...look,
+					...placed,
+					size
+				};
 			}
 		}
-		return layOutEllipse(servers, clientLayouts[0], size, SERVER_SIZES.at(-1), 2, true);
-	};
+	}
+	/** Whether a zone has only clients that reach all islands. It gets no more room than they need. */
+	var isPassage = ({ kind, servers }) => kind === "between" && servers.length === 0;
+	/** The boxes of the zones if they stand in this many rows; none if they cannot fit. */
+	function boxesFor(zones, count, area, look) {
+		const water = clamp(area.width * .05, 10, 30);
+		const end = (row) => Math.ceil(row * zones.length / count);
+		const rows = Array.from({ length: count }, (_, row) => zones.slice(end(row), end(row + 1)));
+		const isAside = (row) => row.length > 1 && row.some((zone, i) => isPassage(zone) && i % (row.length - 1) === 0);
+		if (rows.some(isAside)) return [];
+		const strip = rows.find((row) => row.every(isPassage))?.[0];
+		const stripsHeight = strip ? stripHeight(strip, area.width) : 0;
+		const rowGap = Math.min(water, 16);
+		const landHeight = (area.height - (count - 1) * rowGap - stripsHeight) / (count - (strip ? 1 : 0));
+		if (landHeight < cellOf(look).height) return [];
+		const boxes = [];
+		let y = area.y;
+		for (const row of rows) {
+			const isStrip = row.every(isPassage);
+			const height = isStrip ? stripsHeight : landHeight;
+			const needs = row.map((zone) => widthFor(zone, height, look));
+			const gap = row.some(isPassage) ? water / 2 : water;
+			const spare = area.width - (row.length - 1) * gap - sum(needs);
+			if (spare < 0 && row.length > 1) return [];
+			const weights = row.map((zone, i) => isPassage(zone) && !isStrip ? 0 : Math.sqrt(needs[i]));
+			let x = area.x;
+			needs.forEach((need, i) => {
+				const width = need + spare * weights[i] / sum(weights);
+				boxes.push({
+					x,
+					y,
+					width,
+					height
+				});
+				x += width + gap;
+			});
+			y += height + rowGap;
+		}
+		return boxes;
+	}
+	var sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
+	/** Seats everybody in the box of their zone; `undefined` if somebody has no room. */
+	function place(zones, boxes, look) {
+		const grounds = [];
+		const seats = [];
+		for (const [i, zone] of zones.entries()) {
+			const box = boxes[i];
+			const found = box && seatsIn(zone, box, look);
+			if (!found) return void 0;
+			grounds.push({
+				...zone,
+				box,
+				heading: found.heading
+			});
+			seats.push(found);
+		}
+		const byNumber = (kind) => zones.flatMap((zone, i) => zone[kind].map((name, k) => ({
+			name,
+			at: seats[i]?.[kind][k]
+		}))).sort((a, b) => Number(a.name.slice(1)) - Number(b.name.slice(1)));
+		const [servers, clients] = [byNumber("servers"), byNumber("clients")];
+		return {
+			grounds,
+			names: [...servers, ...clients].map(({ name }) => name),
+			servers: servers.map(({ at }) => at),
+			clients: clients.map(({ at }) => at)
+		};
+	}
+	/** The centre of a server or client; of the whole diagram if it has nobody of this name. */
+	function centreOf(name, { names, servers, clients, size }) {
+		const lane = names.indexOf(name);
+		const { x, y, width, height } = clients[lane - servers.length] ?? {
+			x: 0,
+			y: 0,
+			...size
+		};
+		return servers[lane] ?? {
+			x: x + width / 2,
+			y: y + height / 2
+		};
+	}
+	var groundOf = (name, { grounds }) => grounds.find(({ servers, clients }) => servers.includes(name) || clients.includes(name));
+	/** Whether two servers or clients stand on different islands. */
+	function areApart(a, b, layout) {
+		const [one, other] = [groundOf(a, layout), groundOf(b, layout)];
+		return one !== other && one?.kind === "island" && other?.kind === "island";
+	}
 	/** Where a diagram of this size is if it is shown as large as possible in the middle of an area. */
 	var centredIn = (area, { width, height }) => {
 		const zoom = Math.min(area.width / width, area.height / height);
@@ -1306,253 +2199,155 @@ var pictures = (function(exports) {
 			top: (area.height - zoom * height) / 2
 		};
 	};
-	var captionOf = ({ width, height }) => height < 180 ? null : {
-		x: width / 2,
-		y: height - 8
-	};
-	/** The layout for one server size; undefined if it has overlaps, unless these are accepted. */
-	var layOutEllipse = (servers, clientLayout, size, serverLayout, exponent, acceptsOverlaps = false) => {
-		const { left, right, top, bottom } = clientLayout.inside;
-		const { above, below, beside } = margins(serverLayout);
-		const indices = Array.from({ length: servers }, (_, i) => i / servers);
-		const maxRadius = servers > 4 ? Infinity : serverLayout.r * (1.2 + .62 * servers);
-		for (const aspect of size.height < 200 ? [
-			3.2,
-			2.6,
-			1.9,
-			1.4
+	// www/diagrams/cluster/message-paths.ts
+	/** How far a message keeps to the right of its link, so that the two directions do not overlap. */
+	var SIDE_OFFSET = 4;
+	var cache = /* @__PURE__ */ new WeakMap();
+	/** The path of a message between two lanes: servers from 0, then clients. `null` if one of them is not in the diagram. */
+	function messagePath(layout, from, to) {
+		const { names } = layout;
+		const [sender, receiver] = [names[from], names[to]];
+		if (sender === void 0 || receiver === void 0) return null;
+		const paths = cache.get(layout) ?? [];
+		cache.set(layout, paths);
+		paths[from * names.length + to] ??= findPath(layout, sender, receiver);
+		return paths[from * names.length + to];
+	}
+	/** The same by names. */
+	var pathOf = (layout, { from, to }) => messagePath(layout, layout.names.indexOf(from), layout.names.indexOf(to));
+	function findPath(layout, from, to) {
+		const [a, b] = [linkEnd(layout, from, to), linkEnd(layout, to, from)];
+		const island = areApart(from, to, layout) ? groundOf(from, layout) : void 0;
+		const [start, end] = island ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0) : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
+		return {
+			...pathAround(start, end, layout.servers.filter((_, i) => ![from, to].includes(layout.names[i])), layout.r + 10),
+			endsAtShore: island !== void 0
+		};
+	}
+	/** The point at which links to a server or client end, seen from another one, and the distance to keep from it. */
+	function linkEnd(layout, name, other) {
+		const at = centreOf(name, layout);
+		const room = layout.clients[layout.names.indexOf(name) - layout.servers.length];
+		if (!room) return {
+			at,
+			distance: layout.r + 10
+		};
+		return {
+			at: edgePoint({
+				...room,
+				x: at.x - 30,
+				width: 60
+			}, centreOf(other, layout)),
+			distance: 4
+		};
+	}
+	// www/diagrams/cluster/client.ts
+	var LETTER$2 = 6.3;
+	var PADDING = 14;
+	/** The letters that the name takes, with the space after it. */
+	var NAME = 3.4;
+	/** What the operation is about, and its state as a word and as a sign. */
+	function partsOf({ text, outcome, value, stale }) {
+		const [verb, operand = ""] = text.split(" ");
+		const subject = verb === "put" ? operand : verb === "del" ? `del ${operand}` : `${operand}?`;
+		if (outcome === "waiting") return [
+			subject,
+			"waits",
+			"…"
+		];
+		if (outcome === "failed") return [
+			subject,
+			"failed",
+			"✗"
+		];
+		if (outcome === "unknown") return [
+			subject,
+			"unknown",
+			"?"
+		];
+		if (verb !== "get") return [
+			subject,
+			verb === "put" ? "written" : "done",
+			"✓"
+		];
+		const answer = value === null ? `no ${operand}` : `${operand} is ${value}`;
+		return stale ? [
+			answer,
+			"stale",
+			"✗"
 		] : [
-			1.4,
-			1.6,
-			1.9,
-			2.4,
-			3
-		]) {
-			const unit = indices.map((turn) => pointOnEllipse({
-				x: 0,
-				y: 0
-			}, {
-				x: aspect,
-				y: 1
-			}, turn, servers, exponent));
-			const halfWidth = Math.max(.5, ...unit.map((p) => p.x / aspect));
-			const [high, low] = [Math.max(0, ...unit.map((p) => -p.y)), Math.max(0, ...unit.map((p) => p.y))];
-			const available = {
-				x: ((right - left) / 2 - serverLayout.r - beside) / halfWidth,
-				y: (bottom - top - 2 * serverLayout.r - above - below) / Math.max(1, high + low)
-			};
-			if (!acceptsOverlaps && (available.x < 0 || available.y < 0)) return void 0;
-			const widest = clamp(Math.min(available.x, available.y * aspect, maxRadius * 1.15), 0, size.width);
-			const tallest = clamp(Math.min(available.y, available.x * 1.4, maxRadius), 0, size.height);
-			for (let shrink = 1; shrink > .6; shrink -= .05) {
-				const radii = servers === 1 ? {
-					x: 0,
-					y: 0
-				} : {
-					x: widest * shrink,
-					y: tallest * shrink
-				};
-				const middle = (top + above + bottom - below) / 2 + radii.y * (high - low) / 2;
-				const centre = {
-					x: (left + right) / 2,
-					y: middle
-				};
-				const points = indices.map((turn) => pointOnEllipse(centre, radii, turn, servers, exponent));
-				if (!acceptsOverlaps && !hasEnoughSpace(points, serverLayout)) break;
-				const half = serverLayout.r + beside;
-				if (!acceptsOverlaps && points.some((p) => p.x - half < left || p.x + half > right)) continue;
-				const overlapsClient = points.flatMap((p) => boxesOf(p, serverLayout)).some((part) => clientLayout.boxes.some((box) => overlap(part, box)));
-				if (acceptsOverlaps || !overlapsClient) return {
-					...serverLayout,
-					centre,
-					radii,
-					exponent,
-					servers: points,
-					clients: clientLayout.boxes,
-					caption: captionOf(size)
-				};
-			}
-		}
-	};
-	/**
-	* A point of the ellipse. `turn` 0 is the top, and equal turns are equally long arcs. Two servers stand side by side.
-	*/
-	var pointOnEllipse = (centre, radii, turn, servers, exponent = 2) => {
-		const { x, y } = unitPoint(angleAt(turn - (servers === 2 ? .25 : 0), radii.x / (radii.y || 1), exponent), exponent);
+			answer,
+			"read",
+			"✓"
+		];
+	}
+	/** The text after the name, and the second line if the room has one. The value is the last thing to be shortened. */
+	function clientLines({ current, last, waiting }, room) {
+		const op = current ?? last;
+		if (!op) return ["idle"];
+		const [subject, word, sign] = partsOf(op);
+		const letters = (room.width - PADDING) / LETTER$2;
+		const words = waiting > 0 ? [`${word} +${waiting}`, word] : [word];
+		if (room.height > 30) return subject.length <= letters - NAME ? [subject, firstFitting(words, letters)] : [firstFitting([word, sign], letters - NAME), shortened(subject, Math.floor(letters))];
+		const brief = subject.replace(" is ", "→");
+		return [firstFitting([...[
+			...words.map((one) => `${subject} · ${one}`),
+			`${subject} ${sign}`,
+			`${brief} ${sign}`
+		], `${shortened(brief, Math.floor(letters - NAME - 1))}${sign}`], letters - NAME)];
+	}
+	/** The part of its room that a client covers. */
+	function clientBounds(client, room) {
+		const [first = "", second = ""] = clientLines(client, room);
+		const width = clamp(Math.max(first.length + NAME, second.length) * LETTER$2 + PADDING + 4, 60, room.width);
 		return {
-			x: centre.x + radii.x * x,
-			y: centre.y + radii.y * y
+			...room,
+			x: room.x + (room.width - width) / 2,
+			width
 		};
-	};
-	/** The point at an angle from the top, on a superellipse of radius 1. */
-	var unitPoint = (angle, exponent) => {
-		const [x, y] = [Math.sin(angle), -Math.cos(angle)];
-		const out = (Math.abs(x) ** exponent + Math.abs(y) ** exponent) ** (-1 / exponent);
-		return {
-			x: x * out,
-			y: y * out
-		};
-	};
-	var STEPS = 180;
-	/** Converts a share of the perimeter to an angle from the top. `aspect` is the ratio of width to height. */
-	var angleAt = (turn, aspect, exponent) => {
-		const lengths = arcLengths(Math.round(aspect * 50), exponent);
-		const whole = lengths[STEPS];
-		const length = (turn - Math.floor(turn)) * whole;
-		const after = lengths.findIndex((l) => l >= length);
-		const [from, to] = [lengths[after - 1] ?? 0, lengths[after]];
-		const step = after - 1 + (to > from ? (length - from) / (to - from) : 1);
-		return (Math.max(0, step) / STEPS + Math.floor(turn)) * 2 * Math.PI;
-	};
-	/** The arc length from the top to each of `STEPS` angles. */
-	var arcLengths = memoize((aspect50, exponent) => {
-		const points = Array.from({ length: 181 }, (_, i) => unitPoint(i / STEPS * 2 * Math.PI, exponent));
-		let length = 0;
-		return points.map(({ x, y }, i) => {
-			const before = points[i - 1];
-			if (before) length += Math.hypot((x - before.x) * aspect50 / 50, y - before.y);
-			return length;
+	}
+	function client({ client: c, room, at, ground, ui, dispatch }) {
+		const op = c.current ?? c.last;
+		const result = op && `${operationResult(op)}${op.stale ? ", stale" : ""}${c.waiting > 0 ? ` +${c.waiting}` : ""}`;
+		const [first, second] = clientLines(c, room);
+		const selected = isSelected(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
+		const select = dispatching(dispatch, {
+			type: "clientSelected",
+			id: c.id
 		});
-	});
-	/** The space that a server needs outside its circle: timer ring, votes or crown above, text below. */
-	var margins = ({ lines }) => [
-		{
-			above: 16,
-			below: 8,
-			beside: 8
-		},
-		{
-			above: 17,
-			below: 23,
-			beside: 8
-		},
-		{
-			above: 21,
-			below: 40,
-			beside: 11
-		}
-	][lines];
-	/** The boxes that a server covers: its circle with the marks around it, and its text. */
-	var boxesOf = (p, serverLayout) => {
-		const { above, below, beside } = margins(serverLayout);
-		const { r, lines } = serverLayout;
-		const circle = {
-			x: p.x - r - beside,
-			y: p.y - r - above,
-			width: 2 * (r + beside),
-			height: 2 * r + above + 8
+		const outline = (name, out) => {
+			const [width, height] = [round(clientBounds(c, room).width + 2 * out), (second ? room.height : Math.min(24, room.height)) + 2 * out];
+			return b`<rect class=${name} x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${Math.min(12 + out, height / 2)} />`;
 		};
-		const half = lines === 1 ? 30 : 42;
-		const textBox = {
-			x: p.x - half,
-			y: p.y + r + 8,
-			width: 2 * half,
-			height: below - 8
-		};
-		return lines === 0 ? [circle] : [circle, textBox];
-	};
-	/** Whether no servers overlap and, for large circles, enough of the links between them is visible. */
-	var hasEnoughSpace = (points, serverLayout) => points.every((a, i) => points.slice(i + 1).every((b) => {
-		const minDistance = serverLayout.r > 20 ? serverLayout.r * (points.length > 6 ? 2.9 : 3.5) : 0;
-		if (Math.hypot(a.x - b.x, a.y - b.y) < minDistance) return false;
-		return !boxesOf(a, serverLayout).some((part) => boxesOf(b, serverLayout).some((other) => overlap(part, other)));
-	}));
-	var overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-	/**
-	* Up to four clients stand in the corners, or in a row above many servers. More clients stand in two columns if the
-	* diagram is wide, otherwise in rows at the bottom.
-	*/
-	var placeClients = (count, width, height) => {
-		const isFew = count <= 4;
-		const boxSize = {
-			width: clamp(width * (isFew ? .3 : .21), isFew ? 92 : 100, 124),
-			height: isFew && height > 250 ? 36 : 22
-		};
-		const [right, low] = [width - MARGIN - boxSize.width, height - boxSize.height];
-		const inside = {
-			left: MARGIN,
-			right: width - MARGIN,
-			top: MARGIN,
-			bottom: height
-		};
-		if (isFew) {
-			const corners = [
-				{
-					x: MARGIN,
-					y: MARGIN
-				},
-				{
-					x: right,
-					y: MARGIN
-				},
-				{
-					x: right,
-					y: low
-				},
-				{
-					x: MARGIN,
-					y: low
-				}
-			];
-			const step = Math.min(boxSize.width + MARGIN, (width - MARGIN) / Math.max(1, count));
-			const row = corners.map((_, i) => ({
-				x: MARGIN + i * step,
-				y: MARGIN,
-				width: step - MARGIN,
-				height: 22
-			}));
-			return [{
-				boxes: corners.slice(0, count).map((corner) => ({
-					...corner,
-					...boxSize
-				})),
-				inside
-			}, {
-				boxes: row.slice(0, count),
-				inside: {
-					...inside,
-					top: 30
-				}
-			}];
-		}
-		if (width > height * 1.25) {
-			const half = Math.ceil(count / 2);
-			const columns = (boxWidth) => {
-				const box = (i) => {
-					const [row, rows] = i < half ? [i, half] : [i - half, count - half];
-					return {
-						x: i < half ? MARGIN : width - MARGIN - boxWidth,
-						y: MARGIN + (row + .5) / rows * (height - MARGIN) - boxSize.height / 2,
-						width: boxWidth,
-						height: boxSize.height
-					};
-				};
-				const [left, right] = [16 + boxWidth, width - 16 - boxWidth];
-				return {
-					boxes: Array.from({ length: count }, (_, i) => box(i)),
-					inside: {
-						...inside,
-						left,
-						right
-					}
-				};
-			};
-			return [columns(boxSize.width), columns(68)];
-		}
-		const top = height - Math.ceil(count / 3) * (boxSize.height + ROW_GAP);
-		const column = (width - 16) / 3;
-		return [{
-			boxes: Array.from({ length: count }, (_, i) => ({
-				x: MARGIN + i % 3 * column + (column - boxSize.width) / 2,
-				y: top + Math.floor(i / 3) * (boxSize.height + ROW_GAP),
-				...boxSize
-			})),
-			inside: {
-				...inside,
-				bottom: top
-			}
-		}];
-	};
+		return b`<g class=${classes("client", op?.stale ? "stale" : op?.outcome ?? "idle", ground, selected && "selected")}
+      role="button" tabindex="0" aria-label="Client ${c.id}, ${result ?? "idle"}" aria-pressed=${selected}
+      transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
+    ${outline("focus", 3)}${outline("body", 0)}
+    ${texts(c.id, first ?? "", second, clientBounds(c, room).width)}
+    <title>${c.id}: ${result ?? "idle"}</title>
+  </g>`;
+	}
+	/** The name stands on the left. The rest of the first line is centred in the room beside it. */
+	function texts(name, first, second, width) {
+		const y = second ? -3 : 4;
+		return b`<text class="name" x=${round(16 - width / 2)} y=${y}>${name}</text>
+    <text class="operation" x="10" y=${y}>${first}</text>
+    ${second && b`<text class="operation" y="11">${second}</text>`}`;
+	}
+	// www/scenario/partition.ts
+	var partition = (...groups) => `partition ${groups.map((group) => group.join(" ")).join(" | ")}`;
+	/** The command that moves servers or clients to another side of the network; `null` if nothing would change. */
+	function moveCommand({ groups, cuts, servers, clients }, who, to) {
+		const before = groups ?? [[...servers, ...clients].map(({ id }) => id)];
+		const stays = (name) => !who.includes(name);
+		const after = before.map((group, i) => [...group.filter(stays), ...i === to ? who : []]).concat(to === "alone" ? [[...who]] : []).filter((group) => group.length > 0).map(inOrder);
+		const sides = (all) => String(all.map((group) => inOrder(group).join(" ")).sort());
+		if (sides(after) === sides(before)) return null;
+		if (after.length > 1) return partition(...after);
+		return groups && ["heal", ...cuts.map(({ from, to }) => `cut ${from}->${to}`)].join("\n");
+	}
+	/** Servers before clients, each by number. */
+	var inOrder = (names) => [...names].sort((a, b) => b.charCodeAt(0) - a.charCodeAt(0) || Number(a.slice(1)) - Number(b.slice(1)));
 	// www/generated/rules.ts
 	/** For each rule: its name, its section in the paper, the property that it protects, and its text. */
 	var RULES$1 = [
@@ -1999,286 +2794,6 @@ var pictures = (function(exports) {
 	}
 	/** Shortens a log record so that it fits into a cell: `prepared x=1` becomes `x=1?`. */
 	var recordText = (text) => text.replace(/^prepared (.*)/, "$1?").replace(/^committed .*/, "commit").replace(/^aborted .*/, "abort").replace(/^ended .*/, "end");
-	// www/diagrams/cluster/message-shapes.ts
-	var plain = {
-		entries: 1,
-		success: null,
-		heldUs: null,
-		copy: false
-	};
-	/** The meaning of each shape, the most common ones first. */
-	var LEGEND = [
-		{
-			shape: {
-				...plain,
-				kind: "RequestVote"
-			},
-			text: "vote?"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "AppendEntries"
-			},
-			text: "entries"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Heartbeat"
-			},
-			text: "heartbeat"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "AppendEntriesReply"
-			},
-			text: "reply"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Request"
-			},
-			text: "request"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "RequestVoteReply",
-				success: true
-			},
-			text: "vote"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "AppendEntriesReply",
-				success: false
-			},
-			text: "refused"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Response",
-				success: true
-			},
-			text: "client reply"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "PreVote"
-			},
-			text: "pre-vote"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "TimeoutNow"
-			},
-			text: "timeout now"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "InstallSnapshot"
-			},
-			text: "snapshot"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "ReadIndex"
-			},
-			text: "read index"
-		}
-	];
-	var TWO_PHASE_LEGEND = [
-		{
-			shape: {
-				...plain,
-				kind: "Request"
-			},
-			text: "request"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Prepare"
-			},
-			text: "prepare"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Vote",
-				success: true
-			},
-			text: "yes"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Decision",
-				success: true
-			},
-			text: "commit"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Decision",
-				success: false
-			},
-			text: "abort"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Acknowledgement"
-			},
-			text: "acknowledged"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Inquiry"
-			},
-			text: "inquiry"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Uncertain"
-			},
-			text: "uncertain"
-		},
-		{
-			shape: {
-				...plain,
-				kind: "Response",
-				success: true
-			},
-			text: "client reply"
-		}
-	];
-	/** Marks that any message may have. */
-	var MARKS = [{
-		shape: {
-			...plain,
-			kind: "Acknowledgement",
-			heldUs: 0
-		},
-		text: "held"
-	}, {
-		shape: {
-			...plain,
-			kind: "Acknowledgement",
-			copy: true
-		},
-		text: "copy"
-	}];
-	/** The legend of a protocol. Marks that are in use come first. */
-	var legendOf = (protocol, ...inUse) => [
-		...MARKS.filter((_, i) => inUse[i]),
-		...protocol === "raft" ? LEGEND : TWO_PHASE_LEGEND,
-		...MARKS.filter((_, i) => !inUse[i])
-	];
-	/** The classes of the parts of messages, in the order in which they are drawn. */
-	var PARTS = "tail,glyph answer,glyph,glyph answer,sign,sign no,sign on-solid,held-mark".split(",");
-	/** An empty path for each part. */
-	var noParts = () => PARTS.map(() => "");
-	/** Adds a message at a place to the paths: its shape, sign and marks, but not its tail. `fate` is as in `Session.flights`. */
-	var addParts = (parts, m, shape, x, y) => {
-		const at = `M${x} ${y}`;
-		if (m.copy) parts[1] += at + COPY_OFFSET + shape.body;
-		parts[shape.solid ? 2 : 3] += at + shape.body;
-		if (shape.signs.length > 0) parts[shape.solid ? 6 : m.refused ? 5 : 4] += signsAt(shape, x, y);
-		if (m.fate >= 0) parts[7] += at + HELD_MARK;
-	};
-	var drawParts = (parts) => parts.map((path, i) => b`<path class=${PARTS[i]} d=${path} />`);
-	/** Two bars that stop a held message. */
-	var HELD_MARK = "m-11 -11v22m22 -22v22";
-	/** The offset of the outline behind a copy. */
-	var COPY_OFFSET = "m3.5 -3.5";
-	var glyphOf = ({ kind, entries, success }) => {
-		switch (kind) {
-			case "RequestVote": return request(diamond(8), QUESTION_MARK);
-			case "TimeoutNow": return request(diamond(8), EXCLAMATION_MARK);
-			case "RequestVoteReply": return reply(diamond(8), success);
-			case "PreVote": return {
-				...request(diamond(8), QUESTION_MARK),
-				solid: false
-			};
-			case "PreVoteReply": return reply(diamond(6.5), success);
-			case "AppendEntries": return {
-				...request(circle(8)),
-				signs: entries > 0 ? strokesOf(entries) : []
-			};
-			case "Heartbeat": return request(circle(4));
-			case "InstallSnapshot": return request(square(7.5), LETTER_S);
-			case "Prepare": return request(hexagon(8.5), QUESTION_MARK);
-			case "Vote": return reply(hexagon(8), success);
-			case "Decision": return request(hexagon(8.5), success ? TICK : CROSS);
-			case "Uncertain": return {
-				...request(circle(7), QUESTION_MARK),
-				solid: false
-			};
-			case "Request":
-			case "Query": return request(square(6));
-			case "Response": return reply(square(6.5), success);
-			default:
-				if (!MESSAGES[kind].isReply) return request(circle(8), QUESTION_MARK);
-				return success === false ? reply(circle(6.5), false) : reply(circle(4.5), null);
-		}
-	};
-	/** The signs of a shape at a position, as one path. */
-	var signsAt = ({ signs }, x, y) => signs.map(([path, right]) => `M${x + right} ${y}${path}`).join("");
-	var request = (body, sign) => ({
-		solid: true,
-		body,
-		signs: sign ? [[sign, 0]] : []
-	});
-	var reply = (body, accepts) => ({
-		solid: false,
-		body,
-		signs: accepts === null ? [] : [[accepts ? TICK : CROSS, 0]]
-	});
-	var diamond = (r) => `m${-r} 0l${r} ${-r}l${r} ${r}l${-r} ${r}z`;
-	var circle = (r) => `m${-r} 0a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0z`;
-	var hexagon = (r) => {
-		const [x, y] = [r / 2, r * .87];
-		return `m${-r} 0l${r - x} ${-y}h${2 * x}l${r - x} ${y}l${x - r} ${y}h${-2 * x}z`;
-	};
-	var square = (r) => `m${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}z`;
-	var TICK = "m-3 0.2l2.1 2.2l4.1 -4.8";
-	var CROSS = "m-2.5 -2.5l5 5m0 -5l-5 5";
-	var QUESTION_MARK = "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4";
-	var EXCLAMATION_MARK = "m0 -4.2v5m0 2.8v0.4";
-	var LETTER_S = "m2.4 -2.9c-1.5 -1.3 -5 -1 -5 0.8c0 2.3 5 1.6 5 3.9c0 1.9 -3.6 2 -5 0.6";
-	var PLUS_SIGN = "m-3.5 0h7m-3.5 -3.5v7";
-	/** The digits 0 to 9, centred in a field of 4 by 7. */
-	var DIGITS = [
-		"m-1.9 -1.6c0 -2.6 3.8 -2.6 3.8 0v3.2c0 2.6 -3.8 2.6 -3.8 0z",
-		"m-1.4 -2l1.7 -1.5v7",
-		"m-1.9 -1.9c0.2 -2.2 3.8 -2.2 3.8 0.2c0 1.4 -3.8 3.4 -3.8 5.2h3.9",
-		"m-1.9 -2.6c0.8 -1.3 3.6 -1.3 3.6 0.8c0 1 -0.8 1.6 -1.9 1.6c1.4 0 2.2 0.7 2.2 1.8c0 2.4 -3.4 2.4 -4 0.8",
-		"m1 3.5v-7l-3.2 4.8h4.6",
-		"m1.7 -3.5h-3.2l-0.3 3.1c1 -0.9 3.8 -0.9 3.8 1.6c0 2.8 -3.2 2.8 -4 1.2",
-		"m1.6 -3c-2 -1.2 -3.5 0.6 -3.5 3.6c0 3.8 3.9 3.8 3.9 0.9c0 -2.6 -3.6 -2.4 -3.9 -0.4",
-		"m-1.9 -3.5h3.8l-2.6 7",
-		"m0 -0.3c-2.2 0 -2.2 -3.2 0 -3.2s2.2 3.2 0 3.2c-2.6 0 -2.6 3.8 0 3.8s2.6 -3.8 0 -3.8",
-		"m-1.6 3c2 1.2 3.5 -0.6 3.5 -3.6c0 -3.8 -3.9 -3.8 -3.9 -0.9c0 2.6 3.6 2.4 3.9 0.4"
-	];
-	/** The strokes of a number of up to two digits. Larger numbers are shown as a plus sign. */
-	var strokesOf = (n) => {
-		const digit = (d) => DIGITS[d % 10];
-		if (n > 99) return [[PLUS_SIGN, 0]];
-		return n < 10 ? [[digit(n), 0]] : [[digit(Math.floor(n / 10)), -2.7], [digit(n), 2.7]];
-	};
 	// www/diagrams/cluster/disk.ts
 	/**
 	* The place of a badge at a corner of the circle. `x` is -1 for left and 1 for right, `y` is -1 for top and 1 for
@@ -2338,10 +2853,10 @@ var pictures = (function(exports) {
 		return b`<g class=${classes("power", s.paused && "paused")} transform=${cornerTransform(1, -1, layout)}>
     <circle class="face" r="8" /><path class="sign" d=${d} /><title>${s.id}: ${description}</title></g>`;
 	};
-	/** The distance between the circle and the ring around it: the election timer, or the leader's second ring. */
+	/** The distance between the circle and the election timer around it. */
 	var RING_DISTANCE = 5.5;
 	var server = (props) => {
-		const { server: s, at, layout, frame, ui, dispatch } = props;
+		const { server: s, at, ground, layout, frame, ui, dispatch } = props;
 		const lines = alikeOf(s).length > 1 ? [inPlural(roleOf(props))] : textBelow(props);
 		const isTarget = ui.gesture?.type === "line" && ui.gesture.to === s.id;
 		const isMarked = isSelected(ui.selection, s.id) || isTarget || (ui.partitionChoice ?? ui.site ?? []).includes(s.id);
@@ -2361,7 +2876,8 @@ var pictures = (function(exports) {
 			...allFaults(s, frame),
 			...s.lastIndex > s.syncedIndex ? [`${s.lastIndex - s.syncedIndex} not on disk`] : []
 		])].join(", ");
-		return b`<g class=${classes("server", role, s.unpowered && "unpowered", s.paused && "paused", isNonVoter && "non-voter", serverColour(s), layout.lines < 2 && "compact", isMarked && "selected")}
+		const shownLines = lines.filter((line) => line !== "follower");
+		return b`<g class=${classes("server", role, s.up && s.twoPhase?.coordinates && "coordinator", ground, s.unpowered && "unpowered", s.paused && "paused", isNonVoter && "non-voter", serverColour(s), layout.lines < 2 && "compact", isMarked && "selected")}
       role="button" tabindex="0" aria-label=${label} aria-pressed=${isMarked}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <circle class="focus" r=${layout.r + 9.5} />
@@ -2371,9 +2887,9 @@ var pictures = (function(exports) {
     ${s.up ? marksAround(props) : s.unpowered ? A : crossedOut(round(r * .71))}
     ${nameAndTerm(s, r, ui.isEnlarged ? 11 : 10)}
     ${ui.isRecorded ? A : badges(s, frame, layout)}
-    ${lines.slice(0, layout.lines).map((line, i) => {
-			const y = layout.r + (layout.lines < 2 ? 19 : 22) + 13 * i;
-			return b`<text class=${i === 0 ? "role" : "detail"} y=${y}>${line}</text>`;
+    ${shownLines.slice(0, layout.lines).map((line, i) => {
+			const y = layout.r + (layout.lines < 2 ? 19 : 21) + 13 * i;
+			return b`<text class=${line === lines[0] ? "role" : "detail"} y=${y}>${line}</text>`;
 		})}
   </g>`;
 	};
@@ -2388,8 +2904,8 @@ var pictures = (function(exports) {
 			if (s.twoPhase) return name;
 			return b`${name}<circle class="term-dot" r="6.5" cx=${out} cy=${out} /><text class="term-number" x=${out} y=${out + 3.2}>${s.term}</text>`;
 		}
-		const under = s.twoPhase ? lockedKeys(s.twoPhase) : `${r < 25 ? "t" : "term "}${s.term}`;
-		const [name, small] = [round(clamp(r * .46, 12, 19)), round(clamp(r * .33, smallest, 13))];
+		const under = s.twoPhase ? lockedKeys(s.twoPhase) : `${r < 22 ? "t" : "term "}${s.term}`;
+		const [name, small] = [round(clamp(r * .5, 12, 19)), round(clamp(r * .33, smallest, 13))];
 		return b`<text class="name" font-size=${name} y=${under ? r < 18 ? -2 : -1 : round(name * .36)}>${shownName(s)}</text>
     ${under && b`<text class="in-term" font-size=${small} y=${round(clamp(r * .42, 11, 17))}>${under}</text>`}`;
 	};
@@ -2407,9 +2923,8 @@ var pictures = (function(exports) {
 		const turn = round(frame.atUs / 1e3 % 360);
 		return b`${timer || A}<circle class="dashes" r=${layout.r - 4} transform="rotate(${turn})" />${voteDots(props)}`;
 	};
-	var crown = ({ r, lines }) => b`<circle class="second" r=${r + RING_DISTANCE} />
-    <path class="crown" d="M-9 0L-10.5 -10L-4.5 -5.5L0 -12L4.5 -5.5L10.5 -10L9 0Z"
-      transform="translate(0 ${-r - RING_DISTANCE - 2.5}) scale(${lines < 2 ? .75 : 1})" />`;
+	var crown = ({ r, lines }) => b`<path class="crown" d="M-9 0L-10.5 -10L-4.5 -5.5L0 -12L4.5 -5.5L10.5 -10L9 0Z"
+      transform="translate(0 ${-r - 4}) scale(${lines < 2 ? .75 : 1})" />`;
 	/** The keys that prepared transactions have locked. */
 	var lockedKeys = ({ prepared }) => prepared.map(({ key }) => key).join(" ");
 	/** A lock in place of the crown: the server has voted yes and may not decide on its own. */
@@ -2498,13 +3013,7 @@ var pictures = (function(exports) {
 	/** The distance between the points of a loop. */
 	var POINT_DISTANCE = 5;
 	var drags$2 = /* @__PURE__ */ new WeakMap();
-	var gestureListeners$1 = (frame, layout, ui, dispatch) => {
-		const context = {
-			frame,
-			layout,
-			ui,
-			dispatch
-		};
+	var gestureListeners$1 = (context) => {
 		return {
 			down: (event) => down(event, context),
 			move: (event) => move(event, context),
@@ -2525,9 +3034,10 @@ var pictures = (function(exports) {
 		const diagram = event.currentTarget;
 		drags$2.delete(diagram);
 		if (event.button !== 0 || !event.isPrimary) return;
-		const start = localPoint$1(event, context.ui);
+		const start = localPoint$1(event, context.layout);
 		const gesture = gestureAt(start, context);
-		if (gesture.type === "loop" && event.pointerType === "touch" && context.ui.partitionChoice === null) return;
+		const scrolls = event.pointerType === "touch" && !context.ui.isEnlarged && context.ui.partitionChoice === null;
+		if (gesture.type === "loop" && scrolls) return;
 		drags$2.set(diagram, {
 			start,
 			gesture,
@@ -2563,7 +3073,7 @@ var pictures = (function(exports) {
 		const diagram = event.currentTarget;
 		const drag = drags$2.get(diagram);
 		if (!drag || event.buttons === 0) return;
-		const at = localPoint$1(event, context.ui);
+		const at = localPoint$1(event, context.layout);
 		if (!drag.moved && Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < CLICK_TOLERANCE$2) return;
 		if (event.isTrusted && !diagram.hasPointerCapture(event.pointerId)) diagram.setPointerCapture(event.pointerId);
 		drag.moved = true;
@@ -2579,11 +3089,14 @@ var pictures = (function(exports) {
 				...gesture,
 				left: timerLeftAt(gesture, at, context)
 			};
-			case "line": return {
-				...gesture,
-				at,
-				to: targetOf(gesture.from, at, context)
-			};
+			case "line": {
+				const to = targetOf(gesture.from, at, context);
+				return {
+					...gesture,
+					at,
+					to: to !== null && areApart(gesture.from, to, context.layout) ? null : to
+				};
+			}
 			case "loop": {
 				const last = gesture.points[gesture.points.length - 1];
 				return Math.hypot(at.x - last.x, at.y - last.y) >= POINT_DISTANCE ? {
@@ -2616,36 +3129,62 @@ var pictures = (function(exports) {
 			type: "gestured",
 			gesture: null
 		});
-		const { gesture } = drag;
-		const { frame, layout, ui, dispatch } = context;
-		const line = event.type === "pointercancel" ? null : commandOf(gesture, frame, layout);
-		if (line === null) return;
-		const names = groupOf(gesture, frame, layout, ui);
-		dispatch(names === null ? {
+		const effect = event.type === "pointercancel" ? null : effectOf(drag.gesture, context);
+		if (effect) context.dispatch(effect.action);
+	};
+	var giving = (line, hint = line) => ({
+		action: {
 			type: "gestureDone",
 			line
-		} : {
-			type: "siteChosen",
-			names
-		});
-	};
-	/** The servers and clients whose menu a loop opens. `null` for other gestures, and if the reader has already asked for a partition. */
-	var groupOf = (gesture, frame, layout, { partitionChoice }) => {
-		if (gesture.type !== "loop" || partitionChoice !== null) return null;
-		const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
-		return [...servers, ...clients];
-	};
-	/** The scenario command that a gesture stands for if it ends now; `null` for none. */
-	var commandOf = (gesture, frame, layout) => {
+		},
+		hint
+	});
+	var effectOf = (gesture, scene) => {
+		const { frame, layout, ui } = scene;
 		switch (gesture.type) {
-			case "timer": return gesture.left < .07 ? `timeout ${gesture.server}` : null;
+			case "timer": return gesture.left < .07 ? giving(`timeout ${gesture.server}`) : null;
 			case "line": {
-				const { from, to } = gesture;
-				if (to === null) return null;
-				return `${frame.cuts.some((cut) => cut.from === from && cut.to === to) ? "mend" : "cut"} ${from}->${to}`;
+				const { from, to, at } = gesture;
+				if (to === null) return moveTo$1(at, from, scene);
+				return giving(`${frame.cuts.some((cut) => cut.from === from && cut.to === to) ? "mend" : "cut"} ${from}->${to}`);
 			}
-			case "loop": return partitionCommand(gesture.points, frame, layout);
+			case "loop": {
+				const line = partitionCommand(gesture.points, frame, layout);
+				if (line === null) return null;
+				const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
+				const names = [...servers, ...clients];
+				if (ui.partitionChoice !== null) return giving(line, `split off ${namesOrCount(names)}`);
+				return {
+					action: {
+						type: "siteChosen",
+						names
+					},
+					hint: `${namesOrCount(names)}: split off, or far away?`
+				};
+			}
 		}
+	};
+	/** What happens to a server or client that is dropped here. In the water a server is alone, and a client reaches all sides. */
+	var moveTo$1 = (at, name, { whole, frame, layout }) => {
+		const server = frame.servers.find(({ id }) => id === name);
+		const who = server ? alikeOf(server) : [name];
+		const island = layout.grounds.find((ground) => isLand(ground) && isInBox(at, ground.box));
+		if (whole.groups === null && (island || isWithinRing(at, layout))) return null;
+		const line = moveCommand(whole, who, island ? sideOf(membersOf(island)[0], whole) : server ? "alone" : "between");
+		if (line === null) return null;
+		const names = namesOrCount(who);
+		return {
+			...giving(line, island ? `move ${names} here` : server ? `split off ${names}` : `${names} reaches all sides`),
+			island
+		};
+	};
+	/** Whether a point is among the servers of a whole cluster or next to one. The water begins beyond. */
+	var isWithinRing = (at, layout) => {
+		const { servers, grounds, r } = layout;
+		const [first = at, second = first] = servers;
+		const middle = interpolate(first, second, .5);
+		const isNear = nearestServer(at, layout).distance < 2 * r || Math.hypot(at.x - middle.x, at.y - middle.y) < 2 * r;
+		return grounds.length === 1 && (isNear || isWithin(at, servers));
 	};
 	/**
 	* A partition between the servers inside the loop and all others. Clients are included only if the loop holds one:
@@ -2689,175 +3228,144 @@ var pictures = (function(exports) {
 			distance
 		};
 	};
-	var isInBox = ({ x, y }, box) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 	/** The position of the pointer in the units of the diagram, which may be enlarged and centred in its element. */
 	var localPoint$1 = (event, { size }) => {
 		const box = event.currentTarget.getBoundingClientRect();
-		const { zoom, left, top } = centredIn(box.width > 0 ? box : size.cluster, size.cluster);
+		const { zoom, left, top } = centredIn(box.width > 0 ? box : size, size);
 		return {
 			x: (event.clientX - box.left - left) / zoom,
 			y: (event.clientY - box.top - top) / zoom
 		};
 	};
-	// www/diagrams/cluster/log-ends.ts
-	var CELL = {
-		width: 44,
-		height: 22,
-		gap: 4
-	};
-	/** The space between a server and its log. */
-	var DISTANCE = 14;
-	/** The space that one entry needs on each side of the cluster. */
-	var LOG_END_WIDTH = CELL.width + DISTANCE;
-	/** With this much room on both sides of the servers, two entries are shown. */
-	var WIDE$1 = 620;
-	/** The last commands in the log of a server. An entry has a dashed border until the server knows that it is committed. */
-	var logEnd$1 = (s, at, { r, centre, lines }, { size, selection }, dispatch) => {
-		const count = size.cluster.width >= WIDE$1 ? 2 : 1;
-		const cells = s.log.filter(({ kind }) => kind === "command").slice(-count);
-		const isLeft = at.x < centre.x - 1;
-		const width = cells.length * (CELL.width + CELL.gap) - CELL.gap;
-		const left = isLeft ? at.x - r - DISTANCE - width : at.x + r + DISTANCE;
-		return b`${cells.map(({ index, term, text }, i) => {
-			const committed = index <= s.commitIndex;
-			const isSelected = selection?.type === "entry" && selection.server === s.id && selection.index === index;
-			const select = dispatching(dispatch, {
-				type: "entrySelected",
-				server: s.id,
-				index
-			});
-			const label = `${s.id} entry ${index}: ${text}, term ${term}, ${committed ? "committed" : "not known to be committed"}`;
-			return b`<g class=${classes("log-end", termClass(term), committed && "committed", isSelected && "selected")} role="button" tabindex="0"
-        aria-label=${label} transform="translate(${round(left + i * (CELL.width + CELL.gap))} ${round(at.y - CELL.height / 2)})" @click=${select} @keydown=${select}>
-      <rect class="focus" x="-3" y="-3" width=${CELL.width + 6} height=${CELL.height + 6} rx="7" />
-      <rect class="body" width=${CELL.width} height=${CELL.height} rx="4" />
-      <text x=${CELL.width / 2} y=${CELL.height / 2 + 4}>${shortened(text, lines === 0 ? 4 : 6)}</text>
-    </g>`;
-		})}`;
-	};
-	// www/diagrams/cluster/message.ts
-	/** How far from both ends a held message is drawn, as a share of its path. */
-	var HELD_MARGIN = .3;
-	/** The radius of the area that reacts to a click or touch. */
-	var HIT_RADIUS = 13;
-	/**
-	* The share of its path that a message has covered. A held message stays clear of both ends, where a server would hide
-	* it.
-	*/
-	var progressOf = ({ sentUs, arrivesUs, heldUs }, atUs) => {
-		const done = clamp(((heldUs ?? atUs) - sentUs) / Math.max(1, arrivesUs - sentUs), 0, 1);
-		return heldUs === null ? done : clamp(done, HELD_MARGIN, .7);
-	};
-	var message = (m, path, atUs, ui, dispatch) => {
-		const at = pointOnPath(path, progressOf(m, atUs));
-		const covered = Math.hypot(at.x - path.start.x, at.y - path.start.y);
-		const isSelected = ui.selection?.type === "message" && ui.selection.id === m.id;
-		const select = dispatching(dispatch, {
-			type: "messageSelected",
-			id: m.id,
-			seq: m.seq
-		});
-		const [tailLength, halfWidth] = m.kind === "Heartbeat" ? [16, 2] : [26, 3.2];
-		return b`<g class=${classes("message", messageColour(m), m.heldUs !== null && "held", isSelected && "selected")} role="button" tabindex="0"
-      aria-label=${describe(m)} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    <path class="tail" d=${tail$1(Math.min(covered, tailLength), halfWidth)} transform="rotate(${round(at.turn)})" />
-    <circle class="hit" r=${HIT_RADIUS} />
-    <circle class="focus" r="11" />
-    ${ui.isOnStage ? labelled(m) : glyph(m)}
-    <title>${describe(m)}</title>
-  </g>`;
-	};
-	/** A message with its content in words, for the stage. Small messages such as heartbeats have none. */
-	var labelled = (m) => {
-		const text = contentOf(m);
-		if (text === "") return glyph(m);
-		const width = Math.max(22, 8 + text.length * 6.6);
-		const isRequest = m.success === null;
-		return b`<rect class=${classes("glyph", !isRequest && "answer")} x=${-width / 2} y="-9" width=${width} height="18" rx="9" />
-    <text class=${classes("content", isRequest && "on-solid", m.success === false && "no")} y="4">${text}</text>
-    ${m.heldUs === null ? A : b`<path class="held-mark" d="M0 0${HELD_MARK}" />`}`;
-	};
-	var contentOf = ({ kind, success, text }) => {
-		switch (kind) {
-			case "RequestVote":
-			case "PreVote": return "vote?";
-			case "RequestVoteReply":
-			case "PreVoteReply": return success ? "yes" : "no";
-			case "AppendEntries":
-			case "Request":
-			case "Query": return shortened(text.replace(/^put /, ""), 9);
-			default: return success === false ? "no" : "";
-		}
-	};
-	/** How long the cross of a lost message takes to fade, in µs of simulated time. */
-	var FADE_US = 3e4;
-	/** Draws a cross where a message was lost a moment ago. */
-	var lostMessage = (m, path, atUs, ui, dispatch) => {
-		const at = pointOnPath(path, m.onArrival ? 1 : .5);
-		const opacity = clamp(1 - (atUs - m.lostUs) / FADE_US, 0, 1);
-		const select = dispatching(dispatch, {
-			type: "messageSelected",
-			id: m.id,
-			seq: m.seq
-		});
-		const isSelected = ui.selection?.type === "message" && ui.selection.id === m.id;
-		return b`<g class=${classes("message lost", messageColour(m), isSelected && "selected")} role="button" tabindex="-1"
-      aria-label="${m.from} to ${m.to}, lost" opacity=${round(opacity)}
-      transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    <path class="tail" d=${tail$1(20, 2.5)} transform="rotate(${round(at.turn)})" />
-    <circle class="hit" r=${HIT_RADIUS} />
-    <circle class="focus" r="11" />
-    <path class="lost-mark" d="M-5 -5L5 5M5 -5L-5 5" />
-  </g>`;
-	};
-	/** A tail that gets thinner towards the sender. */
-	var tail$1 = (length, halfWidth) => `M0 ${-halfWidth}L${round(-length)} 0L0 ${halfWidth}Z`;
-	/** The shape of a message with its sign and marks. */
-	var glyph = (m) => {
-		const parts = noParts();
-		addParts(parts, {
-			refused: m.success === false,
-			copy: m.copy,
-			fate: m.heldUs ?? -1
-		}, glyphOf(m), 0, 0);
-		return drawParts(parts).filter((_, i) => parts[i]);
-	};
-	var describe = (m) => {
-		const verdict = m.success === null ? "" : m.success ? ", yes" : ", no";
-		const term = m.term === null ? "" : `, term ${m.term}`;
-		const marks = `${m.copy ? ", a copy" : ""}${m.heldUs === null ? "" : ", held"}`;
-		return `${m.from} to ${m.to}, ${MESSAGES[m.kind].does}${term}${verdict}${marks}${m.text && ": "}${m.text}`;
-	};
-	// www/diagrams/cluster/message-paths.ts
-	/** How far a message keeps to the right of its link, so that the two directions do not overlap. */
-	var SIDE_OFFSET = 4;
-	var cache = /* @__PURE__ */ new WeakMap();
-	/** The path of a message between two lanes; null if one of them is not in the diagram. */
-	var messagePath = (layout, from, to) => {
-		const laneCount = layout.servers.length + layout.clients.length;
-		if (!(from >= 0 && to >= 0 && from < laneCount && to < laneCount)) return null;
-		const paths = cache.get(layout) ?? [];
-		cache.set(layout, paths);
-		paths[from * laneCount + to] ??= findPath(layout, from, to);
-		return paths[from * laneCount + to];
-	};
-	var findPath = (layout, from, to) => {
-		const [a, b] = [linkEnd(layout, from, to), linkEnd(layout, to, from)];
-		const [start, end] = shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
-		return pathAround(start, end, layout.servers.filter((_, i) => i !== from && i !== to), layout.r + 10);
-	};
-	/** The point at which links to a lane end, seen from another lane, and the distance to keep from it. */
-	var linkEnd = (layout, lane, other) => {
-		const at = layout.servers[lane];
-		if (at) return {
-			at,
-			distance: layout.r + 10
+	// www/diagrams/cluster/islands.ts
+	/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `2+1 of 5`. */
+	function censusOf(group, frame) {
+		const isBetween = (id) => frame.groups?.every((one) => !one.includes(id)) ?? false;
+		const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
+		if (reached.length === 0) return {
+			counts: ["no servers", "0"],
+			verdicts: [""],
+			isMinority: true
 		};
-		const box = layout.clients[lane - layout.servers.length];
+		const running = reached.filter(({ up }) => up);
+		const isRaft = frame.protocol === "raft";
+		const knowing = running.filter(({ configuration }) => configuration.voters.length > 0);
+		const configuration = isRaft ? currentConfiguration(knowing.length > 0 ? {
+			...frame,
+			servers: knowing
+		} : frame) : {
+			voters: frame.servers.map(({ id }) => id),
+			outgoing: [],
+			learners: []
+		};
+		const sets = majorities(configuration, running.map(({ id }) => id));
+		const count = (of, words) => sets.map(({ counted, voters }, i) => {
+			const shared = counted.filter(isBetween).length;
+			return `${counted.length - shared}${shared > 0 ? `+${shared}` : ""}${of}${voters.length}${words[i] ?? ""}`;
+		}).join(", ");
+		const noun = configuration.voters.length < frame.servers.length ? " voters" : "";
+		const up = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id))) ? " up" : "";
+		const [long, short] = sets.length > 1 ? [[" new", ` old${up}`], [" new", " old"]] : [[noun + up], [up]];
+		const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
+		const [yes, no] = isRaft ? ["a majority", "no majority"] : ["everybody", "needs all"];
 		return {
-			at: edgePoint(box, layout.servers[other] ?? layout.centre),
-			distance: 6
+			counts: [
+				count(" of ", long),
+				count(sets.length > 1 ? "/" : " of ", short),
+				count("/", [])
+			],
+			verdicts: isEnough ? [yes, "✓"] : [no, "✗"],
+			isMinority: !isEnough
 		};
+	}
+	/** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
+	function censuses({ grounds }, whole) {
+		const sites = whole.groups ? null : sitesOf(whole);
+		const groups = whole.groups ?? sites?.groups ?? [];
+		return new Map(grounds.filter(isLand).map((ground) => {
+			const [name = ""] = membersOf(ground);
+			const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole);
+			if (!sites) return [ground, census];
+			return [ground, {
+				...census,
+				verdicts: [
+					`${sites.latency} away`,
+					"far away",
+					""
+				],
+				isMinority: false
+			}];
+		}));
+	}
+	/** The width of a letter in a heading, and the height of a line. */
+	var LETTER$1 = 6.4;
+	var LINE = 13;
+	/** The lines of a heading, as detailed as its size allows. */
+	function headingLines({ counts, verdicts }, { width, height }) {
+		const letters = width / LETTER$1;
+		if (height >= 26) return [firstFitting(counts, letters), firstFitting(verdicts, letters)];
+		return [firstFitting([...verdicts.flatMap((verdict) => counts.map((count) => `${count}${verdict.length > 1 ? " · " : " "}${verdict}`.trim())), verdicts.at(-1) ?? ""], letters)];
+	}
+	/** The islands. `target` is the one on which a dragged server or client would land. */
+	var islands = (all, target) => [...all].map(([ground, census]) => {
+		const { box, heading, kind } = ground;
+		const said = [census.counts[0], census.verdicts[0]].filter(Boolean).join(", ");
+		return b`<g class=${classes("island", kind === "site" && "distant", census.isMinority && "minority", ground === target && "target")}
+        role="img" aria-label="${kind === "site" ? "Site" : "Side"} of ${membersOf(ground).join(" ")}: ${said}">
+      <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
+      ${headingLines(census, heading).map((line, i) => b`<text x=${round(heading.x + heading.width / 2)} y=${round(heading.y + 11 + i * LINE)}>${line}</text>`)}
+    </g>`;
+	});
+	/** A line from everybody between the islands to each of them. A server has links to the servers there instead. */
+	function bridges(layout) {
+		const lines = layout.grounds.find(({ kind }) => kind === "between")?.clients.flatMap((name) => {
+			const { x, y } = centreOf(name, layout);
+			return layout.grounds.filter(isLand).map(({ box }) => {
+				const shore = {
+					x: clamp(x, box.x, box.x + box.width),
+					y: clamp(y, box.y, box.y + box.height)
+				};
+				return `M${round(x)} ${round(y)}L${round(shore.x)} ${round(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
+			});
+		});
+		return lines && b`<path class="bridge" d=${lines.join("")} />`;
+	}
+	// www/diagrams/cluster/marks.ts
+	var cutMarks = ({ cuts }, layout) => cuts.map((cut) => cutMark(pathOf(layout, cut)));
+	/** Marks one direction of a cut link by an arrow that ends at a cross. Between islands nothing passes anyway. */
+	var cutMark = (path) => {
+		if (!path || path.endsAtShore) return void 0;
+		const { start, end } = path;
+		const length = Math.hypot(end.x - start.x, end.y - start.y);
+		const { turn } = pointOnPath(path, 0);
+		const x = round(length * .36);
+		return b`<path class="cut-mark" transform="translate(${start.x} ${start.y}) rotate(${round(turn)})"
+    d="M0 0H${x - 6}M${x - 12} -4.5L${x - 6} 0L${x - 12} 4.5M${x} -5L${x + 10} 5M${x} 5L${x + 10} -5" />`;
+	};
+	/** Draws the line of a gesture. It is effective if the gesture would give a command now. */
+	var drawGesture = (gesture, isEffective, layout) => {
+		if (gesture === null || gesture.type === "timer") return void 0;
+		const path = `M${(gesture.type === "line" ? [centreOf(gesture.from, layout), gesture.at] : gesture.points).map((p) => `${round(p.x)} ${round(p.y)}`).join("L")}${gesture.type === "loop" ? "Z" : ""}`;
+		return b`<path class=${classes("gesture", isEffective && "effective")} d=${path} />`;
+	};
+	/** The button that ends partitions and cuts, in the corner if no server or client is there. */
+	var healButton = (frame, layout, dispatch) => {
+		if (!isPartitioned(frame)) return void 0;
+		const { width, height } = layout.size;
+		const box = {
+			x: width - HEAL_BUTTON.width,
+			y: height - HEAL_BUTTON.height,
+			...HEAL_BUTTON
+		};
+		if ([...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))].some((one) => overlap(one, box))) return void 0;
+		const activate = dispatching(dispatch, {
+			type: "gestureDone",
+			line: "heal"
+		});
+		return b`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${round(box.x)} ${round(box.y)})" @click=${activate} @keydown=${activate}>
+    <title>Reconnect all servers and clients (H)</title>
+    <rect class="focus" width="52" height="24" rx="8" /><rect class="body" x="2" y="2" width="48" height="20" rx="6" /><text x="26" y="16">Heal</text>
+  </g>`;
 	};
 	// www/diagrams/cluster/moving-messages.ts
 	/** How near to a message a click must be, in pixels. */
@@ -2934,150 +3442,6 @@ var pictures = (function(exports) {
 		];
 		return `m${round(sy)} ${round(-sx)}l${round(-bx - sy)} ${round(-by + sx)}l${round(bx - sy)} ${round(by + sx)}z`;
 	});
-	// www/diagrams/cluster/partition-sides.ts
-	/** Whether no message gets from `from` to `to`. */
-	var isBlocked = (from, to, frame) => {
-		if (frame.cuts.some((cut) => cut.from === from && cut.to === to)) return true;
-		const [a, b] = [sideOf(from, frame), sideOf(to, frame)];
-		return a >= 0 && b >= 0 && a !== b;
-	};
-	/** The side of the partition on which a server or client is; -1 if it reaches all sides. */
-	var sideOf = (name, frame) => frame.groups?.findIndex((group) => group.includes(name)) ?? -1;
-	/** The size of the button that heals the network. */
-	var HEAL_BUTTON = {
-		width: 52,
-		height: 24
-	};
-	/** Whether the network is partitioned or a link is cut. */
-	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
-	// www/diagrams/cluster/sites.ts
-	/** With more sites than this, a picture of them says nothing. */
-	var MOST_SITES = 3;
-	/** The sites of the servers; `null` if all servers are at one. */
-	var sitesOf = ({ servers, settings }) => {
-		const distances = /* @__PURE__ */ new Map();
-		const [, usual] = rangeOf(settings, "latency");
-		for (const { target, value: text } of exceptions(settings, "latency")) {
-			const [us] = rangeOf(settings, `latency ${target}`);
-			if (us > usual && /^S\d+->S\d+$/.test(target)) distances.set(target.replace("->", " "), {
-				text,
-				us
-			});
-		}
-		if (distances.size === 0) return null;
-		const isNear = (a, b) => !distances.has(`${a} ${b}`) || !distances.has(`${b} ${a}`);
-		const groups = [];
-		for (const { id } of servers) {
-			const near = groups.filter((group) => group.some((other) => isNear(id, other)));
-			for (const group of near) groups.splice(groups.indexOf(group), 1);
-			groups.push([...near.flat(), id].sort());
-		}
-		if (groups.length < 2 || groups.length > MOST_SITES) return null;
-		const siteOf = (id) => groups.findIndex((group) => group.includes(id));
-		const between = [...distances].filter(([link]) => new Set(link.split(" ").map(siteOf)).size > 1).map(([, distance]) => distance).sort((a, b) => a.us - b.us);
-		return {
-			groups,
-			latency: [.../* @__PURE__ */ new Set([between[0]?.text ?? "", between.at(-1)?.text ?? ""])].join(" to ")
-		};
-	};
-	// www/diagrams/cluster/partition.ts
-	/** Draws the walls between the sides of a partition or between distant sites, and a mark on each cut link. */
-	var partitionWalls = (frame, layout, pathOf) => b`${drawWalls$1(frame, layout)}${frame.cuts.map((cut) => cutMark(pathOf(cut)))}`;
-	var drawWalls$1 = (frame, layout) => {
-		const sites = frame.groups ? null : sitesOf(frame);
-		if (!frame.groups && !sites) return void 0;
-		const siteOf = (id) => sites?.groups.findIndex((group) => group.includes(id));
-		const sides = frame.servers.map(({ id }) => siteOf(id) ?? sideOf(id, frame));
-		return b`<path class=${classes("wall", sites && "distance")} d=${wallPaths(sides, layout).join("")} />`;
-	};
-	/** Marks one direction of a cut link by an arrow that ends at a cross. */
-	var cutMark = (path) => {
-		if (!path) return void 0;
-		const { start, end } = path;
-		const length = Math.hypot(end.x - start.x, end.y - start.y);
-		const { turn } = pointOnPath(path, 0);
-		const x = round(length * .36);
-		return b`<path class="cut-mark" transform="translate(${start.x} ${start.y}) rotate(${round(turn)})"
-    d="M0 0H${x - 6}M${x - 12} -4.5L${x - 6} 0L${x - 12} 4.5M${x} -5L${x + 10} 5M${x} 5L${x + 10} -5" />`;
-	};
-	/**
-	* The walls of a partition. `sides[i]` is the side of server i; -1 reaches all sides. Each run of neighbours on the
-	* same side is separated by one curve through the ellipse. The side with the most runs needs no curves: it gets the
-	* remaining space.
-	*/
-	var wallPaths = (sides, layout) => {
-		const n = sides.length;
-		const runs = runsOf(sides);
-		if (runs.length < 2) return [];
-		const weight = (side) => side < 0 ? Infinity : runs.filter((s) => s.side === side).length * 100 + sides.filter((s) => s === side).length;
-		const enclosing = [...new Set(sides)].reduce((best, side) => weight(side) > weight(best) ? side : best);
-		const reach = Math.max(40, Math.min(layout.radii.x, layout.radii.y));
-		const out = 1 + (layout.r + 12) / reach;
-		const margin = (layout.r + 12 + 12 * layout.lines) / reach;
-		const half = Math.cos(Math.PI / n);
-		const controlDistance = (length) => {
-			const [inner, ends] = [Math.cos((length - 1) * Math.PI / n) - margin, Math.cos(length * Math.PI / n)];
-			return ((ends > .2 ? Math.min(half, inner / ends) : half) - .25 * out) / .75;
-		};
-		const at = (turn, reach) => {
-			const p = pointOnEllipse(layout.centre, {
-				x: layout.radii.x * reach,
-				y: layout.radii.y * reach
-			}, turn, n, layout.exponent);
-			return `${round(p.x)} ${round(p.y)}`;
-		};
-		return runs.filter((run) => run.side !== enclosing).map(({ first, length }) => {
-			const [a, b] = [(first - .5) / n, (first + length - .5) / n];
-			const control = controlDistance(length);
-			return `M${at(a, out)}C${at(a, control)} ${at(b, control)} ${at(b, out)}`;
-		});
-	};
-	/** Runs of neighbours on the same side, around the ellipse. */
-	var runsOf = (sides) => {
-		const n = sides.length;
-		const starts = sides.flatMap((side, i) => side === sides[(i + n - 1) % n] ? [] : [i]);
-		return starts.map((first, k) => {
-			const next = starts[(k + 1) % starts.length];
-			return {
-				side: sides[first],
-				first,
-				length: (next - first + n) % n || n
-			};
-		});
-	};
-	/** Draws the line of the current gesture. The caption below the diagram says what it will do. */
-	var drawGesture = (gesture, frame, layout) => {
-		if (gesture === null || gesture.type === "timer") return void 0;
-		const path = gesture.type === "line" ? `M${startOf(gesture.from, frame, layout)}L${round(gesture.at.x)} ${round(gesture.at.y)}` : `M${gesture.points.map((p) => `${round(p.x)} ${round(p.y)}`).join("L")}Z`;
-		return b`<path class=${classes("gesture", commandOf(gesture, frame, layout) && "effective")} d=${path} />`;
-	};
-	var startOf = (name, frame, layout) => {
-		const server = layout.servers[frame.servers.findIndex(({ id }) => id === name)];
-		const box = layout.clients[frame.clients.findIndex(({ id }) => id === name)];
-		const at = server ?? (box && {
-			x: box.x + box.width / 2,
-			y: box.y + box.height / 2
-		}) ?? layout.centre;
-		return `${round(at.x)} ${round(at.y)}`;
-	};
-	/** The button that ends partitions and cuts, in the corner if no server or client is there. */
-	var healButton = (frame, layout, { width, height }, dispatch) => {
-		const box = {
-			x: width - HEAL_BUTTON.width,
-			y: height - HEAL_BUTTON.height,
-			...HEAL_BUTTON
-		};
-		const occupied = [...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))];
-		if (!isPartitioned(frame) || occupied.some((one) => overlap(one, box))) return void 0;
-		const activate = dispatching(dispatch, {
-			type: "gestureDone",
-			line: "heal"
-		});
-		return b`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${box.x} ${box.y})" @click=${activate} @keydown=${activate}>
-    <title>Reconnect all servers and clients (H)</title>
-    <rect class="focus" width="52" height="24" rx="8" /><rect class="body" x="2" y="2" width="48" height="20" rx="6" /><text x="26" y="16">Heal</text>
-  </g>`;
-	};
 	// www/diagrams/cluster/violation.ts
 	var violationMarks = (frame, layout, ui, positionOf) => {
 		const { names, events } = ui.highlight;
@@ -3090,9 +3454,10 @@ var pictures = (function(exports) {
 				const { x, y } = layout.servers[i];
 				return names.has(id) ? mark(id, b`<path class="outline" transform="translate(${round(x)} ${round(y)})" d="M${dx} ${-dy}A${r} ${r} 0 1 1 ${-dx} ${-dy}" />`, x + r * .71, y - r * .71) : null;
 			}),
-			...frame.clients.map(({ id }, i) => {
-				const { x, y, width, height } = layout.clients[i];
-				const box = b`<rect class="outline" x=${round(x - 4)} y=${round(y - 4)} width=${round(width + 8)} height=${height + 8} rx="9" />`;
+			...frame.clients.map((client, i) => {
+				const { id } = client;
+				const { x, y, width, height } = clientBounds(client, layout.clients[i]);
+				const box = b`<rect class="outline" x=${round(x - 4)} y=${round(y - 4)} width=${round(width + 8)} height=${height + 8} rx="16" />`;
 				return names.has(id) ? mark(id, box, x + width - 4, y + height) : null;
 			}),
 			...frame.messages.map((message) => {
@@ -3102,69 +3467,96 @@ var pictures = (function(exports) {
 		].filter((drawn) => drawn !== null);
 	};
 	// www/diagrams/cluster/cluster.ts
-	/** In an enlarged diagram, larger circles than these would leave no way for the messages. */
-	var ENLARGED_RADIUS = 34;
-	var hasLogEnds = ({ isOnStage, hidesLogEnds }) => isOnStage && !hidesLogEnds;
 	/** Where the diagram has the servers and clients of this frame. */
-	var layoutOf = ({ servers, clients }, ui) => layOutCluster(servers.length, clients.length, ui.size.cluster, hasLogEnds(ui) ? LOG_END_WIDTH : 0, ui.isEnlarged ? ENLARGED_RADIUS : Infinity);
+	var layoutOf = (whole, ui) => layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged);
 	var clusterDiagram = (whole, wholeUi, dispatch) => {
-		const frame = summarize(whole, wholeUi);
+		const frame = summarizeBySide(whole, wholeUi);
 		const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, frame);
 		const ui = {
 			...wholeUi,
 			flights
 		};
-		const { size } = ui;
-		const layout = layoutOf(frame, ui);
-		const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
-		const pathOf = ({ from, to }) => messagePath(layout, names.indexOf(from), names.indexOf(to));
-		const listeners = gestureListeners$1(frame, layout, ui, dispatch);
-		const { width, height } = size.cluster;
+		const layout = layoutOf(whole, ui);
+		const scene = {
+			whole,
+			frame,
+			layout,
+			ui,
+			dispatch
+		};
+		const listeners = gestureListeners$1(scene);
+		const { width, height } = ui.size.cluster;
 		const inputs = [
 			frame,
-			size,
+			layout,
 			ui.selection,
 			ui.partitionChoice,
 			ui.site,
 			ui.gesture,
 			ui.highlight
 		];
-		return b`<svg class=${classes("picture cluster", ui.isEnlarged && "enlarged", ui.partitionChoice && "choosing-sides", ui.gesture && "gesturing")} width=${width} height=${height} viewBox="0 0 ${width} ${height}"
+		return b`<svg class=${classes("picture cluster", ui.isEnlarged && "enlarged", ui.partitionChoice && "choosing-sides", ui.gesture && "gesturing")} width=${width} height=${height} viewBox="0 0 ${round(layout.size.width)} ${round(layout.size.height)}"
       role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up} @touchmove=${listeners.hold}
       @click=${{
-			handleEvent: clickListener(listeners.endsDrag, layout, ui, dispatch),
+			handleEvent: clickListener(listeners.endsDrag, scene),
 			capture: true
-		}} >
-    ${i$2(inputs, () => b`<rect class="ground" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
-    ${ui.isRecorded ? A : links(frame, layout, ui.selection, dispatch)}
-    ${partitionWalls(frame, layout, pathOf)}
-    ${frame.servers.map((s, i) => server({
+		}} .glides=${glide$1(ui.glides ? layout.arrangement : null, ui.gesture?.type === "line")} >
+    ${i$2(inputs, () => belowMessages(scene))}
+    ${flights ? movingMessages(flights, layout, ui.atUs) : c(frame.messages, (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => message(m, path, frame.atUs, ui, dispatch)))}
+    ${i$2(inputs, () => aboveMessages(scene))}
+  </svg>`;
+	};
+	function belowMessages(scene) {
+		const { whole, frame, layout, ui, dispatch } = scene;
+		const { gesture } = ui;
+		const lands = censuses(layout, whole);
+		const effect = gesture && effectOf(gesture, scene);
+		const placeOf = (name) => gesture?.type === "line" && gesture.from === name && gesture.to === null ? gesture.at : centreOf(name, layout);
+		const groundClasses = (name) => {
+			const ground = groundOf(name, layout);
+			const census = ground && lands.get(ground);
+			return classes(census && "ashore", census?.isMinority && "minority");
+		};
+		return b`<rect class="ground" width=${round(layout.size.width)} height=${round(layout.size.height)} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
+    ${bridges(layout)}
+    ${islands(lands, effect?.island)}
+    ${ui.isRecorded ? A : links(scene)}
+    ${cutMarks(frame, layout)}
+    ${drawGesture(gesture, effect !== null, layout)}
+    ${frame.servers.map((s) => server({
 			server: s,
-			at: layout.servers[i],
+			at: placeOf(s.id),
+			ground: groundClasses(s.id),
 			layout,
 			frame: whole,
 			ui,
 			dispatch
 		}))}
-    ${hasLogEnds(ui) ? frame.servers.map((s, i) => logEnd$1(s, layout.servers[i], layout, ui, dispatch)) : A}
-    ${frame.clients.map((c, i) => clientBox(c, layout.clients[i], frame, ui, dispatch))}
-    ${c(frame.lost, (m) => m.id, (m) => mapIfPresent(pathOf(m), (path) => lostMessage(m, path, frame.atUs, ui, dispatch)))}`)}
-    ${flights ? movingMessages(flights, layout, ui.atUs) : c(frame.messages, (m) => m.id, (m) => mapIfPresent(pathOf(m), (path) => message(m, path, frame.atUs, ui, dispatch)))}
-    ${i$2(inputs, () => b`${violationMarks(frame, layout, ui, (m) => mapIfPresent(pathOf(m), (path) => pointOnPath(path, progressOf(m, frame.atUs))))}
-    ${drawGesture(ui.gesture, frame, layout)}
-    ${caption(frame, layout, ui)}
-    ${healButton(frame, layout, size.cluster, dispatch)}`)}
-  </svg>`;
-	};
+    ${frame.clients.map((c, i) => client({
+			client: c,
+			at: placeOf(c.id),
+			ground: groundClasses(c.id),
+			room: layout.clients[i],
+			ui,
+			dispatch
+		}))}
+    ${c(frame.lost, (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, frame.atUs, ui, dispatch)))}`;
+	}
+	function aboveMessages(scene) {
+		const { frame, layout, ui, dispatch } = scene;
+		return b`${violationMarks(frame, layout, ui, (m) => mapIfPresent(pathOf(layout, m), (path) => pointOnPath(path, progressOf(m, frame.atUs))))}
+    ${caption(frame, layout, ui, (ui.gesture && effectOf(ui.gesture, scene)?.hint) ?? null)}
+    ${ui.isEnlarged ? A : healButton(frame, layout, dispatch)}`;
+	}
 	var mapIfPresent = (value, draw) => value === null ? void 0 : draw(value);
 	/**
 	* Handles clicks before the parts of the diagram do. The click that ends a drag selects nothing. During playback a
 	* click near a message selects it.
 	*/
-	var clickListener = (endsDrag, layout, ui, dispatch) => (event) => {
+	var clickListener = (endsDrag, { layout, ui, dispatch }) => (event) => {
 		const { flights, atUs } = ui;
-		const isDragEnd = endsDrag?.(event) ?? false;
-		const message = isDragEnd || flights === null ? void 0 : messageAt(flights, layout, atUs, localPoint$1(event, ui));
+		const isDragEnd = endsDrag(event);
+		const message = isDragEnd || flights === null ? void 0 : messageAt(flights, layout, atUs, localPoint$1(event, layout));
 		if (message) dispatch({
 			type: "messageSelected",
 			id: message.id,
@@ -3179,58 +3571,38 @@ var pictures = (function(exports) {
 		", cut in the other direction",
 		", cut"
 	];
-	/** Draws a line for every pair of servers. Only the links of the selected server are in the tab order. */
-	var links = (frame, layout, selection, dispatch) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).map((other, j) => {
+	var leads = (leader, other) => leader.up && other.up && leader.role === "leader" && other.leader === leader.id && other.term === leader.term;
+	/**
+	* Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
+	* the selected server are in the tab order.
+	*/
+	var links = ({ frame, layout, ui: { selection }, dispatch }) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).flatMap((other, j) => {
+		if (areApart(one.id, other.id, layout)) return [];
 		const [a, b$1] = [layout.servers[i], layout.servers[i + 1 + j]];
 		const [start, end] = shorten(a, b$1, layout.r + 10, layout.r + 10);
 		const isNear = selection?.type === "server" && (selection.id === one.id || selection.id === other.id);
 		const [from, to] = isNear && selection.id === other.id ? [other.id, one.id] : [one.id, other.id];
 		const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
 		const isChosen = selection?.type === "link" && [selection.from, selection.to].every((id) => id === from || id === to);
+		const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
 		const select = dispatching(dispatch, {
 			type: "linkSelected",
 			from,
 			to
 		});
-		return b`<g class=${classes("link", cutState === 3 && "cut", !(one.up && other.up) && "down", isChosen && "selected")} role="button"
+		return b`<g class=${classes("link", cutState === 3 && "cut", !(one.up && other.up) && "down", isLed && `led ${serverColour(one)}`, isChosen && "selected")} role="button"
           tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${from} to ${to}${CUT_TEXTS[cutState]}" @click=${select} @keydown=${select}>
         <line class="hit" x1=${start.x} y1=${start.y} x2=${end.x} y2=${end.y} />
         <line class="wire" x1=${start.x} y1=${start.y} x2=${end.x} y2=${end.y} />
       </g>`;
 	}));
-	/** The text below the diagram: the command of the current gesture, the sides of a partition, or the legend. */
-	var caption = (frame, layout, ui) => {
-		if (!layout.caption) return void 0;
-		const { x, y } = layout.caption;
-		const { gesture, flights, isOnStage, isRecorded } = ui;
-		const command = gesture && commandOf(gesture, frame, layout);
-		const group = command && groupOf(gesture, frame, layout, ui);
-		if (group) return b`<text class="caption cut-text" x=${x} y=${y}>${namesOrCount(group)}: cut off, or far away?</text>`;
-		if (command) return b`<text class="caption cut-text mono" x=${x} y=${y}>${command}</text>`;
-		const inBraces = (groups) => groups.map((group) => `{${namesOrCount(group)}}`).join(" | ");
-		if (frame.groups) return b`<text class="caption cut-text" x=${x} y=${y}>${inBraces(frame.groups)}</text>`;
-		const sites = sitesOf(frame);
-		if (sites) return b`<text class="caption" x=${x} y=${y}>${inBraces(sites.groups)} ${sites.latency.replace(/(\d)([mu]?s)/g, "$1 $2")} each way</text>`;
-		return isOnStage || isRecorded ? void 0 : legend$1(frame, flights, x, y);
-	};
-	/** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */
-	var activeMarks = ({ messages, settings }, flights) => [messages.some(({ heldUs }) => heldUs !== null) || (flights?.some((value, i) => i % 10 === 8 && value >= 0) ?? false), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") !== "0%"];
-	var legend$1 = (frame, flights, x, y) => {
-		const newest = newestTerm(frame);
-		const all = legendOf(frame.protocol, ...activeMarks(frame, flights));
-		const halfWidth = (shape) => shape.heldUs === null ? 9 : 14;
-		const itemWidth = ({ shape, text }) => text.length * 5.8 + 10 + 2 * halfWidth(shape);
-		const ends = all.map((_, i) => all.slice(0, i + 1).reduce((sum, item) => sum + itemWidth(item), 0));
-		const available = 2 * x - 8 - (isPartitioned(frame) ? 2 * HEAL_BUTTON.width : 0);
-		const items = all.filter((_, i) => ends[i] < available);
-		let left = x - items.reduce((sum, item) => sum + itemWidth(item), 0) / 2;
-		return b`<g class="legend ${termClass(newest)}" aria-hidden="true">${items.map((item) => {
-			const at = left + halfWidth(item.shape);
-			left += itemWidth(item);
-			return b`<g class="message" transform="translate(${round(at)} ${y - 4})">${glyph(item.shape)}</g>
-      <text class="caption start" x=${round(at + halfWidth(item.shape) + 2)} y=${y}>${item.text}</text>`;
-		})}</g>`;
-	};
+	/** The width of a letter in an entry. */
+	var LETTER = 6.7;
+	/** The width of an entry that its content cannot use. */
+	var paddingOf = (isPlain = false) => isPlain ? 6 : 12;
+	var CROWN = "M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z";
+	/** An entry in a legend. */
+	var sample = (look) => b`<rect class="sample ${look}" x="2" y="-9" width="13" height="10" rx="2" />`;
 	/** The x coordinate of a log index's column, relative to the first cell. */
 	var columnAt = (index, { from, column }) => round((index - from) * column);
 	var entry = (cell, s, layout, reachable, ui, dispatch) => {
@@ -3243,7 +3615,7 @@ var pictures = (function(exports) {
 			selected: ui.selection?.type === "entry" && ui.selection.server === s.id && ui.selection.index === index,
 			reachable,
 			inViolation: ui.highlight.entries.has(`${s.id} ${index}`),
-			isPlaying: ui.flights !== null,
+			isDown: !s.up && !s.twoPhase,
 			showsDisk: !ui.isRecorded
 		};
 		const { text, term } = cell;
@@ -3257,7 +3629,7 @@ var pictures = (function(exports) {
 			s.id
 		].join()], () => drawEntry(cell, s, layout, look, dispatch))}`;
 	};
-	var drawEntry = (cell, s, layout, { committed, applied, disk, selected, reachable, inViolation, isPlaying, showsDisk }, dispatch) => {
+	var drawEntry = (cell, s, layout, { committed, applied, disk, selected, reachable, inViolation, isDown, showsDisk }, dispatch) => {
 		const [width, height] = [round(layout.column - 4), layout.cell];
 		const select = dispatching(dispatch, {
 			type: "entrySelected",
@@ -3265,19 +3637,20 @@ var pictures = (function(exports) {
 			index: cell.index
 		});
 		const isConfiguration = cell.kind === "configuration";
-		const letters = Math.floor((width - (isConfiguration ? 8 : 12)) / (isConfiguration ? 5.8 : 6.7));
+		const letters = Math.floor(isConfiguration ? (width - 6) / 5.8 : (width - paddingOf(layout.isPlain)) / LETTER + .05);
 		const shownText = s.twoPhase ? recordText(cell.text) : isConfiguration ? votersText(cell.text, letters) : cell.text;
 		const text = isConfiguration ? `voters ${cell.text}` : cell.text;
-		const state = s.twoPhase ? "" : `, term ${cell.term}, ${committed ? "committed" : "not known to be committed"}${committed && !applied ? ", not applied yet" : ""}`;
+		const knowledge = `, ${committed ? "committed" : "not known to be committed"}${committed && !applied ? ", not applied yet" : ""}`;
+		const state = s.twoPhase ? "" : `, term ${cell.term}${isDown ? "" : knowledge}`;
+		const hasTerm = !s.twoPhase && !layout.isPlain && !(isConfiguration && shownText.length * 5.8 + 26 > width);
 		const description = `${cell.index}: ${text}${state}${showsDisk ? `, ${disk}` : ""}`;
-		return b`<g class=${classes("entry", isConfiguration && "config", s.twoPhase ? serverColour(s) : termClass(cell.term), committed ? "committed" : "open", selected && "selected")} role="button" tabindex=${reachable ? 0 : -1}
+		return b`<g class=${classes("entry", isConfiguration && "config", s.twoPhase ? serverColour(s) : termClass(cell.term), isDown ? "down" : committed ? "committed" : "open", selected && "selected")} role="button" tabindex=${reachable ? 0 : -1}
       aria-label=${`${s.id} entry ${description}${inViolation ? ", involved in the violation" : ""}`}
       @click=${select} @keydown=${select}>
     <rect class="body" width=${width} height=${height} rx=${isConfiguration ? Math.min(12, height / 2) : 4} />
-    ${committed && !isPlaying ? A : b`<rect class="hatched" width=${width} height=${height} rx=${isConfiguration ? Math.min(12, height / 2) : 4} />`}
-    <text class="content" x=${round(width / 2 - (isConfiguration || s.twoPhase ? 0 : 2))} y=${height / 2 + (height > 24 ? 5.5 : 4.5)}>${shortened(shownText, letters)}</text>
-    ${s.twoPhase || isConfiguration && shownText.length * 5.8 + 26 > width ? A : b`<text class="of-term" x=${width - (isConfiguration ? 7 : 3)} y=${height > 24 ? 10 : 9}>${cell.term}</text>`}
-    ${showsDisk ? durabilityMark(disk, width, height + 3) : A}
+    <text class="content" x=${round(width / 2 - (hasTerm && !isConfiguration ? 2 : 0))} y=${round(height / 2 + (hasTerm && height > 24 ? 5.5 : 4))}>${shortened(shownText, letters)}</text>
+    ${!hasTerm ? A : b`<text class="of-term" x=${width - (isConfiguration ? 7 : 3)} y=${height > 24 ? 10 : 9}>${cell.term}</text>`}
+    ${showsDisk && !layout.isPlain ? durabilityMark(disk, width, height + 3) : A}
     ${inViolation ? b`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM3 3l6 6M9 3l-6 6" />` : A}
     <rect class="focus" x="-1.5" y="-1.5" width=${width + 3} height=${height + 3} rx="5" />
     <title>${description}</title>
@@ -3304,7 +3677,7 @@ var pictures = (function(exports) {
 		if (text.length <= letters) return text;
 		if (text.includes("→")) return "joint";
 		const n = text.split(" (")[0]?.split(" ").length ?? 0;
-		return n === 1 ? "1 voter" : `${n} voters`;
+		return firstFitting([n === 1 ? "1 voter" : `${n} voters`, `${n}×S`], letters);
 	};
 	/** The places without an entry, as one path. */
 	var emptyPlaces = (cells, snapshot, layout) => {
@@ -3526,16 +3899,13 @@ var pictures = (function(exports) {
     <rect class="body" width=${width} height=${layout.cell} rx="4" />
     <path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />
     <text class="content" x=${round(width / 2)} y=${layout.cell / 2 + 4.5}>${fits(long) ? long : fits(short) ? short : ""}</text>
-    ${durabilityMark("on disk", width, layout.cell + 3)}
+    ${layout.isPlain ? A : durabilityMark("on disk", width, layout.cell + 3)}
     <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
   </g>`;
 	};
 	// www/diagrams/logs/logs.ts
 	var LEGEND_HEIGHT = 24;
 	var MAX_COLUMN_WIDTH = 74;
-	var HATCH_PATTERN = b`<pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-      <line class="hatch" x1="1" x2="1" y1="0" y2="6" /></pattern>`;
-	var CROWN = "M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z";
 	var logsDiagram = (whole, ui, dispatch) => {
 		const frame = summarize(whole, ui);
 		const { width, height } = ui.size.logs;
@@ -3572,7 +3942,6 @@ var pictures = (function(exports) {
 			capture: true
 		}} @wheel=${listeners.wheel}
       @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up}>
-    <defs>${HATCH_PATTERN}</defs>
     <rect class="hit" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
     ${followSwitch(ui, range, left - 10, dispatch)}${overview(frame, range, left, width - left - 8, dispatch)}
     <svg class="indices" x=${left} width=${round(count * column)} height=${round(34 + frame.servers.length * row)}>
@@ -3639,8 +4008,6 @@ var pictures = (function(exports) {
     </g>`;
 	};
 	var termText = (s) => s.twoPhase ? "" : `term ${s.term}`;
-	var HATCHED = b`<rect class="sample open" x="2" y="-9" width="13" height="10" rx="2" /><rect class="hatched" x="2" y="-9" width="13" height="10" rx="2" />`;
-	var SOLID = b`<rect class="sample" x="2" y="-9" width="13" height="10" rx="2" />`;
 	/** The legend. Each mark has a fixed place, so that rare marks can appear and disappear without moving the others. */
 	var legend = ({ frame, ui, leader }) => {
 		const { servers } = frame;
@@ -3657,8 +4024,8 @@ var pictures = (function(exports) {
 		const bar = (name) => b`<line class=${name} x1="10" x2="10" y1="-10" y2="2" />`;
 		const onDisk = [lowered(durabilityMark("on disk", 17, 0)), "on disk"];
 		const state = [
-			[SOLID, isRaft ? "committed" : "on disk"],
-			[HATCHED, isRaft ? "not known to be committed" : "not on disk"],
+			[sample("committed"), isRaft ? "committed" : "on disk"],
+			[sample("open"), isRaft ? "not known to be committed" : "not on disk"],
 			...isRaft ? [onDisk] : [],
 			...isRaft ? [[bar("commit-bar"), "commit index"]] : [],
 			[lowered(durabilityMark("only in the page cache", 17, 0)), "page cache"]
@@ -3996,7 +4363,7 @@ var pictures = (function(exports) {
 		const { scale } = layout;
 		const start = Math.max(scale.left, from);
 		const maxLetters = Math.floor((Math.min(scale.right, to) - start - 10) / LETTER_WIDTH$2);
-		const isStale = ui.highlight.stale === op.op;
+		const isStale = op.stale || ui.highlight.stale === op.op;
 		const result = isStale ? `${operationResult(op).replace(/^(get \S+) \S+ →/, "$1 →")} ✗ stale` : operationResult(op);
 		const fits = result.length <= maxLetters && height >= MIN_TEXT_HEIGHT;
 		const shownText = fits || inViolation ? result : maxLetters > 4 && height >= MIN_TEXT_HEIGHT ? shortened(result, maxLetters) : "";
@@ -5026,11 +5393,11 @@ var pictures = (function(exports) {
 		/** Returns a diagram as a document, without elements of the classes in `excluded`. */
 		picture(template, texts, excluded = []) {
 			const drawn = this.draw(template);
-			const size = {
-				width: Number(drawn.getAttribute("width")),
-				height: Number(drawn.getAttribute("height"))
-			};
-			return this.document(size, texts, svgLines(drawn, this, [...excluded, ZOOM_HINT]).slice(1, -1));
+			const [, , width = 0, height = 0] = (drawn.getAttribute("viewBox") ?? `0 0 ${drawn.getAttribute("width")} ${drawn.getAttribute("height")}`).split(" ").map(Number);
+			return this.document({
+				width,
+				height
+			}, texts, svgLines(drawn, this, [...excluded, ZOOM_HINT]).slice(1, -1));
 		}
 		/** Returns a document of these lines, with all classes created so far. */
 		document({ width, height }, { title, description }, lines, css = "") {
@@ -5182,9 +5549,9 @@ ${lines.join("\n")}
 		return resolved(new Class({ type }).render(...values), type);
 	}
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  touch-action: pan-y;\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 3px;\n  stroke-dasharray: 2 6;\n  stroke-linecap: round;\n  pointer-events: none;\n}\n\nsvg.cluster .wall.distance {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--term-soft);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server .in-term {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\nsvg.cluster .server :is(.role, .detail) {\n  stroke: var(--card);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server .second {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .crown {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .dashes {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 6;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  opacity: 0;\n  pointer-events: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  opacity: 1;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--term-soft);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term) {\n  fill: var(--ink-soft);\n  stroke: var(--quiet);\n  stroke-width: 4px;\n  paint-order: stroke;\n}\n\nsvg.cluster .server.unpowered :is(.name, .in-term) {\n  stroke: none;\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client:hover .body {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .client .name {\n  fill: var(--ink-soft);\n  font-size: 11px;\n}\n\nsvg.cluster .client .operation {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 11px;\n}\n\nsvg.cluster .client.idle .operation {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .client.ok .operation {\n  fill: var(--good);\n}\n\nsvg.cluster .client.failed .operation {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unknown .operation {\n  fill: var(--warn);\n}\n\nsvg.cluster .client.partitioned .body {\n  stroke: var(--cut);\n  stroke-dasharray: 3 3;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .message .focus {\n  r: 12px;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 3px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	var cluster_default = "svg.cluster {\n  --ground: var(--card);\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .ashore {\n  --ground: var(--island);\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server .in-term {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server :is(.role, .detail) {\n  stroke: var(--ground);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .dashes {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 6;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  opacity: 0;\n  pointer-events: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  opacity: 1;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term) {\n  fill: var(--ink-soft);\n  stroke: var(--quiet);\n  stroke-width: 4px;\n  paint-order: stroke;\n}\n\nsvg.cluster .server.unpowered :is(.name, .in-term) {\n  stroke: none;\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .message .focus {\n  r: 12px;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 3px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
 	// www/style/logs.css?inline
-	var logs_default = "svg.logs {\n  touch-action: pan-y;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .log-index {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.logs .row-ground {\n  fill: none;\n}\n\nsvg.logs .log-row.selected .row-ground, svg.logs .column-ground {\n  fill: var(--quiet);\n}\n\nsvg.logs .log-row .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.logs .log-row .in-term {\n  fill: var(--term-text);\n  font-size: 10.5px;\n}\n\nsvg.logs .log-row .crown {\n  fill: var(--term);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs .log-row.crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .log-row.crashed .entry {\n  opacity: .5;\n}\n\nsvg.logs .entry .body {\n  fill: var(--term);\n}\n\nsvg.logs .entry:hover:not(.selected, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .entry.open .body {\n  fill: var(--term-soft);\n  stroke: var(--term);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .hatch {\n  stroke: var(--card);\n  stroke-width: 2.2px;\n}\n\nsvg.logs .hatched {\n  fill: url(\"#hatch\");\n  pointer-events: none;\n}\n\nsvg.logs .entry.committed .hatched {\n  fill: none;\n}\n\nsvg.logs .entry .content {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--on-term);\n  font-size: 11px;\n}\n\nsvg.logs .entry .of-term {\n  text-anchor: end;\n  fill: var(--on-term);\n  font-size: 9px;\n}\n\nsvg.logs .entry.open :is(.content, .of-term) {\n  fill: var(--ink);\n}\n\nsvg.logs .entry.config .body {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .entry.config .content {\n  font-family: var(--font);\n  font-size: 10.5px;\n  font-weight: 600;\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n  stroke: var(--term);\n}\n\nsvg.logs .snapshot .pile {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .snapshot .content {\n  text-anchor: middle;\n  fill: var(--ink);\n  font-size: 11px;\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending path {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .sending text {\n  fill: var(--term-text);\n  font-size: 9.5px;\n}\n\nsvg.logs .sample {\n  fill: var(--term);\n}\n\nsvg.logs .sample.open {\n  fill: var(--term-soft);\n  stroke: var(--term);\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  fill: var(--card);\n  stroke: var(--line-strong);\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  text-anchor: middle;\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
+	var logs_default = "svg.logs {\n  touch-action: pan-y;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .log-index {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.logs .row-ground {\n  fill: none;\n}\n\nsvg.logs .log-row.selected .row-ground, svg.logs .column-ground {\n  fill: var(--quiet);\n}\n\nsvg.logs .log-row .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.logs .log-row .in-term {\n  fill: var(--term-text);\n  font-size: 10.5px;\n}\n\nsvg.logs .log-row .crown {\n  fill: var(--term);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs .log-row.crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .before {\n  fill: var(--ink-faint);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.logs.plain .log-row.leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs.plain .log-row .name {\n  font-size: 12px;\n}\n\nsvg.logs .entry .body {\n  fill: var(--term);\n}\n\nsvg.logs .entry:hover:not(.selected, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .entry.open .body, svg.logs .sample.open {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .entry.down .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .entry .content {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--on-term);\n  font-size: 11px;\n}\n\nsvg.logs .entry .of-term {\n  text-anchor: end;\n  fill: var(--on-term);\n  font-size: 9px;\n}\n\nsvg.logs .entry:is(.open, .down) :is(.content, .of-term) {\n  fill: var(--term-text);\n}\n\nsvg.logs .entry.config .body {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .entry.config .content {\n  font-family: var(--font);\n  font-size: 10.5px;\n  font-weight: 600;\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n  stroke: var(--term);\n}\n\nsvg.logs .snapshot .pile {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .snapshot .content {\n  text-anchor: middle;\n  fill: var(--ink);\n  font-size: 11px;\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending path {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .sending text {\n  fill: var(--term-text);\n  font-size: 9.5px;\n}\n\nsvg.logs .sample {\n  fill: var(--term);\n}\n\nsvg.logs.staged .log-legend {\n  --term: var(--ink-faint);\n}\n\nsvg.logs.staged .log-row .in-term, svg.logs.staged .entry .of-term, svg.logs.staged .entry.config .content {\n  font-size: 11px;\n}\n\nsvg.logs.staged .of-term {\n  translate: -1px 1px;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  fill: var(--card);\n  stroke: var(--line-strong);\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  text-anchor: middle;\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
 	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n";
 	// www/style/reads.css?inline
@@ -5192,7 +5559,7 @@ ${lines.join("\n")}
 	// www/style/space-time.css?inline
 	var space_time_default = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.space-time .tick.start {\n  text-anchor: start;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .not-yet {\n  fill: var(--quiet);\n  opacity: .7;\n  pointer-events: none;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  text-anchor: start;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane.leader {\n  stroke-width: 6px;\n}\n\nsvg.space-time .lane.candidate {\n  stroke-width: 4px;\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-size: 12px;\n  font-weight: 400;\n}\n\nsvg.space-time .lane.down {\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1 5;\n}\n\nsvg.space-time .hatching {\n  fill: none;\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .hatching.paused {\n  stroke: var(--ink-faint);\n}\n\nsvg.space-time .hatching.doubt {\n  stroke: var(--warn);\n  opacity: .55;\n}\n\nsvg.space-time .outage {\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .outage.paused {\n  fill: url(\"#bars\");\n}\n\nsvg.space-time .outage.unpowered {\n  fill: none;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .outage.prepared {\n  fill: url(\"#doubt\");\n}\n\nsvg.space-time .outage.blocked {\n  fill: url(\"#stuck\");\n  stroke: var(--warn);\n}\n\nsvg.space-time .outage-label {\n  fill: var(--ink-soft);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n  font-size: 10.5px;\n}\n\nsvg.space-time .outage-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .wall.below {\n  stroke-dasharray: none;\n  opacity: .5;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.faint {\n  opacity: .65;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .label {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .mark .label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .poweredOff, .violation) .label {\n  font-weight: 700;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--term-text);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .paused, .cut, .healed, .decided, .committed) .sign {\n  fill: none;\n  stroke-width: 2.4px;\n}\n\nsvg.space-time .mark .across {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 4;\n}\n\nsvg.space-time .mark.blocked .sign, svg.space-time .mark.blocked .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .truncated, .violation) .sign {\n  stroke: var(--bad);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .violation) .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.restarted .sign {\n  stroke: var(--good);\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark:is(.restarted, .healed) .label {\n  fill: var(--good);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped, .setting) :is(.across, .sign) {\n  stroke: var(--cut);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped) .label {\n  fill: var(--cut);\n}\n\nsvg.space-time .mark.resumed .sign {\n  fill: var(--good);\n}\n\nsvg.space-time .mark.healed :is(.across, .sign) {\n  stroke: var(--good);\n}\n\nsvg.space-time .mark.setting .sign {\n  fill: var(--card);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 10.5px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op .label.beside {\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  paint-order: stroke;\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--bad-soft);\n  stroke: var(--bad);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead :is(.grip, .flag) {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 10.5px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
 	// www/style/terms.css?inline
-	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#db6682, #e35c92);\n  --on-term: #141412;\n  --term-text: light-dark(#b03f5e, #fc72a7);\n}\n\n.term-2 {\n  --term: light-dark(#2b5a3a, #90de7c);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#2b5a3a, #90de7c);\n}\n\n.term-3 {\n  --term: light-dark(#7952af, #c491f3);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#7851ad, #c996f8);\n}\n\n.term-4 {\n  --term: light-dark(#b78820, #a9822c);\n  --on-term: #141412;\n  --term-text: light-dark(#876209, #c7a04c);\n}\n\n.term-5 {\n  --term: light-dark(#2799a8, #5edbe2);\n  --on-term: #141412;\n  --term-text: light-dark(#047380, #5edbe2);\n}\n\n.term-6 {\n  --term: light-dark(#72226d, #b867c6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#72226d, #d683e4);\n}\n\n.term-7 {\n  --term: light-dark(#4a6d12, #a8be2c);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#4a6d12, #a8be2c);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
+	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#9867d6, #b583f0);\n  --on-term: #141412;\n  --term-text: light-dark(#7c54af, #c18ffc);\n}\n\n.term-3 {\n  --term: light-dark(#4a6d12, #a8ce4c);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#4a6d12, #a8ce4c);\n}\n\n.term-4 {\n  --term: light-dark(#2799a8, #2fa3bd);\n  --on-term: #141412;\n  --term-text: light-dark(#1d737f, #3fb3cd);\n}\n\n.term-5 {\n  --term: light-dark(#5b2c83, #d9b8ff);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5b2c83, #d9b8ff);\n}\n\n.term-6 {\n  --term: light-dark(#a08a20, #9f9a30);\n  --on-term: #141412;\n  --term-text: light-dark(#796818, #b3ae44);\n}\n\n.term-7 {\n  --term: light-dark(#34426b, #bccbf5);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#34426b, #bccbf5);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
 	// www/style/timeline.css?inline
 	var timeline_default = "svg.timeline {\n  cursor: ew-resize;\n  touch-action: none;\n  outline: none;\n}\n\nsvg.timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.timeline .band rect {\n  fill: var(--term-soft);\n}\n\nsvg.timeline .band.led rect {\n  fill: var(--term);\n}\n\nsvg.timeline .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 10px;\n  font-weight: 600;\n}\n\nsvg.timeline .band.led text {\n  fill: var(--on-term);\n}\n\nsvg.timeline .tick-mark {\n  stroke-width: 2px;\n}\n\nsvg.timeline .tick-mark.bad {\n  stroke: var(--bad);\n}\n\nsvg.timeline .tick-mark.good {\n  stroke: var(--good);\n}\n\nsvg.timeline .tick-mark.cut {\n  stroke: var(--cut);\n}\n\nsvg.timeline .window {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\nsvg.timeline .line {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.timeline .grip {\n  fill: var(--ink);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.timeline:focus-visible .focus {\n  stroke: var(--accent);\n}\n";
 	// www/style/tokens.css?inline

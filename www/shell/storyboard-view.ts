@@ -1,23 +1,24 @@
-// A storyboard on the page: small pictures of the cluster, each with a sentence.
+// A storyboard on the page: small pictures of the cluster and its logs, each with a sentence.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
+import { drawnCount } from '../diagrams/large-clusters.ts';
+import { BESIDE_CLUSTER, minStageLogsHeight, stageLogs } from '../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../diagrams/types.ts';
 import type { Panel } from './storyboard.ts';
 
-/** The size for which a picture is drawn. It is shown as large as its column. With logs next to the servers, it is wider. */
+/** The size for which a picture is drawn. It is shown as large as its column. */
 const PICTURE: Size = { width: 236, height: 168 };
-const WITH_LOGS: Size = { width: 316, height: 179 };
-/** With more pictures than this, each is too small to show logs. */
-const MOST_WITH_LOGS = 6;
+/** What the logs get beyond their least height, for the gaps between their groups. */
+const SPARE_HEIGHT = 14;
 
-/** The storyboard. Its pictures show the ends of the logs if a client has written anything and there is room. */
+/** The storyboard. Its pictures show the logs if a client has written anything, or if the harm is done to an entry. */
 export function pictures(panels: readonly Panel[]): TemplateResult {
-  const isWritten = panels.some(({ frame }) =>
-    frame.servers.some(({ log }) => log.some(({ kind }) => kind === 'command')),
+  const hasLogs = panels.some(
+    ({ frame, highlight }) =>
+      highlight.entries.size > 0 || frame.servers.some(({ log }) => log.some(({ kind }) => kind !== 'noop')),
   );
-  const hasLogs = isWritten && panels.length <= MOST_WITH_LOGS;
-  return html`<ol class="board of-${panels.length} ${hasLogs ? 'with-logs' : ''}">${panels.map((panel, at) => picture(panel, at, hasLogs))}</ol>`;
+  return html`<ol class="board of-${panels.length}">${panels.map((panel, at) => picture(panel, at, hasLogs))}</ol>`;
 }
 
 /** One step. Messages and clients would make the small picture hard to read. */
@@ -26,14 +27,19 @@ function picture(panel: Panel, at: number, hasLogs: boolean): TemplateResult {
   const still = { ...frame, clients: [], messages: [], lost: [] };
   return html`<li class=${isHarm ? 'harm' : ''}>
     <p class="step"><span class="number" aria-hidden="true">${isHarm ? '✗' : at + 1}</span><b>${text}</b></p>
-    <div class="small-cluster" inert>${stillCluster({ ...panel, frame: still }, hasLogs ? WITH_LOGS : PICTURE, hasLogs)}</div>
+    <div class="small-cluster" inert>${stillCluster({ ...panel, frame: still }, PICTURE)}${hasLogs ? stillLogs(panel) : nothing}</div>
     ${aside === null ? nothing : html`<p class="aside">${aside}</p>`}
   </li>`;
 }
 
 /** The cluster at one step, to look at only. */
-export const stillCluster = (still: Still, size: Size, hasLogs: boolean): TemplateResult =>
-  clusterDiagram(still.frame, { ...stillUi(still, size), isOnStage: hasLogs }, () => {});
+export const stillCluster = (still: Still, size: Size): TemplateResult =>
+  clusterDiagram(still.frame, stillUi(still, size), () => {});
+
+function stillLogs(still: Still): TemplateResult {
+  const height = minStageLogsHeight(drawnCount(still.frame)) + SPARE_HEIGHT;
+  return stageLogs(still.frame, stillUi(still, { ...PICTURE, height }), BESIDE_CLUSTER, () => {});
+}
 
 type Still = Pick<Panel, 'frame' | 'highlight'>;
 

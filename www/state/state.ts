@@ -240,6 +240,7 @@ export function uiOf({
   gesture,
   logFrom,
   soloView,
+  prefersStill,
 }: State): Omit<Ui, 'window' | 'atUs' | 'flights' | 'logFrom' | 'logCount' | 'highlight'> {
   return {
     size,
@@ -249,5 +250,6 @@ export function uiOf({
     gesture,
     logFollows: logFrom === null,
     isOnStage: soloView === 'stage',
+    glides: !prefersStill,
   };
 }

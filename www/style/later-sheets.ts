@@ -7,7 +7,6 @@ import gallery from './gallery.css?inline';
 import help from './help.css?inline';
 import inspector from './inspector.css?inline';
 import lessons from './lessons.css?inline';
-import logs from './logs.css?inline';
 import overlays from './overlays.css?inline';
 import panels from './panels.css?inline';
 import reads from './reads.css?inline';
@@ -29,7 +28,6 @@ const texts: Record<keyof typeof laterSheets, string> = {
   help,
   inspector,
   lessons,
-  logs,
   overlays,
   panels,
   reads,

@@ -5,8 +5,10 @@ import arrangement from './arrangement.css?inline';
 import article from './article.css?inline';
 import cluster from './cluster.css?inline';
 import controls from './controls.css?inline';
+import logs from './logs.css?inline';
 import picture from './picture.css?inline';
 import stage from './stage.css?inline';
+import stagePicture from './stage-picture.css?inline';
 import terms from './terms.css?inline';
 import titleRow from './title-row.css?inline';
 import tokens from './tokens.css?inline';
@@ -20,7 +22,6 @@ export const laterSheets = {
   help: new CSSStyleSheet(),
   inspector: new CSSStyleSheet(),
   lessons: new CSSStyleSheet(),
-  logs: new CSSStyleSheet(),
   overlays: new CSSStyleSheet(),
   panels: new CSSStyleSheet(),
   reads: new CSSStyleSheet(),
@@ -49,7 +50,7 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.events,
   sheetOf(cluster),
   laterSheets.timeline,
-  laterSheets.logs,
+  sheetOf(logs),
   laterSheets.spaceTime,
   sheetOf(picture),
   laterSheets.inspector,
@@ -64,6 +65,7 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.gallery,
   sheetOf(stage),
   sheetOf(titleRow),
+  sheetOf(stagePicture),
   sheetOf(article),
   laterSheets.overlays,
 ];

@@ -12,7 +12,7 @@ import {
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { classes } from '../selectable.ts';
 import { cornerTransform, type DiskMark, diskIcon } from './disk.ts';
-import type { ServerLayout } from './layout.ts';
+import type { ServerLayout } from './server-room.ts';
 
 export const badges = (s: ServerFrame, frame: Frame, layout: ServerLayout): TemplateResult =>
   svg`${diskIcon(s, layout, diskMarkOf(s, frame))}${clockBadge(s, frame, layout)}${powerBadge(s, layout)}`;

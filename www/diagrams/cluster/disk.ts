@@ -4,8 +4,8 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import type { ServerFrame } from '../../generated/engine.ts';
 import { round } from '../geometry.ts';
 import { classes } from '../selectable.ts';
-import type { ServerLayout } from './layout.ts';
 import { signsAt, strokesOf } from './message-shapes.ts';
+import type { ServerLayout } from './server-room.ts';
 
 /** A disk fault: its class, its sign and its description. */
 export interface DiskMark {

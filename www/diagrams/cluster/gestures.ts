@@ -1,15 +1,17 @@
-// Turns drags in the cluster diagram into commands. Dragging an election timer to zero makes it fire. A line from one
-// server to another cuts that direction of their link, or mends it. A loop around servers opens the menu of that
-// group. A drag of a few pixels is a click. For the keyboard there are the T key, the inspector of a link and the
-// partition controls.
+// Turns drags in the cluster diagram into commands. Dragging an election timer to zero makes it fire. Dragging a server or client to
+// another island moves it there, and dragging it into the water splits it off. Dragging it onto a server that it reaches cuts that
+// direction of their link, or mends it. A loop around servers opens the menu of that group. A drag of a few pixels is a click. For the
+// keyboard there are the T key and the menus.
 
 import type { Frame } from '../../generated/engine.ts';
-import { partition } from '../../scenario/partition.ts';
-import { type Box, isWithin, type Point } from '../geometry.ts';
-import { alikeOf } from '../large-clusters.ts';
-import type { Dispatch, Gesture, Name, Ui } from '../types.ts';
-import { type ClusterLayout, centredIn } from './layout.ts';
+import { type Destination, moveCommand, partition } from '../../scenario/partition.ts';
+import { type Box, interpolate, isInBox, isWithin, type Point } from '../geometry.ts';
+import { alikeOf, namesOrCount } from '../large-clusters.ts';
+import type { DiagramAction, Dispatch, Gesture, Name, Ui } from '../types.ts';
+import { areApart, type ClusterLayout, centredIn, type Ground } from './layout.ts';
+import { sideOf } from './partition-sides.ts';
 import { FIRES_BELOW } from './server.ts';
+import { isLand, membersOf } from './zones.ts';
 
 /** A pointer that moves less than this, in pixels, is a click and not a drag. */
 const CLICK_TOLERANCE = 6;
@@ -18,7 +20,10 @@ const TIMER_REACH = 11;
 /** The distance between the points of a loop. */
 const POINT_DISTANCE = 5;
 
-interface GestureContext {
+/** What the cluster diagram is drawn from. */
+export interface Scene {
+  readonly whole: Frame;
+  /** The frame as it is drawn: in a large cluster, one server stands for many. */
   readonly frame: Frame;
   readonly layout: ClusterLayout;
   readonly ui: Ui;
@@ -35,8 +40,7 @@ interface Drag {
 
 const drags = new WeakMap<EventTarget, Drag>();
 
-export const gestureListeners = (frame: Frame, layout: ClusterLayout, ui: Ui, dispatch: Dispatch) => {
-  const context = { frame, layout, ui, dispatch };
+export const gestureListeners = (context: Scene) => {
   return {
     down: (event: PointerEvent): void => down(event, context),
     move: (event: PointerEvent): void => move(event, context),
@@ -54,19 +58,20 @@ export const gestureListeners = (frame: Frame, layout: ClusterLayout, ui: Ui, di
   };
 };
 
-const down = (event: PointerEvent, context: GestureContext): void => {
+const down = (event: PointerEvent, context: Scene): void => {
   const diagram = event.currentTarget as Element;
   drags.delete(diagram);
   if (event.button !== 0 || !event.isPrimary) return;
-  const start = localPoint(event, context.ui);
+  const start = localPoint(event, context.layout);
   const gesture = gestureAt(start, context);
-  // A finger on the background scrolls the page, except while the reader chooses the servers of a partition.
-  const isLoop = gesture.type === 'loop';
-  if (isLoop && event.pointerType === 'touch' && context.ui.partitionChoice === null) return;
+  // A finger on the background scrolls the page, unless the stage fills it or the reader chooses the servers of a partition.
+  const scrolls =
+    event.pointerType === 'touch' && !context.ui.isEnlarged && context.ui.partitionChoice === null;
+  if (gesture.type === 'loop' && scrolls) return;
   drags.set(diagram, { start, gesture, moved: false });
 };
 
-const gestureAt = (at: Point, { frame, layout }: GestureContext): Gesture => {
+const gestureAt = (at: Point, { frame, layout }: Scene): Gesture => {
   const nearest = nearestServer(at, layout);
   const server = frame.servers[nearest.i];
   if (server && nearest.distance < layout.r) return { type: 'line', from: server.id, to: null, at };
@@ -76,11 +81,11 @@ const gestureAt = (at: Point, { frame, layout }: GestureContext): Gesture => {
   return client ? { type: 'line', from: client.id, to: null, at } : { type: 'loop', points: [at] };
 };
 
-const move = (event: PointerEvent, context: GestureContext): void => {
+const move = (event: PointerEvent, context: Scene): void => {
   const diagram = event.currentTarget as Element;
   const drag = drags.get(diagram);
   if (!drag || event.buttons === 0) return;
-  const at = localPoint(event, context.ui);
+  const at = localPoint(event, context.layout);
   if (!drag.moved && Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < CLICK_TOLERANCE) return;
   // Replayed events have no active pointer that could be captured.
   if (event.isTrusted && !diagram.hasPointerCapture(event.pointerId))
@@ -90,12 +95,14 @@ const move = (event: PointerEvent, context: GestureContext): void => {
   context.dispatch({ type: 'gestured', gesture: drag.gesture });
 };
 
-const follow = (gesture: Gesture, at: Point, context: GestureContext): Gesture => {
+const follow = (gesture: Gesture, at: Point, context: Scene): Gesture => {
   switch (gesture.type) {
     case 'timer':
       return { ...gesture, left: timerLeftAt(gesture, at, context) };
-    case 'line':
-      return { ...gesture, at, to: targetOf(gesture.from, at, context) };
+    case 'line': {
+      const to = targetOf(gesture.from, at, context);
+      return { ...gesture, at, to: to !== null && areApart(gesture.from, to, context.layout) ? null : to };
+    }
     case 'loop': {
       const last = gesture.points[gesture.points.length - 1] as Point;
       const isFar = Math.hypot(at.x - last.x, at.y - last.y) >= POINT_DISTANCE;
@@ -108,7 +115,7 @@ const follow = (gesture: Gesture, at: Point, context: GestureContext): Gesture =
 const timerLeftAt = (
   { server, left }: Extract<Gesture, { type: 'timer' }>,
   at: Point,
-  { frame, layout }: GestureContext,
+  { frame, layout }: Scene,
 ): number => {
   const middle = layout.servers[frame.servers.findIndex(({ id }) => id === server)] as Point;
   const turn = Math.atan2(at.x - middle.x, middle.y - at.y) / (2 * Math.PI);
@@ -118,7 +125,7 @@ const timerLeftAt = (
 };
 
 /** The server or client at which a line from `from` may end here. Clients are linked to servers only. */
-const targetOf = (from: Name, at: Point, { frame, layout }: GestureContext): Name | null => {
+const targetOf = (from: Name, at: Point, { frame, layout }: Scene): Name | null => {
   const nearest = nearestServer(at, layout);
   const server = nearest.distance < layout.r + TIMER_REACH ? frame.servers[nearest.i]?.id : undefined;
   if (server !== undefined) return server === from ? null : server;
@@ -126,44 +133,72 @@ const targetOf = (from: Name, at: Point, { frame, layout }: GestureContext): Nam
   return frame.clients[layout.clients.findIndex((box) => isInBox(at, box))]?.id ?? null;
 };
 
-const up = (event: PointerEvent, context: GestureContext): void => {
+const up = (event: PointerEvent, context: Scene): void => {
   const drag = drags.get(event.currentTarget as Element);
   if (!drag?.moved) return;
   context.dispatch({ type: 'gestured', gesture: null });
-  const { gesture } = drag;
-  const { frame, layout, ui, dispatch } = context;
-  const line = event.type === 'pointercancel' ? null : commandOf(gesture, frame, layout);
-  if (line === null) return;
-  const names = groupOf(gesture, frame, layout, ui);
-  dispatch(names === null ? { type: 'gestureDone', line } : { type: 'siteChosen', names });
+  const effect = event.type === 'pointercancel' ? null : effectOf(drag.gesture, context);
+  if (effect) context.dispatch(effect.action);
 };
 
-/** The servers and clients whose menu a loop opens. `null` for other gestures, and if the reader has already asked for a partition. */
-export const groupOf = (
-  gesture: Gesture,
-  frame: Frame,
-  layout: ClusterLayout,
-  { partitionChoice }: Ui,
-): readonly Name[] | null => {
-  if (gesture.type !== 'loop' || partitionChoice !== null) return null;
-  const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
-  return [...servers, ...clients];
-};
+/** What a gesture does if it ends now. */
+interface Effect {
+  readonly action: DiagramAction;
+  /** The same in a few words. */
+  readonly hint: string;
+  /** The island on which a dragged server or client lands. */
+  readonly island?: Ground | undefined;
+}
 
-/** The scenario command that a gesture stands for if it ends now; `null` for none. */
-export const commandOf = (gesture: Gesture, frame: Frame, layout: ClusterLayout): string | null => {
+const giving = (line: string, hint = line): Effect => ({ action: { type: 'gestureDone', line }, hint });
+
+export const effectOf = (gesture: Gesture, scene: Scene): Effect | null => {
+  const { frame, layout, ui } = scene;
   switch (gesture.type) {
     case 'timer':
-      return gesture.left < FIRES_BELOW ? `timeout ${gesture.server}` : null;
+      return gesture.left < FIRES_BELOW ? giving(`timeout ${gesture.server}`) : null;
     case 'line': {
-      const { from, to } = gesture;
-      if (to === null) return null;
+      const { from, to, at } = gesture;
+      if (to === null) return moveTo(at, from, scene);
       const isCut = frame.cuts.some((cut) => cut.from === from && cut.to === to);
-      return `${isCut ? 'mend' : 'cut'} ${from}->${to}`;
+      return giving(`${isCut ? 'mend' : 'cut'} ${from}->${to}`);
     }
-    case 'loop':
-      return partitionCommand(gesture.points, frame, layout);
+    case 'loop': {
+      const line = partitionCommand(gesture.points, frame, layout);
+      if (line === null) return null;
+      const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
+      const names = [...servers, ...clients];
+      if (ui.partitionChoice !== null) return giving(line, `split off ${namesOrCount(names)}`);
+      return {
+        action: { type: 'siteChosen', names },
+        hint: `${namesOrCount(names)}: split off, or far away?`,
+      };
+    }
   }
+};
+
+/** What happens to a server or client that is dropped here. In the water a server is alone, and a client reaches all sides. */
+const moveTo = (at: Point, name: Name, { whole, frame, layout }: Scene): Effect | null => {
+  const server = frame.servers.find(({ id }) => id === name);
+  const who = server ? alikeOf(server) : [name];
+  const island = layout.grounds.find((ground) => isLand(ground) && isInBox(at, ground.box));
+  if (whole.groups === null && (island || isWithinRing(at, layout))) return null;
+  const to: Destination = island ? sideOf(membersOf(island)[0] as Name, whole) : server ? 'alone' : 'between';
+  const line = moveCommand(whole, who, to);
+  if (line === null) return null;
+  const names = namesOrCount(who);
+  const hint = island ? `move ${names} here` : server ? `split off ${names}` : `${names} reaches all sides`;
+  return { ...giving(line, hint), island };
+};
+
+/** Whether a point is among the servers of a whole cluster or next to one. The water begins beyond. */
+const isWithinRing = (at: Point, layout: ClusterLayout): boolean => {
+  const { servers, grounds, r } = layout;
+  const [first = at, second = first] = servers;
+  const middle = interpolate(first, second, 0.5); // two servers enclose nothing
+  const isNear =
+    nearestServer(at, layout).distance < 2 * r || Math.hypot(at.x - middle.x, at.y - middle.y) < 2 * r;
+  return grounds.length === 1 && (isNear || isWithin(at, servers));
 };
 
 /**
@@ -205,12 +240,9 @@ const nearestServer = (at: Point, { servers }: ClusterLayout): { i: number; dist
   return { i: distances.indexOf(distance), distance };
 };
 
-const isInBox = ({ x, y }: Point, box: Box): boolean =>
-  x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
-
 /** The position of the pointer in the units of the diagram, which may be enlarged and centred in its element. */
-export const localPoint = (event: MouseEvent, { size }: Ui): Point => {
+export const localPoint = (event: MouseEvent, { size }: ClusterLayout): Point => {
   const box = (event.currentTarget as Element).getBoundingClientRect();
-  const { zoom, left, top } = centredIn(box.width > 0 ? box : size.cluster, size.cluster);
+  const { zoom, left, top } = centredIn(box.width > 0 ? box : size, size);
   return { x: (event.clientX - box.left - left) / zoom, y: (event.clientY - box.top - top) / zoom };
 };

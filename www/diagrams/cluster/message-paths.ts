@@ -1,38 +1,55 @@
-// Computes the paths of messages through the cluster diagram. Senders and receivers are given by lane: servers from 0,
-// then clients.
+// Computes the paths of messages through the cluster diagram. A message to another island ends at the shore of its own.
 
-import { edgePoint, type Path, type Point, pathAround, shorten } from '../geometry.ts';
-import type { ClusterLayout } from './layout.ts';
+import { edgePoint, exitPoint, type Path, type Point, pathAround, shorten } from '../geometry.ts';
+import type { Name } from '../types.ts';
+import { areApart, type ClusterLayout, centreOf, groundOf } from './layout.ts';
+
+export interface MessagePath extends Path {
+  readonly endsAtShore: boolean;
+}
 
 /** How far a message keeps to the right of its link, so that the two directions do not overlap. */
 const SIDE_OFFSET = 4;
-
 /** The distance between a server's circle and the end of links and messages, just outside its timer ring. */
 export const SERVER_CLEARANCE = 10;
+/** A client is as wide as its text, and at least this wide. */
+export const NARROWEST_CLIENT = 60;
 
-const cache = new WeakMap<ClusterLayout, (Path | null)[]>();
+const cache = new WeakMap<ClusterLayout, MessagePath[]>();
 
-/** The path of a message between two lanes; null if one of them is not in the diagram. */
-export const messagePath = (layout: ClusterLayout, from: number, to: number): Path | null => {
-  const laneCount = layout.servers.length + layout.clients.length;
-  if (!(from >= 0 && to >= 0 && from < laneCount && to < laneCount)) return null;
+/** The path of a message between two lanes: servers from 0, then clients. `null` if one of them is not in the diagram. */
+export function messagePath(layout: ClusterLayout, from: number, to: number): MessagePath | null {
+  const { names } = layout;
+  const [sender, receiver] = [names[from], names[to]];
+  if (sender === undefined || receiver === undefined) return null;
   const paths = cache.get(layout) ?? [];
   cache.set(layout, paths);
-  paths[from * laneCount + to] ??= findPath(layout, from, to);
-  return paths[from * laneCount + to] as Path;
-};
+  paths[from * names.length + to] ??= findPath(layout, sender, receiver);
+  return paths[from * names.length + to] as MessagePath;
+}
 
-const findPath = (layout: ClusterLayout, from: number, to: number): Path => {
+/** The same by names. */
+export const pathOf = (layout: ClusterLayout, { from, to }: { from: Name; to: Name }): MessagePath | null =>
+  messagePath(layout, layout.names.indexOf(from), layout.names.indexOf(to));
+
+function findPath(layout: ClusterLayout, from: Name, to: Name): MessagePath {
   const [a, b] = [linkEnd(layout, from, to), linkEnd(layout, to, from)];
-  const [start, end] = shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
-  const others = layout.servers.filter((_, i) => i !== from && i !== to);
-  return pathAround(start, end, others, layout.r + SERVER_CLEARANCE);
-};
+  const island = areApart(from, to, layout) ? groundOf(from, layout) : undefined;
+  const [start, end] = island
+    ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0)
+    : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
+  const others = layout.servers.filter((_, i) => ![from, to].includes(layout.names[i] as Name));
+  return {
+    ...pathAround(start, end, others, layout.r + SERVER_CLEARANCE),
+    endsAtShore: island !== undefined,
+  };
+}
 
-/** The point at which links to a lane end, seen from another lane, and the distance to keep from it. */
-const linkEnd = (layout: ClusterLayout, lane: number, other: number): { at: Point; distance: number } => {
-  const at = layout.servers[lane];
-  if (at) return { at, distance: layout.r + SERVER_CLEARANCE };
-  const box = layout.clients[lane - layout.servers.length] as ClusterLayout['clients'][number];
-  return { at: edgePoint(box, layout.servers[other] ?? layout.centre), distance: 6 };
-};
+/** The point at which links to a server or client end, seen from another one, and the distance to keep from it. */
+function linkEnd(layout: ClusterLayout, name: Name, other: Name): { at: Point; distance: number } {
+  const at = centreOf(name, layout);
+  const room = layout.clients[layout.names.indexOf(name) - layout.servers.length];
+  if (!room) return { at, distance: layout.r + SERVER_CLEARANCE };
+  const box = { ...room, x: at.x - NARROWEST_CLIENT / 2, width: NARROWEST_CLIENT };
+  return { at: edgePoint(box, centreOf(other, layout)), distance: 4 };
+}

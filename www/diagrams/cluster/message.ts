@@ -4,9 +4,10 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { shortened } from '../../explain/operation-result.ts';
 import { type LostFrame, MESSAGES, type MessageFrame } from '../../generated/engine.ts';
-import { clamp, type Path, pointOnPath, round } from '../geometry.ts';
+import { clamp, type Path, type Point, pointOnPath, round } from '../geometry.ts';
 import { classes, dispatching } from '../selectable.ts';
 import { type Dispatch, messageColour, type Ui } from '../types.ts';
+import type { MessagePath } from './message-paths.ts';
 import { addParts, type DrawnFields, drawParts, glyphOf, HELD_MARK, noParts } from './message-shapes.ts';
 
 /** How far from both ends a held message is drawn, as a share of its path. */
@@ -70,7 +71,7 @@ const contentOf = ({ kind, success, text }: MessageFrame): string => {
     case 'AppendEntries':
     case 'Request':
     case 'Query':
-      return shortened(text.replace(/^put /, ''), 9);
+      return shortened(text.replace(/^put /, '').replace(/^(get \S+) .*/, '$1'), 16);
     default:
       return success === false ? 'no' : '';
   }
@@ -79,22 +80,27 @@ const contentOf = ({ kind, success, text }: MessageFrame): string => {
 /** How long the cross of a lost message takes to fade, in µs of simulated time. */
 const FADE_US = 30_000;
 
-/** Draws a cross where a message was lost a moment ago. */
+/** The share of its path after which a message was lost. */
+export const lossOf = ({ onArrival }: LostFrame, { endsAtShore }: MessagePath): number =>
+  onArrival || endsAtShore ? 1 : 0.5;
+
+/** Draws a cross where a message was lost a moment ago. A trail leads from the sender to a cross at the shore. */
 export const lostMessage = (
   m: LostFrame,
-  path: Path,
+  path: MessagePath,
   atUs: number,
   ui: Ui,
   dispatch: Dispatch,
 ): TemplateResult => {
-  const at = pointOnPath(path, m.onArrival ? 1 : 0.5);
+  const at = pointOnPath(path, lossOf(m, path));
+  const back = ({ x, y }: Point) => `${round(x - at.x)} ${round(y - at.y)}`;
   const opacity = clamp(1 - (atUs - m.lostUs) / FADE_US, 0, 1);
   const select = dispatching(dispatch, { type: 'messageSelected', id: m.id, seq: m.seq });
   const isSelected = ui.selection?.type === 'message' && ui.selection.id === m.id;
   return svg`<g class=${classes('message lost', messageColour(m), isSelected && 'selected')} role="button" tabindex="-1"
       aria-label="${m.from} to ${m.to}, lost" opacity=${round(opacity)}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    <path class="tail" d=${tail(20, 2.5)} transform="rotate(${round(at.turn)})" />
+    ${path.endsAtShore ? svg`<path class="trail" d="M0 0Q${back(path.control)} ${back(path.start)}" />` : svg`<path class="tail" d=${tail(20, 2.5)} transform="rotate(${round(at.turn)})" />`}
     <circle class="hit" r=${HIT_RADIUS} />
     <circle class="focus" r="11" />
     <path class="lost-mark" d="M-5 -5L5 5M5 -5L-5 5" />

@@ -1,6 +1,6 @@
-// Draws one server. Its role is shown by shape and by text. A leader has a second ring and a crown. A candidate has a
-// dashed ring and one dot per possible vote. A crashed server is grey and crossed out, a server without power is an
-// empty outline, and a server without a vote is small inside a wider, dashed ring.
+// Draws one server. A leader is filled and has a crown. A follower is an outline and needs no label. A candidate has a dashed outline and
+// one dot per possible vote. A crashed server is grey and crossed out, a server without power is an empty outline, and a server without a
+// vote is small inside a wider, dashed ring.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { countText, isDeposed, majorities, membership } from '../../explain/quorum.ts';
@@ -13,17 +13,19 @@ import { alikeOf, shownName, spokenName } from '../large-clusters.ts';
 import { classes, dispatching, isSelected, selectedLeader } from '../selectable.ts';
 import { type Dispatch, serverColour, type Ui } from '../types.ts';
 import { badges } from './badges.ts';
-import type { ServerLayout } from './layout.ts';
+import type { ServerLayout } from './server-room.ts';
 
 /** A timer released with less than this share left fires. */
 export const FIRES_BELOW = 0.07;
 
-/** The distance between the circle and the ring around it: the election timer, or the leader's second ring. */
+/** The distance between the circle and the election timer around it. */
 const RING_DISTANCE = 5.5;
 
 export interface ServerProps {
   readonly server: ServerFrame;
   readonly at: Point;
+  /** The classes of the ground on which it stands. */
+  readonly ground: string;
   readonly layout: ServerLayout;
   readonly frame: Frame;
   readonly ui: Ui;
@@ -31,7 +33,7 @@ export interface ServerProps {
 }
 
 export const server = (props: ServerProps): TemplateResult => {
-  const { server: s, at, layout, frame, ui, dispatch } = props;
+  const { server: s, at, ground, layout, frame, ui, dispatch } = props;
   const lines = alikeOf(s).length > 1 ? [inPlural(roleOf(props))] : textBelow(props);
   const isTarget = ui.gesture?.type === 'line' && ui.gesture.to === s.id;
   const isMarked =
@@ -50,7 +52,8 @@ export const server = (props: ServerProps): TemplateResult => {
     ...(s.lastIndex > s.syncedIndex ? [`${s.lastIndex - s.syncedIndex} not on disk`] : []),
   ]);
   const label = [...details].join(', ');
-  return svg`<g class=${classes('server', role, s.unpowered && 'unpowered', s.paused && 'paused', isNonVoter && 'non-voter', serverColour(s), layout.lines < 2 && 'compact', isMarked && 'selected')}
+  const shownLines = lines.filter((line) => line !== 'follower');
+  return svg`<g class=${classes('server', role, s.up && s.twoPhase?.coordinates && 'coordinator', ground, s.unpowered && 'unpowered', s.paused && 'paused', isNonVoter && 'non-voter', serverColour(s), layout.lines < 2 && 'compact', isMarked && 'selected')}
       role="button" tabindex="0" aria-label=${label} aria-pressed=${isMarked}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <circle class="focus" r=${layout.r + 9.5} />
@@ -60,9 +63,9 @@ export const server = (props: ServerProps): TemplateResult => {
     ${s.up ? marksAround(props) : s.unpowered ? nothing : crossedOut(round(r * 0.71))}
     ${nameAndTerm(s, r, ui.isEnlarged ? 11 : 10)}
     ${ui.isRecorded ? nothing : badges(s, frame, layout)}
-    ${lines.slice(0, layout.lines).map((line, i) => {
-      const y = layout.r + (layout.lines < 2 ? 19 : 22) + 13 * i;
-      return svg`<text class=${i === 0 ? 'role' : 'detail'} y=${y}>${line}</text>`;
+    ${shownLines.slice(0, layout.lines).map((line, i) => {
+      const y = layout.r + (layout.lines < 2 ? 19 : 21) + 13 * i;
+      return svg`<text class=${line === lines[0] ? 'role' : 'detail'} y=${y}>${line}</text>`;
     })}
   </g>`;
 };
@@ -78,8 +81,8 @@ const nameAndTerm = (s: ServerFrame, r: number, smallest: number): TemplateResul
     if (s.twoPhase) return name;
     return svg`${name}<circle class="term-dot" r="6.5" cx=${out} cy=${out} /><text class="term-number" x=${out} y=${out + 3.2}>${s.term}</text>`;
   }
-  const under = s.twoPhase ? lockedKeys(s.twoPhase) : `${r < 25 ? 't' : 'term '}${s.term}`;
-  const [name, small] = [round(clamp(r * 0.46, 12, 19)), round(clamp(r * 0.33, smallest, 13))];
+  const under = s.twoPhase ? lockedKeys(s.twoPhase) : `${r < 22 ? 't' : 'term '}${s.term}`;
+  const [name, small] = [round(clamp(r * 0.5, 12, 19)), round(clamp(r * 0.33, smallest, 13))];
   return svg`<text class="name" font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s)}</text>
     ${under && svg`<text class="in-term" font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>`}`;
 };
@@ -106,9 +109,8 @@ const marksAround = (props: ServerProps): TemplateResult => {
 };
 
 const crown = ({ r, lines }: ServerLayout): TemplateResult =>
-  svg`<circle class="second" r=${r + RING_DISTANCE} />
-    <path class="crown" d="M-9 0L-10.5 -10L-4.5 -5.5L0 -12L4.5 -5.5L10.5 -10L9 0Z"
-      transform="translate(0 ${-r - RING_DISTANCE - 2.5}) scale(${lines < 2 ? 0.75 : 1})" />`;
+  svg`<path class="crown" d="M-9 0L-10.5 -10L-4.5 -5.5L0 -12L4.5 -5.5L10.5 -10L9 0Z"
+      transform="translate(0 ${-r - 4}) scale(${lines < 2 ? 0.75 : 1})" />`;
 
 /** The keys that prepared transactions have locked. */
 const lockedKeys = ({ prepared }: TwoPhaseFrame): string => prepared.map(({ key }) => key).join(' ');

@@ -6,7 +6,9 @@ import type { Name } from '../types.ts';
 
 export interface Sites {
   readonly groups: readonly (readonly Name[])[];
-  /** How long a message between two sites takes, as in the scenario: `80ms`. With several distances, the shortest and the longest. */
+  /** For each site, the clients that are far from all other sites. */
+  readonly clients: readonly (readonly Name[])[];
+  /** How long a message between two sites takes: `80 ms`. With several distances, the shortest and the longest. */
   readonly latency: string;
 }
 
@@ -14,12 +16,12 @@ export interface Sites {
 const MOST_SITES = 3;
 
 /** The sites of the servers; `null` if all servers are at one. */
-export const sitesOf = ({ servers, settings }: Frame): Sites | null => {
+export const sitesOf = ({ servers, clients, settings }: Frame): Sites | null => {
   const distances = new Map<string, { text: string; us: number }>();
   const [, usual] = rangeOf(settings, 'latency');
   for (const { target, value: text } of exceptions(settings, 'latency')) {
     const [us] = rangeOf(settings, `latency ${target}`);
-    if (us > usual && /^S\d+->S\d+$/.test(target)) distances.set(target.replace('->', ' '), { text, us });
+    if (us > usual && target.includes('->')) distances.set(target.replace('->', ' '), { text, us });
   }
   if (distances.size === 0) return null;
   const isNear = (a: Name, b: Name) => !distances.has(`${a} ${b}`) || !distances.has(`${b} ${a}`);
@@ -32,11 +34,17 @@ export const sitesOf = ({ servers, settings }: Frame): Sites | null => {
   if (groups.length < 2 || groups.length > MOST_SITES) return null;
   const siteOf = (id: Name) => groups.findIndex((group) => group.includes(id));
   const between = [...distances]
-    .filter(([link]) => new Set(link.split(' ').map(siteOf)).size > 1)
+    .filter(([link]) => !link.includes('C') && new Set(link.split(' ').map(siteOf)).size > 1)
     .map(([, distance]) => distance)
     .sort((a, b) => a.us - b.us);
   const texts = [...new Set([between[0]?.text ?? '', between.at(-1)?.text ?? ''])];
-  return { groups, latency: texts.join(' to ') };
+  const isAt = (client: Name, site: readonly Name[]) =>
+    groups.every((group) => group.some((server) => isNear(client, server)) === (group === site));
+  return {
+    groups,
+    clients: groups.map((site) => clients.map(({ id }) => id).filter((id) => isAt(id, site))),
+    latency: texts.join(' to ').replace(/(\d)([mu]?s)/g, '$1 $2'),
+  };
 };
 
 /** The servers at the site of this one. Without sites, the server alone. */

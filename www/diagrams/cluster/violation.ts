@@ -2,8 +2,9 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
-import { type Point, round } from '../geometry.ts';
+import { type Box, type Point, round } from '../geometry.ts';
 import type { Ui } from '../types.ts';
+import { clientBounds } from './client.ts';
 import type { ClusterLayout } from './layout.ts';
 
 export const violationMarks = (
@@ -31,9 +32,10 @@ export const violationMarks = (
           )
         : null;
     }),
-    ...frame.clients.map(({ id }, i) => {
-      const { x, y, width, height } = layout.clients[i] as ClusterLayout['clients'][number];
-      const box = svg`<rect class="outline" x=${round(x - 4)} y=${round(y - 4)} width=${round(width + 8)} height=${height + 8} rx="9" />`;
+    ...frame.clients.map((client, i) => {
+      const { id } = client;
+      const { x, y, width, height } = clientBounds(client, layout.clients[i] as Box);
+      const box = svg`<rect class="outline" x=${round(x - 4)} y=${round(y - 4)} width=${round(width + 8)} height=${height + 8} rx="16" />`;
       return names.has(id) ? mark(id, box, x + width - 4, y + height) : null;
     }),
     ...frame.messages.map((message) => {

@@ -5,7 +5,7 @@ import { guard } from 'lit-html/directives/guard.js';
 import { shortened } from '../../explain/operation-result.ts';
 import { recordText } from '../../explain/two-phase.ts';
 import type { LogCell, ProgressFrame, ServerFrame } from '../../generated/engine.ts';
-import { clamp, round } from '../geometry.ts';
+import { clamp, firstFitting, round } from '../geometry.ts';
 import { classes, dispatching } from '../selectable.ts';
 import { type Dispatch, serverColour, termClass, type Ui } from '../types.ts';
 
@@ -18,9 +18,20 @@ export interface LogsLayout {
   readonly column: number;
   readonly row: number;
   readonly cell: number;
+  /** Whether an entry shows only its content: neither the number of its term nor where it is stored. */
+  readonly isPlain?: boolean;
 }
 
 export const GAP = 4;
+/** The width of a letter in an entry. */
+export const LETTER = 6.7;
+/** The width of an entry that its content cannot use. */
+export const paddingOf = (isPlain = false): number => (isPlain ? 6 : 12);
+
+export const CROWN = 'M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z';
+/** An entry in a legend. */
+export const sample = (look: 'committed' | 'open'): TemplateResult =>
+  svg`<rect class="sample ${look}" x="2" y="-9" width="13" height="10" rx="2" />`;
 
 /** The x coordinate of a log index's column, relative to the first cell. */
 export const columnAt = (index: number, { from, column }: LogsLayout): number =>
@@ -34,8 +45,8 @@ interface EntryLook {
   readonly reachable: boolean;
   /** Whether the entry is involved in a violation. */
   readonly inViolation: boolean;
-  /** Whether playback runs. */
-  readonly isPlaying: boolean;
+  /** A server that is down knows nothing about what is committed. */
+  readonly isDown: boolean;
   /** A trace does not say where an entry is stored. */
   readonly showsDisk: boolean;
 }
@@ -63,9 +74,9 @@ export const entry = (
   const selected =
     ui.selection?.type === 'entry' && ui.selection.server === s.id && ui.selection.index === index;
   const inViolation = ui.highlight.entries.has(`${s.id} ${index}`);
-  const isPlaying = ui.flights !== null;
+  const isDown = !s.up && !s.twoPhase;
   const showsDisk = !ui.isRecorded;
-  const look = { committed, applied, disk, selected, reachable, inViolation, isPlaying, showsDisk } as const;
+  const look = { committed, applied, disk, selected, reachable, inViolation, isDown, showsDisk } as const;
   const { text, term } = cell;
   const drawn = [index, text, term, ...Object.values(look), layout.column, layout.cell, s.id].join();
   return svg`${guard([drawn], () => drawEntry(cell, s, layout, look, dispatch))}`;
@@ -75,32 +86,33 @@ const drawEntry = (
   cell: LogCell,
   s: ServerFrame,
   layout: LogsLayout,
-  { committed, applied, disk, selected, reachable, inViolation, isPlaying, showsDisk }: EntryLook,
+  { committed, applied, disk, selected, reachable, inViolation, isDown, showsDisk }: EntryLook,
   dispatch: Dispatch,
 ): TemplateResult => {
   const [width, height] = [round(layout.column - GAP), layout.cell];
   const select = dispatching(dispatch, { type: 'entrySelected', server: s.id, index: cell.index });
   const isConfiguration = cell.kind === 'configuration';
-  const letters = Math.floor((width - (isConfiguration ? 8 : 12)) / (isConfiguration ? 5.8 : 6.7));
+  const letters = Math.floor(
+    isConfiguration ? (width - 6) / 5.8 : (width - paddingOf(layout.isPlain)) / LETTER + 0.05,
+  );
   const shownText = s.twoPhase
     ? recordText(cell.text)
     : isConfiguration
       ? votersText(cell.text, letters)
       : cell.text;
   const text = isConfiguration ? `voters ${cell.text}` : cell.text;
-  const state = s.twoPhase
-    ? ''
-    : `, term ${cell.term}, ${committed ? 'committed' : 'not known to be committed'}${committed && !applied ? ', not applied yet' : ''}`;
+  const knowledge = `, ${committed ? 'committed' : 'not known to be committed'}${committed && !applied ? ', not applied yet' : ''}`;
+  const state = s.twoPhase ? '' : `, term ${cell.term}${isDown ? '' : knowledge}`;
+  const hasTerm = !s.twoPhase && !layout.isPlain && !(isConfiguration && shownText.length * 5.8 + 26 > width);
   const description = `${cell.index}: ${text}${state}${showsDisk ? `, ${disk}` : ''}`;
   // Only one row's cells are in the tab order: all of them would be too many stops.
-  return svg`<g class=${classes('entry', isConfiguration && 'config', s.twoPhase ? serverColour(s) : termClass(cell.term), committed ? 'committed' : 'open', selected && 'selected')} role="button" tabindex=${reachable ? 0 : -1}
+  return svg`<g class=${classes('entry', isConfiguration && 'config', s.twoPhase ? serverColour(s) : termClass(cell.term), isDown ? 'down' : committed ? 'committed' : 'open', selected && 'selected')} role="button" tabindex=${reachable ? 0 : -1}
       aria-label=${`${s.id} entry ${description}${inViolation ? ', involved in the violation' : ''}`}
       @click=${select} @keydown=${select}>
     <rect class="body" width=${width} height=${height} rx=${isConfiguration ? Math.min(12, height / 2) : 4} />
-    ${committed && !isPlaying ? nothing : svg`<rect class="hatched" width=${width} height=${height} rx=${isConfiguration ? Math.min(12, height / 2) : 4} />`}
-    <text class="content" x=${round(width / 2 - (isConfiguration || s.twoPhase ? 0 : 2))} y=${height / 2 + (height > 24 ? 5.5 : 4.5)}>${shortened(shownText, letters)}</text>
-    ${s.twoPhase || (isConfiguration && shownText.length * 5.8 + 26 > width) ? nothing : svg`<text class="of-term" x=${width - (isConfiguration ? 7 : 3)} y=${height > 24 ? 10 : 9}>${cell.term}</text>`}
-    ${showsDisk ? durabilityMark(disk, width, height + 3) : nothing}
+    <text class="content" x=${round(width / 2 - (hasTerm && !isConfiguration ? 2 : 0))} y=${round(height / 2 + (hasTerm && height > 24 ? 5.5 : 4))}>${shortened(shownText, letters)}</text>
+    ${!hasTerm ? nothing : svg`<text class="of-term" x=${width - (isConfiguration ? 7 : 3)} y=${height > 24 ? 10 : 9}>${cell.term}</text>`}
+    ${showsDisk && !layout.isPlain ? durabilityMark(disk, width, height + 3) : nothing}
     ${inViolation ? svg`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM3 3l6 6M9 3l-6 6" />` : nothing}
     <rect class="focus" x="-1.5" y="-1.5" width=${width + 3} height=${height + 3} rx="5" />
     <title>${description}</title>
@@ -130,7 +142,7 @@ const votersText = (text: string, letters: number): string => {
   if (text.length <= letters) return text;
   if (text.includes('→')) return 'joint';
   const n = text.split(' (')[0]?.split(' ').length ?? 0;
-  return n === 1 ? '1 voter' : `${n} voters`;
+  return firstFitting([n === 1 ? '1 voter' : `${n} voters`, `${n}×S`], letters);
 };
 
 /** The places without an entry, as one path. */

@@ -1,5 +1,5 @@
 // Draws the logs: one row per server, one column per index. Colour shows the term. A server knows that a solid entry is
-// committed. It does not know this of a hatched one. The line under an entry shows where it is stored, the upright bar is the
+// committed. It does not know this of a dashed one. The line under an entry shows where it is stored, the upright bar is the
 // commit index. Only the visible entries are requested and drawn.
 
 import { noChange, nothing, svg, type TemplateResult } from 'lit-html';
@@ -13,6 +13,7 @@ import { shownName, spokenName, summarize } from '../large-clusters.ts';
 import { classes, dispatching, isSelected, selectedLeader } from '../selectable.ts';
 import { type Dispatch, type LogsDiagram, newestTerm, serverColour, termClass, type Ui } from '../types.ts';
 import {
+  CROWN,
   cellHeight,
   columnAt,
   columns,
@@ -26,6 +27,7 @@ import {
   NEXT_SHAPE,
   PROGRESS_SHAPES,
   progressMarks,
+  sample,
 } from './entries.ts';
 import type { LogRange } from './layout.ts';
 import { firstIndexAtEnd, HEADER_HEIGHT, MIN_ROW_HEIGHT, minLogsHeight, namesWidth } from './layout.ts';
@@ -34,10 +36,6 @@ import { snapshotBlock } from './snapshot.ts';
 
 const LEGEND_HEIGHT = 24;
 const MAX_COLUMN_WIDTH = 74;
-
-export const HATCH_PATTERN = svg`<pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-      <line class="hatch" x1="1" x2="1" y1="0" y2="6" /></pattern>`;
-export const CROWN = 'M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z';
 
 /** What the functions below need to draw. */
 interface DrawContext {
@@ -71,7 +69,6 @@ export const logsDiagram: LogsDiagram = (whole, ui, dispatch) => {
   return svg`<svg class="picture logs" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group" aria-label="Logs"
       @click=${{ handleEvent: listeners.click, capture: true }} @wheel=${listeners.wheel}
       @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up}>
-    <defs>${HATCH_PATTERN}</defs>
     <rect class="hit" width=${width} height=${height} @click=${dispatching(dispatch, { type: 'selectionCleared' })} />
     ${followSwitch(ui, range, left - 10, dispatch)}${overview(frame, range, left, width - left - 8, dispatch)}
     <svg class="indices" x=${left} width=${round(count * column)} height=${round(HEADER_HEIGHT + frame.servers.length * row)}>
@@ -161,9 +158,6 @@ const serverLabel = (
 
 const termText = (s: ServerFrame): string => (s.twoPhase ? '' : `term ${s.term}`);
 
-export const HATCHED = svg`<rect class="sample open" x="2" y="-9" width="13" height="10" rx="2" /><rect class="hatched" x="2" y="-9" width="13" height="10" rx="2" />`;
-export const SOLID = svg`<rect class="sample" x="2" y="-9" width="13" height="10" rx="2" />`;
-
 /** A mark, its meaning, and whether it is visible at present. */
 type LegendItem = readonly [mark: TemplateResult, text: string, isVisible?: boolean];
 
@@ -189,8 +183,8 @@ const legend = ({ frame, ui, leader }: DrawContext): TemplateResult => {
   const bar = (name: string) => svg`<line class=${name} x1="10" x2="10" y1="-10" y2="2" />`;
   const onDisk: LegendItem = [lowered(durabilityMark('on disk', 17, 0)), 'on disk'];
   const state: LegendItem[] = [
-    [SOLID, isRaft ? 'committed' : 'on disk'],
-    [HATCHED, isRaft ? 'not known to be committed' : 'not on disk'],
+    [sample('committed'), isRaft ? 'committed' : 'on disk'],
+    [sample('open'), isRaft ? 'not known to be committed' : 'not on disk'],
     ...(isRaft ? [onDisk] : []),
     ...(isRaft ? [[bar('commit-bar'), 'commit index'] as const] : []),
     [lowered(durabilityMark('only in the page cache', 17, 0)), 'page cache'],

@@ -26,7 +26,7 @@ export const snapshotBlock = (
     <rect class="body" width=${width} height=${layout.cell} rx="4" />
     <path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />
     <text class="content" x=${round(width / 2)} y=${layout.cell / 2 + 4.5}>${fits(long) ? long : fits(short) ? short : ''}</text>
-    ${durabilityMark('on disk', width, layout.cell + 3)}
+    ${layout.isPlain ? nothing : durabilityMark('on disk', width, layout.cell + 3)}
     <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
   </g>`;
 };

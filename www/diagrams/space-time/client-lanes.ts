@@ -99,7 +99,7 @@ const drawBar = (
   const { scale } = layout;
   const start = Math.max(scale.left, from);
   const maxLetters = Math.floor((Math.min(scale.right, to) - start - 10) / LETTER_WIDTH);
-  const isStale = ui.highlight.stale === op.op;
+  const isStale = op.stale || ui.highlight.stale === op.op;
   const result = isStale
     ? `${operationResult(op).replace(/^(get \S+) \S+ →/, '$1 →')} ✗ stale`
     : operationResult(op);

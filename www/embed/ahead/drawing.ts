@@ -1,16 +1,18 @@
-// Draws the cluster ahead of time, in every shape that a stage may choose. A style sheet shows the one that fits.
+// Draws the cluster and its logs ahead of time, in every shape that a stage may choose. A style sheet shows the one that fits.
 
-import { html, type TemplateResult } from 'lit-html';
-import type { Size } from '../../diagrams/types.ts';
+import { html } from 'lit-html';
 import { engine, isRefusal } from '../../engine/engine.ts';
-import type { Shape } from '../../panels/stage/shapes.ts';
+import type { Area } from '../../panels/stage/article.ts';
+import type { Shape, Shapes } from '../../panels/stage/shapes.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import { type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import arrangement from '../../style/arrangement.css?inline';
 import cluster from '../../style/cluster.css?inline';
 import controls from '../../style/controls.css?inline';
+import logs from '../../style/logs.css?inline';
 import picture from '../../style/picture.css?inline';
 import stage from '../../style/stage.css?inline';
+import stagePicture from '../../style/stage-picture.css?inline';
 import terms from '../../style/terms.css?inline';
 import tokens from '../../style/tokens.css?inline';
 
@@ -32,16 +34,23 @@ export async function momentOf(text: string, atUs: number): Promise<ViewModel> {
   }
 }
 
-export const inAllShapes = (shapes: readonly Shape[], draw: (size: Size) => TemplateResult): TemplateResult =>
-  html`<div class="drawing">${shapes.map(({ size }) => draw(size))}</div>`;
+export const inAllShapes =
+  (shapes: Shapes): Area =>
+  (name, draw) =>
+    html`<div class="drawing">${shapes[name].map(({ size }) => draw(size))}</div>`;
 
 /** The sheets of the stage, and rules that choose among these shapes as `sizeFor` does. */
-export function stylesFor(shapes: readonly Shape[]): string {
+export function stylesFor(shapes: Shapes): string {
+  const sheets = [arrangement, tokens, terms, controls, cluster, logs, picture, stage, stagePicture];
+  const choices = Object.entries(shapes).flatMap(([name, ofOne]) => choiceAmong(name, ofOne));
+  return [...sheets, '.drawing{container-type:size}', ...choices].join('');
+}
+
+function choiceAmong(name: string, shapes: readonly Shape[]): string[] {
   const show = (i: number) =>
-    `.drawing>svg:nth-child(n){display:none}.drawing>svg:nth-child(${i + 1}){display:block}`;
+    `.drawing>.${name}:nth-child(n){display:none}.drawing>.${name}:nth-child(${i + 1}){display:block}`;
   const choices = shapes.map(
     ({ from }, i) => `@container (min-width:${from.width}px) and (min-height:${from.height}px){${show(i)}}`,
   );
-  const sheets = [arrangement, tokens, terms, controls, cluster, picture, stage];
-  return [...sheets, '.drawing{container-type:size}', show(shapes.length - 1), ...choices.reverse()].join('');
+  return [show(shapes.length - 1), ...choices.reverse()];
 }

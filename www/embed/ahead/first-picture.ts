@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit-html';
 import { escapeXml } from '../../export/svg.ts';
 import { microseconds } from '../../pages/play/element-content.ts';
-import { articleCluster, articleWith } from '../../panels/stage/article.ts';
+import { articleWith } from '../../panels/stage/article.ts';
 import { ARTICLE_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { ARTICLE_HEIGHT } from '../../state/layout.ts';
@@ -31,8 +31,11 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
   const atUs = microseconds(at);
   if (atUs === null) throw new Error(`“at” must be a time such as 600ms, not “${at}”.`);
   const viewModel = await momentOf(text, atUs);
-  const picture = inAllShapes(ARTICLE_SHAPES, (size) => articleCluster(viewModel, size));
-  const stage = articleWith(picture, { viewModel, state: INITIAL_STATE, dispatch: () => {} });
+  const stage = articleWith(inAllShapes(ARTICLE_SHAPES), {
+    viewModel,
+    state: INITIAL_STATE,
+    dispatch: () => {},
+  });
   const style = stylesheet
     ? `<link rel="stylesheet" href="${escapeXml(stylesheet)}">`
     : `<style>${styles}</style>`;

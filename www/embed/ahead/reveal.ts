@@ -2,7 +2,7 @@
 
 import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
 import { prefersWorkbench } from '../../pages/play/memory.ts';
-import { isLow } from '../../panels/stage/shapes.ts';
+import { isLow, isStacked } from '../../panels/stage/shapes.ts';
 import { placeBar } from '../../shell/bar.ts';
 import { layoutFor } from '../../state/layout.ts';
 
@@ -17,5 +17,6 @@ const isPlain =
 if (isPlain && !prefersWorkbench()) {
   const size = { width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight };
   picture?.firstElementChild?.classList.add(layoutFor(size), ...(isLow(size) ? ['low'] : []));
+  picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size));
   picture?.classList.remove('unconfirmed');
 } else picture?.remove();

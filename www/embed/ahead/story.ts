@@ -1,7 +1,7 @@
 // The first picture and sentence of the opening story, for the HTML of the playground's own page. `reveal.ts` decides who sees them.
 
 import { html } from 'lit-html';
-import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
+import { stillPicture } from '../../panels/stage/article.ts';
 import { sentenceOf, stageText } from '../../panels/stage/sentence.ts';
 import { STORY_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, loadedText } from '../../scenario/catalog.ts';
@@ -12,7 +12,7 @@ import { markupOf } from './markup.ts';
 import story from './story.css?inline';
 
 /** The classes that `reveal.ts` may add. */
-const LAYOUTS = ['wide', 'medium', 'narrow', 'low'];
+const LAYOUTS = ['wide', 'medium', 'narrow', 'low', 'stacked'];
 
 export const markup = await draw();
 
@@ -37,10 +37,8 @@ function used(css: string): string {
 
 async function draw(): Promise<string> {
   const viewModel = await momentOf(loadedText(DEFAULT_SCENARIO) ?? '', 0);
-  const { frame, ui } = viewModel;
-  const picture = inAllShapes(STORY_SHAPES, (cluster) =>
-    clusterDiagram(frame, { ...ui, size: { ...ui.size, cluster }, isEnlarged: true }, () => {}),
-  );
+  const { frame } = viewModel;
+  const picture = stillPicture(inAllShapes(STORY_SHAPES), viewModel, true);
   return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
     <section class="bar title-row" aria-label="Tools"><h1 class="title"><button type="button" disabled><span>${SCENARIOS.find(({ name }) => name === DEFAULT_SCENARIO)?.title}</span></button></h1></section>
     <main class="stage-main">

@@ -11,12 +11,9 @@ import type { OwnRun } from './exam.ts';
 import type { Storyboard } from './state.ts';
 
 const MOST_PICTURES = 4;
-/** The size for which a picture is drawn, and the part of it that has servers and messages. The page scales it. */
-const PICTURE: Size = { width: 420, height: 310 };
-const VISIBLE = '34 2 352 268';
-/** More servers than this fill the whole width. */
-const FEW = 4;
-const WIDE = '0 0 420 280';
+/** The size for which a picture is drawn, and the part of it above the legend. The page scales it. */
+const PICTURE: Size = { width: 352, height: 290 };
+const VISIBLE = '0 0 352 268';
 /** The room for one log entry. The names take one more column, and indexes and legend one more row. */
 const CELL: Size = { width: 60, height: 40 };
 const FEWEST_COLUMNS = 4;
@@ -66,12 +63,11 @@ function picture(panel: Panel, all: readonly Panel[]): TemplateResult {
 
 function logsPicture(panel: Panel, columns: number): TemplateResult {
   const size = { width: (columns + 1) * CELL.width, height: (panel.frame.servers.length + 1) * CELL.height };
-  const look = { hasOnlyTerms: false, hasIndexes: false, mark: null };
-  const logs = stageLogs(panel.frame, stillUi(panel, size), look, () => {});
+  const logs = stageLogs(panel.frame, stillUi(panel, size), {}, () => {});
   return html`<svg class="visible" viewBox="0 0 ${size.width} ${size.height}">${logs}</svg>`;
 }
 
 function clusterPicture({ frame, highlight }: Panel): TemplateResult {
-  const cluster = stillCluster({ frame: { ...frame, clients: [], lost: [] }, highlight }, PICTURE, false);
-  return html`<svg class="visible" viewBox=${frame.servers.length > FEW ? WIDE : VISIBLE}>${cluster}</svg>`;
+  const cluster = stillCluster({ frame: { ...frame, clients: [], lost: [] }, highlight }, PICTURE);
+  return html`<svg class="visible" viewBox=${VISIBLE}>${cluster}</svg>`;
 }

@@ -29,7 +29,7 @@ export function scene(view: LessonView): TemplateResult {
     state.selection !== null ||
     state.site !== null;
   return html`<div class="lesson-scene ${isUpright ? 'upright' : ''}">
-    ${hasCluster ? html`<div class="lesson-cluster">${stagePicture(view, { hasLogEnds: false, forServers: handOver(view) })}</div>` : nothing}
+    ${hasCluster ? html`<div class="lesson-cluster">${stagePicture(view, { hasLogs: false, forServers: handOver(view) })}</div>` : nothing}
     ${other === null ? nothing : html`<div class="lesson-picture">${other}</div>`}
   </div>`;
 }
@@ -66,6 +66,7 @@ function otherPicture({
   const look = {
     hasOnlyTerms: pictures.includes('terms'),
     hasIndexes: pictures.includes('indexes'),
+    isGrouped: pictures.includes('cluster'),
     hasValues: pictures.includes('values'),
     mark: phase === 'text' || (phase === 'task' && !progress.isChanged) ? screen.mark : null,
   };

@@ -2,13 +2,14 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
-import type { Size } from '../../diagrams/types.ts';
+import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import type { Size, Ui } from '../../diagrams/types.ts';
 import { summary } from '../../explain/summary.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { diagramArea, type PageProps } from '../card.ts';
 import { icons, lines } from '../icons.ts';
 import { sentenceOf, stageText } from './sentence.ts';
-import { ARTICLE_SHAPES, sizeFor } from './shapes.ts';
+import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
 
 /** A longer sentence needs more than two lines. */
 const LONG = 80;
@@ -17,35 +18,41 @@ const CLIENT_COMMAND = /^@\S+ +(load )?C\d /m;
 
 const AGAIN = lines('M3.2 9.5a5 5 0 1 0 .6-4.2M3 2.2v3.6h3.6');
 
+/** Gives the area of a diagram, with the diagram drawn at some size. */
+export type Area = (name: keyof Shapes, draw: (size: Size) => TemplateResult) => TemplateResult;
+
 export function article(props: PageProps): TemplateResult {
-  const { viewModel } = props;
-  const { ui } = viewModel;
+  const { ui } = props.viewModel;
   return articleWith(
-    diagramArea('cluster', ui, () => articleCluster(viewModel, sizeFor(ARTICLE_SHAPES, ui.size.cluster))),
+    (name, draw) => diagramArea(name, ui, () => draw(sizeFor(ARTICLE_SHAPES[name], ui.size[name]))),
     props,
   );
 }
 
-/** The article around a picture. */
-export function articleWith(picture: TemplateResult, props: PageProps): TemplateResult {
+/** The article with its diagrams in such areas. */
+export function articleWith(area: Area, props: PageProps): TemplateResult {
   const { viewModel, state } = props;
   const { atUs, scenarioEndUs, servers } = viewModel.frame;
   const said = state.refusal === null ? sentenceOf(viewModel) : { text: state.refusal, isBad: true };
   return html`<div class="page stage article">
-    <div class="stage-picture" role="img" aria-label="A cluster of ${servers.length}. ${summary(viewModel.frame)}"><div inert>${picture}</div></div>
+    <div class="stage-picture" role="img" aria-label="A cluster of ${servers.length}. ${summary(viewModel.frame)}">${stillPicture(area, viewModel, CLIENT_COMMAND.test(viewModel.text))}</div>
     <progress aria-hidden="true" value=${scenarioEndUs ? atUs / scenarioEndUs : 0}></progress>
     <div class="article-caption">${button(props)}${stageText(said, nothing, LONG)}</div>
   </div>`;
 }
 
-/** The cluster. Clients and the ends of the logs appear only in a run in which a client does something. */
-export function articleCluster({ frame, ui, text }: ViewModel, cluster: Size): TemplateResult {
-  const hasClients = CLIENT_COMMAND.test(text);
-  return clusterDiagram(
-    hasClients ? frame : { ...frame, clients: [] },
-    { ...ui, size: { ...ui.size, cluster }, isEnlarged: true, hidesLogEnds: !hasClients },
-    () => {},
-  );
+/** The cluster and its logs, to look at only. A run in which no client does anything needs neither clients nor logs. */
+export function stillPicture(area: Area, { frame, ui }: ViewModel, hasClients: boolean): TemplateResult {
+  const at = (size: Size): Ui => ({
+    ...ui,
+    size: { ...ui.size, cluster: size, logs: size },
+    isEnlarged: true,
+  });
+  const cluster = (size: Size) =>
+    clusterDiagram(hasClients ? frame : { ...frame, clients: [] }, at(size), () => {});
+  const logs = (size: Size) => stageLogs(frame, at(size), BESIDE_CLUSTER, () => {});
+  return html`<div class="stage-cluster" inert>${area('cluster', cluster)}</div>
+    ${hasClients ? html`<div class="stage-logs" inert>${area('logs', logs)}</div>` : nothing}`;
 }
 
 function button({ viewModel: { frame }, state, dispatch }: PageProps): TemplateResult {

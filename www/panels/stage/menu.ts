@@ -2,10 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { layoutOf } from '../../diagrams/cluster/cluster.ts';
-import { type ClusterLayout, centredIn } from '../../diagrams/cluster/layout.ts';
-import { LOG_END_WIDTH } from '../../diagrams/cluster/log-ends.ts';
+import { type ClusterLayout, centredIn, centreOf } from '../../diagrams/cluster/layout.ts';
 import { progressOf } from '../../diagrams/cluster/message.ts';
-import { messagePath } from '../../diagrams/cluster/message-paths.ts';
+import { pathOf } from '../../diagrams/cluster/message-paths.ts';
 import { clamp, type Point, pointOnPath } from '../../diagrams/geometry.ts';
 import type { Name, Selection, Size, Ui } from '../../diagrams/types.ts';
 import { isDeposed } from '../../explain/quorum.ts';
@@ -73,12 +72,11 @@ function heightOf({ title, text, items }: Menu): number {
 function placeMenu(needed: number, selection: Selection, frame: Frame, ui: Ui, area: Size) {
   const layout = layoutOf(frame, ui);
   const at = placeOf(selection, frame, layout);
-  const { zoom, ...corner } = centredIn(area, ui.size.cluster);
+  const { zoom, ...corner } = centredIn(area, layout.size);
   const [x, y] = [corner.left + at.x * zoom, corner.top + at.y * zoom];
   const { width, height } = area;
-  const hasLog = !ui.hidesLogEnds && (selection.type === 'server' || selection.type === 'entry');
   const gap = (layout.r + 14) * zoom;
-  const side = gap + (hasLog ? LOG_END_WIDTH * zoom : 0);
+  const side = gap + (selection.type === 'client' ? layout.r * zoom : 0);
   const beside = [x + side, x - side - MENU_WIDTH].find((left) => left >= 0 && left + MENU_WIDTH <= width);
   const below = y + gap + needed <= height ? y + gap : y - gap - needed;
   return {
@@ -147,15 +145,8 @@ function entryMenu({ server, index }: { server: Name; index: number }, frame: Fr
 
 /** Where the selection is in the diagram. */
 function placeOf(selection: Selection, frame: Frame, layout: ClusterLayout): Point {
-  const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
-  const placeOfName = (name: Name): Point => {
-    const i = names.indexOf(name);
-    const box = layout.clients[i - frame.servers.length];
-    return (
-      layout.servers[i] ??
-      (box ? { x: box.x + box.width - layout.r, y: box.y + box.height / 2 } : layout.centre)
-    );
-  };
+  const placeOfName = (name: Name): Point => centreOf(name, layout);
+  const middle = { x: layout.size.width / 2, y: layout.size.height / 2 };
   switch (selection.type) {
     case 'server':
     case 'client':
@@ -168,10 +159,10 @@ function placeOf(selection: Selection, frame: Frame, layout: ClusterLayout): Poi
     }
     case 'message': {
       const message = frame.messages.find(({ id }) => id === selection.id);
-      const path = message && messagePath(layout, names.indexOf(message.from), names.indexOf(message.to));
-      return path ? pointOnPath(path, progressOf(message, frame.atUs)) : layout.centre;
+      const path = message && pathOf(layout, message);
+      return path ? pointOnPath(path, progressOf(message, frame.atUs)) : middle;
     }
     case 'event':
-      return layout.centre;
+      return middle;
   }
 }

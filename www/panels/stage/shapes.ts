@@ -1,4 +1,4 @@
-// The sizes at which a stage draws the cluster. The story and the article have only a few, which they scale to their area. So a picture
+// The sizes at which a stage draws the cluster and the logs. The story and the article have only a few, which they scale to their area. So a picture
 // that was drawn ahead, without knowing the window, is the same as the one that the engine draws.
 
 import type { Size } from '../../diagrams/types.ts';
@@ -17,19 +17,32 @@ const shape = (width: number, height: number, zoom: number): Shape => ({
   from: { width: Math.ceil(width * zoom), height: Math.ceil(height * zoom) },
 });
 
-/** The first shape that fits is chosen. */
-export const STORY_SHAPES: readonly Shape[] = [
-  shape(1000, 480, READABLE_ZOOM),
-  shape(840, 410, READABLE_ZOOM),
-  shape(840, 330, READABLE_ZOOM),
-  shape(560, 520, 1.2),
-  shape(620, 330, 1),
-  shape(380, 470, 0.92),
-  shape(480, 310, 0.92),
-  shape(380, 340, 0.84),
-];
+/** The shapes of each diagram. The first one that fits is chosen. */
+export type Shapes = Readonly<Record<'cluster' | 'logs', readonly Shape[]>>;
 
-export const ARTICLE_SHAPES: readonly Shape[] = [shape(550, 280, 0.9), shape(360, 290, 0.75)];
+export const STORY_SHAPES: Shapes = {
+  cluster: [
+    shape(580, 400, READABLE_ZOOM),
+    shape(550, 316, READABLE_ZOOM),
+    shape(500, 360, 1.2),
+    shape(580, 280, 1.1),
+    shape(330, 350, 1),
+    shape(340, 250, 0.85),
+  ],
+  logs: [
+    shape(270, 316, 2),
+    shape(520, 160, 1.2),
+    shape(270, 290, 1),
+    shape(320, 186, 1),
+    shape(320, 124, 0.85),
+    shape(184, 250, 0.85),
+  ],
+};
+
+export const ARTICLE_SHAPES: Shapes = {
+  cluster: [shape(550, 280, 0.9), shape(380, 280, 0.95), shape(360, 290, 0.75), shape(360, 190, 0.75)],
+  logs: [shape(190, 280, 0.9), shape(360, 96, 0.75)],
+};
 
 /** The size of the diagram for an area. If no shape fits, the diagram is not scaled. */
 export const sizeFor = (shapes: readonly Shape[], area: Size): Size =>

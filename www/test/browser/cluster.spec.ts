@@ -203,7 +203,7 @@ test('gestures in the cluster cut links, create partitions and expire timers; th
     [x - 75, y + 60],
   ]);
   await page.getByRole('button', { name: 'Cut off', exact: true }).click();
-  await expect(page.getByText('{S1} | {S2 S3 S4 S5}')).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Side of S1: 1 of 5, no majority' })).toBeVisible();
   await page.keyboard.press('Escape');
 
   await page.keyboard.press('2');

@@ -128,7 +128,7 @@ test('in the workbench, a distance replaces the partition of a loop and is part 
   await playUntil(page, leader(page));
   await circle(page, 6);
   await menu(page).getByRole('button', { name: 'Cut off' }).click();
-  await expect(page.getByText('{S4 S5} | {S1 S2 S3}')).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Side of S4 S5: 2 of 5, no majority' })).toBeVisible();
   await menu(page).getByRole('textbox').fill('80');
   await page.keyboard.press('Enter');
   await expect(menu(page).getByRole('status')).toContainText('A write takes about');

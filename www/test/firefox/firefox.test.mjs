@@ -64,7 +64,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
       ];
       await app.drag(loop.map(([right, down]) => ({ x: x + right, y: y + down })));
       await app.click('button', /^Cut off$/);
-      await app.find('text', /\{S1\} \| \{S2 S3 S4 S5\}/);
+      await app.find('text', /^1( of |\/)5/);
       await app.press('h');
       await app.press('Escape');
       await app.drag([await app.centre('button', /^S2, /), await app.centre('button', /^S5, /)]);

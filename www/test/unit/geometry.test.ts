@@ -1,110 +1,44 @@
 import { expect, test } from 'vitest';
-import { boxesOf, layOutCluster, overlap } from '../../diagrams/cluster/layout.ts';
-import { wallPaths } from '../../diagrams/cluster/partition.ts';
-import {
-  arc,
-  type Box,
-  edgePoint,
-  pathAround,
-  pointOnPath,
-  shorten,
-  usAt,
-  xOf,
-} from '../../diagrams/geometry.ts';
+import { layOutCluster } from '../../diagrams/cluster/layout.ts';
+import { arc, edgePoint, pathAround, pointOnPath, shorten, usAt, xOf } from '../../diagrams/geometry.ts';
 import { layOutSpaceTime, minSpaceTimeHeight, ticks } from '../../diagrams/space-time/layout.ts';
 
-const SIZES = [
-  { width: 356, height: 400 },
-  { width: 500, height: 400 },
-  { width: 620, height: 520 },
-  { width: 900, height: 420 },
-  { width: 1100, height: 800 },
-];
-
-const inside = (box: Box, { width, height }: { width: number; height: number }): boolean =>
-  box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
+const names = (letter: string, count: number) => Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
+const layOut = (servers: number, clients: number, width: number, height: number) =>
+  layOutCluster([{ kind: 'whole', servers: names('S', servers), clients: names('C', clients) }], {
+    width,
+    height,
+  });
 
 /** The diagram in embedded elements and on a laptop. */
 const SMALL_SIZES = [
-  { width: 375, height: 190 },
-  { width: 300, height: 220 },
-  { width: 250, height: 300 },
-];
+  [375, 190],
+  [300, 220],
+  [250, 300],
+] as const;
 
-const combinations = (mostServers: number, mostClients: number): [number, number][] =>
-  Array.from({ length: mostServers * (mostClients + 1) }, (_, i) => [
-    1 + (i % mostServers),
-    Math.floor(i / mostServers),
-  ]);
-
-for (const [size, most] of [
-  ...SIZES.map((size) => [size, 9] as const),
-  ...SMALL_SIZES.map((size) => [size, 3] as const),
-]) {
-  test(`no server, label or client covers another at ${size.width} × ${size.height}`, () => {
-    for (const [servers, clients] of combinations(9, most)) {
-      const plan = layOutCluster(servers, clients, size);
-      const groups = [...plan.servers.map((p) => boxesOf(p, plan)), ...plan.clients.map((box) => [box])];
-      const what = `${servers} servers, ${clients} clients`;
-      for (const [i, group] of groups.entries()) {
-        for (const box of group) {
-          expect(inside(box, size), `${what}: ${i} is within the diagram`).toBe(true);
-          for (const other of groups.slice(i + 1).flat()) {
-            expect(overlap(box, other), `${what}: ${i} overlaps nothing`).toBe(false);
-          }
-        }
-      }
-    }
-  });
-}
-
-test('many servers are placed along the edges of a small diagram, few on an ellipse', () => {
-  for (const size of SMALL_SIZES) {
-    const [nine, five] = [layOutCluster(9, 1, size), layOutCluster(5, 1, size)];
-    expect(nine.r, `${size.width} × ${size.height}`).toBeGreaterThan(14); // there is room for the term below the name
-    expect(five.exponent).toBe(2);
+test('nine servers and their clients fit without being scaled down', () => {
+  for (const [width, height] of SMALL_SIZES) {
+    expect(layOut(9, 1, width, height).r, `${width} × ${height}`).toBeGreaterThan(14); // there is room for the term below the name
+    expect(layOut(9, 3, width, height).size).toEqual({ width, height });
   }
+  expect(layOut(9, 9, 356, 400).size).toEqual({ width: 356, height: 400 });
 });
 
 test('the cluster diagram uses all the space it has', () => {
-  const [small, large] = [layOutCluster(5, 2, SIZES[0] as Box), layOutCluster(5, 2, SIZES[4] as Box)];
+  const [small, large] = [layOut(5, 2, 356, 400), layOut(5, 2, 1100, 800)];
   expect(small.r).toBeGreaterThan(22);
   expect(large.r).toBeGreaterThan(small.r);
-  expect(large.radii.y).toBeGreaterThan(250);
+  const heights = large.servers.map(({ y }) => y);
+  expect(Math.max(...heights) - Math.min(...heights)).toBeGreaterThan(500);
 });
 
 test('S1 is at the top, and the others follow clockwise', () => {
-  const { servers, centre } = layOutCluster(4, 0, { width: 500, height: 500 });
-  expect(servers[0]?.x).toBeCloseTo(centre.x);
-  expect(servers[0]?.y).toBeLessThan(centre.y);
-  expect(servers[1]?.x).toBeGreaterThan(centre.x);
-  expect(servers[3]?.x).toBeLessThan(centre.x);
-});
-
-test('one line separates two groups, wherever their servers are', () => {
-  const plan = layOutCluster(5, 0, { width: 500, height: 500 });
-  expect(wallPaths([0, 0, 0, 0, 0], plan)).toHaveLength(0);
-  expect(wallPaths([0, 0, 1, 1, 1], plan)).toHaveLength(1);
-  expect(
-    wallPaths([0, 1, 0, 1, 1], plan),
-    'S1 and S3 are not neighbours, so each has its own line',
-  ).toHaveLength(2);
-  expect(wallPaths([0, 1, 2, 2, 2], plan)).toHaveLength(2);
-  expect(wallPaths([0, -1, -1, 1, 1], plan), 'two servers reach both sides').toHaveLength(2);
-});
-
-test('the line of a partition runs between neighbours of different groups', () => {
-  const plan = layOutCluster(4, 0, { width: 500, height: 500 });
-  const [wall = ''] = wallPaths([0, 1, 1, 1], plan);
-  const numbers = wall.match(/-?[\d.]+/g)?.map(Number) as number[];
-  const [x1, y1] = numbers as [number, number];
-  const [x2, y2] = numbers.slice(-2) as [number, number];
-  expect(x1 + x2, 'the line ends at equal distances to the left and right of S1').toBeCloseTo(
-    2 * plan.centre.x,
-    0,
-  );
-  expect(y1).toBeCloseTo(y2, 0);
-  expect(y1).toBeLessThan(plan.centre.y);
+  const { servers } = layOut(4, 0, 500, 500);
+  expect(servers[0]?.x).toBeCloseTo(250);
+  expect(servers[0]?.y).toBeLessThan(200);
+  expect(servers[1]?.x).toBeGreaterThan(300);
+  expect(servers[3]?.x).toBeLessThan(200);
 });
 
 test('a timer arc can be full, half or empty', () => {

@@ -4,12 +4,13 @@
 
 import { render, type TemplateResult } from 'lit-html';
 import { beforeEach, expect, test } from 'vitest';
-import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
+import { clusterDiagram, layoutOf } from '../../diagrams/cluster/cluster.ts';
+import { centreOf as centreInLayout } from '../../diagrams/cluster/layout.ts';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import { timeline } from '../../diagrams/timeline.ts';
 import type { DiagramAction, Ui } from '../../diagrams/types.ts';
-import { aUi, flightsOf } from '../frames.ts';
+import { aClient, aUi, flightsOf } from '../frames.ts';
 import { handmadeRun } from '../gallery/run.ts';
 import { type State, states } from '../gallery/states.ts';
 
@@ -103,7 +104,11 @@ test('while time runs, a click selects the nearest message', () => {
 });
 
 /** Draws a line over the cluster with the pointer, and returns the commands that it gives. */
-const drawLine = (points: readonly (readonly [number, number])[], given: Partial<Ui> = {}): string[] => {
+const drawLine = (
+  points: readonly (readonly [number, number])[],
+  given: Partial<Ui> = {},
+  shown = frame,
+): string[] => {
   let ui: Partial<Ui> = given;
   const lines: string[] = [];
   const container = window.document.createElement('div');
@@ -113,7 +118,7 @@ const drawLine = (points: readonly (readonly [number, number])[], given: Partial
     if (action.type === 'siteChosen') dispatch(action);
     redraw();
   };
-  const redraw = () => render(clusterDiagram(frame, aUi(500, 400, ui), receive), container);
+  const redraw = () => render(clusterDiagram(shown, aUi(500, 400, ui), receive), container);
   redraw();
   const picture = container.firstElementChild as Element;
   const [first, ...others] = points;
@@ -135,6 +140,33 @@ test('a line drawn from one server to another cuts the link in that direction', 
   expect(drawLine([from, [250, 200]])).toEqual([]);
   expect(drawLine([from, [from[0] + 3, from[1]]]), 'a click during which the pointer moves a little').toEqual(
     [],
+  );
+});
+
+test('a server or client that is dragged to another island moves there, and one in the water is split off', () => {
+  const split = {
+    ...frame,
+    clients: [aClient(1)],
+    groups: [
+      ['S1', 'S2', 'C1'],
+      ['S3', 'S4', 'S5'],
+    ],
+  };
+  const layout = layoutOf(split, aUi(500, 400));
+  const at = (name: string) => {
+    const { x, y } = centreInLayout(name, layout);
+    return [x, y] as const;
+  };
+  const water = [(layout.grounds[1]?.box.x ?? 0) - 5, 200] as const;
+  const drag = (name: string, to: readonly [number, number]) => drawLine([at(name), to], {}, split);
+  expect(drag('S2', at('S4'))).toEqual(['partition S1 C1 | S2 S3 S4 S5']);
+  expect(drag('C1', at('S4'))).toEqual(['partition S1 S2 | S3 S4 S5 C1']);
+  expect(drag('S4', water)).toEqual(['partition S1 S2 C1 | S3 S5 | S4']);
+  expect(drag('C1', water)).toEqual(['partition S1 S2 | S3 S4 S5']);
+  expect(drag('S3', at('S4')), 'onto a server of the same island').toEqual(['cut S3->S4']);
+  expect(drag('S1', [20, 20]), 'within its island').toEqual([]);
+  expect(drawLine([centreOf('S2, '), [495, 5]])[0], 'out of a whole cluster').toMatch(
+    /^partition S1 S3 S4 S5 C1.* \| S2$/,
   );
 });
 

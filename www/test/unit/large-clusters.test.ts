@@ -1,8 +1,8 @@
 // The summary of clusters with more than nine servers.
 
 import { expect, test } from 'vitest';
-import { commandOf } from '../../diagrams/cluster/gestures.ts';
-import { layOutCluster } from '../../diagrams/cluster/layout.ts';
+import { layoutOf } from '../../diagrams/cluster/cluster.ts';
+import { effectOf } from '../../diagrams/cluster/gestures.ts';
 import { alikeOf, namesOrCount, shownName, summarize, summarizeRows } from '../../diagrams/large-clusters.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { aClient, aFrame, aMessage, aServer, aUi, flightsOf } from '../frames.ts';
@@ -62,8 +62,8 @@ test('of the messages between servers, those of drawn servers remain', () => {
 });
 
 test('a loop around a summary separates all of its servers', () => {
-  const frame = summarize(cluster(101), ui);
-  const layout = layOutCluster(frame.servers.length, 0, ui.size.cluster);
+  const whole = cluster(101);
+  const [frame, layout] = [summarize(whole, ui), layoutOf(whole, ui)];
   const last = layout.servers.at(-1) as { x: number; y: number };
   const points = [
     [-9, -9],
@@ -71,7 +71,9 @@ test('a loop around a summary separates all of its servers', () => {
     [9, 9],
     [-9, 9],
   ].map(([x = 0, y = 0]) => ({ x: last.x + x, y: last.y + y }));
-  const command = commandOf({ type: 'loop', points }, frame, layout) ?? '';
+  const scene = { whole, frame, layout, ui: { ...ui, partitionChoice: [] }, dispatch: () => {} };
+  const action = effectOf({ type: 'loop', points }, scene)?.action;
+  const command = action?.type === 'gestureDone' ? action.line : '';
   expect(command).toMatch(/^partition S9 S10 .* S101 \| S1 S2 S3 S4 S5 S6 S7 S8$/);
   const [large = [], small = []] = command
     .split(' | ')

@@ -83,7 +83,8 @@ test('a distance applies to both directions of all links between the groups, and
       ['S1', 'S2', 'S3'],
       ['S4', 'S5'],
     ],
-    latency: '80ms',
+    clients: [['C1'], ['C2']],
+    latency: '80 ms',
   });
   expect(siteWith('S5', frame)).toEqual(['S4', 'S5']);
   session.command(distanceCommands(sidesOf(['S3'], frame), '200ms'));

@@ -83,6 +83,18 @@ for (const theme of ['light', 'dark'] as const) {
     }
   });
 
+  test(`no term has the hue of an error or a fault on a ${theme} page`, () => {
+    const hue = (name: string) => {
+      const [, a = 0, b = 0] = oklab(colour(name, theme));
+      return (Math.atan2(b, a) * 180) / Math.PI;
+    };
+    for (const i of terms)
+      for (const alarm of ['bad', 'warn', 'cut']) {
+        const apart = Math.abs(((hue(`term-${i}`) - hue(alarm) + 540) % 360) - 180);
+        expect(apart, `--term-${i} and --${alarm}`).toBeGreaterThan(35);
+      }
+  });
+
   test(`consecutive terms are distinguishable on a ${theme} page with any colour vision`, () => {
     for (const [vision, matrix] of Object.entries(VISIONS)) {
       for (const i of terms) {

@@ -1,0 +1,112 @@
+// Draws the sides of a partition as islands. Each says how many voters it has, and whether they are a majority. Sites that are far
+// from each other are islands too, but messages cross the water between them.
+
+import { svg, type TemplateResult } from 'lit-html';
+import { currentConfiguration, isMajority, majorities } from '../../explain/quorum.ts';
+import type { Frame } from '../../generated/engine.ts';
+import { clamp, firstFitting, round } from '../geometry.ts';
+import { classes } from '../selectable.ts';
+import type { Name } from '../types.ts';
+import { type ClusterLayout, centreOf, type Ground } from './layout.ts';
+import { sitesOf } from './sites.ts';
+import { isLand, membersOf } from './zones.ts';
+
+/** What an island says about itself. Each list begins with the longest way to say it. */
+export interface Census {
+  readonly counts: readonly string[];
+  readonly verdicts: readonly string[];
+  /** Whether its servers are too few to commit anything. */
+  readonly isMinority: boolean;
+}
+
+/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `2+1 of 5`. */
+export function censusOf(group: readonly Name[], frame: Frame): Census {
+  const isBetween = (id: Name) => frame.groups?.every((one) => !one.includes(id)) ?? false;
+  const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
+  if (reached.length === 0) return { counts: ['no servers', '0'], verdicts: [''], isMinority: true };
+  const running = reached.filter(({ up }) => up);
+  const isRaft = frame.protocol === 'raft';
+  // During a change of members, the sides may disagree about the voters. Each side acts on what it knows.
+  const knowing = running.filter(({ configuration }) => configuration.voters.length > 0);
+  const configuration = isRaft
+    ? currentConfiguration(knowing.length > 0 ? { ...frame, servers: knowing } : frame)
+    : { voters: frame.servers.map(({ id }) => id), outgoing: [], learners: [] };
+  const ids = running.map(({ id }) => id);
+  const sets = majorities(configuration, ids);
+  const count = (of: string, words: readonly string[]) =>
+    sets
+      .map(({ counted, voters }, i) => {
+        const shared = counted.filter(isBetween).length;
+        return `${counted.length - shared}${shared > 0 ? `+${shared}` : ''}${of}${voters.length}${words[i] ?? ''}`;
+      })
+      .join(', ');
+  const noun = configuration.voters.length < frame.servers.length ? ' voters' : '';
+  const up = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id))) ? ' up' : '';
+  const [long, short] =
+    sets.length > 1
+      ? [
+          [' new', ` old${up}`],
+          [' new', ' old'],
+        ]
+      : [[noun + up], [up]];
+  const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
+  const [yes, no] = isRaft ? ['a majority', 'no majority'] : ['everybody', 'needs all'];
+  return {
+    counts: [count(' of ', long), count(sets.length > 1 ? '/' : ' of ', short), count('/', [])],
+    verdicts: isEnough ? [yes, '✓'] : [no, '✗'],
+    isMinority: !isEnough,
+  };
+}
+
+/** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
+export function censuses({ grounds }: ClusterLayout, whole: Frame): ReadonlyMap<Ground, Census> {
+  const sites = whole.groups ? null : sitesOf(whole);
+  const groups = whole.groups ?? sites?.groups ?? [];
+  return new Map(
+    grounds.filter(isLand).map((ground) => {
+      const [name = ''] = membersOf(ground);
+      const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole);
+      if (!sites) return [ground, census];
+      return [ground, { ...census, verdicts: [`${sites.latency} away`, 'far away', ''], isMinority: false }];
+    }),
+  );
+}
+
+/** The width of a letter in a heading, and the height of a line. */
+const LETTER = 6.4;
+const LINE = 13;
+
+/** The lines of a heading, as detailed as its size allows. */
+export function headingLines({ counts, verdicts }: Census, { width, height }: Ground['heading']): string[] {
+  const letters = width / LETTER;
+  if (height >= 2 * LINE) return [firstFitting(counts, letters), firstFitting(verdicts, letters)];
+  const joined = verdicts.flatMap((verdict) =>
+    counts.map((count) => `${count}${verdict.length > 1 ? ' · ' : ' '}${verdict}`.trim()),
+  );
+  return [firstFitting([...joined, verdicts.at(-1) ?? ''], letters)];
+}
+
+/** The islands. `target` is the one on which a dragged server or client would land. */
+export const islands = (all: ReadonlyMap<Ground, Census>, target: Ground | undefined): TemplateResult[] =>
+  [...all].map(([ground, census]) => {
+    const { box, heading, kind } = ground;
+    const said = [census.counts[0], census.verdicts[0]].filter(Boolean).join(', ');
+    return svg`<g class=${classes('island', kind === 'site' && 'distant', census.isMinority && 'minority', ground === target && 'target')}
+        role="img" aria-label="${kind === 'site' ? 'Site' : 'Side'} of ${membersOf(ground).join(' ')}: ${said}">
+      <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
+      ${headingLines(census, heading).map((line, i) => svg`<text x=${round(heading.x + heading.width / 2)} y=${round(heading.y + 11 + i * LINE)}>${line}</text>`)}
+    </g>`;
+  });
+
+/** A line from everybody between the islands to each of them. A server has links to the servers there instead. */
+export function bridges(layout: ClusterLayout): TemplateResult | undefined {
+  const between = layout.grounds.find(({ kind }) => kind === 'between');
+  const lines = between?.clients.flatMap((name) => {
+    const { x, y } = centreOf(name, layout);
+    return layout.grounds.filter(isLand).map(({ box }) => {
+      const shore = { x: clamp(x, box.x, box.x + box.width), y: clamp(y, box.y, box.y + box.height) };
+      return `M${round(x)} ${round(y)}L${round(shore.x)} ${round(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
+    });
+  });
+  return lines && svg`<path class="bridge" d=${lines.join('')} />`;
+}

@@ -1,0 +1,57 @@
+// The sizes of servers in the cluster diagram, and the room that they need.
+
+import { type Box, overlap, type Point } from '../geometry.ts';
+import type { Size } from '../types.ts';
+
+/** How servers are drawn: their radius, and the number of text lines below them. */
+export interface ServerLayout {
+  readonly r: number;
+  readonly lines: 0 | 1 | 2;
+}
+
+const sizes = (largest: number, smallest: number, lines: ServerLayout['lines']): ServerLayout[] =>
+  Array.from({ length: largest - smallest + 1 }, (_, i) => ({ r: largest - i, lines }));
+
+/** From the largest to the smallest. Text lines are dropped before circles get too small for their name. */
+export const SERVER_SIZES: readonly ServerLayout[] = [
+  ...sizes(44, 24, 2),
+  ...sizes(27, 14, 1),
+  ...sizes(20, 9, 0),
+];
+
+/** Servers of this size are not crowded: there is room for messages between them. */
+export const isSpacious = ({ r, lines }: ServerLayout): boolean => r > 20 && lines > 0;
+
+/** The space outside the circle, by the number of text lines: timer ring, votes or crown above, and text of a width below. */
+const MARGINS = [
+  { above: 16, below: 8, beside: 8, text: 0 },
+  { above: 17, below: 23, beside: 8, text: 72 },
+  { above: 19, below: 38, beside: 11, text: 88 },
+] as const;
+
+/** The size of a server with all that belongs to it, and how far below its top the centre of the circle is. */
+export function cellOf({ r, lines }: ServerLayout): Size & { readonly top: number } {
+  const { above, below, beside, text } = MARGINS[lines];
+  return { width: Math.max(2 * (r + beside), text), height: 2 * r + above + below, top: r + above };
+}
+
+/** The boxes that a server covers: its circle with the marks around it, and its text. */
+export function boxesOf({ x, y }: Point, { r, lines }: ServerLayout): Box[] {
+  const { above, below, beside, text } = MARGINS[lines];
+  const circle = { x: x - r - beside, y: y - r - above, width: 2 * (r + beside), height: 2 * r + above + 8 };
+  return lines === 0 ? [circle] : [circle, { x: x - text / 2, y: y + r + 8, width: text, height: below - 8 }];
+}
+
+/** Whether no servers overlap and, for large circles, enough of the links between them is visible. */
+export function hasEnoughSpace(points: readonly Point[], look: ServerLayout): boolean {
+  const least = isSpacious(look) ? look.r * (points.length > 6 ? 2.9 : 3.5) : 0;
+  return points.every((a, i) =>
+    points
+      .slice(i + 1)
+      .every(
+        (b) =>
+          Math.hypot(a.x - b.x, a.y - b.y) >= least &&
+          !boxesOf(a, look).some((part) => boxesOf(b, look).some((other) => overlap(part, other))),
+      ),
+  );
+}
