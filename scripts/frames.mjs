@@ -1,6 +1,6 @@
 // Measures how long the main thread works for one frame of the built page, in headless Chromium: script, style and layout together.
-// It plays a large cluster at every speed, then zooms the space-time diagram of a simulated hour. It also checks that the page does
-// nothing while it is paused or out of sight.
+// It plays a large cluster at every speed and while its servers glide between islands. Then it zooms the space-time diagram of a
+// simulated hour. It also checks that the page does nothing while it is paused or out of sight.
 //
 // `--seconds N`         measures each case for N seconds (20) at 60 frames per second
 // `--speeds 1/10,2`     measures only these speeds
@@ -40,6 +40,8 @@ set inflight 8
 @0ms timeout S1
 ${Array.from({ length: 9 }, (_, n) => `@500ms load C${n + 1} put every 20ms`).join('\n')}
 `;
+/** The same, split and healed in turn. At 1/10×, servers and clients glide nearly all the time. */
+const GLIDING = `${FULL}${Array.from({ length: 100 }, (_, n) => `@${5000 + 60 * n}ms ${n % 2 ? 'heal' : 'partition S1..S5 C1..C7 | S6..S9 C8 C9'}\n`).join('')}`;
 /** An hour of five servers. They send few messages, because the page keeps a limited number of events. */
 const HOUR = `raft 1
 set heartbeat 400ms
@@ -87,8 +89,16 @@ const tools = await page.context().newCDPSession(page);
 let worst = 0;
 console.log(`Main thread time per frame in ms, measured for ${SECONDS} s each`);
 console.log(`${''.padEnd(56)}frames   p50   p95   max  p95: script style layout  wall`);
-for (const speed of SPEEDS) {
-  await apply(FULL); // each speed starts at the beginning
+for (const speed of SPEEDS) await measurePlayback(FULL, speed, '9 servers, 9 clients');
+if (SPEEDS.includes('1/10')) await measurePlayback(GLIDING, '1/10', 'the same, gliding');
+if (!options.speeds) await measureIdleAndZoom();
+await browser.close();
+close();
+console.log(`\nlimit: ${LIMIT_MS} ms at the 95th percentile, ${worst <= LIMIT_MS ? 'met' : 'missed'}`);
+process.exitCode = worst <= LIMIT_MS ? 0 : 1;
+
+async function measurePlayback(text, speed, name) {
+  await apply(text); // each speed starts at the beginning
   await seek(5);
   await page
     .locator('raft-playground')
@@ -99,13 +109,8 @@ for (const speed of SPEEDS) {
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.waitForTimeout(200);
   const flying = await page.locator('.message:not(.lost)').count();
-  row(`9 servers, 9 clients, ${flying} messages in flight, ${speed}×`, frames(trace));
+  row(`${name}, ${flying} messages in flight, ${speed}×`, frames(trace));
 }
-if (!options.speeds) await measureIdleAndZoom();
-await browser.close();
-close();
-console.log(`\nlimit: ${LIMIT_MS} ms at the 95th percentile, ${worst <= LIMIT_MS ? 'met' : 'missed'}`);
-process.exitCode = worst <= LIMIT_MS ? 0 : 1;
 
 /** Measures a page that does nothing, and zooming. */
 async function measureIdleAndZoom() {

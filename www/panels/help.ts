@@ -49,7 +49,8 @@ export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...ke
 
 /** The gestures, each with its effect. */
 const GESTURES: readonly (readonly [where: string, effect: string])[] = [
-  ['Drag from one server to another', 'to cut the link in that direction, or to restore it.'],
+  ['Drag a server or client', 'to another island to move it there. A server in the water is split off.'],
+  ['Drag a server onto one that it reaches', 'to cut the link in that direction, or to restore it.'],
   ['Draw a loop around servers', 'to separate them from the others, by a partition or by a distance.'],
   ['Drag the ring around a server until it is empty', 'to make the server time out.'],
   ['Drag the space-time diagram', 'to move it. Zoom with Ctrl and the wheel, two fingers or a double click.'],
