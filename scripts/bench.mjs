@@ -146,7 +146,7 @@ function row(what, value, unit = '', bar = '') {
 /** Measures a complete Raft in JavaScript, and how much of the time the program itself needs. */
 async function programs() {
   const read = (file) => readFileSync(file, 'utf8');
-  const complete = read('crates/raft-lab/src/own/solution.js');
+  const complete = read('crates/raft-own/src/course/solution.js');
   const indented = () => complete.replaceAll('\n', '\n  ');
   const wrapped = read('crates/raft-cli/src/bench-program.js').replace('PROGRAM', indented);
   const scenario = `${read('crates/raft-cli/src/bench-program.raft')}program\n`;

@@ -1,4 +1,4 @@
-// Writes calls into a reader's program that tell which line runs. `crates/raft-quickjs/src/watch.js` hears them. All lines keep their numbers.
+// Writes calls into a reader's program that tell which line runs. `crates/raft-own/src/js/watch.js` hears them. All lines keep their numbers.
 
 import { type AnyNode, type Node, parse, type Statement } from 'acorn';
 

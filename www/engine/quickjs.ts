@@ -1,4 +1,4 @@
-// QuickJS as a WebAssembly module, for the programs of readers. `crates/raft-quickjs` calls it. The command line contains the same release of
+// QuickJS as a WebAssembly module, for the programs of readers. `crates/raft-own` calls it. The command line contains the same release of
 // QuickJS, so a program runs the same there.
 
 /** What the module exports, as far as it is needed here. Values of QuickJS are pointers to its memory. */

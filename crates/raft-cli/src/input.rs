@@ -189,7 +189,7 @@ fn bytes(source: impl Read) -> std::io::Result<Vec<u8>> {
 fn parse(source: &Source) -> Result<Named, String> {
     let (text, link) = source.text()?;
     Ok(Named {
-        scenario: Scenario::parse_with(&text, raft_quickjs::engine)
+        scenario: Scenario::parse_with(&text, raft_own::js::engine)
             .map_err(|e| format!("{}: {e}", source.name))?,
         name: source.name.clone(),
         expected_fingerprint: link.as_ref().and_then(expected_fingerprint),

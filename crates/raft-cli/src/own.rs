@@ -1,18 +1,14 @@
 //! `raft own`. Only its flag `--program` starts a process. The program in a scenario or a link always runs in QuickJS.
 
-mod answer;
-mod pipe;
-mod process;
-mod recording;
 mod report;
 
 use crate::input::Files;
 use crate::link;
 use crate::out::{out, outln};
-use pipe::Piped;
-use raft_hunt::Exam;
 use raft_lab::experiments::Run;
-use raft_lab::own::{STARTER, Stage, stages};
+use raft_own::course::Exam;
+use raft_own::course::{STARTER, Stage, stages};
+use raft_own::pipe::Piped;
 use raft_scenario::{Expected, Program, Scenario, decode, limits};
 pub(crate) use report::mistakes;
 use std::fs::File;
@@ -98,7 +94,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let piped = arguments.program.as_deref().map(start).transpose()?;
     let program = match (&piped, &arguments.file) {
         (Some(piped), _) => piped.program(),
-        (None, Some(file)) => Program::new(&read(file)?, false, raft_quickjs::engine),
+        (None, Some(file)) => Program::new(&read(file)?, false, raft_own::js::engine),
         (None, None) => {
             out!("{HOW_TO_BEGIN}");
             return Ok(ExitCode::SUCCESS);

@@ -2,26 +2,23 @@
 //!
 //! * [`Hunt`] looks for the shortest run in which a rule of the protocol is missed.
 //! * [`Around`] looks for faults and seeds that break a scenario of the user.
-//! * [`Exam`] looks for a run in which a program of the user breaks a rule.
 //! * [`shrink`] removes everything from a scenario that a violation does not need.
 #![forbid(unsafe_code)]
 
 mod around;
-mod exam;
 mod harm;
 mod hunt;
 mod label;
 mod levels;
 mod luck;
-mod program;
 mod service;
 mod shrink;
 mod small_world;
 mod trial;
 
 pub use around::{Around, Broken};
-pub use exam::Exam;
 pub use harm::Harm;
 pub use hunt::{Found, Hunt, Progress, SEEDS};
-pub use shrink::{Shrunk, first_violation, property_to_keep, shrink};
-pub use small_world::{rules_to_control, violation_with_all_rules};
+pub use shrink::{Shrunk, commands, first_violation, property_to_keep, shrink};
+pub use small_world::{Tried, rules_to_control, try_around, try_program, violation_with_all_rules};
+pub use trial::Trial;

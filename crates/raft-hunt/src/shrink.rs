@@ -276,7 +276,8 @@ impl Shrinker<'_> {
 }
 
 /// The number of commands without the last one, which is `end`.
-pub(crate) fn commands(scenario: &Scenario) -> usize {
+#[must_use]
+pub fn commands(scenario: &Scenario) -> usize {
     scenario.script.len().saturating_sub(1)
 }
 

@@ -34,9 +34,12 @@ pub(crate) struct SmallWorld {
 }
 
 /// A scenario that did harm, or nothing, and the steps that it took.
-pub(crate) struct Tried {
-    pub(crate) scenario: Option<Scenario>,
-    pub(crate) steps: u64,
+#[derive(Debug)]
+pub struct Tried {
+    /// The scenario, if it did harm or its program made a mistake.
+    pub scenario: Option<Scenario>,
+    /// The steps of the simulation.
+    pub steps: u64,
 }
 
 /// Runs the random world of this seed without the rule.
@@ -64,7 +67,8 @@ pub fn violation_with_all_rules(rule: Rule, seed: u64) -> Option<Scenario> {
 }
 
 /// Runs the random world of this seed with a program of the user. The faults are aimed at programs that miss the rule.
-pub(crate) fn try_program(program: &Program, rule: Rule, seed: u64) -> Tried {
+#[must_use]
+pub fn try_program(program: &Program, rule: Rule, seed: u64) -> Tried {
     run_small_world(rule, None, None, seed, Some(program))
 }
 
@@ -87,7 +91,8 @@ fn run_small_world(
 }
 
 /// Runs a scenario with this seed, and adds faults to some of the runs.
-pub(crate) fn try_around(scenario: &Scenario, seed: u64) -> Tried {
+#[must_use]
+pub fn try_around(scenario: &Scenario, seed: u64) -> Tried {
     let mut rng = ScenarioRng::for_search(seed, u32::MAX);
     let end = scenario.ends_at();
     let begin = rng.number(0, (end.0 / 1_000).min(u64::from(u32::MAX)) as u32);

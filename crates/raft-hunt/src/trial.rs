@@ -9,8 +9,9 @@ use raft_trace::{Monitor, TraceEvent, Violation, WorldTime};
 
 /// A run in progress. Clones are cheap.
 #[derive(Clone, Debug)]
-pub(crate) struct Trial {
-    pub(crate) world: World,
+pub struct Trial {
+    /// The simulation.
+    pub world: World,
     monitor: Monitor,
     service: Service,
     /// `None`: any violation.
@@ -25,7 +26,8 @@ pub(crate) struct Trial {
 
 impl Trial {
     /// Begins a run that looks for this harm.
-    pub(crate) fn new(scenario: &Scenario, harm: Option<Harm>) -> Trial {
+    #[must_use]
+    pub fn new(scenario: &Scenario, harm: Option<Harm>) -> Trial {
         let mut trial = Trial {
             world: World::new(scenario),
             monitor: Monitor::default(),
@@ -41,7 +43,9 @@ impl Trial {
         trial
     }
 
-    pub(crate) fn violations(&self) -> &[Violation] {
+    /// The properties violated so far, each with its first violation.
+    #[must_use]
+    pub fn violations(&self) -> &[Violation] {
         self.monitor.violations()
     }
 
@@ -56,7 +60,7 @@ impl Trial {
     }
 
     /// Makes everything happen that happens before this time, or until the harm is done. Returns whether it is done.
-    pub(crate) fn run_until(&mut self, end: WorldTime) -> bool {
+    pub fn run_until(&mut self, end: WorldTime) -> bool {
         while self.harmed.is_none() && self.world.next_at().is_some_and(|at| at < end) {
             self.world.step(&mut self.events);
             self.observe();

@@ -64,13 +64,13 @@ fn set_shared<T: Serialize>(objects: &JsValue, key: &str, values: &[Arc<T>]) {
 
 /// Parses a scenario. The error is a `ParseErrorFrame`.
 pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, JsValue> {
-    Scenario::parse_with(text, raft_quickjs::engine).map_err(|error| parse_error(&error))
+    Scenario::parse_with(text, raft_own::js::engine).map_err(|error| parse_error(&error))
 }
 
 /// Parses a scenario to run it. The error is a `ParseErrorFrame`, or an `Error` if the page must load QuickJS first.
 pub(crate) fn runnable_scenario(text: &str) -> Result<Scenario, JsValue> {
     let scenario = parse_scenario(text)?;
-    if scenario.program.is_some() && !raft_quickjs::is_loaded() {
+    if scenario.program.is_some() && !raft_own::js::is_loaded() {
         return Err(plain_error("The page has not loaded what runs programs yet."));
     }
     Ok(scenario)

@@ -2,9 +2,9 @@
 
 use crate::search::parse;
 use raft_core::Duration;
-use raft_hunt::Exam;
 use raft_lab::experiments::Run;
-use raft_lab::own::{STARTER, Solution, solution, stages};
+use raft_own::course::Exam;
+use raft_own::course::{STARTER, Solution, solution, stages};
 use raft_scenario::{Command, Program, Said, Scenario, Timed};
 use raft_trace::WorldTime;
 use serde::Serialize;
@@ -35,7 +35,7 @@ struct StageFrame {
 /// The program to begin with, and the stages.
 #[wasm_bindgen(unchecked_return_type = "object")]
 pub fn course() -> Result<JsValue, JsError> {
-    let program = Program::new(STARTER, false, raft_quickjs::engine);
+    let program = Program::new(STARTER, false, raft_own::js::engine);
     let stages = stages(&program).into_iter().map(|stage| {
         // `One of three servers becomes the leader (§5.2).`
         let (goal, section) = stage.goal.split_once(" (").unwrap_or((stage.goal, ""));
@@ -99,7 +99,7 @@ struct SaidFrame {
 impl Judging {
     /// Runs a program through the scenario of a stage.
     pub fn begin(program: &str, stage: usize) -> Result<Judging, JsError> {
-        let program = Program::new(program, false, raft_quickjs::engine);
+        let program = Program::new(program, false, raft_own::js::engine);
         let stage = stages(&program).into_iter().find(|one| one.number == stage);
         let stage = stage.ok_or_else(|| JsError::new("there is no such stage"))?;
         Ok(Judging(Exam::begin(stage, Exam::WORLDS)))
@@ -178,7 +178,7 @@ impl Judging {
 pub fn calls_in(text: &str, until_us: f64) -> Result<JsValue, JsError> {
     let mut scenario = parse(text)?;
     if let Some(program) = &mut scenario.program {
-        program.engine = Arc::new(raft_quickjs::watched_engine);
+        program.engine = Arc::new(raft_own::js::watched_engine);
     }
     let mut run = Run::new(&scenario);
     run.until(WorldTime(until_us.max(0.0) as u64).min(scenario.ends_at()));

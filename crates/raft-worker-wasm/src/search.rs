@@ -130,7 +130,7 @@ fn parsed(scenario: &str) -> Result<Scenario, JsError> {
 
 /// Parses a scenario, which can have a program.
 pub(crate) fn parse(text: &str) -> Result<Scenario, JsError> {
-    Scenario::parse_with(text, raft_quickjs::engine).map_err(|error| JsError::new(&error.to_string()))
+    Scenario::parse_with(text, raft_own::js::engine).map_err(|error| JsError::new(&error.to_string()))
 }
 
 fn count(commands: usize) -> u32 {

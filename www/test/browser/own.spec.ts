@@ -113,7 +113,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
 test('a rule about entries is told with the logs, beside the message that the function got', async ({
   page,
 }) => {
-  const solution = readFileSync('crates/raft-lab/src/own/solution.js', 'utf8');
+  const solution = readFileSync('crates/raft-own/src/course/solution.js', 'utf8');
   const buffer = Buffer.from(solution.replace(/^ *(?:if \(request\.lastLogTerm|\/\/).*\n/gm, ''));
   await page.goto('./?own');
   await expect(code(page)).toBeFocused();

@@ -3,7 +3,7 @@
 use super::{CpuClock, TRIES, row};
 use crate::out::outln;
 use raft_lab::experiments::Run;
-use raft_lab::own::solution;
+use raft_own::course::solution;
 use raft_scenario::Scenario;
 
 const SCENARIO: &str = include_str!("../bench-program.raft");
@@ -26,7 +26,7 @@ pub(super) fn measure(quick: bool) -> Result<(), String> {
     for _ in 0..if quick { 1 } else { TRIES } {
         for (best, program) in best.iter_mut().zip(&programs) {
             let scenario =
-                Scenario::parse_with(&format!("{SCENARIO}program\n{program}"), raft_quickjs::engine);
+                Scenario::parse_with(&format!("{SCENARIO}program\n{program}"), raft_own::js::engine);
             let scenario = scenario.map_err(|error| error.to_string())?;
             let begun = CpuClock::now();
             let mut run = Run::new(&scenario);

@@ -1,6 +1,6 @@
 //! What `raft own` prints about a stage.
 
-use raft_lab::own::{Judged, Stage};
+use raft_own::course::{Judged, Stage};
 use raft_scenario::{Said, Scenario};
 use serde_json::json;
 use std::collections::BTreeSet;

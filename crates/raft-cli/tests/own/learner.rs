@@ -2,7 +2,7 @@
 
 use super::{own, raft, temporary};
 use raft_lab::experiments::check_expectations;
-use raft_lab::own::{STARTER, stages};
+use raft_own::course::{STARTER, stages};
 use raft_scenario::{Expected, Program};
 use serde_json::Value;
 
@@ -24,7 +24,7 @@ fn only_stage_8_asks_a_leader_to_go_back() {
 
 #[test]
 fn every_stage_says_in_plain_words_what_it_waits_for() {
-    for stage in stages(&Program::new(STARTER, false, raft_quickjs::engine)) {
+    for stage in stages(&Program::new(STARTER, false, raft_own::js::engine)) {
         for result in check_expectations(&stage.scenario) {
             let sentence = stage.waits_for(&result);
             assert!(

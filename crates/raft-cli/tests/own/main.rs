@@ -4,7 +4,7 @@ mod learner;
 mod piped;
 mod slow;
 
-use raft_lab::own::{STARTER, Solution, solution};
+use raft_own::course::{STARTER, Solution, solution};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 

@@ -3,7 +3,7 @@
 use super::{LAST, raft, temporary};
 use raft_core::Change;
 use raft_lab::experiments::Run;
-use raft_lab::own::solution;
+use raft_own::course::solution;
 use raft_scenario::{Command, Program};
 use raft_trace::Property;
 
@@ -21,7 +21,7 @@ fn the_solution_of_each_stage_survives_all_random_runs_up_to_that_stage() {
 #[test]
 #[ignore = "takes minutes"]
 fn a_complete_raft_survives_a_thousand_random_scenarios() {
-    let program = Program::new(&solution(LAST).program, false, raft_quickjs::engine);
+    let program = Program::new(&solution(LAST).program, false, raft_own::js::engine);
     for seed in 1..=1_000 {
         let mut scenario = raft_sim::random_scenario(seed);
         scenario.program = Some(program.clone());

@@ -1,6 +1,6 @@
 //! QuickJS as a library.
 
-use crate::wire::{MEMORY, PATIENCE, WORDS};
+use super::wire::{MEMORY, PATIENCE, WORDS};
 use rquickjs::{ArrayBuffer, Context, Ctx, Error, FromJs, Function, Object, Persistent, Runtime, Value, qjs};
 use std::cell::{Cell, RefCell};
 use std::ffi::CString;

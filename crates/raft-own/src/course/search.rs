@@ -1,10 +1,8 @@
 //! Looks for a short run in which a program of the user breaks a rule of Raft.
 
-use crate::shrink::{commands, shrink};
-use crate::small_world::{try_around, try_program};
-use crate::trial::Trial;
+use super::Stage;
 use raft_core::Rule;
-use raft_lab::own::Stage;
+use raft_hunt::{Trial, commands, shrink, try_around, try_program};
 use raft_scenario::Scenario;
 use raft_trace::Property;
 
@@ -80,7 +78,7 @@ const LONGER: u64 = 10;
 
 /// A search that the caller continues piece by piece.
 #[derive(Debug)]
-pub(crate) struct ProgramHunt {
+pub(super) struct ProgramHunt {
     /// That of the stage, with the program.
     scenario: Scenario,
     aims: Vec<Rule>,
@@ -88,7 +86,7 @@ pub(crate) struct ProgramHunt {
     /// Whether a mistake in the program is a result as well.
     wants_mistakes: bool,
     steps: u64,
-    pub(crate) worlds: u64,
+    pub(super) worlds: u64,
     /// So many worlds are small ones with aimed faults. The rest varies the scenario.
     aimed: u64,
     most: u64,
@@ -97,7 +95,7 @@ pub(crate) struct ProgramHunt {
 impl ProgramHunt {
     /// A search with the faults that matter to a stage, for violations that a program must have learned to avoid by then. It tries at most this
     /// many worlds for each kind of fault, and then some around the scenario of the stage.
-    pub(crate) fn new(stage: &Stage, each: u64) -> ProgramHunt {
+    pub(super) fn new(stage: &Stage, each: u64) -> ProgramHunt {
         let until = AIMS.iter().filter(|(since, ..)| *since <= stage.number);
         let properties: Vec<Property> = until.flat_map(|(.., properties)| *properties).copied().collect();
         let aims = AIMS.iter().filter(|(since, ..)| *since == stage.number);
@@ -120,7 +118,7 @@ impl ProgramHunt {
     }
 
     /// Continues for about this many steps of the simulation, or until it has a run in which the program fails.
-    pub(crate) fn advance(&mut self, steps: u64) -> Option<Scenario> {
+    pub(super) fn advance(&mut self, steps: u64) -> Option<Scenario> {
         let until = self.steps.saturating_add(steps);
         while self.steps < until && !self.is_exhausted() {
             if let Some(found) = self.try_next() {
@@ -130,7 +128,7 @@ impl ProgramHunt {
         None
     }
 
-    pub(crate) fn is_exhausted(&self) -> bool {
+    pub(super) fn is_exhausted(&self) -> bool {
         self.worlds >= self.most
     }
 
@@ -161,7 +159,7 @@ impl ProgramHunt {
 }
 
 /// The shortest run that is found for a property which the scenario of a stage violates: a small world, or a part of that scenario.
-pub(crate) fn shortest(stage: &Stage, property: Property) -> Option<Scenario> {
+pub(super) fn shortest(stage: &Stage, property: Property) -> Option<Scenario> {
     let mut hunt = ProgramHunt::new(stage, WORLDS_TO_SHORTEN);
     (hunt.properties, hunt.wants_mistakes, hunt.most) = (vec![property], false, hunt.aimed);
     let part = shrink(&stage.scenario, property).map(|shrunk| shrunk.scenario);

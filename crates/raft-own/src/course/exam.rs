@@ -1,7 +1,7 @@
 //! Decides whether a program of the user passes a stage. The page and the command line both name the first stage whose exam fails.
 
-use crate::program::{ProgramHunt, shortest};
-use raft_lab::own::{Judged, Stage};
+use super::search::{ProgramHunt, shortest};
+use super::{Judged, Stage};
 use raft_scenario::Scenario;
 
 /// A program in a stage: first in its scenario, and then in random worlds with the faults that matter to this stage. The caller continues it
@@ -78,7 +78,7 @@ impl Exam {
     /// The number of commands in the run that was found.
     #[must_use]
     pub fn commands(&self) -> usize {
-        self.found().map_or(0, crate::shrink::commands)
+        self.found().map_or(0, raft_hunt::commands)
     }
 
     /// How many runs have tried to break the program.

@@ -3,13 +3,13 @@
 use raft_core::{Durable, Input, NodeId, Timer};
 use raft_lab::experiments::Run;
 use raft_lab::session::Session;
-use raft_quickjs::{engine, watched_engine};
+use raft_own::js::{engine, watched_engine};
 use raft_scenario::{MakeEngine, Moment, Program, Scenario};
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const COMPLETE: &str = include_str!("../../raft-lab/src/own/solution.js");
+const COMPLETE: &str = include_str!("../src/course/solution.js");
 
 fn folder(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
@@ -59,7 +59,7 @@ fn every_program_has_its_committed_run() {
     if fs::read_to_string(&file).unwrap_or_default() != found {
         fs::write(&file, found).expect("the folder of the tests is there");
         panic!(
-            "The runs of some programs have changed. This test has updated crates/raft-quickjs/tests/fingerprints.txt: commit it only if the change is intended."
+            "The runs of some programs have changed. This test has updated crates/raft-own/tests/fingerprints.txt: commit it only if the change is intended."
         );
     }
 }

@@ -5,8 +5,8 @@
 //! * An answer goes on with what the program did: each *deed* is a number, and a word for each of its values. The values that are no numbers
 //!   come beside it, as a text. Each has a mark, a number and a comma: `=2,hi` is a text, and `[2,#7,#8,` a list.
 
+use crate::host::{Call, Field, Given, Turn};
 use raft_core::NodeId;
-use raft_lab::own::{Call, Field, Given, Turn};
 use std::fmt::Write;
 
 /// How many bytes the program and the states of all servers may take.

@@ -2,14 +2,23 @@
 //!
 //! The *life* of a server is the events since its start. Answers must depend on nothing else. So a state that the process does not have, because
 //! it is a copy or the process has died, comes back when the process is told that life again.
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    reason = "a process needs a thread and a clock for its timeout"
+)]
 
-use super::answer::{self, Object, shown};
-use super::process::{Process, Silence};
-use super::recording::Recording;
+mod answer;
+mod process;
+mod recording;
+
+use crate::host::{Call, Function, Host, Mistake, Runner, Turn, Wording};
+use answer::{Object, shown};
+use process::{Process, Silence};
 use raft_core::NodeId;
 use raft_lab::experiments::Run;
-use raft_lab::own::{Call, Function, Host, Mistake, Runner, Turn, Wording};
 use raft_scenario::{Program, Scenario};
+use recording::Recording;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -23,7 +32,7 @@ const ONLY_EVENTS: &str = "the program has answered the same events differently 
 
 /// The program behind a command.
 #[derive(Clone)]
-pub(super) struct Piped(Arc<Mutex<Shared>>);
+pub struct Piped(Arc<Mutex<Shared>>);
 
 /// What all worlds share. Lives are known by their hashes.
 #[derive(Default)]
@@ -61,7 +70,7 @@ struct Life {
 
 impl Piped {
     /// Starts a command. Its words are split as a shell does, but no shell runs it.
-    pub(super) fn start(command: &str, patience: Duration) -> Result<Piped, String> {
+    pub fn start(command: &str, patience: Duration) -> Result<Piped, String> {
         let words = shlex::split(command).ok_or("--program: a quotation mark is not closed")?;
         let (program, arguments) = words
             .split_first()
@@ -83,7 +92,7 @@ impl Piped {
     }
 
     /// The program for scenarios. It has no text, so the command gets into no file and no link.
-    pub(super) fn program(&self) -> Program {
+    pub fn program(&self) -> Program {
         let piped = self.clone();
         let engine = move |program: &Program| {
             piped.shared().make_room();
@@ -102,13 +111,13 @@ impl Piped {
     }
 
     /// The same run without the process: its program is a script that gives the same answers.
-    pub(super) fn recorded(&self, scenario: &Scenario) -> Scenario {
+    pub fn recorded(&self, scenario: &Scenario) -> Scenario {
         self.shared().recording = Some(Recording::default());
         Run::new(scenario).until(scenario.ends_at());
         let script = self.shared().recording.take().unwrap_or_default().script();
         let auto_save = scenario.program.as_ref().is_some_and(|program| program.auto_save);
         Scenario {
-            program: Some(Program::new(&script, auto_save, raft_quickjs::engine)),
+            program: Some(Program::new(&script, auto_save, crate::js::engine)),
             ..scenario.clone()
         }
     }

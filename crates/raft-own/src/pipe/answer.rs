@@ -1,7 +1,7 @@
 //! Reads the line of JSON with which a process answers an event. [`Turn`] checks the values.
 
+use crate::host::{Given, Turn};
 use raft_core::NodeId;
-use raft_lab::own::{Given, Turn};
 use serde_json::{Map, Value};
 
 pub(super) type Object = Map<String, Value>;

@@ -1,8 +1,8 @@
 //! What a process has answered in one run, as a program in JavaScript. With it, a file or a link shows the run and starts no process.
 
 use super::answer::Object;
+use crate::host::{Call, Function};
 use raft_core::NodeId;
-use raft_lab::own::{Call, Function};
 use raft_scenario::limits;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

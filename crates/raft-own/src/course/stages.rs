@@ -1,7 +1,7 @@
 //! The stages in which a Raft grows. Each is a scenario in `scenarios/own/`, whose first line says what to reach. The comment above an `expect` line says it
 //! in plain words.
 
-use crate::experiments::{ExpectationResult, Run, check_expectations_of};
+use raft_lab::experiments::{ExpectationResult, Run, check_expectations_of};
 use raft_scenario::{Program, Said, Scenario};
 use raft_trace::Violation;
 

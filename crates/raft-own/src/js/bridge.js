@@ -36,7 +36,7 @@
       return `\n${typeof error === 'string' ? error : 'it threw something that is no error'}`;
     return `${error.line ?? FILE.exec(error.stack)?.[1] ?? ''}\n${error.message}`;
   };
-  // In the order of `Function` in `raft-lab/src/own/call.rs`.
+  // In the order of `Function` in `raft-own/src/host/call.rs`.
   const FUNCTIONS = [
     'ElectionTimeout',
     'Heartbeat',

@@ -1,6 +1,6 @@
 //! QuickJS as a WebAssembly module that the page has loaded.
 
-use crate::wire::{MEMORY, PATIENCE, WORDS};
+use super::wire::{MEMORY, PATIENCE, WORDS};
 use std::cell::OnceCell;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -1,8 +1,8 @@
 //! Loads a program and calls it, whatever runs QuickJS.
 
-use crate::machine::Machine;
-use crate::wire::{self, WORDS};
-use raft_lab::own::{Call, Function, Host, Mistake, Runner, Turn, Wording};
+use super::machine::Machine;
+use super::wire::{self, WORDS};
+use crate::host::{Call, Function, Host, Mistake, Runner, Turn, Wording};
 use raft_scenario::{Engine, Program};
 use std::rc::Rc;
 use std::sync::Arc;

@@ -1,0 +1,12 @@
+//! Programs of readers who write a Raft themselves (`protocol own`). `docs/OWN.md` describes their interface.
+//!
+//! * [`host`]: what the world tells a program, and the checks of what it answers, in any language.
+//! * [`js`]: runs a program in JavaScript with QuickJS, natively and in browsers.
+//! * [`pipe`]: runs a program as a process. Browsers do not have it.
+//! * [`course`]: the stages in which a Raft grows, their solution, and the exam that decides whether a program passes one.
+
+pub mod course;
+pub mod host;
+pub mod js;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod pipe;
