@@ -45,10 +45,10 @@ export class Machines {
     this.#module = module;
   }
 
-  /** Starts a QuickJS with at most so many bytes of memory. It stops a call after `patience` times 10,000 steps. */
-  start(key: string, memory: number, patience: number): Machine {
+  /** Starts a QuickJS with at most so many bytes of memory. It stops a call after `stepLimit` times 10,000 steps. */
+  start(key: string, memory: number, stepLimit: number): Machine {
     const known = this.#loaded?.key === key && this.instrument === null ? this.#loaded.memory : null;
-    const machine = (known && this.#idle.pop()) ?? new Machine(this.#module, patience, this);
+    const machine = (known && this.#idle.pop()) ?? new Machine(this.#module, stepLimit, this);
     if (known === null) machine.begin(memory);
     else machine.restore(known);
     return machine;
@@ -99,11 +99,11 @@ class Machine {
   #words = 0;
   #view: Int32Array = new Int32Array();
 
-  constructor(module: WebAssembly.Module, patience: number, machines: Machines) {
+  constructor(module: WebAssembly.Module, stepLimit: number, machines: Machines) {
     const none = () => 0;
     const { exports } = new WebAssembly.Instance(module, {
       env: {
-        host_interrupt: () => Number(++this.#asked > patience),
+        host_interrupt: () => Number(++this.#asked > stepLimit),
         host_call: none,
         host_get_timezone_offset: none,
         host_module_load: none,

@@ -108,8 +108,8 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         let mut failed = found.clone().unwrap_or_else(|| stage.scenario.clone());
         if let Some(piped) = piped.as_ref().filter(|_| !judged.passed()) {
             // One process serves all servers, so what follows its first mistake says little.
-            if let Some(first) = judged.said.iter().position(|said| said.is_mistake) {
-                judged.said.truncate(first + 1);
+            if let Some(first) = judged.console.iter().position(|line| line.is_mistake) {
+                judged.console.truncate(first + 1);
             }
             failed = piped.recorded(&failed);
             found = found.and(Some(failed.clone()));

@@ -1,6 +1,6 @@
 //! Looks for seeds and faults that break a scenario of the user.
 
-use crate::hunt::PATIENCE;
+use crate::hunt::SETTLES_AFTER;
 use crate::shrink::{as_one_run, fewer_additions, with_expectation};
 use crate::small_world::try_around;
 use crate::trial::Judge;
@@ -55,7 +55,7 @@ impl Around {
         Progress {
             work: self.steps,
             worlds: self.worlds,
-            settled: self.best.is_some() && self.steps - self.improved > PATIENCE,
+            settled: self.best.is_some() && self.steps - self.improved > SETTLES_AFTER,
             done: self.done(),
         }
     }

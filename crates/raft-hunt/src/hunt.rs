@@ -19,7 +19,7 @@ use std::ops::Range;
 pub const SEEDS: Range<u64> = 1..100_001;
 
 /// After this many steps without an improvement, a search that has found something has settled.
-pub(crate) const PATIENCE: u64 = 1_000_000;
+pub(crate) const SETTLES_AFTER: u64 = 1_000_000;
 
 /// A run that does harm without the rule, and none with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,7 +108,7 @@ impl Hunt {
         Progress {
             work: self.judge.steps,
             worlds: self.worlds,
-            settled: self.best.is_some() && self.judge.steps - self.improved > PATIENCE,
+            settled: self.best.is_some() && self.judge.steps - self.improved > SETTLES_AFTER,
             done: next.is_none(),
         }
     }

@@ -129,7 +129,7 @@ impl SmallWorld {
         let SmallWorld {
             trial, mut scenario, ..
         } = self;
-        let mistake = || Some(trial.world.said().iter().find(|said| said.is_mistake)?.at);
+        let mistake = || Some(trial.world.console().iter().find(|line| line.is_mistake)?.at);
         Tried {
             steps: trial.steps,
             scenario: trial.harmed().or_else(mistake).map(|at| {

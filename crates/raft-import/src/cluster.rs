@@ -2,7 +2,7 @@
 
 use crate::entries::Change;
 use crate::lengths::{Before, Lengths, Offer, correction};
-use crate::line::{Line, Logged, State, Told};
+use crate::line::{Line, Logged, State, TracedMessage};
 use crate::messages::{Messages, body, snapshot};
 use crate::run::{Run, label};
 use crate::server::{LogStep, Server, Unclear};
@@ -73,8 +73,8 @@ impl Cluster {
         let at = self.server(&line.server)?;
         self.line = number;
         self.tell_time(line.at);
-        if let Some(told) = line.message.as_ref().filter(|told| !told.sent) {
-            self.receive(at, told)?;
+        if let Some(traced) = line.message.as_ref().filter(|traced| !traced.sent) {
+            self.receive(at, traced)?;
         }
         if let Some(state) = &line.state {
             self.is_etcd |= matches!(state.log, Logged::Length(_));
@@ -85,10 +85,10 @@ impl Cluster {
                 self.step(at, state)?;
             }
         }
-        if let Some(told) = &line.message {
-            self.servers[at].offer = Offer::of(told).filter(|_| !told.sent);
-            if told.sent {
-                self.send(at, told)?;
+        if let Some(traced) = &line.message {
+            self.servers[at].offer = Offer::of(traced).filter(|_| !traced.sent);
+            if traced.sent {
+                self.send(at, traced)?;
             }
         }
         self.steps += 1;
@@ -281,7 +281,7 @@ impl Cluster {
         let server = &self.servers[at];
         let found = match &state.log {
             _ if self.logs_until.is_some() => Ok(LogStep::default()),
-            Logged::Untold => {
+            Logged::Absent => {
                 let ends_later =
                     server.shows_log && state.commit.is_some_and(|commit| commit > server.log.len());
                 if ends_later {
@@ -313,7 +313,7 @@ impl Cluster {
                 Server::compare(&mut self.servers, at, *base, *from, entries, state.commit)
             }
         };
-        self.servers[at].shows_log |= !matches!(state.log, Logged::Untold);
+        self.servers[at].shows_log |= !matches!(state.log, Logged::Absent);
         let why = match found {
             Ok(step) => return Ok(step),
             Err(Unclear::Wrong(why)) => return Err(why),
@@ -394,40 +394,40 @@ impl Cluster {
         self.push(Event::Synced { server, through });
     }
 
-    fn send(&mut self, at: usize, told: &Told) -> Result<(), String> {
-        let (from, to) = (id(at), id(self.server(&told.peer)?));
+    fn send(&mut self, at: usize, traced: &TracedMessage) -> Result<(), String> {
+        let (from, to) = (id(at), id(self.server(&traced.peer)?));
         let server = &self.servers[at];
-        if let Some(change) = correction(told, &server.log).filter(|_| self.logs_until.is_none()) {
+        if let Some(change) = correction(traced, &server.log).filter(|_| self.logs_until.is_none()) {
             self.write(at, None, &change);
         }
-        let agrees = told
+        let agrees = traced
             .content
             .is_some_and(|content| !content.refused && content.term == self.servers[at].term);
-        if agrees && told.kind == "MsgVoteResp" {
+        if agrees && traced.kind == "MsgVoteResp" {
             // The candidate counts this vote, whatever the voter remembers.
             self.vote(at, Some(Some(to)));
             self.write(at, None, &Change::none(&self.servers[at].log));
         }
         let server = &self.servers[at];
-        let granted = told
+        let granted = traced
             .content
             .map_or(server.vote == Some(to), |content| !content.refused);
-        let term = Term(told.content.map_or(server.term, |content| content.term));
-        let carried = told
+        let term = Term(traced.content.map_or(server.term, |content| content.term));
+        let carried = traced
             .content
             .map(|content| self.lengths.carried(&content))
             .unwrap_or_default();
-        if let Some(body) = body(told, granted, Entries::from(&carried[..])).filter(|_| from != to) {
+        if let Some(body) = body(traced, granted, Entries::from(&carried[..])).filter(|_| from != to) {
             let message = Message { from, to, term, body };
-            let event = self.messages.send(message, told, self.now, self.events.len());
+            let event = self.messages.send(message, traced, self.now, self.events.len());
             self.push(event);
         }
         Ok(())
     }
 
-    fn receive(&mut self, at: usize, told: &Told) -> Result<(), String> {
-        let from = id(self.server(&told.peer)?);
-        if let Some((message, place)) = self.messages.receive(from, id(at), told) {
+    fn receive(&mut self, at: usize, traced: &TracedMessage) -> Result<(), String> {
+        let from = id(self.server(&traced.peer)?);
+        if let Some((message, place)) = self.messages.receive(from, id(at), traced) {
             if let Event::Sent { arrives, .. } = &mut self.events[place].2 {
                 *arrives = self.now;
             }
@@ -459,7 +459,7 @@ impl Cluster {
             notes: self.notes,
             has_real_votes: self.is_etcd,
             has_times: self.began.is_some(),
-            messages: mem::take(&mut self.messages.known),
+            messages: mem::take(&mut self.messages.details),
             ..Run::default()
         };
         let first = self.events.first().map_or(self.line, |(line, ..)| *line);

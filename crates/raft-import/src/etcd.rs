@@ -1,6 +1,6 @@
 //! Reads the traces that etcd/raft writes if it is built with the tag `with_tla`, alone or inside a line of zap.
 
-use crate::line::{Content, Line, Logged, State, Told};
+use crate::line::{Content, Line, Logged, State, TracedMessage};
 use crate::object::{Object, decimal, text, whole, yes};
 use raft_core::Role;
 use std::borrow::Cow;
@@ -22,7 +22,7 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Option<Result<Line<'a>, String>> 
             state: Some(state),
             message: event
                 .object("msg")
-                .and_then(|told| message(&told, name.starts_with("Send"))),
+                .and_then(|traced| message(&traced, name.starts_with("Send"))),
         }
     }))
 }
@@ -52,19 +52,19 @@ fn voters(lists: &str) -> Option<Vec<Cow<'_, str>>> {
     Some(lists.into_iter().next()?.into_iter().map(Cow::Borrowed).collect())
 }
 
-fn message<'a>(told: &Object<'a>, sent: bool) -> Option<Told<'a>> {
-    let number = |name| told.get(name).and_then(whole);
-    Some(Told {
+fn message<'a>(traced: &Object<'a>, sent: bool) -> Option<TracedMessage<'a>> {
+    let number = |name| traced.get(name).and_then(whole);
+    Some(TracedMessage {
         sent,
-        peer: text(told.get(if sent { "to" } else { "from" })?),
-        kind: text(told.get("type")?),
+        peer: text(traced.get(if sent { "to" } else { "from" })?),
+        kind: text(traced.get("type")?),
         id: None,
         content: Some(Content {
             term: number("term")?,
             last: (number("index")?, number("logterm")?),
             entries: number("entries")?,
             commit: number("commit")?,
-            refused: told.get("reject").is_some_and(yes),
+            refused: traced.get("reject").is_some_and(yes),
         }),
     })
 }

@@ -2,7 +2,7 @@
 //! follower's entries are those of the leader that sent them.
 
 use crate::entries::Change;
-use crate::line::{Content, Told};
+use crate::line::{Content, TracedMessage};
 use raft_core::{Entry, Payload, Role, SharedVec, Term};
 use std::collections::BTreeMap;
 
@@ -40,10 +40,10 @@ pub(crate) enum Offer {
 
 impl Offer {
     /// The entries that a message offers.
-    pub(crate) fn of(told: &Told) -> Option<Offer> {
-        match &*told.kind {
-            "MsgApp" => told.content.map(Offer::Entries),
-            "MsgSnap" => told.content.map(Offer::Snapshot),
+    pub(crate) fn of(traced: &TracedMessage) -> Option<Offer> {
+        match &*traced.kind {
+            "MsgApp" => traced.content.map(Offer::Entries),
+            "MsgSnap" => traced.content.map(Offer::Snapshot),
             _ => None,
         }
     }
@@ -112,9 +112,9 @@ impl Lengths {
 }
 
 /// The change that makes a log agree with what its server says about it in a message: the term of one entry.
-pub(crate) fn correction(told: &Told, log: &Log) -> Option<Change> {
-    let tells = matches!(&*told.kind, "MsgApp" | "MsgVote" | "MsgPreVote");
-    let (index, term) = told.content.filter(|_| tells)?.last;
+pub(crate) fn correction(traced: &TracedMessage, log: &Log) -> Option<Change> {
+    let tells = matches!(&*traced.kind, "MsgApp" | "MsgVote" | "MsgPreVote");
+    let (index, term) = traced.content.filter(|_| tells)?.last;
     let place = index.checked_sub(1)?;
     if term == 0 || log.get(place)?.term.0 == term {
         return None;

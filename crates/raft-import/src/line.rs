@@ -18,7 +18,7 @@ pub(crate) struct Line<'a> {
     /// The state of the server.
     pub(crate) state: Option<State<'a>>,
     /// A message that the server sent or received.
-    pub(crate) message: Option<Told<'a>>,
+    pub(crate) message: Option<TracedMessage<'a>>,
 }
 
 /// The state of a server.
@@ -35,7 +35,7 @@ pub(crate) struct State<'a> {
 /// What a line says about the log.
 pub(crate) enum Logged<'a> {
     /// Nothing.
-    Untold,
+    Absent,
     /// The entries as JSON.
     Entries {
         /// The index and the term of the last entry that a snapshot replaced.
@@ -49,7 +49,7 @@ pub(crate) enum Logged<'a> {
 }
 
 /// What a line says about a message.
-pub(crate) struct Told<'a> {
+pub(crate) struct TracedMessage<'a> {
     /// Whether the server sent it. Otherwise it received it.
     pub(crate) sent: bool,
     /// The server at the other end.

@@ -1,6 +1,6 @@
 //! Turns the two lines of a message, one of its sender and one of its receiver, into events.
 
-use crate::line::{Content, Told};
+use crate::line::{Content, TracedMessage};
 use raft_core::{Body, Entries, Index, Message, NodeId, Round, Snapshot, Term};
 use raft_trace::{Event, MessageId, Packet, WorldTime};
 use std::collections::BTreeMap;
@@ -15,12 +15,12 @@ pub(crate) struct Messages {
     /// For each key: the messages that nobody has received yet, by their id and the position of their event.
     sent: BTreeMap<Key, Vec<(MessageId, usize)>>,
     /// All messages, by their id.
-    pub(crate) known: Vec<Known>,
+    pub(crate) details: Vec<Detail>,
 }
 
 /// How much a trace says about a message.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Known {
+pub(crate) struct Detail {
     /// Whether it shows more than the kind of the message.
     pub(crate) has_content: bool,
     /// Whether the line about its arrival fits another message too.
@@ -29,13 +29,19 @@ pub(crate) struct Known {
 
 impl Messages {
     /// The event of a message that is sent now. `place` is the position that the event will have.
-    pub(crate) fn send(&mut self, packet: Message, told: &Told, at: WorldTime, place: usize) -> Event {
-        let message = MessageId(self.known.len() as u32); // there are fewer messages than events
-        self.known.push(Known {
-            has_content: told.content.is_some(),
+    pub(crate) fn send(
+        &mut self,
+        packet: Message,
+        traced: &TracedMessage,
+        at: WorldTime,
+        place: usize,
+    ) -> Event {
+        let message = MessageId(self.details.len() as u32); // there are fewer messages than events
+        self.details.push(Detail {
+            has_content: traced.content.is_some(),
             is_guessed: false,
         });
-        let key = key(packet.from, packet.to, told);
+        let key = key(packet.from, packet.to, traced);
         self.sent.entry(key).or_default().push((message, place));
         let packet = Packet::Raft { message: packet };
         Event::Sent {
@@ -47,10 +53,15 @@ impl Messages {
 
     /// Finds the message that arrives: its id and the position of its event. Of equal messages it is the newest, because each
     /// lost message would otherwise move all later ones.
-    pub(crate) fn receive(&mut self, from: NodeId, to: NodeId, told: &Told) -> Option<(MessageId, usize)> {
-        let equal = self.sent.get_mut(&key(from, to, told))?;
+    pub(crate) fn receive(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        traced: &TracedMessage,
+    ) -> Option<(MessageId, usize)> {
+        let equal = self.sent.get_mut(&key(from, to, traced))?;
         for (message, _) in equal.last_chunk::<2>().into_iter().flatten() {
-            self.known[message.0 as usize].is_guessed = true;
+            self.details[message.0 as usize].is_guessed = true;
         }
         equal.pop()
     }
@@ -62,18 +73,18 @@ impl Messages {
     }
 }
 
-fn key(from: NodeId, to: NodeId, told: &Told) -> Key {
+fn key(from: NodeId, to: NodeId, traced: &TracedMessage) -> Key {
     (
         from,
         to,
-        format!("{} {}", told.kind, told.id.unwrap_or_default()),
-        told.content,
+        format!("{} {}", traced.kind, traced.id.unwrap_or_default()),
+        traced.content,
     )
 }
 
 /// What a message says. `None` if the name of its kind is unknown.
-pub(crate) fn body(told: &Told, granted: bool, entries: Entries) -> Option<Body> {
-    let mut kind: String = told.kind.chars().filter(char::is_ascii_alphanumeric).collect();
+pub(crate) fn body(traced: &TracedMessage, granted: bool, entries: Entries) -> Option<Body> {
+    let mut kind: String = traced.kind.chars().filter(char::is_ascii_alphanumeric).collect();
     kind.make_ascii_lowercase();
     let is_reply = ["reply", "resp", "response", "result"]
         .iter()
@@ -84,7 +95,7 @@ pub(crate) fn body(told: &Told, granted: bool, entries: Entries) -> Option<Body>
         commit,
         refused,
         ..
-    } = told.content.unwrap_or(Content {
+    } = traced.content.unwrap_or(Content {
         term: 0,
         last: (0, 0),
         entries: 0,

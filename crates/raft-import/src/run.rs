@@ -1,6 +1,6 @@
 //! A run of one cluster, as events.
 
-use crate::messages::Known;
+use crate::messages::Detail;
 use raft_core::NodeId;
 use raft_trace::{ClusterState, Event, Packet, Seq, ServerState, TraceEvent, WorldTime};
 
@@ -26,7 +26,7 @@ pub struct Run {
     /// Whether the lines say when they were printed.
     pub(crate) has_times: bool,
     /// How much the trace says about each message, by its id.
-    pub(crate) messages: Vec<Known>,
+    pub(crate) messages: Vec<Detail>,
 }
 
 /// A server before and after one line.

@@ -1,6 +1,6 @@
 //! Reads the format of `docs/TRACES.md`: one object a line, which shows the state of a server after a step.
 
-use crate::line::{Line, Logged, State, Told};
+use crate::line::{Line, Logged, State, TracedMessage};
 use crate::object::{Object, decimal, name, shown, text, whole, yes};
 use raft_core::Role;
 use std::borrow::Cow;
@@ -121,9 +121,9 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, String> 
     }))
 }
 
-fn message<'a>(fields: &Fields<'a>) -> Option<Told<'a>> {
+fn message<'a>(fields: &Fields<'a>) -> Option<TracedMessage<'a>> {
     let to = fields.name(Field::To);
-    Some(Told {
+    Some(TracedMessage {
         sent: to.is_some(),
         peer: to.or_else(|| fields.name(Field::By))?,
         kind: fields.text(Field::Message)?,
@@ -187,7 +187,7 @@ fn plain(role: &str) -> String {
 fn log<'a>(fields: &Fields<'a>) -> Result<Logged<'a>, String> {
     // Go writes an empty list as `null`.
     let Some(entries) = fields.0[Field::Log as usize] else {
-        return Ok(Logged::Untold);
+        return Ok(Logged::Absent);
     };
     let entries = if entries == "null" { "[]" } else { entries };
     if !entries.starts_with('[') {

@@ -199,7 +199,7 @@ impl Display for Experiment {
 
 /// What the parser knows about the `vary` line that it reads.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Known {
+pub(crate) struct VaryLine {
     /// The link or server that the first value names. It counts for the other values too.
     pub(crate) scope: Scope,
     /// The rule that the line names.
@@ -298,7 +298,7 @@ impl<'a> Parser<'a> {
             }
         }
         let mut values: Vec<Varied> = Vec::new();
-        self.varied = Known::default();
+        self.varied = VaryLine::default();
         while values.is_empty() || !self.cursor.peek().text.is_empty() {
             let token = self.cursor.peek();
             let value = match HEADER.get(chosen) {
@@ -318,7 +318,7 @@ impl<'a> Parser<'a> {
             values.push(value);
             self.varied.is_known = true;
         }
-        self.varied = Known::default();
+        self.varied = VaryLine::default();
         Ok(values)
     }
 

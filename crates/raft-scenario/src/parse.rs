@@ -4,7 +4,7 @@
 use crate::command::{OPERATIONS, command_words};
 use crate::cursor::{Cursor, Token};
 use crate::expect::EXPECTS;
-use crate::experiment::{Cases, Known};
+use crate::experiment::{Cases, VaryLine};
 use crate::plain::{in_original, plain};
 use crate::protocol::PROTOCOLS;
 use crate::setting::SETTINGS;
@@ -145,7 +145,7 @@ pub(crate) struct Parser<'a> {
     expect_times: Vec<(WorldTime, Token<'a>)>,
     /// The first line of the experiment.
     pub(crate) experiment_at: Option<Token<'a>>,
-    pub(crate) varied: Known,
+    pub(crate) varied: VaryLine,
     pub(crate) cases: Cases,
     /// Why `leader` cannot stand for a server here. `None`: it can.
     pub(crate) no_leader: Option<&'static str>,
@@ -161,7 +161,7 @@ impl<'a> Parser<'a> {
             command_times: Vec::new(),
             expect_times: Vec::new(),
             experiment_at: None,
-            varied: Known::default(),
+            varied: VaryLine::default(),
             cases: Cases::default(),
             no_leader: Some(NO_COMMAND),
         }

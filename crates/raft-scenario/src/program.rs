@@ -43,7 +43,7 @@ impl Program {
         }
     }
 
-    fn told(&self) -> (&str, bool) {
+    fn identity(&self) -> (&str, bool) {
         (&self.text, self.auto_save)
     }
 }
@@ -106,13 +106,13 @@ impl Parser<'_> {
 
 impl Debug for Program {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        self.told().fmt(f)
+        self.identity().fmt(f)
     }
 }
 
 impl PartialEq for Program {
     fn eq(&self, other: &Program) -> bool {
-        self.told() == other.told()
+        self.identity() == other.identity()
     }
 }
 
@@ -120,7 +120,7 @@ impl Eq for Program {}
 
 impl Hash for Program {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.told().hash(state);
+        self.identity().hash(state);
     }
 }
 
@@ -149,7 +149,7 @@ pub trait Engine: Debug {
     fn forget(&self, state: u32);
 
     /// What the program has printed so far, and its mistakes.
-    fn said(&self) -> Vec<Said>;
+    fn console(&self) -> Vec<ConsoleLine>;
 }
 
 /// When and why a program is called.
@@ -163,7 +163,7 @@ pub struct Moment {
 
 /// A line that the program has printed, or a mistake in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Said {
+pub struct ConsoleLine {
     /// When.
     pub at: WorldTime,
     /// The event that led to the call.

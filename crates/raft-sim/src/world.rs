@@ -11,7 +11,7 @@ use crate::recovery::difference;
 use crate::seeded_rng::SeededRng;
 use crate::server::Server;
 use raft_core::{Durable, NodeId};
-use raft_scenario::{Command, Engine, Said, Scenario, Settings, Timed, limits};
+use raft_scenario::{Command, ConsoleLine, Engine, Scenario, Settings, Timed, limits};
 use raft_trace::{
     ClientId, Endpoint, Event, LostBecause, OpId, Packet, Protocol, Seq, TraceEvent, WorldTime,
 };
@@ -102,9 +102,9 @@ impl World {
 
     /// What the program of `protocol own` has printed so far, and its mistakes.
     #[must_use]
-    pub fn said(&self) -> Vec<Said> {
+    pub fn console(&self) -> Vec<ConsoleLine> {
         let engine = self.servers.first().and_then(Server::engine);
-        engine.map(Engine::said).unwrap_or_default()
+        engine.map(Engine::console).unwrap_or_default()
     }
 
     /// The time of the last step.

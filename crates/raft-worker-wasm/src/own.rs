@@ -5,7 +5,7 @@ use raft_core::Duration;
 use raft_lab::experiments::Run;
 use raft_own::course::Exam;
 use raft_own::course::{STARTER, Solution, solution, stages};
-use raft_scenario::{Command, Program, Said, Scenario, Timed};
+use raft_scenario::{Command, ConsoleLine, Program, Scenario, Timed};
 use raft_trace::WorldTime;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -142,9 +142,9 @@ impl Judging {
         let end = scenario.as_ref().unwrap_or(&stage.scenario).ends_at();
         let violation = judged.violations.first().filter(|violation| violation.at <= end);
         let printed = judged
-            .said
+            .console
             .iter()
-            .filter(|said| !said.is_mistake && said.at <= end);
+            .filter(|line| !line.is_mistake && line.at <= end);
         let waits = |missed| format!("No rule is broken. {}", stage.waits_for(missed));
         let sentence = match (violation, mistake) {
             (_, Some(mistake)) => Some(mistake.text.clone()),
@@ -182,7 +182,7 @@ pub fn calls_in(text: &str, until_us: f64) -> Result<JsValue, JsError> {
     }
     let mut run = Run::new(&scenario);
     run.until(WorldTime(until_us.max(0.0) as u64).min(scenario.ends_at()));
-    to_object(&run.said().iter().map(frame).collect::<Vec<_>>())
+    to_object(&run.console().iter().map(frame).collect::<Vec<_>>())
 }
 
 /// The scenario until shortly after this time.
@@ -197,14 +197,14 @@ fn ending(scenario: &Scenario, at: WorldTime) -> Scenario {
     scenario
 }
 
-fn frame(said: &Said) -> SaidFrame {
+fn frame(line: &ConsoleLine) -> SaidFrame {
     SaidFrame {
-        seq: said.cause.0,
-        at_us: said.at.0,
-        server: said.server.0,
-        text: said.text.clone(),
-        is_mistake: said.is_mistake,
-        line: said.line,
+        seq: line.cause.0,
+        at_us: line.at.0,
+        server: line.server.0,
+        text: line.text.clone(),
+        is_mistake: line.is_mistake,
+        line: line.line,
     }
 }
 

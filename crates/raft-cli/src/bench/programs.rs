@@ -32,10 +32,10 @@ pub(super) fn measure(quick: bool) -> Result<(), String> {
             let mut run = Run::new(&scenario);
             run.until(scenario.ends_at());
             *best = best.min(begun.elapsed());
-            let said = run.said();
-            let is_right = run.violations().is_empty() && !said.iter().any(|said| said.is_mistake);
+            let console = run.console();
+            let is_right = run.violations().is_empty() && !console.iter().any(|line| line.is_mistake);
             assert!(is_right, "the program is right");
-            calls = calls.max(said.len() * CALLS_PER_LINE);
+            calls = calls.max(console.len() * CALLS_PER_LINE);
         }
     }
     let [whole, without_copies, with_copies] = best;

@@ -1,7 +1,7 @@
 //! What `raft own` prints about a stage.
 
 use raft_own::course::{Judged, Stage};
-use raft_scenario::{Said, Scenario};
+use raft_scenario::{ConsoleLine, Scenario};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -19,7 +19,7 @@ pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) 
         return format!("✓ {title}\n");
     }
     let mut out = format!("✗ {title}\n  {}\n", stage.goal);
-    let mistakes = mistakes(&judged.said);
+    let mistakes = mistakes(&judged.console);
     out.push_str(&mistakes);
     // The rest follows from the first thing that went wrong.
     if let Some(first) = judged.violations.first() {
@@ -30,10 +30,10 @@ pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) 
             let _ = writeln!(out, "  {}", stage.waits_for(missed));
         }
     }
-    let printed: Vec<_> = judged.said.iter().filter(|said| !said.is_mistake).collect();
+    let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_mistake).collect();
     let last = &printed[printed.len().saturating_sub(LINES)..];
     for call in last.chunk_by(|one, next| (one.cause, one.server) == (next.cause, next.server)) {
-        let lines: Vec<&str> = call.iter().map(|said| said.text.as_str()).collect();
+        let lines: Vec<&str> = call.iter().map(|line| line.text.as_str()).collect();
         let (at, server) = (ms(call[0].at.0), call[0].server);
         let _ = writeln!(out, "  At {at}, {server} printed: {}", lines.join("\n    "));
     }
@@ -51,12 +51,12 @@ pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) 
 }
 
 /// The mistakes in a program that ended servers. The same one often ends several.
-pub(crate) fn mistakes(said: &[Said]) -> String {
+pub(crate) fn mistakes(console: &[ConsoleLine]) -> String {
     let mut known = BTreeSet::new();
-    let mistakes = said.iter().filter(|said| said.is_mistake);
-    let first = mistakes.filter(|said| known.insert(&said.text));
+    let mistakes = console.iter().filter(|line| line.is_mistake);
+    let first = mistakes.filter(|line| known.insert(&line.text));
     first
-        .map(|said| format!("  At {} on {}: {}\n", ms(said.at.0), said.server, said.text))
+        .map(|line| format!("  At {} on {}: {}\n", ms(line.at.0), line.server, line.text))
         .collect()
 }
 
@@ -66,8 +66,8 @@ pub(super) fn json(
     shortest: Option<&Scenario>,
     link: Option<&str>,
 ) -> Result<String, String> {
-    let (mistakes, printed): (Vec<_>, Vec<_>) = judged.said.iter().partition(|said| said.is_mistake);
-    let said = |said: &Said| json!({ "server": said.server.to_string(), "atUs": said.at.0, "line": said.line, "text": said.text });
+    let (mistakes, printed): (Vec<_>, Vec<_>) = judged.console.iter().partition(|line| line.is_mistake);
+    let shown = |line: &ConsoleLine| json!({ "server": line.server.to_string(), "atUs": line.at.0, "line": line.line, "text": line.text });
     let missed = judged.missed.iter().map(|missed| stage.waits_for(missed));
     let violations = judged.violations.iter().map(|violation| {
         json!({ "property": violation.property().name(), "atUs": violation.at.0, "sentence": violation.to_string() })
@@ -77,10 +77,10 @@ pub(super) fn json(
         "title": stage.scenario.title,
         "goal": stage.goal,
         "passed": judged.passed(),
-        "mistakes": mistakes.into_iter().map(said).collect::<Vec<_>>(),
+        "mistakes": mistakes.into_iter().map(shown).collect::<Vec<_>>(),
         "violations": violations.collect::<Vec<_>>(),
         "missed": missed.collect::<Vec<_>>(),
-        "printed": printed.into_iter().map(said).collect::<Vec<_>>(),
+        "printed": printed.into_iter().map(shown).collect::<Vec<_>>(),
         "shortestRun": shortest.map(ToString::to_string),
         "link": link,
     });

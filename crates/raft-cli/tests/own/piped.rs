@@ -114,16 +114,16 @@ fn a_recording_repeats_restarts_snapshots_reads_and_changes_of_members() {
 }
 
 /// A shell script that does something at an election timeout, and nothing at other events. `say` answers with more fields.
-fn at_timeout(name: &str, deed: &str) -> String {
+fn at_timeout(name: &str, action: &str) -> String {
     let text = r#"say() { echo "$server,$1}"; }
 while read -r event; do
   server=${event%%,*}
   case $event in
-    *ElectionTimeout*) DEED ;;
+    *ElectionTimeout*) ACTION ;;
     *) echo "$server}" ;;
   esac
 done"#;
-    script("sh", name, &text.replace("DEED", deed))
+    script("sh", name, &text.replace("ACTION", action))
 }
 
 const MISTAKES: &[(&str, &str)] = &[
@@ -188,12 +188,12 @@ const MISTAKES: &[(&str, &str)] = &[
 
 #[test]
 fn a_program_that_dies_or_answers_nonsense_is_told_the_event() {
-    for (deed, says) in MISTAKES {
-        let (status, text) = own(&at_timeout("nonsense.sh", deed), &["--stage", "1"]);
-        assert!(status == 1 && text.contains(says), "{deed}: {text}");
+    for (action, says) in MISTAKES {
+        let (status, text) = own(&at_timeout("nonsense.sh", action), &["--stage", "1"]);
+        assert!(status == 1 && text.contains(says), "{action}: {text}");
         assert!(
             text.contains(r#"event:  {"server":1,"event":"ElectionTimeout"}"#),
-            "{deed}: {text}"
+            "{action}: {text}"
         );
     }
 }

@@ -27,7 +27,7 @@ fn a_complete_raft_survives_a_thousand_random_scenarios() {
         scenario.program = Some(program.clone());
         let mut run = Run::new(&scenario);
         run.until(scenario.ends_at());
-        assert_eq!(run.said(), [], "seed {seed}");
+        assert_eq!(run.console(), [], "seed {seed}");
         // A removed server that keeps running deposes leaders. The remedy (§6) needs a clock, and programs have none.
         let removes = |command: &Command| {
             matches!(

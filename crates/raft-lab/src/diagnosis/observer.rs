@@ -259,7 +259,7 @@ impl Observer {
     }
 
     /// How long a client may wait while nothing is wrong: until the others would have replaced a leader that does not work.
-    fn patience(&self) -> Option<Duration> {
+    fn grace_period(&self) -> Option<Duration> {
         let (_, longest) = self.hearing.timeouts?;
         Some(Duration(longest.0 + self.hearing.round().0))
     }
@@ -267,11 +267,11 @@ impl Observer {
     fn look_for_stall(&mut self, at: WorldTime) {
         if self.stall.is_none()
             && let (Some(waits), Some(leads)) = (self.waiting.since, self.leads_since)
-            && let Some(patience) = self.patience()
-            && at >= waits.max(leads) + patience
+            && let Some(grace_period) = self.grace_period()
+            && at >= waits.max(leads) + grace_period
             && let Some((leader, _)) = self.led
         {
-            let cause = waiting::why(&self.cluster, &self.hearing, leader, at, patience);
+            let cause = waiting::why(&self.cluster, &self.hearing, leader, at, grace_period);
             self.stall = Some((waits.max(leads), cause));
         }
     }
@@ -279,8 +279,8 @@ impl Observer {
     fn end_stall(&mut self, at: WorldTime) {
         if let Some((since, cause)) = self.stall.take() {
             // The last request may have been under way when this was noticed.
-            let patience = self.patience().unwrap_or_default();
-            if cause == Cause::Unknown && (at - since).0 < 2 * patience.0 {
+            let grace_period = self.grace_period().unwrap_or_default();
+            if cause == Cause::Unknown && (at - since).0 < 2 * grace_period.0 {
                 return;
             }
             self.add(Effect::NoProgress, cause, since, self.waiting.until(at), false);

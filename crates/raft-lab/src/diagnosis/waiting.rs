@@ -69,13 +69,13 @@ fn oldest(cluster: &ClusterState) -> Option<WorldTime> {
     current.map(|invocation| invocation.at).min()
 }
 
-/// Why this leader serves nobody. It has been so for `patience`.
+/// Why this leader serves nobody. It has been so for `grace_period`.
 pub(super) fn why(
     cluster: &ClusterState,
     hearing: &Hearing,
     leader: NodeId,
     at: WorldTime,
-    patience: Duration,
+    grace_period: Duration,
 ) -> Cause {
     let Some(state) = cluster.server(leader) else {
         return Cause::Unknown;
@@ -84,7 +84,7 @@ pub(super) fn why(
     let needed = voters.len() / 2 + 1;
     let busy = |id: NodeId| {
         let since = hearing.disk_busy_since(id);
-        since.is_some_and(|since| 2 * (at - since).0 >= patience.0)
+        since.is_some_and(|since| 2 * (at - since).0 >= grace_period.0)
     };
     let connected: Vec<NodeId> = voters
         .iter()
@@ -98,7 +98,9 @@ pub(super) fn why(
     });
     let messages_wait = cluster.in_flight.iter().any(|message| {
         let late = at.0.saturating_sub(message.arrives.0);
-        message.held.is_none() && message.packet.to() == Endpoint::Server(leader) && 4 * late >= patience.0
+        message.held.is_none()
+            && message.packet.to() == Endpoint::Server(leader)
+            && 4 * late >= grace_period.0
     });
     let snapshot = |id: &NodeId| {
         let progress = state.progress.iter().find(|progress| progress.server == *id);

@@ -1,7 +1,7 @@
 //! One run of a scenario from start to end. The command line, the tests and the benchmarks use it. The page moves back and forth, so it
 //! uses a [`Session`](crate::session::Session) instead.
 
-use raft_scenario::{Said, Scenario};
+use raft_scenario::{ConsoleLine, Scenario};
 use raft_sim::World;
 use raft_trace::linearizability::Verdict;
 use raft_trace::{ClusterState, Event, Fingerprint, Monitor, Trace, TraceEvent, Violation, Wait, WorldTime};
@@ -189,8 +189,8 @@ impl Run {
 
     /// What the program of `protocol own` has printed so far, and its mistakes.
     #[must_use]
-    pub fn said(&self) -> Vec<Said> {
-        self.world.said()
+    pub fn console(&self) -> Vec<ConsoleLine> {
+        self.world.console()
     }
 
     /// The trace, if this run keeps it.

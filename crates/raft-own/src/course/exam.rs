@@ -51,8 +51,10 @@ impl Exam {
         }
         if let Some(found) = &mut self.found {
             found.title.clone_from(&self.stage.scenario.title);
-            let Judged { violations, said, .. } = Judged::of(found);
-            (self.judged.violations, self.judged.said) = (violations, said);
+            let Judged {
+                violations, console, ..
+            } = Judged::of(found);
+            (self.judged.violations, self.judged.console) = (violations, console);
         }
         !self.is_over
     }

@@ -2,7 +2,7 @@
 //! in plain words.
 
 use raft_lab::experiments::{ExpectationResult, Run, check_expectations_of};
-use raft_scenario::{Program, Said, Scenario};
+use raft_scenario::{ConsoleLine, Program, Scenario};
 use raft_trace::Violation;
 
 const SCENARIOS: [&str; 14] = [
@@ -44,7 +44,7 @@ pub struct Judged {
     /// The rules of Raft that the run has broken.
     pub violations: Vec<Violation>,
     /// What the program has printed, and its mistakes.
-    pub said: Vec<Said>,
+    pub console: Vec<ConsoleLine>,
 }
 
 /// All stages for this program.
@@ -108,7 +108,7 @@ impl Judged {
         Judged {
             missed,
             violations: run.violations().to_vec(),
-            said: run.said(),
+            console: run.console(),
         }
     }
 
@@ -120,7 +120,7 @@ impl Judged {
 
     /// The first mistake in the program.
     #[must_use]
-    pub fn mistake(&self) -> Option<&Said> {
-        self.said.iter().find(|said| said.is_mistake)
+    pub fn mistake(&self) -> Option<&ConsoleLine> {
+        self.console.iter().find(|line| line.is_mistake)
     }
 }

@@ -31,15 +31,15 @@ pub struct Call<'a> {
     pub server: NodeId,
     /// What has happened.
     pub function: Function,
-    /// The details. A function always gets the same fields in the same order.
-    pub fields: Vec<(&'static str, Field<'a>)>,
+    /// A function always gets the same arguments in the same order.
+    pub arguments: Vec<(&'static str, Argument<'a>)>,
     /// For a reply: the fields of the request that it answers.
-    pub request: Vec<(&'static str, Field<'a>)>,
+    pub request: Vec<(&'static str, Argument<'a>)>,
 }
 
 /// A value that a program gets. It prints as JSON.
 #[derive(Clone, Copy, Debug)]
-pub enum Field<'a> {
+pub enum Argument<'a> {
     /// There is none.
     Nothing,
     /// A term, an index, a server or a count.
@@ -56,7 +56,7 @@ pub enum Field<'a> {
     Snapshot(&'a Snapshot),
 }
 
-use Field::{Flag, Nothing, Number, Servers, Text};
+use Argument::{Flag, Nothing, Number, Servers, Text};
 
 /// What a program is told with a reply to AppendEntries, although the built-in Raft's reply has no place for it. It travels in the round.
 pub(super) struct Echo {
@@ -83,12 +83,12 @@ impl Echo {
 }
 
 impl<'a> Call<'a> {
-    fn new(server: NodeId, function: Function, fields: Vec<(&'static str, Field<'a>)>) -> Call<'a> {
+    fn new(server: NodeId, function: Function, arguments: Vec<(&'static str, Argument<'a>)>) -> Call<'a> {
         let request = Vec::new();
         Call {
             server,
             function,
-            fields,
+            arguments,
             request,
         }
     }
@@ -101,22 +101,22 @@ impl<'a> Call<'a> {
         log: &'a [Entry],
     ) -> Call<'a> {
         let vote = disk.hard_state.voted_for;
-        let fields = vec![
+        let arguments = vec![
             ("peers", Servers(peers)),
             ("currentTerm", Number(disk.hard_state.term.0)),
             ("votedFor", vote.map_or(Nothing, |id| Number(id.0.into()))),
-            ("log", Field::Entries(log)),
+            ("log", Argument::Entries(log)),
             (
                 "snapshot",
-                disk.snapshot.as_deref().map_or(Nothing, Field::Snapshot),
+                disk.snapshot.as_deref().map_or(Nothing, Argument::Snapshot),
             ),
         ];
-        Call::new(server, Function::Start, fields)
+        Call::new(server, Function::Start, arguments)
     }
 
     /// The call for an input of a server with this log. `None` if the paper's figures do not know such an input.
     pub(super) fn of(server: NodeId, input: &'a Input, log: &Log) -> Option<Call<'a>> {
-        let (function, fields) = match input {
+        let (function, arguments) = match input {
             Input::Message(message) => return Call::of_message(server, message),
             Input::TimerFired(Timer::Election) => (Function::ElectionTimeout, vec![]),
             Input::TimerFired(Timer::Heartbeat) => (Function::Heartbeat, vec![]),
@@ -126,7 +126,7 @@ impl<'a> Call<'a> {
             Input::Read { id, .. } => (Function::Read, vec![("read", Number(id.0))]),
             Input::Compact { index, data } => {
                 let term = log.term_at(*index).unwrap_or_default();
-                (Function::Snapshot, snapshot_fields(index.0, term, data).into())
+                (Function::Snapshot, snapshot_arguments(index.0, term, data).into())
             }
             Input::ChangeMembership {
                 change: Change::Voters(voters),
@@ -134,25 +134,25 @@ impl<'a> Call<'a> {
             } => (Function::ChangeServers, vec![("servers", Servers(voters))]),
             _ => return None,
         };
-        Some(Call::new(server, function, fields))
+        Some(Call::new(server, function, arguments))
     }
 
     fn of_message(server: NodeId, message: &'a Message) -> Option<Call<'a>> {
-        let (mut fields, mut request) = (Vec::with_capacity(7), Vec::new());
-        fields.push(("from", Number(message.from.0.into())));
-        fields.push(("term", Number(message.term.0)));
+        let (mut arguments, mut request) = (Vec::with_capacity(7), Vec::new());
+        arguments.push(("from", Number(message.from.0.into())));
+        arguments.push(("term", Number(message.term.0)));
         let function = match &message.body {
             Body::RequestVote {
                 last_log_index,
                 last_log_term,
                 ..
             } => {
-                fields.push(("lastLogIndex", Number(last_log_index.0)));
-                fields.push(("lastLogTerm", Number(last_log_term.0)));
+                arguments.push(("lastLogIndex", Number(last_log_index.0)));
+                arguments.push(("lastLogTerm", Number(last_log_term.0)));
                 Function::RequestVote
             }
             Body::RequestVoteReply { granted } => {
-                fields.push(("voteGranted", Flag(*granted)));
+                arguments.push(("voteGranted", Flag(*granted)));
                 Function::RequestVoteReply
             }
             Body::AppendEntries {
@@ -162,11 +162,11 @@ impl<'a> Call<'a> {
                 leader_commit,
                 round,
             } => {
-                fields.push(("prevLogIndex", Number(prev_log_index.0)));
-                fields.push(("prevLogTerm", Number(prev_log_term.0)));
-                fields.push(("entries", Field::Entries(entries)));
-                fields.push(("leaderCommit", Number(leader_commit.0)));
-                fields.push(("round", Number(round.0)));
+                arguments.push(("prevLogIndex", Number(prev_log_index.0)));
+                arguments.push(("prevLogTerm", Number(prev_log_term.0)));
+                arguments.push(("entries", Argument::Entries(entries)));
+                arguments.push(("leaderCommit", Number(leader_commit.0)));
+                arguments.push(("round", Number(round.0)));
                 Function::AppendEntries
             }
             Body::AppendEntriesReply {
@@ -178,24 +178,24 @@ impl<'a> Call<'a> {
                 let echo = Echo::unpacked(*round);
                 let term = Some(echo.conflict_term).filter(|term| *term > 0);
                 let before = index.0 - if *success { echo.entries } else { 0 };
-                fields.push(("success", Flag(*success)));
-                fields.push((
+                arguments.push(("success", Flag(*success)));
+                arguments.push((
                     "conflictIndex",
                     conflict.map_or(Nothing, |at| Number(at.index.0 + 1)),
                 ));
-                fields.push(("conflictTerm", term.map_or(Nothing, Number)));
+                arguments.push(("conflictTerm", term.map_or(Nothing, Number)));
                 request.push(("prevLogIndex", Number(before)));
                 request.push(("entryCount", Number(echo.entries)));
                 request.push(("round", Number(echo.round)));
                 Function::AppendEntriesReply
             }
             Body::InstallSnapshot { snapshot } => {
-                fields.extend(snapshot_fields(
+                arguments.extend(snapshot_arguments(
                     snapshot.last_index.0,
                     snapshot.last_term,
                     &snapshot.data,
                 ));
-                fields.push(("servers", Servers(&snapshot.configuration.voters)));
+                arguments.push(("servers", Servers(&snapshot.configuration.voters)));
                 Function::InstallSnapshot
             }
             Body::InstallSnapshotReply { index } => {
@@ -204,12 +204,12 @@ impl<'a> Call<'a> {
             }
             _ => return None,
         };
-        let call = Call::new(server, function, fields);
+        let call = Call::new(server, function, arguments);
         Some(Call { request, ..call })
     }
 }
 
-fn snapshot_fields(index: u64, term: Term, data: &[u8]) -> [(&'static str, Field<'_>); 3] {
+fn snapshot_arguments(index: u64, term: Term, data: &[u8]) -> [(&'static str, Argument<'_>); 3] {
     [
         ("lastIncludedIndex", Number(index)),
         ("lastIncludedTerm", Number(term.0)),
@@ -221,7 +221,7 @@ fn snapshot_fields(index: u64, term: Term, data: &[u8]) -> [(&'static str, Field
 impl Display for Call<'_> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write!(f, r#"{{"server":{},"event":"{:?}""#, self.server.0, self.function)?;
-        for (name, value) in &self.fields {
+        for (name, value) in &self.arguments {
             write!(f, r#","{name}":{value}"#)?;
         }
         if !self.request.is_empty() {
@@ -232,7 +232,7 @@ impl Display for Call<'_> {
     }
 }
 
-impl Display for Field<'_> {
+impl Display for Argument<'_> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match *self {
             Nothing => f.write_str("null"),
@@ -250,7 +250,7 @@ impl Display for Field<'_> {
                 f.write_char('"')
             }
             Servers(servers) => joined(f, ['[', ']'], servers, |f, server| server.0.fmt(f)),
-            Field::Entries(entries) => joined(f, ['[', ']'], entries, |f, entry| {
+            Argument::Entries(entries) => joined(f, ['[', ']'], entries, |f, entry| {
                 let term = ("term", Number(entry.term.0));
                 match &entry.payload {
                     Payload::Command(command) => object(f, &[term, ("command", Text(command.as_bytes()))]),
@@ -260,13 +260,13 @@ impl Display for Field<'_> {
                     Payload::Noop => object(f, &[term]),
                 }
             }),
-            Field::Snapshot(of) => object(f, &snapshot_fields(of.last_index.0, of.last_term, &of.data)),
+            Argument::Snapshot(of) => object(f, &snapshot_arguments(of.last_index.0, of.last_term, &of.data)),
         }
     }
 }
 
-fn object(f: &mut Formatter<'_>, fields: &[(&str, Field<'_>)]) -> fmt::Result {
-    joined(f, ['{', '}'], fields, |f, (name, value)| {
+fn object(f: &mut Formatter<'_>, arguments: &[(&str, Argument<'_>)]) -> fmt::Result {
+    joined(f, ['{', '}'], arguments, |f, (name, value)| {
         write!(f, r#""{name}":{value}"#)
     })
 }

@@ -1,16 +1,16 @@
 //! The engine of a world whose servers run a program: it makes the calls, and keeps what the program says.
 
 use super::call::Call;
-use super::given::Wording;
-use super::turn::{Known, Turn};
+use super::effects::{Effects, State};
+use super::value::Wording;
 use raft_core::{Durable, Entry, Input, NodeId};
-use raft_scenario::{Changes, Engine, Moment, Program, Said};
+use raft_scenario::{Changes, ConsoleLine, Engine, Moment, Program};
 use std::cell::RefCell;
 use std::fmt::{self, Debug, Formatter};
 use std::rc::Rc;
 
 /// How many printed lines are kept.
-const MOST_SAID: usize = 10_000;
+const MOST_PRINTED: usize = 10_000;
 
 /// Runs a program for one world. It keeps a state for each server, and for each copy of a server. The number of a state that the world has
 /// dropped is used again.
@@ -18,12 +18,12 @@ pub trait Runner: 'static {
     /// How to speak of its mistakes.
     const WORDING: Wording;
 
-    /// Calls the program with a state, which begins anew if the server starts. Reports what it does to `turn`, and adds the lines that it prints.
+    /// Calls the program with a state, which begins anew if the server starts. Reports what it does to `effects`, and adds the lines that it prints.
     fn call(
         &mut self,
         state: u32,
         call: &Call<'_>,
-        turn: &mut Turn<'_>,
+        effects: &mut Effects<'_>,
         printed: &mut Vec<String>,
     ) -> Result<(), Mistake>;
 
@@ -53,10 +53,10 @@ impl From<String> for Mistake {
 pub struct Host<R> {
     runner: RefCell<R>,
     auto_save: bool,
-    states: RefCell<Vec<Known>>,
+    states: RefCell<Vec<State>>,
     /// The numbers of the states that the world has dropped.
     free: RefCell<Vec<u32>>,
-    said: RefCell<Vec<Said>>,
+    console: RefCell<Vec<ConsoleLine>>,
 }
 
 impl<R: Runner> Host<R> {
@@ -67,11 +67,11 @@ impl<R: Runner> Host<R> {
             auto_save: program.auto_save,
             states: RefCell::default(),
             free: RefCell::default(),
-            said: RefCell::default(),
+            console: RefCell::default(),
         })
     }
 
-    fn add(&self, known: Known) -> u32 {
+    fn add(&self, known: State) -> u32 {
         let mut states = self.states.borrow_mut();
         if let Some(state) = self.free.borrow_mut().pop() {
             states[state as usize] = known;
@@ -83,13 +83,13 @@ impl<R: Runner> Host<R> {
 
     fn call(&self, now: Moment, state: u32, call: &Call<'_>, input: Option<&Input>) -> Option<Changes> {
         let (mut runner, mut states) = (self.runner.borrow_mut(), self.states.borrow_mut());
-        let mut turn = Turn::new(&mut states[state as usize], input, &R::WORDING);
+        let mut effects = Effects::new(&mut states[state as usize], input, &R::WORDING);
         let mut printed = Vec::new();
-        let called = runner.call(state, call, &mut turn, &mut printed);
+        let called = runner.call(state, call, &mut effects, &mut printed);
         if self.auto_save {
-            turn.save();
+            effects.save();
         }
-        let line = |text| Said {
+        let line = |text| ConsoleLine {
             at: now.at,
             cause: now.cause,
             server: call.server,
@@ -97,19 +97,19 @@ impl<R: Runner> Host<R> {
             is_mistake: false,
             line: None,
         };
-        let mut said = self.said.borrow_mut();
+        let mut console = self.console.borrow_mut();
         if !printed.is_empty() {
-            let room = MOST_SAID.saturating_sub(said.len());
-            said.extend(printed.into_iter().take(room).map(line));
+            let room = MOST_PRINTED.saturating_sub(console.len());
+            console.extend(printed.into_iter().take(room).map(line));
         }
         let mistake = match called {
-            Ok(()) => match turn.finish(now.at) {
+            Ok(()) => match effects.finish(now.at) {
                 Ok(changes) => return Some(changes),
                 Err(text) => text.into(),
             },
             Err(mistake) => mistake,
         };
-        said.push(Said {
+        console.push(ConsoleLine {
             is_mistake: true,
             line: mistake.line,
             ..line(runner.describe(call, &mistake))
@@ -133,7 +133,7 @@ impl<R: Runner> Engine for Host<R> {
         peers: &[NodeId],
         disk: &Durable,
     ) -> (u32, Option<Changes>) {
-        let state = self.add(Known::new(server, servers, peers, disk));
+        let state = self.add(State::new(server, servers, peers, disk));
         let log: Vec<Entry> = disk.log.iter_from(disk.log.base().0.next()).cloned().collect();
         let call = Call::start(server, peers, disk, &log);
         (state, self.call(now, state, &call, None))
@@ -155,7 +155,7 @@ impl<R: Runner> Engine for Host<R> {
         self.free.borrow_mut().push(state);
     }
 
-    fn said(&self) -> Vec<Said> {
-        self.said.borrow().clone()
+    fn console(&self) -> Vec<ConsoleLine> {
+        self.console.borrow().clone()
     }
 }

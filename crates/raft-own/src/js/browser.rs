@@ -1,6 +1,6 @@
 //! QuickJS as a WebAssembly module that the page has loaded.
 
-use super::wire::{MEMORY, PATIENCE, WORDS};
+use super::wire::{MEMORY, STEP_LIMIT, WORDS};
 use std::cell::OnceCell;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -11,7 +11,7 @@ extern "C" {
     pub type Machines;
 
     #[wasm_bindgen(method)]
-    fn start(this: &Machines, key: &str, memory: u32, patience: u32) -> Running;
+    fn start(this: &Machines, key: &str, memory: u32, step_limit: u32) -> Running;
 
     type Running;
 
@@ -55,7 +55,7 @@ impl Machine {
     /// A QuickJS that has loaded the program with this key already, if one has done so before.
     pub(crate) fn new(key: &str) -> Machine {
         let memory = u32::try_from(MEMORY).unwrap_or(u32::MAX);
-        let start = |known: &OnceCell<Machines>| Some(known.get()?.start(key, memory, PATIENCE));
+        let start = |known: &OnceCell<Machines>| Some(known.get()?.start(key, memory, STEP_LIMIT));
         Machine(MACHINES.with(start).expect("QuickJS is loaded"))
     }
 
@@ -75,9 +75,9 @@ impl Machine {
     }
 
     /// Calls the bridge with these words and this text. Its answer replaces the words.
-    pub(crate) fn call(&mut self, words: &mut [i32; WORDS], given: Option<&str>) -> Result<String, String> {
+    pub(crate) fn call(&mut self, words: &mut [i32; WORDS], json: Option<&str>) -> Result<String, String> {
         self.0
-            .call(words, given)
+            .call(words, json)
             .map(Option::unwrap_or_default)
             .map_err(text)
     }

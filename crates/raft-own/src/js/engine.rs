@@ -2,7 +2,7 @@
 
 use super::machine::Machine;
 use super::wire::{self, WORDS};
-use crate::host::{Call, Function, Host, Mistake, Runner, Turn, Wording};
+use crate::host::{Call, Effects, Function, Host, Mistake, Runner, Wording};
 use raft_scenario::{Engine, Program};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -135,7 +135,7 @@ impl Runner for Script {
         &mut self,
         state: u32,
         call: &Call<'_>,
-        turn: &mut Turn<'_>,
+        effects: &mut Effects<'_>,
         printed: &mut Vec<String>,
     ) -> Result<(), Mistake> {
         if let Some(mistake) = &self.unusable {
@@ -143,11 +143,11 @@ impl Runner for Script {
         }
         let json = wire::write(&mut self.words, state, call);
         let has_printed = match self.machine.call(&mut self.words, json.as_deref()) {
-            Ok(text) => wire::read(&self.words, &text, turn).map_err(|text| self.with_line(text)),
+            Ok(text) => wire::read(&self.words, &text, effects).map_err(|text| self.with_line(text)),
             Err(error) => {
                 let Mistake { text, line } = thrown(&error);
                 let done = self.ask(&[wire::STOPPED]);
-                let text = wire::read(&self.words, &done, turn).err().unwrap_or(text);
+                let text = wire::read(&self.words, &done, effects).err().unwrap_or(text);
                 Err(Mistake { text, line })
             }
         };

@@ -19,7 +19,7 @@
   let program = [];
   // Of the call that runs:
   let now; // the server
-  let given; // its arguments that are no numbers
+  let args; // its arguments that are no numbers
   let sender; // of its message, if it got one
   let installed; // the members in the snapshot that it got
   let changedFrom = UNCHANGED; // the first place of the log that Rust does not know
@@ -33,12 +33,12 @@
 
   const whole = (value) => typeof value === 'number' && (value & 0x7fffffff) === value;
   const counted = (mark, value) => `${mark}${value.length},${value.toWellFormed()}`;
-  const spelt = (value) => {
+  const encode = (value) => {
     if (typeof value === 'string') return counted('=', value);
     if (value === undefined) return '-0,';
     if (Number.isSafeInteger(value) && value >= 0) return `#${value},`;
     return isArray(value)
-      ? `[${value.length},${Array.from(value, spelt).join('')}`
+      ? `[${value.length},${Array.from(value, encode).join('')}`
       : counted('?', show(value));
   };
   const write = (value) => {
@@ -47,7 +47,7 @@
     else if (value === null) words[at++] = NULL;
     else if (typeof value === 'boolean') words[at++] = value ? TRUE : FALSE;
     else {
-      text += spelt(value);
+      text += encode(value);
       words[at++] = IN_TEXT;
     }
   };
@@ -81,11 +81,11 @@
     for (let i = from; i < list.length; i++) {
       const entry = list[i];
       if (!whole(entry?.term)) {
-        text += spelt(entry);
+        text += encode(entry);
         stop();
       }
       const { term, command, servers } = entry;
-      text += `{${term},${spelt(command)}${spelt(servers)}`;
+      text += `{${term},${encode(command)}${encode(servers)}`;
       if (typeof command === 'string') continue;
       if (command !== undefined || (servers !== undefined && !(isArray(servers) && servers.every(whole))))
         stop();
@@ -248,10 +248,10 @@
     return server;
   };
   const start = () => {
-    const peers = Object.freeze(given.peers);
-    const snapshot = Object.freeze(given.snapshot);
+    const peers = Object.freeze(args.peers);
+    const snapshot = Object.freeze(args.snapshot);
     const first = snapshot?.lastIncludedIndex ?? 0;
-    const log = [...Array(first).fill(null), { term: snapshot?.lastIncludedTerm ?? 0 }, ...(given.log ?? [])];
+    const log = [...Array(first).fill(null), { term: snapshot?.lastIncludedTerm ?? 0 }, ...(args.log ?? [])];
     const fields = {
       id: words[3],
       peers,
@@ -384,7 +384,7 @@
     term = words[5];
     prevLogIndex = words[6];
     prevLogTerm = words[7];
-    entries = words[8] === EMPTY ? [] : given.entries;
+    entries = words[8] === EMPTY ? [] : args.entries;
     leaderCommit = words[9];
     round = words[10];
     leaderId = words[4];
@@ -406,8 +406,8 @@
     term = words[5];
     lastIncludedIndex = words[6];
     lastIncludedTerm = words[7];
-    data = given.data;
-    servers = given.servers;
+    data = args.data;
+    servers = args.servers;
     leaderId = words[4];
   }
   class InstallSnapshotReply {
@@ -437,11 +437,11 @@
   const CALLS = {
     ElectionTimeout: (run, me) => run(me),
     Heartbeat: (run, me) => run(me),
-    Command: (run, me) => run(me, given.command),
+    Command: (run, me) => run(me, args.command),
     Read: (run, me) => run(me, words[4]),
-    ChangeServers: (run, me) => run(me, given.servers),
+    ChangeServers: (run, me) => run(me, args.servers),
     Snapshot: (run, me) =>
-      run(me, { lastIncludedIndex: words[4], lastIncludedTerm: words[5], data: given.data }),
+      run(me, { lastIncludedIndex: words[4], lastIncludedTerm: words[5], data: args.data }),
     RequestVoteReply: (run, me) => run(me, new RequestVoteReply()),
     AppendEntriesReply: (run, me) => run(me, new AppendEntriesReply(), new AnsweredEntries()),
     InstallSnapshotReply: (run, me) => run(me, new InstallSnapshotReply(), new AnsweredSnapshot()),
@@ -457,7 +457,7 @@
       optional(reply.conflictTerm);
     },
     InstallSnapshot(run, me) {
-      installed = given.servers;
+      installed = args.servers;
       replies('InstallSnapshot', run(me, new InstallSnapshot()));
       installed = undefined;
     },
@@ -470,7 +470,7 @@
     const operation = words[1];
     if (operation > COPY) return afterwards(operation);
     now = servers[words[2]];
-    if (json !== undefined) given = JSON.parse(json);
+    if (json !== undefined) args = JSON.parse(json);
     at = 2;
     text = '';
     const run = program[operation];
@@ -495,7 +495,7 @@
   };
   // Rust asks for what the program has printed, or after an error for the text of what it did until it was stopped.
   const afterwards = (operation) => {
-    if (operation === PRINTED) return spelt(printed.splice(0));
+    if (operation === PRINTED) return encode(printed.splice(0));
     words[0] = isStopped ? at : 2;
     [isStopped, changedFrom, wroteLog, installed] = [false, UNCHANGED, false, undefined];
     return text;

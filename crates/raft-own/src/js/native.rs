@@ -1,6 +1,6 @@
 //! QuickJS as a library.
 
-use super::wire::{MEMORY, PATIENCE, WORDS};
+use super::wire::{MEMORY, STEP_LIMIT, WORDS};
 use rquickjs::{ArrayBuffer, Context, Ctx, Error, FromJs, Function, Object, Persistent, Runtime, Value, qjs};
 use std::cell::{Cell, RefCell};
 use std::ffi::CString;
@@ -39,7 +39,7 @@ impl Machine {
         let asks = Rc::clone(&asked);
         runtime.set_interrupt_handler(Some(Box::new(move || {
             asks.set(asks.get() + 1);
-            asks.get() > PATIENCE
+            asks.get() > STEP_LIMIT
         })));
         let mut machine = Machine {
             bridge: None,

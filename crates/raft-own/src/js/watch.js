@@ -7,7 +7,7 @@
   let call; // what is recorded at the moment
   let me;
   let line = null;
-  let known; // the state as it was last looked at
+  let before; // the state as it was last looked at
 
   const literal = (value, depth = 0) => {
     if (typeof value === 'string') return JSON.stringify(value);
@@ -18,8 +18,8 @@
     if (value instanceof Set) return `new Set([${[...value].map(inner).join(', ')}])`;
     if (value instanceof Map) return `new Map([${[...value].map(inner).join(', ')}])`;
     if (Array.isArray(value)) return `[${value.map(inner).join(', ')}]`;
-    const known = Object.keys(value).filter((name) => value[name] !== undefined);
-    const fields = known.map((name) => `${name}: ${inner(value[name])}`);
+    const defined = Object.keys(value).filter((name) => value[name] !== undefined);
+    const fields = defined.map((name) => `${name}: ${inner(value[name])}`);
     return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
   };
   const NEVER = ['id', 'peers'];
@@ -37,8 +37,8 @@
   const look = () => {
     const state = stateOf();
     const changed = (name, was, now) => call.changes.push({ line, name, was, now });
-    for (const name in { ...known, ...state }) {
-      const [was, now] = [known[name], state[name]];
+    for (const name in { ...before, ...state }) {
+      const [was, now] = [before[name], state[name]];
       if (!LISTS.includes(name)) {
         if (was !== now) changed(name, was ?? 'undefined', now ?? 'undefined');
         continue;
@@ -47,7 +47,7 @@
         if (was?.[place] !== now?.[place])
           changed(`${name}[${place}]`, literal(was?.[place]), literal(now?.[place]));
     }
-    known = state;
+    before = state;
   };
   const step = (number) => {
     if (number < 0) line = -number;
@@ -59,14 +59,14 @@
   };
 
   const OMITTED = ['from', 'candidateId', 'leaderId'];
-  const begin = (name, state, given) => {
-    const isMessage = typeof given === 'object';
-    const fields = isMessage ? Object.entries(given).filter(([field]) => !OMITTED.includes(field)) : [];
-    const argument = isMessage ? Object.fromEntries(fields) : given;
+  const begin = (name, state, received) => {
+    const isMessage = typeof received === 'object';
+    const fields = isMessage ? Object.entries(received).filter(([field]) => !OMITTED.includes(field)) : [];
+    const argument = isMessage ? Object.fromEntries(fields) : received;
     call = {
       name,
-      from: isMessage ? given.from : null,
-      argument: given === undefined ? '' : literal(argument),
+      from: isMessage ? received.from : null,
+      argument: received === undefined ? '' : literal(argument),
       returned: '',
       lines: [],
       changes: [],
@@ -74,7 +74,7 @@
       printed: [],
     };
     [me, line] = [state, null];
-    known = stateOf();
+    before = stateOf();
     globalThis.raftLine = step;
   };
   const end = () => {
@@ -87,9 +87,9 @@
   };
   const watched =
     (name, run) =>
-    (state, ...given) => {
-      begin(name, state, given[0]);
-      const returned = run(state, ...given);
+    (state, ...args) => {
+      begin(name, state, args[0]);
+      const returned = run(state, ...args);
       if (returned !== undefined) call.returned = literal(returned);
       end();
       return returned;

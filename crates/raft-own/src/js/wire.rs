@@ -1,11 +1,11 @@
 //! What Rust and `host.js` tell each other. Both read and write one array of 32-bit *words*, because texts cost an interpreter much more. The
 //! first word says how many are in use, and the second one is the operation.
 //!
-//! * A call goes on with the state, the server, and a word for each field. The fields that are no numbers come beside it, as a JSON object.
-//! * An answer goes on with what the program did: each *deed* is a number, and a word for each of its values. The values that are no numbers
+//! * A call goes on with the state, the server, and a word for each argument. The arguments that are no numbers come beside it, as a JSON object.
+//! * An answer goes on with what the program did: each *effect* is a number, and a word for each of its values. The values that are no numbers
 //!   come beside it, as a text. Each has a mark, a number and a comma: `=2,hi` is a text, and `[2,#7,#8,` a list.
 
-use crate::host::{Call, Field, Given, Turn};
+use crate::host::{Argument, Call, Effects, Value};
 use raft_core::NodeId;
 use std::fmt::Write;
 
@@ -13,7 +13,7 @@ use std::fmt::Write;
 pub(crate) const MEMORY: usize = 256 << 20;
 /// QuickJS counts calls and jumps back, and asks after every 10,000 of them whether to go on. A call ends after this many questions. So it
 /// ends at the same place on every machine.
-pub(crate) const PATIENCE: u32 = 500;
+pub(crate) const STEP_LIMIT: u32 = 500;
 /// How many words there are: enough for 1,800 messages in one call.
 pub(crate) const WORDS: usize = 16_384;
 
@@ -30,7 +30,7 @@ const TRUE: i32 = -4;
 const EMPTY: i32 = -5;
 const IN_TEXT: i32 = -6;
 
-// Deeds.
+// Effects.
 const ROLE: i32 = 0;
 const TERM: i32 = 1;
 const VOTE: i32 = 2;
@@ -54,7 +54,7 @@ const UNREADABLE: &str = "the program has changed the functions of the language"
 
 /// Writes the words of a call, and returns its JSON.
 pub(crate) fn write(words: &mut [i32; WORDS], state: u32, call: &Call<'_>) -> Option<String> {
-    let used = 4 + call.fields.len() + call.request.len();
+    let used = 4 + call.arguments.len() + call.request.len();
     words[..4].copy_from_slice(&[
         used as i32,
         call.function as i32,
@@ -62,17 +62,20 @@ pub(crate) fn write(words: &mut [i32; WORDS], state: u32, call: &Call<'_>) -> Op
         call.server.0 as i32,
     ]);
     let mut json = String::new();
-    for (word, (name, field)) in words[4..].iter_mut().zip(call.fields.iter().chain(&call.request)) {
-        *word = match field {
-            Field::Number(number) => *number as i32,
-            Field::Nothing => MISSING,
-            Field::Flag(false) => FALSE,
-            Field::Flag(true) => TRUE,
-            Field::Entries([]) => EMPTY,
+    for (word, (name, argument)) in words[4..]
+        .iter_mut()
+        .zip(call.arguments.iter().chain(&call.request))
+    {
+        *word = match argument {
+            Argument::Number(number) => *number as i32,
+            Argument::Nothing => MISSING,
+            Argument::Flag(false) => FALSE,
+            Argument::Flag(true) => TRUE,
+            Argument::Entries([]) => EMPTY,
             _ => {
                 json.reserve(128);
                 json.push(if json.is_empty() { '{' } else { ',' });
-                let _ = write!(json, r#""{name}":{field}"#);
+                let _ = write!(json, r#""{name}":{argument}"#);
                 IN_TEXT
             }
         };
@@ -80,47 +83,47 @@ pub(crate) fn write(words: &mut [i32; WORDS], state: u32, call: &Call<'_>) -> Op
     (!json.is_empty()).then(|| json + "}")
 }
 
-/// Reports the deeds in an answer. Returns whether the program has printed something.
-pub(crate) fn read(words: &[i32; WORDS], text: &str, turn: &mut Turn<'_>) -> Result<bool, String> {
+/// Reports the effects in an answer. Returns whether the program has printed something.
+pub(crate) fn read(words: &[i32; WORDS], text: &str, effects: &mut Effects<'_>) -> Result<bool, String> {
     let words = words.get(2..words[0] as usize);
     let words = words
         .ok_or("one call does too much: it may send about 1,800 messages")?
         .iter();
     let mut answer = Answer { words, text };
-    while let Some(&deed) = answer.words.next() {
-        match deed {
-            ROLE => turn.role(&answer.value())?,
-            TERM => turn.term(&answer.value())?,
-            VOTE => turn.vote(&answer.value())?,
-            COMMIT => turn.commit(&answer.value())?,
+    while let Some(&effect) = answer.words.next() {
+        match effect {
+            ROLE => effects.role(&answer.value())?,
+            TERM => effects.term(&answer.value())?,
+            VOTE => effects.vote(&answer.value())?,
+            COMMIT => effects.commit(&answer.value())?,
             VOTES => {
                 let count = (answer.word() as usize).min(answer.words.len());
-                turn.votes(&(0..count).map(|_| answer.value()).collect::<Vec<_>>())?;
+                effects.votes(&(0..count).map(|_| answer.value()).collect::<Vec<_>>())?;
             }
             PROGRESS => {
                 let peer = NodeId(answer.word() as u32);
-                turn.next_index(peer, &answer.value())?;
-                turn.match_index(peer, &answer.value())?;
+                effects.next_index(peer, &answer.value())?;
+                effects.match_index(peer, &answer.value())?;
             }
             LOG => match (answer.value(), answer.value()) {
-                (from, Given::List(entries)) => turn.log(&from, &entries)?,
+                (from, Value::List(entries)) => effects.log(&from, &entries)?,
                 _ => return Err(UNREADABLE.into()),
             },
-            SNAPSHOT => turn.snapshot(&mut |_| answer.value())?,
-            SAVE => turn.save(),
+            SNAPSHOT => effects.snapshot(&mut |_| answer.value())?,
+            SAVE => effects.save(),
             SEND => {
                 let (to, kind) = (answer.value(), answer.value());
                 let kind = match &kind {
-                    Given::Number(kind @ ..3) => REQUESTS[*kind as usize],
-                    Given::Text(kind) => kind,
+                    Value::Number(kind @ ..3) => REQUESTS[*kind as usize],
+                    Value::Text(kind) => kind,
                     _ => "",
                 };
-                turn.send(&to, kind, &mut |_| answer.value())?;
+                effects.send(&to, kind, &mut |_| answer.value())?;
             }
-            REPLY => turn.reply(&mut |_| answer.value())?,
-            RESET => turn.reset_election_timer(),
-            ANSWER => turn.answer(&answer.value())?,
-            IGNORE => turn.ignore(),
+            REPLY => effects.reply(&mut |_| answer.value())?,
+            RESET => effects.reset_election_timer(),
+            ANSWER => effects.answer(&answer.value())?,
+            IGNORE => effects.ignore(),
             PRINT => return Ok(true),
             _ => return Err(UNREADABLE.into()),
         }
@@ -130,11 +133,11 @@ pub(crate) fn read(words: &[i32; WORDS], text: &str, turn: &mut Turn<'_>) -> Res
 
 /// The lines in the answer to [`PRINTED`].
 pub(crate) fn printed(mut text: &str) -> Vec<String> {
-    let Some(Given::List(lines)) = spelt(&mut text, 0) else {
+    let Some(Value::List(lines)) = decode(&mut text, 0) else {
         return Vec::new();
     };
     let text = |line| match line {
-        Given::Text(text) => text,
+        Value::Text(text) => text,
         other => other.to_string(),
     };
     lines.into_iter().map(text).collect()
@@ -151,33 +154,33 @@ impl Answer<'_> {
         self.words.next().copied().unwrap_or(MISSING)
     }
 
-    fn value(&mut self) -> Given {
+    fn value(&mut self) -> Value {
         match self.word() {
-            number @ 0.. => Given::Number(number as u64),
-            NULL => Given::Null,
-            FALSE => Given::Flag(false),
-            TRUE => Given::Flag(true),
-            EMPTY => Given::List(Vec::new()),
-            IN_TEXT => spelt(&mut self.text, 0).unwrap_or(Given::Missing),
-            _ => Given::Missing,
+            number @ 0.. => Value::Number(number as u64),
+            NULL => Value::Null,
+            FALSE => Value::Flag(false),
+            TRUE => Value::Flag(true),
+            EMPTY => Value::List(Vec::new()),
+            IN_TEXT => decode(&mut self.text, 0).unwrap_or(Value::Missing),
+            _ => Value::Missing,
         }
     }
 }
 
 /// Takes the first value from a text.
-fn spelt(text: &mut &str, depth: u32) -> Option<Given> {
+fn decode(text: &mut &str, depth: u32) -> Option<Value> {
     let (head, rest) = text.split_once(',').filter(|_| depth < DEEPEST)?;
     let (mark, number) = head.split_at_checked(1)?;
     let number: u64 = number.parse().ok()?;
     *text = rest;
-    let mut inner = || spelt(text, depth + 1);
+    let mut inner = || decode(text, depth + 1);
     Some(match mark {
-        "#" => Given::Number(number),
-        "[" => Given::List((0..number).map_while(|_| inner()).collect()),
-        "{" => Given::Entry(Box::new([Given::Number(number), inner()?, inner()?])),
-        "=" => Given::Text(letters(text, number)),
-        "?" => Given::Other(letters(text, number)),
-        _ => Given::Missing,
+        "#" => Value::Number(number),
+        "[" => Value::List((0..number).map_while(|_| inner()).collect()),
+        "{" => Value::Entry(Box::new([Value::Number(number), inner()?, inner()?])),
+        "=" => Value::Text(letters(text, number)),
+        "?" => Value::Other(letters(text, number)),
+        _ => Value::Missing,
     })
 }
 

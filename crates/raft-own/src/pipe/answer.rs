@@ -1,10 +1,10 @@
-//! Reads the line of JSON with which a process answers an event. [`Turn`] checks the values.
+//! Reads the line of JSON with which a process answers an event. [`Effects`] checks the values.
 
-use crate::host::{Given, Turn};
+use crate::host::{Effects, Value};
 use raft_core::NodeId;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value as Json};
 
-pub(super) type Object = Map<String, Value>;
+pub(super) type Object = Map<String, Json>;
 
 const FIELDS: [&str; 16] = [
     "server",
@@ -46,7 +46,7 @@ pub(super) fn parse(line: &str, server: NodeId) -> Result<Object, String> {
     let id = server.0;
     match answer.get("server") {
         Some(named) if *named == id => Ok(answer),
-        Some(Value::Number(other)) => Err(format!(
+        Some(Json::Number(other)) => Err(format!(
             "the answer is for server {other}. Print exactly one line for each event"
         )),
         _ => Err(format!("the answer needs \"server\":{id}, as in the event")),
@@ -54,16 +54,16 @@ pub(super) fn parse(line: &str, server: NodeId) -> Result<Object, String> {
 }
 
 /// Reports what the program has done: first the changes of its state, then what it wants from the world.
-pub(super) fn report(answer: &Object, turn: &mut Turn<'_>) -> Result<(), String> {
+pub(super) fn report(answer: &Object, effects: &mut Effects<'_>) -> Result<(), String> {
     if let Some(name) = answer.keys().find(|name| !FIELDS.contains(&name.as_str())) {
         let (name, known) = (shown(name), FIELDS.join(", "));
         return Err(format!(
             "\"{name}\" means nothing to the world. An answer can have {known}"
         ));
     }
-    report_state(answer, turn)?;
+    report_state(answer, effects)?;
     if flag(answer, "save")? {
-        turn.save();
+        effects.save();
     }
     for message in list(answer, "send")? {
         let (Some(to), Some(kind)) = (message.get("to"), message["kind"].as_str()) else {
@@ -72,31 +72,31 @@ pub(super) fn report(answer: &Object, turn: &mut Turn<'_>) -> Result<(), String>
                     .into(),
             );
         };
-        turn.send(&given(to), kind, &mut |name| field(message, name))?;
+        effects.send(&value_of(to), kind, &mut |name| field(message, name))?;
     }
     if let Some(reply) = present(answer, "reply") {
-        turn.reply(&mut |name| field(reply, name))?;
+        effects.reply(&mut |name| field(reply, name))?;
     }
     if flag(answer, "resetElectionTimer")? {
-        turn.reset_election_timer();
+        effects.reset_election_timer();
     }
     list(answer, "answer")?
         .iter()
-        .try_for_each(|read| turn.answer(&given(read)))
+        .try_for_each(|read| effects.answer(&value_of(read)))
 }
 
-fn report_state(answer: &Object, turn: &mut Turn<'_>) -> Result<(), String> {
+fn report_state(answer: &Object, effects: &mut Effects<'_>) -> Result<(), String> {
     if let Some(role) = answer.get("role") {
-        turn.role(&given(role))?;
+        effects.role(&value_of(role))?;
     }
     if let Some(term) = answer.get("currentTerm") {
-        turn.term(&given(term))?;
+        effects.term(&value_of(term))?;
     }
     if let Some(vote) = answer.get("votedFor") {
-        turn.vote(&given(vote))?;
+        effects.vote(&value_of(vote))?;
     }
     if let Some(snapshot) = present(answer, "snapshot") {
-        turn.snapshot(&mut |name| field(snapshot, name))?;
+        effects.snapshot(&mut |name| field(snapshot, name))?;
     }
     if answer.contains_key("log") {
         let (log, from) = (list(answer, "log")?, present(answer, "logFrom"));
@@ -105,93 +105,93 @@ fn report_state(answer: &Object, turn: &mut Turn<'_>) -> Result<(), String> {
                 "log begins with an entry of term 0. Leave it out: the first entry has index 1".into(),
             );
         }
-        turn.log(
-            &from.map_or(Given::Missing, given),
+        effects.log(
+            &from.map_or(Value::Missing, value_of),
             &log.iter().map(entry).collect::<Vec<_>>(),
         )?;
     }
     if let Some(index) = answer.get("commitIndex") {
-        turn.commit(&given(index))?;
+        effects.commit(&value_of(index))?;
     }
     if answer.contains_key("votes") {
-        turn.votes(&list(answer, "votes")?.iter().map(given).collect::<Vec<_>>())?;
+        effects.votes(&list(answer, "votes")?.iter().map(value_of).collect::<Vec<_>>())?;
     }
     for (peer, index) in by_peer(answer, "nextIndex")? {
-        turn.next_index(peer, &index)?;
+        effects.next_index(peer, &index)?;
     }
     for (peer, index) in by_peer(answer, "matchIndex")? {
-        turn.match_index(peer, &index)?;
+        effects.match_index(peer, &index)?;
     }
     Ok(())
 }
 
 /// Many languages print `null` for what is not there, and Go does so for an empty list.
-fn present<'a>(answer: &'a Object, name: &str) -> Option<&'a Value> {
+fn present<'a>(answer: &'a Object, name: &str) -> Option<&'a Json> {
     answer.get(name).filter(|value| !value.is_null())
 }
 
-fn list<'a>(answer: &'a Object, name: &str) -> Result<&'a [Value], String> {
+fn list<'a>(answer: &'a Object, name: &str) -> Result<&'a [Json], String> {
     match present(answer, name) {
         None => Ok(&[]),
-        Some(Value::Array(items)) => Ok(items),
-        Some(other) => Err(format!("{name} must be a list, but it is {}", given(other))),
+        Some(Json::Array(items)) => Ok(items),
+        Some(other) => Err(format!("{name} must be a list, but it is {}", value_of(other))),
     }
 }
 
 fn flag(answer: &Object, name: &str) -> Result<bool, String> {
     match present(answer, name) {
         None => Ok(false),
-        Some(Value::Bool(flag)) => Ok(*flag),
+        Some(Json::Bool(flag)) => Ok(*flag),
         Some(other) => Err(format!(
             "{name} must be true or false, but it is {}",
-            given(other)
+            value_of(other)
         )),
     }
 }
 
-fn by_peer(answer: &Object, name: &str) -> Result<Vec<(NodeId, Given)>, String> {
+fn by_peer(answer: &Object, name: &str) -> Result<Vec<(NodeId, Value)>, String> {
     let Some(value) = present(answer, name) else {
         return Ok(Vec::new());
     };
     let pair =
-        |(peer, index): (&String, &Value)| Some((NodeId(peer.parse::<u8>().ok()?.into()), given(index)));
+        |(peer, index): (&String, &Json)| Some((NodeId(peer.parse::<u8>().ok()?.into()), value_of(index)));
     let pairs = value.as_object().and_then(|all| all.iter().map(pair).collect());
     pairs.ok_or_else(|| {
         format!(
             r#"{name} must hold a number for each peer, as in {{"2":1,"3":1}}, but it is {}"#,
-            given(value)
+            value_of(value)
         )
     })
 }
 
-fn field(of: &Value, name: &str) -> Given {
+fn field(of: &Json, name: &str) -> Value {
     match (name, of.get(name)) {
-        ("entries", Some(Value::Null)) => Given::List(Vec::new()),
-        ("entries", Some(Value::Array(entries))) => Given::List(entries.iter().map(entry).collect()),
-        (_, None | Some(Value::Null)) => Given::Missing,
-        (_, Some(value)) => given(value),
+        ("entries", Some(Json::Null)) => Value::List(Vec::new()),
+        ("entries", Some(Json::Array(entries))) => Value::List(entries.iter().map(entry).collect()),
+        (_, None | Some(Json::Null)) => Value::Missing,
+        (_, Some(value)) => value_of(value),
     }
 }
 
-fn entry(value: &Value) -> Given {
+fn entry(value: &Json) -> Value {
     match value["term"].is_u64() {
-        true => Given::Entry(Box::new([
+        true => Value::Entry(Box::new([
             field(value, "term"),
             field(value, "command"),
             field(value, "servers"),
         ])),
-        false => given(value),
+        false => value_of(value),
     }
 }
 
-fn given(value: &Value) -> Given {
+fn value_of(value: &Json) -> Value {
     match value {
-        Value::Null => Given::Null,
-        Value::Bool(flag) => Given::Flag(*flag),
-        Value::String(text) => Given::Text(text.clone()),
-        Value::Array(items) => Given::List(items.iter().map(given).collect()),
+        Json::Null => Value::Null,
+        Json::Bool(flag) => Value::Flag(*flag),
+        Json::String(text) => Value::Text(text.clone()),
+        Json::Array(items) => Value::List(items.iter().map(value_of).collect()),
         _ => value
             .as_u64()
-            .map_or_else(|| Given::Other(value.to_string()), Given::Number),
+            .map_or_else(|| Value::Other(value.to_string()), Value::Number),
     }
 }

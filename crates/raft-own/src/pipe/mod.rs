@@ -12,9 +12,9 @@ mod answer;
 mod process;
 mod recording;
 
-use crate::host::{Call, Function, Host, Mistake, Runner, Turn, Wording};
+use crate::host::{Call, Effects, Function, Host, Mistake, Runner, Wording};
 use answer::{Object, shown};
-use process::{Process, Silence};
+use process::{NoAnswer, Process};
 use raft_core::NodeId;
 use raft_lab::experiments::Run;
 use raft_scenario::{Program, Scenario};
@@ -39,7 +39,7 @@ pub struct Piped(Arc<Mutex<Shared>>);
 struct Shared {
     program: String,
     arguments: Vec<String>,
-    patience: Duration,
+    timeout: Duration,
     process: Option<Process>,
     /// The life of each server in the process.
     lives: BTreeMap<NodeId, u64>,
@@ -70,7 +70,7 @@ struct Life {
 
 impl Piped {
     /// Starts a command. Its words are split as a shell does, but no shell runs it.
-    pub fn start(command: &str, patience: Duration) -> Result<Piped, String> {
+    pub fn start(command: &str, timeout: Duration) -> Result<Piped, String> {
         let words = shlex::split(command).ok_or("--program: a quotation mark is not closed")?;
         let (program, arguments) = words
             .split_first()
@@ -78,7 +78,7 @@ impl Piped {
         let mut shared = Shared {
             program: program.clone(),
             arguments: arguments.to_vec(),
-            patience,
+            timeout,
             ..Shared::default()
         };
         shared.process().map_err(|error| {
@@ -183,9 +183,9 @@ impl Shared {
                 "the program was stopped, because it did not answer {event}"
             ));
         }
-        let patience = self.patience;
+        let timeout = self.timeout;
         let process = self.process()?;
-        let line = process.ask(event, patience);
+        let line = process.ask(event, timeout);
         outcome.line.clear();
         outcome.printed = process
             .printed()
@@ -193,19 +193,19 @@ impl Shared {
             .iter()
             .map(|line| shown(line))
             .collect();
-        if matches!(line, Err(Silence::Late | Silence::Ended(None))) {
+        if matches!(line, Err(NoAnswer::Late | NoAnswer::Ended(None))) {
             self.hung_at = Some(event.to_owned());
         }
         outcome.line = line.map_err(|silence| match silence {
-            Silence::Ended(Some(status)) => format!("the program ended without an answer ({status})"),
-            Silence::Ended(None) => "the program closed its standard output without an answer".into(),
-            Silence::EndlessLine => "the answer has more than 4 MB without a line break".into(),
-            Silence::Late => {
+            NoAnswer::Ended(Some(status)) => format!("the program ended without an answer ({status})"),
+            NoAnswer::Ended(None) => "the program closed its standard output without an answer".into(),
+            NoAnswer::EndlessLine => "the answer has more than 4 MB without a line break".into(),
+            NoAnswer::Late => {
                 let advice = match self.known.is_empty() {
                     true => "End each answer with a line break, and flush standard output. If the program starts slowly, raise --timeout",
                     false => "The program hangs, or it has not printed and flushed a line for this event",
                 };
-                format!("no answer within {} s. {advice}", patience.as_secs())
+                format!("no answer within {} s. {advice}", timeout.as_secs())
             }
         })?;
         answer::parse(&outcome.line, server)
@@ -232,7 +232,7 @@ impl Runner for InWorld {
         &mut self,
         state: u32,
         call: &Call<'_>,
-        turn: &mut Turn<'_>,
+        effects: &mut Effects<'_>,
         printed: &mut Vec<String>,
     ) -> Result<(), Mistake> {
         let life = self.lives.entry(state).or_default();
@@ -247,7 +247,7 @@ impl Runner for InWorld {
             return Err(failure.into());
         }
         let answer = answer.map_or_else(|| answer::parse(&self.last.line, call.server), Ok)?;
-        answer::report(&answer, turn)?;
+        answer::report(&answer, effects)?;
         if let Some(recording) = &mut shared.recording {
             recording.add(call, answer);
         }

@@ -23,7 +23,7 @@ pub(super) struct Process {
 }
 
 /// Why there is no answer.
-pub(super) enum Silence {
+pub(super) enum NoAnswer {
     /// The process has ended, or at least closed its output.
     Ended(Option<ExitStatus>),
     Late,
@@ -65,17 +65,17 @@ impl Process {
         })
     }
 
-    pub(super) fn ask(&mut self, line: &str, patience: Duration) -> Result<String, Silence> {
+    pub(super) fn ask(&mut self, line: &str, timeout: Duration) -> Result<String, NoAnswer> {
         if let Some(questions) = &self.questions {
             let _ = questions.send(format!("{line}\n"));
         }
-        match self.answers.recv_timeout(patience) {
-            Ok(line) if line.len() as u64 >= LONGEST => Err(Silence::EndlessLine),
+        match self.answers.recv_timeout(timeout) {
+            Ok(line) if line.len() as u64 >= LONGEST => Err(NoAnswer::EndlessLine),
             Ok(line) => Ok(String::from_utf8_lossy(line.trim_ascii())
                 .trim_start_matches('\u{feff}')
                 .to_owned()),
-            Err(RecvTimeoutError::Timeout) => Err(Silence::Late),
-            Err(RecvTimeoutError::Disconnected) => Err(Silence::Ended(self.end(patience))),
+            Err(RecvTimeoutError::Timeout) => Err(NoAnswer::Late),
+            Err(RecvTimeoutError::Disconnected) => Err(NoAnswer::Ended(self.end(timeout))),
         }
     }
 
@@ -97,12 +97,12 @@ impl Process {
     }
 
     /// Closes its input, and waits for its end.
-    fn end(&mut self, patience: Duration) -> Option<ExitStatus> {
+    fn end(&mut self, timeout: Duration) -> Option<ExitStatus> {
         self.questions = None;
         let begun = Instant::now();
         loop {
             match self.child.try_wait() {
-                Ok(None) if begun.elapsed() < patience => std::thread::sleep(Duration::from_millis(1)),
+                Ok(None) if begun.elapsed() < timeout => std::thread::sleep(Duration::from_millis(1)),
                 status => return status.ok().flatten(),
             }
         }

@@ -52,9 +52,9 @@ pub(super) struct Zones {
     dropped: Seq,
     /// Running reads, oldest first.
     reads: Vec<Read>,
-    known: Known,
+    known: Witnesses,
     /// What was known when the last read began that ended.
-    before_read: Known,
+    before_read: Witnesses,
 }
 
 /// The zone of a cluster.
@@ -98,12 +98,12 @@ struct Read {
     op: OpId,
     invoked: Seq,
     /// What was known when the read began. Zones that were extended since then are updated here too.
-    known: Known,
+    known: Witnesses,
 }
 
 /// What can contradict a read that begins now.
 #[derive(Clone, Debug, Default)]
-struct Known {
+struct Witnesses {
     /// The zones with the highest `to`.
     zones: Two<Zone>,
     /// Of all operations that succeeded, those that began last.
@@ -148,7 +148,7 @@ impl<T: Clone> Two<T> {
     }
 }
 
-impl Known {
+impl Witnesses {
     /// Takes note of an operation that succeeded.
     fn offer_value(&mut self, record: &Arc<Record>) {
         let Some(put) = record.leaves() else { return };
@@ -397,7 +397,7 @@ impl Zones {
 
     /// The read returned a write that was superseded long ago, or one that never existed.
     fn of_dropped(&self, read: &Arc<Record>, op: OpId, begun: &Read) -> Anomaly {
-        let Known {
+        let Witnesses {
             done, acknowledged, ..
         } = &begun.known;
         let tag = Some(op);

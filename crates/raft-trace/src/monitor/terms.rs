@@ -8,11 +8,11 @@ use raft_core::{Message, NodeId, Term};
 /// Tracks the current term of each server and the highest term that it told others.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Terms {
-    servers: Vec<Known>,
+    servers: Vec<ServerTerms>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Known {
+struct ServerTerms {
     /// The term since the last start. 0 until it is known.
     running: Term,
     /// The highest term that the server told others. After a crash it may only forget terms that it told no one.
@@ -23,12 +23,12 @@ impl Terms {
     /// Resets everything at the start of a run. Checks a server's term when it restarts from its disk.
     pub(super) fn start_or_stop(&mut self, event: &Event, servers: &[Server]) -> Option<Evidence> {
         match event {
-            Event::Began { servers, .. } => self.servers = vec![Known::default(); *servers as usize],
+            Event::Began { servers, .. } => self.servers = vec![ServerTerms::default(); *servers as usize],
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
                 self.servers[position(*server)].running = Term(0);
             }
             Event::Restarted { server } => {
-                let Known { told, .. } = self.servers[position(*server)];
+                let ServerTerms { told, .. } = self.servers[position(*server)];
                 return not_before(*server, servers[position(*server)].term, told);
             }
             _ => {}

@@ -1,6 +1,6 @@
 //! Values as a program gives them, and the checks of their types.
 
-use super::call::{Field, joined};
+use super::call::{Argument, joined};
 use raft_core::{Command, Configuration, Entry, Index, NodeId, Payload, Snapshot, Term};
 use raft_scenario::limits;
 use std::fmt::{self, Display, Formatter};
@@ -11,7 +11,7 @@ const LARGEST: u64 = i32::MAX as u64;
 
 /// A value from a program that nobody has checked yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Given {
+pub enum Value {
     /// The program has left it out.
     Missing,
     /// `null`.
@@ -23,15 +23,15 @@ pub enum Given {
     /// A text.
     Text(String),
     /// A list.
-    List(Vec<Given>),
+    List(Vec<Value>),
     /// An entry of a log: its term, command and servers.
-    Entry(Box<[Given; 3]>),
+    Entry(Box<[Value; 3]>),
     /// Anything else, as the program's language writes it.
     Other(String),
 }
 
 /// Gives the fields of a message or a snapshot. Each is asked for once, in the order of docs/OWN.md.
-pub type Fields<'a> = &'a mut dyn FnMut(&'static str) -> Given;
+pub type Fields<'a> = &'a mut dyn FnMut(&'static str) -> Value;
 
 /// The words in which the sentences about mistakes differ between kinds of programs.
 #[derive(Clone, Copy, Debug)]
@@ -46,10 +46,10 @@ pub struct Wording {
     pub texts: &'static str,
 }
 
-impl Given {
+impl Value {
     pub(super) fn number(&self) -> Option<u64> {
         match *self {
-            Given::Number(number @ ..=LARGEST) => Some(number),
+            Value::Number(number @ ..=LARGEST) => Some(number),
             _ => None,
         }
     }
@@ -61,7 +61,7 @@ impl Given {
 
     fn servers(&self) -> Option<Vec<NodeId>> {
         match self {
-            Given::List(servers) => servers.iter().map(Given::server).collect(),
+            Value::List(servers) => servers.iter().map(Value::server).collect(),
             _ => None,
         }
     }
@@ -69,15 +69,15 @@ impl Given {
     /// Reads an entry. The error follows its name.
     fn entry(&self) -> Result<Entry, String> {
         let no_term = || format!("needs a term, but is {self}");
-        let Given::Entry(fields) = self else {
+        let Value::Entry(fields) = self else {
             return Err(no_term());
         };
         let [term, command, servers] = &**fields;
         let term = Term(term.number().ok_or_else(no_term)?);
         let payload = match (command, servers) {
-            (Given::Text(command), _) => Payload::Command(Command::new(command.as_bytes())),
-            (Given::Missing, Given::Missing) => Payload::Noop,
-            (Given::Missing, _) => {
+            (Value::Text(command), _) => Payload::Command(Command::new(command.as_bytes())),
+            (Value::Missing, Value::Missing) => Payload::Noop,
+            (Value::Missing, _) => {
                 let wrong = || format!("needs the servers as a list, as in [1, 2, 3], but it is {servers}");
                 Payload::Configuration(Arc::new(Configuration::of(&servers.servers().ok_or_else(wrong)?)))
             }
@@ -88,23 +88,23 @@ impl Given {
 }
 
 /// Reads the entries of the list with this name. The first of them has the place `first` there.
-pub(super) fn entries(name: &dyn Display, first: u64, given: &[Given]) -> Result<Vec<Entry>, String> {
-    let entry = |(place, one): (u64, &Given)| one.entry().map_err(|wrong| format!("{name}[{place}] {wrong}"));
-    (first..).zip(given).map(entry).collect()
+pub(super) fn entries(name: &dyn Display, first: u64, value: &[Value]) -> Result<Vec<Entry>, String> {
+    let entry = |(place, one): (u64, &Value)| one.entry().map_err(|wrong| format!("{name}[{place}] {wrong}"));
+    (first..).zip(value).map(entry).collect()
 }
 
-impl Display for Given {
+impl Display for Value {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
-            Given::Missing => f.write_str("undefined"),
-            Given::Null => f.write_str("null"),
-            Given::Number(number @ ..=LARGEST) => number.fmt(f),
-            Given::Number(number) => write!(f, "{number} (more than {LARGEST})"),
-            Given::Flag(flag) => flag.fmt(f),
-            Given::Text(text) => Field::Text(text.as_bytes()).fmt(f),
-            Given::List(items) => joined(f, ['[', ']'], items, |f, item| item.fmt(f)),
-            Given::Entry(fields) => write!(f, r#"{{"term":{},…}}"#, fields[0]),
-            Given::Other(shown) => f.write_str(shown),
+            Value::Missing => f.write_str("undefined"),
+            Value::Null => f.write_str("null"),
+            Value::Number(number @ ..=LARGEST) => number.fmt(f),
+            Value::Number(number) => write!(f, "{number} (more than {LARGEST})"),
+            Value::Flag(flag) => flag.fmt(f),
+            Value::Text(text) => Argument::Text(text.as_bytes()).fmt(f),
+            Value::List(items) => joined(f, ['[', ']'], items, |f, item| item.fmt(f)),
+            Value::Entry(fields) => write!(f, r#"{{"term":{},…}}"#, fields[0]),
+            Value::Other(shown) => f.write_str(shown),
         }
     }
 }
@@ -119,39 +119,39 @@ pub(super) struct Reader<'a> {
 
 impl Reader<'_> {
     #[cold]
-    fn needs(&self, name: &str, kind: &str, given: &Given) -> String {
-        let given: &dyn Display = match given {
-            Given::Missing => &self.wording.missing,
-            _ => given,
+    fn needs(&self, name: &str, kind: &str, value: &Value) -> String {
+        let value: &dyn Display = match value {
+            Value::Missing => &self.wording.missing,
+            _ => value,
         };
-        format!("{} needs {name}, a {kind}, but it is {given}", self.of)
+        format!("{} needs {name}, a {kind}, but it is {value}", self.of)
     }
 
     pub(super) fn number(&mut self, name: &'static str) -> Result<u64, String> {
-        let given = (self.fields)(name);
-        given.number().ok_or_else(|| self.needs(name, "number", &given))
+        let value = (self.fields)(name);
+        value.number().ok_or_else(|| self.needs(name, "number", &value))
     }
 
     pub(super) fn optional(&mut self, name: &'static str) -> Result<Option<u64>, String> {
-        let given = (self.fields)(name);
-        match given.number() {
-            None if !matches!(given, Given::Missing | Given::Null) => Err(self.needs(name, "number", &given)),
+        let value = (self.fields)(name);
+        match value.number() {
+            None if !matches!(value, Value::Missing | Value::Null) => Err(self.needs(name, "number", &value)),
             number => Ok(number),
         }
     }
 
     pub(super) fn flag(&mut self, name: &'static str) -> Result<bool, String> {
         match (self.fields)(name) {
-            Given::Flag(flag) => Ok(flag),
-            given => Err(self.needs(name, "boolean", &given)),
+            Value::Flag(flag) => Ok(flag),
+            value => Err(self.needs(name, "boolean", &value)),
         }
     }
 
     pub(super) fn entries(&mut self, name: &'static str) -> Result<Vec<Entry>, String> {
         match (self.fields)(name) {
-            Given::List(given) if given.is_empty() => Ok(Vec::new()),
-            Given::List(given) => entries(&name, 0, &given),
-            given => Err(self.needs(name, "list", &given)),
+            Value::List(value) if value.is_empty() => Ok(Vec::new()),
+            Value::List(value) => entries(&name, 0, &value),
+            value => Err(self.needs(name, "list", &value)),
         }
     }
 
@@ -162,8 +162,8 @@ impl Reader<'_> {
             last_term: Term(self.number("lastIncludedTerm")?),
             configuration: Arc::default(),
             data: match (self.fields)("data") {
-                Given::Text(data) => data.into_bytes().into(),
-                given => return Err(self.needs("data", "text", &given)),
+                Value::Text(data) => data.into_bytes().into(),
+                value => return Err(self.needs("data", "text", &value)),
             },
         })
     }

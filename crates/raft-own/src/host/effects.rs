@@ -1,9 +1,9 @@
-//! What a program does in one call, whatever its language: checks each deed, and sums them up for the simulation.
+//! What a program does in one call, whatever its language: checks each effect, and sums them up for the simulation.
 //!
 //! An error is a sentence about a mistake in the program. A broken rule of Raft is no mistake: the run goes on, and its checks name the rule.
 
-use super::given::{self, Fields, Given, Reader, Wording};
-use super::sent;
+use super::messages;
+use super::value::{self, Fields, Reader, Value, Wording};
 use raft_core::{
     Append, Body, Durable, Entry, HardState, Index, Input, Log, Message, NodeId, Payload, ReadId, Role,
     Snapshot, Term, Timer,
@@ -16,7 +16,7 @@ const MOST_ECHOES: usize = 2_000;
 
 /// The state of a server, as far as its program has told it.
 #[derive(Clone, Debug)]
-pub(super) struct Known {
+pub(super) struct State {
     id: NodeId,
     /// How many servers the world has, members or not.
     servers: u32,
@@ -74,10 +74,10 @@ impl Earlier {
     }
 }
 
-impl Known {
-    pub(super) fn new(id: NodeId, servers: u32, peers: &[NodeId], disk: &Durable) -> Known {
+impl State {
+    pub(super) fn new(id: NodeId, servers: u32, peers: &[NodeId], disk: &Durable) -> State {
         let (base, _) = disk.log.base();
-        let mut known = Known {
+        let mut state = State {
             id,
             servers,
             echoes: (0, 0),
@@ -91,8 +91,8 @@ impl Known {
             disk: None,
             members: vec![(Index(0), peers.to_vec())],
         };
-        known.follow_members(base.next());
-        known
+        state.follow_members(base.next());
+        state
     }
 
     fn members(&self) -> &[NodeId] {
@@ -136,8 +136,8 @@ impl Known {
 
     fn followers(&self) -> Vec<(NodeId, Index, Index)> {
         let of = |peer: &NodeId| {
-            let told = self.progress.iter().find(|(server, _)| server == peer);
-            let [next_index, match_index] = told.map_or(NO_PROGRESS, |(_, indexes)| *indexes);
+            let set = self.progress.iter().find(|(server, _)| server == peer);
+            let [next_index, match_index] = set.map_or(NO_PROGRESS, |(_, indexes)| *indexes);
             (*peer, next_index, match_index)
         };
         self.members()
@@ -150,8 +150,8 @@ impl Known {
 
 /// One call of a program. A [`Runner`](super::Runner) reports to it what the program does.
 #[derive(Debug)]
-pub struct Turn<'a> {
-    known: &'a mut Known,
+pub struct Effects<'a> {
+    state: &'a mut State,
     /// `None` when the server starts.
     input: Option<&'a Input>,
     wording: &'a Wording,
@@ -177,16 +177,16 @@ struct Before {
     log: Option<Earlier>,
 }
 
-impl<'a> Turn<'a> {
-    pub(super) fn new(known: &'a mut Known, input: Option<&'a Input>, wording: &'a Wording) -> Turn<'a> {
-        Turn {
+impl<'a> Effects<'a> {
+    pub(super) fn new(state: &'a mut State, input: Option<&'a Input>, wording: &'a Wording) -> Effects<'a> {
+        Effects {
             before: Before {
-                leads: known.role == Role::Leader,
-                term: known.hard_state.term,
-                commit_index: known.commit_index,
+                leads: state.role == Role::Leader,
+                term: state.hard_state.term,
+                commit_index: state.commit_index,
                 log: None,
             },
-            known,
+            state,
             input,
             wording,
             snapshot: None,
@@ -207,29 +207,29 @@ impl<'a> Turn<'a> {
     }
 
     /// A server that the program can know: a member, or the sender of its message, who may have left.
-    fn server(&self, given: &Given) -> Option<NodeId> {
+    fn server(&self, value: &Value) -> Option<NodeId> {
         let sender = self.received().map(|message| message.from);
-        given
+        value
             .server()
-            .filter(|id| self.known.members().contains(id) || *id == self.known.id || Some(*id) == sender)
+            .filter(|id| self.state.members().contains(id) || *id == self.state.id || Some(*id) == sender)
     }
 
     /// The program sets `role`.
-    pub fn role(&mut self, role: &Given) -> Result<(), String> {
+    pub fn role(&mut self, role: &Value) -> Result<(), String> {
         let me = self.wording.me;
-        self.known.role = match role {
-            Given::Text(name) if name == "follower" => Role::Follower,
-            Given::Text(name) if name == "candidate" => Role::Candidate,
-            Given::Text(name) if name == "leader" => Role::Leader,
+        self.state.role = match role {
+            Value::Text(name) if name == "follower" => Role::Follower,
+            Value::Text(name) if name == "candidate" => Role::Candidate,
+            Value::Text(name) if name == "leader" => Role::Leader,
             _ => return Err(format!("{me}role is {role}, not follower, candidate or leader")),
         };
         Ok(())
     }
 
     /// The program sets `currentTerm`.
-    pub fn term(&mut self, term: &Given) -> Result<(), String> {
-        let (me, old) = (self.wording.me, self.known.hard_state.term.0);
-        self.known.hard_state.term = match term.number() {
+    pub fn term(&mut self, term: &Value) -> Result<(), String> {
+        let (me, old) = (self.wording.me, self.state.hard_state.term.0);
+        self.state.hard_state.term = match term.number() {
             Some(new) if new >= old => Term(new),
             Some(new) => return Err(format!("{me}currentTerm went back from {old} to {new}")),
             None => return Err(format!("{me}currentTerm must be a number, but it is {term}")),
@@ -238,61 +238,61 @@ impl<'a> Turn<'a> {
     }
 
     /// The program sets `votedFor`.
-    pub fn vote(&mut self, vote: &Given) -> Result<(), String> {
+    pub fn vote(&mut self, vote: &Value) -> Result<(), String> {
         let me = self.wording.me;
-        if vote.server().is_none_or(|id| id.0 > self.known.servers) && *vote != Given::Null {
+        if vote.server().is_none_or(|id| id.0 > self.state.servers) && *vote != Value::Null {
             return Err(format!("{me}votedFor is {vote}, neither a server nor null"));
         }
-        self.known.hard_state.voted_for = vote.server();
+        self.state.hard_state.voted_for = vote.server();
         Ok(())
     }
 
     /// The program sets `commitIndex`.
-    pub fn commit(&mut self, index: &Given) -> Result<(), String> {
+    pub fn commit(&mut self, index: &Value) -> Result<(), String> {
         let me = self.wording.me;
         let wrong = || format!("{me}commitIndex must be an index, but it is {index}");
-        self.known.commit_index = Index(index.number().ok_or_else(wrong)?);
+        self.state.commit_index = Index(index.number().ok_or_else(wrong)?);
         Ok(())
     }
 
     /// The program sets `votes`.
-    pub fn votes(&mut self, votes: &[Given]) -> Result<(), String> {
+    pub fn votes(&mut self, votes: &[Value]) -> Result<(), String> {
         let me = self.wording.me;
-        let voter = |given: &Given| {
+        let voter = |value: &Value| {
             // A server can leave after its vote.
-            let counted = given.server().filter(|id| self.known.votes.contains(id));
-            let wrong = || format!("{me}votes must hold the numbers of servers, but it has {given}");
-            counted.or_else(|| self.server(given)).ok_or_else(wrong)
+            let counted = value.server().filter(|id| self.state.votes.contains(id));
+            let wrong = || format!("{me}votes must hold the numbers of servers, but it has {value}");
+            counted.or_else(|| self.server(value)).ok_or_else(wrong)
         };
-        self.known.votes = votes.iter().map(voter).collect::<Result<_, _>>()?;
+        self.state.votes = votes.iter().map(voter).collect::<Result<_, _>>()?;
         Ok(())
     }
 
     /// The program sets `nextIndex` of a server.
-    pub fn next_index(&mut self, peer: NodeId, index: &Given) -> Result<(), String> {
+    pub fn next_index(&mut self, peer: NodeId, index: &Value) -> Result<(), String> {
         self.progress("nextIndex", 0, peer, index)
     }
 
     /// The program sets `matchIndex` of a server.
-    pub fn match_index(&mut self, peer: NodeId, index: &Given) -> Result<(), String> {
+    pub fn match_index(&mut self, peer: NodeId, index: &Value) -> Result<(), String> {
         self.progress("matchIndex", 1, peer, index)
     }
 
-    fn progress(&mut self, name: &str, which: usize, peer: NodeId, given: &Given) -> Result<(), String> {
+    fn progress(&mut self, name: &str, which: usize, peer: NodeId, value: &Value) -> Result<(), String> {
         let (me, least) = (self.wording.me, NO_PROGRESS[which].0);
-        let index = match given.number() {
+        let index = match value.number() {
             Some(index) if index >= least => index,
-            _ if *given == Given::Missing || self.known.role != Role::Leader || peer == self.known.id => {
+            _ if *value == Value::Missing || self.state.role != Role::Leader || peer == self.state.id => {
                 least
             }
             _ => {
                 return Err(format!(
-                    "{me}{name}[{}] must be {least} or more, but it is {given}",
+                    "{me}{name}[{}] must be {least} or more, but it is {value}",
                     peer.0
                 ));
             }
         };
-        let progress = &mut self.known.progress;
+        let progress = &mut self.state.progress;
         let place = progress.iter().position(|(server, _)| *server == peer);
         let place = place.unwrap_or_else(|| {
             progress.push((peer, NO_PROGRESS));
@@ -303,28 +303,28 @@ impl<'a> Turn<'a> {
     }
 
     /// The program replaces its log from an index on. Without an index: all of it that follows the snapshot.
-    pub fn log(&mut self, from: &Given, entries: &[Given]) -> Result<(), String> {
-        let (least, most) = (self.known.log.base().0.0 + 1, self.known.log.last_index().0 + 1);
+    pub fn log(&mut self, from: &Value, entries: &[Value]) -> Result<(), String> {
+        let (least, most) = (self.state.log.base().0.0 + 1, self.state.log.last_index().0 + 1);
         let first = match from.number() {
             Some(first) if (least..=most).contains(&first) => Index(first),
-            None if *from == Given::Missing => Index(least),
+            None if *from == Value::Missing => Index(least),
             _ => {
                 return Err(format!(
                     "logFrom must be an index from {least} to {most}, but it is {from}"
                 ));
             }
         };
-        let entries = given::entries(&format_args!("{}log", self.wording.me), first.0, entries)?;
-        self.known.check_members(&entries)?;
+        let entries = value::entries(&format_args!("{}log", self.wording.me), first.0, entries)?;
+        self.state.check_members(&entries)?;
         self.log_changes(first);
-        self.known.log.replace_from(first, &entries);
-        self.known.follow_members(first);
+        self.state.log.replace_from(first, &entries);
+        self.state.follow_members(first);
         Ok(())
     }
 
     fn log_changes(&mut self, from: Index) {
-        Earlier::keep(&mut self.before.log, &self.known.log, from);
-        Earlier::keep(&mut self.known.disk, &self.known.log, from);
+        Earlier::keep(&mut self.before.log, &self.state.log, from);
+        Earlier::keep(&mut self.state.disk, &self.state.log, from);
     }
 
     /// The program sets `snapshot`. That replaces the entries up to its last one.
@@ -332,7 +332,7 @@ impl<'a> Turn<'a> {
         let (of, wording) = (&format!("{}snapshot", self.wording.me), self.wording);
         let snapshot = Reader { of, fields, wording }.snapshot()?;
         let (index, term) = (snapshot.last_index, snapshot.last_term);
-        if (index, term) == self.known.log.base() {
+        if (index, term) == self.state.log.base() {
             return Ok(());
         }
         let members = match self.received().map(|message| &message.body) {
@@ -340,61 +340,61 @@ impl<'a> Turn<'a> {
                 snapshot.configuration.voters.clone()
             }
             _ => {
-                self.known.check_snapshot(&snapshot)?;
-                self.known.members().to_vec()
+                self.state.check_snapshot(&snapshot)?;
+                self.state.members().to_vec()
             }
         };
         self.log_changes(index.next());
-        self.known.log.compact(index, term);
-        self.known.members = vec![(Index(0), members)];
-        self.known.follow_members(index.next());
+        self.state.log.compact(index, term);
+        self.state.members = vec![(Index(0), members)];
+        self.state.follow_members(index.next());
         self.snapshot = Some(snapshot);
         Ok(())
     }
 
     /// The program saves its term, vote, log and snapshot as they are now. One call makes one write, however often it saves.
     pub fn save(&mut self) {
-        if let Some(disk) = self.known.disk.take() {
+        if let Some(disk) = self.state.disk.take() {
             Earlier::keep(&mut self.overwritten, &disk.log, disk.from);
         }
         let snapshot = self.snapshot.take().or_else(|| self.save.take()?.snapshot);
         self.save = Some(Save {
-            hard_state: self.known.hard_state,
+            hard_state: self.state.hard_state,
             snapshot,
             append: self
                 .overwritten
                 .as_ref()
-                .and_then(|disk| disk.change_to(&self.known.log)),
+                .and_then(|disk| disk.change_to(&self.state.log)),
         });
     }
 
     /// The program sends a request.
-    pub fn send(&mut self, to: &Given, kind: &str, fields: Fields<'_>) -> Result<(), String> {
-        let from = self.known.id;
+    pub fn send(&mut self, to: &Value, kind: &str, fields: Fields<'_>) -> Result<(), String> {
+        let from = self.state.id;
         let peer = self.server(to).filter(|peer| *peer != from);
         let to = peer.ok_or_else(|| match to {
-            Given::Text(_) => format!(
+            Value::Text(_) => format!(
                 "send: there is no other server {to}. A server is a number{}",
                 self.wording.texts
             ),
             _ => format!("send: there is no other server {to}"),
         })?;
-        let (term, body) = sent::request(kind, fields, self.wording)?;
+        let (term, body) = messages::request(kind, fields, self.wording)?;
         match &body {
-            Body::AppendEntries { entries, .. } => self.known.check_members(entries)?,
-            Body::InstallSnapshot { snapshot } => self.known.check_snapshot(snapshot)?,
+            Body::AppendEntries { entries, .. } => self.state.check_members(entries)?,
+            Body::InstallSnapshot { snapshot } => self.state.check_snapshot(snapshot)?,
             _ => {}
         }
-        self.known.echoes.1 += usize::from(self.received().is_some());
+        self.state.echoes.1 += usize::from(self.received().is_some());
         self.messages.push(Message { from, to, term, body });
         Ok(())
     }
 
     /// The program replies to the request for which it was called.
     pub fn reply(&mut self, fields: Fields<'_>) -> Result<(), String> {
-        let request = self.received().ok_or(sent::NO_REQUEST)?;
-        let (term, body) = sent::reply(&request.body, &self.known.log, fields, self.wording)?;
-        let (from, to) = (self.known.id, request.from);
+        let request = self.received().ok_or(messages::NO_REQUEST)?;
+        let (term, body) = messages::reply(&request.body, &self.state.log, fields, self.wording)?;
+        let (from, to) = (self.state.id, request.from);
         self.messages.push(Message { from, to, term, body });
         Ok(())
     }
@@ -405,7 +405,7 @@ impl<'a> Turn<'a> {
     }
 
     /// The program answers a read.
-    pub fn answer(&mut self, read: &Given) -> Result<(), String> {
+    pub fn answer(&mut self, read: &Value) -> Result<(), String> {
         let wrong = || format!("answer: expected the number of a read, not {read}");
         self.answers.push(ReadId(read.number().ok_or_else(wrong)?));
         Ok(())
@@ -419,7 +419,7 @@ impl<'a> Turn<'a> {
     /// A leader waits for its next heartbeat, any other server for its election timeout.
     fn timer(&self) -> Option<Timer> {
         let was_heartbeat = matches!(self.input, Some(Input::TimerFired(Timer::Heartbeat)));
-        match self.known.role {
+        match self.state.role {
             Role::Leader => (!self.before.leads || was_heartbeat).then_some(Timer::Heartbeat),
             _ => (self.before.leads || self.resets_timer).then_some(Timer::Election),
         }
@@ -428,12 +428,12 @@ impl<'a> Turn<'a> {
     /// Checks what may be wrong in the middle of a call, but not after it.
     fn check(&self) -> Result<(), String> {
         let Wording { me, save, .. } = self.wording;
-        let (commit, end) = (self.known.commit_index.0, self.known.log.last_index().0);
+        let (commit, end) = (self.state.commit_index.0, self.state.log.last_index().0);
         // Whoever removes committed entries breaks a rule, and hears that from the checks of the run.
         if commit > end && commit != self.before.commit_index.0 {
             return Err(format!("{me}commitIndex is {commit}, but the log ends at {end}"));
         }
-        if self.known.echoes.1 > MOST_ECHOES * self.known.servers as usize {
+        if self.state.echoes.1 > MOST_ECHOES * self.state.servers as usize {
             return Err("each message leads to further ones, thousands in a second. After a reply, send only to its sender, and only if it lacks entries".into());
         }
         if self.snapshot.is_some() {
@@ -446,41 +446,41 @@ impl<'a> Turn<'a> {
 
     pub(super) fn finish(self, at: WorldTime) -> Result<Changes, String> {
         let second = at.0 / 1_000_000;
-        if self.known.echoes.0 != second {
-            self.known.echoes = (second, 0);
+        if self.state.echoes.0 != second {
+            self.state.echoes = (second, 0);
         }
         self.check()?;
         let (timer, received) = (self.timer(), self.received());
-        let Turn { known, before, .. } = self;
-        let (role, HardState { term, voted_for }) = (known.role, known.hard_state);
+        let Effects { state, before, .. } = self;
+        let (role, HardState { term, voted_for }) = (state.role, state.hard_state);
         if term != before.term {
-            known.leader = None;
+            state.leader = None;
         }
         if let Some(message) = received.filter(|message| matches!(message.body, Body::AppendEntries { .. }))
             && (message.term, role) == (term, Role::Follower)
         {
-            known.leader = Some(message.from);
+            state.leader = Some(message.from);
         }
         let leads = role == Role::Leader;
-        let unsaved = self.save.as_ref().and(known.disk.as_ref());
+        let unsaved = self.save.as_ref().and(state.disk.as_ref());
         Ok(Changes {
             role,
             term,
             voted_for,
-            leader: known.leader,
+            leader: state.leader,
             votes: match role {
                 Role::Follower => Vec::new(),
-                _ => known.votes.clone(),
+                _ => state.votes.clone(),
             },
-            commit_index: known.commit_index,
-            progress: if leads { known.followers() } else { Vec::new() },
+            commit_index: state.commit_index,
+            progress: if leads { state.followers() } else { Vec::new() },
             accepted: match (self.input, &before.log) {
                 (Some(Input::Read { .. }), _) => leads && self.takes_reads,
-                (_, Some(earlier)) => known.log.last_index() > earlier.log.last_index(),
+                (_, Some(earlier)) => state.log.last_index() > earlier.log.last_index(),
                 (_, None) => false,
             },
-            log: before.log.and_then(|earlier| earlier.change_to(&known.log)),
-            unsaved: unsaved.and_then(|disk| disk.change_to(&known.log)),
+            log: before.log.and_then(|earlier| earlier.change_to(&state.log)),
+            unsaved: unsaved.and_then(|disk| disk.change_to(&state.log)),
             save: self.save,
             messages: self.messages,
             timer,

@@ -1,7 +1,7 @@
 //! The messages that a program sends, as those of the built-in Raft.
 
 use super::call::Echo;
-use super::given::{Fields, Reader, Wording};
+use super::value::{Fields, Reader, Wording};
 use raft_core::{Body, Conflict, Index, Log, Round, Term};
 use std::sync::Arc;
 
