@@ -32,6 +32,13 @@ interface Loaded {
   readonly memory: Uint8Array;
 }
 
+/** Why a call has not returned. `browser.rs` reads it. */
+interface Stop {
+  /** What `bridge.js` says about the exception. It is missing if QuickJS lacks the memory even for that. */
+  readonly description: string | undefined;
+  readonly isAtStepLimit: boolean;
+}
+
 /** QuickJS as the engine uses it: each world has one of its own. */
 export class Machines {
   readonly #module: WebAssembly.Module;
@@ -87,6 +94,7 @@ const NOTHING = { clock_time_get: 0, random_get: 0, fd_close: 8, fd_fdstat_get: 
 class Machine {
   readonly #quickjs: Exports;
   readonly #machines: Machines;
+  readonly #stepLimit: number;
   /** Whether the program is loaded already. */
   isLoaded = false;
   /** How often QuickJS has asked in this call whether to go on. */
@@ -116,6 +124,7 @@ class Machine {
     });
     this.#quickjs = exports as Exports;
     this.#machines = machines;
+    this.#stepLimit = stepLimit;
   }
 
   /** Begins with an empty memory. */
@@ -158,7 +167,7 @@ class Machine {
     if (this.#quickjs.memory.buffer.byteLength <= MOST_MEMORY) this.#machines.takeBack(this);
   }
 
-  /** Runs a script. Throws what the bridge says about an error. */
+  /** Runs a script. Throws a `Stop`. */
   evaluate(file: string, script: string): void {
     const [name] = this.#write(file);
     const { instrument } = this.#machines;
@@ -170,7 +179,7 @@ class Machine {
     this.#quickjs.qjs_free_value(this.#checked(result));
   }
 
-  /** Calls the bridge with words and a text, and its answer replaces the words (`wire.rs`). Throws what the bridge says about an error. */
+  /** Calls the bridge with words and a text, and its answer replaces the words (`wire.rs`). Throws a `Stop`. */
   call(words: Int32Array, text: string | undefined): string | undefined {
     const { qjs_get_array_buffer, qjs_is_undefined, qjs_free_value } = this.#quickjs;
     this.#call ||= this.#ofBridge('call');
@@ -205,8 +214,12 @@ class Machine {
   #checked(result: number): number {
     if (this.#quickjs.qjs_is_exception(result) === 0) return result;
     const error = this.#quickjs.qjs_get_exception();
+    const isAtStepLimit = this.#asked > this.#stepLimit;
     const described = this.#run(this.#ofBridge('describe'), error);
-    throw this.#quickjs.qjs_is_exception(described) === 0 ? this.#read(described) : '';
+    throw {
+      description: this.#quickjs.qjs_is_exception(described) === 0 ? this.#read(described) : undefined,
+      isAtStepLimit: isAtStepLimit || this.#asked > this.#stepLimit,
+    } satisfies Stop;
   }
 
   #ofBridge(name: 'call' | 'describe' | 'buffer'): number {

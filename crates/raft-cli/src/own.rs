@@ -91,7 +91,8 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     });
     let home = home.transpose()?;
     let start = |command| Piped::start(command, Duration::from_secs(arguments.timeout));
-    let piped = arguments.program.as_deref().map(start).transpose()?;
+    let piped = arguments.program.as_deref().map(start).transpose();
+    let piped = piped.map_err(|error| format!("--program: {error}"))?;
     let program = match (&piped, &arguments.file) {
         (Some(piped), _) => piped.program(),
         (None, Some(file)) => Program::new(&read(file)?, false, raft_own::js::engine),

@@ -105,7 +105,8 @@ function ElectionTimeout(me) {
     let (now, id, timeout) = (Moment::default(), NodeId(1), Input::TimerFired(Timer::Election));
     let term = |state| {
         engine
-            .step(now, id, state, &timeout)
+            .step(now, id, state, &[id], &timeout)
+            .ok()
             .map(|changes| changes.term.0)
     };
     let (state, _) = engine.start(now, id, 1, &[], &Durable::default());

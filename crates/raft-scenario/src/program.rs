@@ -126,8 +126,8 @@ impl Hash for Program {
 
 /// Runs a program for the servers of a world. It keeps a state for each server, and for each copy of a server.
 ///
-/// An answer depends only on the program and on the calls before, so that a run repeats. `None` stands for a mistake in the program. The
-/// server's process then ends, as after a crash.
+/// An answer depends only on the program and on the calls before, so that a run repeats. The engine alone knows which functions a program
+/// has, and what they get.
 pub trait Engine: Debug {
     /// Begins the state of a server that starts from this disk, in a world with so many servers. Returns the number of the state as well.
     fn start(
@@ -137,10 +137,17 @@ pub trait Engine: Debug {
         servers: u32,
         peers: &[NodeId],
         disk: &Durable,
-    ) -> (u32, Option<Changes>);
+    ) -> (u32, Result<Changes, NoChanges>);
 
-    /// Tells a server that a timer fired, a message arrived, or a client has a command.
-    fn step(&self, now: Moment, server: NodeId, state: u32, input: &Input) -> Option<Changes>;
+    /// Gives an input to a server for which these are the voters: a timer fired, a message arrived, or somebody wants something.
+    fn step(
+        &self,
+        now: Moment,
+        server: NodeId,
+        state: u32,
+        voters: &[NodeId],
+        input: &Input,
+    ) -> Result<Changes, NoChanges>;
 
     /// Copies a state, and returns the number of the copy.
     fn copy(&self, state: u32) -> u32;
@@ -150,6 +157,15 @@ pub trait Engine: Debug {
 
     /// What the program has printed so far, and its mistakes.
     fn console(&self) -> Vec<ConsoleLine>;
+}
+
+/// Why a call has changed nothing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum NoChanges {
+    /// Programs have no function for this input. The server refuses it, if it is a request.
+    Ignored,
+    /// The program has made a mistake. The server's process ends, as after a crash.
+    Mistake,
 }
 
 /// When and why a program is called.

@@ -1,11 +1,12 @@
 //! What the world tells a program, with the names of the paper.
 
 use raft_core::{
-    Body, Change, Durable, Entry, Input, Log, Message, NodeId, Payload, Round, Snapshot, Term, Timer,
+    Body, Change, Configuration, Durable, Entry, Input, Log, Message, NodeId, Payload, Round, Snapshot, Term,
+    Timer,
 };
 use std::fmt::{self, Display, Formatter, Write};
 
-/// What a program is called for. `host.js` lists them in the same order.
+/// What a program is called for. `bridge.js` lists them in the same order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "docs/OWN.md describes them")]
 pub enum Function {
@@ -114,8 +115,14 @@ impl<'a> Call<'a> {
         Call::new(server, Function::Start, arguments)
     }
 
-    /// The call for an input of a server with this log. `None` if the paper's figures do not know such an input.
-    pub(super) fn of(server: NodeId, input: &'a Input, log: &Log) -> Option<Call<'a>> {
+    /// The call for an input of a server with this log. `members` are those [after the input](members_after). `None` if programs have no
+    /// function for such an input.
+    pub(super) fn of(
+        server: NodeId,
+        input: &'a Input,
+        log: &Log,
+        members: Option<&'a [NodeId]>,
+    ) -> Option<Call<'a>> {
         let (function, arguments) = match input {
             Input::Message(message) => return Call::of_message(server, message),
             Input::TimerFired(Timer::Election) => (Function::ElectionTimeout, vec![]),
@@ -128,10 +135,7 @@ impl<'a> Call<'a> {
                 let term = log.term_at(*index).unwrap_or_default();
                 (Function::Snapshot, snapshot_arguments(index.0, term, data).into())
             }
-            Input::ChangeMembership {
-                change: Change::Voters(voters),
-                ..
-            } => (Function::ChangeServers, vec![("servers", Servers(voters))]),
+            Input::ChangeMembership { .. } => (Function::ChangeServers, vec![("servers", Servers(members?))]),
             _ => return None,
         };
         Some(Call::new(server, function, arguments))
@@ -207,6 +211,21 @@ impl<'a> Call<'a> {
         let call = Call::new(server, function, arguments);
         Some(Call { request, ..call })
     }
+}
+
+/// The members that an input asks for, if these servers are members now. A program is told all new members. It knows only changes of one server
+/// with a vote.
+pub(super) fn members_after(voters: &[NodeId], input: &Input) -> Option<Vec<NodeId>> {
+    let Input::ChangeMembership { change, .. } = input else {
+        return None;
+    };
+    let mut voters = voters.to_vec();
+    match change {
+        Change::AddVoter(server) => voters.push(*server),
+        Change::Remove(server) => voters.retain(|voter| voter != server),
+        Change::Voters(_) | Change::AddLearner(_) => return None,
+    }
+    Some(Configuration::of(&voters).voters)
 }
 
 fn snapshot_arguments(index: u64, term: Term, data: &[u8]) -> [(&'static str, Argument<'_>); 3] {

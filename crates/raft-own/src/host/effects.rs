@@ -1,9 +1,9 @@
 //! What a program does in one call, whatever its language: checks each effect, and sums them up for the simulation.
-//!
-//! An error is a sentence about a mistake in the program. A broken rule of Raft is no mistake: the run goes on, and its checks name the rule.
 
 use super::messages;
-use super::value::{self, Fields, Reader, Value, Wording};
+use super::mistake::{Mistake, Name};
+use super::reader::{self, Fields, Reader};
+use super::value::Value;
 use raft_core::{
     Append, Body, Durable, Entry, HardState, Index, Input, Log, Message, NodeId, Payload, ReadId, Role,
     Snapshot, Term, Timer,
@@ -14,7 +14,7 @@ use raft_trace::WorldTime;
 /// How many requests a server may send to each other one in a second, because of messages. More are a storm that would never end.
 const MOST_ECHOES: usize = 2_000;
 
-/// The state of a server, as far as its program has told it.
+/// The state of a server, as far as its program has reported it.
 #[derive(Clone, Debug)]
 pub(super) struct State {
     id: NodeId,
@@ -109,27 +109,24 @@ impl State {
         }
     }
 
-    fn check_members(&self, entries: &[Entry]) -> Result<(), String> {
+    fn check_members(&self, entries: &[Entry]) -> Result<(), Mistake> {
         let is_wrong = |entry: &Entry| match &entry.payload {
             Payload::Configuration(members) => members.voters.last().is_none_or(|id| id.0 > self.servers),
             _ => false,
         };
         match entries.iter().any(is_wrong) {
-            true => Err(format!(
-                "the servers in an entry must be some of 1 to {}",
-                self.servers
-            )),
+            true => Err(Mistake::Members {
+                servers: self.servers,
+            }),
             false => Ok(()),
         }
     }
 
     /// A snapshot must include only entries that the server has.
-    fn check_snapshot(&self, snapshot: &Snapshot) -> Result<(), String> {
+    fn check_snapshot(&self, snapshot: &Snapshot) -> Result<(), Mistake> {
         let (index, end) = (snapshot.last_index.0, self.log.last_index().0);
         match index > end {
-            true => Err(format!(
-                "the snapshot has lastIncludedIndex {index}, but the log ends at {end}"
-            )),
+            true => Err(Mistake::SnapshotBeyondLog { index, end }),
             false => Ok(()),
         }
     }
@@ -148,13 +145,12 @@ impl State {
     }
 }
 
-/// One call of a program. A [`Runner`](super::Runner) reports to it what the program does.
+/// The effects of one call. A [`Runner`](super::Runner) reports them while it reads the answer of the program.
 #[derive(Debug)]
 pub struct Effects<'a> {
     state: &'a mut State,
     /// `None` when the server starts.
     input: Option<&'a Input>,
-    wording: &'a Wording,
     before: Before,
     /// A new snapshot that is not saved yet.
     snapshot: Option<Snapshot>,
@@ -178,7 +174,7 @@ struct Before {
 }
 
 impl<'a> Effects<'a> {
-    pub(super) fn new(state: &'a mut State, input: Option<&'a Input>, wording: &'a Wording) -> Effects<'a> {
+    pub(super) fn new(state: &'a mut State, input: Option<&'a Input>) -> Effects<'a> {
         Effects {
             before: Before {
                 leads: state.role == Role::Leader,
@@ -188,7 +184,6 @@ impl<'a> Effects<'a> {
             },
             state,
             input,
-            wording,
             snapshot: None,
             save: None,
             overwritten: None,
@@ -215,53 +210,49 @@ impl<'a> Effects<'a> {
     }
 
     /// The program sets `role`.
-    pub fn role(&mut self, role: &Value) -> Result<(), String> {
-        let me = self.wording.me;
+    pub fn role(&mut self, role: &Value) -> Result<(), Mistake> {
         self.state.role = match role {
             Value::Text(name) if name == "follower" => Role::Follower,
             Value::Text(name) if name == "candidate" => Role::Candidate,
             Value::Text(name) if name == "leader" => Role::Leader,
-            _ => return Err(format!("{me}role is {role}, not follower, candidate or leader")),
+            _ => return Err(Mistake::Role(role.clone())),
         };
         Ok(())
     }
 
     /// The program sets `currentTerm`.
-    pub fn term(&mut self, term: &Value) -> Result<(), String> {
-        let (me, old) = (self.wording.me, self.state.hard_state.term.0);
+    pub fn term(&mut self, term: &Value) -> Result<(), Mistake> {
+        let old = self.state.hard_state.term.0;
         self.state.hard_state.term = match term.number() {
             Some(new) if new >= old => Term(new),
-            Some(new) => return Err(format!("{me}currentTerm went back from {old} to {new}")),
-            None => return Err(format!("{me}currentTerm must be a number, but it is {term}")),
+            Some(new) => return Err(Mistake::TermWentBack { old, new }),
+            None => return Err(Mistake::Term(term.clone())),
         };
         Ok(())
     }
 
     /// The program sets `votedFor`.
-    pub fn vote(&mut self, vote: &Value) -> Result<(), String> {
-        let me = self.wording.me;
+    pub fn vote(&mut self, vote: &Value) -> Result<(), Mistake> {
         if vote.server().is_none_or(|id| id.0 > self.state.servers) && *vote != Value::Null {
-            return Err(format!("{me}votedFor is {vote}, neither a server nor null"));
+            return Err(Mistake::Vote(vote.clone()));
         }
         self.state.hard_state.voted_for = vote.server();
         Ok(())
     }
 
     /// The program sets `commitIndex`.
-    pub fn commit(&mut self, index: &Value) -> Result<(), String> {
-        let me = self.wording.me;
-        let wrong = || format!("{me}commitIndex must be an index, but it is {index}");
+    pub fn commit(&mut self, index: &Value) -> Result<(), Mistake> {
+        let wrong = || Mistake::CommitIndex(index.clone());
         self.state.commit_index = Index(index.number().ok_or_else(wrong)?);
         Ok(())
     }
 
     /// The program sets `votes`.
-    pub fn votes(&mut self, votes: &[Value]) -> Result<(), String> {
-        let me = self.wording.me;
+    pub fn votes(&mut self, votes: &[Value]) -> Result<(), Mistake> {
         let voter = |value: &Value| {
             // A server can leave after its vote.
             let counted = value.server().filter(|id| self.state.votes.contains(id));
-            let wrong = || format!("{me}votes must hold the numbers of servers, but it has {value}");
+            let wrong = || Mistake::Voter(value.clone());
             counted.or_else(|| self.server(value)).ok_or_else(wrong)
         };
         self.state.votes = votes.iter().map(voter).collect::<Result<_, _>>()?;
@@ -269,27 +260,36 @@ impl<'a> Effects<'a> {
     }
 
     /// The program sets `nextIndex` of a server.
-    pub fn next_index(&mut self, peer: NodeId, index: &Value) -> Result<(), String> {
+    pub fn next_index(&mut self, peer: NodeId, index: &Value) -> Result<(), Mistake> {
         self.progress("nextIndex", 0, peer, index)
     }
 
     /// The program sets `matchIndex` of a server.
-    pub fn match_index(&mut self, peer: NodeId, index: &Value) -> Result<(), String> {
+    pub fn match_index(&mut self, peer: NodeId, index: &Value) -> Result<(), Mistake> {
         self.progress("matchIndex", 1, peer, index)
     }
 
-    fn progress(&mut self, name: &str, which: usize, peer: NodeId, value: &Value) -> Result<(), String> {
-        let (me, least) = (self.wording.me, NO_PROGRESS[which].0);
+    fn progress(
+        &mut self,
+        name: &'static str,
+        which: usize,
+        peer: NodeId,
+        value: &Value,
+    ) -> Result<(), Mistake> {
+        let least = NO_PROGRESS[which].0;
         let index = match value.number() {
             Some(index) if index >= least => index,
             _ if *value == Value::Missing || self.state.role != Role::Leader || peer == self.state.id => {
                 least
             }
             _ => {
-                return Err(format!(
-                    "{me}{name}[{}] must be {least} or more, but it is {value}",
-                    peer.0
-                ));
+                let value = value.clone();
+                return Err(Mistake::Progress {
+                    name,
+                    peer,
+                    least,
+                    value,
+                });
             }
         };
         let progress = &mut self.state.progress;
@@ -303,18 +303,17 @@ impl<'a> Effects<'a> {
     }
 
     /// The program replaces its log from an index on. Without an index: all of it that follows the snapshot.
-    pub fn log(&mut self, from: &Value, entries: &[Value]) -> Result<(), String> {
+    pub fn log(&mut self, from: &Value, entries: &[Value]) -> Result<(), Mistake> {
         let (least, most) = (self.state.log.base().0.0 + 1, self.state.log.last_index().0 + 1);
         let first = match from.number() {
             Some(first) if (least..=most).contains(&first) => Index(first),
             None if *from == Value::Missing => Index(least),
             _ => {
-                return Err(format!(
-                    "logFrom must be an index from {least} to {most}, but it is {from}"
-                ));
+                let value = from.clone();
+                return Err(Mistake::LogFrom { least, most, value });
             }
         };
-        let entries = value::entries(&format_args!("{}log", self.wording.me), first.0, entries)?;
+        let entries = reader::entries(Name::State("log"), first.0, entries)?;
         self.state.check_members(&entries)?;
         self.log_changes(first);
         self.state.log.replace_from(first, &entries);
@@ -328,9 +327,9 @@ impl<'a> Effects<'a> {
     }
 
     /// The program sets `snapshot`. That replaces the entries up to its last one.
-    pub fn snapshot(&mut self, fields: Fields<'_>) -> Result<(), String> {
-        let (of, wording) = (&format!("{}snapshot", self.wording.me), self.wording);
-        let snapshot = Reader { of, fields, wording }.snapshot()?;
+    pub fn snapshot(&mut self, fields: Fields<'_>) -> Result<(), Mistake> {
+        let of = Name::State("snapshot");
+        let snapshot = Reader { of, fields }.snapshot()?;
         let (index, term) = (snapshot.last_index, snapshot.last_term);
         if (index, term) == self.state.log.base() {
             return Ok(());
@@ -369,17 +368,11 @@ impl<'a> Effects<'a> {
     }
 
     /// The program sends a request.
-    pub fn send(&mut self, to: &Value, kind: &str, fields: Fields<'_>) -> Result<(), String> {
+    pub fn send(&mut self, to: &Value, kind: &str, fields: Fields<'_>) -> Result<(), Mistake> {
         let from = self.state.id;
         let peer = self.server(to).filter(|peer| *peer != from);
-        let to = peer.ok_or_else(|| match to {
-            Value::Text(_) => format!(
-                "send: there is no other server {to}. A server is a number{}",
-                self.wording.texts
-            ),
-            _ => format!("send: there is no other server {to}"),
-        })?;
-        let (term, body) = messages::request(kind, fields, self.wording)?;
+        let to = peer.ok_or_else(|| Mistake::Receiver(to.clone()))?;
+        let (term, body) = messages::request(kind, fields)?;
         match &body {
             Body::AppendEntries { entries, .. } => self.state.check_members(entries)?,
             Body::InstallSnapshot { snapshot } => self.state.check_snapshot(snapshot)?,
@@ -391,9 +384,9 @@ impl<'a> Effects<'a> {
     }
 
     /// The program replies to the request for which it was called.
-    pub fn reply(&mut self, fields: Fields<'_>) -> Result<(), String> {
-        let request = self.received().ok_or(messages::NO_REQUEST)?;
-        let (term, body) = messages::reply(&request.body, &self.state.log, fields, self.wording)?;
+    pub fn reply(&mut self, fields: Fields<'_>) -> Result<(), Mistake> {
+        let request = self.received().ok_or(Mistake::NoRequest)?;
+        let (term, body) = messages::reply(&request.body, &self.state.log, fields)?;
         let (from, to) = (self.state.id, request.from);
         self.messages.push(Message { from, to, term, body });
         Ok(())
@@ -405,8 +398,8 @@ impl<'a> Effects<'a> {
     }
 
     /// The program answers a read.
-    pub fn answer(&mut self, read: &Value) -> Result<(), String> {
-        let wrong = || format!("answer: expected the number of a read, not {read}");
+    pub fn answer(&mut self, read: &Value) -> Result<(), Mistake> {
+        let wrong = || Mistake::Read(read.clone());
         self.answers.push(ReadId(read.number().ok_or_else(wrong)?));
         Ok(())
     }
@@ -426,25 +419,22 @@ impl<'a> Effects<'a> {
     }
 
     /// Checks what may be wrong in the middle of a call, but not after it.
-    fn check(&self) -> Result<(), String> {
-        let Wording { me, save, .. } = self.wording;
+    fn check(&self) -> Result<(), Mistake> {
         let (commit, end) = (self.state.commit_index.0, self.state.log.last_index().0);
         // Whoever removes committed entries breaks a rule, and hears that from the checks of the run.
         if commit > end && commit != self.before.commit_index.0 {
-            return Err(format!("{me}commitIndex is {commit}, but the log ends at {end}"));
+            return Err(Mistake::CommitBeyondLog { index: commit, end });
         }
         if self.state.echoes.1 > MOST_ECHOES * self.state.servers as usize {
-            return Err("each message leads to further ones, thousands in a second. After a reply, send only to its sender, and only if it lacks entries".into());
+            return Err(Mistake::Storm);
         }
         if self.snapshot.is_some() {
-            return Err(format!(
-                "{me}snapshot is not on disk, but the entries that it replaces are gone: {save}"
-            ));
+            return Err(Mistake::UnsavedSnapshot);
         }
         Ok(())
     }
 
-    pub(super) fn finish(self, at: WorldTime) -> Result<Changes, String> {
+    pub(super) fn finish(self, at: WorldTime) -> Result<Changes, Mistake> {
         let second = at.0 / 1_000_000;
         if self.state.echoes.0 != second {
             self.state.echoes = (second, 0);

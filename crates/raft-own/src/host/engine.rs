@@ -1,10 +1,10 @@
-//! The engine of a world whose servers run a program: it makes the calls, and keeps what the program says.
+//! The engine of a world whose servers run a program: it makes the calls, and keeps what the program prints.
 
-use super::call::Call;
+use super::call::{Call, members_after};
 use super::effects::{Effects, State};
-use super::value::Wording;
+use super::mistake::Mistake;
 use raft_core::{Durable, Entry, Input, NodeId};
-use raft_scenario::{Changes, ConsoleLine, Engine, Moment, Program};
+use raft_scenario::{Changes, ConsoleLine, Engine, Moment, NoChanges, Program};
 use std::cell::RefCell;
 use std::fmt::{self, Debug, Formatter};
 use std::rc::Rc;
@@ -15,8 +15,8 @@ const MOST_PRINTED: usize = 10_000;
 /// Runs a program for one world. It keeps a state for each server, and for each copy of a server. The number of a state that the world has
 /// dropped is used again.
 pub trait Runner: 'static {
-    /// How to speak of its mistakes.
-    const WORDING: Wording;
+    /// Why a call fails.
+    type Error: From<Mistake>;
 
     /// Calls the program with a state, which begins anew if the server starts. Reports what it does to `effects`, and adds the lines that it prints.
     fn call(
@@ -25,28 +25,25 @@ pub trait Runner: 'static {
         call: &Call<'_>,
         effects: &mut Effects<'_>,
         printed: &mut Vec<String>,
-    ) -> Result<(), Mistake>;
+    ) -> Result<(), Self::Error>;
 
     /// Makes one state a copy of another.
     fn copy(&mut self, from: u32, to: u32);
 
-    /// The sentence about a mistake, with the call in which it happened.
-    fn describe(&self, call: &Call<'_>, mistake: &Mistake) -> String;
+    /// What to tell the author of the program about a call that has failed.
+    fn explain(&self, call: &Call<'_>, error: Self::Error) -> Failure;
 }
 
-/// A mistake in a program. It ends the server's process.
+/// A call that has failed, as the author of the program is told.
 #[derive(Clone, Debug)]
-pub struct Mistake {
-    /// What is wrong.
-    pub text: String,
-    /// The line of the program, if it is known.
-    pub line: Option<u32>,
-}
-
-impl From<String> for Mistake {
-    fn from(text: String) -> Mistake {
-        Mistake { text, line: None }
-    }
+pub enum Failure {
+    /// A mistake in the program. It ends the server's process.
+    Mistake {
+        /// What is wrong, and in which call.
+        text: String,
+        /// The line of the program, if it is known.
+        line: Option<u32>,
+    },
 }
 
 /// The [`Engine`] around a [`Runner`].
@@ -71,25 +68,31 @@ impl<R: Runner> Host<R> {
         })
     }
 
-    fn add(&self, known: State) -> u32 {
+    fn add(&self, new: State) -> u32 {
         let mut states = self.states.borrow_mut();
         if let Some(state) = self.free.borrow_mut().pop() {
-            states[state as usize] = known;
+            states[state as usize] = new;
             return state;
         }
-        states.push(known);
+        states.push(new);
         states.len() as u32 - 1
     }
 
-    fn call(&self, now: Moment, state: u32, call: &Call<'_>, input: Option<&Input>) -> Option<Changes> {
+    fn call(
+        &self,
+        now: Moment,
+        state: u32,
+        call: &Call<'_>,
+        input: Option<&Input>,
+    ) -> Result<Changes, NoChanges> {
         let (mut runner, mut states) = (self.runner.borrow_mut(), self.states.borrow_mut());
-        let mut effects = Effects::new(&mut states[state as usize], input, &R::WORDING);
+        let mut effects = Effects::new(&mut states[state as usize], input);
         let mut printed = Vec::new();
         let called = runner.call(state, call, &mut effects, &mut printed);
         if self.auto_save {
             effects.save();
         }
-        let line = |text| ConsoleLine {
+        let printed_line = |text| ConsoleLine {
             at: now.at,
             cause: now.cause,
             server: call.server,
@@ -100,21 +103,20 @@ impl<R: Runner> Host<R> {
         let mut console = self.console.borrow_mut();
         if !printed.is_empty() {
             let room = MOST_PRINTED.saturating_sub(console.len());
-            console.extend(printed.into_iter().take(room).map(line));
+            console.extend(printed.into_iter().take(room).map(printed_line));
         }
-        let mistake = match called {
-            Ok(()) => match effects.finish(now.at) {
-                Ok(changes) => return Some(changes),
-                Err(text) => text.into(),
-            },
-            Err(mistake) => mistake,
-        };
-        console.push(ConsoleLine {
-            is_mistake: true,
-            line: mistake.line,
-            ..line(runner.describe(call, &mistake))
-        });
-        None
+        called
+            .and_then(|()| Ok(effects.finish(now.at)?))
+            .map_err(|error| match runner.explain(call, error) {
+                Failure::Mistake { text, line } => {
+                    console.push(ConsoleLine {
+                        is_mistake: true,
+                        line,
+                        ..printed_line(text)
+                    });
+                    NoChanges::Mistake
+                }
+            })
     }
 }
 
@@ -132,21 +134,34 @@ impl<R: Runner> Engine for Host<R> {
         servers: u32,
         peers: &[NodeId],
         disk: &Durable,
-    ) -> (u32, Option<Changes>) {
+    ) -> (u32, Result<Changes, NoChanges>) {
         let state = self.add(State::new(server, servers, peers, disk));
         let log: Vec<Entry> = disk.log.iter_from(disk.log.base().0.next()).cloned().collect();
         let call = Call::start(server, peers, disk, &log);
         (state, self.call(now, state, &call, None))
     }
 
-    fn step(&self, now: Moment, server: NodeId, state: u32, input: &Input) -> Option<Changes> {
-        let call = Call::of(server, input, &self.states.borrow()[state as usize].log)?;
-        self.call(now, state, &call, Some(input))
+    fn step(
+        &self,
+        now: Moment,
+        server: NodeId,
+        state: u32,
+        voters: &[NodeId],
+        input: &Input,
+    ) -> Result<Changes, NoChanges> {
+        let members = members_after(voters, input);
+        let call = Call::of(
+            server,
+            input,
+            &self.states.borrow()[state as usize].log,
+            members.as_deref(),
+        );
+        self.call(now, state, &call.ok_or(NoChanges::Ignored)?, Some(input))
     }
 
     fn copy(&self, state: u32) -> u32 {
-        let known = self.states.borrow()[state as usize].clone();
-        let copy = self.add(known);
+        let new = self.states.borrow()[state as usize].clone();
+        let copy = self.add(new);
         self.runner.borrow_mut().copy(state, copy);
         copy
     }

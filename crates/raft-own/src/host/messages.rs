@@ -1,16 +1,21 @@
 //! The messages that a program sends, as those of the built-in Raft.
 
 use super::call::Echo;
-use super::value::{Fields, Reader, Wording};
+use super::mistake::{Mistake, Name};
+use super::reader::{Fields, Reader};
 use raft_core::{Body, Conflict, Index, Log, Round, Term};
 use std::sync::Arc;
 
+/// The kinds of requests. `host.js` numbers them in this order.
+pub(crate) const REQUESTS: [&str; 3] = ["AppendEntries", "RequestVote", "InstallSnapshot"];
+
 /// Reads a request of this kind.
-pub(super) fn request(kind: &str, fields: Fields<'_>, wording: &Wording) -> Result<(Term, Body), String> {
+pub(super) fn request(kind: &str, fields: Fields<'_>) -> Result<(Term, Body), Mistake> {
+    let unknown = || Mistake::Kind(kind.to_owned());
+    let known = REQUESTS.into_iter().find(|known| *known == kind);
     let mut read = Reader {
-        of: kind,
+        of: Name::Message(known.ok_or_else(unknown)?),
         fields,
-        wording,
     };
     Ok(match kind {
         "RequestVote" => (
@@ -37,30 +42,22 @@ pub(super) fn request(kind: &str, fields: Fields<'_>, wording: &Wording) -> Resu
                 snapshot: Arc::new(read.snapshot()?),
             },
         ),
-        _ => {
-            return Err(format!(
-                "there is no message \"{kind}\": send RequestVote, AppendEntries or InstallSnapshot"
-            ));
-        }
+        _ => return Err(unknown()),
     })
 }
 
-pub(super) const NO_REQUEST: &str = "only RequestVote, AppendEntries and InstallSnapshot have a reply";
-
 /// Reads the reply of a server with this log to a request.
-pub(super) fn reply(
-    to: &Body,
-    log: &Log,
-    fields: Fields<'_>,
-    wording: &Wording,
-) -> Result<(Term, Body), String> {
+pub(super) fn reply(to: &Body, log: &Log, fields: Fields<'_>) -> Result<(Term, Body), Mistake> {
     let of = match to {
         Body::RequestVote { .. } => "RequestVoteReply",
         Body::AppendEntries { .. } => "AppendEntriesReply",
         Body::InstallSnapshot { .. } => "InstallSnapshotReply",
-        _ => return Err(NO_REQUEST.into()),
+        _ => return Err(Mistake::NoRequest),
     };
-    let mut read = Reader { of, fields, wording };
+    let mut read = Reader {
+        of: Name::Message(of),
+        fields,
+    };
     let term = Term(read.number("term")?);
     let body = match to {
         Body::AppendEntries {

@@ -4,9 +4,14 @@ mod call;
 mod effects;
 mod engine;
 mod messages;
+mod mistake;
+mod reader;
 mod value;
 
 pub use call::{Argument, Call, Function};
 pub use effects::Effects;
-pub use engine::{Host, Mistake, Runner};
-pub use value::{Fields, Value, Wording};
+pub use engine::{Failure, Host, Runner};
+pub(crate) use messages::REQUESTS;
+pub use mistake::{EntryPart, Mistake, Name, Wording};
+pub use reader::Fields;
+pub use value::Value;

@@ -1,8 +1,8 @@
 //! QuickJS as a WebAssembly module that the page has loaded.
 
+use super::error::Error;
 use super::wire::{MEMORY, STEP_LIMIT, WORDS};
 use std::cell::OnceCell;
-use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
@@ -25,10 +25,19 @@ extern "C" {
     fn end(this: &Running);
 
     #[wasm_bindgen(method, catch)]
-    fn evaluate(this: &Running, file: &str, script: &str) -> Result<(), JsValue>;
+    fn evaluate(this: &Running, file: &str, script: &str) -> Result<(), Stop>;
 
     #[wasm_bindgen(method, catch)]
-    fn call(this: &Running, words: &mut [i32], text: Option<&str>) -> Result<Option<String>, JsValue>;
+    fn call(this: &Running, words: &mut [i32], text: Option<&str>) -> Result<Option<String>, Stop>;
+
+    /// What QuickJS throws if a call does not return.
+    type Stop;
+
+    #[wasm_bindgen(method, getter)]
+    fn description(this: &Stop) -> Option<String>;
+
+    #[wasm_bindgen(method, getter, js_name = isAtStepLimit)]
+    fn is_at_step_limit(this: &Stop) -> bool;
 }
 
 thread_local! {
@@ -49,37 +58,37 @@ pub fn is_loaded() -> bool {
 }
 
 /// A QuickJS of its own.
-pub(crate) struct Machine(Running);
+pub(super) struct Machine(Running);
 
 impl Machine {
     /// A QuickJS that has loaded the program with this key already, if one has done so before.
-    pub(crate) fn new(key: &str) -> Machine {
+    pub(super) fn new(key: &str) -> Machine {
         let memory = u32::try_from(MEMORY).unwrap_or(u32::MAX);
         let start = |known: &OnceCell<Machines>| Some(known.get()?.start(key, memory, STEP_LIMIT));
         Machine(MACHINES.with(start).expect("QuickJS is loaded"))
     }
 
     /// Whether the program is loaded already.
-    pub(crate) fn is_loaded(&self) -> bool {
+    pub(super) fn is_loaded(&self) -> bool {
         self.0.is_loaded()
     }
 
     /// The program is loaded now.
-    pub(crate) fn loaded(&mut self, key: &str) {
+    pub(super) fn loaded(&mut self, key: &str) {
         self.0.keep(key);
     }
 
-    /// Runs a script. The error is what the bridge says about it.
-    pub(crate) fn evaluate(&mut self, file: &str, script: &str) -> Result<(), String> {
-        self.0.evaluate(file, script).map_err(text)
+    /// Runs a script.
+    pub(super) fn evaluate(&mut self, file: &str, script: &str) -> Result<(), Error> {
+        self.0.evaluate(file, script).map_err(Error::from)
     }
 
     /// Calls the bridge with these words and this text. Its answer replaces the words.
-    pub(crate) fn call(&mut self, words: &mut [i32; WORDS], json: Option<&str>) -> Result<String, String> {
+    pub(super) fn call(&mut self, words: &mut [i32; WORDS], json: Option<&str>) -> Result<String, Error> {
         self.0
             .call(words, json)
             .map(Option::unwrap_or_default)
-            .map_err(text)
+            .map_err(Error::from)
     }
 }
 
@@ -89,7 +98,8 @@ impl Drop for Machine {
     }
 }
 
-#[allow(clippy::needless_pass_by_value)] // so that `map_err` takes it as it is
-fn text(thrown: JsValue) -> String {
-    thrown.as_string().unwrap_or_default()
+impl From<Stop> for Error {
+    fn from(stop: Stop) -> Error {
+        Error::exception(stop.description().as_deref(), stop.is_at_step_limit())
+    }
 }

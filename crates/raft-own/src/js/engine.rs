@@ -1,8 +1,9 @@
 //! Loads a program and calls it, whatever runs QuickJS.
 
+use super::error::Error;
 use super::machine::Machine;
 use super::wire::{self, WORDS};
-use crate::host::{Call, Effects, Function, Host, Mistake, Runner, Wording};
+use crate::host::{Call, Effects, Failure, Host, Runner};
 use raft_scenario::{Engine, Program};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -22,7 +23,7 @@ struct Script {
     machine: Machine,
     words: Box<[i32; WORDS]>,
     /// Why the program cannot even start.
-    unusable: Option<Mistake>,
+    unusable: Option<Error>,
 }
 
 /// Makes the engine for a world.
@@ -49,13 +50,13 @@ impl Script {
         if !script.machine.is_loaded() {
             match script.load(is_watched) {
                 Ok(()) => script.machine.loaded(&key),
-                Err(error) => script.unusable = Some(thrown(&error)),
+                Err(error) => script.unusable = Some(error),
             }
         }
         script
     }
 
-    fn load(&mut self, is_watched: bool) -> Result<(), String> {
+    fn load(&mut self, is_watched: bool) -> Result<(), Error> {
         // Another QuickJS reads the text, so that the first world with a program begins exactly like all later ones.
         let mut reader = Machine::new("");
         reader.evaluate(OURS, BRIDGE)?;
@@ -78,58 +79,10 @@ impl Script {
         self.words[1..=operation.len()].copy_from_slice(operation);
         self.machine.call(&mut self.words, None).unwrap_or_default()
     }
-
-    /// A wrong `nextIndex` or `matchIndex` shows only after the call. So the mistake names the lines that set this field.
-    fn with_line(&self, text: String) -> Mistake {
-        let field = text.strip_prefix("me.").unwrap_or_default();
-        let name = ["nextIndex[", "matchIndex["]
-            .into_iter()
-            .find(|name| field.starts_with(name));
-        let setting = |(number, line)| sets(line, name?).then_some(number);
-        let lines: Vec<u32> = (1..).zip(self.text.lines()).filter_map(setting).collect();
-        match &lines[..] {
-            [] | [_] => Mistake {
-                text,
-                line: lines.first().copied(),
-            },
-            [others @ .., last] => {
-                let others: Vec<String> = others.iter().map(u32::to_string).collect();
-                format!("{text}. Lines {} and {last} set it", others.join(", ")).into()
-            }
-        }
-    }
-}
-
-/// Whether a line sets a place of a list. `name` ends with the opening bracket.
-fn sets(line: &str, name: &str) -> bool {
-    let mut behind = line
-        .split(name)
-        .skip(1)
-        .filter_map(|rest| Some(rest.split_once(']')?.1.trim_start()));
-    behind.any(|rest| {
-        !rest.starts_with("==")
-            && ["=", "+=", "-=", "++", "--"]
-                .iter()
-                .any(|sign| rest.starts_with(sign))
-    })
-}
-
-/// Reads what the bridge says about an error.
-fn thrown(error: &str) -> Mistake {
-    let (line, text) = error.split_once('\n').unwrap_or_default();
-    Mistake {
-        text: text.to_owned(),
-        line: line.parse().ok(),
-    }
 }
 
 impl Runner for Script {
-    const WORDING: Wording = Wording {
-        me: "me.",
-        missing: "undefined",
-        save: "call save()",
-        texts: ": `for … of` gives the servers in a list, `for … in` their positions as texts",
-    };
+    type Error = Error;
 
     fn call(
         &mut self,
@@ -137,18 +90,18 @@ impl Runner for Script {
         call: &Call<'_>,
         effects: &mut Effects<'_>,
         printed: &mut Vec<String>,
-    ) -> Result<(), Mistake> {
-        if let Some(mistake) = &self.unusable {
-            return Err(mistake.clone());
+    ) -> Result<(), Error> {
+        if let Some(error) = &self.unusable {
+            return Err(error.clone());
         }
         let json = wire::write(&mut self.words, state, call);
         let has_printed = match self.machine.call(&mut self.words, json.as_deref()) {
-            Ok(text) => wire::read(&self.words, &text, effects).map_err(|text| self.with_line(text)),
-            Err(error) => {
-                let Mistake { text, line } = thrown(&error);
+            Ok(text) => wire::read(&self.words, &text, effects).map_err(Error::from),
+            Err(Error { cause, line }) => {
+                // `host.js` stops the program at a wrong value, and the checks of its effects say what is wrong with it.
                 let done = self.ask(&[wire::STOPPED]);
-                let text = wire::read(&self.words, &done, effects).err().unwrap_or(text);
-                Err(Mistake { text, line })
+                let cause = wire::read(&self.words, &done, effects).err().unwrap_or(cause);
+                Err(Error { cause, line })
             }
         };
         if !matches!(has_printed, Ok(false)) {
@@ -161,21 +114,7 @@ impl Runner for Script {
         self.ask(&[wire::COPY, from as i32, to as i32]);
     }
 
-    fn describe(&self, call: &Call<'_>, Mistake { text, line }: &Mistake) -> String {
-        let during = match call.function {
-            Function::Start => "the program".into(),
-            function => format!("{function:?}"),
-        };
-        let place = line.map_or_else(|| during.clone(), |line| format!("{during}, line {line}"));
-        match text.as_str() {
-            "interrupted" => format!("{place}: {during} did not end"),
-            "" => format!("{place}: the memory is full"),
-            _ if text.ends_with("is not extensible") || text.ends_with("is read-only") => {
-                format!(
-                    "{place}: {text}. Entries, and what is outside the functions, never change. Keep what changes in me"
-                )
-            }
-            _ => format!("{place}: {text}"),
-        }
+    fn explain(&self, call: &Call<'_>, error: Error) -> Failure {
+        error.explain(call.function, &self.text)
     }
 }

@@ -2,6 +2,7 @@
 //! a WebAssembly module. Both give the same run.
 
 mod engine;
+mod error;
 #[cfg_attr(target_arch = "wasm32", path = "browser.rs")]
 #[cfg_attr(not(target_arch = "wasm32"), path = "native.rs")]
 mod machine;

@@ -1,7 +1,8 @@
 //! QuickJS as a library.
 
+use super::error::Error;
 use super::wire::{MEMORY, STEP_LIMIT, WORDS};
-use rquickjs::{ArrayBuffer, Context, Ctx, Error, FromJs, Function, Object, Persistent, Runtime, Value, qjs};
+use rquickjs::{ArrayBuffer, Context, Ctx, FromJs, Function, Object, Persistent, Runtime, Value, qjs};
 use std::cell::{Cell, RefCell};
 use std::ffi::CString;
 use std::ptr::NonNull;
@@ -20,7 +21,7 @@ thread_local! {
 }
 
 /// A QuickJS of its own.
-pub(crate) struct Machine {
+pub(super) struct Machine {
     /// `call` and `buffer` of the bridge. They must be dropped before the context.
     bridge: Option<(Persistent<Function<'static>>, Persistent<ArrayBuffer<'static>>)>,
     context: Context,
@@ -32,7 +33,7 @@ pub(crate) struct Machine {
 
 impl Machine {
     /// A QuickJS that has loaded the program with this key already, if the one before did.
-    pub(crate) fn new(key: &str) -> Machine {
+    pub(super) fn new(key: &str) -> Machine {
         let runtime = Runtime::new().expect("memory for QuickJS");
         runtime.set_memory_limit(MEMORY);
         let asked = Rc::new(Cell::new(0));
@@ -58,17 +59,17 @@ impl Machine {
     }
 
     /// Whether the program is loaded already.
-    pub(crate) fn is_loaded(&self) -> bool {
+    pub(super) fn is_loaded(&self) -> bool {
         self.is_loaded
     }
 
     /// The program is loaded now.
-    pub(crate) fn loaded(&mut self, key: &str) {
+    pub(super) fn loaded(&mut self, key: &str) {
         COMPILED.set(Some((key.to_owned(), std::mem::take(&mut self.evaluated))));
     }
 
-    /// Runs a script. The error is what the bridge says about it.
-    pub(crate) fn evaluate(&mut self, file: &str, script: &str) -> Result<(), String> {
+    /// Runs a script.
+    pub(super) fn evaluate(&mut self, file: &str, script: &str) -> Result<(), Error> {
         let compiled = self.run(|context| Bytecode::of(context, file, script))?;
         self.run(|context| compiled.run(context))?;
         self.evaluated.push(compiled);
@@ -76,7 +77,7 @@ impl Machine {
     }
 
     /// Calls the bridge with these words and this text. Its answer replaces the words.
-    pub(crate) fn call(&mut self, words: &mut [i32; WORDS], text: Option<&str>) -> Result<String, String> {
+    pub(super) fn call(&mut self, words: &mut [i32; WORDS], text: Option<&str>) -> Result<String, Error> {
         let (call, buffer) = match &self.bridge {
             Some(bridge) => bridge.clone(),
             None => {
@@ -97,16 +98,19 @@ impl Machine {
         })
     }
 
-    fn run<T>(&self, work: impl FnOnce(&Ctx<'_>) -> rquickjs::Result<T>) -> Result<T, String> {
+    fn run<T>(&self, work: impl FnOnce(&Ctx<'_>) -> rquickjs::Result<T>) -> Result<T, Error> {
         self.asked.set(0);
         self.context.with(|context| {
             work(&context).map_err(|_| {
-                let error = context.catch();
-                self.asked.set(0);
+                let exception = context.catch();
+                let at_step_limit = self.asked.replace(0) > STEP_LIMIT;
                 let describe = of_bridge::<Function>(&context, "describe");
-                describe
-                    .and_then(|describe| describe.call((error,)))
-                    .unwrap_or_default()
+                let description: Option<String> =
+                    describe.and_then(|describe| describe.call((exception,))).ok();
+                Error::exception(
+                    description.as_deref(),
+                    at_step_limit || self.asked.get() > STEP_LIMIT,
+                )
             })
         })
     }
@@ -130,7 +134,7 @@ fn with_words(buffer: &ArrayBuffer<'_>, work: impl FnOnce(&mut [i32; WORDS])) ->
         .map(NonNull::cast::<[i32; WORDS]>)
         .filter(|words| words.is_aligned());
     // SAFETY: size and alignment are checked, `buffer` keeps the memory alive, and nothing else uses it while no JavaScript runs.
-    work(unsafe { words.ok_or(Error::Unknown)?.as_mut() });
+    work(unsafe { words.ok_or(rquickjs::Error::Unknown)?.as_mut() });
     Ok(())
 }
 
@@ -157,7 +161,7 @@ impl Bytecode {
                 qjs::JS_WRITE_OBJ_BYTECODE as i32,
             );
             if bytes.is_null() {
-                return Err(Error::Exception);
+                return Err(rquickjs::Error::Exception);
             }
             let copy = std::slice::from_raw_parts(bytes, size as usize).to_vec();
             qjs::js_free(raw, bytes.cast());
@@ -179,7 +183,7 @@ impl Bytecode {
 fn checked(value: qjs::JSValue) -> rquickjs::Result<qjs::JSValue> {
     // SAFETY: it reads only the tag of the value.
     match unsafe { qjs::JS_IsException(value) } {
-        true => Err(Error::Exception),
+        true => Err(rquickjs::Error::Exception),
         false => Ok(value),
     }
 }

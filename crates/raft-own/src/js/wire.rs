@@ -5,22 +5,23 @@
 //! * An answer goes on with what the program did: each *effect* is a number, and a word for each of its values. The values that are no numbers
 //!   come beside it, as a text. Each has a mark, a number and a comma: `=2,hi` is a text, and `[2,#7,#8,` a list.
 
-use crate::host::{Argument, Call, Effects, Value};
+use super::error::Cause;
+use crate::host::{Argument, Call, Effects, REQUESTS, Value};
 use raft_core::NodeId;
 use std::fmt::Write;
 
 /// How many bytes the program and the states of all servers may take.
-pub(crate) const MEMORY: usize = 256 << 20;
+pub(super) const MEMORY: usize = 256 << 20;
 /// QuickJS counts calls and jumps back, and asks after every 10,000 of them whether to go on. A call ends after this many questions. So it
 /// ends at the same place on every machine.
-pub(crate) const STEP_LIMIT: u32 = 500;
+pub(super) const STEP_LIMIT: u32 = 500;
 /// How many words there are: enough for 1,800 messages in one call.
-pub(crate) const WORDS: usize = 16_384;
+pub(super) const WORDS: usize = 16_384;
 
 // The operations that follow those of `Function`.
-pub(crate) const COPY: i32 = 13;
-pub(crate) const PRINTED: i32 = 14;
-pub(crate) const STOPPED: i32 = 15;
+pub(super) const COPY: i32 = 13;
+pub(super) const PRINTED: i32 = 14;
+pub(super) const STOPPED: i32 = 15;
 
 // Words that are no numbers.
 const MISSING: i32 = -1;
@@ -47,13 +48,11 @@ const ANSWER: i32 = 12;
 const IGNORE: i32 = 13;
 const PRINT: i32 = 14;
 
-const REQUESTS: [&str; 3] = ["AppendEntries", "RequestVote", "InstallSnapshot"];
 /// Lists in lists are read to this depth. A right value needs three.
 const DEEPEST: u32 = 8;
-const UNREADABLE: &str = "the program has changed the functions of the language";
 
 /// Writes the words of a call, and returns its JSON.
-pub(crate) fn write(words: &mut [i32; WORDS], state: u32, call: &Call<'_>) -> Option<String> {
+pub(super) fn write(words: &mut [i32; WORDS], state: u32, call: &Call<'_>) -> Option<String> {
     let used = 4 + call.arguments.len() + call.request.len();
     words[..4].copy_from_slice(&[
         used as i32,
@@ -84,11 +83,9 @@ pub(crate) fn write(words: &mut [i32; WORDS], state: u32, call: &Call<'_>) -> Op
 }
 
 /// Reports the effects in an answer. Returns whether the program has printed something.
-pub(crate) fn read(words: &[i32; WORDS], text: &str, effects: &mut Effects<'_>) -> Result<bool, String> {
+pub(super) fn read(words: &[i32; WORDS], text: &str, effects: &mut Effects<'_>) -> Result<bool, Cause> {
     let words = words.get(2..words[0] as usize);
-    let words = words
-        .ok_or("one call does too much: it may send about 1,800 messages")?
-        .iter();
+    let words = words.ok_or(Cause::TooManyEffects)?.iter();
     let mut answer = Answer { words, text };
     while let Some(&effect) = answer.words.next() {
         match effect {
@@ -107,7 +104,7 @@ pub(crate) fn read(words: &[i32; WORDS], text: &str, effects: &mut Effects<'_>) 
             }
             LOG => match (answer.value(), answer.value()) {
                 (from, Value::List(entries)) => effects.log(&from, &entries)?,
-                _ => return Err(UNREADABLE.into()),
+                _ => return Err(Cause::Unreadable),
             },
             SNAPSHOT => effects.snapshot(&mut |_| answer.value())?,
             SAVE => effects.save(),
@@ -125,14 +122,14 @@ pub(crate) fn read(words: &[i32; WORDS], text: &str, effects: &mut Effects<'_>) 
             ANSWER => effects.answer(&answer.value())?,
             IGNORE => effects.ignore(),
             PRINT => return Ok(true),
-            _ => return Err(UNREADABLE.into()),
+            _ => return Err(Cause::Unreadable),
         }
     }
     Ok(false)
 }
 
 /// The lines in the answer to [`PRINTED`].
-pub(crate) fn printed(mut text: &str) -> Vec<String> {
+pub(super) fn printed(mut text: &str) -> Vec<String> {
     let Some(Value::List(lines)) = decode(&mut text, 0) else {
         return Vec::new();
     };

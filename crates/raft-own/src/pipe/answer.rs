@@ -1,12 +1,13 @@
 //! Reads the line of JSON with which a process answers an event. [`Effects`] checks the values.
 
+use super::error::Error;
 use crate::host::{Effects, Value};
 use raft_core::NodeId;
 use serde_json::{Map, Value as Json};
 
 pub(super) type Object = Map<String, Json>;
 
-const FIELDS: [&str; 16] = [
+pub(super) const FIELDS: [&str; 16] = [
     "server",
     "role",
     "currentTerm",
@@ -38,28 +39,22 @@ pub(super) fn shown(line: &str) -> String {
 }
 
 /// Reads the answer for a server. After an error, nobody knows to which events the next lines belong.
-pub(super) fn parse(line: &str, server: NodeId) -> Result<Object, String> {
+pub(super) fn parse(line: &str, server: NodeId) -> Result<Object, Error> {
     let answer: Object = serde_json::from_str(line).map_err(|error| match line.starts_with('{') {
-        true => format!("expected one JSON object on one line: {error}"),
-        false => "expected a JSON object. Print everything else to standard error".into(),
+        true => Error::BrokenObject(error.into()),
+        false => Error::NoObject,
     })?;
-    let id = server.0;
     match answer.get("server") {
-        Some(named) if *named == id => Ok(answer),
-        Some(Json::Number(other)) => Err(format!(
-            "the answer is for server {other}. Print exactly one line for each event"
-        )),
-        _ => Err(format!("the answer needs \"server\":{id}, as in the event")),
+        Some(named) if *named == server.0 => Ok(answer),
+        Some(Json::Number(other)) => Err(Error::OtherServer(other.clone())),
+        _ => Err(Error::NoServer(server)),
     }
 }
 
 /// Reports what the program has done: first the changes of its state, then what it wants from the world.
-pub(super) fn report(answer: &Object, effects: &mut Effects<'_>) -> Result<(), String> {
+pub(super) fn report(answer: &Object, effects: &mut Effects<'_>) -> Result<(), Error> {
     if let Some(name) = answer.keys().find(|name| !FIELDS.contains(&name.as_str())) {
-        let (name, known) = (shown(name), FIELDS.join(", "));
-        return Err(format!(
-            "\"{name}\" means nothing to the world. An answer can have {known}"
-        ));
+        return Err(Error::UnknownField(name.clone()));
     }
     report_state(answer, effects)?;
     if flag(answer, "save")? {
@@ -67,10 +62,7 @@ pub(super) fn report(answer: &Object, effects: &mut Effects<'_>) -> Result<(), S
     }
     for message in list(answer, "send")? {
         let (Some(to), Some(kind)) = (message.get("to"), message["kind"].as_str()) else {
-            return Err(
-                r#"each message in send needs a receiver and a kind, as in {"to":2,"kind":"RequestVote",…}"#
-                    .into(),
-            );
+            return Err(Error::Unaddressed);
         };
         effects.send(&value_of(to), kind, &mut |name| field(message, name))?;
     }
@@ -82,10 +74,10 @@ pub(super) fn report(answer: &Object, effects: &mut Effects<'_>) -> Result<(), S
     }
     list(answer, "answer")?
         .iter()
-        .try_for_each(|read| effects.answer(&value_of(read)))
+        .try_for_each(|read| Ok(effects.answer(&value_of(read))?))
 }
 
-fn report_state(answer: &Object, effects: &mut Effects<'_>) -> Result<(), String> {
+fn report_state(answer: &Object, effects: &mut Effects<'_>) -> Result<(), Error> {
     if let Some(role) = answer.get("role") {
         effects.role(&value_of(role))?;
     }
@@ -101,9 +93,7 @@ fn report_state(answer: &Object, effects: &mut Effects<'_>) -> Result<(), String
     if answer.contains_key("log") {
         let (log, from) = (list(answer, "log")?, present(answer, "logFrom"));
         if log.first().is_some_and(|entry| entry["term"] == 0) {
-            return Err(
-                "log begins with an entry of term 0. Leave it out: the first entry has index 1".into(),
-            );
+            return Err(Error::TermZero);
         }
         effects.log(
             &from.map_or(Value::Missing, value_of),
@@ -130,38 +120,30 @@ fn present<'a>(answer: &'a Object, name: &str) -> Option<&'a Json> {
     answer.get(name).filter(|value| !value.is_null())
 }
 
-fn list<'a>(answer: &'a Object, name: &str) -> Result<&'a [Json], String> {
+fn list<'a>(answer: &'a Object, name: &'static str) -> Result<&'a [Json], Error> {
     match present(answer, name) {
         None => Ok(&[]),
         Some(Json::Array(items)) => Ok(items),
-        Some(other) => Err(format!("{name} must be a list, but it is {}", value_of(other))),
+        Some(other) => Err(Error::NoList(name, value_of(other))),
     }
 }
 
-fn flag(answer: &Object, name: &str) -> Result<bool, String> {
+fn flag(answer: &Object, name: &'static str) -> Result<bool, Error> {
     match present(answer, name) {
         None => Ok(false),
         Some(Json::Bool(flag)) => Ok(*flag),
-        Some(other) => Err(format!(
-            "{name} must be true or false, but it is {}",
-            value_of(other)
-        )),
+        Some(other) => Err(Error::NoFlag(name, value_of(other))),
     }
 }
 
-fn by_peer(answer: &Object, name: &str) -> Result<Vec<(NodeId, Value)>, String> {
+fn by_peer(answer: &Object, name: &'static str) -> Result<Vec<(NodeId, Value)>, Error> {
     let Some(value) = present(answer, name) else {
         return Ok(Vec::new());
     };
     let pair =
         |(peer, index): (&String, &Json)| Some((NodeId(peer.parse::<u8>().ok()?.into()), value_of(index)));
     let pairs = value.as_object().and_then(|all| all.iter().map(pair).collect());
-    pairs.ok_or_else(|| {
-        format!(
-            r#"{name} must hold a number for each peer, as in {{"2":1,"3":1}}, but it is {}"#,
-            value_of(value)
-        )
-    })
+    pairs.ok_or_else(|| Error::NotByPeer(name, value_of(value)))
 }
 
 fn field(of: &Json, name: &str) -> Value {

@@ -9,11 +9,14 @@
 )]
 
 mod answer;
+mod error;
 mod process;
 mod recording;
 
-use crate::host::{Call, Effects, Function, Host, Mistake, Runner, Wording};
+use crate::host::{Call, Effects, Failure, Function, Host, Runner};
 use answer::{Object, shown};
+use error::Error;
+pub use error::{SpawnError, StartError};
 use process::{NoAnswer, Process};
 use raft_core::NodeId;
 use raft_lab::experiments::Run;
@@ -26,9 +29,6 @@ use std::time::Duration;
 
 /// When a world begins and more bytes of answers are known than this, they are forgotten.
 const MOST_KNOWN: usize = 32 << 20;
-
-const ONLY_EVENTS: &str = "the program has answered the same events differently before. A run must repeat: use no clock, \
-    chance or order of a hash map, and forget everything about a server at Start";
 
 /// The program behind a command.
 #[derive(Clone)]
@@ -59,7 +59,7 @@ struct Outcome {
     /// Another answer to the same events.
     earlier: String,
     printed: Vec<String>,
-    failure: Option<String>,
+    failure: Option<Error>,
 }
 
 #[derive(Clone, Default)]
@@ -70,20 +70,16 @@ struct Life {
 
 impl Piped {
     /// Starts a command. Its words are split as a shell does, but no shell runs it.
-    pub fn start(command: &str, timeout: Duration) -> Result<Piped, String> {
-        let words = shlex::split(command).ok_or("--program: a quotation mark is not closed")?;
-        let (program, arguments) = words
-            .split_first()
-            .ok_or("--program: expected a command, such as './my-raft'")?;
+    pub fn start(command: &str, timeout: Duration) -> Result<Piped, StartError> {
+        let words = shlex::split(command).ok_or(StartError::OpenQuote)?;
+        let (program, arguments) = words.split_first().ok_or(StartError::Empty)?;
         let mut shared = Shared {
             program: program.clone(),
             arguments: arguments.to_vec(),
             timeout,
             ..Shared::default()
         };
-        shared.process().map_err(|error| {
-            format!("--program: {error}: expected a command, such as './my-raft' or 'python3 my-raft.py'")
-        })?;
+        shared.process().map_err(StartError::Spawn)?;
         Ok(Piped(Arc::new(Mutex::new(shared))))
     }
 
@@ -124,11 +120,13 @@ impl Piped {
 }
 
 impl Shared {
-    fn process(&mut self) -> Result<&mut Process, String> {
+    fn process(&mut self) -> Result<&mut Process, SpawnError> {
         let process = match self.process.take() {
             Some(process) => process,
-            None => Process::start(&self.program, &self.arguments)
-                .map_err(|error| format!("{} does not start: {error}", self.program))?,
+            None => Process::start(&self.program, &self.arguments).map_err(|error| SpawnError {
+                program: self.program.clone(),
+                error: error.into(),
+            })?,
         };
         Ok(self.process.insert(process))
     }
@@ -162,11 +160,12 @@ impl Shared {
                 self.process = None;
                 self.lives.clear();
             }
-            (Ok(_), Some(known))
-                if known.line != outcome.line && answer::parse(&known.line, server) != answer =>
+            (Ok(answer), Some(known))
+                if known.line != outcome.line
+                    && answer::parse(&known.line, server).ok().as_ref() != Some(answer) =>
             {
                 outcome.earlier.clone_from(&known.line);
-                outcome.failure = Some(ONLY_EVENTS.into());
+                outcome.failure = Some(Error::Changed);
             }
             _ => {}
         }
@@ -177,14 +176,12 @@ impl Shared {
         (outcome, answer.ok())
     }
 
-    fn ask(&mut self, server: NodeId, event: &str, outcome: &mut Outcome) -> Result<Object, String> {
+    fn ask(&mut self, server: NodeId, event: &str, outcome: &mut Outcome) -> Result<Object, Error> {
         if let Some(event) = &self.hung_at {
-            return Err(format!(
-                "the program was stopped, because it did not answer {event}"
-            ));
+            return Err(Error::Stopped(event.clone()));
         }
         let timeout = self.timeout;
-        let process = self.process()?;
+        let process = self.process().map_err(Error::Spawn)?;
         let line = process.ask(event, timeout);
         outcome.line.clear();
         outcome.printed = process
@@ -196,17 +193,12 @@ impl Shared {
         if matches!(line, Err(NoAnswer::Late | NoAnswer::Ended(None))) {
             self.hung_at = Some(event.to_owned());
         }
-        outcome.line = line.map_err(|silence| match silence {
-            NoAnswer::Ended(Some(status)) => format!("the program ended without an answer ({status})"),
-            NoAnswer::Ended(None) => "the program closed its standard output without an answer".into(),
-            NoAnswer::EndlessLine => "the answer has more than 4 MB without a line break".into(),
-            NoAnswer::Late => {
-                let advice = match self.known.is_empty() {
-                    true => "End each answer with a line break, and flush standard output. If the program starts slowly, raise --timeout",
-                    false => "The program hangs, or it has not printed and flushed a line for this event",
-                };
-                format!("no answer within {} s. {advice}", timeout.as_secs())
-            }
+        outcome.line = line.map_err(|reason| match reason {
+            NoAnswer::Ended(Some(status)) => Error::Ended(status),
+            NoAnswer::Ended(None) => Error::ClosedOutput,
+            NoAnswer::EndlessLine => Error::EndlessLine,
+            NoAnswer::Late if self.known.is_empty() => Error::LateStart(timeout),
+            NoAnswer::Late => Error::Late(timeout),
         })?;
         answer::parse(&outcome.line, server)
     }
@@ -221,12 +213,7 @@ struct InWorld {
 }
 
 impl Runner for InWorld {
-    const WORDING: Wording = Wording {
-        me: "",
-        missing: "missing",
-        texts: ", without quotation marks",
-        save: "answer with \"save\":true",
-    };
+    type Error = Error;
 
     fn call(
         &mut self,
@@ -234,7 +221,7 @@ impl Runner for InWorld {
         call: &Call<'_>,
         effects: &mut Effects<'_>,
         printed: &mut Vec<String>,
-    ) -> Result<(), Mistake> {
+    ) -> Result<(), Error> {
         let life = self.lives.entry(state).or_default();
         if call.function == Function::Start {
             *life = Life::default();
@@ -244,7 +231,7 @@ impl Runner for InWorld {
         self.last = outcome;
         printed.append(&mut self.last.printed);
         if let Some(failure) = self.last.failure.take() {
-            return Err(failure.into());
+            return Err(failure);
         }
         let answer = answer.map_or_else(|| answer::parse(&self.last.line, call.server), Ok)?;
         answer::report(&answer, effects)?;
@@ -258,8 +245,8 @@ impl Runner for InWorld {
         self.lives.insert(to, self.lives[&from].clone());
     }
 
-    fn describe(&self, call: &Call<'_>, mistake: &Mistake) -> String {
-        let mut text = format!("{:?}: {}", call.function, shown(&mistake.text));
+    fn explain(&self, call: &Call<'_>, error: Error) -> Failure {
+        let mut text = format!("{:?}: {}", call.function, shown(&error.to_string()));
         let lines = [
             ("event: ", &call.to_string()),
             ("answer:", &self.last.line),
@@ -268,6 +255,6 @@ impl Runner for InWorld {
         for (name, line) in lines.iter().filter(|(_, line)| !line.is_empty()) {
             text += &format!("\n    {name} {}", shown(line));
         }
-        text
+        Failure::Mistake { text, line: None }
     }
 }

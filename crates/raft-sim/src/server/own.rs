@@ -5,10 +5,10 @@ use super::Server;
 use super::process::Process;
 use crate::environment::Environment;
 use raft_core::{
-    Append, Body, Change, Configuration, Entry, HardState, Index, Input, Log, Message, NodeId, Note, Output,
-    Payload, ProgressState, Role, Snapshot, Span, Term, Timer, Write, WriteId,
+    Append, Body, Configuration, Entry, HardState, Index, Input, Log, Message, NodeId, Note, Output, Payload,
+    ProgressState, Role, Snapshot, Span, Term, Timer, Write, WriteId,
 };
-use raft_scenario::{Changes, Engine, Moment, Save};
+use raft_scenario::{Changes, Engine, Moment, NoChanges, Save};
 use raft_trace::{Event, Progress, Seq, ServerState};
 use std::mem;
 use std::rc::Rc;
@@ -144,14 +144,11 @@ impl Server {
             waits: None,
         };
         let mut outputs = mem::take(&mut env.outputs.0);
-        let works = changes.is_some();
         running.follow_members(&mut outputs);
         outputs.extend(running.snapshot.clone().map(Output::Restore));
-        if let Some(changes) = changes {
-            running.follow(changes, None, &mut outputs);
-        }
+        let called = changes.map(|changes| running.follow(changes, None, &mut outputs));
         own.running = Some(Box::new(running));
-        self.finish_own(works, outputs, cause, env);
+        self.finish_own(called.err(), outputs, cause, env);
     }
 
     pub(super) fn step_own(&mut self, input: &Input, cause: Seq, env: &mut Environment) {
@@ -164,12 +161,18 @@ impl Server {
         };
         let mut outputs = mem::take(&mut env.outputs.0);
         let at = env.recorder.at;
-        let works = running.step(Moment { at, cause }, input, &mut outputs);
-        self.finish_own(works, outputs, cause, env);
+        let called = running.step(Moment { at, cause }, input, &mut outputs);
+        self.finish_own(called.err(), outputs, cause, env);
     }
 
     /// Carries out what the program wants. A mistake ends its process.
-    fn finish_own(&mut self, works: bool, mut outputs: Vec<Output>, cause: Seq, env: &mut Environment) {
+    fn finish_own(
+        &mut self,
+        failure: Option<NoChanges>,
+        mut outputs: Vec<Output>,
+        cause: Seq,
+        env: &mut Environment,
+    ) {
         if let Some(append) = self.process.take_kept() {
             // The log in memory changes after what is removed and written, and before what follows from it.
             let changes =
@@ -185,7 +188,7 @@ impl Server {
         if self.is_up() {
             self.execute_all(outputs, cause, env);
         }
-        if !works && self.is_up() {
+        if matches!(failure, Some(NoChanges::Mistake)) && self.is_up() {
             let server = self.id;
             self.crash(env);
             env.record(cause, Event::Crashed { server });
@@ -206,50 +209,22 @@ impl Server {
 }
 
 impl Running {
-    /// Returns false after a mistake in the program.
-    fn step(&mut self, now: Moment, input: &Input, out: &mut Vec<Output>) -> bool {
-        match input {
-            Input::Synced(write) => {
-                self.count_own_vote(*write, out);
-                self.synced = *write;
-                if let Some(through) = self.waits.take() {
-                    self.commit(through, out);
-                }
-                return true;
+    fn step(&mut self, now: Moment, input: &Input, out: &mut Vec<Output>) -> Result<(), NoChanges> {
+        if let Input::Synced(write) = input {
+            self.count_own_vote(*write, out);
+            self.synced = *write;
+            if let Some(through) = self.waits.take() {
+                self.commit(through, out);
             }
-            Input::Configure(_) | Input::TransferLeadership { .. } => return true,
-            _ => {}
+            return Ok(());
         }
-        let plain = match input {
-            Input::ChangeMembership { id, change } => match self.members_after(change) {
-                Some(voters) => Some(Input::ChangeMembership {
-                    id: *id,
-                    change: Change::Voters(voters),
-                }),
-                None => {
-                    self.answer(Some(input), false, out);
-                    return true;
-                }
-            },
-            _ => None,
-        };
-        let input = plain.as_ref().unwrap_or(input);
-        match self.state.engine.step(now, self.id, self.state.number, input) {
-            Some(changes) => self.follow(changes, Some(input), out),
-            None => return false,
+        let State { engine, number } = &self.state;
+        match engine.step(now, self.id, *number, &self.configuration.voters, input) {
+            Ok(changes) => self.follow(changes, Some(input), out),
+            Err(NoChanges::Ignored) => self.answer(Some(input), false, out),
+            Err(failure) => return Err(failure),
         }
-        true
-    }
-
-    /// A program is told all new members. Of the changes, it knows those of one server with a vote.
-    fn members_after(&self, change: &Change) -> Option<Vec<NodeId>> {
-        let mut voters = self.configuration.voters.clone();
-        match change {
-            Change::AddVoter(server) => voters.push(*server),
-            Change::Remove(server) => voters.retain(|voter| voter != server),
-            Change::Voters(_) | Change::AddLearner(_) => return None,
-        }
-        Some(Configuration::of(&voters).voters)
+        Ok(())
     }
 
     fn count_own_vote(&mut self, synced: WriteId, out: &mut Vec<Output>) {
