@@ -178,9 +178,9 @@ async function inTab(work, argument) {
 async function secondsOfRuns(texts) {
   const engine = await import('/www/pkg/raft_wasm.js');
   const { Machines } = await import('/www/engine/quickjs.ts');
-  const quickjs = await WebAssembly.compileStreaming(fetch('/node_modules/quickjs-wasi/quickjs.wasm'));
+  const quickjs = await WebAssembly.compileStreaming(fetch('/www/pkg/quickjs/quickjs.wasm'));
   await engine.default({ module_or_path: '/www/pkg/raft_wasm_bg.wasm' });
-  engine.runProgramsWith(new Machines(quickjs));
+  engine.runProgramsWith(new Machines(quickjs, { deadlineMs: Number.POSITIVE_INFINITY }));
   const seconds = (text) => {
     const run = engine.Run.open(text, false);
     const begun = performance.now();

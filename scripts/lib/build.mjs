@@ -25,12 +25,14 @@ export async function buildAsDependency() {
   if (realpathSync(installsFor) === realpathSync(root)) return;
   requireUnix();
   await buildEngine(['raft-wasm']);
+  await buildQuickjs();
   await buildEmbeds();
 }
 
-/** Does both at the same time, because one waits for the network and the other for the processor. */
+/** Installs and compiles at the same time, because one waits for the network and the other for the processor. */
 export async function installAndCompile() {
   await Promise.all([installNpmPackages(), buildEngine()]);
+  await buildQuickjs();
 }
 
 /** Installs `node_modules/` from the lock file. */
@@ -64,17 +66,34 @@ export async function buildEngine(names = MODULES) {
 
 async function writeBindings(name) {
   say(`Writing the JavaScript bindings of ${name}`);
-  const xtask = ['--quiet', '--locked', '--manifest-path', 'xtask/Cargo.toml', '--target-dir', 'target'];
   const module = `target/${WASM}/page/${name.replaceAll('-', '_')}.wasm`;
-  if (!(await run('cargo', ['run', ...xtask, '--', module, 'www/pkg']))) {
+  if (!(await xtask('bindings', module, 'www/pkg'))) {
     throw new Stop('The JavaScript bindings could not be written: see above.');
   }
+}
+
+/** Writes QuickJS to `www/pkg/quickjs/`, changed so that the page can stop any program. It needs `node_modules/`. */
+export async function buildQuickjs() {
+  const [module, folder] = ['node_modules/quickjs-wasi/quickjs.wasm', 'www/pkg/quickjs'];
+  await ifChanged(folder, [module, 'xtask'], async () => {
+    say('Giving QuickJS a deadline');
+    mkdirSync(folder, { recursive: true });
+    if (!(await xtask('meter', module, `${folder}/quickjs.wasm`))) {
+      throw new Stop('QuickJS could not be changed: see above.');
+    }
+  });
+}
+
+function xtask(...args) {
+  const options = ['--quiet', '--locked', '--manifest-path', 'xtask/Cargo.toml', '--target-dir', 'target'];
+  return run('cargo', ['run', ...options, '--', ...args]);
 }
 
 /** The inputs of the page. `www` includes the compiled engine. */
 const PAGE = [
   'index.html',
   'www',
+  'crates/raft-own/src/js',
   'scenarios',
   'lessons',
   'vite.config.ts',

@@ -1,13 +1,14 @@
 // The development server. The page reloads after a change, and Rust is compiled again if it changed.
 
 import { watch } from 'node:fs';
-import { buildEngine, installNpmPackages } from './build.mjs';
+import { buildEngine, buildQuickjs, installNpmPackages } from './build.mjs';
 import { Stop, say } from './shell.mjs';
 
 /** Serves the page from its sources until it is interrupted. */
 export async function dev() {
   await installNpmPackages();
   await buildEngine();
+  await buildQuickjs();
   const { createServer } = await import('vite');
   const vite = await createServer({
     server: { port: process.env.PORT ? Number(process.env.PORT) : undefined },

@@ -73,7 +73,7 @@ export const withoutPrograms: Plugin = {
   apply: 'build',
   enforce: 'pre',
   load: {
-    filter: { id: /\bquickjs\.wasm\?url$/ },
+    filter: { id: /\bquickjs\.wasm\?url$|\braft-own\/src\/js\/\w+\.js\?raw$/ },
     handler: () => 'export default ""',
   },
 };

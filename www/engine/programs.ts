@@ -1,6 +1,6 @@
 // Loads what runs the programs of readers. An ordinary visit does not need it.
 
-import quickjs from 'quickjs-wasi/quickjs.wasm?url';
+import quickjs from '../pkg/quickjs/quickjs.wasm?url';
 import { runProgramsWith } from '../pkg/raft_wasm.js';
 import { compiled } from './compiled.ts';
 import { engine } from './engine.ts';
@@ -25,5 +25,20 @@ export function runnable(): Promise<void> {
 
 async function load(): Promise<void> {
   const [module] = await Promise.all([quickjsModule(), engine()]);
-  runProgramsWith(new Machines(module));
+  runProgramsWith(new Machines(module, { onRefusal }));
+}
+
+const listeners = new Set<(sentence: string) => void>();
+
+function onRefusal(sentence: string): void {
+  for (const listener of listeners) listener(sentence);
+}
+
+/**
+ * Tells `listener` when a program on the page's thread is refused because it takes too long. Its run has stopped then, and must be dropped.
+ * The engine is still in its call, so the listener must not use a session. Returns a function that removes the listener.
+ */
+export function whenRefused(listener: (sentence: string) => void): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
 }

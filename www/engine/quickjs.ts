@@ -1,6 +1,14 @@
 // QuickJS as a WebAssembly module, for the programs of readers. `crates/raft-own` calls it. The command line contains the same release of
 // QuickJS, so a program runs the same there.
 
+/** The scripts that run beside a program, by their names. */
+const SCRIPTS = import.meta.glob<string>('./*.js', {
+  base: '../../crates/raft-own/src/js',
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
 /** What the module exports, as far as it is needed here. Values of QuickJS are pointers to its memory. */
 interface Exports extends WebAssembly.Exports {
   readonly memory: WebAssembly.Memory;
@@ -33,30 +41,119 @@ interface Loaded {
 }
 
 /** Why a call has not returned. `browser.rs` reads it. */
-interface Stop {
+class Stop {
+  /** Whether the deadline has stopped the call. Otherwise an exception has. */
+  isLate = false;
+  isAtStepLimit = false;
   /** What `bridge.js` says about the exception. It is missing if QuickJS lacks the memory even for that. */
-  readonly description: string | undefined;
-  readonly isAtStepLimit: boolean;
+  description: string | undefined;
+
+  constructor(why: Partial<Stop> = {}) {
+    Object.assign(this, why);
+  }
+}
+
+/** How programs are stopped, and who hears of it. */
+export interface Limits {
+  /** How long one call may take. The command line has the same default. */
+  readonly deadlineMs?: number;
+  /** Whether programs run on the page's thread. Then all calls together get a third more than one, until the thread returns to its event loop. */
+  readonly isOnPage?: boolean;
+  /**
+   * Hears the sentence that says why a program was refused. The run has stopped, and means nothing. The engine is still in its call, so this
+   * function must not use it.
+   */
+  readonly onRefusal?: (sentence: string) => void;
+}
+
+/** The clock of the calls on one thread. It never changes a run: a program that is late is refused. */
+class Deadline {
+  readonly #callMs: number;
+  readonly #taskMs: number;
+  readonly #onRefusal: Limits['onRefusal'];
+  #callBegan = 0;
+  /** When the first call began since the thread was last in its event loop. */
+  #taskBegan: number | null = null;
+  /** The programs that were refused since then, by their keys. A search starts many worlds, and must not wait for each of them. */
+  readonly #refused = new Map<string, string>();
+  /** Its messages show that the event loop runs. A timer would be late in a hidden tab. */
+  #channel: MessageChannel | null = null;
+
+  constructor({ deadlineMs = 3000, isOnPage = typeof document !== 'undefined', onRefusal }: Limits) {
+    this.#callMs = deadlineMs;
+    this.#taskMs = isOnPage ? (deadlineMs * 4) / 3 : Number.POSITIVE_INFINITY;
+    this.#onRefusal = onRefusal;
+  }
+
+  /** A call begins. Returns whether it may. */
+  begin(): boolean {
+    this.#callBegan = performance.now();
+    if (this.#taskBegan === null) this.#beginTask();
+    return !this.#isOver(this.#callBegan);
+  }
+
+  #beginTask(): void {
+    this.#taskBegan = this.#callBegan;
+    this.#channel ??= new MessageChannel();
+    const { port1, port2 } = this.#channel;
+    port1.onmessage = () => {
+      port1.onmessage = null; // otherwise Node would not end
+      this.#taskBegan = null;
+      this.#refused.clear();
+    };
+    port2.postMessage(null);
+  }
+
+  #isOver(now: number): boolean {
+    return now - this.#callBegan >= this.#callMs || now - (this.#taskBegan ?? now) >= this.#taskMs;
+  }
+
+  /** Whether the call that runs must stop. */
+  hasPassed(): boolean {
+    return this.#isOver(performance.now());
+  }
+
+  hasRefused(key: string): boolean {
+    return this.#refused.size > 0 && this.#refused.has(key);
+  }
+
+  /** Refuses a program, and returns the sentence. `subject` names the function that was stopped. */
+  refuse(key: string, subject: string): string {
+    const seconds = (ms: number) => `${Math.round(ms) / 1000} s`;
+    const sentence =
+      this.#refused.get(key) ??
+      (performance.now() - this.#callBegan >= this.#callMs
+        ? `${subject} did not end within ${seconds(this.#callMs)}.`
+        : `The program is too slow: it kept the page busy for ${seconds(this.#taskMs)}.`);
+    this.#refused.set(key, sentence);
+    this.#onRefusal?.(sentence);
+    return sentence;
+  }
 }
 
 /** QuickJS as the engine uses it: each world has one of its own. */
 export class Machines {
   readonly #module: WebAssembly.Module;
+  readonly #deadline: Deadline;
   /** Searches run thousands of worlds with one program. It is loaded once, and the memory copied. */
   #loaded: Loaded | null = null;
   readonly #idle: Machine[] = [];
   /** Changes a program before it is loaded, so that it tells what it does. */
   instrument: ((program: string) => string) | null = null;
 
-  constructor(module: WebAssembly.Module) {
+  /** `module` is QuickJS with fuel, as `xtask/src/meter.rs` writes it. */
+  constructor(module: WebAssembly.Module, limits: Limits = {}) {
     this.#module = module;
+    this.#deadline = new Deadline(limits);
   }
 
   /** Starts a QuickJS with at most so many bytes of memory. It stops a call after `stepLimit` times 10,000 steps. */
   start(key: string, memory: number, stepLimit: number): Machine {
     const known = this.#loaded?.key === key && this.instrument === null ? this.#loaded.memory : null;
-    const machine = (known && this.#idle.pop()) ?? new Machine(this.#module, stepLimit, this);
-    if (known === null) machine.begin(memory);
+    const machine = (known && this.#idle.pop()) ?? new Machine(this.#module, stepLimit, this, this.#deadline);
+    machine.key = key;
+    if (this.#deadline.hasRefused(key)) machine.beginRefused();
+    else if (known === null) machine.begin(memory);
     else machine.restore(known);
     return machine;
   }
@@ -72,6 +169,8 @@ export class Machines {
   }
 }
 
+/** How many turns of its loops QuickJS makes between two looks at the clock: well under a millisecond. */
+const FUEL = 100_000;
 /** How many bytes nested calls may take: about a thousand calls. With more, the browser could end the call first. */
 const STACK = 256 << 10;
 /** How many bytes WebAssembly adds to a memory at once. */
@@ -94,7 +193,14 @@ const NOTHING = { clock_time_get: 0, random_get: 0, fd_close: 8, fd_fdstat_get: 
 class Machine {
   readonly #quickjs: Exports;
   readonly #machines: Machines;
+  readonly #deadline: Deadline;
   readonly #stepLimit: number;
+  /** Stands for its program. */
+  key = '';
+  /** Whether the deadline applies at the moment. */
+  #isInCall = false;
+  /** What has ended QuickJS in the middle of its work. Its memory means nothing then, so it never runs again. */
+  #broken: Stop | null = null;
   /** Whether the program is loaded already. */
   isLoaded = false;
   /** How often QuickJS has asked in this call whether to go on. */
@@ -107,11 +213,15 @@ class Machine {
   #words = 0;
   #view: Int32Array = new Int32Array();
 
-  constructor(module: WebAssembly.Module, stepLimit: number, machines: Machines) {
+  constructor(module: WebAssembly.Module, stepLimit: number, machines: Machines, deadline: Deadline) {
     const none = () => 0;
     const { exports } = new WebAssembly.Instance(module, {
       env: {
         host_interrupt: () => Number(++this.#asked > stepLimit),
+        refuel: () => {
+          if (this.#isInCall && deadline.hasPassed()) throw new Stop({ isLate: true });
+          return FUEL;
+        },
         host_call: none,
         host_get_timezone_offset: none,
         host_module_load: none,
@@ -124,6 +234,7 @@ class Machine {
     });
     this.#quickjs = exports as Exports;
     this.#machines = machines;
+    this.#deadline = deadline;
     this.#stepLimit = stepLimit;
   }
 
@@ -135,6 +246,17 @@ class Machine {
     this.#quickjs.qjs_set_max_stack_size(STACK);
     this.#quickjs.qjs_set_interrupt_handler(1);
     this.#prepare();
+  }
+
+  /** Begins for a program that has just been refused. Each call fails at once. */
+  beginRefused(): void {
+    this.#broken = new Stop({ isLate: true });
+    this.isLoaded = true;
+  }
+
+  /** Refuses the program after a call that was late. Returns the sentence. */
+  refuse(subject: string): string {
+    return this.#deadline.refuse(this.key, subject);
   }
 
   #prepare(): void {
@@ -164,11 +286,21 @@ class Machine {
 
   /** No world needs this QuickJS any longer. */
   end(): void {
-    if (this.#quickjs.memory.buffer.byteLength <= MOST_MEMORY) this.#machines.takeBack(this);
+    const isSmall = this.#quickjs.memory.buffer.byteLength <= MOST_MEMORY;
+    if (isSmall && this.#broken === null) this.#machines.takeBack(this);
+  }
+
+  /** Runs one of `SCRIPTS`. Throws a `Stop`. */
+  include(file: string, name: string): void {
+    this.evaluate(file, SCRIPTS[`./${name}`] ?? '');
   }
 
   /** Runs a script. Throws a `Stop`. */
   evaluate(file: string, script: string): void {
+    this.#inTime(() => this.#evaluate(file, script));
+  }
+
+  #evaluate(file: string, script: string): void {
     const [name] = this.#write(file);
     const { instrument } = this.#machines;
     const [text, length] = this.#write(instrument !== null && file === PROGRAM ? instrument(script) : script);
@@ -181,6 +313,27 @@ class Machine {
 
   /** Calls the bridge with words and a text, and its answer replaces the words (`wire.rs`). Throws a `Stop`. */
   call(words: Int32Array, text: string | undefined): string | undefined {
+    return this.#inTime(() => this.#callBridge(words, text));
+  }
+
+  /** Lets QuickJS work until the deadline. */
+  #inTime<T>(work: () => T): T {
+    if (!this.#deadline.begin()) this.#broken ??= new Stop({ isLate: true });
+    if (this.#broken !== null) throw this.#broken;
+    this.#isInCall = true;
+    try {
+      return work();
+    } catch (thrown) {
+      if (thrown instanceof Stop && !thrown.isLate) throw thrown;
+      // The browser ends QuickJS too, if it has no more memory or stack for it.
+      this.#broken = thrown instanceof Stop ? thrown : new Stop();
+      throw this.#broken;
+    } finally {
+      this.#isInCall = false;
+    }
+  }
+
+  #callBridge(words: Int32Array, text: string | undefined): string | undefined {
     const { qjs_get_array_buffer, qjs_is_undefined, qjs_free_value } = this.#quickjs;
     this.#call ||= this.#ofBridge('call');
     this.#words ||= qjs_get_array_buffer(this.#ofBridge('buffer'), this.#room) / 4;
@@ -216,10 +369,10 @@ class Machine {
     const error = this.#quickjs.qjs_get_exception();
     const isAtStepLimit = this.#asked > this.#stepLimit;
     const described = this.#run(this.#ofBridge('describe'), error);
-    throw {
+    throw new Stop({
       description: this.#quickjs.qjs_is_exception(described) === 0 ? this.#read(described) : undefined,
       isAtStepLimit: isAtStepLimit || this.#asked > this.#stepLimit,
-    } satisfies Stop;
+    });
   }
 
   #ofBridge(name: 'call' | 'describe' | 'buffer'): number {

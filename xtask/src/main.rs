@@ -1,6 +1,9 @@
-//! Writes the JavaScript bindings of a compiled WebAssembly module: `xtask MODULE.wasm FOLDER`.
+//! The steps of the build that change WebAssembly modules:
 //!
-//! This calls wasm-bindgen's generator as a library. The lock file pins its version, and nobody has to install a program first.
+//! * `xtask bindings MODULE.wasm FOLDER` writes the JavaScript bindings of a compiled module.
+//! * `xtask meter MODULE.wasm FILE.wasm` writes a module that its host can stop.
+
+mod meter;
 
 use std::env::args;
 use std::error::Error;
@@ -8,10 +11,15 @@ use std::error::Error;
 use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let arguments: Vec<String> = args().skip(1).collect();
-    let [module, folder] = &arguments[..] else {
-        return Err("usage: xtask MODULE.wasm FOLDER".into());
-    };
+    match &args().skip(1).collect::<Vec<_>>()[..] {
+        [task, module, folder] if task == "bindings" => bindings(module, folder),
+        [task, module, file] if task == "meter" => meter::meter(module, file),
+        _ => Err("usage: xtask bindings MODULE.wasm FOLDER, or xtask meter MODULE.wasm FILE.wasm".into()),
+    }
+}
+
+/// Calls wasm-bindgen's generator as a library. The lock file pins its version, and nobody has to install a program first.
+fn bindings(module: &str, folder: &str) -> Result<(), Box<dyn Error>> {
     Bindgen::new()
         .input_path(module)
         .web(true)?

@@ -1,7 +1,8 @@
 //! The scenarios that a command works on: from files, folders, standard input, links or the command line itself.
 
 use crate::packed;
-use raft_scenario::{Permalink, Scenario, decode, nearest};
+use raft_own::js;
+use raft_scenario::{Permalink, Program, Scenario, decode, nearest};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
@@ -188,12 +189,24 @@ fn bytes(source: impl Read) -> std::io::Result<Vec<u8>> {
 
 fn parse(source: &Source) -> Result<Named, String> {
     let (text, link) = source.text()?;
+    let scenario = Scenario::parse_with(&text, js::engine);
+    let mut scenario = scenario.map_err(|e| format!("{}: {e}", source.name))?;
+    scenario.program = scenario
+        .program
+        .map(|program| with_deadline(program, source.name.clone()));
     Ok(Named {
-        scenario: Scenario::parse_with(&text, raft_own::js::engine)
-            .map_err(|e| format!("{}: {e}", source.name))?,
+        scenario,
         name: source.name.clone(),
         expected_fingerprint: link.as_ref().and_then(expected_fingerprint),
         release: link.as_ref().and_then(|link| link.note("by")).map(printable),
+    })
+}
+
+/// A scenario whose program takes too long is input that cannot be used: the status is 2.
+fn with_deadline(program: Program, name: String) -> Program {
+    js::with_deadline(program, js::DEADLINE, move |refusal| {
+        eprintln!("raft: {name}: {refusal}");
+        2
     })
 }
 

@@ -8,7 +8,9 @@ use crate::out::{out, outln};
 use raft_lab::experiments::Run;
 use raft_own::course::Exam;
 use raft_own::course::{STARTER, Stage, stages};
-use raft_own::pipe::Piped;
+use raft_own::host::Refusal;
+use raft_own::js;
+use raft_own::pipe::{Piped, TIMEOUT};
 use raft_scenario::{Expected, Program, Scenario, decode, limits};
 pub(crate) use report::mistakes;
 use std::fs::File;
@@ -26,9 +28,9 @@ pub(crate) struct Arguments {
     /// Start this command instead. It reads events and prints answers, as lines of JSON.
     #[arg(long, value_name = "COMMAND", conflicts_with_all = ["file", "new"])]
     program: Option<String>,
-    /// How many seconds the command has for one answer
-    #[arg(long, value_name = "SECONDS", default_value_t = 5, value_parser = clap::value_parser!(u64).range(1..=86_400), allow_hyphen_values = true)]
-    timeout: u64,
+    /// How many seconds the program has for one call [default: 3, and 5 with --program]
+    #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=86_400), allow_hyphen_values = true)]
+    timeout: Option<u64>,
     /// Write a program to begin with. Never replaces a file.
     #[arg(long, value_name = "FILE", allow_hyphen_values = true, conflicts_with_all = ["file", "stage", "json", "save", "link"])]
     new: Option<String>,
@@ -90,18 +92,22 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         home.ok_or("the address of the playground is not known: add --home https://…/")
     });
     let home = home.transpose()?;
-    let start = |command| Piped::start(command, Duration::from_secs(arguments.timeout));
+    let timeout = arguments.timeout.map(Duration::from_secs);
+    let start = |command| Piped::start(command, timeout.unwrap_or(TIMEOUT));
     let piped = arguments.program.as_deref().map(start).transpose();
     let piped = piped.map_err(|error| format!("--program: {error}"))?;
     let program = match (&piped, &arguments.file) {
         (Some(piped), _) => piped.program(),
-        (None, Some(file)) => Program::new(&read(file)?, false, raft_own::js::engine),
+        (None, Some(file)) => Program::new(&read(file)?, false, js::engine),
         (None, None) => {
             out!("{HOW_TO_BEGIN}");
             return Ok(ExitCode::SUCCESS);
         }
     };
-    for stage in chosen(arguments, &program)? {
+    for mut stage in chosen(arguments, &program)? {
+        if piped.is_none() {
+            set_deadline(&mut stage, timeout.unwrap_or(js::DEADLINE), arguments.json);
+        }
         let mut exam = Exam::begin(stage, arguments.runs);
         exam.advance(u64::MAX);
         let (stage, mut judged, mut found) = (exam.stage(), exam.judged().clone(), exam.found().cloned());
@@ -120,7 +126,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
             .map(|home| link_to(&failed, home));
         let made = link.as_ref().and_then(|link| link.as_deref().ok());
         if arguments.json {
-            outln!("{}", report::json(stage, &judged, found.as_ref(), made)?);
+            outln!("{}", report::json(stage, &judged, found.as_ref(), made));
         } else {
             out!("{}", report::text(stage, &judged, found.as_ref()));
             made.iter().for_each(|link| outln!("{link}"));
@@ -137,6 +143,20 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         outln!("Your Raft has passed all stages.");
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// A program in JavaScript that takes too long fails its stage. There is no run to show, save or link.
+fn set_deadline(stage: &mut Stage, limit: Duration, as_json: bool) {
+    let reported = stage.clone();
+    let refuse = move |refusal: &Refusal| {
+        match as_json {
+            true => outln!("{}", report::refusal_json(&reported, refusal)),
+            false => out!("{}", report::refusal_text(&reported, refusal)),
+        }
+        1
+    };
+    let program = stage.scenario.program.take();
+    stage.scenario.program = program.map(|program| js::with_deadline(program, limit, refuse));
 }
 
 /// The stages that the user asks for. A scenario of the user is stage 0.

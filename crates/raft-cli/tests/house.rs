@@ -57,6 +57,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "rquickjs",
             "serde_json",
             "shlex",
+            "tempfile",
             "wasm-bindgen",
         ],
     ),

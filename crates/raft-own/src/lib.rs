@@ -10,3 +10,5 @@ pub mod host;
 pub mod js;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod pipe;
+#[cfg(not(target_arch = "wasm32"))]
+mod stopwatch;

@@ -166,6 +166,9 @@ pub enum NoChanges {
     Ignored,
     /// The program has made a mistake. The server's process ends, as after a crash.
     Mistake,
+    /// The engine runs the program no longer, for a reason outside the run, such as a deadline. The sentence says why. The world stops, and no
+    /// event tells of it.
+    Refused(Arc<str>),
 }
 
 /// When and why a program is called.

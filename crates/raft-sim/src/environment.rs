@@ -30,6 +30,8 @@ pub(crate) struct Environment {
     pub(crate) next_op: OpId,
     /// The author's latest comment.
     pub(crate) said: Option<Text>,
+    /// Why the engine of a program has refused to go on, if it has.
+    pub(crate) refusal: Option<Arc<str>>,
     /// The outputs of a server.
     pub(crate) outputs: Buffer<Output>,
 }

@@ -86,6 +86,7 @@ impl World {
                 voters: scenario.voters.unwrap_or(servers),
                 next_op: OpId(0),
                 said: None,
+                refusal: None,
                 outputs: Buffer(Vec::new()),
             },
             script: with_end(&scenario.script, SeededRng::new(scenario.seed)),
@@ -105,6 +106,12 @@ impl World {
     pub fn console(&self) -> Vec<ConsoleLine> {
         let engine = self.servers.first().and_then(Server::engine);
         engine.map(Engine::console).unwrap_or_default()
+    }
+
+    /// Why the program of `protocol own` was refused, if it was. The world has stopped then, and its state means nothing.
+    #[must_use]
+    pub fn refusal(&self) -> Option<&str> {
+        self.env.refusal.as_deref()
     }
 
     /// The time of the last step.
@@ -136,12 +143,14 @@ impl World {
     }
 
     /// Makes exactly one thing happen and appends its events to `out`. Some steps have no event, such as a crash of a
-    /// server that is down. Returns false and does nothing after the end of the scenario.
+    /// server that is down. Returns false and appends nothing after the end of the scenario, or if the program is
+    /// [refused](World::refusal).
     pub fn step(&mut self, out: &mut Vec<TraceEvent>) -> bool {
         let Some((at, next)) = self.next else {
             return false;
         };
         self.env.recorder.at = at;
+        let before = out.len();
         mem::swap(&mut self.env.recorder.events.0, out);
         match next {
             Next::Begin => self.begin(),
@@ -150,10 +159,12 @@ impl World {
             Next::Alarm => self.next_alarm(),
         }
         mem::swap(&mut self.env.recorder.events.0, out);
-        if self.next.is_some() {
-            self.find_next();
+        // Every trace has its first moment.
+        let counts = self.finish_step() || matches!(next, Next::Begin);
+        if !counts {
+            out.truncate(before);
         }
-        true
+        counts
     }
 
     /// Carries out a command at this time, before anything else of that time, and appends its events to `out`. The run
@@ -168,12 +179,23 @@ impl World {
             return;
         }
         self.env.recorder.at = at;
+        let before = out.len();
         mem::swap(&mut self.env.recorder.events.0, out);
         self.execute(command);
         mem::swap(&mut self.env.recorder.events.0, out);
-        if self.next.is_some() {
+        if !self.finish_step() {
+            out.truncate(before);
+        }
+    }
+
+    /// Finds the next step, if there is one. Returns false if the program was refused.
+    fn finish_step(&mut self) -> bool {
+        if self.env.refusal.is_some() {
+            self.next = None;
+        } else if self.next.is_some() {
             self.find_next();
         }
+        self.env.refusal.is_none()
     }
 
     /// Stores the parts that the servers' logs have in common only once. This saves memory in long runs and has no

@@ -5,6 +5,8 @@ use raft_core::Duration;
 use raft_lab::experiments::Run;
 use raft_own::course::Exam;
 use raft_own::course::{STARTER, Solution, solution, stages};
+use raft_own::host::Refusal;
+use raft_own::js::unless_refused;
 use raft_scenario::{Command, ConsoleLine, Program, Scenario, Timed};
 use raft_trace::WorldTime;
 use serde::Serialize;
@@ -59,8 +61,10 @@ pub fn course() -> Result<JsValue, JsError> {
 }
 
 /// A program in a stage: first in its scenario, and then in random worlds with the faults that matter to this stage.
+///
+/// If the program is refused because it takes too long, that call and all later ones throw an `Error` with the sentence.
 #[wasm_bindgen]
-pub struct Judging(Exam);
+pub struct Judging(Result<Exam, Refusal>);
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -102,38 +106,45 @@ impl Judging {
         let program = Program::new(program, false, raft_own::js::engine);
         let stage = stages(&program).into_iter().find(|one| one.number == stage);
         let stage = stage.ok_or_else(|| JsError::new("there is no such stage"))?;
-        Ok(Judging(Exam::begin(stage, Exam::WORLDS)))
+        Ok(Judging(Ok(unless_refused(|| Exam::begin(stage, Exam::WORLDS))?)))
     }
 
     /// Searches for about this many steps of the simulation, or shortens a scenario that broke a rule. Returns whether there is more to do.
-    pub fn advance(&mut self, steps: u32) -> bool {
-        self.0.advance(steps.into())
+    pub fn advance(&mut self, steps: u32) -> Result<bool, JsError> {
+        let exam = self.0.as_mut().map_err(|refusal| refusal.clone())?;
+        let more = unless_refused(|| exam.advance(steps.into()));
+        Ok(more.inspect_err(|refusal| self.0 = Err(refusal.clone()))?)
     }
 
     /// Whether the program has passed so far.
     #[wasm_bindgen(getter)]
-    pub fn passes(&self) -> bool {
-        self.0.judged().passed()
+    pub fn passes(&self) -> Result<bool, JsError> {
+        Ok(self.exam()?.judged().passed())
     }
 
     /// Whether a shorter or a random run shows what is wrong.
     #[wasm_bindgen(getter, js_name = hasFound)]
-    pub fn has_found(&self) -> bool {
-        self.0.found().is_some()
+    pub fn has_found(&self) -> Result<bool, JsError> {
+        Ok(self.exam()?.found().is_some())
     }
 
     /// How many runs have tried to break the program.
     #[wasm_bindgen(getter)]
-    pub fn attempts(&self) -> f64 {
-        self.0.attempts() as f64
+    pub fn attempts(&self) -> Result<f64, JsError> {
+        Ok(self.exam()?.attempts() as f64)
+    }
+
+    fn exam(&self) -> Result<&Exam, JsError> {
+        Ok(self.0.as_ref()?)
     }
 
     /// What is known so far: a `StageReport` of `www/pages/write/exam.ts`.
     #[wasm_bindgen(unchecked_return_type = "object")]
     pub fn report(&self) -> Result<JsValue, JsError> {
-        let (stage, judged) = (self.0.stage(), self.0.judged());
+        let exam = self.exam()?;
+        let (stage, judged) = (exam.stage(), exam.judged());
         let (passed, mistake) = (judged.passed(), judged.mistake());
-        let scenario = match (self.0.found(), mistake) {
+        let scenario = match (exam.found(), mistake) {
             _ if passed => None,
             (Some(found), _) => Some(found.clone()),
             (None, Some(mistake)) => Some(ending(&stage.scenario, mistake.at)),
@@ -155,14 +166,14 @@ impl Judging {
         to_object(&StageReport {
             stage: stage.number,
             state: if passed { "passed" } else { "failed" },
-            attempts: self.0.attempts(),
+            attempts: exam.attempts(),
             run: scenario.map(|scenario| OwnRun {
                 harm: match &property {
                     Some(property) => format!("{property} is violated"),
                     None => sentence.clone().unwrap_or_default(),
                 },
                 property: property.unwrap_or_default(),
-                commands: self.0.commands(),
+                commands: exam.commands(),
                 fewest: false,
                 text: scenario.to_string(),
             }),
@@ -173,16 +184,19 @@ impl Judging {
     }
 }
 
-/// What a program has done in a run until a time in µs: each call as JSON, and its mistakes.
+/// What a program has done in a run until a time in µs: each call as JSON, and its mistakes. Throws an `Error` if it is refused.
 #[wasm_bindgen(js_name = callsIn, unchecked_return_type = "object[]")]
 pub fn calls_in(text: &str, until_us: f64) -> Result<JsValue, JsError> {
     let mut scenario = parse(text)?;
     if let Some(program) = &mut scenario.program {
         program.engine = Arc::new(raft_own::js::watched_engine);
     }
-    let mut run = Run::new(&scenario);
-    run.until(WorldTime(until_us.max(0.0) as u64).min(scenario.ends_at()));
-    to_object(&run.console().iter().map(frame).collect::<Vec<_>>())
+    let console = unless_refused(|| {
+        let mut run = Run::new(&scenario);
+        run.until(WorldTime(until_us.max(0.0) as u64).min(scenario.ends_at()));
+        run.console()
+    })?;
+    to_object(&console.iter().map(frame).collect::<Vec<_>>())
 }
 
 /// The scenario until shortly after this time.

@@ -11,7 +11,7 @@ import { initSync, linkOf, Run, readLink, runProgramsWith, Session } from '../..
 const compiled = (file: string) => new WebAssembly.Module(readFileSync(file));
 const modules = {
   engine: compiled('www/pkg/raft_worker_wasm_bg.wasm'),
-  quickjs: compiled('node_modules/quickjs-wasi/quickjs.wasm'),
+  quickjs: compiled('www/pkg/quickjs/quickjs.wasm'),
 };
 const COMPLETE = readFileSync('crates/raft-own/src/course/solution.js', 'utf8');
 

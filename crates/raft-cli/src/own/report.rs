@@ -1,20 +1,37 @@
 //! What `raft own` prints about a stage.
 
 use raft_own::course::{Judged, Stage};
+use raft_own::host::Refusal;
 use raft_scenario::{ConsoleLine, Scenario};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
 /// How many lines of the program are shown.
 const LINES: usize = 20;
 
-pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) -> String {
-    let title = match (stage.number, stage.scenario.title.as_str()) {
+fn title(stage: &Stage) -> String {
+    match (stage.number, stage.scenario.title.as_str()) {
         (0, "") => "The scenario".into(),
         (0, title) => title.into(),
         (number, title) => format!("{number} {title}"),
-    };
+    }
+}
+
+pub(super) fn refusal_text(stage: &Stage, refusal: &Refusal) -> String {
+    format!("✗ {}\n  {}\n  {refusal}\n", title(stage), stage.goal)
+}
+
+/// The usual fields, without anything from a run, and `refusal`.
+pub(super) fn refusal_json(stage: &Stage, refusal: &Refusal) -> Value {
+    let mut object = json(stage, &Judged::default(), None, None);
+    object["passed"] = false.into();
+    object["refusal"] = refusal.to_string().into();
+    object
+}
+
+pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) -> String {
+    let title = title(stage);
     if judged.passed() {
         return format!("✓ {title}\n");
     }
@@ -60,19 +77,14 @@ pub(crate) fn mistakes(console: &[ConsoleLine]) -> String {
         .collect()
 }
 
-pub(super) fn json(
-    stage: &Stage,
-    judged: &Judged,
-    shortest: Option<&Scenario>,
-    link: Option<&str>,
-) -> Result<String, String> {
+pub(super) fn json(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>, link: Option<&str>) -> Value {
     let (mistakes, printed): (Vec<_>, Vec<_>) = judged.console.iter().partition(|line| line.is_mistake);
     let shown = |line: &ConsoleLine| json!({ "server": line.server.to_string(), "atUs": line.at.0, "line": line.line, "text": line.text });
     let missed = judged.missed.iter().map(|missed| stage.waits_for(missed));
     let violations = judged.violations.iter().map(|violation| {
         json!({ "property": violation.property().name(), "atUs": violation.at.0, "sentence": violation.to_string() })
     });
-    let object = json!({
+    json!({
         "stage": stage.number,
         "title": stage.scenario.title,
         "goal": stage.goal,
@@ -83,8 +95,7 @@ pub(super) fn json(
         "printed": printed.into_iter().map(shown).collect::<Vec<_>>(),
         "shortestRun": shortest.map(ToString::to_string),
         "link": link,
-    });
-    serde_json::to_string(&object).map_err(|error| error.to_string())
+    })
 }
 
 fn ms(us: u64) -> String {

@@ -1,5 +1,6 @@
 //! `raft own` as people use it who write a Raft themselves: what it says about complete, incomplete and wrong programs.
 
+mod deadline;
 mod learner;
 mod piped;
 mod slow;
@@ -21,7 +22,17 @@ const IN_ELECTION: &str = "  me.votes = [me.id];\n";
 fn own(name: &str, program: &str, stage: &str) -> (i32, String) {
     let file = temporary(&format!("{name}.js"));
     std::fs::write(&file, program).expect("a writable folder");
-    raft(&["own", "--runs", RUNS, "--stage", stage, &file.to_string_lossy()])
+    // The machine may be busy, and filling the memory takes its time.
+    raft(&[
+        "own",
+        "--timeout",
+        "120",
+        "--runs",
+        RUNS,
+        "--stage",
+        stage,
+        &file.to_string_lossy(),
+    ])
 }
 
 fn raft(arguments: &[&str]) -> (i32, String) {
@@ -288,6 +299,16 @@ const MISTAKES: &[(&str, &str, &str)] = &[
         "the servers in an entry must be some of 1 to 3",
     ),
     ("endless", "for (;;) {}", "ElectionTimeout did not end"),
+    (
+        "interrupted",
+        "throw new Error(\"interrupted\")",
+        "LINE: interrupted",
+    ),
+    (
+        "no-message",
+        "throw new Error()",
+        "LINE: it threw an error without a message",
+    ),
     (
         "memory",
         "const all = []; for (;;) all.push(new Array(1e7).fill(0))",

@@ -139,9 +139,12 @@ impl Run {
         self.ended
     }
 
-    /// If the run was stopped because of its number of events: a sentence that says so.
+    /// If the run was stopped because of its number of events, or its program was refused: a sentence that says so.
     #[must_use]
     pub fn limit(&self) -> Option<String> {
+        if let Some(refusal) = self.world.refusal() {
+            return Some(refusal.to_owned());
+        }
         (self.events >= self.max_events && !self.ended).then(|| {
             format!(
                 "the run was stopped at {} ms, after {} events",

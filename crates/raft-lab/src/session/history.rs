@@ -195,8 +195,11 @@ impl History {
         self.live.monitor.linearizable()
     }
 
-    /// If the history has reached one of its limits: a sentence that says which.
+    /// If the history has reached one of its limits, or its program was refused: a sentence that says so.
     pub(crate) fn limit(&self) -> Option<String> {
+        if let Some(refusal) = self.live.world.refusal() {
+            return Some(refusal.to_owned());
+        }
         let (events, megabytes) = (self.trace.len(), MAX_BYTES / 1_000_000);
         if events >= MAX_EVENTS {
             return Some(format!(

@@ -37,7 +37,7 @@ pub struct Stage {
 }
 
 /// What became of a program in a stage.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Judged {
     /// The expectations that do not hold.
     pub missed: Vec<ExpectationResult>,

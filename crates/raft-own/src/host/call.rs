@@ -25,6 +25,16 @@ pub enum Function {
     Start,
 }
 
+impl Function {
+    /// What a sentence about a call of this function begins with. At a start, only what stands outside the functions runs.
+    pub(crate) fn subject(self) -> String {
+        match self {
+            Function::Start => "The program".into(),
+            function => format!("{function:?}"),
+        }
+    }
+}
+
 /// One event for one server.
 #[derive(Debug)]
 pub struct Call<'a> {

@@ -6,8 +6,9 @@ use super::mistake::Mistake;
 use raft_core::{Durable, Entry, Input, NodeId};
 use raft_scenario::{Changes, ConsoleLine, Engine, Moment, NoChanges, Program};
 use std::cell::RefCell;
-use std::fmt::{self, Debug, Formatter};
+use std::fmt::{self, Debug, Display, Formatter};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// How many printed lines are kept.
 const MOST_PRINTED: usize = 10_000;
@@ -44,7 +45,21 @@ pub enum Failure {
         /// The line of the program, if it is known.
         line: Option<u32>,
     },
+    /// The world stops.
+    Refused(Refusal),
 }
+
+/// The sentence that says why a program is not run any further. Unlike a mistake it depends on the machine, so it is never part of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Refusal(pub(crate) Arc<str>);
+
+impl Display for Refusal {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for Refusal {}
 
 /// The [`Engine`] around a [`Runner`].
 pub struct Host<R> {
@@ -116,6 +131,7 @@ impl<R: Runner> Host<R> {
                     });
                     NoChanges::Mistake
                 }
+                Failure::Refused(Refusal(sentence)) => NoChanges::Refused(sentence),
             })
     }
 }

@@ -10,7 +10,7 @@ mod value;
 
 pub use call::{Argument, Call, Function};
 pub use effects::Effects;
-pub use engine::{Failure, Host, Runner};
+pub use engine::{Failure, Host, Refusal, Runner};
 pub(crate) use messages::REQUESTS;
 pub use mistake::{EntryPart, Mistake, Name, Wording};
 pub use reader::Fields;

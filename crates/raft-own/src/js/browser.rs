@@ -1,8 +1,9 @@
 //! QuickJS as a WebAssembly module that the page has loaded.
 
-use super::error::Error;
-use super::wire::{MEMORY, STEP_LIMIT, WORDS};
-use std::cell::OnceCell;
+use super::error::{Cause, Error};
+use super::wire::{MEMORY, OURS, STEP_LIMIT, WORDS};
+use crate::host::{Function, Refusal};
+use std::cell::{Cell, OnceCell};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
@@ -24,6 +25,12 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn end(this: &Running);
 
+    #[wasm_bindgen(method)]
+    fn refuse(this: &Running, subject: &str) -> String;
+
+    #[wasm_bindgen(method, catch)]
+    fn include(this: &Running, file: &str, name: &str) -> Result<(), Stop>;
+
     #[wasm_bindgen(method, catch)]
     fn evaluate(this: &Running, file: &str, script: &str) -> Result<(), Stop>;
 
@@ -38,11 +45,24 @@ extern "C" {
 
     #[wasm_bindgen(method, getter, js_name = isAtStepLimit)]
     fn is_at_step_limit(this: &Stop) -> bool;
+
+    #[wasm_bindgen(method, getter, js_name = isLate)]
+    fn is_late(this: &Stop) -> bool;
 }
+
+/// A script of this folder: its name. The page loads the texts with QuickJS, so that a first visit does without them.
+macro_rules! script {
+    ($file:literal) => {
+        $file
+    };
+}
+pub(super) use script;
 
 thread_local! {
     /// The page loads QuickJS only when there is a program, so long after this module.
     static MACHINES: OnceCell<Machines> = const { OnceCell::new() };
+    /// The last refusal of any program.
+    static REFUSAL: Cell<Option<Refusal>> = const { Cell::new(None) };
 }
 
 /// Runs the programs of scenarios with this QuickJS from now on.
@@ -55,6 +75,13 @@ pub fn run_programs_with(#[wasm_bindgen(unchecked_param_type = "object")] machin
 #[must_use]
 pub fn is_loaded() -> bool {
     MACHINES.with(|known| known.get().is_some())
+}
+
+/// Does work that runs programs, in any number of worlds. If one of them is refused, the result means nothing and is dropped.
+pub fn unless_refused<T>(work: impl FnOnce() -> T) -> Result<T, Refusal> {
+    REFUSAL.set(None);
+    let result = work();
+    REFUSAL.take().map_or(Ok(result), Err)
 }
 
 /// A QuickJS of its own.
@@ -78,28 +105,45 @@ impl Machine {
         self.0.keep(key);
     }
 
+    /// Runs a [`script`] of this folder.
+    pub(super) fn include(&mut self, script: &str) -> Result<(), Error> {
+        self.0
+            .include(OURS, script)
+            .map_err(|stop| self.error(&stop, Function::Start))
+    }
+
     /// Runs a script.
     pub(super) fn evaluate(&mut self, file: &str, script: &str) -> Result<(), Error> {
-        self.0.evaluate(file, script).map_err(Error::from)
+        self.0
+            .evaluate(file, script)
+            .map_err(|stop| self.error(&stop, Function::Start))
     }
 
     /// Calls the bridge with these words and this text. Its answer replaces the words.
-    pub(super) fn call(&mut self, words: &mut [i32; WORDS], json: Option<&str>) -> Result<String, Error> {
+    pub(super) fn call(
+        &mut self,
+        function: Function,
+        words: &mut [i32; WORDS],
+        json: Option<&str>,
+    ) -> Result<String, Error> {
         self.0
             .call(words, json)
             .map(Option::unwrap_or_default)
-            .map_err(Error::from)
+            .map_err(|stop| self.error(&stop, function))
+    }
+
+    fn error(&self, stop: &Stop, function: Function) -> Error {
+        if !stop.is_late() {
+            return Error::exception(stop.description().as_deref(), stop.is_at_step_limit());
+        }
+        let refusal = Refusal(self.0.refuse(&function.subject()).into());
+        REFUSAL.set(Some(refusal.clone()));
+        Cause::Refused(refusal).into()
     }
 }
 
 impl Drop for Machine {
     fn drop(&mut self) {
         self.0.end();
-    }
-}
-
-impl From<Stop> for Error {
-    fn from(stop: Stop) -> Error {
-        Error::exception(stop.description().as_deref(), stop.is_at_step_limit())
     }
 }

@@ -1,6 +1,6 @@
 //! Why a call of a program in JavaScript has failed, and the sentences about it.
 
-use crate::host::{Failure, Function, Mistake, Wording};
+use crate::host::{Failure, Function, Mistake, Refusal, Wording};
 
 const WORDING: Wording = Wording {
     me: "me.",
@@ -28,6 +28,11 @@ pub(super) enum Cause {
     /// `host.js` has written something that it never writes.
     Unreadable,
     Mistake(Mistake),
+    #[cfg_attr(
+        not(target_arch = "wasm32"),
+        expect(dead_code, reason = "the watchdog ends the process")
+    )]
+    Refused(Refusal),
 }
 
 impl From<Mistake> for Cause {
@@ -66,6 +71,7 @@ impl Error {
             function => format!("{function:?}"),
         };
         let text = match cause {
+            Cause::Refused(refusal) => return Failure::Refused(refusal),
             Cause::Thrown(message) if message.is_empty() => "it threw an error without a message".into(),
             Cause::Thrown(message) if is_about_frozen_value(&message) => {
                 message

@@ -6,9 +6,13 @@ mod error;
 #[cfg_attr(target_arch = "wasm32", path = "browser.rs")]
 #[cfg_attr(not(target_arch = "wasm32"), path = "native.rs")]
 mod machine;
+#[cfg(not(target_arch = "wasm32"))]
+mod watchdog;
 mod wire;
 
 pub use engine::{engine, watched_engine};
-pub use machine::is_loaded;
 #[cfg(target_arch = "wasm32")]
 pub use machine::{Machines, run_programs_with};
+pub use machine::{is_loaded, unless_refused};
+#[cfg(not(target_arch = "wasm32"))]
+pub use watchdog::{DEADLINE, with_deadline};

@@ -1,17 +1,31 @@
 //! QuickJS as a library.
 
 use super::error::Error;
-use super::wire::{MEMORY, STEP_LIMIT, WORDS};
+use super::wire::{MEMORY, OURS, STEP_LIMIT, WORDS};
+use crate::host::Refusal;
 use rquickjs::{ArrayBuffer, Context, Ctx, FromJs, Function, Object, Persistent, Runtime, Value, qjs};
 use std::cell::{Cell, RefCell};
 use std::ffi::CString;
 use std::ptr::NonNull;
 use std::rc::Rc;
 
+/// A script of this folder: its text.
+macro_rules! script {
+    ($file:literal) => {
+        include_str!($file)
+    };
+}
+pub(super) use script;
+
 /// Whether programs can run. Here they always can.
 #[must_use]
 pub fn is_loaded() -> bool {
     true
+}
+
+/// Does work that runs programs. Here it is never refused, because the watchdog ends the whole process.
+pub fn unless_refused<T>(work: impl FnOnce() -> T) -> Result<T, Refusal> {
+    Ok(work())
 }
 
 thread_local! {
@@ -68,6 +82,11 @@ impl Machine {
         COMPILED.set(Some((key.to_owned(), std::mem::take(&mut self.evaluated))));
     }
 
+    /// Runs a [`script`] of this folder.
+    pub(super) fn include(&mut self, script: &str) -> Result<(), Error> {
+        self.evaluate(OURS, script)
+    }
+
     /// Runs a script.
     pub(super) fn evaluate(&mut self, file: &str, script: &str) -> Result<(), Error> {
         let compiled = self.run(|context| Bytecode::of(context, file, script))?;
@@ -77,7 +96,12 @@ impl Machine {
     }
 
     /// Calls the bridge with these words and this text. Its answer replaces the words.
-    pub(super) fn call(&mut self, words: &mut [i32; WORDS], text: Option<&str>) -> Result<String, Error> {
+    pub(super) fn call(
+        &mut self,
+        _: crate::host::Function,
+        words: &mut [i32; WORDS],
+        text: Option<&str>,
+    ) -> Result<String, Error> {
         let (call, buffer) = match &self.bridge {
             Some(bridge) => bridge.clone(),
             None => {

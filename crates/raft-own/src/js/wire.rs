@@ -18,6 +18,9 @@ pub(super) const STEP_LIMIT: u32 = 500;
 /// How many words there are: enough for 1,800 messages in one call.
 pub(super) const WORDS: usize = 16_384;
 
+/// What QuickJS calls all scripts but the program in the stack of an error.
+pub(super) const OURS: &str = "host.js";
+
 // The operations that follow those of `Function`.
 pub(super) const COPY: i32 = 13;
 pub(super) const PRINTED: i32 = 14;

@@ -2,11 +2,6 @@
 //!
 //! The *life* of a server is the events since its start. Answers must depend on nothing else. So a state that the process does not have, because
 //! it is a copy or the process has died, comes back when the process is told that life again.
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    reason = "a process needs a thread and a clock for its timeout"
-)]
 
 mod answer;
 mod error;
@@ -26,6 +21,9 @@ use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
+
+/// How long a process usually has for one answer. Its first one includes its start.
+pub const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// When a world begins and more bytes of answers are known than this, they are forgotten.
 const MOST_KNOWN: usize = 32 << 20;

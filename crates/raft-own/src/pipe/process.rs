@@ -1,10 +1,12 @@
 //! A process that answers each line on its standard input with a line on its standard output.
+#![allow(clippy::disallowed_methods, reason = "a thread talks to the process")]
 
+use crate::stopwatch::{Stopwatch, TICK};
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read, Seek, SeekFrom, Write};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
-use std::time::{Duration, Instant, UNIX_EPOCH};
+use std::time::Duration;
 
 /// The bytes of one answer.
 const LONGEST: u64 = 4 << 20;
@@ -32,7 +34,7 @@ pub(super) enum NoAnswer {
 
 impl Process {
     pub(super) fn start(program: &str, arguments: &[String]) -> io::Result<Process> {
-        let errors = nameless_file()?;
+        let errors = tempfile::Builder::new().append(true).tempfile()?.into_file();
         let mut command = Command::new(program);
         command
             .args(arguments)
@@ -69,14 +71,18 @@ impl Process {
         if let Some(questions) = &self.questions {
             let _ = questions.send(format!("{line}\n"));
         }
-        match self.answers.recv_timeout(timeout) {
-            Ok(line) if line.len() as u64 >= LONGEST => Err(NoAnswer::EndlessLine),
-            Ok(line) => Ok(String::from_utf8_lossy(line.trim_ascii())
-                .trim_start_matches('\u{feff}')
-                .to_owned()),
-            Err(RecvTimeoutError::Timeout) => Err(NoAnswer::Late),
-            Err(RecvTimeoutError::Disconnected) => Err(NoAnswer::Ended(self.end(timeout))),
-        }
+        let mut stopwatch = Stopwatch::start();
+        let line = loop {
+            match self.answers.recv_timeout(TICK) {
+                Ok(line) if line.len() as u64 >= LONGEST => return Err(NoAnswer::EndlessLine),
+                Ok(line) => break line,
+                Err(RecvTimeoutError::Timeout) if stopwatch.elapsed() < timeout => {}
+                Err(RecvTimeoutError::Timeout) => return Err(NoAnswer::Late),
+                Err(RecvTimeoutError::Disconnected) => return Err(NoAnswer::Ended(self.end(timeout))),
+            }
+        };
+        let line = String::from_utf8_lossy(line.trim_ascii());
+        Ok(line.trim_start_matches('\u{feff}').to_owned())
     }
 
     /// The lines that it has printed to standard error since the last call.
@@ -99,10 +105,10 @@ impl Process {
     /// Closes its input, and waits for its end.
     fn end(&mut self, timeout: Duration) -> Option<ExitStatus> {
         self.questions = None;
-        let begun = Instant::now();
+        let mut stopwatch = Stopwatch::start();
         loop {
             match self.child.try_wait() {
-                Ok(None) if begun.elapsed() < timeout => std::thread::sleep(Duration::from_millis(1)),
+                Ok(None) if stopwatch.elapsed() < timeout => std::thread::sleep(Duration::from_millis(1)),
                 status => return status.ok().flatten(),
             }
         }
@@ -115,18 +121,4 @@ impl Drop for Process {
             let _ = self.child.kill().and_then(|()| self.child.wait());
         }
     }
-}
-
-/// A file that is gone when nobody has it open.
-fn nameless_file() -> io::Result<File> {
-    let now = UNIX_EPOCH.elapsed().unwrap_or_default().as_nanos();
-    let path = std::env::temp_dir().join(format!("raft-own-{}-{now}", std::process::id()));
-    let file = File::options()
-        .read(true)
-        .append(true)
-        .create_new(true)
-        .open(&path);
-    let file = file.map_err(|error| io::Error::other(format!("{}: {error}", path.display())))?;
-    std::fs::remove_file(path)?;
-    Ok(file)
 }

@@ -188,10 +188,14 @@ impl Server {
         if self.is_up() {
             self.execute_all(outputs, cause, env);
         }
-        if matches!(failure, Some(NoChanges::Mistake)) && self.is_up() {
-            let server = self.id;
-            self.crash(env);
-            env.record(cause, Event::Crashed { server });
+        match failure {
+            Some(NoChanges::Mistake) if self.is_up() => {
+                let server = self.id;
+                self.crash(env);
+                env.record(cause, Event::Crashed { server });
+            }
+            Some(NoChanges::Refused(sentence)) => env.refusal = Some(sentence),
+            _ => {}
         }
     }
 
