@@ -146,7 +146,7 @@ function row(what, value, unit = '', bar = '') {
 /** Measures a complete Raft in JavaScript, and how much of the time the program itself needs. */
 async function programs() {
   const read = (file) => readFileSync(file, 'utf8');
-  const complete = read('crates/raft-lab/src/own/solution.js');
+  const complete = read('crates/raft-own/src/course/solution.js');
   const indented = () => complete.replaceAll('\n', '\n  ');
   const wrapped = read('crates/raft-cli/src/bench-program.js').replace('PROGRAM', indented);
   const scenario = `${read('crates/raft-cli/src/bench-program.raft')}program\n`;
@@ -178,9 +178,9 @@ async function inTab(work, argument) {
 async function secondsOfRuns(texts) {
   const engine = await import('/www/pkg/raft_wasm.js');
   const { Machines } = await import('/www/engine/quickjs.ts');
-  const quickjs = await WebAssembly.compileStreaming(fetch('/node_modules/quickjs-wasi/quickjs.wasm'));
+  const quickjs = await WebAssembly.compileStreaming(fetch('/www/pkg/quickjs/quickjs.wasm'));
   await engine.default({ module_or_path: '/www/pkg/raft_wasm_bg.wasm' });
-  engine.runProgramsWith(new Machines(quickjs));
+  engine.runProgramsWith(new Machines(quickjs, { deadlineMs: Number.POSITIVE_INFINITY }));
   const seconds = (text) => {
     const run = engine.Run.open(text, false);
     const begun = performance.now();

@@ -43,7 +43,7 @@ impl Program {
         }
     }
 
-    fn told(&self) -> (&str, bool) {
+    fn identity(&self) -> (&str, bool) {
         (&self.text, self.auto_save)
     }
 }
@@ -106,13 +106,13 @@ impl Parser<'_> {
 
 impl Debug for Program {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        self.told().fmt(f)
+        self.identity().fmt(f)
     }
 }
 
 impl PartialEq for Program {
     fn eq(&self, other: &Program) -> bool {
-        self.told() == other.told()
+        self.identity() == other.identity()
     }
 }
 
@@ -120,14 +120,14 @@ impl Eq for Program {}
 
 impl Hash for Program {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.told().hash(state);
+        self.identity().hash(state);
     }
 }
 
 /// Runs a program for the servers of a world. It keeps a state for each server, and for each copy of a server.
 ///
-/// An answer depends only on the program and on the calls before, so that a run repeats. `None` stands for a mistake in the program. The
-/// server's process then ends, as after a crash.
+/// An answer depends only on the program and on the calls before, so that a run repeats. The engine alone knows which functions a program
+/// has, and what they get.
 pub trait Engine: Debug {
     /// Begins the state of a server that starts from this disk, in a world with so many servers. Returns the number of the state as well.
     fn start(
@@ -137,10 +137,17 @@ pub trait Engine: Debug {
         servers: u32,
         peers: &[NodeId],
         disk: &Durable,
-    ) -> (u32, Option<Changes>);
+    ) -> (u32, Result<Changes, NoChanges>);
 
-    /// Tells a server that a timer fired, a message arrived, or a client has a command.
-    fn step(&self, now: Moment, server: NodeId, state: u32, input: &Input) -> Option<Changes>;
+    /// Gives an input to a server for which these are the voters: a timer fired, a message arrived, or somebody wants something.
+    fn step(
+        &self,
+        now: Moment,
+        server: NodeId,
+        state: u32,
+        voters: &[NodeId],
+        input: &Input,
+    ) -> Result<Changes, NoChanges>;
 
     /// Copies a state, and returns the number of the copy.
     fn copy(&self, state: u32) -> u32;
@@ -149,7 +156,19 @@ pub trait Engine: Debug {
     fn forget(&self, state: u32);
 
     /// What the program has printed so far, and its mistakes.
-    fn said(&self) -> Vec<Said>;
+    fn console(&self) -> Vec<ConsoleLine>;
+}
+
+/// Why a call has changed nothing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum NoChanges {
+    /// Programs have no function for this input. The server refuses it, if it is a request.
+    Ignored,
+    /// The program has made a mistake. The server's process ends, as after a crash.
+    Mistake,
+    /// The engine runs the program no longer, for a reason outside the run, such as a deadline. The sentence says why. The world stops, and no
+    /// event tells of it.
+    Refused(Arc<str>),
 }
 
 /// When and why a program is called.
@@ -163,7 +182,7 @@ pub struct Moment {
 
 /// A line that the program has printed, or a mistake in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Said {
+pub struct ConsoleLine {
     /// When.
     pub at: WorldTime,
     /// The event that led to the call.

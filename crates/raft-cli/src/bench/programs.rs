@@ -3,7 +3,7 @@
 use super::{CpuClock, TRIES, row};
 use crate::out::outln;
 use raft_lab::experiments::Run;
-use raft_lab::own::solution;
+use raft_own::course::solution;
 use raft_scenario::Scenario;
 
 const SCENARIO: &str = include_str!("../bench-program.raft");
@@ -26,16 +26,16 @@ pub(super) fn measure(quick: bool) -> Result<(), String> {
     for _ in 0..if quick { 1 } else { TRIES } {
         for (best, program) in best.iter_mut().zip(&programs) {
             let scenario =
-                Scenario::parse_with(&format!("{SCENARIO}program\n{program}"), raft_quickjs::engine);
+                Scenario::parse_with(&format!("{SCENARIO}program\n{program}"), raft_own::js::engine);
             let scenario = scenario.map_err(|error| error.to_string())?;
             let begun = CpuClock::now();
             let mut run = Run::new(&scenario);
             run.until(scenario.ends_at());
             *best = best.min(begun.elapsed());
-            let said = run.said();
-            let is_right = run.violations().is_empty() && !said.iter().any(|said| said.is_mistake);
+            let console = run.console();
+            let is_right = run.violations().is_empty() && !console.iter().any(|line| line.is_mistake);
             assert!(is_right, "the program is right");
-            calls = calls.max(said.len() * CALLS_PER_LINE);
+            calls = calls.max(console.len() * CALLS_PER_LINE);
         }
     }
     let [whole, without_copies, with_copies] = best;

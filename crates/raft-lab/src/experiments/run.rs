@@ -1,7 +1,7 @@
 //! One run of a scenario from start to end. The command line, the tests and the benchmarks use it. The page moves back and forth, so it
 //! uses a [`Session`](crate::session::Session) instead.
 
-use raft_scenario::{Said, Scenario};
+use raft_scenario::{ConsoleLine, Scenario};
 use raft_sim::World;
 use raft_trace::linearizability::Verdict;
 use raft_trace::{ClusterState, Event, Fingerprint, Monitor, Trace, TraceEvent, Violation, Wait, WorldTime};
@@ -139,9 +139,12 @@ impl Run {
         self.ended
     }
 
-    /// If the run was stopped because of its number of events: a sentence that says so.
+    /// If the run was stopped because of its number of events, or its program was refused: a sentence that says so.
     #[must_use]
     pub fn limit(&self) -> Option<String> {
+        if let Some(refusal) = self.world.refusal() {
+            return Some(refusal.to_owned());
+        }
         (self.events >= self.max_events && !self.ended).then(|| {
             format!(
                 "the run was stopped at {} ms, after {} events",
@@ -189,8 +192,8 @@ impl Run {
 
     /// What the program of `protocol own` has printed so far, and its mistakes.
     #[must_use]
-    pub fn said(&self) -> Vec<Said> {
-        self.world.said()
+    pub fn console(&self) -> Vec<ConsoleLine> {
+        self.world.console()
     }
 
     /// The trace, if this run keeps it.

@@ -1,0 +1,18 @@
+//! Runs the programs of users (`protocol own`) with QuickJS. Natively that is the library `rquickjs`, in browsers the same release of QuickJS as
+//! a WebAssembly module. Both give the same run.
+
+mod engine;
+mod error;
+#[cfg_attr(target_arch = "wasm32", path = "browser.rs")]
+#[cfg_attr(not(target_arch = "wasm32"), path = "native.rs")]
+mod machine;
+#[cfg(not(target_arch = "wasm32"))]
+mod watchdog;
+mod wire;
+
+pub use engine::{engine, watched_engine};
+#[cfg(target_arch = "wasm32")]
+pub use machine::{Machines, run_programs_with};
+pub use machine::{is_loaded, unless_refused};
+#[cfg(not(target_arch = "wasm32"))]
+pub use watchdog::{DEADLINE, with_deadline};
