@@ -23,6 +23,8 @@ jobs:
         with:
           node-version: 24
           cache: npm
+      - name: The runs of this release are recorded
+        run: test -d "crates/raft-lab/tests/released/${GITHUB_REF_NAME#v}"
       - run: npm run build
       - run: npm run releases
       - run: zip -qr dist.zip dist

@@ -109,7 +109,7 @@ function singleView(parts: PageProps): TemplateResult {
 /** The notes above the views: the scenario's caption, a limit of the engine, and one of a refusal, a violation or a hint. */
 function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult | typeof nothing {
   const { frame, violation } = viewModel;
-  const limit = frame.live ? frame.limit : null;
+  const limit = frame.live && frame.limit !== state.refusal ? frame.limit : null;
   const note =
     state.refusal !== null
       ? refusal(state.refusal, state.originalRun, dispatch)

@@ -1,7 +1,7 @@
 //! Links to the playground, as the page makes them (`www/scenario/links.ts`).
 
 use crate::packed;
-use raft_scenario::Scenario;
+use raft_scenario::{Permalink, Scenario};
 use raft_trace::WorldTime;
 
 /// The address of the published playground. The build knows it from Git.
@@ -27,9 +27,15 @@ pub(crate) fn fragment(
             fragment = packed;
         }
     }
-    // The fingerprint comes first. So if a program cuts the end of a link off, the page notices it.
+    // The length comes first. So if a program cuts the end of a link off, the page notices it.
     let (format, rest) = fragment.split_at(fragment.find('/').unwrap_or(fragment.len()));
-    let proof = fingerprint.map(|is| format!("/by={}/is={}", env!("CARGO_PKG_VERSION"), &is[..DIGITS]));
+    let read = Permalink::read(&fragment).ok().flatten();
+    let unpacked = read.filter(|link| link.note("length").is_none());
+    let length = unpacked
+        .map(|link| format!("/length={}", link.text.len()))
+        .unwrap_or_default();
+    let proof =
+        fingerprint.map(|is| format!("/by={}/is={}{length}", env!("CARGO_PKG_VERSION"), &is[..DIGITS]));
     let at = at.map(|at| format!("/at={}ms", at.0 as f64 / 1000.0));
     let link = format!(
         "{format}{}{rest}{}",

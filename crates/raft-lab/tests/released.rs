@@ -10,7 +10,7 @@ use raft_trace::Protocol;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const RELEASES: [&str; 1] = ["0.1.0"];
+const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// A released scenario: its path without the ending, such as `scenarios/figure-8`, its text, and the line in `fingerprints.txt`.
 struct Released {
@@ -23,6 +23,13 @@ fn folder(version: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("tests/released")
         .join(version)
+}
+
+/// The versions that have a folder.
+fn releases() -> Vec<String> {
+    let folders = fs::read_dir(folder("")).expect("tests/released");
+    let name = |entry: std::io::Result<fs::DirEntry>| entry.ok()?.file_name().into_string().ok();
+    folders.filter_map(name).collect()
 }
 
 /// Every scenario of one release.
@@ -68,19 +75,63 @@ fn run(scenario: &Scenario) -> String {
 /// are told, and can open the release that made them.
 #[test]
 fn released_texts_run_as_recorded() {
-    for version in RELEASES {
+    for version in &releases() {
         let file = folder(version).join("today.txt");
         let recorded = fs::read_to_string(&file).unwrap_or_default();
         let lines = released(version).into_iter();
         let found: String = lines
             .map(|Released { name, text, .. }| format!("{name} {}\n", run(&parse(&name, &text))))
             .collect();
+        assert_eq!(changed_without_new_version(VERSION, version, &found), None);
         if recorded != found {
             fs::write(&file, found).expect("the folder of the release is there");
             panic!(
                 "Runs of release {version} have changed. This test has updated today.txt: commit it only if the change is intended."
             );
         }
+    }
+}
+
+/// What to do if the project still has the version of a release, but computes other lines for its scenarios than that release did.
+fn changed_without_new_version(current: &str, release: &str, found: &str) -> Option<String> {
+    let is_changed = |one: &Released| !found.lines().any(|line| line == one.line);
+    let Released { name, .. } = released(release).into_iter().find(is_changed)?;
+    (current == release).then(|| {
+        format!("{name} runs differently than in release {release}. Set a new version, so that old links find their release.")
+    })
+}
+
+#[test]
+fn a_run_of_the_last_release_changes_only_with_a_new_version() {
+    let recorded = fs::read_to_string(folder("0.2.0").join("fingerprints.txt")).expect("fingerprints");
+    let changed = recorded.replace("scenarios/figure-8 ", "scenarios/figure-8 0");
+    let refusal = changed_without_new_version("0.2.0", "0.2.0", &changed);
+    assert!(refusal.is_some_and(|why| why.starts_with("scenarios/figure-8 runs differently")));
+    assert_eq!(changed_without_new_version("0.2.0", "0.2.0", &recorded), None);
+    assert_eq!(changed_without_new_version("0.3.0", "0.2.0", &changed), None);
+}
+
+/// Not a test: a step of docs/RELEASING.md. It writes the folder of the current version.
+#[test]
+#[ignore = "run it to make a release"]
+fn record_this_release() {
+    assert!(!releases().contains(&VERSION.into()), "{VERSION} is released");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let mut lines = String::new();
+    for kind in ["lessons", "scenarios"] {
+        let order = fs::read_to_string(root.join(kind).join("order")).expect("the list is there");
+        let entries = order.lines().filter(|line| !line.starts_with('#'));
+        for name in entries.filter_map(|line| line.split_whitespace().next()) {
+            let name = format!("{kind}/{name}");
+            let text = fs::read_to_string(current(&name)).expect("the scenario is there");
+            let file = folder(VERSION).join(format!("{name}.raft"));
+            fs::create_dir_all(file.parent().expect("a folder")).expect("a new folder");
+            fs::write(file, &text).expect("a new file");
+            lines += &format!("{name} {}\n", run(&parse(&name, &text)));
+        }
+    }
+    for name in ["fingerprints.txt", "today.txt"] {
+        fs::write(folder(VERSION).join(name), &lines).expect("a new file");
     }
 }
 
@@ -98,7 +149,7 @@ fn corrections_of_raft_leave_other_runs_alone() {
 /// Links name the scenarios that come with the project.
 #[test]
 fn released_scenarios_keep_their_names() {
-    for version in RELEASES {
+    for version in &releases() {
         for Released { name, .. } in released(version) {
             assert!(
                 current(&name).exists(),

@@ -2,7 +2,7 @@
 // parts of the page.
 
 import { type Engine, isRefusal, type Session } from '../../engine/engine.ts';
-import { prepare } from '../../engine/prepare.ts';
+import { prepare, watchProgram } from '../../engine/prepare.ts';
 import type { ExportedFile } from '../../export/export.ts';
 import type { DiagnosisFrame } from '../../generated/engine.ts';
 import { copyText } from '../../panels/clipboard.ts';
@@ -78,6 +78,7 @@ export class Effects {
   #lessons: LessonRunner | null = null;
   #state = INITIAL_STATE;
   #hintsStored = false;
+  #stopWatching = () => {};
 
   constructor(engine: Engine, dispatch: (action: Action) => void) {
     this.#engine = engine;
@@ -154,6 +155,7 @@ export class Effects {
     console.error(thrown);
     this.#session = null; // not freed, because a broken engine cannot free memory
     this.#history.dropRuns();
+    this.#stopWatching();
     clearTimeout(this.#typing);
     this.#dispatch({
       type: 'engineBroke',
@@ -309,6 +311,11 @@ export class Effects {
   ): void {
     this.#session = session;
     this.#text = text;
+    this.#stopWatching();
+    this.#stopWatching = watchProgram(session, (message) => {
+      this.#dispatch({ type: 'paused' });
+      this.#dispatch({ type: 'commandRefused', message });
+    });
     this.#unseenFrom = 0;
     this.#dispatch({ type: 'scenarioOpened', ...details });
   }

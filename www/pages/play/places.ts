@@ -120,7 +120,9 @@ export class Places {
   async #update(): Promise<void> {
     const [last, timer] = [this.#last, this.#timer];
     if (last === null) return;
-    if (!this.#host.state().playing && last.place.lesson === null)
+    const isPaused = !this.#host.state().playing && last.place.lesson === null;
+    // A run that was stopped has no fingerprint.
+    if (isPaused && this.#host.session()?.frame(1, 0).limit === null)
       await this.#links.make(last.text, last.notes, true);
     if (this.#timer !== timer) return;
     this.#wait();

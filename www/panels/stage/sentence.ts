@@ -11,8 +11,9 @@ export interface Sentence {
   readonly isBad?: boolean;
 }
 
-/** A new violation, or else the current step of the story. */
+/** Why the run cannot go on, a new violation, or else the current step of the story. */
 export function sentenceOf({ story, violation, frame }: ViewModel): Sentence {
+  if (frame.live && frame.limit !== null) return { text: frame.limit, isBad: true };
   const step = story?.steps[story.at];
   const isCaption = step?.kind === 'caption';
   if (violation !== null && (story === null || isLatest(violation.seq, story)))

@@ -47,6 +47,21 @@ test('a link can carry a program that the servers run, and only then the page lo
   await expect.poll(() => hash(page)).toContain('/program/function+ElectionTimeout');
 });
 
+test('a program that never ends is refused with its function, as a link and on Write Raft', async ({
+  page,
+  context,
+}) => {
+  const program =
+    'function ElectionTimeout(me) { Array.prototype.indexOf.call({ length: 2 ** 53 - 1 }, 1); }';
+  const link = encodeURIComponent(`raft 1\nprotocol own\nservers 3\n@0ms timeout S1\nprogram\n${program}`);
+  const editor = await context.newPage();
+  await Promise.all([page.goto(`./#${link}`), editor.goto(`./?own#${link}`)]);
+  for (const one of [page, editor])
+    await expect(one.getByRole('alert').first()).toContainText('ElectionTimeout did not end');
+  await chooseScenario(page, 'The leader crashes');
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
 test('the address contains the reader’s commands, and Back returns to the previous scenario', async ({
   page,
 }) => {
