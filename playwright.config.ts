@@ -11,7 +11,7 @@ const executablePath = await findBrowser();
 export default defineConfig({
   projects: [
     { name: 'tests', testDir: 'www/test/browser' },
-    // No test: `npm run gallery` takes the screenshots in docs/gallery.
+    // No test: `npm run gallery` takes screenshots.
     { name: 'gallery', testDir: 'www/test/gallery', testMatch: 'screens.ts' },
   ],
   outputDir: 'test-results',

@@ -95,6 +95,17 @@ test('every page has a title, a description, and a picture for chats', () => {
   }
 });
 
+test('the repository has only pictures that a page of the website shows', () => {
+  const html = pagesOf(sites.published).map((page) => page.html).join('');
+  const pictures = readdirSync('docs/gallery', { recursive: true }).filter((name) => name.includes('.'));
+  expect(pictures.filter((name) => !html.includes(`pictures/${posix.basename(name)}"`))).toEqual([]);
+});
+
+test('every page has the bar', () => {
+  const without = pagesOf(sites.elsewhere).filter(({ html }) => !html.includes('<header class="site-bar">'));
+  expect(without.map(({ path }) => path)).toEqual([]);
+});
+
 test('search engines find all pages of a website whose address is known', () => {
   const sitemap = readFileSync(join(sites.published, 'sitemap.xml'), 'utf8');
   const listed = [...sitemap.matchAll(/<loc>(.*?)<\/loc>/g)].map(([, address]) => address);
