@@ -25,6 +25,6 @@ export const BUILT_IN: readonly BuiltIn[] = order
   .split('\n')
   .flatMap((line) => {
     const [, name = '', title = ''] = /^(\S+)\s+(.+)$/.exec(line) ?? [];
-    const text = FILES[`../../scenarios/experiments/${name}.raft`];
+    const text = FILES[`../../../scenarios/experiments/${name}.raft`];
     return text === undefined ? [] : [{ name, title, ...introduction(text), text }];
   });
