@@ -90,7 +90,8 @@ test('a distance applies to both directions of all links between the groups, and
   session.command(distanceCommands(sidesOf(['S3'], frame), '200ms'));
   expect(sitesOf(session.frame(1, 0))).toEqual({
     groups: [['S1', 'S2'], ['S3'], ['S4', 'S5']],
-    latency: '80ms to 200ms',
+    clients: [['C1'], [], ['C2']],
+    latency: '80 ms to 200 ms',
   });
   session.command('set latency 10ms..15ms');
   expect(sitesOf(session.frame(1, 0))).toBeNull();
