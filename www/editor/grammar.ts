@@ -73,7 +73,7 @@ const GRAMMAR: Readonly<Record<string, string>> = {
   command: `(${FAULTS.map(([name]) => name).join('|')}|recover) SERVER+ | (timeout|snapshot) SERVER | stall SERVER TIME
     | clock-jump SERVER JUMP | (transfer|cut|mend) LINK | (add|learner|remove) SERVER [via SERVER]
     | voters SERVER+ [via SERVER] | partition <group> (BAR <group>)+ | heal
-    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK) | load CLIENT (stop | <load>) | CLIENT <operation> <how>
+    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK) | clients NUMBER | load CLIENT (stop | <load>) | CLIENT <operation> <how>
     | set <setting> | (off|on) <rule> | say QUOTED [while <expected>] | end`,
   group: '(SERVER|CLIENT)+',
   kind: [...KINDS, 'message'].join('|'),

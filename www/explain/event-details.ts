@@ -59,6 +59,11 @@ export function describeDetail(
     case 'LinkMended':
     case 'Planned':
       return describeNetwork(event);
+    case 'ClientsAdded':
+      return {
+        what: event.clients === 1 ? 'There is a client now.' : `There are ${event.clients} clients now.`,
+        why: null,
+      };
     case 'SettingChanged':
       return { what: `A setting changed: ${event.setting}.`, why: null };
     case 'ProtocolChosen':
@@ -355,11 +360,11 @@ function describeNetwork(
   switch (event.type) {
     case 'Partitioned':
       return {
-        what: `The network is partitioned: ${event.groups.map((group) => list(group)).join(' | ')}.`,
+        what: `The network is split: ${event.groups.map((group) => list(group)).join(' | ')}.`,
         why: 'No message gets from one group to another. At most one group can contain a majority.',
       };
     case 'Healed':
-      return { what: 'The network is whole again.', why: 'The partition and all cuts have ended.' };
+      return { what: 'The network is healed.', why: 'The split and all cuts have ended.' };
     case 'LinkCut':
       return {
         what: `The link from ${event.from} to ${event.to} is cut.`,

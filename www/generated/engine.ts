@@ -372,7 +372,9 @@ order: Order,
 /** Why no server heard it. */
 because: OrderLostBecause, } | { "type": "Partitioned",
 /** The groups. */
-groups: Array<Array<string>>, } | { "type": "Healed" } | { "type": "LinkCut",
+groups: Array<Array<string>>, } | { "type": "ClientsAdded",
+/** The number of clients from now on. */
+clients: number, } | { "type": "Healed" } | { "type": "LinkCut",
 /** Messages from this endpoint … */
 from: string,
 /** … to this one are lost. */

@@ -449,6 +449,7 @@ export const COMMANDS = [
   'hold',
   'deliver',
   'duplicate',
+  'clients',
   'load',
   'set',
   'off',

@@ -71,6 +71,8 @@ deliver     AppendEntries S1->S2    network  -     Deliver
     The oldest held message of this kind on this link arrives now. If none is held, the next one arrives at once.
 duplicate   AppendEntries S1->S2    network  -     Duplicate
     The next message of this kind on this link arrives twice.
+clients     2                       clients  -     Add clients
+    Adds clients until there are this many.
 load        C1 put every 50ms       clients  -     Start
     The client starts operations continuously.
 set         loss 10%                -        -     -

@@ -72,12 +72,16 @@ pub fn shrink(scenario: &Scenario, property: Property) -> Option<Shrunk> {
     })
 }
 
-/// The scenario without anything that concerns other runs: the experiment, and times that depend on the seed.
+/// The scenario without anything that concerns other runs: the experiment, and times that depend on the seed. It has all its
+/// clients from the start, so that any command can be left out.
 pub(crate) fn as_one_run(scenario: &Scenario) -> Scenario {
     let mut scenario = Scenario {
         experiment: None,
+        clients: scenario.world().clients,
         ..scenario.clone()
     };
+    let script = &mut scenario.script;
+    script.retain(|timed| !matches!(timed.command, Command::Clients(_)));
     draw_times(&mut scenario);
     scenario
 }

@@ -1,5 +1,6 @@
 //! The tests of sessions, views and experiments. They are one program, because building a program for each file would take minutes.
 
+mod added_clients;
 mod branches;
 mod captions;
 mod check_quorum;

@@ -44,6 +44,7 @@ const COMMANDS: &Keywords<Command> = &[
     ("hold", |p| p.handle(Handling::Hold)),
     ("deliver", |p| p.handle(Handling::Deliver)),
     ("duplicate", |p| p.handle(Handling::Duplicate)),
+    ("clients", |p| p.add_clients()),
     ("load", |p| p.load()),
     ("set", |p| Ok(Command::Set(p.choose("a setting:", SETTINGS)?))),
     ("off", |p| Ok(Command::Set(Setting::Rule(p.rule()?, false)))),
@@ -173,6 +174,13 @@ impl Parser<'_> {
         }
         self.cursor.possible(&modes);
         Ok(Operation::Get { key })
+    }
+
+    /// Parses `clients 2`. The lines below can name the new clients from this time on.
+    fn add_clients(&mut self) -> Result<Command, ParseError> {
+        let count = values::small_number(self.token(), 1..=limits::CLIENTS)?;
+        self.added_clients.push((self.time, count));
+        Ok(Command::Clients(count))
     }
 
     pub(crate) fn load(&mut self) -> Result<Command, ParseError> {

@@ -45,7 +45,7 @@ pub use link::Permalink;
 pub use nearest::nearest;
 pub use program::{Changes, ConsoleLine, Engine, MakeEngine, Moment, NoChanges, Program, Save};
 pub use region::{Region, RegionName, links_between};
-pub use scope::{PerLink, PerServer, Scope};
+pub use scope::{PerLink, PerServer, Scope, link_position};
 pub use setting::{Setting, Settings};
 
 use raft_core::{Change, Duration, NodeId, Role, Span, Term};
@@ -67,7 +67,7 @@ pub struct Scenario {
     /// The first `voters` servers are the initial voters. The others are spare until they are added. `None`: all
     /// servers are voters.
     pub voters: Option<u32>,
-    /// The number of clients, C1…Cn: 0 to 9.
+    /// The number of clients at the start, C1…Cn: 0 to 9. The command `clients` adds more.
     pub clients: u32,
     /// The seed of all random choices.
     pub seed: u64,
@@ -107,6 +107,16 @@ impl Default for Scenario {
 }
 
 impl Scenario {
+    /// The number of clients after all commands up to this time.
+    #[must_use]
+    pub fn clients_at(&self, at: WorldTime) -> u32 {
+        let counts = self.script.iter().filter_map(|timed| match timed.command {
+            Command::Clients(count) if timed.at <= at => Some(count),
+            _ => None,
+        });
+        counts.fold(self.clients, u32::max)
+    }
+
     /// The end of the run: the time of the `end` command, or else 5 s after the last command or expectation.
     #[must_use]
     pub fn ends_at(&self) -> WorldTime {
@@ -196,6 +206,8 @@ pub enum Command {
     Plan(Plan),
     /// `drop m17`: what is done to this message, if it is on its way.
     Handle(Handling, MessageId),
+    /// `clients 2`: adds clients until there are this many.
+    Clients(u32),
     /// `C1 put x=1 via S3`: a client begins an operation, or queues it if it is busy.
     Client {
         /// The client.

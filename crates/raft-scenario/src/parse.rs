@@ -27,6 +27,9 @@ pub(crate) const NO_COMMAND: &str = "only a command with a time can name the lea
 const ORDER: &str = "the server after another word, as in crash S1 or leader S1";
 const MANY: usize = 9;
 
+/// The time of a line that has none.
+const LAST: WorldTime = WorldTime(u64::MAX);
+
 /// The words that can start a line. Header lines and settings must come before commands and expectations, and each may
 /// occur only once.
 pub(crate) const LINES: &Keywords<()> = &[
@@ -109,12 +112,13 @@ impl Scenario {
         })
     }
 
-    /// The same cluster without settings and commands.
-    fn world(&self) -> Scenario {
+    /// The same cluster, with all clients that it will have, without settings and commands.
+    #[must_use]
+    pub fn world(&self) -> Scenario {
         Scenario {
             protocol: self.protocol,
             servers: self.servers,
-            clients: self.clients,
+            clients: self.clients_at(LAST),
             regions: self.regions.clone(),
             ..Scenario::default()
         }
@@ -149,6 +153,10 @@ pub(crate) struct Parser<'a> {
     pub(crate) cases: Cases,
     /// Why `leader` cannot stand for a server here. `None`: it can.
     pub(crate) no_leader: Option<&'static str>,
+    /// The time of the line that is being parsed.
+    pub(crate) time: WorldTime,
+    /// The commands `clients` so far, with their times.
+    pub(crate) added_clients: Vec<(WorldTime, u32)>,
 }
 
 impl<'a> Parser<'a> {
@@ -164,6 +172,8 @@ impl<'a> Parser<'a> {
             varied: VaryLine::default(),
             cases: Cases::default(),
             no_leader: Some(NO_COMMAND),
+            time: LAST,
+            added_clients: Vec::new(),
         }
     }
 
@@ -372,13 +382,17 @@ impl<'a> Parser<'a> {
         if self.scenario.script.len() == limits::COMMANDS {
             return Err(time.unexpected(format!("at most {} commands", limits::COMMANDS)));
         }
+        self.time = WorldTime(min.0);
         let timed = Timed {
-            at: WorldTime(min.0),
+            at: self.time,
             spread: Duration(max.0 - min.0),
             command: self.command()?,
         };
-        if min < max && matches!(timed.command, Command::End) {
-            return Err(time.unexpected("one time for the end, not a range"));
+        self.time = LAST;
+        match timed.command {
+            Command::End if min < max => return Err(time.unexpected("one time for the end, not a range")),
+            Command::Clients(_) if min < max => return Err(time.unexpected("one time, not a range")),
+            _ => {}
         }
         let place = timed.add_to(&mut self.scenario.script);
         self.command_times.insert(place, time);
@@ -449,9 +463,11 @@ impl<'a> Parser<'a> {
 
     /// The servers and clients that exist in every case of the experiment.
     pub(crate) fn participants(&self) -> Participants {
+        let first = self.cases.clients.min(self.scenario.clients);
+        let added = self.added_clients.iter().filter(|(at, _)| *at <= self.time);
         Participants {
             servers: self.cases.servers.min(self.scenario.servers),
-            clients: self.cases.clients.min(self.scenario.clients),
+            clients: added.map(|(_, count)| *count).fold(first, u32::max),
             no_leader: self.no_leader,
         }
     }

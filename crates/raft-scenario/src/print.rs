@@ -99,6 +99,7 @@ impl Display for Command {
                     .collect();
                 write!(f, "partition {}", groups.join(" | "))
             }
+            Command::Clients(count) => write!(f, "clients {count}"),
             Command::Heal => f.write_str("heal"),
             Command::Cut(link) => write!(f, "cut {link}"),
             Command::Mend(link) => write!(f, "mend {link}"),

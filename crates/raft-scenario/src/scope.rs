@@ -75,13 +75,13 @@ impl Parser<'_> {
 
 /// How [`Settings`](crate::Settings) stores a value: as it is, or once for each server or link.
 pub(crate) trait Stored<T> {
-    fn new(value: T, servers: u32, clients: u32) -> Self;
+    fn new(value: T, servers: u32) -> Self;
 
     fn set(&mut self, scope: Scope, value: T);
 }
 
 impl<T> Stored<T> for T {
-    fn new(value: T, _: u32, _: u32) -> T {
+    fn new(value: T, _: u32) -> T {
         value
     }
 
@@ -103,7 +103,7 @@ impl<T> PerServer<T> {
 }
 
 impl<T: Copy> Stored<T> for PerServer<T> {
-    fn new(value: T, servers: u32, _: u32) -> PerServer<T> {
+    fn new(value: T, servers: u32) -> PerServer<T> {
         PerServer(vec![value; servers as usize])
     }
 
@@ -115,48 +115,55 @@ impl<T: Copy> Stored<T> for PerServer<T> {
     }
 }
 
+/// The position of a link in a dense table. The links of each further client follow all others, so a table grows only at its end.
+#[must_use]
+pub fn link_position(servers: u32, from: Endpoint, to: Endpoint) -> usize {
+    let number = |endpoint| match endpoint {
+        Endpoint::Server(id) => id.0 - 1,
+        Endpoint::Client(id) => servers + id.0 - 1,
+    };
+    let (from, to) = (number(from), number(to));
+    let last = from.max(to);
+    (last * last + last + from - to) as usize
+}
+
 /// A value for each direction between two servers or clients, in a dense table, because it is needed for every message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PerLink<T> {
     servers: u32,
-    endpoints: u32,
     values: Vec<T>,
+    /// The value of the links beyond the table.
+    others: T,
 }
 
 impl<T> PerLink<T> {
     /// The value for messages from `from` to `to`.
     #[must_use]
     pub fn of(&self, from: Endpoint, to: Endpoint) -> &T {
-        &self.values[self.position(from, to)]
-    }
-
-    fn position(&self, from: Endpoint, to: Endpoint) -> usize {
-        // First the servers, then the clients.
-        let number = |endpoint| match endpoint {
-            Endpoint::Server(id) => id.0 - 1,
-            Endpoint::Client(id) => self.servers + id.0 - 1,
-        };
-        (number(from) * self.endpoints + number(to)) as usize
+        let position = link_position(self.servers, from, to);
+        self.values.get(position).unwrap_or(&self.others)
     }
 }
 
-impl<T: Copy> Stored<T> for PerLink<T> {
-    fn new(value: T, servers: u32, clients: u32) -> PerLink<T> {
-        let endpoints = servers + clients;
+impl<T: Copy + PartialEq> Stored<T> for PerLink<T> {
+    fn new(value: T, servers: u32) -> PerLink<T> {
         PerLink {
             servers,
-            endpoints,
-            values: vec![value; (endpoints * endpoints) as usize],
+            values: Vec::new(),
+            others: value,
         }
     }
 
     fn set(&mut self, scope: Scope, value: T) {
         match scope {
+            Scope::Link(Link { from, to }) if *self.of(from, to) == value => {}
             Scope::Link(Link { from, to }) => {
-                let position = self.position(from, to);
+                let position = link_position(self.servers, from, to);
+                let length = self.values.len().max(position + 1);
+                self.values.resize(length, self.others);
                 self.values[position] = value;
             }
-            _ => self.values.fill(value),
+            _ => *self = Stored::new(value, self.servers),
         }
     }
 }

@@ -69,9 +69,9 @@ macro_rules! settings {
         impl Settings {
             /// The defaults for a cluster of this size.
             #[must_use]
-            pub fn new(servers: u32, clients: u32) -> Settings {
+            pub fn new(servers: u32) -> Settings {
                 Settings {
-                    $($field: Stored::<$type>::new($default, servers, clients),)*
+                    $($field: Stored::<$type>::new($default, servers),)*
                     rules: Rules::ALL,
                     regions: Vec::new(),
                 }
@@ -81,7 +81,7 @@ macro_rules! settings {
             /// were set for a single one.
             ///
             /// # Panics
-            /// If the setting names a server or client that does not exist in this run.
+            /// If the setting names a server that does not exist in this run.
             pub fn apply(&mut self, setting: &Setting) {
                 let scope = setting.scope();
                 if let Scope::Regions(a, b) = scope {
@@ -325,7 +325,7 @@ impl Settings {
     /// The initial settings of a scenario.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Settings {
-        let mut settings = Settings::new(scenario.servers, scenario.clients);
+        let mut settings = Settings::new(scenario.servers);
         settings.regions.clone_from(&scenario.regions);
         scenario
             .settings
@@ -367,7 +367,7 @@ mod tests {
                         format!("{}{}", text_of(&text), setting.value())
                     );
                     if *value == row.initial {
-                        let defaults = Settings::new(scenario.servers, scenario.clients);
+                        let defaults = Settings::new(scenario.servers);
                         let mut same = Settings::of(&scenario);
                         same.regions.clear();
                         assert_eq!(same, defaults, "{text}");

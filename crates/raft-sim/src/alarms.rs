@@ -69,6 +69,17 @@ impl Alarms {
         }
     }
 
+    /// Makes room for new clients.
+    pub(crate) fn grow(&mut self, clients: u32) {
+        let old = std::mem::replace(self, Alarms::new(self.servers, clients));
+        for place in (0..old.due.len() as u32).filter(|place| old.due[*place as usize] != NEVER) {
+            let alarm = old.alarm(place);
+            old.get(alarm)
+                .into_iter()
+                .for_each(|armed| self.set(alarm, armed));
+        }
+    }
+
     /// Sets or resets an alarm.
     pub(crate) fn set(&mut self, alarm: Alarm, armed: Armed) {
         let place = self.place(alarm);

@@ -1,7 +1,7 @@
 //! Carries out the commands of a scenario or a person.
 
 use crate::World;
-use crate::client::PendingOperation;
+use crate::client::{Client, PendingOperation};
 use crate::environment::SettingChange;
 use crate::recovery::difference;
 use crate::server::Server;
@@ -93,6 +93,7 @@ impl World {
             Command::Client { client, .. } | Command::Load { client, .. } | Command::LoadStop(client) => {
                 self.instruct(*client, command);
             }
+            Command::Clients(count) => self.add_clients(*count),
             Command::Set(setting) => self.set(setting),
             Command::Say(text, _) => {
                 self.env.said = Some(text.clone());
@@ -192,6 +193,18 @@ impl World {
 
     pub(crate) fn server(&mut self, id: NodeId) -> &mut Server {
         &mut self.servers[id.0 as usize - 1]
+    }
+
+    /// Adds clients until there are this many.
+    fn add_clients(&mut self, clients: u32) {
+        let first = self.clients.len() as u32 + 1;
+        if first <= clients {
+            self.clients
+                .extend((first..=clients).map(ClientId).map(Client::new));
+            self.env.network.grow(clients);
+            self.env.alarms.grow(clients);
+            self.env.record(None, Event::ClientsAdded { clients });
+        }
     }
 
     /// Gives a client an operation or a load.

@@ -392,6 +392,12 @@ impl Network {
         self.update_open_links();
     }
 
+    /// Adds the links of new clients. They are in no group.
+    pub(crate) fn grow(&mut self, clients: u32) {
+        self.endpoints = self.servers + clients;
+        self.links.resize(self.endpoints.pow(2) as usize, LinkState::NEW);
+    }
+
     /// Cuts a link. Returns whether this changed anything.
     pub(crate) fn cut(&mut self, link: Link) -> bool {
         let changed = !self.cuts.contains(&link);
@@ -567,11 +573,7 @@ impl Network {
     }
 
     fn position(&self, from: Endpoint, to: Endpoint) -> usize {
-        let number = |e| match e {
-            Endpoint::Server(id) => id.0 - 1,
-            Endpoint::Client(id) => self.servers + id.0 - 1,
-        };
-        (number(from) * self.endpoints + number(to)) as usize
+        raft_scenario::link_position(self.servers, from, to)
     }
 }
 

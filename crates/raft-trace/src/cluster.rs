@@ -281,6 +281,10 @@ impl ClusterState {
     /// Applies events that happen outside the servers and the network: clients and the scenario's author.
     fn apply_beyond(&mut self, event: &TraceEvent) {
         match &event.event {
+            Event::ClientsAdded { clients } => {
+                let new = (self.clients.len() as u32 + 1..=*clients).map(ClientId);
+                self.clients.extend(new.map(ClientState::new));
+            }
             Event::Queued { client, .. } => self.client_mut(*client).waiting += 1,
             Event::Invoked {
                 client,

@@ -298,6 +298,11 @@ pub enum Event {
         #[cfg_attr(feature = "ts", ts(type = "Array<Array<string>>"))]
         groups: Arc<[Vec<Endpoint>]>,
     },
+    /// Clients were added to the running cluster.
+    ClientsAdded {
+        /// The number of clients from now on.
+        clients: u32,
+    },
     /// The partition and all cuts ended.
     Healed,
     /// One direction of a link was cut.

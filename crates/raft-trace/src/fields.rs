@@ -91,6 +91,7 @@ coded_enum!(Event {
     50 = BackupRestored { server, write },
     51 = BeganWith { server, write },
     52 = Kept { server, append },
+    53 = ClientsAdded { clients },
 });
 
 coded_enum!(Note {

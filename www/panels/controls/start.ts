@@ -36,7 +36,7 @@ export function start(panel: Panel): TemplateResult {
     ${row('protocol', panel, protocol(panel))}
     ${stepper('servers', frame.servers.length, Math.max(1, text.includes('\nvoters ') ? voters : 1), 101, panel)}
     ${isRaft ? stepper('voters', voters, 1, frame.servers.length, panel) : ''}
-    ${stepper('clients', frame.clients.length, 0, 9, panel)}
+    ${stepper('clients', Number(/^clients (\d)/m.exec(text)?.[1]), 0, 9, panel)}
     <div class="seeded">${typed('seed', frame.seed)}${dice}</div>
     ${isRaft ? html`<h3>Settings of real systems</h3>${presetPicker(panel)}` : ''}
     <h3>Caption at the current time</h3>

@@ -465,14 +465,16 @@ export const NETWORK_KINDS: Kinds = {
   'A command delivers {any} at once.': happened('Hastened'),
   '{S} was down.': ([id], moment) => wasDown(numberOf(id), moment),
   'A partition or a cut link blocked its way.': wasBlocked,
-  'The network is partitioned: {any}.': ([groups = ''], { frame }) =>
+  'The network is split: {any}.': ([groups = ''], { frame }) =>
     groups === frame.groups?.map((group) => group.join(', ').replace(/, (?=[^,]*$)/, ' and ')).join(' | '),
-  'The network is whole again.': (_, { frame }) => frame.groups === null && frame.cuts.length === 0,
+  'The network is healed.': (_, { frame }) => frame.groups === null && frame.cuts.length === 0,
   'The link from {any} to {any} is cut.': ([from, to], { frame }) =>
     frame.cuts.some((cut) => cut.from === from && cut.to === to),
   'The link from {any} to {any} works again.': ([from, to], { frame }) =>
     !frame.cuts.some((cut) => cut.from === from && cut.to === to),
   'The next {any} from {any} to {any} will be {any}.': happened('Planned'),
+  'There is a client now.': (_, { frame }) => frame.clients.length === 1,
+  'There are {n} clients now.': ([n], { frame }) => frame.clients.length === Number(n),
   'A setting changed: {any}.': ([setting = ''], { event }) =>
     event?.event.type === 'SettingChanged' && event.event.setting === setting,
   'The scenario has ended.': (_, { frame }) => frame.ended,

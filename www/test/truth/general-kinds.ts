@@ -188,7 +188,7 @@ export const RAFT_KINDS: Kinds = {
   'The message waits on the link until it is delivered or dropped.': always,
   'No message gets from one group to another.': always,
   'At most one group can contain a majority.': always,
-  'The partition and all cuts have ended.': always,
+  'The split and all cuts have ended.': always,
   'Messages in this direction are lost.': always,
   'The other direction is not affected.': always,
 };

@@ -109,6 +109,7 @@ impl RunFigures {
                 self.writes.begin(client.0, at);
             }
             Event::Returned { client, outcome, .. } => self.writes.end(client.0, outcome, at),
+            Event::ClientsAdded { clients } => self.writes.waiting.resize(*clients as usize, false),
             Event::ProtocolChosen { protocol } => self.protocol = *protocol,
             Event::Began {
                 servers,

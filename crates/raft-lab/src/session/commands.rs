@@ -76,7 +76,11 @@ impl Session {
     /// When the text is not a command, or the branch or the session has reached a limit.
     pub fn command(&mut self, lines: &str) -> Result<(), CommandError> {
         let scenario = self.scenario();
-        let mut commands = scenario.parse_commands(lines).map_err(CommandError::Parse)?;
+        let present = Scenario {
+            clients: self.state.cluster.clients.len() as u32,
+            ..scenario.world()
+        };
+        let mut commands = present.parse_commands(lines).map_err(CommandError::Parse)?;
         let end_of_caption = self.end_of_caption(&commands);
         let count = commands.len() + usize::from(end_of_caption.is_some());
         // The result must be a valid scenario: the page stores it in links.

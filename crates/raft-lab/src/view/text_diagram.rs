@@ -80,6 +80,10 @@ impl TextDiagram {
         let ended = self.ended_message(&event.event);
         let heartbeat = ended.as_ref().is_some_and(|message| self.is_heartbeat(message));
         let role_before = self.role_of(&event.event);
+        if let Event::ClientsAdded { .. } = event.event {
+            self.write_omitted();
+            self.lines = self.lines.next_multiple_of(PAGE); // the new lanes need a new heading
+        }
         self.cluster.apply(event);
         self.refusals.observe(&event.event);
         self.follow_heartbeats(event, ended.as_ref(), heartbeat);

@@ -87,6 +87,9 @@ impl Timeline {
         self.arrows.push(event);
         match &event.event {
             Event::Began { servers, clients, .. } => self.begin(at, *servers, *clients),
+            Event::ClientsAdded { clients } => {
+                self.ops_by_client.resize(*clients as usize, SharedVec::default());
+            }
             Event::Invoked {
                 client,
                 op,

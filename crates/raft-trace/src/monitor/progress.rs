@@ -109,6 +109,7 @@ impl ProgressCheck {
                 self.servers = vec![Server::default(); *servers as usize];
                 (1..=*servers).for_each(|id| self.start(NodeId(id), voters));
             }
+            Event::ClientsAdded { clients } => self.last_request.resize(*clients as usize, None),
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
                 *self.server(*server) = Server::default();
             }
