@@ -1,9 +1,11 @@
 // Measures how long the main thread works for one frame of the built page, in headless Chromium: script, style and layout together.
 // It plays a large cluster at every speed and while its servers glide between islands. Then it zooms the space-time diagram of a
-// simulated hour. It also checks that the page does nothing while it is paused or out of sight.
+// simulated hour. It also checks that the page does nothing while it is paused or out of sight, and measures how soon the controls of the
+// stage answer.
 //
 // `--seconds N`         measures each case for N seconds (20) at 60 frames per second
 // `--speeds 1/10,2`     measures only these speeds
+// `--controls`          measures only the controls
 // `--size 390x844`      sets the size of the page
 //
 // The limit applies to CPU time of the main thread, so other programs hardly change the result. The table also has the elapsed time.
@@ -17,6 +19,7 @@ const { values: options } = parseArgs({
   options: {
     seconds: { type: 'string', default: '20' },
     speeds: { type: 'string' },
+    controls: { type: 'boolean' },
     size: { type: 'string', default: '1440x900' },
   },
 });
@@ -26,6 +29,8 @@ const SPEEDS = (options.speeds ?? '1/1000,1/500,1/200,1/100,1/50,1/20,1/10,1/5,1
 const [width, height] = options.size.split('x').map(Number);
 /** The largest CPU time of the main thread for one frame, at the 95th percentile. */
 const LIMIT_MS = 6;
+/** The longest CPU time from a click on a control to the end of the frame that shows its effect. */
+const ANSWER_LIMIT_MS = 50;
 /** Frames before each measurement. During them the browser compiles the code that runs often. */
 const WARM_UP = 120;
 
@@ -87,15 +92,21 @@ await page.goto(address);
 const tools = await page.context().newCDPSession(page);
 
 let worst = 0;
-console.log(`Main thread time per frame in ms, measured for ${SECONDS} s each`);
-console.log(`${''.padEnd(56)}frames   p50   p95   max  p95: script style layout  wall`);
-for (const speed of SPEEDS) await measurePlayback(FULL, speed, '9 servers, 9 clients');
-if (SPEEDS.includes('1/10')) await measurePlayback(GLIDING, '1/10', 'the same, gliding');
-if (!options.speeds) await measureIdleAndZoom();
+let slowestAnswer = 0;
+if (!options.controls) await measureFrames();
+if (!options.speeds) await measureControls();
 await browser.close();
 close();
-console.log(`\nlimit: ${LIMIT_MS} ms at the 95th percentile, ${worst <= LIMIT_MS ? 'met' : 'missed'}`);
-process.exitCode = worst <= LIMIT_MS ? 0 : 1;
+process.exitCode = worst <= LIMIT_MS && slowestAnswer <= ANSWER_LIMIT_MS ? 0 : 1;
+
+async function measureFrames() {
+  console.log(`Main thread time per frame in ms, measured for ${SECONDS} s each`);
+  console.log(`${''.padEnd(56)}frames   p50   p95   max  p95: script style layout  wall`);
+  for (const speed of SPEEDS) await measurePlayback(FULL, speed, '9 servers, 9 clients');
+  if (SPEEDS.includes('1/10')) await measurePlayback(GLIDING, '1/10', 'the same, gliding');
+  if (!options.speeds) await measureIdleAndZoom();
+  console.log(`\nlimit: ${LIMIT_MS} ms at the 95th percentile, ${worst <= LIMIT_MS ? 'met' : 'missed'}\n`);
+}
 
 async function measurePlayback(text, speed, name) {
   await apply(text); // each speed starts at the beginning
@@ -110,6 +121,42 @@ async function measurePlayback(text, speed, name) {
   await page.waitForTimeout(200);
   const flying = await page.locator('.message:not(.lost)').count();
   row(`${name}, ${flying} messages in flight, ${speed}×`, frames(trace));
+}
+
+/** Presses Write, Crash, Restart, Split, Write and Heal three times, after a second and after an hour of ten writes a second. */
+async function measureControls() {
+  console.log(`${'Main thread time until a control has answered, in ms'.padEnd(56)}clicks   p50   max`);
+  for (const seconds of [1, 3600]) {
+    await page.goto('about:blank');
+    await page.goto(
+      `${address}#raft+1/0ms+load+C1+put+every+100ms/${seconds}s+say+.qNow.q/view=stage/at=${seconds}s`,
+    );
+    await page.locator('.stage-text', { hasText: 'Now' }).waitFor({ timeout: 120_000 });
+    const times = [];
+    for (let round = 0; round < 3; round += 1)
+      for (const name of ['write', 'crash', 'crash', 'split', 'write', 'split']) {
+        await waitForFrames(30);
+        const [click, answer] = frames(
+          await traced(() => page.locator(`[data-control=${name}]`).evaluate(press)),
+        );
+        times.push(click.sum + answer.sum);
+      }
+    times.sort((a, b) => a - b);
+    slowestAnswer = Math.max(slowestAnswer, ...times);
+    const cells = [times[times.length >> 1], times.at(-1)].map((ms) => ms.toFixed(1).padStart(6));
+    console.log(
+      `${`after ${seconds} s of simulated time`.padEnd(56)}${String(times.length).padStart(6)}${cells.join('')}`,
+    );
+  }
+  console.log(`\nlimit: ${ANSWER_LIMIT_MS} ms, ${slowestAnswer <= ANSWER_LIMIT_MS ? 'met' : 'missed'}`);
+}
+
+/** Runs in the page. Clicks within a frame, so that the trace counts the click. The next frame shows its effect. */
+async function press(button) {
+  const frame = () => new Promise(requestAnimationFrame);
+  await frame();
+  button.click();
+  for (let n = 0; n < 3; n += 1) await frame();
 }
 
 /** Measures a page that does nothing, and zooming. */

@@ -117,12 +117,15 @@ export class EmbeddedPlayground extends RaftPlayground {
     if (name === 'view' || name === 'controls') this.#chooseLook();
   }
 
-  /** A stage for which the page has asked for nothing more is part of an article. Other views have no single button, but their controls for time. */
+  /** A stage for which the page has asked for nothing more is part of an article. Other views have neither its one button nor its footer, but their controls for time. */
   #chooseLook(): void {
     const isStage = parseView(this.getAttribute('view')) === 'stage' && !this.matches('[lesson], [edit]');
     const chrome = parseChrome(this.getAttribute('controls') ?? (isStage ? 'play' : null));
     this.#isArticle = isStage && chrome === 'play';
-    this.act({ type: 'chromeChosen', chrome: chrome === 'play' && !isStage ? 'time' : chrome });
+    this.act({
+      type: 'chromeChosen',
+      chrome: (chrome === 'play' || chrome === 'explore') && !isStage ? 'time' : chrome,
+    });
     this.#removeSheet(inArticle);
     if (this.#isArticle) this.shadowRoot?.adoptedStyleSheets.push(inArticle);
     this.#open.textContent = this.#isArticle ? 'Open in Raft Playground' : OPEN;

@@ -42,8 +42,8 @@ export interface RaftPlaygroundAttributes {
   at?: string;
   /** The only view to show. */
   view?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'stage';
-  /** The controls around the views. The default is `play` for the stage, which is one button, and otherwise `all`. */
-  controls?: 'all' | 'time' | 'play' | 'none';
+  /** The controls around the views. The default is `play` for the stage, which is one button, and otherwise `all`. `explore` gives the stage its five controls. */
+  controls?: 'all' | 'explore' | 'time' | 'play' | 'none';
   /** Plays while the element is visible, unless the reader prefers reduced motion. */
   playing?: boolean | '';
   /** Simulated time divided by real time, such as `1/10`. */

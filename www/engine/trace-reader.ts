@@ -14,10 +14,8 @@ export interface TraceSource {
   text(): string;
 }
 
-/** The number of events in a chunk. */
-const CHUNK_SIZE = 16;
-/** The number of chunks that are cached. The oldest ones are dropped first. */
-const MAX_CHUNKS = 2048;
+/** The number of events that are cached. The oldest chunks are dropped first. */
+const MOST_CACHED = 32_768;
 /** How many events the search for a message's fate reads, from the event that sent it. */
 const FATE_SEARCH_LIMIT = 8_000;
 /** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
@@ -26,17 +24,20 @@ const SEARCH_LIMIT = 100;
 /** Reads the trace of one branch. History never changes, so a full chunk stays valid. */
 export class TraceReader implements EventLookup {
   readonly #source: TraceSource;
+  readonly #chunkSize: number;
   readonly #chunks = new Map<number, readonly TraceEvent[]>();
   /** The text of the scenario when so many events were known. Each command of the reader adds events. */
   #scenario = { events: -1, text: '' };
 
-  constructor(source: TraceSource) {
+  /** Larger chunks are faster for a reader that needs every event. */
+  constructor(source: TraceSource, chunkSize = 16) {
     this.#source = source;
+    this.#chunkSize = chunkSize;
   }
 
   event(seq: number): TraceEvent | null {
     if (seq < 0) return null;
-    return this.#chunk(Math.floor(seq / CHUNK_SIZE))[seq % CHUNK_SIZE] ?? null;
+    return this.#chunk(Math.floor(seq / this.#chunkSize))[seq % this.#chunkSize] ?? null;
   }
 
   operation(op: number): Operation | null {
@@ -86,13 +87,13 @@ export class TraceReader implements EventLookup {
 
   #chunk(number: number): readonly TraceEvent[] {
     const cached = this.#chunks.get(number);
-    const known = this.#source.eventCount() - number * CHUNK_SIZE;
-    if (cached && (cached.length === CHUNK_SIZE || cached.length >= known)) return cached;
-    const chunk = this.#source.events(number * CHUNK_SIZE, CHUNK_SIZE);
+    if (cached?.length === this.#chunkSize) return cached;
+    if (cached && cached.length >= this.#source.eventCount() - number * this.#chunkSize) return cached;
+    const chunk = this.#source.events(number * this.#chunkSize, this.#chunkSize);
     this.#chunks.delete(number);
     this.#chunks.set(number, chunk);
     const oldest = this.#chunks.keys().next();
-    if (this.#chunks.size > MAX_CHUNKS && !oldest.done) this.#chunks.delete(oldest.value);
+    if (this.#chunks.size * this.#chunkSize > MOST_CACHED && !oldest.done) this.#chunks.delete(oldest.value);
     return chunk;
   }
 }

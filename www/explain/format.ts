@@ -38,10 +38,25 @@ export const entries = (from: number, through: number): string =>
 /** A number with its noun: `1 server`, `5 servers`. */
 export const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
 
-/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`. */
-export function list(names: readonly string[]): string {
+/** A longer list has ranges. */
+const LONGEST_LIST = 12;
+
+/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`, `S1–S50 and C1`. */
+export function list(all: readonly string[]): string {
+  const names = all.length > LONGEST_LIST ? inRanges(all) : all;
   if (names.length < 2) return names.join('');
   return `${names.slice(0, -1).join(', ')} and ${names[names.length - 1]}`;
+}
+
+function inRanges(names: readonly string[]): readonly string[] {
+  const isServer = (name: string) => /^S\d+$/.test(name);
+  const ids = new Set(names.filter(isServer).map((name) => Number(name.slice(1))));
+  const sorted = [...ids].sort((a, b) => a - b);
+  const lasts = sorted.filter((id) => !ids.has(id + 1));
+  const ranges = sorted
+    .filter((id) => !ids.has(id - 1))
+    .map((first, i) => (first === lasts[i] ? `S${first}` : `S${first}–S${lasts[i]}`));
+  return [...ranges, ...names.filter((name) => !isServer(name))];
 }
 
 function withoutZeros(n: number, digits = 1): string {

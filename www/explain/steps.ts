@@ -2,7 +2,7 @@
 // that follow from the events, so they are true whatever the reader has done. Heartbeats and other repetition are no steps.
 
 import { TraceReader, type TraceSource } from '../engine/trace-reader.ts';
-import type { Lanes, TraceEvent } from '../generated/engine.ts';
+import type { Event, Frame, Lanes, TraceEvent } from '../generated/engine.ts';
 import { capitalized } from './format.ts';
 import { inWords } from './steps/cluster.ts';
 import { Elections } from './steps/elections.ts';
@@ -10,6 +10,7 @@ import { Incidents } from './steps/incidents.ts';
 import { type Flight, Narration, type Step } from './steps/narration.ts';
 import { Operations } from './steps/operations.ts';
 import { Transactions } from './steps/transactions.ts';
+import { summary } from './summary.ts';
 import { withSpaces } from './violations.ts';
 
 export { type Flight, type Step, type StepKind, wordCount } from './steps/narration.ts';
@@ -21,21 +22,29 @@ export interface Story {
 }
 
 /** The part of a session that a story is made from. */
-type Run = TraceSource & { outline(): Lanes; text(): string };
+type Run = TraceSource & { lanes(fromUs: number, toUs: number): Lanes };
 
-/** Reads a run and tells its story so far. When more of the run is known, it reads on. */
+/** Reads a run and tells its story so far. When more of the run is known, it reads on. After a command, another teller is needed. */
 export class StoryTeller implements Story {
   readonly #run: Run;
   readonly #trace: TraceReader;
   readonly #narration: Narration;
   readonly #tellers: readonly { read(event: TraceEvent): void }[];
-  /** The number of events that have been read. */
-  #count = 0;
+  /** The next event to read. */
+  seq: number;
+  /** Until when the run has been read. */
+  knownUs: number;
+  /** When a log, a commit index or a client changed last. */
+  changedUs = 0;
 
-  constructor(run: Run) {
+  /** Without a frame, the story begins with the run. */
+  constructor(run: Run, from?: Frame) {
     this.#run = run;
-    this.#trace = new TraceReader(run);
-    this.#narration = new Narration(this.#trace);
+    this.#trace = new TraceReader(run, 128);
+    this.#narration = new Narration(this.#trace, run.text());
+    this.seq = from?.seq ?? 0;
+    this.knownUs = from?.atUs ?? 0;
+    if (from) this.#resume(from);
     this.#tellers = [Incidents, Elections, Operations, Transactions].map(
       (Teller) => new Teller(this.#narration),
     );
@@ -49,28 +58,42 @@ export class StoryTeller implements Story {
     return this.#narration.flights.filter(({ sentUs, arrivesUs }) => arrivesUs > sentUs); // without those held at once
   }
 
-  /** Reads the events that have become known. `knownUs` is the time until which the run is known. */
-  readOn(knownUs: number): void {
-    const { steps } = this.#narration;
-    if (this.#count < this.#run.eventCount()) {
-      this.#narration.loads.follow(this.#run.text());
-      const violations = this.#run.outline().marks.filter(({ kind }) => kind === 'violation');
-      const violated = new Map(violations.map(({ seq, text }) => [seq, text]));
-      for (
-        let event = this.#trace.event(this.#count);
-        event !== null;
-        event = this.#trace.event(this.#count)
-      ) {
-        this.#read(event, violated.get(event.seq));
-        this.#count += 1;
-      }
+  /** The time of the scenario's last command. */
+  get commandedUs(): number {
+    return this.#narration.script.lastUs;
+  }
+
+  /** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
+  readOn(untilUs: number, mostEvents = Number.POSITIVE_INFINITY): void {
+    const { marks } = this.#run.lanes(this.knownUs, untilUs);
+    const violated = new Map(
+      marks.flatMap(({ kind, seq, text }) => (kind === 'violation' ? [[seq, text]] : [])),
+    );
+    const last = this.seq + mostEvents;
+    let event = this.#trace.event(this.seq);
+    while (event !== null && event.atUs <= untilUs && (this.seq < last || event.atUs === this.knownUs)) {
+      this.#read(event, violated.get(event.seq));
+      this.knownUs = event.atUs;
+      this.seq += 1;
+      event = this.#trace.event(this.seq);
     }
-    const last = steps.at(-1);
-    if (last) last.untilUs = Math.max(last.atUs, knownUs);
+    if (event === null || event.atUs > untilUs) this.knownUs = Math.max(this.knownUs, untilUs);
+    const step = this.#narration.steps.at(-1);
+    if (step) step.untilUs = Math.max(step.atUs, this.knownUs);
+  }
+
+  #resume(frame: Frame): void {
+    const { cluster } = this.#narration;
+    const began = this.#trace.event(0);
+    if (began) cluster.apply(began);
+    cluster.resume(frame);
+    this.#narration.isNew('heartbeats');
+    this.#narration.tell({ seq: frame.seq - 1, atUs: frame.atUs }, 'start', [], () => [summary(frame)]);
   }
 
   #read(event: TraceEvent, violated: string | undefined): void {
     this.#narration.apply(event);
+    if (isChange(event.event)) this.changedUs = event.atUs;
     if (event.event.type === 'Began') this.#begin(event);
     for (const teller of this.#tellers) teller.read(event);
     if (event.event.type === 'Said' && event.event.text !== '')
@@ -93,3 +116,8 @@ export class StoryTeller implements Story {
     ]);
   }
 }
+
+const isChange = (event: Event): boolean =>
+  event.type === 'Committed' ||
+  event.type === 'Returned' ||
+  (event.type === 'Written' && event.write.append !== null);

@@ -186,10 +186,20 @@ var pictures = (function(exports) {
 	var percent = (ppm) => `${withoutZeros(ppm / 1e4, 2)} %`;
 	/** A range of log entries: `entry 4`, `entries 4–6`. */
 	var entries = (from, through) => from === through ? `entry ${from}` : `entries ${from}–${through}`;
-	/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`. */
-	function list(names) {
+	/** A longer list has ranges. */
+	var LONGEST_LIST = 12;
+	/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`, `S1–S50 and C1`. */
+	function list(all) {
+		const names = all.length > LONGEST_LIST ? inRanges(all) : all;
 		if (names.length < 2) return names.join("");
 		return `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}`;
+	}
+	function inRanges(names) {
+		const isServer = (name) => /^S\d+$/.test(name);
+		const ids = new Set(names.filter(isServer).map((name) => Number(name.slice(1))));
+		const sorted = [...ids].sort((a, b) => a - b);
+		const lasts = sorted.filter((id) => !ids.has(id + 1));
+		return [...sorted.filter((id) => !ids.has(id - 1)).map((first, i) => first === lasts[i] ? `S${first}` : `S${first}–S${lasts[i]}`), ...names.filter((name) => !isServer(name))];
 	}
 	function withoutZeros(n, digits = 1) {
 		return inGroups(String(Number(n.toFixed(digits))));
@@ -1968,10 +1978,11 @@ var pictures = (function(exports) {
 			CLIENTS.lines,
 			...isSpacious(look) ? [] : [CLIENTS.signs]
 		];
+		const isRatherBelow = isSpacious(look) && inside.height > 2 * cellOf(look).height;
 		const ways = count === 0 ? [{
 			clients: [],
 			rest: inside
-		}] : sizes.flatMap((size) => clientsIn(count, inside, size));
+		}] : sizes.flatMap((size) => clientsIn(count, inside, size).slice(0, isRatherBelow ? 1 : 2));
 		for (const { clients, rest } of ways) {
 			if (rest.width < 0 || rest.height < 0) continue;
 			if (zone.servers.length === 0) {
@@ -5873,14 +5884,6 @@ ${lines.join("\n")}
 	// www/state/pace.ts
 	/** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
 	var SLOW = 1 / 80;
-	/** The stretch of a time. */
-	function paceAt(pace, atUs) {
-		return pace[indexAt(pace, atUs)] ?? {
-			fromUs: 0,
-			speed: SLOW,
-			isRepetition: false
-		};
-	}
 	/** Where the playhead is after this many more seconds. */
 	function advance(pace, atUs, seconds) {
 		let [at, left] = [atUs, seconds];
@@ -5890,7 +5893,7 @@ ${lines.join("\n")}
 			if (needed > left) return at + left * speed * 1e6;
 			[at, left] = [end, left - needed];
 		}
-		return at + left * paceAt(pace, at).speed * 1e6;
+		return at + left * (pace.at(-1)?.speed ?? SLOW) * 1e6;
 	}
 	function indexAt(pace, atUs) {
 		let [low, high] = [0, pace.length];
@@ -5977,6 +5980,7 @@ ${lines.join("\n")}
 			1.5
 		]),
 		undo: lines$1("M3 6h6.5a3.5 3.5 0 0 1 0 7H6M5.5 3 2.5 6l3 3"),
+		again: lines$1("M3.2 9.5a5 5 0 1 0 .6-4.2M3 2.2v3.6h3.6"),
 		save: lines$1("M8 2.5V10M4.8 7 8 10l3.2-3M2.5 11v2.5h11V11"),
 		edit: lines$1("M3 13l.7-3.2 7-7 2.5 2.5-7 7zM9 4.5 11.5 7"),
 		whole: lines$1("M2 8h12M5 5 2 8l3 3M11 5l3 3-3 3"),

@@ -1,4 +1,4 @@
-// Three hints for new visitors: crash the leader, partition the network, and read an outdated value. The next hint appears when the
+// Three hints for new visitors: crash the leader, split the network, and read an outdated value. The next hint appears when the
 // visitor has followed the current one. A hint that does not fit the run at the playhead waits.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -28,11 +28,11 @@ const HINT_TEXTS: readonly ((frame: Frame, state: State) => string | null)[] = [
   ({ servers }, state) =>
     servers.length < 2
       ? null
-      : `Select a server and isolate it${keyHint(state)('I')}${state.layout === 'narrow' ? '' : ', or draw a loop around several and cut them off'}. Which servers can still commit?`,
+      : `Select a server and split it off${keyHint(state)('I')}${state.layout === 'narrow' ? '' : ', or draw a loop around several and split them off'}. Which servers can still commit?`,
   (frame, state) => {
     const keys = keyHint(state);
     if (frame.clients.length === 0) return null;
-    return `${isPartitioned(frame) ? '' : `Isolate a server${keys('I')}. `}Select the client and write${keys('A')}. Select the isolated server and read there${keys('R')}: is the value current? Then heal the network${keys('H')}.`;
+    return `${isPartitioned(frame) ? '' : `Split off a server${keys('I')}. `}Select the client and write${keys('A')}. Select that server and read there${keys('R')}: is the value current? Then heal the network${keys('H')}.`;
   },
 ];
 

@@ -24,6 +24,7 @@ export const icons = {
   earlier: lines('m9.5 4-4 4 4 4', [13, 8, 1.5]),
   later: lines('m6.5 4 4 4-4 4', [3, 8, 1.5]),
   undo: lines('M3 6h6.5a3.5 3.5 0 0 1 0 7H6M5.5 3 2.5 6l3 3'),
+  again: lines('M3.2 9.5a5 5 0 1 0 .6-4.2M3 2.2v3.6h3.6'),
   save: lines('M8 2.5V10M4.8 7 8 10l3.2-3M2.5 11v2.5h11V11'),
   edit: lines('M3 13l.7-3.2 7-7 2.5 2.5-7 7zM9 4.5 11.5 7'),
   whole: lines('M2 8h12M5 5 2 8l3 3M11 5l3 3-3 3'),

@@ -8,11 +8,10 @@ import { currentConfiguration, majorities, membership, neededText } from '../exp
 import { type RulesOff, rulesOffIn } from '../explain/rules-off.ts';
 import { downReason } from '../explain/server-down.ts';
 import { clockError, DISK_FAULT_TEXTS, diskFault } from '../explain/server-health.ts';
-import { suggestOperations } from '../explain/suggested-operations.ts';
 import type { Frame, ProgressFrame, ServerFrame, TimerFrame, TwoPhaseFrame } from '../generated/engine.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { type Fact, facts } from './facts.ts';
-import { isPossible, itemButtons, operationItems, serverActions } from './selection-actions.ts';
+import { isPossible, itemButtons, moveItems, operationItems, serverActions } from './selection-actions.ts';
 
 export function aboutServer(server: ServerFrame, frame: Frame, dispatch: Dispatch): TemplateResult {
   const { id, up, paused } = server;
@@ -21,12 +20,12 @@ export function aboutServer(server: ServerFrame, frame: Frame, dispatch: Dispatc
   const actions = [
     ...(up ? [can.crash, can['power-off']] : [can.restart]),
     ...(up && !server.twoPhase ? [can.timeout] : []),
-    ...[can.transfer, can.pause, can.resume, can.isolate, can.heal].filter(isPossible),
+    ...[can.transfer, can.pause, can.resume, can.splitOff, can.heal].filter(isPossible),
+    ...moveItems(id, frame),
   ];
-  const client = up ? suggestOperations(frame)?.write.client : undefined;
   return html`
     <div class="row wrap">${itemButtons(actions, dispatch)}</div>
-    ${client ? html`<div class="row wrap"><span class="soft">As ${client}:</span>${itemButtons(operationItems(frame, id), dispatch)}</div>` : nothing}
+    ${up ? html`<div class="row wrap"><span class="soft">As a client:</span>${itemButtons(operationItems(frame, id), dispatch)}</div>` : nothing}
     ${up ? nothing : html`<p class="soft">${whatSurvives(server)}</p>`}
     ${paused ? html`<p class="notice">The process is paused. Its timers have no effect, and incoming messages wait.</p>` : nothing}
     ${trouble === null ? nothing : html`<p class="notice">${capitalized(DISK_FAULT_TEXTS[trouble][1])}.</p>`}

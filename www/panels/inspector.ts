@@ -26,7 +26,7 @@ import { answer, type Fact, facts, notAvailable } from './facts.ts';
 import { icons } from './icons.ts';
 import { aboutEntry } from './inspector-entry.ts';
 import { aboutServer } from './inspector-server.ts';
-import { itemButtons, linkItems, messageItems, operationItems } from './selection-actions.ts';
+import { clientItems, itemButtons, linkItems, messageItems } from './selection-actions.ts';
 
 export function inspector(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const { selection } = state;
@@ -87,7 +87,7 @@ function aboutClient(
   const open = current ?? last;
   const why = open && whyNotDone(open, frame.seq, trace, frame.protocol);
   return html`
-    <div class="row wrap">${itemButtons(operationItems(frame, undefined, id), dispatch)}<button type="button" class="button" @click=${() => dispatch({ type: 'groupChosen', group: 'clients' })}>More…</button></div>
+    <div class="row wrap">${itemButtons(clientItems(id, frame), dispatch)}<button type="button" class="button" @click=${() => dispatch({ type: 'groupChosen', group: 'clients' })}>More…</button></div>
     ${facts([
       [
         'waiting for',

@@ -1,15 +1,17 @@
-// What the reader can do with a server, a client, a link or a message: the label, key, condition and effect of each action. The menu on the
-// stage, the inspector, the controls for faults, the keys and the help read this file.
+// What the reader can do with the cluster, a server, a client, a link or a message: the label, key, condition and effect of each action. The
+// footer and the menus of the stage, the inspector, the controls for faults, the keys and the help read this file.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { isPartitioned } from '../diagrams/cluster/partition-sides.ts';
+import { isPartitioned, sideOf } from '../diagrams/cluster/partition-sides.ts';
 import { siteWith } from '../diagrams/cluster/sites.ts';
+import { namesOrCount } from '../diagrams/large-clusters.ts';
 import type { Name } from '../diagrams/types.ts';
 import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
-import { suggestOperations } from '../explain/suggested-operations.ts';
+import { suggestWrite } from '../explain/suggested-operations.ts';
 import { uncommittedEntry } from '../explain/uncommitted-entry.ts';
 import type { Frame, MessageFrame, ServerFrame } from '../generated/engine.ts';
-import { partitionFrom } from '../scenario/partition.ts';
+import { clientsOn, mainServer, splitCommand, writeCommand } from '../scenario/instructive.ts';
+import { type Destination, moveCommand } from '../scenario/partition.ts';
 import { FAULTS } from '../scenario/vocabulary.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
 import { findCommand } from './controls/panel.ts';
@@ -17,8 +19,6 @@ import { findCommand } from './controls/panel.ts';
 /** Something that the reader can do now. */
 export interface Item {
   readonly label: string;
-  /** The label on the workbench, if it differs. */
-  readonly onWorkbench?: string;
   readonly key?: string;
   readonly kind?: 'danger' | 'cut' | 'question' | 'primary';
   /** Whether it has an effect now. If this is missing, it has. */
@@ -38,8 +38,30 @@ export const itemButtons = (items: readonly Item[], dispatch: Dispatch): readonl
     (
       item,
     ) => html`<button type="button" class="button ${item.kind ?? ''}" title=${typeof item.does === 'string' ? item.does : nothing}
-      ?disabled=${!isPossible(item)} @click=${() => dispatch(actionOf(item))}>${item.onWorkbench ?? item.label}</button>`,
+      ?disabled=${!isPossible(item)} @click=${() => dispatch(actionOf(item))}>${item.label}</button>`,
   );
+
+/** The five controls of the stage. Each does what is most instructive now, and its label names that. */
+export function mainActions(frame: Frame) {
+  const down = frame.servers.filter(({ up }) => !up).map(({ id }) => id);
+  const [write, main] = [writeCommand(frame), mainServer(frame)?.id];
+  const shows = (line: string): Action => ({ type: 'commandGiven', line, plays: true });
+  const restart = `Restart ${down.length > 1 ? 'all' : down[0]}`;
+  return {
+    write: { label: `Write ${write.what}`, key: 'A', does: shows(write.line) },
+    crash:
+      down.length > 0
+        ? { label: restart, key: 'C', kind: 'cut', does: shows(`restart ${down.join(' ')}`) }
+        : { label: `Crash ${main}`, key: 'C', does: shows(`crash ${main}`) },
+    split: isPartitioned(frame)
+      ? { label: 'Heal', key: 'H', kind: 'cut', does: shows('heal') }
+      : { label: 'Split', key: 'I', does: shows(splitCommand(frame)) },
+    timeouts: { label: 'Timeouts', key: 'T', does: { type: 'stagePanelToggled', panel: 'timeouts' } },
+    reads: { label: 'Compare reads', key: 'M', does: { type: 'stagePanelToggled', panel: 'reads' } },
+  } satisfies Readonly<Record<string, Item>>;
+}
+
+export type MainAction = keyof ReturnType<typeof mainActions>;
 
 /** What can be done with a server. */
 export function serverActions(server: ServerFrame, frame: Frame) {
@@ -70,21 +92,8 @@ export function serverActions(server: ServerFrame, frame: Frame) {
       can: up && role === 'follower' && !!leader && currentConfiguration(frame).voters.includes(id),
       does: `transfer ${leader?.id}->${id}`,
     },
-    isolate: {
-      label: 'Cut off',
-      onWorkbench: 'Isolate',
-      key: 'I',
-      kind: 'cut',
-      can: hasOthers,
-      does: partitionFrom([id], frame.servers),
-    },
-    heal: {
-      label: 'Heal the network',
-      onWorkbench: 'Heal',
-      key: 'H',
-      can: isPartitioned(frame),
-      does: 'heal',
-    },
+    splitOff: splitOff(id, frame),
+    heal: { label: 'Heal', key: 'H', can: isPartitioned(frame), does: 'heal' },
     moveAway: {
       label: 'Move far away…',
       key: 'D',
@@ -101,15 +110,45 @@ export function serverActions(server: ServerFrame, frame: Frame) {
   } satisfies Readonly<Record<string, Item>>;
 }
 
-/** A write and a read, at this server or by this client. There are none without clients. */
+function moveItem(label: string, name: Name, to: Destination, frame: Frame) {
+  const line = moveCommand(frame, [name], to);
+  return { label, can: line !== null, does: line ?? '' };
+}
+
+/** Gives a server or client a side of its own. */
+const splitOff = (name: Name, frame: Frame) =>
+  ({ ...moveItem('Split off', name, 'alone', frame), key: 'I', kind: 'cut' }) satisfies Item;
+
+/** Moves a server or client to each other side of the split. A client can also stand between the sides and reach all of them. */
+export const moveItems = (name: Name, frame: Frame): readonly Item[] =>
+  [
+    ...(frame.groups ?? []).map((group, side) =>
+      moveItem(`Move to ${namesOrCount(group)}`, name, side, frame),
+    ),
+    ...(frame.groups && name.startsWith('C')
+      ? [moveItem('Move between the sides', name, 'between', frame)]
+      : []),
+  ].filter(isPossible);
+
+/** A write and a read, at this server or by this client. In a split, the client that asks a server is on its side. */
 export function operationItems(frame: Frame, server?: Name, client?: Name): readonly Item[] {
-  const can = suggestOperations(frame, server, client);
-  if (can === null) return [];
+  const { key, value } = suggestWrite(frame);
+  const { clients, setup } = client
+    ? { clients: [client], setup: [] }
+    : clientsOn([server ? sideOf(server, frame) : -1], frame);
+  const [here, via] = server ? [' here', ` via ${server}`] : ['', ''];
+  const asks = (operation: string) => [...setup, `${clients[0]} ${operation}${via}`].join('\n');
+  // A reader who asks one particular server wants to see what that server has.
+  const [note, mode] = server && frame.protocol === 'raft' ? [', even if stale', ' stale'] : ['', ''];
   return [
-    { label: can.write.label, key: 'A', does: can.write.line },
-    { label: can.read.label, key: 'R', does: can.read.line },
+    { label: `Write ${key}=${value}${here}`, key: 'A', does: asks(`put ${key}=${value}`) },
+    { label: `Read ${key}${here}${note}`, key: 'R', does: asks(`get ${key}${mode}`) },
   ];
 }
+
+/** What can be done with a client. */
+export const clientItems = (id: Name, frame: Frame): readonly Item[] =>
+  [...operationItems(frame, undefined, id), splitOff(id, frame), ...moveItems(id, frame)].filter(isPossible);
 
 /** Cuts each direction of a link, or mends it. */
 export const linkItems = (a: Name, b: Name, { cuts }: Frame): readonly Item[] =>

@@ -7,13 +7,6 @@ type Names = readonly string[];
 export const partition = (...groups: readonly Names[]): string =>
   `partition ${groups.map((group) => group.join(' ')).join(' | ')}`;
 
-/** Separates some servers from all others. */
-export const partitionFrom = (side: Names, servers: readonly { readonly id: string }[]): string =>
-  partition(
-    side,
-    servers.map(({ id }) => id).filter((id) => !side.includes(id)),
-  );
-
 /** Where a server or client can go: to the group with this index, into a new group, or into none, so that it reaches all groups. */
 export type Destination = number | 'alone' | 'between';
 

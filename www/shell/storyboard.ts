@@ -52,6 +52,7 @@ export const WEIGHTS: Readonly<Record<StepKind, number>> = {
   written: 1,
   caption: 1,
   start: 0,
+  outcome: 0,
   votesRequested: 0,
   heartbeats: 0,
 };

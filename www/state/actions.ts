@@ -53,8 +53,13 @@ export type Action =
   /** Runs the same scenario with another start, for example another protocol. */
   | { readonly type: 'startChanged'; readonly text: string }
   | { readonly type: 'freshSeedRequested' }
-  /** Gives commands, one a line. If the last command was `insteadOf`, they replace it. */
-  | { readonly type: 'commandGiven'; readonly line: string; readonly insteadOf?: string }
+  /** Gives commands, one a line. If the last command was `insteadOf`, they replace it. With `plays`, the run shows what follows. */
+  | {
+      readonly type: 'commandGiven';
+      readonly line: string;
+      readonly insteadOf?: string;
+      readonly plays?: boolean;
+    }
   /** Gives the running cluster the settings of a real system, a leader, and a client that writes. */
   | { readonly type: 'systemChosen'; readonly name: string }
   /** Moves to the next moment with a leader. */
@@ -77,7 +82,8 @@ export type Action =
     }
   | { readonly type: 'playToggled' }
   | { readonly type: 'paused' }
-  | { readonly type: 'ticked'; readonly atUs: number }
+  /** Playback moves on. With `rests`, it stops at this time. */
+  | { readonly type: 'ticked'; readonly atUs: number; readonly rests?: boolean }
   | { readonly type: 'playheadMoved'; readonly atUs: number; readonly over: boolean }
   | { readonly type: 'steppedForward' }
   | { readonly type: 'steppedBack' }

@@ -5,8 +5,8 @@ import type { Size } from '../diagrams/types.ts';
 /** `wide`: all views side by side. `medium`: two columns, with some views as tabs. `narrow`: one view at a time. */
 export type Layout = 'wide' | 'medium' | 'narrow';
 
-/** Which controls the page shows around the views: all, only those for time, the one button of a stage in an article, or none. */
-export const CHROMES = ['all', 'time', 'play', 'none'] as const;
+/** Which controls the page shows around the views: all, the footer of the stage with its five controls, only those for time, the one button of a stage in an article, or none. */
+export const CHROMES = ['all', 'explore', 'time', 'play', 'none'] as const;
 export type Chrome = (typeof CHROMES)[number];
 
 /** Reads the attribute `controls`. An unknown value means `all`. */

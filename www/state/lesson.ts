@@ -51,8 +51,8 @@ export function lessonPace(state: State): Pace | undefined {
   if (!isLessonOnStage(state) || slowUntilUs === null || lessonPhase(state) === 'own') return undefined;
   const slowFromUs = Math.max(atUs, slowUntilUs - SLOW_PART_US);
   return [
-    { fromUs: 0, speed: Math.max(SLOW, (slowFromUs - atUs) / 1e6 / APPROACH_S), isRepetition: false },
-    { fromUs: slowFromUs, speed: SLOW, isRepetition: false },
-    { fromUs: slowUntilUs, speed: STEADY, isRepetition: false },
+    { fromUs: 0, speed: Math.max(SLOW, (slowFromUs - atUs) / 1e6 / APPROACH_S) },
+    { fromUs: slowFromUs, speed: SLOW },
+    { fromUs: slowUntilUs, speed: STEADY },
   ];
 }

@@ -7,8 +7,6 @@ import { type Flight, type Step, type Story, wordCount } from '../explain/steps.
 export interface Stretch {
   readonly fromUs: number;
   readonly speed: number;
-  /** Whether nothing new happens, so that this is played quickly. */
-  readonly isRepetition: boolean;
 }
 
 /** The speeds of a whole run, in the order of time. */
@@ -40,8 +38,8 @@ interface Part {
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, n) => total + n, 0);
 const clamp = (n: number, least: number, most: number): number => Math.min(Math.max(n, least), most);
 
-/** The pace at which a story is told. */
-export function paceOf({ steps, flights }: Story): Pace {
+/** The pace at which a story is told. After its last step, the run plays at `lastSpeed`. */
+export function paceOf({ steps, flights }: Story, lastSpeed = SLOW): Pace {
   const inOrder = [...flights].sort((a, b) => a.sentUs - b.sentUs);
   let passed = 0;
   let open: Flight[] = [];
@@ -53,7 +51,7 @@ export function paceOf({ steps, flights }: Story): Pace {
     }
     return stretchesOf(step, partsOf(step, open));
   });
-  return [...pace, { fromUs: steps.at(-1)?.untilUs ?? 0, speed: SLOW, isRepetition: false }];
+  return [...pace, { fromUs: steps.at(-1)?.untilUs ?? 0, speed: lastSpeed }];
 }
 
 /** Divides a step wherever an important message leaves or arrives. */
@@ -83,7 +81,6 @@ function stretchesOf({ text, aside }: Step, parts: readonly Part[]): readonly St
     return parts.map(({ fromUs, speed }) => ({
       fromUs,
       speed: ((speed ?? SLOW) * slow) / reading,
-      isRepetition: false,
     }));
   const crossing = sum(parts.filter(({ speed }) => speed !== null).map(seconds));
   const idle = slow - crossing;
@@ -93,7 +90,7 @@ function stretchesOf({ text, aside }: Step, parts: readonly Part[]): readonly St
   return parts.flatMap((part) =>
     part.speed === null
       ? repetition(part, (seconds(part) / idle) * left)
-      : [{ fromUs: part.fromUs, speed: part.speed * haste, isRepetition: false }],
+      : [{ fromUs: part.fromUs, speed: part.speed * haste }],
   );
 }
 
@@ -103,13 +100,7 @@ function repetition({ fromUs, us }: Part, seconds: number): readonly Stretch[] {
   return Array.from({ length: PIECES }, (_, piece) => ({
     fromUs: fromUs + us * passed(piece),
     speed: ((us / 1e6) * (passed(piece + 1) - passed(piece)) * PIECES) / seconds,
-    isRepetition: true,
   }));
-}
-
-/** The stretch of a time. */
-export function paceAt(pace: Pace, atUs: number): Stretch {
-  return pace[indexAt(pace, atUs)] ?? { fromUs: 0, speed: SLOW, isRepetition: false };
 }
 
 /** Where the playhead is after this many more seconds. */
@@ -121,7 +112,7 @@ export function advance(pace: Pace, atUs: number, seconds: number): number {
     if (needed > left) return at + left * speed * 1e6;
     [at, left] = [end, left - needed];
   }
-  return at + left * paceAt(pace, at).speed * 1e6;
+  return at + left * (pace.at(-1)?.speed ?? SLOW) * 1e6;
 }
 
 function indexAt(pace: Pace, atUs: number): number {

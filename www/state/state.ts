@@ -227,6 +227,13 @@ export const INITIAL_STATE: State = {
 /** Whether the scenario's text is visible. */
 export const isEditing = ({ editing, soloView }: State): boolean => editing || soloView === 'scenario';
 
+/** Whether the stage tells the story of the run, and no lesson. */
+export const tellsStory = ({ soloView, lesson }: State): boolean => soloView === 'stage' && lesson === null;
+
+/** Whether the stage has its five controls. Within another page, it has them only if that page asks for them. */
+export const showsControls = (state: State): boolean =>
+  tellsStory(state) && (state.chrome === 'explore' || (state.chrome === 'all' && !state.isEmbedded));
+
 /** Whether the inspector has something to show. Events are explained in the event list instead. */
 export const isInspecting = ({ selection }: State): boolean =>
   selection !== null && selection.type !== 'event';

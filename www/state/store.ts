@@ -15,6 +15,7 @@ import {
   SPEEDS,
   type State,
   type Tab,
+  tellsStory,
   UNSENT_SETTING,
 } from './state.ts';
 
@@ -22,7 +23,7 @@ import {
 const EXTRA_ROWS = 80;
 
 /** The command that completes each hint. */
-const HINT_COMMANDS = [/^(crash|power-off)/, /^partition/, / get /];
+const HINT_COMMANDS = [/^(crash|power-off)/, /^partition/m, / get /];
 
 /** The tab that replaces the inspector when nothing is selected. */
 const DEFAULT_TAB: Record<Layout, Tab> = { wide: 'events', medium: 'logs', narrow: 'logs' };
@@ -36,6 +37,8 @@ export function update(state: State, action: Action): State {
         return { ...state, partitionChoice: toggleName(state.partitionChoice, action.id) };
       return { ...select(state, { type: 'server', id: action.id }), targets: [action.id] };
     case 'clientSelected':
+      if (state.partitionChoice !== null)
+        return { ...state, partitionChoice: toggleName(state.partitionChoice, action.id) };
       return select(state, { type: 'client', id: action.id });
     case 'messageSelected':
       return select(state, { type: 'message', id: action.id, seq: action.seq });
@@ -122,9 +125,13 @@ export function update(state: State, action: Action): State {
       return { ...state, lessonProgress: action.progress };
     case 'editorLoaded':
       return { ...state, editor: action.available ? 'loaded' : 'missing' };
-    case 'commandGiven':
-      return afterCommand({ ...state, fields: withoutUnsentSettings(state.fields) }, action.line);
+    case 'commandGiven': {
+      const playing = state.playing || (action.plays === true && !state.prefersStill);
+      return afterCommand({ ...state, playing, fields: withoutUnsentSettings(state.fields) }, action.line);
+    }
     case 'undoRequested':
+      // The stage shows the moment before the command, until the reader goes on.
+      return { ...state, refusal: null, playing: state.playing && !tellsStory(state) };
     case 'refusalDismissed':
       return { ...state, refusal: null };
     case 'commandRefused':

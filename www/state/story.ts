@@ -1,6 +1,10 @@
-// Keeps the story of the run up to date for the stage: its steps, the one at the playhead, and the pace at which they are shown.
+// Keeps the story of the run up to date for the stage: its steps, the one at the playhead, the pace at which they are shown, and where the
+// stage stands still.
 
 import type { Session } from '../engine/engine.ts';
+import { settingValue } from '../engine/settings.ts';
+import { outcome } from '../explain/outcome.ts';
+import { usOf } from '../explain/steps/settings.ts';
 import { type Step, StoryTeller } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Action } from './actions.ts';
@@ -13,46 +17,156 @@ export interface StoryView {
   /** The index of the step at the playhead. */
   readonly at: number;
   readonly pace: Pace;
+  /** When the stage stands still next. `null` if the scenario has an end, and while it is not known. */
+  readonly restUs: number | null;
+  /** Whether the next frame of the page will know more of the story. */
+  readonly isReading: boolean;
 }
 
-/** How far ahead of the playhead a run without an end is simulated, so that the page knows what comes next. */
-const AHEAD_US = 3_000_000;
-/** How long the engine may look ahead within one frame of the page. */
+/** How long the engine may look ahead within one frame of the page, and how many events the story reads then. */
 const BUDGET_MS = 8;
+const BUDGET_EVENTS = { playing: 600, paused: 2_500 };
+/** The engine looks ahead in slices of this length, so that it simulates little more than the story reads. */
+const SLICE_US = 1_000_000;
+/** The story of a scenario with an end is read this many events ahead of the playhead. */
+const AHEAD_EVENTS = 20_000;
+/** The story of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
+const PAST_EVENTS = 1_000;
+/** How many entries at the end of the logs such a story knows. */
+const PAST_ENTRIES = 16;
+/** The logs get this much time after the last step to become equal. */
+const SETTLING_US = [1_000, 1_000_000] as const;
+/** A run that never calms down stands still after this many steps. */
+const MOST_STEPS = 12;
+/** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
+const HEARTBEATS = 4;
 
 export class StoryBuilder {
   #branch = -1;
-  #knownUs = 0;
+  #text = '';
   #teller: StoryTeller | null = null;
+  /** The steps that have been read, and the outcome if nothing follows them. */
+  #steps: readonly Step[] = [];
   #pace: Pace = [];
 
-  /** The story at the playhead. Simulates ahead of it, so that the next steps are known. */
-  build(session: Session, { branch, atUs, scenarioEndUs }: Frame): StoryView {
-    if (this.#teller === null || branch !== this.#branch) {
-      this.#teller = new StoryTeller(session);
-      this.#branch = branch;
-      this.#knownUs = 0;
+  /** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
+  build(session: Session, frame: Frame, text: string, playing = false): StoryView {
+    const teller = this.#tellerFor(session, frame, text);
+    const knownUs = teller.knownUs;
+    const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[playing ? 'playing' : 'paused']);
+    if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
+    const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
+    const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
+    const steps = this.#steps.map((step, i) =>
+      i === at && step.kind === 'outcome' ? { ...step, ...outcome(frame) } : step,
+    );
+    const restUs = frame.scenarioEndUs === null ? nextRest(steps, teller.commandedUs, frame) : null;
+    return { steps, at, pace: this.#pace, restUs, isReading };
+  }
+
+  /** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
+  #tellerFor(session: Session, { branch, seq, atUs }: Frame, text: string): StoryTeller {
+    const teller = this.#teller;
+    const isNear = teller && (teller.steps[0]?.atUs ?? 0) <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
+    if (isNear && branch === this.#branch && text === this.#text) return teller;
+    this.#branch = branch;
+    this.#text = text;
+    this.#teller = new StoryTeller(session, earlierFrame(session));
+    this.#teller.readOn(atUs);
+    this.#steps = [];
+    return this.#teller;
+  }
+
+  #arrange(teller: StoryTeller, frame: Frame): void {
+    const { steps, flights, changedUs, commandedUs, knownUs } = teller;
+    const last = steps.at(-1);
+    if (!last || frame.scenarioEndUs !== null) {
+      this.#steps = [...steps];
+      this.#pace = paceOf({ steps, flights });
+      return;
     }
-    const neededUs = scenarioEndUs ?? atUs + AHEAD_US;
-    if (this.#knownUs < Math.min(neededUs, atUs + AHEAD_US / 2)) {
-      this.#knownUs = session.lookAhead(neededUs, BUDGET_MS);
-      this.#teller.readOn(this.#knownUs);
-      this.#pace = paceOf(this.#teller);
-    }
-    const { steps } = this.#teller;
-    const next = steps.findIndex((step) => step.atUs > atUs);
-    return { steps, at: Math.max(0, (next < 0 ? steps.length : next) - 1), pace: this.#pace };
+    // Until it is known what follows, the last step does not hurry on.
+    const isCalm = knownUs >= calmUs(teller, frame);
+    const [least, most] = SETTLING_US;
+    const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
+    const atUs = toldUs + (isCalm ? Math.min(Math.max(changedUs - toldUs, least), most) : least);
+    const told = [...steps.slice(0, -1), { ...last, untilUs: atUs }];
+    const end: Step = { seq: last.seq + 1, atUs, untilUs: atUs, kind: 'outcome', text: '', aside: null };
+    this.#steps = isCalm ? [...told, end] : told;
+    this.#pace = paceOf({ steps: told, flights }, isCalm ? longest(frame, 'heartbeat') / 1e6 : undefined);
   }
 }
 
-/** Whether the story has told nothing since this event, apart from the author's captions. */
+/** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
+function readAhead(teller: StoryTeller, session: Session, frame: Frame, events: number): boolean {
+  const { atUs, seq, scenarioEndUs } = frame;
+  const lastSeq = teller.seq + events;
+  for (;;) {
+    // Each new step may have further consequences.
+    const wantedUs = scenarioEndUs ?? Math.max(calmUs(teller, frame), atUs + 1);
+    const knowsEnough =
+      scenarioEndUs === null
+        ? (teller.steps.at(-MOST_STEPS)?.atUs ?? 0) > atUs
+        : teller.seq > seq + AHEAD_EVENTS;
+    const { knownUs } = teller;
+    if (knownUs >= wantedUs || knowsEnough) return false;
+    if (teller.seq >= lastSeq) return true;
+    const toUs = Math.min(wantedUs, knownUs + SLICE_US);
+    teller.readOn(Math.min(toUs, session.lookAhead(toUs, BUDGET_MS)), lastSeq - teller.seq);
+    if (teller.knownUs === knownUs) return false; // the history has reached its limit
+  }
+}
+
+/** The value of a setting in µs. Of a range, the end. */
+const longest = ({ settings }: Frame, name: string): number =>
+  usOf(settingValue(settings, name).split('..').at(-1) ?? '');
+
+/** Nobody waits for a client that tries longer than this. */
+const PATIENCE_US = 10_000_000;
+
+/** If nothing is to be told until this time, no election and no client's timeout is still to come. */
+function calmUs({ steps, commandedUs }: StoryTeller, frame: Frame): number {
+  const waitUs = Math.min(longest(frame, 'client-timeout'), PATIENCE_US);
+  return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, 'election-timeout') + waitUs;
+}
+
+function nextRest(steps: readonly Step[], commandedUs: number, frame: Frame): number | null {
+  const rests = steps
+    .filter(({ atUs }) => atUs >= commandedUs)
+    .filter(({ kind }, i) => kind === 'outcome' || (i + 1) % MOST_STEPS === 0);
+  const next = rests.find(({ atUs }) => atUs > frame.atUs);
+  const last = rests.at(-1);
+  if (next || last?.kind !== 'outcome') return next?.atUs ?? null;
+  const everyUs = HEARTBEATS * longest(frame, 'heartbeat');
+  return frame.atUs + everyUs - ((frame.atUs - last.atUs) % everyUs);
+}
+
+/** The frame with which the story of a long run begins. */
+function earlierFrame(session: Session): Frame | undefined {
+  const [seq, atUs] = [session.seq(), session.atUs()];
+  const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : undefined;
+  if (fromUs === undefined) return undefined;
+  session.seek(Math.max(0, fromUs - 1));
+  const frame = session.frame(0, PAST_ENTRIES, true);
+  session.seek(atUs);
+  while (session.seq() > seq) session.stepBack(); // the playhead was between two moments of one time
+  return frame;
+}
+
+/** Whether there is nothing more to tell. */
+export const isTold = ({ steps, at }: StoryView): boolean => steps[at]?.kind === 'outcome';
+
+/** Whether the story has told nothing since this event, apart from the author's captions and the outcome. */
 export const isLatest = (seq: number, { steps, at }: StoryView): boolean =>
-  steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === 'caption');
+  steps
+    .slice(0, at + 1)
+    .every((step) => step.seq <= seq || step.kind === 'caption' || step.kind === 'outcome');
 
 /** Goes on: plays if the run is paused, else skips to the next step. Readers who prefer reduced motion go from step to step. */
-export function continueStory({ playing, prefersStill }: State, { steps, at }: StoryView): Action {
-  const next = steps[at + 1];
-  if (next && (playing || prefersStill)) return { type: 'stepChosen', atUs: next.atUs, playing };
+export function continueStory({ playing, prefersStill }: State, { steps, at, restUs }: StoryView): Action {
+  const atUs = steps[at + 1]?.atUs ?? restUs;
+  if (atUs !== null && (playing || prefersStill))
+    return { type: 'stepChosen', atUs, playing: playing && atUs !== restUs };
   return { type: prefersStill ? 'jumpedToEnd' : 'playToggled' };
 }
 

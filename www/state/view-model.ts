@@ -12,7 +12,7 @@ import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT, type ShownViolation, violationAt } from '../explain/violations.ts';
 import type { BranchComparison, BranchFrame, Figures, Frame, Lanes } from '../generated/engine.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
-import { type State, uiOf } from './state.ts';
+import { type State, tellsStory, uiOf } from './state.ts';
 import { StoryBuilder, type StoryView } from './story.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
 
@@ -119,11 +119,13 @@ export class ViewModelBuilder {
     const frame = this.#frame;
     if (frame.branch !== this.#branch) this.#resetForBranch(frame.branch);
     const violation = this.#shownViolation(state, frame);
-    const spaceTime = this.#spaceTimeData(state, frame);
+    const branchComparison = this.#compareBranch(state, frame); // before the list of branches, because it may extend a branch
+    const { text, branches } = this.#textAndBranches(state);
+    const spaceTime = this.#spaceTimeData(state, frame, text);
     return {
       frame,
       violation,
-      story: isOnStage && state.lesson === null ? this.#story.build(this.session, frame) : null,
+      story: tellsStory(state) ? this.#story.build(this.session, frame, text, playing) : null,
       fingerprint: state.overlay === 'verdict' ? this.session.fingerprint() : null,
       figures: state.overlay === 'verdict' ? this.session.figures() : null,
       revisions: this.#schedule.revisions,
@@ -141,8 +143,9 @@ export class ViewModelBuilder {
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
       entry: this.#selectedEntry(state, frame, logCount),
       outline: this.#runOutline(frame),
-      branchComparison: this.#compareBranch(state, frame), // before the list of branches, because it may extend a branch
-      ...this.#textAndBranches(state),
+      branchComparison,
+      text,
+      branches,
       trace: this.#trace,
       ...(playing
         ? this.#eventList.whilePlaying(state.level, frame.seq, this.#schedule)
@@ -171,7 +174,7 @@ export class ViewModelBuilder {
     return logFrom !== null && logFrom > end ? this.session.frame(0, logCount + 1, withoutMessages) : frame;
   }
 
-  #spaceTimeData(state: State, frame: Frame): SpaceTimeSnapshot {
+  #spaceTimeData(state: State, frame: Frame, text: string): SpaceTimeSnapshot {
     const { window, atUs, playing } = state;
     if (this.#nextSpaceTime === null || this.#schedule.isDue('space-time', 1)) {
       const isGrowing = frame.live && atUs > frame.endUs;
@@ -180,7 +183,7 @@ export class ViewModelBuilder {
       const isFast = playing && movedUs > (window.toUs - window.fromUs) / 5;
       this.#nextSpaceTime = {
         ...this.#fetchWindow(state, frame),
-        frame: isGrowing ? { ...frame, endUs: atUs } : frame,
+        frame: withLaterClients(isGrowing ? { ...frame, endUs: atUs } : frame, text),
         window,
         madeAtUs: atUs,
         atUs: isFast ? atUs : null,
@@ -278,6 +281,15 @@ export class ViewModelBuilder {
     const { text, branches } = this.#scenario;
     return { text, branches };
   }
+}
+
+/** A frame that also has the clients which the scenario adds later. The space-time diagram shows their future. */
+function withLaterClients(frame: Frame, text: string): Frame {
+  const counts = Array.from(text.matchAll(/ clients (\d)$/gm), ([, count]) => Number(count));
+  const length = Math.max(0, ...counts);
+  if (length <= frame.clients.length) return frame;
+  const idle = (i: number) => ({ id: `C${i + 1}`, current: null, waiting: 0, last: null });
+  return { ...frame, clients: Array.from({ length }, (_, i) => frame.clients[i] ?? idle(i)) };
 }
 
 /** Whether a compared branch is still being simulated up to the time `atUs`. */

@@ -5,6 +5,7 @@ import arrangement from './arrangement.css?inline';
 import article from './article.css?inline';
 import cluster from './cluster.css?inline';
 import controls from './controls.css?inline';
+import footer from './footer.css?inline';
 import logs from './logs.css?inline';
 import picture from './picture.css?inline';
 import stage from './stage.css?inline';
@@ -64,6 +65,7 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.share,
   laterSheets.gallery,
   sheetOf(stage),
+  sheetOf(footer),
   sheetOf(titleRow),
   sheetOf(stagePicture),
   sheetOf(article),

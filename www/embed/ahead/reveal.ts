@@ -19,4 +19,7 @@ if (isPlain && !prefersWorkbench()) {
   picture?.firstElementChild?.classList.add(layoutFor(size), ...(isLow(size) ? ['low'] : []));
   picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size));
   picture?.classList.remove('unconfirmed');
+  // The element carries out these controls as soon as it runs.
+  for (const control of picture?.querySelectorAll('[data-control]') ?? [])
+    control.addEventListener('click', () => control.classList.add('pressed'));
 } else picture?.remove();

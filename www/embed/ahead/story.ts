@@ -2,22 +2,25 @@
 
 import { html } from 'lit-html';
 import { stillPicture } from '../../panels/stage/article.ts';
+import { footerWith } from '../../panels/stage/footer.ts';
 import { sentenceOf, stageText } from '../../panels/stage/sentence.ts';
 import { STORY_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, loadedText } from '../../scenario/catalog.ts';
 import { SCENARIOS } from '../../scenario/catalog-titles.ts';
+import { INITIAL_STATE } from '../../state/state.ts';
+import footer from '../../style/footer.css?inline';
 import titleRow from '../../style/title-row.css?inline';
 import { inAllShapes, momentOf, stylesFor } from './drawing.ts';
 import { markupOf } from './markup.ts';
 import story from './story.css?inline';
 
 /** The classes that `reveal.ts` may add. */
-const LAYOUTS = ['wide', 'medium', 'narrow', 'low', 'stacked'];
+const LAYOUTS = ['wide', 'medium', 'narrow', 'low', 'stacked', 'pressed'];
 
 export const markup = await draw();
 
 /** The element's styles, for a part of the document. */
-export const styles = `[slot=first-picture]{${used(stylesFor(STORY_SHAPES) + titleRow + story).replace(/:host\((.*?)\)|:host|:root/g, '&$1')}}`;
+export const styles = `[slot=first-picture]{${used(stylesFor(STORY_SHAPES) + titleRow + footer + story).replace(/:host\((.*?)\)|:host|:root/g, '&$1')}}`;
 
 /** Leaves out the rules that need a class which the picture does not have, because the picture waits for its style sheet. */
 function used(css: string): string {
@@ -37,6 +40,11 @@ function used(css: string): string {
 
 async function draw(): Promise<string> {
   const viewModel = await momentOf(loadedText(DEFAULT_SCENARIO) ?? '', 0);
+  const starting = html`<div class="waiting soft">
+    <p class="starting">Starting the cluster…</p>
+    <noscript>This page simulates servers that agree with the Raft consensus protocol. It needs JavaScript to run them.
+      <a class="link" href="start/">About the playground</a></noscript>
+  </div>`;
   const { frame } = viewModel;
   const picture = stillPicture(inAllShapes(STORY_SHAPES), viewModel, true);
   return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
@@ -44,11 +52,7 @@ async function draw(): Promise<string> {
     <main class="stage-main">
       <div class="stage-picture" role="img" aria-label="A cluster of ${frame.servers.length} servers">${picture}</div>
       ${stageText(sentenceOf(viewModel))}
-      <div class="stage-controls soft">
-        <p class="starting">Starting the cluster…</p>
-        <noscript>This page simulates servers that agree with the Raft consensus protocol. It needs JavaScript to run them.
-          <a class="link" href="start/">About the playground</a></noscript>
-      </div>
+      ${footerWith(starting, { viewModel, state: INITIAL_STATE, dispatch: () => {} })}
     </main>
   </div></div>`);
 }

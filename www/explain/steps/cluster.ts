@@ -1,9 +1,17 @@
 // Follows the servers through the events of a run, as far as the sentences of the steps need to know them.
 
-import type { ConfigurationFrame, Event, Payload, Role, TraceEvent, Write } from '../../generated/engine.ts';
+import type {
+  ConfigurationFrame,
+  Event,
+  Frame,
+  Payload,
+  Role,
+  TraceEvent,
+  Write,
+} from '../../generated/engine.ts';
 import { serverName } from '../format.ts';
 import { plainCommand } from '../messages.ts';
-import { isMajority, majorities } from '../quorum.ts';
+import { currentConfiguration, isMajority, majorities } from '../quorum.ts';
 
 interface LogEntry {
   readonly term: number;
@@ -34,9 +42,14 @@ export interface Server {
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 export const inWords = (n: number): string => NUMBERS[n] ?? String(n);
 
+export type Groups = readonly (readonly string[])[];
+
+/** What the entries without a command are called. */
+const NAMES: Readonly<Record<string, string>> = { noop: 'a no-op', configuration: 'a configuration' };
+
 /** What a log entry contains, in as few characters as possible. */
 function entryText(payload: Payload): string {
-  if (payload.type !== 'command') return payload.type === 'noop' ? 'a no-op' : 'a configuration';
+  if (payload.type !== 'command') return NAMES[payload.type] ?? '';
   return plainCommand(payload.text).replace(/^put /, '');
 }
 
@@ -49,6 +62,29 @@ export class Cluster {
   #firstConfiguration = this.configuration;
   /** What has happened to data on disks that Raft does not survive. */
   failureOfDisk: string | null = null;
+  /** The groups of the partition. */
+  groups: Groups = [];
+  /** The groups before the latest change. */
+  lastGroups: Groups = [];
+  /** Whether it has followed the run from its start. */
+  knowsAll = true;
+
+  /** Follows the run from this moment on. Of the logs, it knows only what the frame has. */
+  resume(frame: Frame): void {
+    this.knowsAll = false;
+    this.isRaft = frame.protocol === 'raft';
+    this.groups = frame.groups ?? [];
+    this.configuration = currentConfiguration(frame);
+    this.servers = frame.servers.map((server) => {
+      const { id, up, role, term, votes, commitIndex, syncedIndex, lastIndex } = server;
+      const log = new Array<LogEntry>(lastIndex + 1);
+      for (const cell of server.log)
+        log[cell.index] = { term: cell.term, text: NAMES[cell.kind] ?? cell.text };
+      const configuration = up ? server.configuration : this.configuration;
+      const known = { role, term, log, commitIndex, syncedIndex, configuration };
+      return { ...known, name: id, isUp: up, lastRole: role, votes: new Set(votes), writes: [] };
+    });
+  }
 
   server(id: number): Server {
     const server = this.servers[id - 1];
@@ -89,6 +125,11 @@ export class Cluster {
         break;
       case 'ProtocolChosen':
         this.isRaft = event.protocol === 'raft';
+        break;
+      case 'Partitioned':
+      case 'Healed':
+        this.lastGroups = this.groups;
+        this.groups = event.type === 'Healed' ? [] : event.groups;
         break;
       case 'Crashed':
         this.server(event.server).isUp = false;

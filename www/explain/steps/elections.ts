@@ -22,12 +22,13 @@ export class Elections {
   readonly #story: Narration;
   #election: Election | null = null;
   /** Whether there has been a leader before. */
-  #hadLeader = false;
+  #hadLeader: boolean;
   /** How many elections have failed in a row. After a few of them, another failure is no news. */
   #failures = 0;
 
   constructor(story: Narration) {
     this.#story = story;
+    this.#hadLeader = story.cluster.servers.some(({ log }) => log.length > 1);
   }
 
   /** Whether the requests for votes and the votes are steps of their own. */

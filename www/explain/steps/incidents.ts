@@ -3,7 +3,7 @@
 import type { Event, Note, TraceEvent, Write } from '../../generated/engine.ts';
 import { describeEvent } from '../events.ts';
 import { entries, list, serverName } from '../format.ts';
-import type { Server } from './cluster.ts';
+import type { Groups, Server } from './cluster.ts';
 import type { Narration, Say } from './narration.ts';
 import { sayChanges } from './settings.ts';
 
@@ -52,10 +52,6 @@ export class Incidents {
         if (event.order.type !== 'Change' || ![...this.#story.rest(traceEvent)].some(isReconfiguration))
           this.#describe(traceEvent, serverName(event.server));
         break;
-      case 'OrderLost':
-      case 'Recovered':
-        this.#describe(traceEvent, '');
-        break;
       case 'LinkCut':
       case 'LinkMended':
         this.#describe(traceEvent, `${event.from} to ${event.to}`);
@@ -63,13 +59,19 @@ export class Incidents {
       case 'SettingChanged':
         this.#tell(traceEvent, [event.setting], sayChanges, 'settings');
         break;
+      case 'OrderLost':
+      case 'Recovered':
       case 'Healed':
       case 'Held':
       case 'Hastened':
         this.#describe(traceEvent, '');
         break;
       case 'Partitioned':
-        this.#partitioned(traceEvent, event.groups);
+        this.#partitioned(traceEvent);
+        break;
+      case 'ClientsAdded':
+        // Otherwise the story tells what the new client is for.
+        if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, '');
         break;
       case 'Planned':
         this.#isDuplicating ||= event.handling === 'duplicate';
@@ -111,30 +113,48 @@ export class Incidents {
     if (left.length === 0 || !cluster.isRaft) return null;
     if (!cluster.canDecide(left)) return `Only ${cluster.share(left)} are left: no majority.`;
     const isReplaced = cluster.servers.some((other) => other.role === 'leader' && other.term > term);
-    return role === 'leader' && !isReplaced ? `${name} was the leader.` : null;
+    if (role === 'leader' && !isReplaced) return `${name} was the leader.`;
+    const isNews = this.#story.script.isOpen && cluster.groups.length === 0;
+    return isNews ? 'The others are still a majority.' : null;
   }
 
-  #partitioned(traceEvent: TraceEvent, groups: readonly (readonly string[])[]): void {
+  #partitioned(traceEvent: TraceEvent): void {
     const { cluster } = this.#story;
-    const sides = groups
-      .map((group) => group.filter((name) => name.startsWith('S')))
-      .filter((side) => side.length > 0)
-      .sort((a, b) => a.length - b.length);
+    const sides = sidesOf(cluster.groups);
+    if (sides.join('|') === sidesOf(cluster.lastGroups).join('|') && this.#movedClient(traceEvent)) return;
     const [small, large] = sides;
     if (!small || !large || sides.length > 2) {
       this.#describe(traceEvent, '');
       return;
     }
-    const deciding = sides.filter((side) => cluster.canDecide(side)).length;
+    const deciding = sides.filter((side) => cluster.canDecide(side));
+    const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === 'leader');
+    const isInMinority =
+      leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side));
+    const one = isInMinority ? 'The leader has no majority.' : 'One side has a majority.';
     // After a recovery, the old and the new cluster have different voters.
-    const aside =
-      ['Neither side has a majority.', 'One side has a majority.'][deciding] ?? 'Each side has a majority.';
+    const aside = ['Neither side has a majority.', one][deciding.length] ?? 'Each side has a majority.';
     this.#tell(
       traceEvent,
       [],
       () => [`${list(small)} can no longer reach ${list(large)}.`, cluster.isRaft ? aside : null],
       'partition',
     );
+  }
+
+  /** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
+  #movedClient(traceEvent: TraceEvent): boolean {
+    const { groups, lastGroups } = this.#story.cluster;
+    const sideOf = (name: string, all: Groups) => all.find((group) => group.includes(name))?.filter(isServer);
+    const client = [...groups, ...lastGroups]
+      .flat()
+      .find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
+    if (client === undefined) return false;
+    const side = sideOf(client, groups);
+    const where = side ? `on the side of ${list(side) || 'no server'}` : 'between the sides';
+    if (![...this.#story.rest(traceEvent)].some(concernsClients))
+      this.#tell(traceEvent, [], () => [`${client} is now ${where}.`], 'partition');
+    return true;
   }
 
   /** Tells messages that the scenario drops, and answers that never reach their client. */
@@ -180,7 +200,9 @@ export class Incidents {
 
   #truncated(traceEvent: TraceEvent, { name, log }: Server, { from, through }: NoteOf<'Truncated'>): void {
     const removed = log.slice(from, through + 1).map(({ text }) => text);
-    const what = removed.length > 3 ? entries(from, through) : list(removed);
+    // The leader can have the same command at another index.
+    const isNamed = through - from < 2 && removed.filter(Boolean).length > through - from;
+    const what = isNamed ? `${list(removed)} from index ${from}` : entries(from, through);
     const say: Say = ([first, ...more]) => [
       `${list([first ?? name, ...more])} ${more.length > 0 ? 'remove' : 'removes'} ${what} to match the leader’s log.`,
     ];
@@ -221,6 +243,16 @@ export class Incidents {
     this.#tell(traceEvent, [name], () => [text], `configuration ${index}`);
   }
 }
+
+const isServer = (name: string): boolean => name.startsWith('S');
+
+/** The servers of each group, the fewest first. None if all servers are together. */
+function sidesOf(groups: Groups): Groups {
+  const sides = groups.map((group) => group.filter(isServer)).filter((side) => side.length > 0);
+  return sides.length > 1 ? sides.sort((a, b) => a.length - b.length) : [];
+}
+
+const concernsClients = ({ type }: Event): boolean => type === 'Partitioned' || type === 'Invoked';
 
 const restarts =
   (id: number) =>

@@ -4,14 +4,13 @@
 const CLIENT_COMMAND = /^@(\d+)(ms|us) +(load )?(C\d) (\w+)/gm;
 
 export class Loads {
-  #commands: readonly RegExpExecArray[] = [];
+  readonly #commands: readonly RegExpExecArray[];
   /** The number of commands whose time has come. */
   #passed = 0;
   /** For each client with a load: how many single operations it has not begun yet. */
   readonly #waiting = new Map<string, number>();
 
-  /** Reads the scenario. Commands may have been added since the last time, but none in the past. */
-  follow(text: string): void {
+  constructor(text: string) {
     this.#commands = [...text.matchAll(CLIENT_COMMAND)];
   }
 

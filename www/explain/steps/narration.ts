@@ -4,6 +4,7 @@ import { type EventLookup, packetOf } from '../../engine/causes.ts';
 import type { Event, Packet, TraceEvent } from '../../generated/engine.ts';
 import { Cluster } from './cluster.ts';
 import { Loads } from './loads.ts';
+import { Script } from './script.ts';
 
 export type StepKind =
   | 'start'
@@ -27,7 +28,9 @@ export type StepKind =
   | 'incident'
   | 'violation'
   /** The author of the scenario says something. */
-  | 'caption';
+  | 'caption'
+  /** How things stand where there is nothing more to tell. */
+  | 'outcome';
 
 /** A moment of a run that matters, told in one or two short sentences. */
 export interface Step {
@@ -82,7 +85,8 @@ type Draft = { -readonly [key in keyof Step]: Step[key] } & {
 
 export class Narration {
   readonly cluster = new Cluster();
-  readonly loads = new Loads();
+  readonly loads: Loads;
+  readonly script: Script;
   readonly lookup: EventLookup;
   readonly steps: Draft[] = [];
   readonly flights: Flight[] = [];
@@ -92,20 +96,25 @@ export class Narration {
   /** The messages in flight that a step is about. */
   readonly #inFlight = new Map<number, { sentUs: number; arrivesUs: number }>();
 
-  constructor(lookup: EventLookup) {
+  /** `text` is the scenario in its canonical form. */
+  constructor(lookup: EventLookup, text: string) {
     this.lookup = lookup;
+    this.loads = new Loads(text);
+    this.script = new Script(text);
   }
 
   /** Adds a step, or adds these names to the last step if that has the same topic. */
   tell(
-    { seq, atUs }: TraceEvent,
+    { seq, atUs }: Pick<TraceEvent, 'seq' | 'atUs'>,
     kind: StepKind,
     names: readonly string[],
     say: Say,
     { topic, once }: Options = {},
   ): void {
     if (kind === 'incident') this.incidentUs = atUs;
-    const last = this.steps.at(-1);
+    const previous = this.steps.at(-1);
+    // A command of the reader begins a step of its own, however soon it follows the one before.
+    const last = previous && previous.atUs < atUs && this.script.isByHand(atUs) ? undefined : previous;
     if (last?.kind === 'caption') {
       const silentUs = TURNING_POINTS.has(kind) ? SHORTEST_US - 1 : TOGETHER_US;
       if (atUs - last.atUs <= silentUs) return; // the author tells this moment

@@ -78,6 +78,7 @@ export class Operations {
   read(traceEvent: TraceEvent): void {
     const { event } = traceEvent;
     if (event.type === 'Invoked') this.#invoked(traceEvent, event);
+    else if (event.type === 'Queued') this.#queued(traceEvent, event);
     else if (event.type === 'Sent') this.#sent(traceEvent, event);
     else if (event.type === 'Written') this.#appended(traceEvent, event.server);
     else if (event.type === 'Synced') this.#synced(traceEvent);
@@ -91,7 +92,10 @@ export class Operations {
     const last = this.#last.get(client);
     const isOfLoad = this.#story.loads.claims(clientName(client), atUs);
     const isQuick =
-      last !== undefined && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
+      (isOfLoad || !this.#story.script.isOpen) &&
+      last !== undefined &&
+      atUs - last.atUs <= STREAM_US &&
+      isRead(last.operation) === isRead(operation);
     const followsIncident = last?.isOfLoad === true && last.atUs < this.#story.incidentUs;
     const request: Request = {
       client: clientName(client),
@@ -109,6 +113,14 @@ export class Operations {
     this.#requests.set(op, request);
     this.#last.set(client, request);
     if (!isRead(operation) && !isOfLoad) this.#example ??= request;
+  }
+
+  #queued(traceEvent: TraceEvent, { client, operation }: Of<'Queued'>): void {
+    if (!this.#story.script.isByHand(traceEvent.atUs)) return;
+    const name = clientName(client);
+    this.#story.tell(traceEvent, 'requested', [], () => [
+      `${name} will ${wish(operation)} after its earlier request.`,
+    ]);
   }
 
   #sent(traceEvent: TraceEvent, event: Of<'Sent'>): void {
@@ -159,14 +171,20 @@ export class Operations {
     const givesUp = (next: Event): boolean => next.type === 'Returned' && clientName(next.client) === client;
     if ([...this.#story.rest(traceEvent)].some(givesUp)) return;
     this.#story.watch(traceEvent.atUs, event);
+    const asks = `${client} asks ${server} to ${wish(operation)}.`;
+    const before = this.#story.steps.at(-1);
     this.#story.tell(
       traceEvent,
       'requested',
       [client],
       (names) => {
+        if (names.length === 2 && last === undefined && before?.kind === 'requested')
+          return [before.text, asks];
         if (names.length > 1)
           return [`${list(names)} ${last === undefined ? 'send requests' : 'ask another server'}.`];
-        if (last === undefined) return [`${client} asks ${server} to ${wish(operation)}.`];
+        const isStale = operation.type === 'Read' && operation.mode === 'stale';
+        if (last === undefined)
+          return [asks, isStale ? 'Any server may answer, even with a stale value.' : null];
         return [
           `${last} ${refusal === null ? 'has not answered' : `is not the ${refusal}`}, so ${client} asks ${server}.`,
         ];
@@ -239,7 +257,7 @@ export class Operations {
         if (!cluster.isMajority(holders))
           return [
             `${server.name} commits ${list(all)} with ${cluster.share(holders)} copies on disk.`,
-            cluster.failureOfDisk ?? 'A rule is off.',
+            cluster.failureOfDisk ?? (cluster.knowsAll ? 'A rule is off.' : null),
           ];
         const [are, them] = all.length > 1 ? ['are', 'them'] : ['is', 'it'];
         return [`${list(all)} ${are} committed: a majority has ${them} on disk.`, aside];
@@ -329,7 +347,7 @@ export class Operations {
     // It is old if its write was done before the confirmed one began, or if it knows of no write at all.
     const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
     if (confirmed !== null && isOld)
-      return `That is old: ${entryName(confirmed.operation)} was confirmed before.`;
+      return `That is stale: ${entryName(confirmed.operation)} was confirmed before.`;
     const isAlone = operation.type === 'Read' && operation.mode !== 'read-index';
     return isAlone ? `${asked.at(-1)} has answered without asking the others.` : null;
   }

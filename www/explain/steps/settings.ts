@@ -8,7 +8,9 @@ import type { Say } from './narration.ts';
 const MOST_LISTED = 3;
 const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1e3, s: 1e6 };
 
-const usOf = (time: string): number => Number.parseFloat(time) * (UNITS[time.replace(/[\d.]+/, '')] ?? 1);
+/** A time of the scenario language, in µs. */
+export const usOf = (time: string): number =>
+  Number.parseFloat(time) * (UNITS[time.replace(/[\d.]+/, '')] ?? 1);
 
 /** Says these settings, each as in a scenario without `set`. */
 export const sayChanges: Say = (settings) => {

@@ -1,7 +1,7 @@
 // Turns the buttons of a lesson's task into commands for the cluster as it is: `crash LEADER` becomes `crash S3` while S3 leads.
 
 import { leaderOf } from '../../explain/quorum.ts';
-import { suggestOperations } from '../../explain/suggested-operations.ts';
+import { suggestWrite } from '../../explain/suggested-operations.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import type { ConditionContext } from '../../lessons/conditions.ts';
 import type { TaskButton } from '../../lessons/lesson.ts';
@@ -24,15 +24,16 @@ const PLACEHOLDERS = /\b(LEADER|DEPOSED|FOLLOWERS|FOLLOWER|DOWN|CLIENT|PAIR)\b/g
 /** Replaces the words in capitals. Returns `null` if the cluster has nothing that one of them stands for. */
 function withNames(text: string, frame: Frame): string | null {
   const followers = followersOf(frame);
-  const [client, , pair] = suggestOperations(frame)?.write.line.split(' ') ?? [];
+  const client = frame.clients.find(({ current }) => current === null) ?? frame.clients[0];
+  const { key, value } = suggestWrite(frame);
   const names: Readonly<Record<string, () => string | undefined>> = {
     LEADER: () => leaderOf(frame)?.id,
     DEPOSED: () => deposedLeader(frame)?.id,
     FOLLOWER: () => followers.pop()?.id, // each one stands for another server
     FOLLOWERS: () => joined(followers),
     DOWN: () => joined(frame.servers.filter(({ up }) => !up)),
-    CLIENT: () => client,
-    PAIR: () => pair,
+    CLIENT: () => client?.id,
+    PAIR: () => `${key}=${value}`,
   };
   let isComplete = true;
   const named = text.replace(PLACEHOLDERS, (word) => {

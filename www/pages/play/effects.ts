@@ -200,7 +200,7 @@ export class Effects {
         break;
       case 'ticked':
         // A frame that was requested before the pause must not move the playhead.
-        if (this.#session && state.playing) this.#play(this.#session, action.atUs, state.pausesAtViolation);
+        if (this.#session && state.playing) this.#play(this.#session, action, state.pausesAtViolation);
         break;
       default:
         if (this.#session && navigate(this.#session, action, state)) this.#moved(this.#session);
@@ -398,8 +398,8 @@ export class Effects {
     });
   }
 
-  #play(session: Session, toUs: number, pausesAtViolation: boolean): void {
-    const to = Math.round(toUs);
+  #play(session: Session, { atUs, rests }: Action & { type: 'ticked' }, pausesAtViolation: boolean): void {
+    const to = Math.round(atUs);
     const unseenFrom = pausesAtViolation ? this.#unseenFrom : undefined;
     const lesson = this.#lessons?.play(session, to, PLAY_BUDGET_MS, unseenFrom) ?? null;
     const reached = lesson?.atUs ?? session.playTo(to, PLAY_BUDGET_MS, unseenFrom);
@@ -410,7 +410,7 @@ export class Effects {
       pauses = !isMainViolationAhead(session.text(), this.#state.written.canonicalAtOpening, violations);
     }
     // If the engine has only used up its time for this frame, playback continues.
-    const over = pauses || lesson?.over || (reached < to && session.isOver());
+    const over = pauses || lesson?.over || (reached < to ? session.isOver() : rests === true);
     this.#dispatch({ type: 'playheadMoved', atUs: reached, over });
   }
 

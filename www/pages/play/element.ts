@@ -5,7 +5,7 @@
 //   linked                runs what the page's address links to, and keeps the address a link to the current run
 //   at                    the time at which to begin, such as `600ms`
 //   playing, speed        starts playback as soon as the element is visible, unless the reader prefers reduced motion
-//   view, controls        shows one view alone; `all`, `time`, `play` or `none` of the controls around it
+//   view, controls        shows one view alone; `all`, `explore`, `time`, `play` or `none` of the controls around it
 //   lesson, edit          opens a lesson, or the editor
 //   theme                 `light` or `dark`; otherwise the system's setting
 // The engine loads when the element becomes visible.
@@ -32,6 +32,7 @@ import { update } from '../../state/store.ts';
 import { isCatchingUp, type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import { sheets } from '../../style/sheets.ts';
 import { Announcer } from './announcer.ts';
+import { earlyPresses } from './early-presses.ts';
 import { Effects } from './effects.ts';
 import { FIRST_PICTURE, microseconds, ownText } from './element-content.ts';
 import { helpers } from './helpers.ts';
@@ -100,7 +101,9 @@ export class RaftPlayground extends HTMLElement {
     this.#player = new Player({
       tick: (atUs) => {
         this.#requestedFrame ??= 0; // renders in this frame, because a new request would wait for the next one
-        this.#dispatch({ type: 'ticked', atUs });
+        // A reader who has chosen a speed wants to see time pass.
+        const restUs = (this.#state.hasOwnSpeed ? null : this.#viewModel?.story?.restUs) ?? Infinity;
+        this.#dispatch({ type: 'ticked', atUs: Math.min(atUs, restUs), rests: atUs >= restUs });
         this.#render();
       },
       requestFrame: (callback) => requestAnimationFrame(callback),
@@ -295,8 +298,10 @@ export class RaftPlayground extends HTMLElement {
   #replaceFirstPicture(): void {
     const picture = this.#viewModel && this.querySelector(FIRST_PICTURE);
     if (!picture) return;
+    const replay = earlyPresses(picture);
     picture.remove();
     this.renderNow();
+    if (replay(this.#root)) this.#readerActed();
   }
 
   #buildViewModel(): ViewModel | null {
@@ -333,7 +338,8 @@ export class RaftPlayground extends HTMLElement {
     if (this.#viewModel === null) return;
     if (this.#builder) this.shown(this.#viewModel, this.#state, this.#builder);
     if (acted || !running) this.#compareReads(this.#viewModel.text);
-    const { branchComparison, frame } = this.#viewModel;
+    const { branchComparison, frame, story } = this.#viewModel;
+    if (story?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
     this.#announcer.tell(this.#viewModel, playing, performance.now());
     this.#scrollEvents();

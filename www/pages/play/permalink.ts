@@ -116,8 +116,8 @@ export class LinkOpener {
     const { dispatch } = this.#host;
     const shown = parseView(view ?? null);
     const { soloView, chrome } = this.#host.state();
-    const isArticle = chrome === 'play'; // stays on the stage, whatever the link's author saw
-    if (!isArticle && (shown !== null || soloView !== null)) dispatch({ type: 'viewChosen', view: shown });
+    const keepsStage = chrome === 'play' || chrome === 'explore'; // stays on the stage, whatever the link's author saw
+    if (!keepsStage && (shown !== null || soloView !== null)) dispatch({ type: 'viewChosen', view: shown });
     const fast = SPEEDS.findIndex((one) => String(one) === speed);
     if (fast >= 0) dispatch({ type: 'speedChanged', speed: fast });
     const atUs = Math.round(Number(/^([\d.]{1,15})ms$/.exec(at ?? '')?.[1]) * 1000);

@@ -5,8 +5,10 @@ import type { Frame } from '../../generated/engine.ts';
 import type { LessonCommand } from '../../lessons/progress.ts';
 import {
   actionOf,
+  clientItems,
   type Item,
   isPossible,
+  mainActions,
   operationItems,
   serverActions,
 } from '../../panels/selection-actions.ts';
@@ -14,7 +16,7 @@ import type { Action } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
 import { VIEWS } from '../../state/layout.ts';
 import { isLessonOnStage, isTimeHeld, lessonPhase } from '../../state/lesson.ts';
-import type { State } from '../../state/state.ts';
+import { type State, showsControls } from '../../state/state.ts';
 import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
 import { showWholeRunAction, zoomWindowAction } from '../../state/time-window.ts';
 
@@ -37,17 +39,21 @@ const selectedServer = ({ selection }: State): string | undefined =>
 
 const act = (item: Item | undefined): Action | null => (item ? actionOf(item) : null);
 
-/** What a key does with the selected server. */
-const withServer = (key: string, state: State, frame: Frame): Action | null => {
+/** What a key does with the selected server or client. */
+const withSelected = (key: string, state: State, frame: Frame): Action | null => {
+  const { selection } = state;
+  if (selection?.type === 'client') return withKey(key, clientItems(selection.id, frame));
   const server = frame.servers.find(({ id }) => id === selectedServer(state));
-  const actions: readonly Item[] = server ? Object.values(serverActions(server, frame)) : [];
-  return act(actions.find((item) => item.key?.toLowerCase() === key && isPossible(item)));
+  return server ? withKey(key, Object.values(serverActions(server, frame))) : null;
 };
+
+const withKey = (key: string, items: readonly Item[]): Action | null =>
+  act(items.find((item) => item.key?.toLowerCase() === key && isPossible(item)));
 
 const faster: Shortcut = ({ speed }) => ({ type: 'speedChanged', speed: speed + 1 });
 const slower: Shortcut = ({ speed }) => ({ type: 'speedChanged', speed: speed - 1 });
 
-/** What each key does, by `KeyboardEvent.key`. All other keys belong to the actions of the selected server. */
+/** What each key does, by `KeyboardEvent.key`. All other keys belong to the actions of the selection, or to the controls of the stage. */
 export const KEYS: Readonly<Record<string, Shortcut>> = {
   ' ': 'playToggled',
   k: 'playToggled',
@@ -77,7 +83,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   g: (state) => inLesson(state, { type: 'next' }),
   G: (state) => inLesson(state, { type: 'back' }),
   f: 'pauseAtViolationToggled',
-  w: (state, frame, violation) => (violation ? stepEvidence(violation, 1) : withServer('w', state, frame)),
+  w: (state, frame, violation) => (violation ? stepEvidence(violation, 1) : withSelected('w', state, frame)),
   W: (_, __, violation) => violation && stepEvidence(violation, -1),
   v: ({ soloView }) => ({
     type: 'viewChosen',
@@ -134,8 +140,13 @@ export function shortcut(
   }
   const command = isLessonOnStage(state) ? lessonKey(key, state) : null;
   if (command) return state.overlay === null ? inLesson(state, command) : null;
+  // The keys of a menu's actions belong to that menu while it is open.
+  const isMain = showsControls(state) && state.selection === null && state.overlay === null;
+  const main = isMain ? withKey(key, Object.values(mainActions(frame))) : null;
+  if (main) return main;
+  if (state.selection?.type === 'client' && /^[ar]$/.test(key)) return withSelected(key, state, frame);
   const meaning = Object.hasOwn(KEYS, key) ? KEYS[key] : undefined;
-  if (!meaning) return withServer(key, state, frame);
+  if (!meaning) return withSelected(key, state, frame);
   return typeof meaning === 'string' ? { type: meaning } : meaning(state, frame, violation, story);
 }
 

@@ -2,10 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { scenarioTime } from '../../explain/format.ts';
+import { MOST_CLIENTS } from '../../scenario/instructive.ts';
 import { SETTINGS } from '../../scenario/language.ts';
 import { withUnit } from '../../scenario/units.ts';
 import { type Content, field, type Panel, selectField } from './panel.ts';
-import { settings } from './setting.ts';
+import { commandControl, settings } from './setting.ts';
 import { textField } from './text-field.ts';
 
 /** Stands for a part of the command that is left out, so that the setting for all clients applies. */
@@ -14,14 +15,16 @@ const READ_MODES = [DEFAULT, ...(SETTINGS.find(({ name }) => name === 'reads')?.
 
 export function clients(panel: Panel): TemplateResult {
   const { frame } = panel.viewModel;
-  if (frame.clients.length === 0)
-    return html`<p class="soft">This scenario has no clients. Add them in the group Start.</p>`;
+  const count = frame.clients.length;
+  const add = commandControl('clients', `${count + 1}`, panel, { text: `Add C${count + 1}` });
+  if (count === 0) return html`<p class="soft">This scenario has no clients.</p>${add}`;
   const names = frame.clients.map(({ id }) => id);
   return html`
     ${singleOperation(names, panel)}
     <h3>Load</h3>
     ${load(names, panel)}
     <h3>All clients</h3>
+    ${count < MOST_CLIENTS ? add : nothing}
     ${settings('clients', panel)}`;
 }
 

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { isPartitioned } from '../../diagrams/cluster/partition-sides.ts';
 import { namesOrCount } from '../../diagrams/large-clusters.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { partition, partitionFrom } from '../../scenario/partition.ts';
+import { moveCommand, partition } from '../../scenario/partition.ts';
 import { kindsOf } from '../../scenario/vocabulary.ts';
 import { linkRow, linksOf } from './links.ts';
 import { type Content, field, type Panel, selectField, withExplanation } from './panel.ts';
@@ -36,7 +36,7 @@ export function partitions(names: readonly string[], leader: string): Readonly<R
     Math.min((a - b + names.length) % names.length, (b - a + names.length) % names.length) > 1;
   const ring = names.flatMap((a, i) => names.filter((_, j) => apart(i, j)).map((b) => `cut ${a}->${b}`));
   return {
-    'Leader isolated': partition([leader], others),
+    'Leader split off': partition([leader], others),
     'Leader in minority': partition(half, rest),
     'Leader cannot receive': cuts(others, [leader]).join('\n'),
     'Leader cannot send': cuts([leader], others).join('\n'),
@@ -46,7 +46,7 @@ export function partitions(names: readonly string[], leader: string): Readonly<R
 }
 
 const PARTITION_TEXTS: Readonly<Record<string, string>> = {
-  'Leader isolated': 'The leader can reach no other server. The others can reach each other.',
+  'Leader split off': 'The leader can reach no other server. The others can reach each other.',
   'Leader in minority':
     'The leader can reach fewer than half of the servers, so it cannot commit entries. The other side can.',
   'Leader cannot receive': 'The other servers receive its messages, but it receives none of theirs.',
@@ -82,22 +82,21 @@ function partitionButtons(panel: Panel): TemplateResult {
     <button type="button" class="button" title="partition … | …" @click=${() => dispatch({ type: 'partitionStarted' })}>Other…</button>
     ${commandControl('heal', '', panel, { kind: isPartitioned(frame) ? 'primary' : '', disabled: !isPartitioned(frame) })}
   </div>
-  ${frame.groups ? html`<p class="soft">Current partition: ${frame.groups.map(namesOrCount).join(' | ')}</p>` : nothing}`;
+  ${frame.groups ? html`<p class="soft">Current split: ${frame.groups.map(namesOrCount).join(' | ')}</p>` : nothing}`;
 }
 
 function partitionForm(frame: Frame, { state, dispatch }: Panel): TemplateResult {
   const side = state.partitionChoice ?? [];
-  const line = partitionFrom(side, frame.servers);
-  const isIncomplete = side.length === 0 || side.length === frame.servers.length;
-  return html`<div class="notice" role="group" aria-label="New partition">
-    <p>Select the servers of one side, here or in the cluster.</p>
-    <div class="row wrap">${frame.servers.map(
+  const line = moveCommand({ ...frame, groups: null }, side, 'alone') ?? '';
+  return html`<div class="notice" role="group" aria-label="New split">
+    <p>Select the servers and clients of one side, here or in the cluster.</p>
+    <div class="row wrap">${[...frame.servers, ...frame.clients].map(
       ({ id }) =>
-        html`<button type="button" class="chip toggle" aria-pressed=${side.includes(id)} @click=${() => dispatch({ type: 'serverSelected', id })}>${id}</button>`,
+        html`<button type="button" class="chip toggle" aria-pressed=${side.includes(id)} @click=${() => dispatch({ type: id.startsWith('S') ? 'serverSelected' : 'clientSelected', id })}>${id}</button>`,
     )}</div>
     <div class="row wrap">
-      <button type="button" class="button primary" title=${line} ?disabled=${isIncomplete}
-        @click=${() => dispatch({ type: 'partitionConfirmed', line })}>Partition</button>
+      <button type="button" class="button primary" title=${line} ?disabled=${line === ''}
+        @click=${() => dispatch({ type: 'partitionConfirmed', line })}>Split</button>
       <button type="button" class="button" @click=${() => dispatch({ type: 'partitionCancelled' })}>Cancel</button>
     </div>
   </div>`;

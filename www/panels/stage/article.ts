@@ -5,9 +5,10 @@ import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { summary } from '../../explain/summary.ts';
+import { isTold } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { diagramArea, type PageProps } from '../card.ts';
-import { icons, lines } from '../icons.ts';
+import { icons } from '../icons.ts';
 import { sentenceOf, stageText } from './sentence.ts';
 import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
 
@@ -15,8 +16,6 @@ import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
 const LONG = 80;
 /** A line of a scenario that makes a client do something. */
 const CLIENT_COMMAND = /^@\S+ +(load )?C\d /m;
-
-const AGAIN = lines('M3.2 9.5a5 5 0 1 0 .6-4.2M3 2.2v3.6h3.6');
 
 /** Gives the area of a diagram, with the diagram drawn at some size. */
 export type Area = (name: keyof Shapes, draw: (size: Size) => TemplateResult) => TemplateResult;
@@ -55,15 +54,16 @@ export function stillPicture(area: Area, { frame, ui }: ViewModel, hasClients: b
     ${hasClients ? html`<div class="stage-logs" inert>${area('logs', logs)}</div>` : nothing}`;
 }
 
-function button({ viewModel: { frame }, state, dispatch }: PageProps): TemplateResult {
+function button({ viewModel: { frame, story }, state, dispatch }: PageProps): TemplateResult {
+  const rests = !state.playing && !state.hasOwnSpeed && story !== null && isTold(story);
   const [label, icon] = state.playing
     ? ['Pause', icons.pause]
-    : frame.ended && frame.live
-      ? ['Play again', AGAIN]
+    : rests || (frame.ended && frame.live)
+      ? ['Play again', icons.again]
       : ['Play', icons.play];
   const press = () => {
     dispatch({ type: 'refusalDismissed' });
-    dispatch({ type: 'playToggled' });
+    dispatch(rests ? { type: 'stepChosen', atUs: 0, playing: true } : { type: 'playToggled' });
   };
   return html`<button type="button" class="button primary" aria-label=${label} title=${label} ?disabled=${state.phase === 'loading'} @click=${press}>${icon}</button>`;
 }

@@ -15,10 +15,12 @@ import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import {
   actionOf,
+  clientItems,
   type Item,
   isPossible,
   linkItems,
   messageItems,
+  moveItems,
   operationItems,
   serverActions,
 } from '../selection-actions.ts';
@@ -48,6 +50,11 @@ export function stageMenu(
   const last = selection.type === 'server' ? forServers : nothing;
   const needed = heightOf(menu) + (last === nothing ? 0 : 1.5 * ITEM_HEIGHT);
   const { left, top } = placeMenu(needed, selection, frame, ui, viewModel.ui.size.cluster);
+  const choose = (item: Item) => {
+    dispatch(actionOf(item));
+    // The menu would cover what follows from a command.
+    if (typeof item.does === 'string') dispatch({ type: 'selectionCleared' });
+  };
   // The position is set as a property, because the embedding page may forbid style attributes.
   return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" .style=${`--left:${left}px;--top:${top}px`}>
     <div class="titled"><h2>${menu.title}</h2>
@@ -55,7 +62,7 @@ export function stageMenu(
     ${menu.text ? html`<p>${menu.text}</p>` : nothing}
     ${menu.items.map(
       (item) =>
-        html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => dispatch(actionOf(item))}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`,
+        html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => choose(item)}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`,
     )}
     ${last}
   </div>`;
@@ -92,7 +99,7 @@ function menuOf(selection: Selection, frame: Frame): Menu | null {
       return server ? serverMenu(server, frame) : null;
     }
     case 'client':
-      return { title: `Client ${selection.id}`, items: operationItems(frame, undefined, selection.id) };
+      return { title: `Client ${selection.id}`, items: clientItems(selection.id, frame) };
     case 'link': {
       const { from, to } = selection;
       return { title: `Link ${from} – ${to}`, items: linkItems(from, to, frame) };
@@ -118,11 +125,11 @@ function roleOf(server: ServerFrame, frame: Frame): string {
 
 function serverMenu(server: ServerFrame, frame: Frame): Menu {
   const { id, up } = server;
-  const { crash, restart, isolate, heal, moveAway, askWhy } = serverActions(server, frame);
+  const { crash, restart, splitOff, heal, moveAway, askWhy } = serverActions(server, frame);
   return {
     title: `${id}, ${up ? roleOf(server, frame) : downReason(server)}`,
     items: [
-      ...[crash, restart, heal.can ? heal : isolate, moveAway].filter(isPossible),
+      ...[crash, restart, splitOff, ...moveItems(id, frame), heal, moveAway].filter(isPossible),
       ...(up ? operationItems(frame, id) : []),
       ...[askWhy].filter(isPossible),
     ],

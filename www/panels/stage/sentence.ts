@@ -18,8 +18,8 @@ export function sentenceOf({ story, violation, frame }: ViewModel): Sentence {
   const isCaption = step?.kind === 'caption';
   if (violation !== null && (story === null || isLatest(violation.seq, story)))
     return { text: violation.text, aside: isCaption ? step.text : null, isBad: true };
-  // A caption can have a condition, which may not hold here.
-  if (isCaption && frame.said === step.text && frame.saidHolds === false) return { text: summary(frame) };
+  // A command may have ended the caption, and its condition may not hold here.
+  if (isCaption && (frame.said === '' || frame.saidHolds === false)) return { text: summary(frame) };
   return step ?? { text: '' };
 }
 

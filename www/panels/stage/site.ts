@@ -1,4 +1,4 @@
-// The menu of a group of servers: what can be done with them and the others. They can be cut off or heal, and stand at another site, at a
+// The menu of a group of servers: what can be done with them and the others. They can be split off, and stand at another site, at a
 // distance that the reader enters.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -81,9 +81,9 @@ function actions(sides: Sides, props: PageProps): TemplateResult {
   const isCutOff = parts.inside.every((a) => parts.outside.every((b) => isBlocked(a, b, frame)));
   const command = (label: string, line: string, look = '') =>
     html`<button type="button" class="button ${look}" @click=${() => dispatch({ type: 'commandGiven', line })}>${label}</button>`;
-  const heal = () => command('Heal the network', 'heal');
+  const heal = () => command('Heal', 'heal');
   return html`<div class="buttons">
-      ${isCutOff ? heal() : command('Cut off', partition(parts.inside, parts.outside), 'danger')}
+      ${isCutOff ? heal() : command('Split off', partition(parts.inside, parts.outside), 'danger')}
       ${isPartitioned(frame) && !isCutOff ? heal() : nothing}
       ${distance === '' ? nothing : command('Remove the distance', `set latency ${settingValue(frame.settings, 'latency')}`)}
     </div>

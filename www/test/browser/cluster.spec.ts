@@ -26,7 +26,7 @@ test('a partition isolates the leader, the others elect a new one, and healing r
   await page.getByRole('button', { name: 'Other…' }).click();
   // The test isolates the leader by a click on it in the cluster.
   await leader(page).click();
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await page.getByRole('button', { name: 'Split', exact: true }).click();
   const other = server(page, new RegExp(`^S[^${old[1]}], .*leader`));
   await playUntil(page, other);
   await expect(server(page, new RegExp(`^${old}, .*leader`))).toBeVisible(); // the old leader does not know about the new one
@@ -202,7 +202,7 @@ test('gestures in the cluster cut links, create partitions and expire timers; th
     [x + 75, y + 60],
     [x - 75, y + 60],
   ]);
-  await page.getByRole('button', { name: 'Cut off', exact: true }).click();
+  await page.getByRole('button', { name: 'Split off', exact: true }).click();
   await expect(page.getByRole('img', { name: 'Side of S1: 1 of 5, no majority' })).toBeVisible();
   await page.keyboard.press('Escape');
 

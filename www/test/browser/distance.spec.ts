@@ -66,17 +66,17 @@ test.describe('on the stage', () => {
     await expect(page.getByRole('button', { name: /^Undo set election-timeout / })).toBeVisible();
   });
 
-  test('after a loop and Cut off, H heals the network and Z takes the partition back', async ({ page }) => {
+  test('after a loop and Split off, H heals the network and Z takes the partition back', async ({ page }) => {
     await visit(page);
     const place = () => server(page, /^S4, /).locator('.name').boundingBox();
     const usual = await place();
     for (const key of ['h', 'z']) {
       await expect.poll(place).toEqual(usual); // the cluster moves aside while the menu is open
       await circle(page, 20);
-      await menu(page).getByRole('button', { name: 'Cut off' }).click();
+      await menu(page).getByRole('button', { name: 'Split off' }).click();
       await expect(menu(page).getByRole('status')).toContainText('S4 and S5 cannot commit writes.');
       await menu(page).getByRole('textbox').press(key);
-      await expect(menu(page).getByRole('button', { name: 'Cut off' })).toBeVisible();
+      await expect(menu(page).getByRole('button', { name: 'Split off' })).toBeVisible();
       await page.keyboard.press('Escape');
     }
   });
@@ -88,7 +88,7 @@ test.describe('on the stage', () => {
     await page.keyboard.press('d');
     await expect(menu(page).getByRole('textbox')).toBeFocused();
     await page.keyboard.press('Shift+Tab');
-    await page.keyboard.press('Shift+Tab'); // S5 is the last server before Cut off
+    await page.keyboard.press('Shift+Tab'); // S5 is the last server before Split off
     await page.keyboard.press('Enter');
     await expect(menu(page)).toHaveAccessibleName('S4 S5 ↔ S1 S2 S3 C1');
     await page.keyboard.press('Tab');
@@ -127,7 +127,7 @@ test('in the workbench, a distance replaces the partition of a loop and is part 
   await open(page);
   await playUntil(page, leader(page));
   await circle(page, 6);
-  await menu(page).getByRole('button', { name: 'Cut off' }).click();
+  await menu(page).getByRole('button', { name: 'Split off' }).click();
   await expect(page.getByRole('img', { name: 'Side of S4 S5: 2 of 5, no majority' })).toBeVisible();
   await menu(page).getByRole('textbox').fill('80');
   await page.keyboard.press('Enter');

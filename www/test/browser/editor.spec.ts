@@ -229,7 +229,7 @@ test('the controls are below the text and add commands to it', async ({ page }) 
   await page.getByRole('tab', { name: 'Controls', exact: true }).click();
   await expect(page.getByRole('tablist', { name: 'Controls' })).toBeVisible();
   await chooseControls(page, 'Network');
-  await page.getByRole('button', { name: 'Leader isolated' }).click();
+  await page.getByRole('button', { name: 'Leader split off' }).click();
   await expect(editor.locator('.cm-line.ed-lit')).toHaveText(
     /^@\d+(us|ms) partition S1 C1 \| S2 S3|partition S1 \| S2 S3/,
   );

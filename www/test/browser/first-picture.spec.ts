@@ -2,7 +2,7 @@
 
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { expect, rendered, sample, test, usedWorkbench } from './page.ts';
+import { expect, hold, rendered, sample, test, usedWorkbench } from './page.ts';
 import { strict } from './policy.mjs';
 
 test.use({ isFirstVisit: true });
@@ -10,19 +10,9 @@ test.use({ isFirstVisit: true });
 const firstPicture = (page: Page) => page.locator('[slot="first-picture"]');
 const servers = (page: Page) => page.locator('.server:visible');
 
-/** Holds these files back. Returns a function that lets them through. */
-async function hold(page: Page, files: RegExp): Promise<() => void> {
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route(files, (route) => released.then(() => route.continue()));
-  return release;
-}
-
-/** The text and the place of each server, and of the sentence. */
+/** The text and the place of each server and control, and of the sentence. */
 const places = (page: Page): Promise<string[]> =>
-  page.locator('.server .name:visible, .stage-text').evaluateAll((parts) =>
+  page.locator('.server .name:visible, .stage-text, .control').evaluateAll((parts) =>
     parts.map((part) => {
       const { x, y, width } = part.getBoundingClientRect();
       return `${part.textContent?.trim()} ${[x, y, width].map(Math.round)}`;

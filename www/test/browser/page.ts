@@ -88,6 +88,16 @@ export async function goToPage(page: Page, name: string): Promise<void> {
   await bar.getByRole('link', { name, exact: true }).click();
 }
 
+/** Holds these files back. Returns a function that lets them through. */
+export async function hold(page: Page, files: RegExp): Promise<() => void> {
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(files, (route) => released.then(() => route.continue()));
+  return release;
+}
+
 /** A server in the cluster diagram. Its accessible name contains its term and role. */
 export const server = (page: Page, name: RegExp): Locator =>
   page.getByRole('group', { name: 'Cluster' }).getByRole('button', { name });

@@ -108,10 +108,10 @@ test('three hints guide a new visitor from an election to a stale read, and neve
   await playUntil(page, leader(page));
   await expect(said).toHaveText(/^S\d is the leader in term 2\. S3 is down\./);
   const old = (await leader(page).getAttribute('aria-label'))?.slice(0, 2) ?? '';
-  await expect(hint).toContainText('isolate it');
+  await expect(hint).toContainText('split it off');
   await leader(page).click();
   await rendered(page);
-  await page.getByRole('button', { name: 'Isolate', exact: true }).click();
+  await page.getByRole('button', { name: 'Split off', exact: true }).click();
   const other = server(page, new RegExp(`^S[^3${old[1]}], .*leader`));
   await playUntil(page, other);
   await expect(said).toContainText(`${old} believes it is the leader, but cannot commit new entries.`);

@@ -5,6 +5,7 @@ import {
   accessibilityProblems,
   chooseScenario,
   expect,
+  hold,
   leader,
   rendered,
   sample,
@@ -71,7 +72,7 @@ test('a menu next to the selected server offers what can be done there, each wit
   await expect(menu.getByRole('button')).toHaveText([
     /^$/,
     /Crash\s*C/,
-    /Cut off\s*I/,
+    /Split off\s*I/,
     /Move far away…\s*D/,
     /Write .*A/,
     /Read .*R/,
@@ -83,7 +84,8 @@ test('a menu next to the selected server offers what can be done there, each wit
   await menu.getByRole('button', { name: 'Crash' }).click();
   await expect(server(page, /^S3, .*crashed/)).toBeVisible();
   await expect(sentence(page)).toContainText('S3 crashed');
-  await button(page, /^Undo/).click();
+  await expect(menu).toHaveCount(0);
+  await story(page).getByRole('button', { name: 'Undo' }).click();
   await expect(server(page, /^S3, .*leader/)).toBeVisible();
 });
 
@@ -108,7 +110,7 @@ test('a follower that is cut off says why its entry is not committed', async ({ 
 test.describe('by touch', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('the first story can be completed, and a server crashed', async ({ page }) => {
+  test('the first story can be completed, and a server crashed from its menu', async ({ page }) => {
     await visit(page);
     const goOn = button(page, /^Continue/);
     await expect(async () => {
@@ -116,8 +118,58 @@ test.describe('by touch', () => {
       expect(await page.getByRole('link', { name: 'Now break it' }).count()).toBe(1);
     }).toPass({ intervals: [20] });
     await leader(page).tap();
-    await button(page, /^Crash/).tap();
+    await expect(page.locator('.stage-menu kbd').first()).toBeHidden();
+    await page.locator('.stage-menu').getByRole('button', { name: 'Crash' }).tap();
+    await expect(page.locator('.stage-menu')).toHaveCount(0);
     await expect(server(page, /^S3, .*crashed/)).toBeVisible();
+  });
+});
+
+test.describe('the five controls', () => {
+  test.use({ hasTouch: true, contextOptions: { reducedMotion: 'no-preference' } });
+
+  test('each takes one click, tap or key, also before the engine has loaded', async ({ page }) => {
+    const control = (name: RegExp) =>
+      page.getByRole('group', { name: 'Cluster controls' }).getByRole('button', { name });
+    const release = await hold(page, /\.wasm$/);
+    await page.goto('./', { waitUntil: 'domcontentloaded' });
+    await control(/^Crash S3$/).tap();
+    release();
+    await expect(server(page, /^S3, .*crashed/)).toBeVisible();
+    await expect(control(/^Restart S3$/)).toBeFocused();
+    for (const [width, height, press] of [
+      [1280, 720, (name: RegExp) => control(name).click()],
+      [390, 844, (name: RegExp) => control(name).tap()],
+      [844, 390, (name: RegExp) => control(name).press('Enter')],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      for (const [name, effect] of [
+        [/^Restart S\d$/, /^Crash S\d$/],
+        [/^Split$/, /^Heal$/],
+        [/^Write on each side$/, /^Heal$/],
+        [/^Heal$/, /^Split$/],
+        [/^Crash S\d$/, /^Restart S\d$/],
+      ] as const) {
+        await expect(control(name)).toBeInViewport({ ratio: 1 });
+        await press(name);
+        await expect(control(effect)).toBeVisible();
+      }
+      for (const name of [/^Timeouts$/, /^Compare reads$/, /^Compare reads$/]) {
+        const wasOpen = await control(name).getAttribute('aria-expanded');
+        await press(name);
+        await expect(control(name)).not.toHaveAttribute('aria-expanded', wasOpen ?? '');
+      }
+    }
+    await expect.poll(() => page.url().match(/C2\+put/g)).toHaveLength(3);
+  });
+
+  test('an embedded stage has them if its page asks for them, and stands still after its story', async ({
+    page,
+  }) => {
+    await page.goto('./?embed&view=stage&controls=explore#raft+1/servers+1/0ms+timeout+S1/at=1000ms');
+    await button(page, 'Crash S1').click();
+    await expect(sentence(page)).toHaveText('There is no leader. S1 is down.');
+    await expect(button(page, /^Play$/)).toBeVisible();
   });
 });
 
@@ -142,7 +194,7 @@ test('everything fits and nothing overlaps, also in small windows', async ({ pag
 function overlaps(): string[] {
   const root = document.querySelector('raft-playground')?.shadowRoot;
   const parts = root?.querySelectorAll(
-    '.server .body, .bar > *:not(.spring, .visually-hidden), .stage-text, .stage-controls > *',
+    '.server .body, .bar > *:not(.spring, .visually-hidden), .stage-text, .stage-controls > *, .control > span',
   );
   const boxes = [...(parts ?? [])]
     .map((part) => ({ part, box: part.getBoundingClientRect() }))
@@ -191,6 +243,7 @@ test('a frame that release 0.2.0 shared keeps the controls of the stage, and has
   await page.goto('./?embed&view=stage#raft+1/by=0.2.0/servers+3/view=stage');
   await expect(story(page)).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);
+  await expect(button(page, 'Split')).toHaveCount(0);
 });
 
 test('a shared stage opens as a stage', async ({ page }) => {
@@ -224,7 +277,7 @@ test('no text is smaller than 16 px on a projector', async ({ page }) => {
     await page.keyboard.press('1');
     await isReadableWith('.menu-item');
     await page.keyboard.press('d');
-    await page.locator('.site').getByRole('button', { name: 'Cut off' }).click();
+    await page.locator('.site').getByRole('button', { name: 'Split off' }).click();
     await isReadableWith('.report p');
   }
 });

@@ -41,6 +41,35 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     },
   );
 
+  pageTest('each of the five controls of the stage takes one click, tap or key', async (app) => {
+    const { page } = app;
+    await page.goto(`${running.server.address}?stage#raft+1/0ms+timeout+S1/view=stage/at=100ms`);
+    const tap = async (name) => {
+      const { x, y } = await app.centre('button', name);
+      await page.touchscreen.tap(x, y);
+    };
+    for (const press of [(name) => app.click('button', name), tap, (_, key) => app.press(key)]) {
+      for (const [name, key, sentence] of [
+        [/^Crash S1$/, 'c', /^S1 crashed/],
+        [/^Split$/, 'i', /can no longer reach/],
+        [/^Write on each side$/, 'a', /^C\d (asks|will) /],
+      ]) {
+        await press(name, key);
+        await app.find('text', sentence);
+      }
+      for (let n = 0; n < 3; n += 1) await app.click('button', /^Undo$/);
+      for (const [name, key, control] of [
+        [/^Timeouts$/, 't', 'timeouts'],
+        [/^Compare reads$/, 'm', 'reads'],
+      ]) {
+        await press(name, key);
+        await app.box(`[data-control=${control}][aria-expanded=true]`);
+        await press(name, key);
+        await app.box(`[data-control=${control}][aria-expanded=false]`);
+      }
+    }
+  });
+
   pageTest('a run plays to its end, and on to a new leader after a crash', async (app) => {
     for (let n = 0; n < 3; n += 1) await app.press('+');
     await app.click('button', /^Play$/);
@@ -52,7 +81,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   });
 
   pageTest(
-    'a loop around a server offers to cut it off, and a line between two servers cuts their link',
+    'a loop around a server offers to split it off, and a line between two servers cuts their link',
     async (app) => {
       await app.pressUntil('button', LEADER);
       const { x, y } = await app.centre('button', /^S1, /);
@@ -63,7 +92,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
         [-75, 70],
       ];
       await app.drag(loop.map(([right, down]) => ({ x: x + right, y: y + down })));
-      await app.click('button', /^Cut off$/);
+      await app.click('button', /^Split off$/);
       await app.find('text', /^1( of |\/)5/);
       await app.press('h');
       await app.press('Escape');

@@ -1,7 +1,8 @@
-// Random commands of a reader: faults, network changes, writes, reads and switched rules. The same seed gives the same commands.
+// Random commands of a reader: the controls and menus of the stage, faults, network changes, writes, reads and switched rules. The same seed gives the same commands.
 
 import type { Frame } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
+import { mainActions, moveItems, operationItems } from '../../panels/selection-actions.ts';
 
 /** A generator of random numbers below a limit (mulberry32). */
 export function randomOf(seed: number): (below: number) => number {
@@ -53,5 +54,9 @@ export function randomCommand(frame: Frame, random: (below: number) => number): 
     ...(isRaft && left.length > 0 && 2 * left.length <= servers.length ? [`recover ${left.join(' ')}`] : []),
     ...(isRaft && one !== other ? [`transfer ${leader}->${other}`, `remove ${one}`] : []),
   ];
-  return pick(commands);
+  const offered = [
+    ...Object.values(mainActions(frame)),
+    pick([...operationItems(frame, one), ...moveItems(client ?? one, frame), ...moveItems(one, frame)]),
+  ].flatMap(({ does }) => (typeof does === 'string' ? does : 'line' in does ? does.line : []));
+  return pick(random(3) === 0 ? offered : commands);
 }

@@ -2,7 +2,6 @@
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import { scenarioText } from '../../scenario/catalog.ts';
-import { partitionFrom } from '../../scenario/partition.ts';
 import { startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
@@ -136,7 +135,7 @@ test('a command in the past starts a new branch', () => {
 test('a partition puts all other servers into the second group', () => {
   const { dispatch, frame } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
-  dispatch({ type: 'partitionConfirmed', line: partitionFrom(['S2', 'S4'], frame().servers) });
+  dispatch({ type: 'partitionConfirmed', line: 'partition S2 S4 | S1 S3 S5' });
   expect(frame().groups).toEqual([
     ['S2', 'S4'],
     ['S1', 'S3', 'S5'],

@@ -75,9 +75,9 @@ describe('the first story', () => {
 
 describe('the player', () => {
   const PACE: Pace = [
-    { fromUs: 0, speed: 1, isRepetition: true },
-    { fromUs: 100_000, speed: 0.01, isRepetition: false },
-    { fromUs: 110_000, speed: 0.5, isRepetition: true },
+    { fromUs: 0, speed: 1 },
+    { fromUs: 100_000, speed: 0.01 },
+    { fromUs: 110_000, speed: 0.5 },
   ];
 
   test('slows down exactly where the pace does, even within one frame', () => {

@@ -10,7 +10,7 @@ const lines = (text: string | undefined) => (text ? text.split('\n') : []);
 
 test('each button partitions five servers as its label says', () => {
   const commands = partitions(names(5), 'S3');
-  expect(commands['Leader isolated']).toBe('partition S3 | S1 S2 S4 S5');
+  expect(commands['Leader split off']).toBe('partition S3 | S1 S2 S4 S5');
   expect(commands['Leader in minority']).toBe('partition S3 S1 | S2 S4 S5');
   expect(lines(commands['Leader cannot receive'])).toEqual([
     'cut S1->S3',

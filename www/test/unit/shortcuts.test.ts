@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { belongsToFocus, KEYS, shortcut } from '../../pages/play/shortcuts.ts';
 import { SHORTCUTS } from '../../panels/help.ts';
-import { serverActions } from '../../panels/selection-actions.ts';
+import { mainActions, serverActions } from '../../panels/selection-actions.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { aClient, aFrame, aServer } from '../frames.ts';
 
@@ -10,10 +10,11 @@ const idleFrame = aFrame([1, 2, 3, 4, 5].map((n) => aServer(n)));
 
 test('the help lists every shortcut exactly once', () => {
   const keys = SHORTCUTS.flatMap(([, , ...keys]) => keys);
-  const ofServers = Object.values(serverActions(aServer(1), idleFrame)).flatMap((item) =>
-    'key' in item ? item.key.toLowerCase() : [],
+  const items = [serverActions(aServer(1), idleFrame), mainActions(idleFrame)].flatMap((all) =>
+    Object.values(all),
   );
-  expect(keys.sort()).toEqual([...new Set([...Object.keys(KEYS), ...ofServers])].sort());
+  const ofItems = items.flatMap((item) => ('key' in item ? item.key.toLowerCase() : []));
+  expect(keys.sort()).toEqual([...new Set([...Object.keys(KEYS), ...ofItems])].sort());
 });
 
 test('Space plays, the arrow keys step, and ? opens the help', () => {
@@ -37,16 +38,24 @@ test('C crashes the selected server, or restarts it if it is down', () => {
   expect(shortcut('c', selected, down)).toEqual({ type: 'commandGiven', line: 'restart S2' });
 });
 
-test('I isolates the selected server, A writes, and R reads from the selected server', () => {
+test('I splits off the selected server, A writes, and R reads from the selected server', () => {
   expect(shortcut('i', INITIAL_STATE, idleFrame)).toBeNull();
-  expect(shortcut('r', INITIAL_STATE, idleFrame)).toBeNull(); // there is no client
   const frame = { ...idleFrame, clients: [aClient(1)] };
   const selected: State = { ...INITIAL_STATE, selection: { type: 'server', id: 'S2' } };
   const line = (key: string, state = selected) => (shortcut(key, state, frame) as { line?: string })?.line;
-  expect(line('i')).toBe('partition S2 | S1 S3 S4 S5');
+  expect(line('i')).toBe('partition S1 S3 S4 S5 C1 | S2');
   expect(line('a')).toBe('C1 put x=1');
   expect(line('r')).toBe('C1 get x stale via S2');
   expect(line('r', INITIAL_STATE)).toBe('C1 get x');
+});
+
+test('without a selection, the keys press the five controls of the stage', () => {
+  const onStage: State = { ...INITIAL_STATE, soloView: 'stage' };
+  const controls = Object.values(mainActions(idleFrame));
+  expect([...'acitm'].map((key) => shortcut(key, onStage, idleFrame))).toEqual(
+    controls.map(({ does }) => does),
+  );
+  expect(shortcut('c', { ...onStage, isEmbedded: true }, idleFrame)).toBeNull();
 });
 
 test('Escape closes the topmost part first', () => {

@@ -2,12 +2,16 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { isBlocked } from '../../diagrams/cluster/partition-sides.ts';
 import type { Session } from '../../engine/engine.ts';
 import { settingValue } from '../../engine/settings.ts';
+import { list } from '../../explain/format.ts';
+import { outcome } from '../../explain/outcome.ts';
 import { canDecide, leaderOf } from '../../explain/quorum.ts';
 import { ALL_ON, rulesOffIn } from '../../explain/rules-off.ts';
 import { inWords } from '../../explain/steps/cluster.ts';
 import { type Step, StoryTeller, wordCount } from '../../explain/steps.ts';
+import { summary } from '../../explain/summary.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { withoutCaptions } from '../../scenario/captions.ts';
@@ -191,7 +195,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
         ),
       ),
   ],
-  [/^The network is whole again\./, ({ groups, cuts }) => groups === null && cuts.length === 0],
+  [/^The network is healed\./, ({ groups, cuts }) => groups === null && cuts.length === 0],
   [
     /^The links? from (.+) (?:is|are) cut\./,
     ({ cuts }, links) => names(links).every((link) => isCut(cuts, link)),
@@ -201,15 +205,39 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     ({ cuts }, links) => !names(links).some((link) => isCut(cuts, link)),
   ],
   [
-    /^(.+) removes? (.+) to match/,
-    // A copy of the command may be elsewhere in the log, as in the log of the leader.
-    (frame, ids, removed) => {
+    /^(.+) removes? (?:(.+) from index|entr\w+) (\d+)\S* to match/,
+    // The leader may have the same command at that index, from another term.
+    (frame, ids, removed = '', index) => {
+      const hasIt = (one: ServerFrame) => placesOf(one, names(removed)[0]).includes(Number(index));
       const leader = leaderOf(frame);
-      const isKept = (id: string, entry: string) =>
-        placesOf(server(frame, id), entry).every(
-          (index) => !leader || placesOf(leader, entry).includes(index),
-        );
-      return names(ids).every((id) => names(removed).every((entry) => isKept(id, entry)));
+      return names(ids).every((id) => !hasIt(server(frame, id)) || !leader || hasIt(leader));
+    },
+  ],
+  [/^(C\d) will .+ after its earlier request\./, (frame, id) => (client(frame, id)?.waiting ?? 0) > 0],
+  [
+    /^(C\d) is now (?:on the side of (.+)|between the sides)\./,
+    ({ groups }, id = '', side) => {
+      const own = groups?.find((group) => group.includes(id))?.filter((name) => name.startsWith('S'));
+      return (own && (list(own) || 'no server')) === side;
+    },
+  ],
+  [/^There (?:is|are) (a|\d) clients? now\./, ({ clients }, n) => clients.length === (Number(n) || 1)],
+  [/^The network is split:/, ({ groups }) => groups !== null],
+  [
+    /^(S\d) reaches only (\d+) of \d+ .+, so it cannot commit (.+)\./,
+    (frame, id = '', count, entry) => {
+      const { up, role, configuration } = server(frame, id);
+      const reached = configuration.voters.filter(
+        (one) => server(frame, one).up && !isBlocked(id, one, frame),
+      );
+      const isFew = 2 * reached.length <= configuration.voters.length || configuration.outgoing.length > 0;
+      return (
+        up &&
+        role === 'leader' &&
+        isPending(server(frame, id), entry) &&
+        reached.length === Number(count) &&
+        isFew
+      );
     },
   ],
   [
@@ -236,7 +264,7 @@ const sidesWithMajority = (frame: Frame): number =>
 
 /** Reasons and consequences that leave no trace in the state. */
 const PASSING_ASIDES =
-  /lacks entries|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^That is old|voted no|no decision/;
+  /lacks entries|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^That is stale|^Any server may answer|voted no|no decision/;
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [
@@ -261,6 +289,42 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
       settingValue(settings, 'election-timeout') === `${Number(min) * 1000}ms..${Number(max) * 1000}ms`,
   ],
   [/^Round trip: /, ({ settings }) => settings.some(({ target }) => target.startsWith('latency S'))],
+  [
+    /^The others are still a majority\./,
+    (frame) =>
+      canDecide(
+        frame,
+        frame.servers.filter(({ up }) => up).map(({ id }) => id),
+        'commit-majority',
+        ALL_ON,
+      ),
+  ],
+  [
+    /^The leader has no majority\./,
+    (frame) => {
+      const side = frame.groups?.find((group) => group.includes(leaderOf(frame)?.id ?? ''));
+      return side !== undefined && !canDecide(frame, side, 'commit-majority', ALL_ON);
+    },
+  ],
+  [
+    /^(S\d) leads the majority\./,
+    (frame, id = '') => {
+      const reached = frame.servers.filter((one) => one.up && !isBlocked(id, one.id, frame));
+      return (
+        leaderOf(frame)?.id === id &&
+        canDecide(
+          frame,
+          reached.map((one) => one.id),
+          'commit-majority',
+        )
+      );
+    },
+  ],
+  [
+    /^All \w+ servers have the same log\./,
+    ({ servers }) =>
+      new Set(servers.map(({ lastIndex, log }) => `${lastIndex} ${log.at(-1)?.term}`)).size === 1,
+  ],
   [/^One side has a majority\./, (frame) => sidesWithMajority(frame) === 1],
   [/^Each side has a majority\./, (frame) => sidesWithMajority(frame) === 2],
   [/^Neither side has a majority\./, (frame) => sidesWithMajority(frame) === 0],
@@ -278,11 +342,19 @@ function checkAside(frame: Frame, aside: string): void {
   expect(claims, `${aside} (${frame.atUs} µs)`).not.toContain(false);
 }
 
+/** Checks what the stage would say if it stood still here. The summary has a test of its own. */
+function checkOutcome(frame: Frame): void {
+  const { text, aside } = outcome(frame);
+  if (text !== summary(frame)) checkAside(frame, text);
+  if (aside !== null) checkAside(frame, aside);
+}
+
 /** Checks the sentences of each step against the cluster at its time. */
 function checkSteps(session: Session, steps: readonly Step[]): void {
   for (const step of steps) {
     session.seek(step.atUs);
     const frame = session.frame(1, 1000);
+    checkOutcome(session.frame(0, 8));
     const claims = CLAIMS.flatMap(([pattern, holds]) => {
       const found = step.text.match(pattern);
       return found ? [holds(frame, ...found.slice(1))] : [];
@@ -347,6 +419,18 @@ function checkWithReader(text: string, seed: number): void {
 
 test.each(scenarioTexts())('$name: what the steps say is true whatever the reader does', ({ name, text }) => {
   for (let seed = 0; seed < SWEEP; seed += 1) checkWithReader(text, seed + name.length);
+});
+
+test('a story that begins in the middle of a run is true too', () => {
+  for (const name of ['minority-partition', 'figure-8', 'two-phase-commit-blocks']) {
+    const { session, endUs } = storyOf(withoutCaptions(scenario(name)));
+    for (let part = 1; part < 8; part += 1) {
+      session.seek(Math.round((endUs * part) / 8));
+      const story = new StoryTeller(session, session.frame(0, 4));
+      story.readOn(endUs);
+      checkSteps(session, story.steps.slice(1));
+    }
+  }
 });
 
 test('after a system is chosen, its writes are one step, until the reader does something', () => {

@@ -10,7 +10,7 @@ import { ENGINE, startEngine } from '../engine.ts';
 beforeAll(startEngine);
 
 const view = (builder: StoryBuilder, session: Session): StoryView =>
-  builder.build(session, session.frame(1, 0));
+  builder.build(session, session.frame(0, 8), session.text());
 
 /** The story at the playhead, after the engine has looked far enough ahead. */
 function fullView(session: Session): StoryView {
@@ -77,6 +77,6 @@ test('a violation is news until the next step that is no caption', () => {
     { ...step, seq: 9, kind: 'caption' },
     { ...step, seq: 12, kind: 'heartbeats' },
   ] as const;
-  const isNews = (at: number) => isLatest(7, { steps, at, pace: [] });
+  const isNews = (at: number) => isLatest(7, { steps, at, pace: [], restUs: null, isReading: false });
   expect([0, 1, 2].map(isNews)).toEqual([true, true, false]);
 });

@@ -1,0 +1,106 @@
+// The footer of the stage: the way through the story on the left, and the five controls on the right.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { SPEEDS, showsControls, speedLabel, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
+import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
+import { breakLink } from '../break-link.ts';
+import type { PageProps } from '../card.ts';
+import { icons, lines } from '../icons.ts';
+import { actionOf, type Item, type MainAction, mainActions } from '../selection-actions.ts';
+import { isRoomy, playButton, progressDots } from './parts.ts';
+import { systemPicker } from './system.ts';
+
+/** The rule that *Now break it* switches off: servers may vote twice, so two of them lead in one term. */
+const FIRST_BROKEN = 'one-vote';
+
+const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
+  write: lines('M8 3v10M3 8h10'),
+  crash: lines('M9 1.5 3 9h4.2l-.7 5.5L13 6.8H8.6z'),
+  split: lines('M9 1.5 6.5 5.5l3 3.5L7 14.5M1.5 8H4M12 8h2.5'),
+  timeouts: lines('M8 3.5a5.5 5.5 0 1 0 .01 0M8 6v3l2 1.5M6.5 1.2h3'),
+  reads: lines('M2.5 4h5M2.5 8h11M2.5 12h8'),
+};
+
+export function footer(props: PageProps): TemplateResult | typeof nothing {
+  const { story } = props.viewModel;
+  if (story === null) return nothing;
+  const controls = storyControls(props, story);
+  return showsControls(props.state) ? footerWith(controls, props) : controls;
+}
+
+/** The five controls next to those of the story. */
+export function footerWith(story: TemplateResult, { viewModel, state, dispatch }: PageProps): TemplateResult {
+  const control = ([name, item]: [string, Item]) => {
+    const action = actionOf(item);
+    const isOpen = action.type === 'stagePanelToggled' ? state.stagePanel === action.panel : nothing;
+    return html`<button type="button" class="control ${item.kind ?? ''}" data-control=${name} aria-label=${item.label} title="${item.label} (${item.key})"
+      aria-expanded=${isOpen} @click=${() => dispatch(action)}>${ICONS[name as MainAction]}${label(name, item.label)}</button>`;
+  };
+  return html`<div class="stage-footer">${story}
+    <div class="main-controls" role="group" aria-label="Cluster controls">${Object.entries(mainActions(viewModel.frame)).map(control)}</div>
+  </div>`;
+}
+
+/** A label with the parts for which a small page has no room. */
+function label(name: string, text: string): TemplateResult {
+  if (name === 'reads') return html`<span class="long">${text}</span><span class="short">Reads</span>`;
+  return html`<span>${name === 'write' ? html`Write<span class="detail">${text.slice('Write'.length)}</span>` : text}</span>`;
+}
+
+function storyControls(props: PageProps, story: StoryView): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  const { frame, undoable } = viewModel;
+  // The reader's own run has no last step, so it has no dots either.
+  const isOwn = showsControls(state) && undoable !== null && undoable !== UNDO_SCENARIO_CHANGE;
+  const undo = () => dispatch({ type: 'undoRequested' });
+  return html`<div class="stage-controls" role="group" aria-label="Story">
+    <button type="button" class="button" title="Back (←)" aria-disabled=${frame.atUs === 0} @click=${() => dispatch(rewindStory(state, story))}>Back</button>
+    ${mainButton(props, story)}
+    ${playButton(props)}
+    ${
+      isOwn
+        ? html`<button type="button" class="button undo" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>`
+        : progressDots(story, ({ atUs }) => dispatch({ type: 'stepChosen', atUs, playing: false }))
+    }
+    ${!isRoomy(state) && state.chrome === 'all' && state.isEmbedded ? systemPicker(props) : nothing}
+    ${(!isOwn && restartLink(props, story)) || speedList(props)}
+  </div>`;
+}
+
+/** *Continue*, or what follows the end of the story. */
+function mainButton({ viewModel, state, dispatch }: PageProps, story: StoryView) {
+  const { ended, live } = viewModel.frame;
+  const button = (label: string, key: string, press: () => void) =>
+    html`<button type="button" class="button primary" title=${key ? `${label} (${key})` : nothing} @click=${press}>${label}</button>`;
+  if (!ended || !live) return button('Continue', '→', () => dispatch(continueStory(state, story)));
+  if (state.preset === null) return button('Play again', 'Space', () => dispatch({ type: 'playToggled' }));
+  if (state.home !== '')
+    return breakLink(state, 'Now break it', { rule: FIRST_BROKEN, look: 'button primary' });
+  return button('Now break it', '', () => {
+    dispatch({ type: 'presetChosen', name: `broken/${FIRST_BROKEN}` });
+    if (!state.playing && !state.prefersStill) dispatch({ type: 'playToggled' });
+  });
+}
+
+/** The way back to the start, where the story has ended. */
+function restartLink(
+  { viewModel, state, dispatch }: PageProps,
+  { at, steps }: StoryView,
+): TemplateResult | null {
+  const hasEnded = at === steps.length - 1 || viewModel.violation !== null;
+  if (!showsControls(state) || state.playing || viewModel.frame.atUs === 0 || !hasEnded) return null;
+  const restart = () => dispatch({ type: 'stepChosen', atUs: 0, playing: !state.prefersStill });
+  return html`<button type="button" class="tool restart" aria-label="From the start" title="From the start" @click=${restart}>${icons.again}</button>`;
+}
+
+/** The speed: chosen by the stage, or by the reader. */
+function speedList({ state, dispatch }: PageProps): TemplateResult {
+  const choose = (event: Event) => {
+    const { value } = event.target as HTMLSelectElement;
+    dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
+  };
+  return html`<select class="speed-list stage-speed" aria-label="Speed" title="Speed (+ and −): simulated time over real time" @change=${choose}>
+    <option value="" .selected=${!state.hasOwnSpeed}>Auto</option>
+    ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${state.hasOwnSpeed && at === state.speed}>${speedLabel(at)}</option>`)}
+  </select>`;
+}

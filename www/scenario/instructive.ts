@@ -1,0 +1,93 @@
+// Chooses the write, the crash and the split from which a reader learns most at this moment.
+
+import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
+import { suggestWrite } from '../explain/suggested-operations.ts';
+import type { ClientFrame, Frame, ServerFrame } from '../generated/engine.ts';
+import { partition } from './partition.ts';
+
+type Names = readonly string[];
+
+export const MOST_CLIENTS = 9;
+
+const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
+
+/** The running server that matters most: the leader or coordinator, else a candidate, else the one that times out next. */
+export function mainServer(
+  frame: Frame,
+  among: readonly ServerFrame[] = frame.servers,
+): ServerFrame | undefined {
+  const running = among.filter(({ up }) => up);
+  const deadline = ({ electionTimer }: ServerFrame) => electionTimer?.deadlineUs ?? Number.MAX_VALUE;
+  return (
+    leaderOf({ ...frame, servers: running }) ??
+    running.find(({ role, twoPhase }) => role === 'candidate' || twoPhase?.coordinates) ??
+    running.sort((a, b) => deadline(a) - deadline(b))[0]
+  );
+}
+
+/** Puts the main server into the largest minority, and a client on each side. A single server is split from its clients. */
+export function splitCommand(frame: Frame): string {
+  const { servers, clients } = frame;
+  const count = Math.max(clients.length, Math.min(servers.length, 2));
+  const [first = '', ...others] = Array.from({ length: count }, (_, i) => `C${i + 1}`);
+  const { voters } = currentConfiguration(frame);
+  const at = servers.indexOf(mainServer(frame) ?? (servers[0] as ServerFrame));
+  // A client that gets no answer asks the next server. So the majority begins there, where its own client finds it soonest.
+  const [main, ...before] = [...servers.slice(at + 1), ...servers.slice(0, at + 1)].reverse();
+  // Servers that are down would be missing in the majority.
+  const company = before.filter(({ id }) => voters.includes(id)).sort((a, b) => Number(a.up) - Number(b.up));
+  const minority = [main, ...company.slice(0, Math.max(0, Math.ceil(voters.length / 2) - 2))];
+  const side = (isMinority: boolean) => idsOf(servers.filter((one) => minority.includes(one) === isMinority));
+  const line =
+    servers.length === 1
+      ? partition(side(true), [first, ...others])
+      : partition([...side(true), first], [...side(false), ...others]);
+  return count > clients.length ? `clients ${count}\n${line}` : line;
+}
+
+/**
+ * An idle client for each of these sides of the partition, or else a busy one. Side -1 is anywhere. `setup` has the commands that add a
+ * client or move it there, if the side has none.
+ */
+export function clientsOn(sides: readonly number[], frame: Frame): { clients: Names; setup: Names } {
+  const groups = (frame.groups ?? []).map((group) => [...group]);
+  const isIdle = ({ current }: ClientFrame) => current === null;
+  const [idle, all] = [idsOf(frame.clients.filter(isIdle)), idsOf(frame.clients)];
+  let count = all.length;
+  const clients = sides.map((side) => {
+    const group = groups[side];
+    const there = [...idle, ...all].find((id) => group?.includes(id) ?? true);
+    if (there) return there;
+    const between = idle.find((id) => !groups.flat().includes(id));
+    if (!between && count < MOST_CLIENTS) count += 1;
+    const client = between ?? `C${count}`;
+    for (const other of groups) if (other.includes(client)) other.splice(other.indexOf(client), 1);
+    group?.push(client);
+    return client;
+  });
+  const isMoved = String(groups) !== String(frame.groups ?? []) || count > all.length;
+  const setup = [
+    ...(count > all.length ? [`clients ${count}`] : []),
+    ...(isMoved && groups.length > 0 ? [partition(...groups.filter((group) => group.length > 0))] : []),
+  ];
+  return { clients, setup };
+}
+
+/** Writes a new value. While the network is split, a client on each side writes a value of its own. */
+export function writeCommand(frame: Frame): { what: string; line: string } {
+  const { key, value } = suggestWrite(frame);
+  const targets = (frame.groups ?? []).flatMap((group, side) => {
+    const via = mainServer(
+      frame,
+      frame.servers.filter(({ id }) => group.includes(id)),
+    )?.id;
+    return via || frame.clients.some(({ id }) => group.includes(id)) ? [{ side, via }] : [];
+  });
+  const writes = targets.length > 0 ? targets.slice(0, MOST_CLIENTS) : [{ side: -1, via: undefined }];
+  const { clients, setup } = clientsOn(
+    writes.map(({ side }) => side),
+    frame,
+  );
+  const puts = writes.map(({ via }, i) => `${clients[i]} put ${key}=${value + i}${via ? ` via ${via}` : ''}`);
+  return { what: puts.length > 1 ? 'on each side' : `${key}=${value}`, line: [...setup, ...puts].join('\n') };
+}

@@ -1,0 +1,210 @@
+// The controls of the stage: what one click does in each state, what the stage tells then, and that it stands still afterwards.
+
+import { readFileSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { leaderOf } from '../../explain/quorum.ts';
+import { actionOf, type MainAction, mainActions, operationItems } from '../../panels/selection-actions.ts';
+import { sentenceOf } from '../../panels/stage/sentence.ts';
+import { readersStartUs } from '../../scenario/readers-start.ts';
+import { runLike } from '../../scenario/system-presets.ts';
+import { ViewModelBuilder } from '../../state/view-model.ts';
+import { ENGINE, startEngine } from '../engine.ts';
+import { unrenderedPage } from '../unrendered-page.ts';
+
+beforeAll(startEngine);
+
+const FIRST = readFileSync('scenarios/first-value.raft', 'utf8');
+
+/** A stage without a screen. */
+function stage(text: string, atUs: number) {
+  const page = unrenderedPage();
+  page.dispatch({ type: 'viewChosen', view: 'stage' });
+  page.dispatch({ type: 'scenarioApplied', text });
+  page.dispatch({ type: 'scrubbed', atUs });
+  const builder = new ViewModelBuilder(page.session());
+  const view = () => {
+    builder.invalidateAll();
+    return builder.build(page.state(), null);
+  };
+  const sentence = () => {
+    const { text, aside } = sentenceOf(view());
+    return `${text} ${aside ?? ''}`.trim();
+  };
+  /** Plays from step to step until the stage stands still. Returns what it has said. */
+  const watch = () => {
+    const said = [sentence()];
+    for (let frames = 0; page.state().playing; frames += 1) {
+      expect(frames, said.join('\n')).toBeLessThan(300);
+      const { steps = [], at = 0, restUs = null } = view().story ?? {};
+      const atUs = steps[at + 1]?.atUs ?? restUs ?? page.state().atUs + 1;
+      page.dispatch({ type: 'ticked', atUs, rests: atUs === restUs });
+      if (sentence() !== said.at(-1)) said.push(sentence());
+    }
+    return said;
+  };
+  const labels = () => Object.values(mainActions(page.frame())).map(({ label }) => label);
+  const press = (name: MainAction) => {
+    page.dispatch(actionOf(mainActions(page.frame())[name]));
+    return watch();
+  };
+  const give = (line: string) => page.dispatch({ type: 'commandGiven', line });
+  return { ...page, view, sentence, watch, labels, press, give };
+}
+
+test('after the first story, each control names what it does, and the stage tells what follows', () => {
+  const { press, labels } = stage(FIRST, 1_200_000);
+  expect(labels()).toEqual(['Write x=11', 'Crash S3', 'Split', 'Timeouts', 'Compare reads']);
+  expect(press('write')).toMatchInlineSnapshot(`
+    [
+      "C1 asks S3 to write x=11.",
+      "x=11 is committed: a majority has it on disk. S3 answers C1.",
+      "S3 is the leader in term 1. All five servers have the same log.",
+    ]
+  `);
+  expect(press('crash')).toMatchInlineSnapshot(`
+    [
+      "S3 crashed. It was the leader.",
+      "No heartbeat came in time: S1 starts an election in term 2.",
+      "S1 wins term 2 with three of five votes. It is the leader now.",
+      "S1 is the leader in term 2. S3 is down.",
+    ]
+  `);
+  expect(labels()[1]).toBe('Restart S3');
+  expect(press('crash')).toMatchInlineSnapshot(`
+    [
+      "S3 restarted.",
+      "S3 receives committed entries that it missed.",
+      "S1 is the leader in term 2. All five servers have the same log.",
+    ]
+  `);
+});
+
+test('Split puts the leader into the minority, and Write shows what each side can do', () => {
+  const { press, labels, frame, session } = stage(FIRST, 1_200_000);
+  const run = session();
+  expect(press('split')).toMatchInlineSnapshot(`
+    [
+      "S2 and S3 can no longer reach S1, S4 and S5. The leader has no majority.",
+      "No heartbeat came in time: S4 starts an election in term 2.",
+      "S4 wins term 2 with three of five votes. S3 still believes that it leads.",
+      "S4 is the leader in term 2. S3 believes it is the leader, but cannot commit new entries.",
+    ]
+  `);
+  expect(session(), 'the run has not started again').toBe(run);
+  expect(frame().groups?.map(String)).toEqual(['S2,S3,C1', 'S1,S4,S5,C2']);
+  expect(labels().slice(0, 3)).toEqual(['Write on each side', `Crash ${leaderOf(frame())?.id}`, 'Heal']);
+  expect(press('write')).toMatchInlineSnapshot(`
+    [
+      "C1 asks S3 to write x=11. C2 asks S4 to write x=12.",
+      "x=12 is committed: a majority has it on disk. S4 answers C2.",
+      "S3 cannot commit x=11. It is on only two of five disks.",
+      "S3 has not answered, so C1 asks S4.",
+      "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
+      "S3 reaches only 2 of 5 servers, so it cannot commit x=11. S4 leads the majority.",
+    ]
+  `);
+  expect(press('split')).toMatchInlineSnapshot(`
+    [
+      "The network is healed.",
+      "S5 refuses a message from S3, because it is from term 1.",
+      "S3 learns of term 2 and steps down.",
+      "S2 and S3 remove x=11 from index 3 to match the leader’s log.",
+      "S4 is the leader in term 2. All five servers have the same log.",
+    ]
+  `);
+});
+
+const STATES: readonly (readonly [name: string, text: string, atUs: number])[] = [
+  ['no leader yet', FIRST, 0],
+  ['the end of the scenario', FIRST, 1_200_000],
+  ['one server', 'raft 1;servers 1', 1e6],
+  ['two servers and no client', 'raft 1;servers 2;clients 0', 1e6],
+  ['spare servers and nine clients', 'raft 1;servers 7;voters 4;clients 9', 1e6],
+  ['101 servers', 'raft 1;servers 101;set heartbeat 140ms;set client-timeout 200ms;@0ms timeout S1', 100_000],
+  ['all servers down', 'raft 1;@500ms crash S1..S5', 1e6],
+  ['timeouts that are too short', 'raft 1;set election-timeout 20ms..40ms', 1e6],
+  ['long timeouts', 'raft 1;set election-timeout 5s..10s;set heartbeat 500ms', 11e6],
+  ['two-phase commit', 'raft 1;protocol two-phase-commit;servers 3', 1e6],
+  ['a long run with a load', 'raft 1;@0ms load C1 put every 200ms', 30e6],
+];
+
+test.each(STATES)(
+  'with %s, each click is answered at once, comes to rest, and is one Undo',
+  (_, text, atUs) => {
+    const page = stage(text, atUs);
+    for (const name of ['write', 'crash', 'split', 'write', 'split', 'crash'] as const) {
+      const [sentence, fingerprint] = [page.sentence(), page.session().fingerprint()];
+      page.dispatch(actionOf(mainActions(page.frame())[name]));
+      expect(page.sentence(), name).not.toBe(sentence);
+      page.dispatch({ type: 'undoRequested' });
+      expect([page.session().fingerprint(), page.state().playing], name).toEqual([fingerprint, false]);
+      page.press(name);
+    }
+    expect(page.refusals).toEqual([]);
+    const replay = ENGINE.open(page.text());
+    replay.seek(page.frame().atUs);
+    expect(replay.fingerprint(), 'a link replays the run').toBe(page.session().fingerprint());
+  },
+);
+
+test('a control in the past starts a branch there, before the second client exists', () => {
+  const { press, dispatch, frame, refusals } = stage(FIRST, 1_200_000);
+  press('split');
+  dispatch({ type: 'scrubbed', atUs: 300_000 });
+  expect(frame().clients).toHaveLength(1);
+  expect(press('split')[0]).toMatch(/^S2 and S3 can no longer reach/);
+  expect([frame().clients.length, refusals]).toEqual([2, []]);
+});
+
+test('where there is nothing more to tell, the stage stands still, and Continue goes only a little further', () => {
+  const { dispatch, watch, state } = stage('raft 1;@0ms timeout S1', 0);
+  dispatch({ type: 'playToggled' });
+  expect(watch().at(-1)).toBe('S1 is the leader in term 1. All five servers have the same log.');
+  const { atUs } = state();
+  expect(atUs).toBeLessThan(200_000);
+  dispatch({ type: 'playToggled' });
+  expect(watch()).toHaveLength(1);
+  expect(state().atUs).toBe(atUs + 200_000);
+});
+
+test('a command while the stage is paused replaces its sentence, also right after a step or a caption', () => {
+  const { view, dispatch, give, sentence } = stage(FIRST, 0);
+  for (const { atUs } of view().story?.steps ?? []) {
+    dispatch({ type: 'stepChosen', atUs, playing: false });
+    give('crash S1');
+    expect(sentence()).toMatch(/^S1 crashed\./);
+    give('restart S1');
+    expect(sentence()).toMatch(/^S1 restarted\./);
+    dispatch({ type: 'undoRequested' });
+    dispatch({ type: 'undoRequested' });
+  }
+});
+
+test('the caption that all logs are the same does not outlive a split and the settings of etcd', () => {
+  const { give, sentence, watch, dispatch, text, frame } = stage(FIRST, 705_000);
+  expect(sentence()).toContain('the same log');
+  give('partition S1 | S2 S3 S4 S5');
+  dispatch({ type: 'commandGiven', line: runLike('etcd', text(), frame()), plays: true });
+  expect(watch().join()).not.toContain('the same log');
+});
+
+test('a write at a server of the minority gets no tick, and no sentence denies what the logs show', () => {
+  const { give, dispatch, watch, frame, press } = stage(FIRST, 1_200_000);
+  give('partition S2 S3 | S1 S4 S5');
+  dispatch({ type: 'commandGiven', line: String(operationItems(frame(), 'S3')[0]?.does), plays: true });
+  expect(watch().at(-1)).toMatch(/^S3 reaches only 2 of 5 servers, so it cannot commit x=11\./);
+  expect(frame().clients[0]?.last?.outcome).toBe('unknown');
+  expect(press('split').join()).toContain('x=11 from index 3');
+});
+
+test('the reader’s story begins just before their first command', () => {
+  const { press, text, state } = stage(
+    'raft 1;@0ms timeout S1;@100ms..200ms C1 put x=1;@2s C1 put x=2',
+    1_000_000,
+  );
+  const start = () => readersStartUs(text(), state().written.canonicalAtOpening);
+  expect(start()).toBeNull();
+  press('crash');
+  press('crash');
+  expect(start()).toBe(999_000);
+});
