@@ -66,6 +66,9 @@ export interface Limits {
   readonly onRefusal?: (sentence: string) => void;
 }
 
+/** For so long, a refused program fails at once in all of its worlds. The page has several, and must not wait for each of them. */
+const REFUSED_MS = 10_000;
+
 /** The clock of the calls on one thread. It never changes a run: a program that is late is refused. */
 class Deadline {
   readonly #callMs: number;
@@ -74,8 +77,9 @@ class Deadline {
   #callBegan = 0;
   /** When the first call began since the thread was last in its event loop. */
   #taskBegan: number | null = null;
-  /** The programs that were refused since then, by their keys. A search starts many worlds, and must not wait for each of them. */
+  /** The programs that were refused lately, by their keys. */
   readonly #refused = new Map<string, string>();
+  #refusedAt = 0;
   /** Its messages show that the event loop runs. A timer would be late in a hidden tab. */
   #channel: MessageChannel | null = null;
 
@@ -85,11 +89,11 @@ class Deadline {
     this.#onRefusal = onRefusal;
   }
 
-  /** A call begins. Returns whether it may. */
-  begin(): boolean {
+  /** A call of a program begins. Returns whether it may. */
+  begin(key: string): boolean {
     this.#callBegan = performance.now();
     if (this.#taskBegan === null) this.#beginTask();
-    return !this.#isOver(this.#callBegan);
+    return !this.#isOver(this.#callBegan) && !this.hasRefused(key);
   }
 
   #beginTask(): void {
@@ -99,7 +103,6 @@ class Deadline {
     port1.onmessage = () => {
       port1.onmessage = null; // otherwise Node would not end
       this.#taskBegan = null;
-      this.#refused.clear();
     };
     port2.postMessage(null);
   }
@@ -114,7 +117,9 @@ class Deadline {
   }
 
   hasRefused(key: string): boolean {
-    return this.#refused.size > 0 && this.#refused.has(key);
+    if (this.#refused.size === 0) return false;
+    if (performance.now() - this.#refusedAt > REFUSED_MS) this.#refused.clear();
+    return this.#refused.has(key);
   }
 
   /** Refuses a program, and returns the sentence. `subject` names the function that was stopped. */
@@ -125,6 +130,7 @@ class Deadline {
       (performance.now() - this.#callBegan >= this.#callMs
         ? `${subject} did not end within ${seconds(this.#callMs)}.`
         : `The program is too slow: it kept the page busy for ${seconds(this.#taskMs)}.`);
+    if (!this.#refused.has(key)) this.#refusedAt = performance.now();
     this.#refused.set(key, sentence);
     this.#onRefusal?.(sentence);
     return sentence;
@@ -318,7 +324,7 @@ class Machine {
 
   /** Lets QuickJS work until the deadline. */
   #inTime<T>(work: () => T): T {
-    if (!this.#deadline.begin()) this.#broken ??= new Stop({ isLate: true });
+    if (!this.#deadline.begin(this.key)) this.#broken ??= new Stop({ isLate: true });
     if (this.#broken !== null) throw this.#broken;
     this.#isInCall = true;
     try {

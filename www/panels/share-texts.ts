@@ -17,6 +17,8 @@ export interface Choice {
   /** The moment at which the run opens. */
   readonly atUs: number;
   readonly play: boolean;
+  /** Whether an embedded stage has the five controls, instead of one button. */
+  readonly explores: boolean;
 }
 
 /** What is shared. */
@@ -32,7 +34,15 @@ export interface SharedRun {
 export const STAGE = 'stage';
 
 export const isEmbedding = (format: string | undefined): boolean => format === 'Frame' || format === 'Tag';
-export const isArticle = ({ format, view }: Choice): boolean => isEmbedding(format) && view === STAGE;
+export const isEmbeddedStage = ({ format, view }: Choice): boolean => isEmbedding(format) && view === STAGE;
+const isArticle = (choice: Choice): boolean => isEmbeddedStage(choice) && !choice.explores;
+
+/** The attribute `controls`; empty for the view's own. */
+const controlsOf = (choice: Choice): string => (isEmbeddedStage(choice) && choice.explores ? 'explore' : '');
+
+/** The height of a frame. The five controls need room for their panels. */
+const heightOf = (choice: Choice): number =>
+  isArticle(choice) ? ARTICLE_HEIGHT : controlsOf(choice) ? 640 : 480;
 
 /** The speed to name in the shared text. Empty if the view would choose the same one. */
 export const ownSpeed = ({ view, speed }: Choice): string =>
@@ -56,7 +66,7 @@ export function linkWithOptions(choice: Choice, fragment: string): string {
   const speed = ownSpeed(choice);
   const at = momentOf(choice);
   const options = [
-    view && !isArticle(choice) && `/view=${view}`,
+    view && !isEmbeddedStage(choice) && `/view=${view}`,
     speed && `/speed=${speed}`,
     at && `/at=${at}`,
     at && play && '/play=1',
@@ -68,6 +78,7 @@ export function linkWithOptions(choice: Choice, fragment: string): string {
 export function shareText(choice: Choice, { page, fragment, text, title }: SharedRun): string {
   const { format, view, theme, play } = choice;
   const target = linkWithOptions(choice, fragment);
+  const controls = controlsOf(choice);
   switch (format) {
     case 'Link':
       return `${page}#${target}`;
@@ -75,22 +86,27 @@ export function shareText(choice: Choice, { page, fragment, text, title }: Share
       return `[${title.replace(/[\\[\]*_~`<!]/g, '\\$&')}](${page}#${target})`;
     case 'Frame':
       return `<iframe${attributes({
-        src: `${page}?embed${view && `&view=${view}`}${theme && `&theme=${theme}`}${play ? '&playing' : ''}#${target}`,
+        src: `${page}?embed${view && `&view=${view}`}${controls && `&controls=${controls}`}${theme && `&theme=${theme}`}${play ? '&playing' : ''}#${target}`,
         title,
         loading: 'lazy',
         width: '100%',
-        height: String(isArticle(choice) ? ARTICLE_HEIGHT : 480),
+        height: String(heightOf(choice)),
         frameborder: isArticle(choice) && '0',
       })}></iframe>`;
     case 'Tag': {
       const options = attributes({
         at: momentOf(choice),
         view,
+        controls,
         theme,
         speed: ownSpeed(choice),
         playing: play,
       });
-      return `<script type="module" src="${quoted(page)}embed/raft-playground.js"></script>\n<raft-playground${options}>\n${quoted(text.trim())}\n</raft-playground>`;
+      const link =
+        fragment === '' ? page : `${page}#${linkWithOptions({ ...choice, format: 'Link' }, fragment)}`;
+      // Readers see it if the script does not load.
+      const fallback = `<a href="${quoted(link)}">${quoted(title)}</a>`;
+      return `<script type="module" src="${quoted(page)}embed/raft-playground.js"></script>\n<raft-playground${options}>\n<pre hidden>${quoted(text.trim())}</pre>\n${fallback}\n</raft-playground>`;
     }
   }
 }
@@ -98,6 +114,6 @@ export function shareText(choice: Choice, { page, fragment, text, title }: Share
 /** The frame that shows a run in an article, from its start. */
 export const articleFrame = (page: string, fragment: string, title: string): string =>
   shareText(
-    { format: 'Frame', view: STAGE, theme: '', speed: '', atUs: 0, play: false },
+    { format: 'Frame', view: STAGE, theme: '', speed: '', atUs: 0, play: false, explores: false },
     { page, fragment, title, text: '' },
   );

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { time } from '../explain/format.ts';
 import { LINK_PENDING } from '../scenario/links.ts';
+import { readersStartUs } from '../scenario/readers-start.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { VIEW_NAMES, VIEWS } from '../state/layout.ts';
 import { DEFAULT_SPEED, SPEEDS, type State, speedLabel } from '../state/state.ts';
@@ -13,7 +14,7 @@ import { fileName, readFile } from './scenario-file.ts';
 import {
   type Choice,
   FORMATS,
-  isArticle,
+  isEmbeddedStage,
   isEmbedding,
   linkWithOptions,
   ownSpeed,
@@ -22,24 +23,40 @@ import {
   shareText,
 } from './share-texts.ts';
 
+const FORMAT_NAMES: Readonly<Record<ShareFormat, string>> = {
+  Link: 'Link',
+  Markdown: 'Markdown',
+  Frame: 'Embed: frame',
+  Tag: 'Embed: tag',
+};
 const FORMAT_HELP: Readonly<Record<ShareFormat, string>> = {
   Link: 'For chats, mails and bookmarks. The link contains the whole scenario. It is not sent to any server.',
   Markdown: 'For a README, an issue or a wiki.',
   Frame: 'For a blog or a course: a live playground inside your page.',
-  Tag: 'For your own page, without a frame. The scenario is the content of the tag.',
+  Tag: 'For your own page, without a frame. If that page is on another host, this one must send the header Access-Control-Allow-Origin (CORS). GitHub Pages does. A frame needs no header.',
 };
 
+/** Whether the shared run opens at the playhead. Otherwise it opens where the reader's story begins. A comparison of reads is about this moment. */
+const startsHere = ({ fields, stagePanel }: State): boolean =>
+  (fields['share here'] ?? (stagePanel === 'reads' ? 'yes' : '')) !== '';
+
 /** A link shows what its author sees. In place of the workbench, another page gets the stage, which fits into an article. */
-const choiceOf = ({ fields, soloView, speed, hasOwnSpeed, atUs }: State): Choice => ({
-  format: FORMATS.find((format) => format === fields['share way']) ?? 'Link',
-  view:
-    fields['share view'] ??
-    (soloView !== null ? nameOf(soloView) : isEmbedding(fields['share way']) ? STAGE : ''),
-  theme: fields['share theme'] ?? '',
-  speed: fields['share speed'] ?? (hasOwnSpeed ? String(SPEEDS[speed]) : ''),
-  atUs: fields['share here'] === '' ? 0 : atUs,
-  play: (fields['share play'] ?? '') !== '',
-});
+function choiceOf(state: State, text: string): Choice {
+  const { fields, soloView, speed, hasOwnSpeed, atUs, written } = state;
+  const format = FORMATS.find((one) => one === fields['share way']) ?? 'Link';
+  const storyUs = readersStartUs(text, written.canonicalAtOpening) ?? 0;
+  const isChecked = (name: string, byDefault: boolean) =>
+    fields[name] === undefined ? byDefault : fields[name] !== '';
+  return {
+    format,
+    view: fields['share view'] ?? (soloView !== null ? nameOf(soloView) : isEmbedding(format) ? STAGE : ''),
+    theme: fields['share theme'] ?? '',
+    speed: fields['share speed'] ?? (hasOwnSpeed ? String(SPEEDS[speed]) : ''),
+    atUs: startsHere(state) ? atUs : storyUs,
+    play: isChecked('share play', !startsHere(state) && !isEmbedding(format)),
+    explores: isChecked('share controls', state.stagePanel !== null),
+  };
+}
 
 const nameOf = (view: (typeof VIEWS)[number]): string => VIEW_NAMES[view].toLowerCase();
 
@@ -58,7 +75,7 @@ function speedOptions({ view }: Choice): (readonly [value: string, label: string
 }
 
 export function share({ frame, text }: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const choice = choiceOf(state);
+  const choice = choiceOf(state, text);
   const { fields, atUs } = state;
   const title = frame.title || 'Raft Playground';
   const fragment = fields.link === LINK_PENDING ? undefined : fields.link;
@@ -73,7 +90,7 @@ export function share({ frame, text }: ViewModel, state: State, dispatch: Dispat
   };
   return html`<div class="row wrap share-ways segments" role="group" aria-label="Share as">${FORMATS.map(
     (format) =>
-      html`<button type="button" aria-pressed=${format === choice.format} @click=${() => edit('way', format)}>${format}</button>`,
+      html`<button type="button" aria-pressed=${format === choice.format} @click=${() => edit('way', format)}>${FORMAT_NAMES[format]}</button>`,
   )}</div>
     <p class="soft">${FORMAT_HELP[choice.format]}</p>
     ${
@@ -100,9 +117,11 @@ export function share({ frame, text }: ViewModel, state: State, dispatch: Dispat
           : nothing
       }
       ${selectOption('Speed', ownSpeed(choice), speedOptions(choice), (value) => edit('speed', value))}
-      ${checkbox(`Start at the current time, ${time(atUs)}`, choice.atUs > 0, (on) => edit('here', on))}
+      ${checkbox(`Start at this moment, ${time(atUs)}`, startsHere(state), (on) => edit('here', on))}
       ${checkbox('Play automatically', choice.play, (on) => edit('play', on))}
+      ${isEmbeddedStage(choice) ? checkbox('With the five controls', choice.explores, (on) => edit('controls', on)) : nothing}
     </div>
+    ${startsHere(state) ? nothing : html`<p class="soft">It begins ${choice.atUs > 0 ? `just before your first command, at ${time(choice.atUs)}` : 'at the start of the run'}.</p>`}
     ${fragment ? preview(choice, fragment) : nothing}
     <h3>As a file</h3>
     <div class="row wrap"><a class="button" download=${fileName(title)} title=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(text)}">Save as a file</a>
@@ -121,8 +140,8 @@ const preview = (choice: Choice, fragment: string): TemplateResult => {
   const link = linkWithOptions(choice, fragment);
   const { theme, play } = choice;
   return html`<h3>Preview</h3>${keyed(
-    `${link} ${theme} ${play} ${isArticle(choice)}`,
-    html`<raft-playground class="share-preview" view=${isArticle(choice) ? STAGE : nothing} controls=${isArticle(choice) ? 'play' : 'none'} inert link=${link} theme=${theme || nothing} ?playing=${play}></raft-playground>`,
+    `${link} ${theme} ${play} ${isEmbeddedStage(choice)}`,
+    html`<raft-playground class="share-preview" view=${isEmbeddedStage(choice) ? STAGE : nothing} controls=${isEmbeddedStage(choice) ? 'play' : 'none'} inert link=${link} theme=${theme || nothing} ?playing=${play}></raft-playground>`,
   )}`;
 };
 

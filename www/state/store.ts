@@ -192,7 +192,11 @@ export function update(state: State, action: Action): State {
         extraEvents: { ...state.extraEvents, [action.where]: state.extraEvents[action.where] + EXTRA_ROWS },
       };
     case 'overlayToggled':
-      return { ...state, overlay: state.overlay === action.overlay ? null : action.overlay };
+      return {
+        ...state,
+        overlay: state.overlay === action.overlay ? null : action.overlay,
+        playing: state.playing && action.overlay !== 'share', // a link must not change while it is shown
+      };
     case 'overlayClosed':
       return { ...state, overlay: null };
     case 'hintRead':

@@ -51,8 +51,7 @@ test('a program that never ends is refused with its function, as a link and on W
   page,
   context,
 }) => {
-  const program =
-    'function ElectionTimeout(me) { Array.prototype.reverse.call({ length: 2 ** 53 - 1 }); }';
+  const program = 'function ElectionTimeout(me) { Array.prototype.reverse.call({ length: 2 ** 53 - 1 }); }';
   const link = encodeURIComponent(`raft 1\nprotocol own\nservers 3\n@0ms timeout S1\nprogram\n${program}`);
   const editor = await context.newPage();
   await Promise.all([page.goto(`./#${link}`), editor.goto(`./?own#${link}`)]);

@@ -31,9 +31,13 @@ const give = (
 test('the keyboard can create and copy a link with options', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await open(page);
-  await page.keyboard.press('n');
-  await page.keyboard.press('s');
+  for (const key of ['n', '2', 'c', 'k', 's']) await page.keyboard.press(key);
   const dialog = page.getByRole('dialog', { name: 'Share' });
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeAttached(); // it has paused
+  await expect(toCopy(page)).toHaveValue(/\/206\d+us\+crash\+S2\/.*\/at=206ms\/play=1$/);
+  await page.keyboard.press('Escape');
+  for (const key of ['Escape', 'z', 'n', 's']) await page.keyboard.press(key);
+  await dialog.getByRole('checkbox', { name: 'Start at this moment' }).check();
   await expect(toCopy(page)).toHaveValue(/#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/length=\d+\/.*\/at=[\d.]+ms$/);
   await dialog.getByRole('combobox', { name: 'View' }).selectOption('Space-time');
   await expect(toCopy(page)).toHaveValue(/\/view=space-time\//);
@@ -45,7 +49,7 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   );
   await dialog.getByRole('button', { name: 'Tag' }).click();
   await expect(toCopy(page)).toHaveValue(
-    /^<script type="module" .*\n<raft-playground at="[\d.]+ms" view="space-time">\nraft 1/,
+    /^<script type="module" .*\n<raft-playground at="[\d.]+ms" view="space-time">\n<pre hidden>raft 1.*<\/pre>\n<a href="http/s,
   );
   await dialog.getByRole('button', { name: 'Link', exact: true }).click();
   await expect(toCopy(page)).toHaveValue(/^http/); // it appears with the next frame

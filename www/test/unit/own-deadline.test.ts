@@ -31,6 +31,7 @@ let now = 0;
 beforeEach(async () => {
   await eventLoop();
   [refusals, msPerLook] = [[], 10];
+  now += 60_000; // earlier refusals are forgotten
   vi.stubGlobal('performance', { now: () => (now += msPerLook) });
 });
 afterEach(() => void vi.unstubAllGlobals());
@@ -94,14 +95,18 @@ test('calls that end are too slow together, unless the page answers between them
 test('a refused program fails at once, and afterwards another one has its usual run', async () => {
   const fingerprint = played(COMPLETE).fingerprint();
   await eventLoop();
+  const waiting = page.Session.open(scenario(inElection(ENDLESS)));
+  await eventLoop();
   played(inElection(ENDLESS));
+  await eventLoop();
   const before = now;
   played(inElection(ENDLESS));
-  expect(refusals).toEqual([LATE, LATE]);
+  waiting.playTo(1e6, Number.POSITIVE_INFINITY);
+  expect(refusals).toEqual([LATE, LATE, LATE]);
   expect(now - before).toBeLessThan(1000);
   await eventLoop();
   expect(played(COMPLETE).fingerprint()).toBe(fingerprint);
-  expect(refusals).toHaveLength(2);
+  expect(refusals).toHaveLength(3);
 });
 
 test('a refused run has no branches', () => {
