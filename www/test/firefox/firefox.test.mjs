@@ -208,6 +208,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   pageTest('a copied link opens the same run, and diagrams and the trace are saved', async (app) => {
     await app.pressUntil('button', LEADER);
     await app.page.click('.site-share');
+    await app.click('field', /^Start at this moment/);
     await until(app.page, () =>
       /\/is=\w{8}\//.test(
         document.querySelector('raft-playground').shadowRoot.querySelector('textarea')?.value ?? '',
