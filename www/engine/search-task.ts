@@ -1,6 +1,9 @@
 // The searches for runs that do harm. The page runs this file in a worker, or in short slices on its own thread.
 
-import { type FoundRun as Found, initSync, Search, shrink } from '../pkg/raft_worker_wasm.js';
+import type { SearchReport } from '../generated/search.ts';
+import { initSync, Search, shrink } from '../pkg/raft_worker_wasm.js';
+
+export type * from '../generated/search.ts';
 
 /** What the page can search for. A scenario is a text or a link. */
 export type SearchTask =
@@ -10,31 +13,6 @@ export type SearchTask =
   | { readonly type: 'around'; readonly scenario: string }
   /** What remains of this scenario if everything is removed that its violation does not need. */
   | { readonly type: 'shrink'; readonly scenario: string };
-
-/** A run that does harm. */
-export interface FoundRun {
-  /** The scenario's text. */
-  readonly text: string;
-  /** What the run does, such as `ElectionSafety is violated`. */
-  readonly harm: string;
-  /** The property that the harm is about. */
-  readonly property: string;
-  /** The number of commands, or of the commands that were added to a scenario to break it. */
-  readonly commands: number;
-  /** Whether it is proven that no run with fewer commands does this harm, within the bounds of the search. */
-  readonly fewest: boolean;
-}
-
-/** How far a search is. */
-export interface SearchReport {
-  /** How many random scenarios it has tried. */
-  readonly worlds: number;
-  readonly done: boolean;
-  /** The run with the fewest commands so far. */
-  readonly best: FoundRun | null;
-  /** The shortest run in which nothing is luck, once it is known. */
-  readonly plain: FoundRun | null;
-}
 
 /** A search that the caller continues piece by piece. */
 export interface RunningSearch {
@@ -49,12 +27,12 @@ export function beginSearch(module: WebAssembly.Module, task: SearchTask): Runni
   initSync({ module });
   switch (task.type) {
     case 'without':
-      return new PieceByPiece(Search.without(task.rule));
+      return Search.without(task.rule);
     case 'around':
-      return new PieceByPiece(Search.around(task.scenario));
+      return Search.around(task.scenario);
     case 'shrink':
       return {
-        advance: () => ({ worlds: 0, done: true, best: copied(shrink(task.scenario)), plain: null }),
+        advance: () => ({ worlds: 0, done: true, best: shrink(task.scenario), plain: null }),
         free: () => undefined,
       };
   }
@@ -80,34 +58,4 @@ export function* searchTask({ module, task }: SearchInput, isOnPage: boolean): G
   } finally {
     search.free();
   }
-}
-
-class PieceByPiece implements RunningSearch {
-  readonly #search: Search;
-
-  constructor(search: Search) {
-    this.#search = search;
-  }
-
-  advance(steps: number): SearchReport {
-    const search = this.#search;
-    search.advance(steps);
-    return {
-      worlds: search.worlds,
-      done: search.done,
-      best: copied(search.best()),
-      plain: copied(search.plain()),
-    };
-  }
-
-  free(): void {
-    this.#search.free();
-  }
-}
-
-function copied(run: Found | undefined): FoundRun | null {
-  if (run === undefined) return null;
-  const { text, harm, property, commands, fewest } = run;
-  run.free();
-  return { text, harm, property, commands, fewest };
 }

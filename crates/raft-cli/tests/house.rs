@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 const MAX_LINES: usize = 600;
 
 /// The dependencies that each crate may have. Crates depend only on crates above them in this list.
-/// `ts-rs` is optional everywhere. Only the test that generates the page's types uses it.
+/// `ts-rs` is optional everywhere. Only the tests that generate the page's types use it.
 const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     ("raft-playground-core", &["serde", "ts-rs"]),
     ("raft-core", &["raft-playground-core"]),
@@ -43,7 +43,15 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     ),
     (
         "raft-hunt",
-        &["raft-core", "raft-trace", "raft-scenario", "raft-sim", "raft-lab"],
+        &[
+            "raft-core",
+            "raft-trace",
+            "raft-scenario",
+            "raft-sim",
+            "raft-lab",
+            "serde",
+            "ts-rs",
+        ],
     ),
     (
         "raft-own",

@@ -1,4 +1,4 @@
-//! A judged run as plain data, which a browser shows without the engine. `www/engine/recording.ts` describes the fields.
+//! A judged run as plain data, which a browser shows without the engine. `www/generated/recording.ts` has the same types.
 
 mod failure;
 mod logs;
@@ -20,12 +20,14 @@ const LINE_END: usize = 200;
 /// So many broken lines are named. The others are mostly broken in the same way.
 const MOST_NAMED: usize = 5;
 
-/// All runs in one file.
+/// All runs in one file. Steps, messages and entries are named by their positions.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Recordings {
     file: String,
     runs: Vec<Recording>,
+    /// The first lines that look like a trace but cannot be read: the number of each, and what was expected.
     broken_lines: Vec<(u32, String)>,
     broken_count: u32,
     /// The text of each line of the file.
@@ -83,19 +85,27 @@ fn shortened(line: &str) -> Box<str> {
     .into()
 }
 
+/// The run of one cluster.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Recording {
+    /// The test, or the cluster's own name.
     name: Option<String>,
     servers: Vec<names::Named>,
     lines: u32,
+    /// For a trace without times: each line takes 1 ms, and this is the number of the line at time 0.
     line_at_start: Option<u32>,
+    /// What the reader had to assume.
     notes: Vec<String>,
+    /// The properties about which the run shows anything.
     judged: Vec<Property>,
+    /// From this step on, the trace does not show all logs.
     logs_until: Option<usize>,
     entries: Vec<logs::Linked>,
     steps: Vec<Step>,
     messages: Vec<Message>,
+    /// The first violation of each property, in order.
     failures: Vec<Failure>,
 }
 
@@ -149,4 +159,22 @@ fn judged(run: &Run, has_entries: bool) -> Vec<Property> {
         _ => true,
     };
     JUDGED.into_iter().filter(is_shown).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_trace::typescript::Declarations;
+    use ts_rs::TypeVisitor;
+
+    /// After a change of the Rust types, run this test and commit the file that it writes.
+    #[test]
+    fn the_committed_types_are_up_to_date() {
+        let mut types = Declarations::default();
+        types.import::<raft_core::Role>("engine.ts");
+        types.import::<raft_trace::MessageId>("engine.ts");
+        types.import::<raft_trace::PacketKind>("engine.ts");
+        types.import::<raft_trace::Property>("engine.ts");
+        types.visit::<super::Recordings>();
+        types.assert_committed("recording.ts", "raft-import", "");
+    }
 }

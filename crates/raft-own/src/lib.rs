@@ -12,3 +12,5 @@ pub mod js;
 pub mod pipe;
 #[cfg(not(target_arch = "wasm32"))]
 mod stopwatch;
+#[cfg(test)]
+mod typescript;

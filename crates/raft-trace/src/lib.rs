@@ -23,6 +23,8 @@ mod torn_write;
 mod trace;
 mod two_phase;
 mod types;
+#[cfg(feature = "ts")]
+pub mod typescript;
 mod violation;
 
 pub use cluster::{ClientState, ClusterState, InFlight, Invocation};

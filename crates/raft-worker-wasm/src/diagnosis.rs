@@ -1,10 +1,9 @@
 //! Why a run went wrong, and what helps.
 
+use crate::javascript::to_object;
 use raft_lab::diagnosis::DiagnosisFrame;
 use raft_scenario::Scenario;
 use raft_trace::WorldTime;
-use serde::Serialize;
-use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -17,6 +16,5 @@ const TYPES: &str = "import type { DiagnosisFrame } from '../generated/engine.ts
 pub fn diagnose(text: &str, until_us: f64) -> Result<JsValue, JsError> {
     let scenario = Scenario::parse(text).map_err(|error| JsError::new(&error.to_string()))?;
     let until = WorldTime(until_us.max(0.0) as u64);
-    let frame = DiagnosisFrame::of(&scenario, until);
-    Ok(frame.serialize(&Serializer::json_compatible())?)
+    to_object(&DiagnosisFrame::of(&scenario, until))
 }

@@ -3,10 +3,11 @@
 
 mod diagnosis;
 mod experiment;
+mod javascript;
 mod own;
 mod search;
 
 pub use diagnosis::diagnose;
 pub use experiment::Experiment;
 pub use own::{Judging, calls_in, course};
-pub use search::{FoundRun, Search, shrink_run};
+pub use search::{Search, shrink_run};

@@ -2,7 +2,7 @@
 
 import type { Name } from '../../diagrams/types.ts';
 import { type Engine, isRefusal } from '../../engine/engine.ts';
-import type { LinkedEntry, RecordedState } from '../../engine/recording.ts';
+import type { LinkedEntry, RecordedState } from '../../generated/recording.ts';
 import { list } from '../../explain/format.ts';
 import {
   type Frame,

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Name, Selection } from '../../diagrams/types.ts';
-import type { RecordedMessage } from '../../engine/recording.ts';
+import type { RecordedMessage } from '../../generated/recording.ts';
 import { list } from '../../explain/format.ts';
 import { answer, type Fact, facts, notAvailable } from '../../panels/facts.ts';
 import { icons } from '../../panels/icons.ts';

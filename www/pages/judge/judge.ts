@@ -1,7 +1,7 @@
 // Reads and judges the trace of another Raft.
 
 import { importModule } from '../../engine/import-module.ts';
-import type { Recordings } from '../../engine/recording.ts';
+import type { Recordings } from '../../generated/recording.ts';
 import { runTask, type TaskSource } from '../../shell/worker.ts';
 import type { TraceFile } from './judge-task.ts';
 

@@ -5,7 +5,7 @@ import { keyed } from 'lit-html/directives/keyed.js';
 import { logColumns, minLogsHeight } from '../../diagrams/logs/layout.ts';
 import { minSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
-import type { Failure, Recordings } from '../../engine/recording.ts';
+import type { Failure, Recordings } from '../../generated/recording.ts';
 import { type Highlight, NO_HIGHLIGHT } from '../../explain/violations.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
 import { evidenceOf } from './explain.ts';

@@ -1,7 +1,7 @@
 // Starts the file that `raft judge --html` writes.
 
 import { html, nothing } from 'lit-html';
-import type { Recordings } from '../../engine/recording.ts';
+import type { Recordings } from '../../generated/recording.ts';
 import { recordingSheet } from './styles.ts';
 import { Viewer } from './viewer.ts';
 

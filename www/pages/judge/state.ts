@@ -2,7 +2,7 @@
 
 import { clamp, clampWindow, followPlayhead, zoomWindow } from '../../diagrams/geometry.ts';
 import type { DiagramAction, Selection, Ui } from '../../diagrams/types.ts';
-import type { Failure } from '../../engine/recording.ts';
+import type { Failure } from '../../generated/recording.ts';
 import { evidenceOf } from './explain.ts';
 import type { Replay } from './replay.ts';
 

@@ -7,7 +7,7 @@ import { wave } from '../../diagrams/space-time/arrows.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import { timeline } from '../../diagrams/timeline.ts';
 import type { Ui } from '../../diagrams/types.ts';
-import type { Failure } from '../../engine/recording.ts';
+import type { Failure } from '../../generated/recording.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { icons } from '../../panels/icons.ts';

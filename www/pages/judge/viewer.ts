@@ -3,7 +3,7 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import type { Size } from '../../diagrams/types.ts';
-import type { Recording, Recordings } from '../../engine/recording.ts';
+import type { Recording, Recordings } from '../../generated/recording.ts';
 import { Clipboard } from '../../panels/clipboard.ts';
 import { oncePerFrame } from '../../shell/once-per-frame.ts';
 import { Player } from '../../shell/playback.ts';

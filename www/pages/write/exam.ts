@@ -1,12 +1,12 @@
 // Programs of readers who write a Raft themselves: runs them, judges them stage by stage, and says what they did in a run.
 
-import type { Call, Course, StageReport } from '../../engine/own-types.ts';
+import type { Call, Course, StageReport } from '../../generated/own.ts';
 import { quickjsModule } from '../../engine/programs.ts';
 import { workerModule } from '../../engine/worker-module.ts';
 import { runTask, type TaskSource } from '../../shell/worker.ts';
 import type { OwnTask, WriteInput, WriteOutput } from './write-task.ts';
 
-export type * from '../../engine/own-types.ts';
+export type * from '../../generated/own.ts';
 export { runnable } from '../../engine/programs.ts';
 
 const PROGRAMS: TaskSource<WriteInput, WriteOutput> = {

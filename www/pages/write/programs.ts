@@ -1,7 +1,6 @@
 // Scenarios with a program: the text of a program follows the scenario, below a line `program`.
 
-/** From this stage on, a program saves its state itself. Before, the world does so after each call. */
-const SAVES_ITSELF = 9;
+import { SAVES_ITSELF } from '../../generated/own.ts';
 
 const PROGRAM = /^program[ \t]*\r?\n/m;
 

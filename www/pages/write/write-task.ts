@@ -1,6 +1,6 @@
 // Judges programs, and says what they did. The page runs this file in a worker, or on its own thread.
 
-import type { Call, Course, Stage, StageReport } from '../../engine/own-types.ts';
+import type { Call, ConsoleLine, Course, StageReport } from '../../generated/own.ts';
 import { Machines } from '../../engine/quickjs.ts';
 import { callsIn, course, initSync, Judging, runProgramsWith } from '../../pkg/raft_worker_wasm.js';
 
@@ -39,29 +39,10 @@ export type WriteOutput = Course | StageReport | readonly Call[];
 /** Does a task piece by piece. The last value that it yields is the answer. */
 export async function* writeTask({ modules, task }: WriteInput): AsyncGenerator<WriteOutput> {
   const loaded = load(modules);
-  if (task.type === 'course') yield stagesOf(course() as RawCourse);
+  if (task.type === 'course') yield course();
   else if (task.type === 'judge') yield* judged(task.program, task.stages);
   else yield await callsOf(loaded, task.text, task.untilUs);
 }
-
-// ---- The stages ----
-
-interface RawCourse {
-  readonly starter: string;
-  readonly stages: readonly (Omit<Stage, 'solution'> & {
-    readonly solution: { readonly program: string; readonly added: Stage['solution']['parts'] };
-  })[];
-}
-
-const stagesOf = ({ starter, stages }: RawCourse): Course => ({
-  starter,
-  stages: stages.map((stage) => {
-    const { program, added: parts } = stage.solution;
-    const isAdded = (line: number) => parts.some(({ first, last }) => first <= line && line <= last);
-    const added = program.split('\n').flatMap((_, at) => (isAdded(at + 1) ? [at + 1] : []));
-    return { ...stage, solution: { program, parts, added } };
-  }),
-});
 
 // ---- The judgement ----
 
@@ -75,11 +56,11 @@ function* judged(program: string, stages: readonly number[]): Generator<StageRep
     for (const stage of stages) {
       const judging = Judging.begin(program, stage);
       begun.push(judging);
-      const report = judging.report() as StageReport;
+      const report = judging.report();
       yield judging.passes && stage === stages.at(-1) ? { ...report, state: 'searching' } : report;
       if (judging.passes) continue;
       judging.advance(SLICE);
-      if (judging.hasFound) yield judging.report() as StageReport;
+      if (judging.hasFound) yield judging.report();
       break;
     }
     yield* searched(begun);
@@ -91,12 +72,12 @@ function* judged(program: string, stages: readonly number[]): Generator<StageRep
 /** The last stage has passed only when nothing is left to try. */
 function* searched(begun: readonly Judging[]): Generator<StageReport> {
   const last = begun.at(-1);
-  const passed = last?.passes ? (last.report() as StageReport) : null;
+  const passed = last?.passes ? last.report() : null;
   const attempts = () => begun.reduce((sum, judging) => sum + judging.attempts, 0);
   for (const judging of begun.filter(({ passes }) => passes)) {
     while (judging.advance(SLICE)) if (passed) yield { ...passed, attempts: attempts(), state: 'searching' };
     if (judging.passes) continue;
-    yield judging.report() as StageReport;
+    yield judging.report();
     return;
   }
   if (passed) yield { ...passed, attempts: attempts() };
@@ -104,26 +85,17 @@ function* searched(begun: readonly Judging[]): Generator<StageReport> {
 
 // ---- The calls ----
 
-/** What a program said: a call as JSON, or a mistake. */
-interface Said {
-  readonly seq: number;
-  readonly atUs: number;
-  readonly server: number;
-  readonly text: string;
-  readonly isMistake: boolean;
-}
-
 async function callsOf(loaded: Machines, text: string, untilUs: number): Promise<readonly Call[]> {
   const { withLines } = await import('../../engine/instrument.ts');
   loaded.instrument = withLines;
-  let said: readonly Said[];
+  let lines: readonly ConsoleLine[];
   try {
-    said = callsIn(text, untilUs) as Said[];
+    lines = callsIn(text, untilUs);
   } finally {
     loaded.instrument = null;
   }
   const calls: Call[] = [];
-  for (const { seq, atUs, server, text, isMistake } of said) {
+  for (const { seq, atUs, server, text, isMistake } of lines) {
     const last = calls.at(-1);
     if (!isMistake) calls.push({ ...(JSON.parse(text) as Call), seq, atUs, server, mistake: null });
     else if (last?.seq === seq && last.server === server) calls.splice(-1, 1, { ...last, mistake: text });

@@ -114,14 +114,17 @@ test('a refused run has no branches', () => {
 });
 
 test('in a worker each call has its own time, and a late one is an error', async () => {
-  const judging = worker.Judging.begin(COMPLETE, 8);
-  expect(judging.passes).toBe(true);
+  msPerLook = 50;
+  const before = now;
+  expect(worker.Judging.begin(COMPLETE, 1).passes).toBe(true);
+  expect(now - before).toBeGreaterThan(4000);
   expect(() => worker.Judging.begin(inElection(ENDLESS), 1)).toThrow(LATE);
   await eventLoop();
   expect(() => worker.callsIn(scenario(inElection(ENDLESS)), 1e6)).toThrow(LATE);
 });
 
 test('a program that is late only in a random run never passes', () => {
+  msPerLook = 50;
   const line = '  me.votes = [me.id];\n';
   const judging = worker.Judging.begin(
     COMPLETE.replace(line, `${line}if (me.peers.length > 3) ${ENDLESS}\n`),

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { arrowAt, GUESSED_FATE } from '../../diagrams/message-rows.ts';
-import type { Failure, LinkedEntry, Recording, Recordings } from '../../engine/recording.ts';
+import type { Failure, LinkedEntry, Recording, Recordings } from '../../generated/recording.ts';
 import { answerTo } from '../../pages/judge/answer.ts';
 import { verdictOf } from '../../pages/judge/comparison.ts';
 import { continuationOf, differences } from '../../pages/judge/continuation.ts';

@@ -513,10 +513,7 @@ fn the_run_that_breaks_a_program_is_a_scenario_that_repeats() {
 /// The lines of a program that a stage has not added.
 fn without_added(solution: &Solution) -> Vec<&str> {
     let lines = (1..).zip(solution.program.lines());
-    let old = lines.filter(|(number, _)| {
-        let mut added = solution.added.iter();
-        !added.any(|part| (part.first..=part.last).contains(number))
-    });
+    let old = lines.filter(|(number, _)| !solution.added.contains(number));
     old.map(|(_, line)| line)
         .filter(|line| !line.is_empty())
         .collect()
@@ -530,7 +527,7 @@ fn a_solution_is_that_of_the_stage_before_with_some_more_lines() {
         let old: Vec<&str> = before.lines().filter(|line| !line.is_empty()).collect();
         assert_eq!(without_added(&solution), old, "stage {stage}");
         assert!(!solution.added.is_empty(), "stage {stage}");
-        assert!(solution.added.iter().all(|part| part.why.ends_with('.')));
+        assert!(solution.parts.iter().all(|part| part.why.ends_with('.')));
         before = solution.program;
     }
 }
@@ -540,7 +537,7 @@ fn each_added_line_has_a_sentence() {
     let solution = solution(2);
     let lines: Vec<&str> = solution.program.lines().collect();
     let heartbeat = solution
-        .added
+        .parts
         .iter()
         .find(|part| lines[part.first - 1] == "function Heartbeat(me) {" && lines[part.last - 1] == "}");
     let why = heartbeat.expect("the function").why;

@@ -7,19 +7,25 @@ use raft_core::NodeId;
 use raft_trace::{Evidence, Property, Violation};
 use serde::Serialize;
 
+/// A violation in a trace.
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Failure {
     property: Property,
     text: String,
     step: usize,
+    /// The earlier step that this one contradicts.
     contradicts: Option<usize>,
     servers: Vec<Name>,
+    /// The index of the entry that it is about.
     index: Option<u64>,
+    /// The election that it is about.
     election: Option<Election>,
 }
 
 /// An election that went wrong.
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct Election {
     term: u64,
     candidates: Vec<Name>,

@@ -4,12 +4,14 @@ use raft_core::{Entry, Payload, SharedVec, Write};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// An entry, and the number of the entry before it.
+/// An entry, which also stands for the log that ends with it. Equal logs end with the same entry.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LinkedEntry"))]
 pub(super) struct Linked {
     before: Option<usize>,
     index: u64,
     term: u64,
+    /// The command; empty if the trace shows none.
     text: String,
 }
 

@@ -9,8 +9,11 @@ use std::sync::Arc;
 /// The name of a server in diagrams and sentences.
 pub(super) type Name = Arc<str>;
 
+/// A server of a trace.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RecordedServer"))]
 pub(super) struct Named {
+    /// Short enough for a diagram.
     id: Name,
     /// What `raft judge` calls the server.
     printed: String,

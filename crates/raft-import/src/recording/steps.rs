@@ -11,42 +11,58 @@ use std::sync::Arc;
 /// The time that a line takes in a trace without times, in µs. Lines of the same time are spread over at most this time.
 const LINE_US: u64 = 1000;
 
+/// A line that changes a server or tells of a message.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Step {
     line: u32,
+    /// The line itself. A long one lacks its middle.
     text: Box<str>,
+    /// Later than that of the step before, and later than 0.
     at_us: u64,
     server: Name,
+    /// The server after this step, if it has changed.
     state: Option<State>,
     restarts: bool,
+    /// What the server sends or receives.
     message: Option<MessageId>,
     #[serde(skip)]
     first_event: Seq,
 }
 
+/// The state of a server in a trace.
 #[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RecordedState"))]
 struct State {
     role: Role,
     term: u64,
     vote: Option<Name>,
     commit: u64,
+    /// The last entry.
     log: Option<usize>,
+    /// The index and the term of the last entry in the snapshot.
     base: Option<(u64, u64)>,
+    /// Without a list, all servers vote.
     voters: Option<Arc<[Name]>>,
 }
 
+/// A message in a trace.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RecordedMessage"))]
 pub(super) struct Message {
     from: Name,
     to: Name,
     kind: PacketKind,
     term: u64,
+    /// 0 if it has none, or the trace does not say.
     entries: usize,
+    /// Whether a reply agrees, if the trace says so.
     success: Option<bool>,
     sent: usize,
     received: Option<usize>,
+    /// Whether the line about its arrival fits another message too.
     is_guessed: bool,
 }
 

@@ -7,16 +7,20 @@ const COMPLETE: &str = include_str!("solution.js");
 
 /// A program that passes a stage and all before it.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Solution {
     /// Its text.
     pub program: String,
-    /// What the program of the stage before does not have, from top to bottom. A new function comes before its parts.
-    pub added: Vec<Added>,
+    /// The lines that the program of the stage before does not have, from 1 on.
+    pub added: Vec<usize>,
+    /// The same lines with their reasons, from top to bottom. A new function comes before its parts.
+    pub parts: Vec<SolutionPart>,
 }
 
 /// Lines that a stage adds.
 #[derive(Clone, Debug, Serialize)]
-pub struct Added {
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SolutionPart {
     /// The first of them, from 1 on.
     pub first: usize,
     /// The last of them.
@@ -28,7 +32,7 @@ pub struct Added {
 /// Lines of the complete program that belong together.
 struct Part {
     stage: usize,
-    added: Added,
+    added: SolutionPart,
 }
 
 /// The program after this stage.
@@ -43,7 +47,7 @@ pub fn solution(stage: usize) -> Solution {
         if let Some(comment) = text.strip_prefix("//") {
             if let Some((since, why)) = part_begins(comment) {
                 current = parts.len();
-                let added = Added {
+                let added = SolutionPart {
                     first: usize::MAX,
                     last: 0,
                     why,
@@ -72,9 +76,12 @@ pub fn solution(stage: usize) -> Solution {
         }
     }
     parts.retain(|part| part.stage == stage);
+    let parts: Vec<SolutionPart> = parts.into_iter().map(|part| part.added).collect();
+    let is_added = |line: &usize| parts.iter().any(|part| (part.first..=part.last).contains(line));
     Solution {
         program: program.join("\n").trim_end().to_owned() + "\n",
-        added: parts.into_iter().map(|part| part.added).collect(),
+        added: (1..=program.len()).filter(is_added).collect(),
+        parts,
     }
 }
 

@@ -23,7 +23,7 @@ const SCENARIOS: [&str; 14] = [
 ];
 
 /// From this stage on, a program saves its state itself. Before, the world does so after each call.
-const SAVES_ITSELF: usize = 9;
+pub const SAVES_ITSELF: usize = 9;
 
 /// A stage with the program that it judges.
 #[derive(Clone, Debug)]

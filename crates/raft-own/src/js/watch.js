@@ -1,4 +1,4 @@
-// Records each call of the program, and prints it as one line of JSON: a `Call` of `www/pages/write/exam.ts`. To know the lines, the program calls
+// Records each call of the program, and prints it as one line of JSON: a `CallRecord` of `typescript.rs`. To know the lines, the program calls
 // `raftLine(n)` before the statement in line n, and `raftLine(-n)` behind it, if somebody has written these calls into it.
 {
   const MOST_LINES = 2000; // in one call

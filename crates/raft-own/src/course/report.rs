@@ -1,0 +1,181 @@
+//! What the page shows of the stages and of an exam. `www/generated/own.ts` has the same types.
+
+use super::{Exam, STARTER, Solution, solution, stages};
+use crate::js;
+use raft_core::Duration;
+use raft_hunt::FoundRun;
+use raft_scenario::{Command, ConsoleLine, Program, Scenario, Timed};
+use raft_trace::WorldTime;
+use serde::Serialize;
+
+/// How much of a run remains after a mistake.
+const AFTERWARDS: Duration = Duration::millis(10);
+
+/// What a reader gets: a program to begin with, and the stages in which it grows.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Course {
+    starter: &'static str,
+    stages: Vec<StageFrame>,
+}
+
+/// One step on the way to a complete Raft.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Stage"))]
+struct StageFrame {
+    /// From 1 on.
+    number: usize,
+    /// `Elect a leader`
+    title: String,
+    /// What to reach, as a sentence.
+    goal: String,
+    /// The section of the paper, such as `§5.2`.
+    section: &'static str,
+    /// The run that shows whether the program has reached the goal, without a program.
+    scenario: String,
+    solution: Solution,
+}
+
+/// What is known about a program in a stage. Later reports about the same stage replace earlier ones.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct StageReport {
+    stage: usize,
+    state: StageState,
+    /// How many runs have tried to break it.
+    attempts: u64,
+    /// Why it failed, in one sentence: the broken rule, the mistake, or `No rule is broken.` and what the stage waits for.
+    sentence: Option<String>,
+    /// The mistake that ended a server, if there was one.
+    mistake: Option<ConsoleFrame>,
+    /// What the program printed in the run that it failed, or else in the scenario of the stage.
+    printed: Vec<ConsoleFrame>,
+    /// The shortest run in which it fails, as a scenario with the program. Without a broken rule, its property is empty.
+    run: Option<FoundRun>,
+}
+
+/// `searching`: the program has passed the scenario of the stage, and the page still tries to break it.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[allow(missing_docs, reason = "the page gets the comment of the type only")]
+pub enum StageState {
+    Searching,
+    Passed,
+    Failed,
+}
+
+/// A line that a program has printed, or a mistake that has ended a server's process.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ConsoleLine"))]
+pub struct ConsoleFrame {
+    /// The event that led to the call.
+    seq: u32,
+    at_us: u64,
+    server: u32,
+    /// A mistake begins with its place: `ElectionTimeout, line 26: …`
+    text: String,
+    is_mistake: bool,
+    /// The line of the program with the mistake, from 1 on, if it is known.
+    line: Option<u32>,
+}
+
+impl From<&ConsoleLine> for ConsoleFrame {
+    fn from(line: &ConsoleLine) -> ConsoleFrame {
+        ConsoleFrame {
+            seq: line.cause.0,
+            at_us: line.at.0,
+            server: line.server.0,
+            text: line.text.clone(),
+            is_mistake: line.is_mistake,
+            line: line.line,
+        }
+    }
+}
+
+/// The program to begin with, and the stages.
+#[must_use]
+pub fn course() -> Course {
+    let program = Program::new(STARTER, false, js::engine);
+    let stages = stages(&program).into_iter().map(|stage| {
+        // `One of three servers becomes the leader (§5.2).`
+        let (goal, section) = stage.goal.split_once(" (").unwrap_or((stage.goal, ""));
+        let without_program = Scenario {
+            program: None,
+            ..stage.scenario
+        };
+        StageFrame {
+            number: stage.number,
+            title: without_program.title.clone(),
+            goal: goal.trim_end_matches('.').to_owned() + ".",
+            section: section.trim_end_matches([')', '.']),
+            scenario: without_program.to_string(),
+            solution: solution(stage.number),
+        }
+    });
+    Course {
+        starter: STARTER,
+        stages: stages.collect(),
+    }
+}
+
+impl From<&Exam> for StageReport {
+    fn from(exam: &Exam) -> StageReport {
+        let (stage, judged) = (exam.stage(), exam.judged());
+        let (passed, mistake) = (judged.passed(), judged.mistake());
+        let scenario = match (exam.found(), mistake) {
+            _ if passed => None,
+            (Some(found), _) => Some(found.clone()),
+            (None, Some(mistake)) => Some(ending(&stage.scenario, mistake.at)),
+            _ => Some(stage.scenario.clone()),
+        };
+        let end = scenario.as_ref().unwrap_or(&stage.scenario).ends_at();
+        let violation = judged.violations.first().filter(|violation| violation.at <= end);
+        let printed = judged
+            .console
+            .iter()
+            .filter(|line| !line.is_mistake && line.at <= end);
+        let waits = |missed| format!("No rule is broken. {}", stage.waits_for(missed));
+        let sentence = match (violation, mistake) {
+            (_, Some(mistake)) => Some(mistake.text.clone()),
+            (Some(violation), _) => Some(violation.evidence.to_string()),
+            _ => judged.missed.first().map(waits),
+        };
+        let run = scenario.map(|scenario| match violation {
+            Some(violation) => FoundRun::violating(&scenario, violation.property(), exam.commands()),
+            None => FoundRun {
+                text: scenario.to_string(),
+                harm: sentence.clone().unwrap_or_default(),
+                property: String::new(),
+                commands: exam.commands(),
+                fewest: false,
+            },
+        });
+        StageReport {
+            stage: stage.number,
+            state: if passed {
+                StageState::Passed
+            } else {
+                StageState::Failed
+            },
+            attempts: exam.attempts(),
+            sentence,
+            mistake: mistake.map(ConsoleFrame::from),
+            printed: printed.map(ConsoleFrame::from).collect(),
+            run,
+        }
+    }
+}
+
+/// The scenario until shortly after this time.
+fn ending(scenario: &Scenario, at: WorldTime) -> Scenario {
+    let mut scenario = scenario.clone();
+    scenario.expects.clear();
+    let end = at + AFTERWARDS;
+    scenario
+        .script
+        .retain(|timed| timed.at <= end && timed.command != Command::End);
+    scenario.script.push(Timed::new(end, Command::End));
+    scenario
+}
