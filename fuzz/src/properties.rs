@@ -1,7 +1,7 @@
 //! Properties that must hold for every text. The fuzzer generates the texts. `crates/raft-lab/tests/fuzz.rs` runs the seeds and the texts
 //! that once failed, on every compiler.
 
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_lab::session::Session;
 use raft_scenario::Scenario;
 use raft_trace::WorldTime;

@@ -5,7 +5,8 @@ mod programs;
 
 use crate::out::outln;
 use raft_core::Index;
-use raft_lab::experiments::{Run, is_linearizable, long_history};
+use raft_lab::Run;
+use raft_lab::experiments::{is_linearizable, long_history};
 use raft_lab::session::Session;
 use raft_scenario::Scenario;
 use raft_trace::WorldTime;

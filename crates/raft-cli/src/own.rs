@@ -5,7 +5,7 @@ mod report;
 use crate::input::Files;
 use crate::link;
 use crate::out::{out, outln};
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_own::course::Exam;
 use raft_own::course::{STARTER, Stage, stages};
 use raft_own::host::Refusal;

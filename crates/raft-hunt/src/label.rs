@@ -34,7 +34,7 @@ fn shows_figure_8(trial: &Trial) -> bool {
 
 /// A client whose last operation did not succeed.
 fn unserved_client(trial: &Trial) -> Option<Expected> {
-    let clients = trial.world.view().clients;
+    let clients = trial.world().view().clients;
     clients.into_iter().find_map(|client| match client.last?.1 {
         Outcome::Ok { .. } => None,
         Outcome::Failed => Some(Expected::Client(client.id, Ending::Failed)),
@@ -49,7 +49,7 @@ fn failed_successor(trial: &Trial, scenario: &Scenario) -> Option<Expected> {
         Command::Transfer(_, to) => Some(to),
         _ => None,
     })?;
-    let state = trial.world.view();
+    let state = trial.world().view();
     let server = state.server(successor).filter(|server| server.up)?;
     Some(Expected::Servers {
         fact: Fact::Role(server.role),

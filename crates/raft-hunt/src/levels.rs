@@ -76,12 +76,12 @@ impl Levels {
         let mut history = History::default();
         for timed in &script {
             trial.run_until(timed.at);
-            history.follow(&trial.world);
+            history.follow(trial.world());
             trial.act(timed.at, &timed.command);
         }
         let at = WorldTime(PACE.0 * script.len() as u64);
         trial.run_until(at);
-        history.follow(&trial.world);
+        history.follow(trial.world());
         judge.steps += trial.steps;
         trial.steps = 0;
         let named = self.paths[position].named;
@@ -111,8 +111,8 @@ impl Levels {
                 continue;
             }
             let mut history = history.clone();
-            history.follow(&next.world);
-            if self.seen.insert(state_hash(&next.world, &history)) {
+            history.follow(next.world());
+            if self.seen.insert(state_hash(next.world(), &history)) {
                 self.paths.push(Path {
                     before: position as u32, // at most MAX_PATHS
                     command: number as u8,   // there are fewer than 100

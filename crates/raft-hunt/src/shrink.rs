@@ -7,9 +7,10 @@ mod simpler;
 use crate::Harm;
 use crate::trial::Judge;
 use raft_core::Duration;
+use raft_lab::Run;
 use raft_scenario::{Command, Expect, Expected, Scenario, Setting, Timed};
-use raft_sim::{World, draw_times};
-use raft_trace::{Monitor, Property, Violation, WorldTime};
+use raft_sim::draw_times;
+use raft_trace::{Property, Violation, WorldTime};
 use simpler::{simpler_begins, simpler_commands, smaller_clusters};
 
 /// How much time a scenario has after its harm.
@@ -38,16 +39,12 @@ impl Shrunk {
 /// The property that a run of this scenario violates first.
 #[must_use]
 pub fn first_violation(scenario: &Scenario) -> Option<Property> {
-    let mut world = World::new(scenario);
-    let mut monitor = Monitor::default();
-    let mut events = Vec::new();
+    let mut run = Run::with_observer(scenario, ());
     let end = scenario.ends_at();
-    while monitor.violations().is_empty() && world.next_at().is_some_and(|at| at <= end) {
-        world.step(&mut events);
-        events.iter().for_each(|event| monitor.observe(event));
-        events.clear();
+    while run.violations().is_empty() && run.world().next_at().is_some_and(|at| at <= end) {
+        run.step();
     }
-    monitor.violations().first().map(Violation::property)
+    run.violations().first().map(Violation::property)
 }
 
 /// The property whose violation matters in this scenario: the first one that it expects to be violated, or else the first one that its run

@@ -129,7 +129,7 @@ impl SmallWorld {
         let SmallWorld {
             trial, mut scenario, ..
         } = self;
-        let mistake = || Some(trial.world.console().iter().find(|line| line.is_mistake)?.at);
+        let mistake = || Some(trial.world().console().iter().find(|line| line.is_mistake)?.at);
         Tried {
             steps: trial.steps,
             scenario: trial.harmed().or_else(mistake).map(|at| {
@@ -181,7 +181,7 @@ impl SmallWorld {
     /// Waits until this server leads, but at most this many milliseconds.
     pub(crate) fn await_leader(&mut self, server: NodeId, most: u32) {
         for _ in 0..most {
-            if self.trial.world.leader() == Some(server) {
+            if self.trial.world().leader() == Some(server) {
                 break;
             }
             self.run_until(self.at + Duration::millis(1));
@@ -227,7 +227,7 @@ impl SmallWorld {
     /// The leader, or any server if there is none.
     pub(crate) fn leader(&mut self) -> NodeId {
         let any = self.server();
-        self.trial.world.leader().unwrap_or(any)
+        self.trial.world().leader().unwrap_or(any)
     }
 
     /// A client, if there is one.

@@ -3,16 +3,15 @@
 use crate::Harm;
 use crate::service::Service;
 use raft_core::Rule;
+use raft_lab::Run;
 use raft_scenario::{Command, Scenario, Setting};
 use raft_sim::World;
-use raft_trace::{Monitor, TraceEvent, Violation, WorldTime};
+use raft_trace::{Violation, WorldTime};
 
 /// A run in progress. Clones are cheap.
 #[derive(Clone, Debug)]
 pub struct Trial {
-    /// The simulation.
-    pub world: World,
-    monitor: Monitor,
+    run: Run<()>,
     service: Service,
     /// `None`: any violation.
     harm: Option<Harm>,
@@ -20,8 +19,6 @@ pub struct Trial {
     harmed: Option<WorldTime>,
     /// The number of steps of the simulation. Searches measure their work in this unit.
     pub(crate) steps: u64,
-    /// The events of the current step. The field only saves an allocation per step.
-    events: Vec<TraceEvent>,
 }
 
 impl Trial {
@@ -29,24 +26,27 @@ impl Trial {
     #[must_use]
     pub fn new(scenario: &Scenario, harm: Option<Harm>) -> Trial {
         let mut trial = Trial {
-            world: World::new(scenario),
-            monitor: Monitor::default(),
+            run: Run::with_observer(scenario, ()),
             service: Service::default(),
             harm,
             harmed: None,
             steps: 0,
-            events: Vec::new(),
         };
         // The servers start.
-        trial.world.step(&mut trial.events);
-        trial.observe();
+        trial.advance(Run::step);
         trial
+    }
+
+    /// The simulation.
+    #[must_use]
+    pub fn world(&self) -> &World {
+        self.run.world()
     }
 
     /// The properties violated so far, each with its first violation.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {
-        self.monitor.violations()
+        self.run.violations()
     }
 
     /// Whether the harm takes long to show.
@@ -61,37 +61,35 @@ impl Trial {
 
     /// Makes everything happen that happens before this time, or until the harm is done. Returns whether it is done.
     pub fn run_until(&mut self, end: WorldTime) -> bool {
-        while self.harmed.is_none() && self.world.next_at().is_some_and(|at| at < end) {
-            self.world.step(&mut self.events);
-            self.observe();
+        while self.harmed.is_none() && self.world().next_at().is_some_and(|at| at < end) {
+            self.advance(Run::step);
         }
         self.harmed.is_some()
     }
 
     /// Carries out a command at this time. Everything before it must have happened. Returns whether it had an effect.
     pub(crate) fn act(&mut self, at: WorldTime, command: &Command) -> bool {
-        self.world.act(at, command, &mut self.events);
-        let effect = !self.events.is_empty();
-        self.observe();
-        effect
+        self.advance(|run| run.act(at, command));
+        !self.run.moment().is_empty()
     }
 
-    fn observe(&mut self) {
+    /// Makes one step, and looks for the harm.
+    fn advance<T>(&mut self, step: impl FnOnce(&mut Run<()>) -> T) {
         self.steps += 1;
-        let before = self.monitor.violations().len();
+        let before = self.run.violations().len();
         let lasts = self.lasts();
-        for event in &self.events {
-            self.monitor.observe(event);
-            if lasts {
-                self.service.observe(event);
-            }
+        step(&mut self.run);
+        if lasts {
+            self.run
+                .moment()
+                .iter()
+                .for_each(|event| self.service.observe(event));
         }
-        self.events.clear();
-        let violated = self.monitor.violations().len() > before;
+        let violated = self.run.violations().len() > before;
         if self.harmed.is_none() && (violated || lasts) {
-            let now = self.world.now();
+            let now = self.run.now();
             self.harmed = match self.harm {
-                Some(harm) => harm.done(&self.monitor, &self.service, now),
+                Some(harm) => harm.done(self.run.monitor(), &self.service, now),
                 None => Some(now),
             };
         }
@@ -99,12 +97,12 @@ impl Trial {
 
     /// Whether the cluster serves its clients, so that no lasting harm is to be expected.
     pub(crate) fn is_healthy(&self) -> bool {
-        self.service.is_healthy(self.world.now())
+        self.service.is_healthy(self.run.now())
     }
 
     /// Whether the run violated nothing, and what the harm prevents has worked.
     fn avoided(&self, harm: Harm) -> bool {
-        harm.avoided(&self.monitor, &self.service, self.world.now())
+        harm.avoided(self.run.monitor(), &self.service, self.run.now())
     }
 }
 

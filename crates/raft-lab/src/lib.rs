@@ -1,4 +1,4 @@
-//! What people and tests do with simulated clusters, in four modules:
+//! What people and tests do with simulated clusters, on top of [`Run`], in four modules:
 //!
 //! * [`session`]: one run that a person plays, rewinds, steers and branches.
 //! * [`view`]: what the page and the terminal show of a run.
@@ -9,8 +9,11 @@
 pub mod diagnosis;
 mod expected;
 pub mod experiments;
+mod run;
 pub mod session;
 pub mod view;
+
+pub use run::{MAX_EVENTS, Observer, Run, Totals};
 
 #[cfg(test)]
 mod typescript;

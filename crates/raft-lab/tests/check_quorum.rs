@@ -3,7 +3,7 @@
 
 use crate::progress::systems;
 use raft_core::{Role, Span};
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_scenario::{Scenario, Settings};
 use raft_trace::WorldTime;
 

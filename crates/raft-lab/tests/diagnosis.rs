@@ -2,8 +2,9 @@
 //! real clusters have seen.
 
 use crate::progress::systems;
+use raft_lab::Run;
 use raft_lab::diagnosis::{Diagnosis, Effect, Observer, Remedy, remedies};
-use raft_lab::experiments::{Run, RunFigures};
+use raft_lab::experiments::RunFigures;
 use raft_scenario::Scenario;
 use raft_sim::random_scenario;
 

@@ -1,6 +1,7 @@
 //! The figures of a run, as `raft run` and the page show them.
 
-use raft_lab::experiments::{Figures, FiguresAtPlayhead, RaftFigures, Run, RunFigures};
+use raft_lab::Run;
+use raft_lab::experiments::{Figures, FiguresAtPlayhead, RaftFigures, RunFigures};
 use raft_lab::session::Session;
 use raft_scenario::Scenario;
 use raft_sim::random_scenario;

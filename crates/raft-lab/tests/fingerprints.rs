@@ -1,7 +1,7 @@
 //! The fingerprints of all scenarios that come with the playground. They change if any event of a run changes. `www/test/unit/wasm.test.ts`
 //! compares the WebAssembly build with the same file.
 
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_lab::session::Session;
 use std::fmt::Write;
 use std::fs;

@@ -1,6 +1,7 @@
 //! Checks the linearizability checker: against a search, against trying every order, and against the definition of zones.
 
-use raft_lab::experiments::{Run, compare_checkers, long_history};
+use raft_lab::Run;
+use raft_lab::experiments::{compare_checkers, long_history};
 use raft_scenario::Scenario;
 use raft_sim::{random_history, random_history_of};
 use raft_trace::linearizability::wgl::{self, By};

@@ -1,7 +1,7 @@
 //! The check of Progress is fair to whole clusters. With the settings of known systems, nothing is wrong while nothing
 //! fails, however long their election timeouts are.
 
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_scenario::{Scenario, Settings};
 use std::fs;
 use std::ops::Range;

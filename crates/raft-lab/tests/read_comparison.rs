@@ -1,7 +1,8 @@
 //! The comparison of the ways to read.
 
 use raft_core::ReadMode;
-use raft_lab::experiments::{READ_MODES, ReadComparison, ReadTable, Run, WayRow, mode_name, with_read_mode};
+use raft_lab::Run;
+use raft_lab::experiments::{READ_MODES, ReadComparison, ReadTable, WayRow, mode_name, with_read_mode};
 use raft_scenario::Scenario;
 use raft_sim::random_scenario;
 use raft_trace::Seq;

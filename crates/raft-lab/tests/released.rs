@@ -4,7 +4,7 @@
 //! its engine computed for each of them: name, fingerprint and number of events. These files never change. `today.txt` has what the current
 //! engine computes for the same texts.
 
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_scenario::Scenario;
 use raft_trace::Protocol;
 use std::fs;

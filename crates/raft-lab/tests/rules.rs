@@ -2,7 +2,8 @@
 //! and violates nothing with it.
 
 use raft_core::Rule;
-use raft_lab::experiments::{Run, check_expectations};
+use raft_lab::Run;
+use raft_lab::experiments::check_expectations;
 use raft_scenario::{Expected, Scenario, Setting};
 use raft_trace::Property;
 use std::collections::BTreeMap;

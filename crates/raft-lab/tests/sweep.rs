@@ -1,6 +1,6 @@
 //! Experiments: what is measured, and that the result does not depend on how the runs are divided.
 
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_lab::experiments::sweep::{Case, CaseSummary, Sweep};
 use raft_scenario::Scenario;
 use raft_trace::{Event, WorldTime};

@@ -4,7 +4,7 @@
 use crate::progress::systems;
 use crate::sweep::summary_of;
 use raft_core::{NodeId, Role, Term};
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_lab::experiments::sweep::Sweep;
 use raft_scenario::{Scenario, Settings};
 use raft_trace::WorldTime;

@@ -1,6 +1,6 @@
 //! The space-time diagram as text, compared with the committed files in `tests/text_diagrams`.
 
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_lab::view::TextDiagram;
 use raft_scenario::Scenario;
 use raft_sim::random_scenario;

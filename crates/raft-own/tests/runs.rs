@@ -1,7 +1,7 @@
 //! A program gives the same run natively and in browsers: `www/test/unit/own-programs.test.ts` compares with the same file.
 
 use raft_core::{Durable, Input, NodeId, Timer};
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_lab::session::Session;
 use raft_own::js::{engine, watched_engine};
 use raft_scenario::{MakeEngine, Moment, Program, Scenario};

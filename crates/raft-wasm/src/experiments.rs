@@ -10,7 +10,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 /// A run from beginning to end, for tests and benchmarks. The safety properties are checked all the time.
 #[wasm_bindgen]
-pub struct Run(experiments::Run);
+pub struct Run(raft_lab::Run);
 
 #[wasm_bindgen]
 impl Run {
@@ -18,9 +18,9 @@ impl Run {
     pub fn open(text: &str, keep_trace: bool) -> Result<Run, JsValue> {
         let scenario = runnable_scenario(text)?;
         Ok(Run(if keep_trace {
-            experiments::Run::with_trace(&scenario)
+            raft_lab::Run::with_trace(&scenario)
         } else {
-            experiments::Run::new(&scenario)
+            raft_lab::Run::new(&scenario)
         }))
     }
 

@@ -1,7 +1,7 @@
 //! Programs of users who write a Raft themselves: the stages, what a program reaches, and what it says in a run.
 
 use crate::javascript::{parse, to_object};
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_own::course::{self, ConsoleFrame, Exam, StageReport, stages};
 use raft_own::host::Refusal;
 use raft_own::js::{self, unless_refused};

@@ -2,7 +2,7 @@
 
 use super::{CpuClock, TRIES, row};
 use crate::out::outln;
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_own::course::solution;
 use raft_scenario::Scenario;
 

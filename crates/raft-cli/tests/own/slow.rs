@@ -2,7 +2,7 @@
 
 use super::{LAST, raft, temporary};
 use raft_core::Change;
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_own::course::solution;
 use raft_scenario::{Command, Program};
 use raft_trace::Property;

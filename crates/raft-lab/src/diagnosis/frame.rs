@@ -1,7 +1,8 @@
 //! The diagnosis as the page shows it.
 
 use super::{Diagnosis, Finding, Observer, Remedy, remedies};
-use crate::experiments::{Run, RunFigures};
+use crate::experiments::RunFigures;
+use crate::run::Run;
 use raft_scenario::Scenario;
 use raft_trace::WorldTime;
 use serde::Serialize;

@@ -3,7 +3,8 @@
 use super::quorum::{Away, Quorum};
 use super::words::ms;
 use super::{Cause, Diagnosis, Finding, Measured, Observer};
-use crate::experiments::{Figures, Run, RunFigures};
+use crate::experiments::{Figures, RunFigures};
+use crate::run::Run;
 use raft_core::{Duration, NodeId, Span};
 use raft_scenario::{Command, Fault, Scenario, Setting, Settings, Storage, Timed};
 use raft_trace::WorldTime;

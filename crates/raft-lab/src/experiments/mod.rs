@@ -7,15 +7,14 @@ mod figures;
 mod histories;
 mod read_comparison;
 mod reads;
-mod run;
 mod soak;
 pub mod sweep;
 
-pub use determinism::{DeterministicRun, check_determinism};
+use crate::run::Run;
+pub use determinism::{DeterminismError, DeterministicRun, check_determinism};
 pub use expectations::{ExpectationResult, check_expectations, check_expectations_of};
 pub use figures::{Figures, FiguresAtPlayhead, RaftFigures, RunFigures};
 pub use histories::{CheckerComparison, compare_checkers, is_linearizable, long_history};
 pub use read_comparison::{AnswersRow, READ_MODES, ReadComparison, ReadTable, WayRow, with_read_mode};
 pub use reads::{OperationStats, ReadModeStats, ReadStats, StaleRead, mode_name};
-pub use run::{MAX_EVENTS, Run};
 pub use soak::{Soak, VerdictCounts, soak};

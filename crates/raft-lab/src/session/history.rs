@@ -31,8 +31,6 @@ pub(crate) struct History {
     known_until: WorldTime,
     /// The furthest position that the playhead has reached. Later events were only simulated ahead.
     pub(super) seen: Seq,
-    /// The events of the last moment. The field only saves an allocation per moment.
-    moment: Vec<TraceEvent>,
     /// The fingerprint that was computed last, and its position.
     last_fingerprint: Cell<(Seq, Fingerprint)>,
 }
@@ -43,10 +41,9 @@ impl History {
         let mut history = History {
             trace: Trace::default(),
             checkpoints: Checkpoints::default(),
-            live: Simulation::new(scenario),
+            live: Simulation::with_observer(scenario, Timeline::default()),
             known_until: WorldTime(0),
             seen: Seq(0),
-            moment: Vec::new(),
             last_fingerprint: Cell::default(),
         };
         history.simulate_moment();
@@ -68,10 +65,10 @@ impl History {
         if self.limit().is_some() {
             return None;
         }
-        match self.live.world.next_at() {
+        match self.live.world().next_at() {
             Some(at) if at <= until => {
                 self.simulate_moment();
-                return Some(&self.moment);
+                return Some(self.live.moment());
             }
             Some(_) => self.known_until = self.known_until.max(until),
             None => {}
@@ -80,16 +77,16 @@ impl History {
     }
 
     fn simulate_moment(&mut self) {
-        if !self.live.step(&mut self.moment) {
+        if !self.live.step() {
             return;
         }
-        self.moment.iter().for_each(|event| self.trace.push(event));
+        self.live.moment().iter().for_each(|event| self.trace.push(event));
         self.trace.close_moment();
         self.known_until = self.known_until.max(self.trace.last_at());
         self.seen = self.end();
         if self.checkpoints.is_due(self.end()) {
             self.live.share_memory();
-            let bytes = self.live.world.estimated_bytes();
+            let bytes = self.live.world().estimated_bytes();
             self.checkpoints.add(self.end(), bytes, self.live.clone());
         }
     }
@@ -115,19 +112,18 @@ impl History {
             checkpoints: self.checkpoints.until(position),
             trace,
             live,
-            moment: Vec::new(),
             last_fingerprint: Cell::new(last_fingerprint.unwrap_or_default()),
         }
     }
 
     /// How many commands of its script this history has carried out.
     pub(crate) fn commands_done(&self) -> usize {
-        self.live.world.commands_done()
+        self.live.world().commands_done()
     }
 
     /// Continues with another script. Both scripts must contain the same commands up to the end of this history.
     pub(crate) fn replan(&mut self, script: &[Timed]) {
-        self.live.world.replan(script);
+        self.live.replan(script);
         self.known_until = self.trace.last_at(); // with the new script, something may happen right after the last event
     }
 
@@ -151,12 +147,12 @@ impl History {
 
     /// The index of the trace for diagrams.
     pub(crate) fn timeline(&self) -> &Timeline {
-        &self.live.timeline
+        self.live.observer()
     }
 
     /// The changes of settings so far, in order.
     pub(crate) fn setting_changes(&self) -> &[SettingChange] {
-        self.live.world.setting_changes()
+        self.live.world().setting_changes()
     }
 
     /// The position after the last event.
@@ -167,7 +163,7 @@ impl History {
     /// The time of the last moment. It can be later than the last event, because some moments have no events: for example, a client
     /// receives a command while it still waits for another operation.
     pub(crate) fn last_moment_at(&self) -> WorldTime {
-        self.live.world.now()
+        self.live.world().now()
     }
 
     /// Every event up to and including this time is known.
@@ -187,17 +183,17 @@ impl History {
 
     /// Every violation so far, in the order of events.
     pub(crate) fn violations(&self) -> &[Violation] {
-        self.live.monitor.violations()
+        self.live.violations()
     }
 
     /// Whether the results that clients received so far are linearizable.
     pub(crate) fn linearizable(&self) -> &Verdict {
-        self.live.monitor.linearizable()
+        self.live.linearizable()
     }
 
     /// If the history has reached one of its limits, or its program was refused: a sentence that says so.
     pub(crate) fn limit(&self) -> Option<String> {
-        if let Some(refusal) = self.live.world.refusal() {
+        if let Some(refusal) = self.live.world().refusal() {
             return Some(refusal.to_owned());
         }
         let (events, megabytes) = (self.trace.len(), MAX_BYTES / 1_000_000);
@@ -216,6 +212,6 @@ impl History {
 
     /// The memory that this history takes, in bytes. The part of the checkpoints is an estimate.
     pub(crate) fn heap_bytes(&self) -> u64 {
-        self.trace.heap_bytes() + self.live.timeline.heap_bytes() + self.checkpoints.estimated_bytes()
+        self.trace.heap_bytes() + self.live.observer().heap_bytes() + self.checkpoints.estimated_bytes()
     }
 }

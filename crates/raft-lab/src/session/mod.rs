@@ -234,7 +234,7 @@ impl Session {
     /// Moves the playhead to a position between two moments, from the nearest checkpoint or from where it is.
     fn go_to(&mut self, position: Seq) {
         let checkpoint = self.history.checkpoint_before(position);
-        if position < self.state.seq || checkpoint.world.seq() > self.state.seq {
+        if position < self.state.seq || checkpoint.world().seq() > self.state.seq {
             self.state = checkpoint.view();
         }
         let missing = position.0 - self.state.seq.0;
@@ -251,7 +251,7 @@ impl Session {
 
     /// The position after the first moment.
     fn first_position(&self) -> Seq {
-        self.history.checkpoint_before(Seq(0)).world.seq()
+        self.history.checkpoint_before(Seq(0)).world().seq()
     }
 
     /// The time of the last event before the playhead.

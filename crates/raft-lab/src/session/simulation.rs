@@ -1,58 +1,32 @@
 //! The simulation of one branch together with everything that follows its events.
 
+use crate::run::{Observer, Run};
 use crate::view::Timeline;
-use raft_scenario::{Scenario, Timed};
-use raft_sim::World;
-use raft_trace::{ClusterState, Monitor, Seq, TraceEvent};
+use raft_scenario::Timed;
+use raft_trace::{ClusterState, Seq, TraceEvent};
 
-/// The simulation between two moments. Clones are cheap, so a history keeps some of them as checkpoints, from which a branch can continue.
-#[derive(Clone, Debug)]
-pub(crate) struct Simulation {
-    pub(crate) world: World,
-    /// Checks the events.
-    pub(crate) monitor: Monitor,
-    /// The index of the trace for diagrams.
-    pub(crate) timeline: Timeline,
+/// A run between two moments, with the index of its trace for diagrams. Clones are cheap, so a history keeps some of them as checkpoints, from
+/// which a branch can continue.
+pub(crate) type Simulation = Run<Timeline>;
+
+impl Observer for Timeline {
+    fn observe(&mut self, moment: &[TraceEvent]) {
+        moment.iter().for_each(|event| self.push(event));
+    }
 }
 
 impl Simulation {
-    pub(crate) fn new(scenario: &Scenario) -> Simulation {
-        Simulation {
-            world: World::new(scenario),
-            monitor: Monitor::default(),
-            timeline: Timeline::default(),
-        }
-    }
-
-    /// Simulates the next moment. `moment` receives its events. Returns false after the end of the scenario.
-    pub(crate) fn step(&mut self, moment: &mut Vec<TraceEvent>) -> bool {
-        moment.clear();
-        let stepped = self.world.step(moment);
-        for event in moment {
-            self.monitor.observe(event);
-            self.timeline.push(event);
-        }
-        stepped
-    }
-
     /// Continues to `position`, between two moments, with this script.
     pub(crate) fn advance(&mut self, script: &[Timed], position: Seq) {
-        self.world.replan(script); // a checkpoint does not contain the commands that users gave after it
-        let mut moment = Vec::new();
-        while self.world.seq() < position && self.step(&mut moment) {}
-    }
-
-    /// Stores equal parts of the servers' logs only once.
-    pub(crate) fn share_memory(&mut self) {
-        self.world.share_memory();
-        self.monitor.share_memory();
+        self.replan(script); // a checkpoint does not contain the commands that users gave after it
+        while self.world().seq() < position && self.step() {}
     }
 
     /// What the page shows of the cluster.
     pub(crate) fn view(&self) -> ClusterAt {
         ClusterAt {
-            seq: self.world.seq(),
-            cluster: self.world.view(),
+            seq: self.world().seq(),
+            cluster: self.state(),
         }
     }
 }

@@ -146,7 +146,7 @@ impl ProgramHunt {
         let scenario = tried.scenario?;
         let mut trial = Trial::new(&scenario, None);
         trial.run_until(scenario.ends_at());
-        if trial.world.console().iter().any(|line| line.is_mistake) {
+        if trial.world().console().iter().any(|line| line.is_mistake) {
             return self.wants_mistakes.then_some(scenario);
         }
         let property = trial.violations().first()?.property();

@@ -1,7 +1,8 @@
 //! The stages in which a Raft grows. Each is a scenario in `scenarios/own/`, whose first line says what to reach. The comment above an `expect` line says it
 //! in plain words.
 
-use raft_lab::experiments::{ExpectationResult, Run, check_expectations_of};
+use raft_lab::Run;
+use raft_lab::experiments::{ExpectationResult, check_expectations_of};
 use raft_scenario::{ConsoleLine, Program, Scenario};
 use raft_trace::Violation;
 

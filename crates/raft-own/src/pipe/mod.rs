@@ -14,7 +14,7 @@ use error::Error;
 pub use error::{SpawnError, StartError};
 use process::{NoAnswer, Process};
 use raft_core::NodeId;
-use raft_lab::experiments::Run;
+use raft_lab::Run;
 use raft_scenario::{Program, Scenario};
 use recording::Recording;
 use std::collections::BTreeMap;

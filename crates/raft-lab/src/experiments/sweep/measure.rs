@@ -2,7 +2,8 @@
 
 use super::Sample;
 use super::leaderless::Leaderless;
-use crate::experiments::{Figures, MAX_EVENTS, OperationStats, RunFigures};
+use crate::experiments::{Figures, OperationStats, RunFigures};
+use crate::run::MAX_EVENTS;
 use raft_core::{NodeId, Payload};
 use raft_scenario::{Measure, Scenario};
 use raft_sim::World;
