@@ -1,5 +1,7 @@
 //! Cuts bytes into lines, however the file was saved.
 
+use raft_trace::Utf16;
+
 /// Cuts a stream of bytes into lines. It reads UTF-8 and UTF-16, which Windows PowerShell writes, with or without a byte order
 /// mark, and the line ends of all systems. Other bytes are replaced: they can only stand in commands.
 #[derive(Debug, Default)]
@@ -14,42 +16,37 @@ pub struct Lines {
 /// How the bytes spell a line end.
 #[derive(Clone, Copy, Debug)]
 struct Form {
-    /// The position of the higher byte in each pair of UTF-16. `None` for UTF-8.
-    high: Option<usize>,
+    /// `None` for UTF-8.
+    wide: Option<Utf16>,
     end: u8,
 }
 
 impl Form {
     /// Recognises the form by the first bytes.
     fn of(bytes: &[u8]) -> Form {
-        let high = match bytes {
-            [0xff, 0xfe, ..] | [_, 0, ..] => Some(1),
-            [0xfe, 0xff, ..] | [0, ..] => Some(0),
-            _ => None,
-        };
+        let wide = Utf16::of(bytes);
         let old_mac = bytes.contains(&b'\r') && !bytes.contains(&b'\n');
         let end = if old_mac { b'\r' } else { b'\n' };
-        Form { high, end }
+        Form { wide, end }
     }
 
     /// The position after the first line end at or after `from`.
     fn end_after(self, bytes: &[u8], from: usize) -> Option<usize> {
-        let Some(high) = self.high else {
+        let Some(wide) = self.wide else {
             let end = bytes.get(from..)?.iter().position(|byte| *byte == self.end)?;
             return Some(from + end + 1);
         };
-        let is_end = |pair: &[u8]| pair[high] == 0 && pair[1 - high] == self.end;
-        let end = bytes.get(from..)?.chunks_exact(2).position(is_end)?;
+        let end = wide
+            .units(bytes.get(from..)?)
+            .position(|unit| unit == u16::from(self.end))?;
         Some(from + 2 * end + 2)
     }
 
     fn decode(self, line: &[u8]) -> String {
-        let Some(high) = self.high else {
+        let Some(wide) = self.wide else {
             return String::from_utf8_lossy(line).into_owned();
         };
-        let pairs = line.chunks_exact(2);
-        let units = pairs.map(|pair| u16::from_be_bytes([pair[high], pair[1 - high]]));
-        char::decode_utf16(units)
+        wide.decode(line)
             .map(|unit| unit.unwrap_or(char::REPLACEMENT_CHARACTER))
             .collect()
     }

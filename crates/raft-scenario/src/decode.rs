@@ -1,5 +1,7 @@
 //! Decodes the bytes of a file, in the encodings in which editors save texts.
 
+use raft_trace::Utf16;
+
 /// The characters of Windows-1252 from 0x80 to 0x9F. All others have the same number in Unicode.
 const WINDOWS: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";
 
@@ -8,22 +10,12 @@ const WINDOWS: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90
 /// bytes are not a text.
 #[must_use]
 pub fn decode(bytes: &[u8]) -> Option<String> {
-    let has_zero = |from: usize| bytes.iter().skip(from).step_by(2).any(|byte| *byte == 0);
-    // The place of the higher byte in each pair of UTF-16.
-    let high = match bytes {
-        [0xff, 0xfe, ..] => Some(1),
-        [0xfe, 0xff, ..] => Some(0),
-        // Without a mark, Latin letters have a zero as their higher byte, and no other zeros.
-        [_, 0, ..] if !has_zero(0) => Some(1),
-        [0, ..] if !has_zero(1) => Some(0),
-        _ => None,
+    // Without a mark, Latin letters have a zero as their higher byte, and no other zeros.
+    let is_likely = |order: &Utf16| {
+        order.units(bytes).next() == Some(0xfeff) || order.units(bytes).all(|unit| unit & 0xff != 0)
     };
-    let text = match high {
-        Some(high) => {
-            let pairs = bytes.chunks_exact(2);
-            let units = pairs.map(|pair| u16::from_be_bytes([pair[high], pair[1 - high]]));
-            char::decode_utf16(units).collect::<Result<String, _>>().ok()?
-        }
+    let text = match Utf16::of(bytes).filter(is_likely) {
+        Some(order) => order.decode(bytes).collect::<Result<String, _>>().ok()?,
         None => narrow(bytes)?,
     };
     let text = text.trim_start_matches('\u{feff}');

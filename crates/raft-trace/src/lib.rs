@@ -25,6 +25,7 @@ mod two_phase;
 mod types;
 #[cfg(feature = "ts")]
 pub mod typescript;
+mod utf16;
 mod violation;
 
 pub use cluster::{ClientState, ClusterState, InFlight, Invocation};
@@ -39,4 +40,5 @@ pub use torn_write::surviving_writes;
 pub use trace::Trace;
 pub use two_phase::{BallotState, PreparedState, TwoPhaseState, change_of, transaction_of};
 pub use types::{ClientId, Endpoint, MessageId, OpId, Outcome, Protocol, Seq, Text, TimerState, WorldTime};
+pub use utf16::Utf16;
 pub use violation::{Evidence, TwoPhaseEvidence, Violation};
