@@ -48,8 +48,8 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
                 };
                 outln!("{}", serde_json::to_string(&line).map_err(|e| e.to_string())?);
             }
-            Err(sentence) => {
-                eprintln!("{sentence}");
+            Err(error) => {
+                eprintln!("{error}");
                 return Ok(ExitCode::FAILURE);
             }
         }

@@ -205,7 +205,7 @@ impl Report {
             }
             self.broken_lines.push(Broken {
                 line: number,
-                expected: why,
+                expected: why.to_string(),
             });
         }
         for run in reader.ended() {

@@ -1,6 +1,7 @@
 //! Turns the lines of one cluster into events. A line shows a state, so its events are the differences from the state before.
 
 use crate::entries::Change;
+use crate::error::LineError;
 use crate::lengths::{Before, Lengths, Offer, correction};
 use crate::line::{Line, Logged, State, TracedMessage};
 use crate::messages::{Messages, body, snapshot};
@@ -66,7 +67,7 @@ impl Cluster {
     }
 
     /// Adds the next line. The error says what was expected.
-    pub(crate) fn add(&mut self, number: u32, line: &Line) -> Result<(), String> {
+    pub(crate) fn add(&mut self, number: u32, line: &Line) -> Result<(), LineError> {
         if self.is_killed(line) {
             return Ok(());
         }
@@ -117,14 +118,15 @@ impl Cluster {
     }
 
     /// The position of the server with this name, which may be a new one.
-    fn server(&mut self, name: &str) -> Result<usize, String> {
+    fn server(&mut self, name: &str) -> Result<usize, LineError> {
         if let Some(known) = self.servers.iter().position(|server| server.name == name) {
             return Ok(known);
         }
         if self.servers.len() == MOST_SERVERS {
-            return Err(format!(
-                "expected at most {MOST_SERVERS} servers in a cluster, found one more: {name}"
-            ));
+            return Err(LineError::TooManyServers {
+                most: MOST_SERVERS,
+                name: name.into(),
+            });
         }
         self.servers.push(Server {
             name: name.into(),
@@ -133,7 +135,7 @@ impl Cluster {
         Ok(self.servers.len() - 1)
     }
 
-    fn ids(&mut self, names: &[impl AsRef<str>]) -> Result<Vec<NodeId>, String> {
+    fn ids(&mut self, names: &[impl AsRef<str>]) -> Result<Vec<NodeId>, LineError> {
         names
             .iter()
             .map(|name| self.server(name.as_ref()).map(id))
@@ -207,7 +209,7 @@ impl Cluster {
     }
 
     /// Compares the state of a server with the one before.
-    fn step(&mut self, at: usize, state: &State) -> Result<(), String> {
+    fn step(&mut self, at: usize, state: &State) -> Result<(), LineError> {
         let vote = match &state.vote {
             Some(Some(name)) if self.is_nobody(name) => Some(None),
             Some(Some(name)) => Some(Some(id(self.server(name)?))),
@@ -277,7 +279,7 @@ impl Cluster {
     }
 
     /// What the line changes about the log. Nothing if the trace does not show all logs.
-    fn log_step(&mut self, at: usize, state: &State) -> Result<LogStep, String> {
+    fn log_step(&mut self, at: usize, state: &State) -> Result<LogStep, LineError> {
         let server = &self.servers[at];
         let found = match &state.log {
             _ if self.logs_until.is_some() => Ok(LogStep::default()),
@@ -394,7 +396,7 @@ impl Cluster {
         self.push(Event::Synced { server, through });
     }
 
-    fn send(&mut self, at: usize, traced: &TracedMessage) -> Result<(), String> {
+    fn send(&mut self, at: usize, traced: &TracedMessage) -> Result<(), LineError> {
         let (from, to) = (id(at), id(self.server(&traced.peer)?));
         let server = &self.servers[at];
         if let Some(change) = correction(traced, &server.log).filter(|_| self.logs_until.is_none()) {
@@ -425,7 +427,7 @@ impl Cluster {
         Ok(())
     }
 
-    fn receive(&mut self, at: usize, traced: &TracedMessage) -> Result<(), String> {
+    fn receive(&mut self, at: usize, traced: &TracedMessage) -> Result<(), LineError> {
         let from = id(self.server(&traced.peer)?);
         if let Some((message, place)) = self.messages.receive(from, id(at), traced) {
             if let Event::Sent { arrives, .. } = &mut self.events[place].2 {

@@ -1,6 +1,7 @@
 //! Compares the log in a line with the log that the server had before. So only new entries are stored, and a log that only grew is
 //! not read again.
 
+use crate::error::LineError;
 use crate::object::{Object, shown, text, whole};
 use raft_core::{Command, Entry, Payload, SharedVec, Term};
 use serde_json::value::RawValue;
@@ -45,7 +46,7 @@ impl Printed {
         before: Option<u64>,
         entries: &str,
         log: &SharedVec<Entry>,
-    ) -> Result<Change, String> {
+    ) -> Result<Change, LineError> {
         let known = log.len();
         let change = match self.grown(first, entries) {
             Some("]") => Change::none(log),
@@ -82,20 +83,19 @@ impl Printed {
 }
 
 /// Reads entries, of which the first has this index. Also returns whether an empty entry before them was skipped.
-fn read(entries: &str, first: u64, before: Option<u64>) -> Result<(Vec<Entry>, bool), String> {
-    let entries: Vec<&RawValue> =
-        serde_json::from_str(entries).map_err(|_| "expected `log` to be a list of [term, command]")?;
+fn read(entries: &str, first: u64, before: Option<u64>) -> Result<(Vec<Entry>, bool), LineError> {
+    let entries: Vec<&RawValue> = serde_json::from_str(entries).map_err(|_| LineError::Log(None))?;
     let parts: Vec<Option<Parts>> = entries.iter().map(|entry| Parts::of(entry.get())).collect();
     let extra = usize::from(before.is_some_and(|term| begins_with_stand_in(&parts, term)));
     let found = parts.into_iter().zip(entries).skip(extra).zip(first..);
     let read = |((parts, entry), index): ((Option<Parts>, &RawValue), _)| {
         let parts = parts.filter(|parts| parts.term > 0).ok_or_else(|| {
             let found = shown(entry.get());
-            format!("expected [term, command] at index {index} of `log`, found {found}")
+            LineError::Entry { index, found }
         })?;
         Ok(parts.entry())
     };
-    Ok((found.map(read).collect::<Result<_, String>>()?, extra > 0))
+    Ok((found.map(read).collect::<Result<_, LineError>>()?, extra > 0))
 }
 
 /// Whether the printed entries begin with the last entry of the snapshot, with its command or an empty text. In Go,
@@ -161,10 +161,10 @@ impl<'a> Parts<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Change, Printed};
+    use super::{Change, LineError, Printed};
     use raft_core::{Entry, SharedVec};
 
-    fn read(entries: &str, first: u64, before: Option<u64>) -> Result<Vec<Entry>, String> {
+    fn read(entries: &str, first: u64, before: Option<u64>) -> Result<Vec<Entry>, LineError> {
         super::read(entries, first, before).map(|(entries, _)| entries)
     }
 
@@ -219,7 +219,7 @@ mod tests {
         assert_eq!(begins_term.len(), 2);
         let error = read(r#"[[1,"x"],["x",1]]"#, 5, None).expect_err("no term");
         assert_eq!(
-            error,
+            error.to_string(),
             r#"expected [term, command] at index 6 of `log`, found ["x",1]"#
         );
     }

@@ -1,17 +1,17 @@
 //! Reads the traces that etcd/raft writes if it is built with the tag `with_tla`, alone or inside a line of zap.
 
+use crate::error::LineError;
 use crate::line::{Content, Line, Logged, State, TracedMessage};
 use crate::object::{Object, decimal, text, whole, yes};
 use raft_core::Role;
 use std::borrow::Cow;
 
 /// Reads a line. `None` if the object is no line of such a trace.
-pub(crate) fn read<'a>(object: &Object<'a>) -> Option<Result<Line<'a>, String>> {
+pub(crate) fn read<'a>(object: &Object<'a>) -> Option<Result<Line<'a>, LineError>> {
     let wrapped = object.object("event");
     let event = wrapped.as_ref().unwrap_or(object);
     let (name, server) = (text(event.get("name")?), text(event.get("nid")?));
-    let state =
-        state(event).ok_or_else(|| "expected an event of etcd/raft with `state`, `role` and `log`".into());
+    let state = state(event).ok_or(LineError::EtcdState);
     Some(state.map(|state| {
         Line {
             server,

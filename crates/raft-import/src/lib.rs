@@ -15,6 +15,7 @@
 mod cluster;
 mod contradiction;
 mod entries;
+mod error;
 mod etcd;
 mod judge;
 mod lengths;
@@ -29,6 +30,7 @@ mod server;
 mod simple;
 mod text;
 
+pub use error::LineError;
 pub use judge::JUDGED;
 pub use reader::{BrokenLine, Reader};
 pub use recording::Recordings;

@@ -1,6 +1,7 @@
 //! Finds the lines of traces in the output of a program, and tells the clusters in it apart.
 
 use crate::cluster::Cluster;
+use crate::error::LineError;
 use crate::line::Line;
 use crate::marker::Marker;
 use crate::object::{Object, text};
@@ -30,7 +31,7 @@ pub struct BrokenLine {
     /// The number of the line, from 1.
     pub number: u32,
     /// What was expected.
-    pub why: String,
+    pub why: LineError,
 }
 
 /// What has been read.
@@ -41,7 +42,7 @@ struct Found {
 }
 
 impl Found {
-    fn broken(&mut self, number: u32, why: String) {
+    fn broken(&mut self, number: u32, why: LineError) {
         self.broken.push(BrokenLine { number, why });
     }
 }
@@ -134,7 +135,7 @@ impl Reader {
                 Some(Err(error)) => {
                     let is_meant = *names_fields.get_or_insert_with(|| names_fields_of_a_trace(line));
                     match is_meant.then(|| mistake(rest)).flatten() {
-                        Some(why) => return self.found.broken(self.number, why.into()),
+                        Some(why) => return self.found.broken(self.number, why),
                         None if error.is_eof() => break,
                         None => after(rest, error.column()),
                     }
@@ -221,7 +222,7 @@ fn printed<'a>(object: &Object<'a>) -> Option<Cow<'a, str>> {
 }
 
 /// Reads a line of a trace. `None` if the object is none.
-fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, String> {
+fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, LineError> {
     etcd::read(object).map_or_else(|| simple::read(object), |line| line.map(Some))
 }
 
@@ -233,13 +234,9 @@ fn names_fields_of_a_trace(text: &str) -> bool {
 }
 
 /// What is wrong with such a text, if it begins like an object.
-fn mistake(text: &str) -> Option<&'static str> {
-    let single = text
-        .starts_with("{'")
-        .then_some("expected JSON, with names in double quotes");
-    single.or(text
-        .starts_with("{\"")
-        .then_some("expected a complete JSON object"))
+fn mistake(text: &str) -> Option<LineError> {
+    let single = text.starts_with("{'").then_some(LineError::SingleQuotes);
+    single.or(text.starts_with("{\"").then_some(LineError::Incomplete))
 }
 
 /// The end of the part of a text in which the error at this column has been found.

@@ -63,7 +63,7 @@ impl Recordings {
     pub fn add_broken(&mut self, line: &BrokenLine) {
         self.broken_count += 1;
         if self.broken_lines.len() < MOST_NAMED {
-            self.broken_lines.push((line.number, line.why.clone()));
+            self.broken_lines.push((line.number, line.why.to_string()));
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The last known state of one server, and what a line changes about its log.
 
 use crate::entries::{Change, Printed};
+use crate::error::LineError;
 use crate::lengths::Offer;
 use raft_core::{Entry, NodeId, Payload, Role, SharedVec};
 use std::mem;
@@ -46,7 +47,7 @@ pub(crate) struct LogStep {
 /// Why a line does not tell what the log is.
 pub(crate) enum Unclear {
     /// The line is wrong.
-    Wrong(String),
+    Wrong(LineError),
     /// The trace does not show entries that the log has.
     Hidden,
     /// The log seems to begin after a snapshot, but the line has no `base`.
@@ -99,9 +100,11 @@ impl Server {
         }
         if first <= covered || first > log.len() + 1 {
             let (least, most) = (covered + 1, log.len() + 1);
-            return Err(Unclear::Wrong(format!(
-                "expected `from` to be between {least} and {most}, where the known log ends, found {first}"
-            )));
+            return Err(Unclear::Wrong(LineError::From {
+                least,
+                most,
+                found: first,
+            }));
         }
         let before = from.is_none().then_some(base.map_or(0, |(_, term)| term));
         let change = server

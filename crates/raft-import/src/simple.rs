@@ -1,5 +1,6 @@
 //! Reads the format of `docs/TRACES.md`: one object a line, which shows the state of a server after a step.
 
+use crate::error::LineError;
 use crate::line::{Line, Logged, State, TracedMessage};
 use crate::object::{Object, decimal, name, shown, text, whole, yes};
 use raft_core::Role;
@@ -79,18 +80,21 @@ impl<'a> Fields<'a> {
         self.get(field).map(name)
     }
 
-    fn whole(&self, field: Field) -> Result<Option<u64>, String> {
+    fn whole(&self, field: Field) -> Result<Option<u64>, LineError> {
         let Some(value) = self.get(field) else {
             return Ok(None);
         };
         let name = NAMES[field as usize].1[0];
-        let wrong = || format!("expected `{name}` to be a whole number, found {}", shown(value));
+        let wrong = || LineError::Number {
+            name,
+            found: shown(value),
+        };
         whole(value).map(Some).ok_or_else(wrong)
     }
 }
 
 /// Reads a line. `None` if the object is no line of a trace.
-pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, String> {
+pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, LineError> {
     let fields = Fields::of(object);
     let message = message(&fields);
     // Only a message has an `id` of its own.
@@ -102,9 +106,9 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, String> 
         _ if message.is_some() && server.is_some() => false,
         // Other programs also write JSON with a server or a term, and mostly a text for people.
         _ if has(Field::Message) => return Ok(None),
-        [false, true, true] => return Err("expected `s`, the server".into()),
-        [true, false, true] => return Err("expected `term`, the server's current term".into()),
-        [true, true, false] => return Err("expected `role`: follower, candidate or leader".into()),
+        [false, true, true] => return Err(LineError::NoServer),
+        [true, false, true] => return Err(LineError::NoTerm),
+        [true, true, false] => return Err(LineError::NoRole),
         _ => return Ok(None),
     };
     if is_state && fields.text(Field::Role).is_some_and(|role| is_stopped(&role)) {
@@ -132,12 +136,9 @@ fn message<'a>(fields: &Fields<'a>) -> Option<TracedMessage<'a>> {
     })
 }
 
-fn state<'a>(fields: &Fields<'a>) -> Result<State<'a>, String> {
+fn state<'a>(fields: &Fields<'a>) -> Result<State<'a>, LineError> {
     let found = fields.get(Field::Role).unwrap_or_default();
-    let role = role(&text(found)).ok_or_else(|| {
-        let found = shown(found);
-        format!("expected `role` to be follower, candidate or leader, found {found}")
-    })?;
+    let role = role(&text(found)).ok_or_else(|| LineError::Role(shown(found)))?;
     let vote = fields.0[Field::Vote as usize].map(name);
     let is_nobody = |name: &str| matches!(name, "null" | "nil" | "none" | "None" | "" | "-1");
     Ok(State {
@@ -151,7 +152,7 @@ fn state<'a>(fields: &Fields<'a>) -> Result<State<'a>, String> {
         },
         log: log(fields)?,
         voters: match fields.get(Field::Voters) {
-            Some(voters) => Some(list(voters).ok_or("expected `voters` to be a list of servers")?),
+            Some(voters) => Some(list(voters).ok_or(LineError::Voters)?),
             None => None,
         },
     })
@@ -184,22 +185,17 @@ fn plain(role: &str) -> String {
     letters.map(|letter| letter.to_ascii_lowercase()).collect()
 }
 
-fn log<'a>(fields: &Fields<'a>) -> Result<Logged<'a>, String> {
+fn log<'a>(fields: &Fields<'a>) -> Result<Logged<'a>, LineError> {
     // Go writes an empty list as `null`.
     let Some(entries) = fields.0[Field::Log as usize] else {
         return Ok(Logged::Absent);
     };
     let entries = if entries == "null" { "[]" } else { entries };
     if !entries.starts_with('[') {
-        let found = shown(entries);
-        return Err(format!(
-            "expected `log` to be a list of [term, command], found {found}"
-        ));
+        return Err(LineError::Log(Some(shown(entries))));
     }
     let base = match fields.get(Field::Base) {
-        Some(base) => {
-            Some(pair(base).ok_or("expected `base` to be [index, term] of the last entry in the snapshot")?)
-        }
+        Some(base) => Some(pair(base).ok_or(LineError::Base)?),
         None => (fields.whole(Field::BaseIndex)?).zip(fields.whole(Field::BaseTerm)?),
     };
     Ok(Logged::Entries {

@@ -198,11 +198,15 @@ fn a_broken_line_is_named_and_the_others_are_read() {
     let mut reader = Reader::default();
     lines.iter().for_each(|(line, _)| reader.line(line));
     reader.finish();
-    let expected = lines.iter().zip(1..).filter_map(|((_, why), number)| {
-        let why = String::from(why.as_deref()?);
-        Some(BrokenLine { number, why })
-    });
-    assert_eq!(reader.broken_lines(), expected.collect::<Vec<_>>());
+    let expected = lines
+        .iter()
+        .zip(1..)
+        .filter_map(|((_, why), number)| Some((number, String::from(why.as_deref()?))));
+    let found = reader
+        .broken_lines()
+        .into_iter()
+        .map(|BrokenLine { number, why }| (number, why.to_string()));
+    assert_eq!(found.collect::<Vec<_>>(), expected.collect::<Vec<_>>());
     assert_eq!(reader.ended()[0].judge().len(), 1);
 }
 

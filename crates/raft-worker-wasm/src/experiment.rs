@@ -19,7 +19,7 @@ impl Experiment {
     pub fn new(text: &str) -> Result<Experiment, JsError> {
         let scenario = Scenario::parse(text).map_err(|error| JsError::new(&error.to_string()))?;
         Ok(Experiment {
-            sweep: Sweep::new(&scenario).map_err(|error| JsError::new(&error))?,
+            sweep: Sweep::new(&scenario)?,
             title: scenario.title,
         })
     }

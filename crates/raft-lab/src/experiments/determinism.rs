@@ -1,11 +1,12 @@
 //! Checks that a run is the same however it is computed: at once, in slices, after looking back, and on a branch.
 
 use super::Run;
-use crate::session::Session;
+use crate::session::{CommandError, Session};
 use raft_core::Duration;
-use raft_scenario::Scenario;
+use raft_scenario::{ParseError, Scenario};
 use raft_sim::random_scenario;
 use raft_trace::{Fingerprint, WorldTime};
+use std::fmt::{self, Display, Formatter};
 
 /// The command that starts the branch. It has an effect in every random scenario, because each has at least three servers.
 const COMMAND: &str = "partition S1 | S2 S3";
@@ -34,18 +35,60 @@ pub struct DeterministicRun {
     pub branch: Fingerprint,
 }
 
+/// Why [`check_determinism`] has failed.
+#[derive(Debug)]
+pub enum DeterminismError {
+    /// One way to compute the run gives another fingerprint.
+    Differs {
+        /// The seed of the scenario.
+        seed: u64,
+        /// The way, such as `in slices of 1 ms`.
+        how: &'static str,
+        /// The fingerprint of the first way.
+        expected: Fingerprint,
+        /// That of this way.
+        found: Fingerprint,
+    },
+    /// The text of the scenario cannot be parsed.
+    Parse(ParseError),
+    /// The branch cannot begin.
+    Command(CommandError),
+}
+
+impl Display for DeterminismError {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            DeterminismError::Differs {
+                seed,
+                how,
+                expected,
+                found,
+            } => write!(f, "seed {seed}, {how}: {found} instead of {expected}"),
+            DeterminismError::Parse(error) => error.fmt(f),
+            DeterminismError::Command(error) => error.fmt(f),
+        }
+    }
+}
+
+impl std::error::Error for DeterminismError {}
+
 /// Runs the random scenario of this seed in every way that the engine offers.
 ///
 /// # Errors
-/// A sentence about the first way that gave a different run.
-pub fn check_determinism(seed: u64) -> Result<DeterministicRun, String> {
+/// The first way that gave a different run.
+pub fn check_determinism(seed: u64) -> Result<DeterministicRun, DeterminismError> {
     let scenario = random_scenario(seed);
-    let same = |how: &str, expected: Fingerprint, found: Fingerprint| match expected == found {
+    let same = |how: &'static str, expected: Fingerprint, found: Fingerprint| match expected == found {
         true => Ok(()),
-        false => Err(format!("seed {seed}, {how}: {found} instead of {expected}")),
+        false => Err(DeterminismError::Differs {
+            seed,
+            how,
+            expected,
+            found,
+        }),
     };
     let fingerprint = run_in_slices(&scenario, |_| Duration(u64::MAX / 2));
-    let parsed = Scenario::parse(&scenario.to_string()).map_err(|e| e.to_string())?;
+    let parsed = Scenario::parse(&scenario.to_string()).map_err(DeterminismError::Parse)?;
     same(
         "parsed from its text",
         fingerprint,
@@ -71,7 +114,7 @@ pub fn check_determinism(seed: u64) -> Result<DeterministicRun, String> {
     )?;
     let branch_at = WorldTime(scenario.ends_at().0 / 3);
     session.seek(branch_at);
-    session.command(COMMAND).map_err(|e| e.to_string())?;
+    session.command(COMMAND).map_err(DeterminismError::Command)?;
     session.seek(branch_at + BRANCH);
     let (branch, branch_until) = (session.fingerprint(), session.at());
     let mut replayed = Run::new(session.scenario());

@@ -8,6 +8,7 @@ pub use summary::{CaseSummary, Unit, unit_of};
 
 use raft_scenario::{Experiment, Measure, Scenario, Varied};
 use raft_trace::WorldTime;
+use std::fmt::{self, Display, Formatter};
 
 /// The runs of an experiment. Each run depends only on its case and its number, so any part of them can run anywhere.
 #[derive(Clone, Debug)]
@@ -58,14 +59,26 @@ pub struct Sample {
     pub value: Option<u64>,
 }
 
+/// A scenario measures nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NoExperiment;
+
+impl Display for NoExperiment {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        f.write_str("expected an experiment: a scenario with a line such as measure leaderless")
+    }
+}
+
+impl std::error::Error for NoExperiment {}
+
 impl Sweep {
     /// Prepares the runs of the scenario's experiment.
     ///
     /// # Errors
-    /// A sentence, if the scenario has no experiment.
-    pub fn new(scenario: &Scenario) -> Result<Sweep, String> {
+    /// If the scenario has no experiment.
+    pub fn new(scenario: &Scenario) -> Result<Sweep, NoExperiment> {
         let Some(experiment) = &scenario.experiment else {
-            return Err("expected an experiment: a scenario with a line such as measure leaderless".into());
+            return Err(NoExperiment);
         };
         let Experiment { vary, runs, measure } = experiment;
         let mut combinations: Vec<Vec<Varied>> = vec![Vec::new()];
