@@ -1,6 +1,6 @@
 //! A program gives the same run natively and in browsers: `www/test/unit/own-programs.test.ts` compares with the same file.
 
-use raft_core::{Durable, Input, NodeId, Timer};
+use raft_core::{Durable, Input, NodeId, Role, Timer};
 use raft_lab::Run;
 use raft_lab::session::Session;
 use raft_own::js::{engine, watched_engine};
@@ -132,4 +132,12 @@ fn a_run_can_be_rewound_and_branched() {
     session.switch(0);
     session.to_end();
     assert_eq!(session.fingerprint(), fingerprint);
+}
+
+#[test]
+fn an_order_for_which_programs_have_no_function_changes_nothing() {
+    let lines = "raft 1\nprotocol own\nservers 4\nvoters 3\n@100ms timeout S1\n@300ms learner S4\n@400ms transfer S1->S2\n@600ms end";
+    let run = run(&parsed(&format!("{lines}\nprogram\n{COMPLETE}"), engine));
+    let leader = &run.state().servers[0];
+    assert!(leader.up && leader.role == Role::Leader && leader.log.last_index().0 == 0);
 }
