@@ -1,5 +1,7 @@
 //! Runs the programs of users (`protocol own`) with QuickJS. Natively that is the library `rquickjs`, in browsers the same release of QuickJS as
 //! a WebAssembly module. Both give the same run.
+//!
+//! A call that takes too long is refused. Natively `watchdog.rs` ends the process. In browsers `www/engine/quickjs.ts` ends that QuickJS.
 
 mod engine;
 mod error;
