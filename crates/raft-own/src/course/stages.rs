@@ -1,7 +1,8 @@
 //! The stages in which a Raft grows. Each is a scenario in `scenarios/own/`, whose first line says what to reach. The comment above an `expect` line says it
 //! in plain words.
 
-use raft_lab::experiments::{ExpectationResult, Run, check_expectations_of};
+use raft_lab::Run;
+use raft_lab::experiments::{ExpectationResult, check_expectations_of};
 use raft_scenario::{ConsoleLine, Program, Scenario};
 use raft_trace::Violation;
 
@@ -23,7 +24,7 @@ const SCENARIOS: [&str; 14] = [
 ];
 
 /// From this stage on, a program saves its state itself. Before, the world does so after each call.
-const SAVES_ITSELF: usize = 9;
+pub const SAVES_ITSELF: usize = 9;
 
 /// A stage with the program that it judges.
 #[derive(Clone, Debug)]
