@@ -1,6 +1,6 @@
 // Says in a few words what a run that violates a property does.
 
-import type { FoundRun } from '../engine/search-task.ts';
+import type { FoundRun } from '../generated/search.ts';
 import { withSpaces } from './violations.ts';
 
 /** The harm in plain words, by the property that is violated. */

@@ -1,7 +1,6 @@
 // Turns a run that does harm into a few pictures with one sentence each.
 
 import type { Engine, Session } from '../engine/engine.ts';
-import type { FoundRun } from '../engine/search-task.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { headline } from '../explain/harm.ts';
 import { Cluster } from '../explain/steps/cluster.ts';
@@ -9,6 +8,7 @@ import { type Step, type StepKind, StoryTeller } from '../explain/steps.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT } from '../explain/violations.ts';
 import type { Frame, ViolationFrame } from '../generated/engine.ts';
+import type { FoundRun } from '../generated/search.ts';
 
 /** One picture of the storyboard. */
 export interface Panel {

@@ -1,6 +1,6 @@
 // The worker that searches for runs that do harm.
 
-import { searchTask } from '../../engine/search-task.ts';
 import { serve } from '../../shell/worker.ts';
+import { searchTask } from './search-task.ts';
 
 serve(searchTask);

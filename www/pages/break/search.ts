@@ -1,14 +1,14 @@
 // Starts searches for runs that do harm, each in its own worker.
 
-import type { SearchInput, SearchReport, SearchTask } from '../../engine/search-task.ts';
 import { workerModule } from '../../engine/worker-module.ts';
 import { runTask, type TaskSource } from '../../shell/worker.ts';
+import type { SearchInput, SearchReport, SearchTask } from './search-task.ts';
 
-export type { FoundRun, SearchReport, SearchTask } from '../../engine/search-task.ts';
+export type { FoundRun, SearchReport, SearchTask } from './search-task.ts';
 
 const SEARCH: TaskSource<SearchInput, SearchReport> = {
   worker: () => new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module' }),
-  load: async () => (await import('../../engine/search-task.ts')).searchTask,
+  load: async () => (await import('./search-task.ts')).searchTask,
   name: 'The search',
   deadlineMs: 120_000, // shortening a long run is one piece
 };

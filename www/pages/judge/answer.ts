@@ -2,7 +2,6 @@
 
 import type { Name } from '../../diagrams/types.ts';
 import { type Engine, isRefusal } from '../../engine/engine.ts';
-import type { LinkedEntry, RecordedState } from '../../generated/recording.ts';
 import { list } from '../../explain/format.ts';
 import {
   type Frame,
@@ -11,6 +10,7 @@ import {
   type ServerFrame,
   type TraceEvent,
 } from '../../generated/engine.ts';
+import type { LinkedEntry, RecordedState } from '../../generated/recording.ts';
 import type { Continuation } from './continuation.ts';
 import type { Moment } from './frames.ts';
 import { lastOf, logUpTo, NEW_SERVER, type Replay } from './replay.ts';

@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
-import type { Failure } from '../../generated/recording.ts';
 import { withSpaces } from '../../explain/violations.ts';
+import type { Failure } from '../../generated/recording.ts';
 import type { Clipboard } from '../../panels/clipboard.ts';
 import { icons } from '../../panels/icons.ts';
 import type { Answer } from './answer.ts';

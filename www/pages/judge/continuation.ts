@@ -1,8 +1,8 @@
 // Continue from here: the scenario in which the built-in Raft takes over the logs, terms and votes of a recorded cluster.
 
 import type { Name } from '../../diagrams/types.ts';
-import type { Failure, LinkedEntry } from '../../generated/recording.ts';
 import { list } from '../../explain/format.ts';
+import type { Failure, LinkedEntry } from '../../generated/recording.ts';
 import { type Cluster, entriesOf, NEW_SERVER, type Replay } from './replay.ts';
 
 export interface Continuation {

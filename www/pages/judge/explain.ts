@@ -1,8 +1,8 @@
 // Says what a line of a trace changes, and what Raft demands of such a step. Another program's reasons are unknown, so no sentence claims one.
 
 import type { Name } from '../../diagrams/types.ts';
-import type { Failure, LinkedEntry, RecordedMessage, RecordedState } from '../../generated/recording.ts';
 import { entries, list } from '../../explain/format.ts';
+import type { Failure, LinkedEntry, RecordedMessage, RecordedState } from '../../generated/recording.ts';
 import type { Replay } from './replay.ts';
 
 /** One thing that a step does. */

@@ -1,8 +1,8 @@
 // One moment of a recording, in the form that the diagrams draw.
 
 import type { Name } from '../../diagrams/types.ts';
-import type { LinkedEntry, RecordedState } from '../../generated/recording.ts';
 import type { Frame, MessageFrame, ServerFrame } from '../../generated/engine.ts';
+import type { LinkedEntry, RecordedState } from '../../generated/recording.ts';
 import { type Cluster, entriesOf, lastOf, type Replay } from './replay.ts';
 
 /** Servers, and the entries of their logs. */

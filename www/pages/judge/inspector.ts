@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Name, Selection } from '../../diagrams/types.ts';
-import type { RecordedMessage } from '../../generated/recording.ts';
 import { list } from '../../explain/format.ts';
+import type { RecordedMessage } from '../../generated/recording.ts';
 import { answer, type Fact, facts, notAvailable } from '../../panels/facts.ts';
 import { icons } from '../../panels/icons.ts';
 import { logEnd, whyNotCommitted } from './explain.ts';

@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { engine } from '../../engine/engine.ts';
-import type { Recordings } from '../../generated/recording.ts';
 import { download } from '../../export/download.ts';
+import type { Recordings } from '../../generated/recording.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';

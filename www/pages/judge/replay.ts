@@ -1,7 +1,13 @@
 // Looks up what a recording says about any of its moments. A moment is named by the step before it; −1 is the start.
 
 import type { Name } from '../../diagrams/types.ts';
-import type { LinkedEntry, RecordedMessage, RecordedState, Recording, Step } from '../../generated/recording.ts';
+import type {
+  LinkedEntry,
+  RecordedMessage,
+  RecordedState,
+  Recording,
+  Step,
+} from '../../generated/recording.ts';
 
 /** All servers at one moment. */
 export type Cluster = ReadonlyMap<Name, RecordedState>;

@@ -4,7 +4,7 @@ import { mistake } from './run-view.ts';
 import { shownStage, stageNumbered, verdictOf } from './selectors.ts';
 import type { State } from './state.ts';
 
-export function toldAfter(state: State): string {
+export function announcementAfter(state: State): string {
   const verdict = verdictOf(state);
   const number = shownStage(state);
   switch (verdict.type) {

@@ -1,13 +1,13 @@
 // Programs of readers who write a Raft themselves: runs them, judges them stage by stage, and says what they did in a run.
 
-import type { Call, Course, StageReport } from '../../generated/own.ts';
 import { quickjsModule } from '../../engine/programs.ts';
 import { workerModule } from '../../engine/worker-module.ts';
+import type { Call, Course, StageReport } from '../../generated/own.ts';
 import { runTask, type TaskSource } from '../../shell/worker.ts';
 import type { OwnTask, WriteInput, WriteOutput } from './write-task.ts';
 
-export type * from '../../generated/own.ts';
 export { runnable } from '../../engine/programs.ts';
+export type * from '../../generated/own.ts';
 
 const PROGRAMS: TaskSource<WriteInput, WriteOutput> = {
   worker: () => new Worker(new URL('./write-worker.ts', import.meta.url), { type: 'module' }),

@@ -32,5 +32,5 @@ export interface PageView {
   /** What the cluster shows; `null` before anything has run. */
   readonly shown: Shown | null;
   /** What a screen reader says after a run. */
-  readonly told: string;
+  readonly announcement: string;
 }

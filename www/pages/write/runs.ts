@@ -15,7 +15,7 @@ export class Runs {
   #removing = new AbortController();
   #calling = new AbortController();
   /** The runs that were fetched last, so that each is fetched once. */
-  #told = '';
+  #drawn = '';
   #called = '';
 
   constructor(engine: Engine, dispatch: Dispatch) {
@@ -73,10 +73,10 @@ export class Runs {
   follow(state: State): void {
     const verdict = verdictOf(state);
     const broken = verdict.type === 'broken' ? verdict.report.run : null;
-    if (broken !== null && broken.text !== state.board?.text && broken.text !== this.#told) {
-      this.#told = broken.text;
+    if (broken !== null && broken.text !== state.board?.text && broken.text !== this.#drawn) {
+      this.#drawn = broken.text;
       // The page shows the sentence first.
-      setTimeout(() => this.#dispatch({ type: 'told', board: tellOwnRun(this.#engine, broken) }));
+      setTimeout(() => this.#dispatch({ type: 'storyboardMade', board: tellOwnRun(this.#engine, broken) }));
     }
     const run = shownRun(state);
     if (run !== null && run !== this.#called) {

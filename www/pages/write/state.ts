@@ -145,7 +145,7 @@ export type Action =
   | { readonly type: 'runBegan'; readonly byHand: boolean }
   | { readonly type: 'reported'; readonly report: StageReport }
   | { readonly type: 'runEnded' }
-  | { readonly type: 'told'; readonly board: Storyboard }
+  | { readonly type: 'storyboardMade'; readonly board: Storyboard }
   | { readonly type: 'pictureChosen'; readonly at: number }
   | { readonly type: 'called'; readonly calls: Calls }
   | { readonly type: 'watched'; readonly watched: Watched | null }

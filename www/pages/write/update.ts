@@ -37,7 +37,7 @@ export function update(state: State, action: Action): State {
       return reported(state, action.report);
     case 'runEnded':
       return { ...state, isJudging: false };
-    case 'told':
+    case 'storyboardMade':
       return { ...state, board: action.board, picture: action.board.panels.length - 1 };
     case 'pictureChosen':
       return { ...state, picture: action.at };

@@ -34,7 +34,7 @@ export function writePage(page: PageView, actions: Actions): TemplateResult {
     ${ladder(state, actions.dispatch)}
     ${foot(page, actions)}
     ${state.showsFiles ? filesPanel(state, actions) : nothing}
-    <p class="visually-hidden" role="status">${page.told}</p>
+    <p class="visually-hidden" role="status">${page.announcement}</p>
   </div>`;
 }
 

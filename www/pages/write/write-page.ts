@@ -11,7 +11,7 @@ import type { Shared } from '../../shell/share-dialog.ts';
 import { type Course, course, runnable, type StageReport } from './exam.ts';
 import '../../style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../../style/sheets.ts';
-import { toldAfter } from './announcement.ts';
+import { announcementAfter } from './announcement.ts';
 import { marksOfCall, marksOfMistake, movedMarks } from './call-marks.ts';
 import { type FoldedPart, foldsOf } from './folds.ts';
 import { linkedRun, linkTo, readProgram } from './links.ts';
@@ -64,7 +64,7 @@ class WritePage extends Page {
   #marks = NO_MARKS;
   #markedBy: unknown[] = [];
   #marking: ReturnType<typeof setTimeout> | undefined;
-  #told = '';
+  #announcement = '';
   /** How far the program got, as last told. */
   #settled = '';
 
@@ -166,7 +166,7 @@ class WritePage extends Page {
     this.#state = update(before, action);
     if (this.#state === before) return;
     if (action.type === 'runBegan') this.#settled = '';
-    if (action.type === 'runBegan' && action.byHand) this.#told = ''; // the same sentence is read again
+    if (action.type === 'runBegan' && action.byHand) this.#announcement = ''; // the same sentence is read again
     if (openStage(this.#state) > openStage(before)) this.#unfold();
     if (action.type === 'reported' && action.report.state !== 'passed') this.#settle(action.report);
     if (['typed', 'replaced', 'guestKept'].includes(action.type)) this.#edited();
@@ -182,7 +182,7 @@ class WritePage extends Page {
     this.#settled = result;
     this.#keep(this.#state.judged, openStage(this.#state) - 1);
     this.#store();
-    this.#told = toldAfter(this.#state);
+    this.#announcement = announcementAfter(this.#state);
   }
 
   /** The reader has changed the program. If it is their own, a reload opens it, and no longer the link. */
@@ -213,7 +213,10 @@ class WritePage extends Page {
   };
 
   protected view(): TemplateResult {
-    return writePage({ state: this.#state, shown: this.#nowShown(), told: this.#told }, this.#actions);
+    return writePage(
+      { state: this.#state, shown: this.#nowShown(), announcement: this.#announcement },
+      this.#actions,
+    );
   }
 
   protected override render(): void {

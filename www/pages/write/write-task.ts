@@ -1,7 +1,7 @@
 // Judges programs, and says what they did. The page runs this file in a worker, or on its own thread.
 
-import type { Call, ConsoleLine, Course, StageReport } from '../../generated/own.ts';
 import { Machines } from '../../engine/quickjs.ts';
+import type { Call, ConsoleLine, Course, StageReport } from '../../generated/own.ts';
 import { callsIn, course, initSync, Judging, runProgramsWith } from '../../pkg/raft_worker_wasm.js';
 
 /** The compiled engine, and QuickJS. */

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { beginSearch, type FoundRun, type SearchTask } from '../../engine/search-task.ts';
 import { headline } from '../../explain/harm.ts';
 import { tellHarm, withRule } from '../../pages/break/rescue.ts';
+import { beginSearch, type FoundRun, type SearchTask } from '../../pages/break/search-task.ts';
 import { commandsOf, solutionOf, startOf } from '../../pages/break/solution.ts';
 import { effort } from '../../pages/break/words.ts';
 import { ENGINE, startEngine } from '../engine.ts';

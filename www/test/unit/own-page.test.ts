@@ -135,7 +135,7 @@ test('a picture leads to the call that caused it, even if another server was cal
   const panel = { seq: 9, frame: {}, text: '', aside: null, highlight: NO_HIGHLIGHT, isHarm: true } as Panel;
   const told = given(
     ran(typed(ran(begun, broken(1)), 'other'), broken(1)),
-    { type: 'told', board: { text, panels: [panel], events: [[9, 6, 4]] } },
+    { type: 'storyboardMade', board: { text, panels: [panel], events: [[9, 6, 4]] } },
     { type: 'called', calls: { text, list: [call(2, 1), call(4, 3), call(7, 2)] } },
   );
   expect(shownCall(told)?.server).toBe(3);

@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { withLines } from '../../engine/instrument.ts';
-import type { Call, Course, StageReport } from '../../generated/own.ts';
 import { Machines } from '../../engine/quickjs.ts';
+import type { Call, Course, StageReport } from '../../generated/own.ts';
 import { type OwnTask, writeTask } from '../../pages/write/write-task.ts';
 import { initSync, linkOf, Run, readLink, runProgramsWith, Session } from '../../pkg/raft_wasm.js';
 

@@ -1,7 +1,7 @@
 // The searches for runs that do harm. The page runs this file in a worker, or in short slices on its own thread.
 
+import { initSync, Search, shrink } from '../../pkg/raft_worker_wasm.js';
 import type { SearchReport } from '../generated/search.ts';
-import { initSync, Search, shrink } from '../pkg/raft_worker_wasm.js';
 
 export type * from '../generated/search.ts';
 
