@@ -1,5 +1,5 @@
-// Builds the earlier releases of the page into `dist/releases/`. Links say which release made them. If a run differs today, the page asks
-// the engine of each build of that release for its fingerprint, and offers the build that shows what the author saw.
+// Builds the earlier releases of the page into `dist/releases/`. Links say which release made them. If a run differs today, the page offers to
+// open it there. Where a release has several builds, it asks the engine of each for the run's fingerprint.
 
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,17 +14,21 @@ export async function releases() {
   if (!existsSync('dist/index.html'))
     throw new Stop('Run "npm run build" first: this command adds to its result.');
   const all = builds(JSON.parse(readFileSync(RELEASES, 'utf8')));
-  for (const { name, commit } of all) await buildRelease(name, commit);
+  for (const one of all) await buildRelease(one);
   writeFileSync('dist/releases/versions.txt', all.map(({ name }) => name).join('\n'));
 }
 
 /** The name of each build's folder: the version for its newest build, and with the commit for the others. */
 export const builds = (commitsByVersion) =>
   Object.entries(commitsByVersion).flatMap(([version, commits]) =>
-    commits.map((commit, n) => ({ name: n === 0 ? version : `${version}-${commit.slice(0, 7)}`, commit })),
+    commits.map((commit, n) => ({
+      name: n === 0 ? version : `${version}-${commit.slice(0, 7)}`,
+      commit,
+      hasSiblings: commits.length > 1,
+    })),
   );
 
-async function buildRelease(name, commit) {
+async function buildRelease({ name, commit, hasSiblings }) {
   say(`Building release ${name}`);
   const folder = mkdtempSync(join(tmpdir(), 'raft-release-'));
   try {
@@ -35,7 +39,7 @@ async function buildRelease(name, commit) {
       throw new Stop(`Release ${name} could not be built: see above.`);
     }
     cpSync(join(folder, 'dist'), `dist/releases/${name}`, { recursive: true });
-    for (const file of ['raft_wasm.js', 'raft_wasm_bg.wasm'])
+    for (const file of hasSiblings ? ['raft_wasm.js', 'raft_wasm_bg.wasm'] : [])
       cpSync(join(folder, 'www/pkg', file), `dist/releases/${name}/engine/${file}`);
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -96,7 +96,9 @@ test('every page has a title, a description, and a picture for chats', () => {
 });
 
 test('the repository has only pictures that a page of the website shows', () => {
-  const html = pagesOf(sites.published).map((page) => page.html).join('');
+  const html = pagesOf(sites.published)
+    .map((page) => page.html)
+    .join('');
   const pictures = readdirSync('docs/gallery', { recursive: true }).filter((name) => name.includes('.'));
   expect(pictures.filter((name) => !html.includes(`pictures/${posix.basename(name)}"`))).toEqual([]);
 });

@@ -4,9 +4,9 @@
 import type { Engine } from '../../engine/engine.ts';
 import { fingerprintOf } from '../../scenario/links.ts';
 
-/** The bindings of the engine of any build. */
+/** The bindings of the engine of a build. The host keeps them where there is a choice. */
 interface EarlierEngine {
-  default(): Promise<unknown>;
+  default(options: { module_or_path: string }): Promise<unknown>;
   readonly Session: Pick<Engine, 'open'>;
 }
 
@@ -21,8 +21,9 @@ export async function originalRun(
   is: string,
 ): Promise<string | undefined> {
   let untried: string | undefined;
-  for (const folder of await buildsOf(release)) {
-    const found = await fingerprintIn(folder, text);
+  const builds = await buildsOf(release);
+  for (const folder of builds) {
+    const found = builds.length > 1 ? await fingerprintIn(folder, text) : null;
     if (found?.startsWith(is)) return `${folder}#${link}`;
     if (found === null) untried ??= `${folder}#${link}`;
   }
@@ -47,7 +48,7 @@ async function buildsOf(release: string): Promise<readonly string[]> {
 async function fingerprintIn(folder: string, text: string): Promise<string | null> {
   try {
     const engine: EarlierEngine = await import(/* @vite-ignore */ `${folder}engine/raft_wasm.js`);
-    await engine.default();
+    await engine.default({ module_or_path: `${folder}engine/raft_wasm_bg.wasm` });
     return await fingerprintOf(engine.Session, text);
   } catch {
     return null;

@@ -24,7 +24,7 @@ test('the share dialog offers the stage for other pages, also from the workbench
   await open(page);
   await page.keyboard.press('s');
   const text = page.getByRole('textbox', { name: 'Text to copy' });
-  await page.getByRole('button', { name: 'Tag', exact: true }).click();
+  await page.getByRole('button', { name: 'Embed: tag' }).click();
   await expect(text).toHaveValue(/<raft-playground view="stage">/);
   await page.getByRole('button', { name: 'Frame' }).click();
   await expect(text).toHaveValue(/^<iframe .*\/by=/);
