@@ -115,6 +115,12 @@ export const overlap = (a: Box, b: Box): boolean =>
   Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > 0.01 &&
   Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > 0.01;
 
+/** The nearest point that is at least `margin` from the edges of an area of this size. */
+export const within = (size: Pick<Box, 'width' | 'height'>, { x, y }: Point, margin: number): Point => ({
+  x: clamp(x, margin, size.width - margin),
+  y: clamp(y, margin, size.height - margin),
+});
+
 export const isInBox = ({ x, y }: Point, box: Box): boolean =>
   x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 

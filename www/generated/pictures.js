@@ -640,6 +640,11 @@ var pictures = (function(exports) {
 	}, target);
 	/** Boxes that only touch do not overlap, even after rounding errors. */
 	var overlap = (a, b) => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > .01 && Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > .01;
+	/** The nearest point that is at least `margin` from the edges of an area of this size. */
+	var within = (size, { x, y }, margin) => ({
+		x: clamp(x, margin, size.width - margin),
+		y: clamp(y, margin, size.height - margin)
+	});
 	var isInBox = ({ x, y }, box) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 	/** The first text that has at most this many letters, or else the last one. */
 	var firstFitting = (texts, letters) => texts.find(({ length }) => length <= letters) ?? texts.at(-1) ?? "";
@@ -1643,6 +1648,7 @@ var pictures = (function(exports) {
     <text class=${classes("content", isRequest && "on-solid", m.success === false && "no")} y="4">${text}</text>
     ${m.heldUs === null ? A : b`<path class="held-mark" d="M0 0${HELD_MARK}" />`}`;
 	};
+	var LONGEST_CONTENT = 16;
 	var contentOf = ({ kind, success, text }) => {
 		switch (kind) {
 			case "RequestVote":
@@ -1650,8 +1656,10 @@ var pictures = (function(exports) {
 			case "RequestVoteReply":
 			case "PreVoteReply": return success ? "yes" : "no";
 			case "AppendEntries":
+				if (/^S\d+( |$)/.test(text)) return text.includes("→") ? "joint" : "members";
+				return shortened(text, LONGEST_CONTENT);
 			case "Request":
-			case "Query": return shortened(text.replace(/^put /, "").replace(/^(get \S+) .*/, "$1"), 16);
+			case "Query": return shortened(text.replace(/^put /, "").replace(/^(get \S+) .*/, "$1"), LONGEST_CONTENT);
 			default: return success === false ? "no" : "";
 		}
 	};
@@ -1714,11 +1722,17 @@ var pictures = (function(exports) {
 	/** Whether the network is partitioned or a link is cut. */
 	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
 	// www/diagrams/cluster/caption.ts
-	/** `hint` says what the gesture will do. Without a line of its own, it covers the bottom of the diagram. */
-	function caption(frame, { size, hasCaption }, { flights, isOnStage, isRecorded }, hint) {
-		const [x, y] = [round(size.width / 2), round(size.height - 8)];
-		if (hint === null) return hasCaption && !isOnStage && !isRecorded ? legend$1(frame, flights, x, y) : void 0;
+	/** `hint` says what the gesture will do. Without a line of its own, it stands above the pointer. */
+	function caption(frame, { size, hasCaption, r }, { flights, gesture, isOnStage, isRecorded }, hint) {
+		const bottom = {
+			x: round(size.width / 2),
+			y: round(size.height - 8)
+		};
+		if (hint === null) return hasCaption && !isOnStage && !isRecorded ? legend$1(frame, flights, bottom.x, bottom.y) : void 0;
 		const width = hint.length * 6.6 + 24;
+		const pointer = hasCaption ? void 0 : gesture?.type === "line" ? gesture.at : void 0;
+		const x = pointer ? round(clamp(pointer.x, width / 2, size.width - width / 2)) : bottom.x;
+		const y = pointer ? round(clamp(pointer.y - r - 16, 16, bottom.y)) : bottom.y;
 		return b`<rect class="hint-ground" x=${round(x - width / 2)} y=${y - 15} width=${round(width)} height="22" rx="11" />
     <text class="caption cut-text" x=${x} y=${y}>${hint}</text>`;
 	}
@@ -1899,7 +1913,7 @@ var pictures = (function(exports) {
 	}
 	// www/diagrams/cluster/zones.ts
 	var cache$2 = /* @__PURE__ */ new WeakMap();
-	/** The zones in the order in which they stand. The islands are in the order of `frame.groups`. */
+	/** The zones in the order in which they stand. The islands are in the order of the partition's groups. */
 	function zonesOf(frame) {
 		const zones = cache$2.get(frame) ?? divide(frame);
 		cache$2.set(frame, zones);
@@ -1912,12 +1926,12 @@ var pictures = (function(exports) {
 			clients: frame.clients.map(({ id }) => id).filter(has)
 		});
 		const sites = frame.groups ? null : sitesOf(frame);
-		const groups = frame.groups ?? sites?.groups.map((servers, i) => [...servers, ...sites.clients[i] ?? []]);
-		if (!groups) return [zone("whole", () => true)];
-		const zones = groups.map((group) => zone(sites ? "site" : "island", (name) => group.includes(name)));
+		const groups = frame.groups ?? sites?.groups.map((servers, i) => [...servers, ...sites.clients[i] ?? []]) ?? [];
+		const zones = groups.map((group) => zone(sites ? "site" : "island", (name) => group.includes(name))).filter((one) => membersOf(one).length > 0);
+		if (zones.length < 2) return [zone("whole", () => true)];
 		const between = zone("between", (name) => !groups.some((group) => group.includes(name)));
 		if (membersOf(between).length > 0) zones.splice(Math.ceil(zones.length / 2), 0, between);
-		return zones.filter((one) => membersOf(one).length > 0);
+		return zones;
 	}
 	var membersOf = ({ servers, clients }) => [...servers, ...clients];
 	/** Whether a zone is drawn as a piece of land. */
@@ -1972,31 +1986,13 @@ var pictures = (function(exports) {
 			y: heading.y + height,
 			height: box.height - 10 - height
 		};
-		const count = zone.clients.length;
-		const sizes = [
-			CLIENTS.line,
-			CLIENTS.lines,
-			...isSpacious(look) ? [] : [CLIENTS.signs]
-		];
-		const isRatherBelow = isSpacious(look) && inside.height > 2 * cellOf(look).height;
-		const ways = count === 0 ? [{
-			clients: [],
-			rest: inside
-		}] : sizes.flatMap((size) => clientsIn(count, inside, size).slice(0, isRatherBelow ? 1 : 2));
-		for (const { clients, rest } of ways) {
+		for (const { clients, rest } of waysToSeat(zone.clients.length, inside, look)) {
 			if (rest.width < 0 || rest.height < 0) continue;
-			if (zone.servers.length === 0) {
-				const [dx, dy] = [(rest.x - inside.x > 0 ? rest.width : 0) / 2, (rest.x === inside.x ? rest.height : 0) / 2];
-				return {
-					heading,
-					servers: [],
-					clients: clients.map((one) => ({
-						...one,
-						x: one.x + dx,
-						y: one.y - dy
-					}))
-				};
-			}
+			if (zone.servers.length === 0) return {
+				heading,
+				servers: [],
+				clients: centred(clients, inside)
+			};
 			const servers = serversIn(zone, rest, look);
 			if (servers) return {
 				heading,
@@ -2004,6 +2000,36 @@ var pictures = (function(exports) {
 				clients
 			};
 		}
+	}
+	/** The ways to place clients in a box, the best first. They stand below the servers, unless the box is low. */
+	function waysToSeat(count, box, look) {
+		if (count === 0) return [{
+			clients: [],
+			rest: box
+		}];
+		const sizes = [
+			CLIENTS.line,
+			CLIENTS.lines,
+			...isSpacious(look) ? [] : [CLIENTS.signs]
+		];
+		const isHigh = isSpacious(look) && box.height > 2 * cellOf(look).height;
+		return sizes.flatMap((size) => {
+			const ways = clientsIn(count, box, size);
+			return isHigh ? ways.slice(0, 1) : box.width > 2 * box.height && box.height > cellOf(look).height ? ways.reverse() : ways;
+		});
+	}
+	/** Moves boxes together to the middle of an area. */
+	function centred(boxes, area) {
+		const shift = (at, length) => {
+			const [from, to] = [Math.min(...boxes.map((box) => box[at])), Math.max(...boxes.map((box) => box[at] + box[length]))];
+			return area[at] + (area[length] - from - to) / 2;
+		};
+		const [dx, dy] = [shift("x", "width"), shift("y", "height")];
+		return boxes.map((box) => ({
+			...box,
+			x: box.x + dx,
+			y: box.y + dy
+		}));
 	}
 	var headingsFor = ({ lines }) => lines > 0 ? [HEADINGS.line, HEADINGS.lines] : Object.values(HEADINGS);
 	/** A whole cluster always stands on a ring. */
@@ -2864,6 +2890,108 @@ var pictures = (function(exports) {
 		return b`<g class=${classes("power", s.paused && "paused")} transform=${cornerTransform(1, -1, layout)}>
     <circle class="face" r="8" /><path class="sign" d=${d} /><title>${s.id}: ${description}</title></g>`;
 	};
+	// www/diagrams/cluster/islands.ts
+	/**
+	* The frame with only those servers from which one side of a partition can know the members of the cluster. During a change of members
+	* the sides may disagree, and each acts on what it knows.
+	*/
+	function asKnownTo(name, frame) {
+		const side = sideOf(name, frame);
+		if (side < 0) return frame;
+		const servers = frame.servers.filter(({ id, up, configuration }) => up && configuration.voters.length > 0 && [side, -1].includes(sideOf(id, frame)));
+		return servers.length > 0 ? {
+			...frame,
+			servers
+		} : frame;
+	}
+	/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `2+1 of 5`. */
+	function censusOf(group, frame) {
+		const isBetween = (id) => frame.groups?.every((one) => !one.includes(id)) ?? false;
+		const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
+		if (reached.length === 0) return {
+			counts: ["no servers", "0"],
+			verdicts: [""],
+			isMinority: true
+		};
+		const running = reached.filter(({ up }) => up);
+		const isRaft = frame.protocol === "raft";
+		const configuration = isRaft ? currentConfiguration(asKnownTo(group[0] ?? "", frame)) : {
+			voters: frame.servers.map(({ id }) => id),
+			outgoing: [],
+			learners: []
+		};
+		const sets = majorities(configuration, running.map(({ id }) => id));
+		const count = (of, words) => sets.map(({ counted, voters }, i) => {
+			const shared = counted.filter(isBetween).length;
+			return `${counted.length - shared}${shared > 0 ? `+${shared}` : ""}${of}${voters.length}${words[i] ?? ""}`;
+		}).join(", ");
+		const noun = configuration.voters.length < frame.servers.length ? " voters" : "";
+		const up = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id))) ? " up" : "";
+		const [long, short] = sets.length > 1 ? [[" new", ` old${up}`], [" new", " old"]] : [[noun + up], [up]];
+		const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
+		const [yes, no] = isRaft ? ["a majority", "no majority"] : ["everybody", "needs all"];
+		return {
+			counts: [
+				count(" of ", long),
+				count(sets.length > 1 ? "/" : " of ", short),
+				count("/", [])
+			],
+			verdicts: isEnough ? [yes, "✓"] : [no, "✗"],
+			isMinority: !isEnough
+		};
+	}
+	/** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
+	function censuses({ grounds }, whole) {
+		const sites = whole.groups ? null : sitesOf(whole);
+		const groups = whole.groups ?? sites?.groups ?? [];
+		return new Map(grounds.filter(isLand).map((ground) => {
+			const [name = ""] = membersOf(ground);
+			const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole);
+			if (!sites) return [ground, census];
+			return [ground, {
+				...census,
+				verdicts: [
+					`${sites.latency} away`,
+					"far away",
+					""
+				],
+				isMinority: false
+			}];
+		}));
+	}
+	/** The width of a letter in a heading, and the height of a line. */
+	var LETTER$1 = 6.4;
+	var LINE = 13;
+	/** The lines of a heading, as detailed as its size allows. */
+	function headingLines({ counts, verdicts }, { width, height }) {
+		const letters = width / LETTER$1;
+		if (height >= 26) return [firstFitting(counts, letters), firstFitting(verdicts, letters)];
+		return [firstFitting([...verdicts.flatMap((verdict) => counts.map((count) => `${count}${verdict.length > 1 ? " · " : " "}${verdict}`.trim())), verdicts.at(-1) ?? ""], letters)];
+	}
+	/** The islands. `target` is the one on which a dragged server or client would land. */
+	var islands = (all, target) => [...all].map(([ground, census]) => {
+		const { box, heading, kind } = ground;
+		const said = [census.counts[0], census.verdicts[0]].filter(Boolean).join(", ");
+		return b`<g class=${classes("island", kind === "site" && "distant", census.isMinority && "minority", ground === target && "target")}
+        role="img" aria-label="${kind === "site" ? "Site" : "Side"} of ${membersOf(ground).join(" ")}: ${said}">
+      <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
+      ${headingLines(census, heading).map((line, i) => b`<text x=${round(heading.x + heading.width / 2)} y=${round(heading.y + 11 + i * LINE)}>${line}</text>`)}
+    </g>`;
+	});
+	/** A line from everybody between the islands to each of them. A server has links to the servers there instead. */
+	function bridges(layout) {
+		const lines = layout.grounds.find(({ kind }) => kind === "between")?.clients.flatMap((name) => {
+			const { x, y } = centreOf(name, layout);
+			return layout.grounds.filter(isLand).map(({ box }) => {
+				const shore = {
+					x: clamp(x, box.x, box.x + box.width),
+					y: clamp(y, box.y, box.y + box.height)
+				};
+				return `M${round(x)} ${round(y)}L${round(shore.x)} ${round(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
+			});
+		});
+		return lines && b`<path class="bridge" d=${lines.join("")} />`;
+	}
 	/** The distance between the circle and the election timer around it. */
 	var RING_DISTANCE = 5.5;
 	var server = (props) => {
@@ -2875,7 +3003,7 @@ var pictures = (function(exports) {
 			type: "serverSelected",
 			id: s.id
 		});
-		const memberRole = membership(s, frame);
+		const memberRole = membership(s, asKnownTo(s.id, frame));
 		const isNonVoter = memberRole === "learner" || memberRole === "not a member";
 		const r = isNonVoter ? round(layout.r * .8) : layout.r;
 		const role = !s.up ? "crashed" : s.twoPhase?.prepared.some(({ blocked }) => blocked) ? "blocked" : s.role;
@@ -2999,7 +3127,7 @@ var pictures = (function(exports) {
 	var roleOf = ({ server: s, frame }) => {
 		if (!s.up) return downReason(s);
 		if (s.role === "leader") return isDeposed(s, frame) ? "stale leader" : "leader";
-		if (s.role === "follower") return membership(s, frame) ?? s.role;
+		if (s.role === "follower") return membership(s, asKnownTo(s.id, frame)) ?? s.role;
 		return s.role === "preCandidate" ? "pre-candidate" : s.role;
 	};
 	var detailOf = (s, frame) => {
@@ -3248,99 +3376,6 @@ var pictures = (function(exports) {
 			y: (event.clientY - box.top - top) / zoom
 		};
 	};
-	// www/diagrams/cluster/islands.ts
-	/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `2+1 of 5`. */
-	function censusOf(group, frame) {
-		const isBetween = (id) => frame.groups?.every((one) => !one.includes(id)) ?? false;
-		const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
-		if (reached.length === 0) return {
-			counts: ["no servers", "0"],
-			verdicts: [""],
-			isMinority: true
-		};
-		const running = reached.filter(({ up }) => up);
-		const isRaft = frame.protocol === "raft";
-		const knowing = running.filter(({ configuration }) => configuration.voters.length > 0);
-		const configuration = isRaft ? currentConfiguration(knowing.length > 0 ? {
-			...frame,
-			servers: knowing
-		} : frame) : {
-			voters: frame.servers.map(({ id }) => id),
-			outgoing: [],
-			learners: []
-		};
-		const sets = majorities(configuration, running.map(({ id }) => id));
-		const count = (of, words) => sets.map(({ counted, voters }, i) => {
-			const shared = counted.filter(isBetween).length;
-			return `${counted.length - shared}${shared > 0 ? `+${shared}` : ""}${of}${voters.length}${words[i] ?? ""}`;
-		}).join(", ");
-		const noun = configuration.voters.length < frame.servers.length ? " voters" : "";
-		const up = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id))) ? " up" : "";
-		const [long, short] = sets.length > 1 ? [[" new", ` old${up}`], [" new", " old"]] : [[noun + up], [up]];
-		const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
-		const [yes, no] = isRaft ? ["a majority", "no majority"] : ["everybody", "needs all"];
-		return {
-			counts: [
-				count(" of ", long),
-				count(sets.length > 1 ? "/" : " of ", short),
-				count("/", [])
-			],
-			verdicts: isEnough ? [yes, "✓"] : [no, "✗"],
-			isMinority: !isEnough
-		};
-	}
-	/** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
-	function censuses({ grounds }, whole) {
-		const sites = whole.groups ? null : sitesOf(whole);
-		const groups = whole.groups ?? sites?.groups ?? [];
-		return new Map(grounds.filter(isLand).map((ground) => {
-			const [name = ""] = membersOf(ground);
-			const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole);
-			if (!sites) return [ground, census];
-			return [ground, {
-				...census,
-				verdicts: [
-					`${sites.latency} away`,
-					"far away",
-					""
-				],
-				isMinority: false
-			}];
-		}));
-	}
-	/** The width of a letter in a heading, and the height of a line. */
-	var LETTER$1 = 6.4;
-	var LINE = 13;
-	/** The lines of a heading, as detailed as its size allows. */
-	function headingLines({ counts, verdicts }, { width, height }) {
-		const letters = width / LETTER$1;
-		if (height >= 26) return [firstFitting(counts, letters), firstFitting(verdicts, letters)];
-		return [firstFitting([...verdicts.flatMap((verdict) => counts.map((count) => `${count}${verdict.length > 1 ? " · " : " "}${verdict}`.trim())), verdicts.at(-1) ?? ""], letters)];
-	}
-	/** The islands. `target` is the one on which a dragged server or client would land. */
-	var islands = (all, target) => [...all].map(([ground, census]) => {
-		const { box, heading, kind } = ground;
-		const said = [census.counts[0], census.verdicts[0]].filter(Boolean).join(", ");
-		return b`<g class=${classes("island", kind === "site" && "distant", census.isMinority && "minority", ground === target && "target")}
-        role="img" aria-label="${kind === "site" ? "Site" : "Side"} of ${membersOf(ground).join(" ")}: ${said}">
-      <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
-      ${headingLines(census, heading).map((line, i) => b`<text x=${round(heading.x + heading.width / 2)} y=${round(heading.y + 11 + i * LINE)}>${line}</text>`)}
-    </g>`;
-	});
-	/** A line from everybody between the islands to each of them. A server has links to the servers there instead. */
-	function bridges(layout) {
-		const lines = layout.grounds.find(({ kind }) => kind === "between")?.clients.flatMap((name) => {
-			const { x, y } = centreOf(name, layout);
-			return layout.grounds.filter(isLand).map(({ box }) => {
-				const shore = {
-					x: clamp(x, box.x, box.x + box.width),
-					y: clamp(y, box.y, box.y + box.height)
-				};
-				return `M${round(x)} ${round(y)}L${round(shore.x)} ${round(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
-			});
-		});
-		return lines && b`<path class="bridge" d=${lines.join("")} />`;
-	}
 	// www/diagrams/cluster/marks.ts
 	var cutMarks = ({ cuts }, layout) => cuts.map((cut) => cutMark(pathOf(layout, cut)));
 	/** Marks one direction of a cut link by an arrow that ends at a cross. Between islands nothing passes anyway. */
@@ -3522,7 +3557,7 @@ var pictures = (function(exports) {
 		const { gesture } = ui;
 		const lands = censuses(layout, whole);
 		const effect = gesture && effectOf(gesture, scene);
-		const placeOf = (name) => gesture?.type === "line" && gesture.from === name && gesture.to === null ? gesture.at : centreOf(name, layout);
+		const placeOf = (name) => gesture?.type === "line" && gesture.from === name && gesture.to === null ? within(layout.size, gesture.at, layout.r) : centreOf(name, layout);
 		const groundClasses = (name) => {
 			const ground = groundOf(name, layout);
 			const census = ground && lands.get(ground);
@@ -3685,7 +3720,7 @@ var pictures = (function(exports) {
 	};
 	/** The voters, in full if they fit, otherwise their number. */
 	var votersText = (text, letters) => {
-		if (text.length <= letters) return text;
+		if (text.length * 1.12 <= letters) return text;
 		if (text.includes("→")) return "joint";
 		const n = text.split(" (")[0]?.split(" ").length ?? 0;
 		return firstFitting([n === 1 ? "1 voter" : `${n} voters`, `${n}×S`], letters);
@@ -5570,7 +5605,7 @@ ${lines.join("\n")}
 	// www/style/space-time.css?inline
 	var space_time_default = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.space-time .tick.start {\n  text-anchor: start;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .not-yet {\n  fill: var(--quiet);\n  opacity: .7;\n  pointer-events: none;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  text-anchor: start;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane.leader {\n  stroke-width: 6px;\n}\n\nsvg.space-time .lane.candidate {\n  stroke-width: 4px;\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-size: 12px;\n  font-weight: 400;\n}\n\nsvg.space-time .lane.down {\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1 5;\n}\n\nsvg.space-time .hatching {\n  fill: none;\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .hatching.paused {\n  stroke: var(--ink-faint);\n}\n\nsvg.space-time .hatching.doubt {\n  stroke: var(--warn);\n  opacity: .55;\n}\n\nsvg.space-time .outage {\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .outage.paused {\n  fill: url(\"#bars\");\n}\n\nsvg.space-time .outage.unpowered {\n  fill: none;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .outage.prepared {\n  fill: url(\"#doubt\");\n}\n\nsvg.space-time .outage.blocked {\n  fill: url(\"#stuck\");\n  stroke: var(--warn);\n}\n\nsvg.space-time .outage-label {\n  fill: var(--ink-soft);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n  font-size: 10.5px;\n}\n\nsvg.space-time .outage-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .wall.below {\n  stroke-dasharray: none;\n  opacity: .5;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.faint {\n  opacity: .65;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .label {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .mark .label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .poweredOff, .violation) .label {\n  font-weight: 700;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--term-text);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .paused, .cut, .healed, .decided, .committed) .sign {\n  fill: none;\n  stroke-width: 2.4px;\n}\n\nsvg.space-time .mark .across {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 4;\n}\n\nsvg.space-time .mark.blocked .sign, svg.space-time .mark.blocked .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .truncated, .violation) .sign {\n  stroke: var(--bad);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .violation) .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.restarted .sign {\n  stroke: var(--good);\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark:is(.restarted, .healed) .label {\n  fill: var(--good);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped, .setting) :is(.across, .sign) {\n  stroke: var(--cut);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped) .label {\n  fill: var(--cut);\n}\n\nsvg.space-time .mark.resumed .sign {\n  fill: var(--good);\n}\n\nsvg.space-time .mark.healed :is(.across, .sign) {\n  stroke: var(--good);\n}\n\nsvg.space-time .mark.setting .sign {\n  fill: var(--card);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 10.5px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op .label.beside {\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  paint-order: stroke;\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--bad-soft);\n  stroke: var(--bad);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead :is(.grip, .flag) {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 10.5px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
 	// www/style/terms.css?inline
-	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#9867d6, #b583f0);\n  --on-term: #141412;\n  --term-text: light-dark(#7c54af, #c18ffc);\n}\n\n.term-3 {\n  --term: light-dark(#4a6d12, #a8ce4c);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#4a6d12, #a8ce4c);\n}\n\n.term-4 {\n  --term: light-dark(#2799a8, #2fa3bd);\n  --on-term: #141412;\n  --term-text: light-dark(#1d737f, #3fb3cd);\n}\n\n.term-5 {\n  --term: light-dark(#5b2c83, #d9b8ff);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5b2c83, #d9b8ff);\n}\n\n.term-6 {\n  --term: light-dark(#a08a20, #9f9a30);\n  --on-term: #141412;\n  --term-text: light-dark(#796818, #b3ae44);\n}\n\n.term-7 {\n  --term: light-dark(#34426b, #bccbf5);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#34426b, #bccbf5);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
+	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#9867d6, #b583f0);\n  --on-term: #141412;\n  --term-text: light-dark(#7c54af, #c18ffc);\n}\n\n.term-3 {\n  --term: light-dark(#4a6d12, #a8ce4c);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#4a6d12, #a8ce4c);\n}\n\n.term-4 {\n  --term: light-dark(#a08a20, #9f9a30);\n  --on-term: #141412;\n  --term-text: light-dark(#796818, #b3ae44);\n}\n\n.term-5 {\n  --term: light-dark(#5b2c83, #d9b8ff);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5b2c83, #d9b8ff);\n}\n\n.term-6 {\n  --term: light-dark(#2799a8, #2fa3bd);\n  --on-term: #141412;\n  --term-text: light-dark(#1d737f, #3fb3cd);\n}\n\n.term-7 {\n  --term: light-dark(#34426b, #bccbf5);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#34426b, #bccbf5);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
 	// www/style/timeline.css?inline
 	var timeline_default = "svg.timeline {\n  cursor: ew-resize;\n  touch-action: none;\n  outline: none;\n}\n\nsvg.timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.timeline .band rect {\n  fill: var(--term-soft);\n}\n\nsvg.timeline .band.led rect {\n  fill: var(--term);\n}\n\nsvg.timeline .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 10px;\n  font-weight: 600;\n}\n\nsvg.timeline .band.led text {\n  fill: var(--on-term);\n}\n\nsvg.timeline .tick-mark {\n  stroke-width: 2px;\n}\n\nsvg.timeline .tick-mark.bad {\n  stroke: var(--bad);\n}\n\nsvg.timeline .tick-mark.good {\n  stroke: var(--good);\n}\n\nsvg.timeline .tick-mark.cut {\n  stroke: var(--cut);\n}\n\nsvg.timeline .window {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\nsvg.timeline .line {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.timeline .grip {\n  fill: var(--ink);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.timeline:focus-visible .focus {\n  stroke: var(--accent);\n}\n";
 	// www/style/tokens.css?inline

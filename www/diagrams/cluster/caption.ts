@@ -3,7 +3,7 @@
 import { svg, type TemplateResult } from 'lit-html';
 import { settingValue } from '../../engine/settings.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { round } from '../geometry.ts';
+import { clamp, round } from '../geometry.ts';
 import { FATE_COLUMN, ROW_LENGTH } from '../message-rows.ts';
 import { newestTerm, termClass, type Ui } from '../types.ts';
 import type { ClusterLayout } from './layout.ts';
@@ -11,17 +11,20 @@ import { glyph } from './message.ts';
 import { type DrawnFields, legendOf } from './message-shapes.ts';
 import { HEAL_BUTTON, isPartitioned } from './partition-sides.ts';
 
-/** `hint` says what the gesture will do. Without a line of its own, it covers the bottom of the diagram. */
+/** `hint` says what the gesture will do. Without a line of its own, it stands above the pointer. */
 export function caption(
   frame: Frame,
-  { size, hasCaption }: ClusterLayout,
-  { flights, isOnStage, isRecorded }: Ui,
+  { size, hasCaption, r }: ClusterLayout,
+  { flights, gesture, isOnStage, isRecorded }: Ui,
   hint: string | null,
 ): TemplateResult | undefined {
-  const [x, y] = [round(size.width / 2), round(size.height - 8)];
+  const bottom = { x: round(size.width / 2), y: round(size.height - 8) };
   if (hint === null)
-    return hasCaption && !isOnStage && !isRecorded ? legend(frame, flights, x, y) : undefined;
+    return hasCaption && !isOnStage && !isRecorded ? legend(frame, flights, bottom.x, bottom.y) : undefined;
   const width = hint.length * 6.6 + 24;
+  const pointer = hasCaption ? undefined : gesture?.type === 'line' ? gesture.at : undefined;
+  const x = pointer ? round(clamp(pointer.x, width / 2, size.width - width / 2)) : bottom.x;
+  const y = pointer ? round(clamp(pointer.y - r - 16, 16, bottom.y)) : bottom.y;
   return svg`<rect class="hint-ground" x=${round(x - width / 2)} y=${y - 15} width=${round(width)} height="22" rx="11" />
     <text class="caption cut-text" x=${x} y=${y}>${hint}</text>`;
 }

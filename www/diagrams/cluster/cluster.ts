@@ -4,7 +4,7 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import { type Box, type Point, pointOnPath, round, shorten } from '../geometry.ts';
+import { type Box, type Point, pointOnPath, round, shorten, within } from '../geometry.ts';
 import { glide } from '../glide.ts';
 import { summarizeBySide, summarizeRows } from '../large-clusters.ts';
 import { classes, dispatching } from '../selectable.ts';
@@ -62,7 +62,7 @@ function belowMessages(scene: Scene): TemplateResult {
   // A dragged server or client follows the pointer, unless the drag would cut a link.
   const placeOf = (name: Name): Point =>
     gesture?.type === 'line' && gesture.from === name && gesture.to === null
-      ? gesture.at
+      ? within(layout.size, gesture.at, layout.r)
       : centreOf(name, layout);
   const groundClasses = (name: Name): string => {
     const ground = groundOf(name, layout);

@@ -8,6 +8,7 @@ import { clamp, firstFitting, round } from '../geometry.ts';
 import { classes } from '../selectable.ts';
 import type { Name } from '../types.ts';
 import { type ClusterLayout, centreOf, type Ground } from './layout.ts';
+import { sideOf } from './partition-sides.ts';
 import { sitesOf } from './sites.ts';
 import { isLand, membersOf } from './zones.ts';
 
@@ -19,6 +20,20 @@ export interface Census {
   readonly isMinority: boolean;
 }
 
+/**
+ * The frame with only those servers from which one side of a partition can know the members of the cluster. During a change of members
+ * the sides may disagree, and each acts on what it knows.
+ */
+export function asKnownTo(name: Name, frame: Frame): Frame {
+  const side = sideOf(name, frame);
+  if (side < 0) return frame;
+  const servers = frame.servers.filter(
+    ({ id, up, configuration }) =>
+      up && configuration.voters.length > 0 && [side, -1].includes(sideOf(id, frame)),
+  );
+  return servers.length > 0 ? { ...frame, servers } : frame;
+}
+
 /** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `2+1 of 5`. */
 export function censusOf(group: readonly Name[], frame: Frame): Census {
   const isBetween = (id: Name) => frame.groups?.every((one) => !one.includes(id)) ?? false;
@@ -26,10 +41,8 @@ export function censusOf(group: readonly Name[], frame: Frame): Census {
   if (reached.length === 0) return { counts: ['no servers', '0'], verdicts: [''], isMinority: true };
   const running = reached.filter(({ up }) => up);
   const isRaft = frame.protocol === 'raft';
-  // During a change of members, the sides may disagree about the voters. Each side acts on what it knows.
-  const knowing = running.filter(({ configuration }) => configuration.voters.length > 0);
   const configuration = isRaft
-    ? currentConfiguration(knowing.length > 0 ? { ...frame, servers: knowing } : frame)
+    ? currentConfiguration(asKnownTo(group[0] ?? '', frame))
     : { voters: frame.servers.map(({ id }) => id), outgoing: [], learners: [] };
   const ids = running.map(({ id }) => id);
   const sets = majorities(configuration, ids);

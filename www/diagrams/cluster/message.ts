@@ -60,6 +60,8 @@ const labelled = (m: MessageFrame): TemplateResult | readonly TemplateResult[] =
     ${m.heldUs === null ? nothing : svg`<path class="held-mark" d="M0 0${HELD_MARK}" />`}`;
 };
 
+const LONGEST_CONTENT = 16;
+
 const contentOf = ({ kind, success, text }: MessageFrame): string => {
   switch (kind) {
     case 'RequestVote':
@@ -69,9 +71,11 @@ const contentOf = ({ kind, success, text }: MessageFrame): string => {
     case 'PreVoteReply':
       return success ? 'yes' : 'no';
     case 'AppendEntries':
+      if (/^S\d+( |$)/.test(text)) return text.includes('→') ? 'joint' : 'members';
+      return shortened(text, LONGEST_CONTENT);
     case 'Request':
     case 'Query':
-      return shortened(text.replace(/^put /, '').replace(/^(get \S+) .*/, '$1'), 16);
+      return shortened(text.replace(/^put /, '').replace(/^(get \S+) .*/, '$1'), LONGEST_CONTENT);
     default:
       return success === false ? 'no' : '';
   }

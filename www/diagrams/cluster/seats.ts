@@ -38,30 +38,41 @@ export function seatsIn(zone: Zone, box: Box, look: ServerLayout): Seats | undef
   if (height === undefined) return undefined;
   const heading = { x: box.x + PADDING, y: box.y + PADDING, width, height };
   const inside = { ...heading, y: heading.y + height, height: box.height - 2 * PADDING - height };
-  const count = zone.clients.length;
-  const sizes = [CLIENTS.line, CLIENTS.lines, ...(isSpacious(look) ? [] : [CLIENTS.signs])];
-  const isRatherBelow = isSpacious(look) && inside.height > 2 * cellOf(look).height;
-  const ways =
-    count === 0
-      ? [{ clients: [], rest: inside }]
-      : sizes.flatMap((size) => clientsIn(count, inside, size).slice(0, isRatherBelow ? 1 : 2));
-  for (const { clients, rest } of ways) {
+  for (const { clients, rest } of waysToSeat(zone.clients.length, inside, look)) {
     if (rest.width < 0 || rest.height < 0) continue;
-    if (zone.servers.length === 0) {
-      const [dx, dy] = [
-        (rest.x - inside.x > 0 ? rest.width : 0) / 2,
-        (rest.x === inside.x ? rest.height : 0) / 2,
-      ];
-      return {
-        heading,
-        servers: [],
-        clients: clients.map((one) => ({ ...one, x: one.x + dx, y: one.y - dy })),
-      };
-    }
+    if (zone.servers.length === 0) return { heading, servers: [], clients: centred(clients, inside) };
     const servers = serversIn(zone, rest, look);
     if (servers) return { heading, servers, clients };
   }
   return undefined;
+}
+
+/** The ways to place clients in a box, the best first. They stand below the servers, unless the box is low. */
+function waysToSeat(count: number, box: Box, look: ServerLayout): { clients: Box[]; rest: Box }[] {
+  if (count === 0) return [{ clients: [], rest: box }];
+  const sizes = [CLIENTS.line, CLIENTS.lines, ...(isSpacious(look) ? [] : [CLIENTS.signs])];
+  const isHigh = isSpacious(look) && box.height > 2 * cellOf(look).height;
+  return sizes.flatMap((size) => {
+    const ways = clientsIn(count, box, size);
+    return isHigh
+      ? ways.slice(0, 1)
+      : box.width > 2 * box.height && box.height > cellOf(look).height
+        ? ways.reverse()
+        : ways;
+  });
+}
+
+/** Moves boxes together to the middle of an area. */
+function centred(boxes: readonly Box[], area: Box): Box[] {
+  const shift = (at: 'x' | 'y', length: 'width' | 'height') => {
+    const [from, to] = [
+      Math.min(...boxes.map((box) => box[at])),
+      Math.max(...boxes.map((box) => box[at] + box[length])),
+    ];
+    return area[at] + (area[length] - from - to) / 2;
+  };
+  const [dx, dy] = [shift('x', 'width'), shift('y', 'height')];
+  return boxes.map((box) => ({ ...box, x: box.x + dx, y: box.y + dy }));
 }
 
 const headingsFor = ({ lines }: ServerLayout): readonly Size[] =>

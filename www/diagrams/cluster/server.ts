@@ -13,6 +13,7 @@ import { alikeOf, shownName, spokenName } from '../large-clusters.ts';
 import { classes, dispatching, isSelected, selectedLeader } from '../selectable.ts';
 import { type Dispatch, serverColour, type Ui } from '../types.ts';
 import { badges } from './badges.ts';
+import { asKnownTo } from './islands.ts';
 import type { ServerLayout } from './server-room.ts';
 
 /** A timer released with less than this share left fires. */
@@ -39,7 +40,7 @@ export const server = (props: ServerProps): TemplateResult => {
   const isMarked =
     isSelected(ui.selection, s.id) || isTarget || (ui.partitionChoice ?? ui.site ?? []).includes(s.id);
   const select = dispatching(dispatch, { type: 'serverSelected', id: s.id });
-  const memberRole = membership(s, frame);
+  const memberRole = membership(s, asKnownTo(s.id, frame));
   const isNonVoter = memberRole === 'learner' || memberRole === 'not a member';
   const r = isNonVoter ? round(layout.r * 0.8) : layout.r;
   const role = !s.up ? 'crashed' : s.twoPhase?.prepared.some(({ blocked }) => blocked) ? 'blocked' : s.role;
@@ -186,7 +187,7 @@ const inPlural = (role: string): string =>
 const roleOf = ({ server: s, frame }: ServerProps): string => {
   if (!s.up) return downReason(s);
   if (s.role === 'leader') return isDeposed(s, frame) ? 'stale leader' : 'leader';
-  if (s.role === 'follower') return membership(s, frame) ?? s.role;
+  if (s.role === 'follower') return membership(s, asKnownTo(s.id, frame)) ?? s.role;
   return s.role === 'preCandidate' ? 'pre-candidate' : s.role;
 };
 

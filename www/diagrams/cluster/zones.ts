@@ -16,7 +16,7 @@ export interface Zone {
 
 const cache = new WeakMap<Frame, readonly Zone[]>();
 
-/** The zones in the order in which they stand. The islands are in the order of `frame.groups`. */
+/** The zones in the order in which they stand. The islands are in the order of the partition's groups. */
 export function zonesOf(frame: Frame): readonly Zone[] {
   const zones = cache.get(frame) ?? divide(frame);
   cache.set(frame, zones);
@@ -30,12 +30,15 @@ function divide(frame: Frame): readonly Zone[] {
     clients: frame.clients.map(({ id }) => id).filter(has),
   });
   const sites = frame.groups ? null : sitesOf(frame);
-  const groups = frame.groups ?? sites?.groups.map((servers, i) => [...servers, ...(sites.clients[i] ?? [])]);
-  if (!groups) return [zone('whole', () => true)];
-  const zones = groups.map((group) => zone(sites ? 'site' : 'island', (name) => group.includes(name)));
+  const groups =
+    frame.groups ?? sites?.groups.map((servers, i) => [...servers, ...(sites.clients[i] ?? [])]) ?? [];
+  const zones = groups
+    .map((group) => zone(sites ? 'site' : 'island', (name) => group.includes(name)))
+    .filter((one) => membersOf(one).length > 0); // some pictures leave out the clients
+  if (zones.length < 2) return [zone('whole', () => true)];
   const between = zone('between', (name) => !groups.some((group) => group.includes(name)));
   if (membersOf(between).length > 0) zones.splice(Math.ceil(zones.length / 2), 0, between);
-  return zones.filter((one) => membersOf(one).length > 0); // some pictures leave out the clients
+  return zones;
 }
 
 export const membersOf = ({ servers, clients }: Zone): Name[] => [...servers, ...clients];

@@ -139,7 +139,7 @@ export const durabilityMark = (disk: EntryLook['disk'], width: number, y: number
 
 /** The voters, in full if they fit, otherwise their number. */
 const votersText = (text: string, letters: number): string => {
-  if (text.length <= letters) return text;
+  if (text.length * 1.12 <= letters) return text; // capitals and digits are wide
   if (text.includes('→')) return 'joint';
   const n = text.split(' (')[0]?.split(' ').length ?? 0;
   return firstFitting([n === 1 ? '1 voter' : `${n} voters`, `${n}×S`], letters);

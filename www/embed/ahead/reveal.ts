@@ -15,9 +15,12 @@ const isPlain =
   location.hash === '' &&
   [...new URLSearchParams(location.search).keys()].every((name) => TRACKING.test(name));
 if (isPlain && !prefersWorkbench()) {
-  const size = { width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight };
-  picture?.firstElementChild?.classList.add(layoutFor(size), ...(isLow(size) ? ['low'] : []));
-  picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size));
+  const size = () => ({ width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight });
+  const stack = () =>
+    picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size()));
+  picture?.firstElementChild?.classList.add(layoutFor(size()), ...(isLow(size()) ? ['low'] : []));
+  stack();
+  addEventListener('resize', stack);
   picture?.classList.remove('unconfirmed');
   // The element carries out these controls as soon as it runs.
   for (const control of picture?.querySelectorAll('[data-control]') ?? [])

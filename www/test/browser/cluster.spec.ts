@@ -197,10 +197,10 @@ test('gestures in the cluster cut links, create partitions and expire timers; th
   await expect(server(page, /^S1, .*candidate/)).toBeVisible();
 
   await drag([
-    [x - 70, y - 50],
-    [x + 70, y - 50],
-    [x + 75, y + 60],
-    [x - 75, y + 60],
+    [x - r - 20, y - r - 5],
+    [x + r + 20, y - r - 5],
+    [x + r + 20, y + r + 10],
+    [x - r - 20, y + r + 10],
   ]);
   await page.getByRole('button', { name: 'Split off', exact: true }).click();
   await expect(page.getByRole('img', { name: 'Side of S1: 1 of 5, no majority' })).toBeVisible();

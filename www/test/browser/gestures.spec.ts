@@ -85,7 +85,8 @@ test('the space-time diagram pans and zooms with wheel, mouse and fingers', asyn
   await changesTicks(() => touch(page, [at(0.4), at(0.6)], [at(0.3), at(0.6)], [at(0.3), at(0.7)]));
 });
 
-test('a finger draws a line from a server to another one and cuts their link', async ({ page }) => {
+test('a finger cuts a link, drags a server into the water, and drags it back', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await open(page);
   const centre = async (name: string) => {
     const { x, y, width, height } = await box(
@@ -99,6 +100,23 @@ test('a finger draws a line from a server to another one and cuts their link', a
   const between = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2] as const;
   await touch(page, [from], [[from[0], from[1] + 20]], [between], [to]);
   await expect(page.getByRole('button', { name: 'Undo cut S1->S3' })).toBeVisible();
+
+  // Records the parts that glide, because a busy machine may look too late.
+  await page.evaluate(() => {
+    const { animate } = Element.prototype;
+    Element.prototype.animate = function (this: Element, ...given) {
+      this.setAttribute('data-glided', '');
+      return animate.apply(this, given);
+    };
+  });
+  const diagram = await box(page.locator('svg.cluster'));
+  await touch(page, [await centre('S2')], [between], [[diagram.x + diagram.width - 4, diagram.y + 4]]);
+  await expect(page.getByRole('img', { name: 'Side of S2: 1 of 5, no majority' })).toBeVisible();
+  await expect(page.locator('.server[data-glided]')).toHaveCount(5);
+  await server(page, /^S2, /).click({ trial: true }); // waits until it stands still
+  await touch(page, [await centre('S2')], [between], [await centre('S4')]);
+  await expect(page.locator('.island')).toHaveCount(0);
+  await expect(page.locator('.cut-mark')).toHaveCount(1);
 });
 
 test('the inspector explains why a vote was refused and why an entry is not committed', async ({ page }) => {

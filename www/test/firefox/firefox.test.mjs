@@ -86,10 +86,10 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
       await app.pressUntil('button', LEADER);
       const { x, y } = await app.centre('button', /^S1, /);
       const loop = [
-        [-70, -52],
-        [70, -52],
-        [75, 70],
-        [-75, 70],
+        [-60, -28],
+        [60, -28],
+        [60, 40],
+        [-60, 40],
       ];
       await app.drag(loop.map(([right, down]) => ({ x: x + right, y: y + down })));
       await app.click('button', /^Split off$/);

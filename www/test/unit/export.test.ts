@@ -193,6 +193,13 @@ describe('an animated picture', () => {
       expect(values?.split(';').length).toBe(times?.split(';').length);
   });
 
+  test('shows the islands of a partition, and lets every server and client glide there', () => {
+    const text = animate(scenario('minority-partition'), 0, 1_300_000);
+    expect(text).toContain('2 of 5 · no majority');
+    const glides = [...text.matchAll(/<animateTransform [^>]*values="0 0;0 0;-?[\d.]+ -?[\d.]+;0 0;0 0"/g)];
+    expect(glides.length).toBeGreaterThanOrEqual(7);
+  });
+
   test('has no scripts and no external requests, and escapes markup', () => {
     const hostile = `raft 1\nservers 3\nclients 1\nseed 1\ntitle <script>\n@0ms say "</text><script>alert(1)</script><image href=//x.y>"\n@5ms timeout S1\n@60ms C1 put k=1\n@200ms end\n`;
     const text = animate(hostile, 0, 200_000);

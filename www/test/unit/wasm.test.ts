@@ -174,3 +174,17 @@ test('parse errors have a position', () => {
   });
   expect(errorOf(() => Session.open(SCENARIO).command('crash S7'))).toMatchObject({ line: 1, column: 7 });
 });
+
+test('the frame calls the same reads stale as the figures of the run do', () => {
+  const counts = ['stale-read', 'leader-local-read', 'lease-beyond-drift', 'minority-partition'].map(
+    (name) => {
+      const text = readFileSync(`scenarios/${name}.raft`, 'utf8');
+      const endUs = frame(Session.open(text)).scenarioEndUs ?? 0;
+      const session = played(text, endUs);
+      const stale = session.lanes(0, endUs).ops.filter((op) => op.stale);
+      expect(stale.length, name).toBe(session.figures().staleReads);
+      return stale.length > 0;
+    },
+  );
+  expect(counts).toEqual([true, true, true, false]);
+});
