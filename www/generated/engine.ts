@@ -917,6 +917,23 @@ bytesPerEntry: number | null, };
  * answer may arrive late. */
 export type ReadId = number;
 
+/** A message of a [`TriedRead`]. */
+export type ReadMessage = {
+/** The sender. */
+from: string,
+/** The receiver. */
+to: string,
+/** The kind of message. */
+kind: PacketKind,
+/** For a reply, whether it accepts the request; `null` for a request. */
+success: boolean | null,
+/** When it was sent. */
+sentUs: number,
+/** When it arrives, or was lost. */
+arrivesUs: number,
+/** Whether it was lost before the read ended. */
+lost: boolean, };
+
 /** How current the answer to a read must be. */
 export type ReadMode = "stale" | "leader-local" | "read-index" | "lease";
 
@@ -1145,6 +1162,19 @@ number: number, };
 
 /** Why a server refused to transfer its leadership. */
 export type TransferRefusal = "notLeader" | "notAnotherVoter";
+
+/** What became of one read. */
+export type TriedRead = {
+/** When the client began the read; `null` if it was busy all the time. */
+beganUs: number | null,
+/** When the read ended, or until when it was followed. */
+endedUs: number,
+/** How it ended; `null` if it did not. */
+outcome: Outcome | null,
+/** If the answer is stale: the latest write that it misses. */
+missed: Operation | null,
+/** The messages that the read caused, and those that led to its answer, in the order in which they were sent. */
+messages: Array<ReadMessage>, };
 
 /** The content of a message. */
 export type TwoPhaseBody = { "type": "Prepare",

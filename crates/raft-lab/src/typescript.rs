@@ -2,6 +2,7 @@
 
 use crate::diagnosis::DiagnosisFrame;
 use crate::experiments::{Figures, ReadTable};
+use crate::session::TriedRead;
 use crate::view::ONE_BY_ONE;
 use crate::view::frame::{
     BranchComparison, BranchFrame, Frame, Lanes, LinkFrame, ParseErrorFrame, ViolationContext,
@@ -34,6 +35,7 @@ fn typescript() -> String {
     types.visit::<LinkFrame>();
     types.visit::<ParseErrorFrame>();
     types.visit::<ReadTable>();
+    types.visit::<TriedRead>();
     types.visit::<Figures>();
     types.visit::<DiagnosisFrame>();
     types.visit::<TraceEvent>();

@@ -27,3 +27,4 @@ mod steering;
 mod sweep;
 mod systems;
 mod text_diagram;
+mod tried_read;

@@ -17,7 +17,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = "import type { BranchComparison, BranchFrame, Figures, Frame, ViolationContext, LinkFrame, Lanes, Operation, ReadTable, TraceEvent } from '../generated/engine.ts';";
+const TYPES: &str = "import type { BranchComparison, BranchFrame, Figures, Frame, ViolationContext, LinkFrame, Lanes, Operation, ReadTable, TraceEvent, TriedRead } from '../generated/engine.ts';";
 
 /// How many simulation steps run between two looks at the clock. They take well below a millisecond.
 const STEPS_PER_CLOCK_CHECK: u32 = 200;

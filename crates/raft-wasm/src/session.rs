@@ -80,12 +80,27 @@ impl Session {
     }
 
     /// Executes commands at the playhead, one per line. They are written as in a scenario, but without a time. A command in the past starts
-    /// a new branch. Throws a `ParseErrorFrame`, or an `Error` if a command is not possible at this moment.
+    /// a new branch. A line can begin with a delay, such as `+80ms`. Throws a `ParseErrorFrame`, or an `Error` if a command is not possible at this moment.
     pub fn command(&mut self, lines: &str) -> Result<(), JsValue> {
-        self.0.command(lines).map_err(|error| match error {
-            CommandError::Parse(error) => parse_error(&error),
-            CommandError::Refused(sentence) => plain_error(sentence),
-        })
+        self.0.command(lines).map_err(refusal)
+    }
+
+    /// Like `command`, but always starts a new branch without the rest of the script.
+    #[wasm_bindgen(js_name = branchWith)]
+    pub fn branch_with(&mut self, lines: &str) -> Result<(), JsValue> {
+        self.0.branch_with(lines).map_err(refusal)
+    }
+
+    /// A session of its own that continues from the playhead as a new branch would. The caller frees it.
+    pub fn copy(&self) -> Session {
+        Session(self.0.copy(), FiguresAtPlayhead::default())
+    }
+
+    /// What becomes of the read with which these commands end, if `branchWith` is given them. The session does not change. Throws as
+    /// `command` does.
+    #[wasm_bindgen(js_name = tryRead, unchecked_return_type = "TriedRead")]
+    pub fn try_read(&self, lines: &str) -> Result<JsValue, JsValue> {
+        Ok(to_object(&self.0.try_read(lines).map_err(refusal)?))
     }
 
     /// Removes the last command of the user. Returns false if there is none. Throws an `Error` if that is not possible at this moment.
@@ -244,5 +259,13 @@ impl Session {
     /// The current branch as scenario text, in canonical form.
     pub fn text(&self) -> String {
         self.0.scenario().to_string()
+    }
+}
+
+/// Why a command was not carried out, as a `ParseErrorFrame` or an `Error`.
+fn refusal(error: CommandError) -> JsValue {
+    match error {
+        CommandError::Parse(error) => parse_error(&error),
+        CommandError::Refused(sentence) => plain_error(sentence),
     }
 }

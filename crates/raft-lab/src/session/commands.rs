@@ -16,7 +16,7 @@ pub(super) const MAX_BRANCHES: usize = 100;
 /// What the user gave in one call of [`Session::command`], and what undo needs to know about it.
 #[derive(Clone, Debug)]
 pub(super) struct UserCommand {
-    /// One or more commands, all at the same time.
+    /// One or more commands, in the order of their times.
     pub(super) commands: Vec<Timed>,
     /// The branch on which it was given.
     pub(super) given_on: u32,
@@ -65,7 +65,8 @@ impl CommandError {
 impl Session {
     /// Carries out a command, written as in a scenario but without a time: `crash S1`, `C1 put x=1`. The command happens at the playhead,
     /// or one microsecond later if something has happened at exactly that time. The playhead then moves to just after the command. Several
-    /// lines are carried out together and undone together.
+    /// lines are carried out together and undone together. One line after the first can begin with a delay, such as `+80ms crash S1`.
+    /// This line and those after it happen so much later.
     ///
     /// At the furthest position that the playhead has reached, the command extends the current branch, and replaces what was simulated
     /// [ahead](Session::look_ahead) of it. In the past, or after the end of the scenario, it starts a new branch. The new branch keeps the
@@ -75,12 +76,37 @@ impl Session {
     /// # Errors
     /// When the text is not a command, or the branch or the session has reached a limit.
     pub fn command(&mut self, lines: &str) -> Result<(), CommandError> {
+        self.give(lines, false)
+    }
+
+    /// Like [`command`](Session::command), but always starts a new branch without the rest of the script. So what follows does not depend
+    /// on how far the playhead has been before, and is the same as in a [copy](Session::copy).
+    ///
+    /// # Errors
+    /// As for `command`.
+    pub fn branch_with(&mut self, lines: &str) -> Result<(), CommandError> {
+        self.give(lines, true)
+    }
+
+    /// A session of its own that continues from the playhead as a [new branch](Session::branch_with) would. It shares the past with this one.
+    #[must_use]
+    pub fn copy(&self) -> Session {
+        let (scenario, mut history) = self.branch_here();
+        history.replan(&scenario.script);
+        history.add_checkpoint();
+        let mut copy = Session::with_history(scenario, history);
+        copy.go_to(copy.history.end());
+        copy.at = self.time_after(self.last_event_at());
+        copy
+    }
+
+    fn give(&mut self, lines: &str, is_branch: bool) -> Result<(), CommandError> {
         let scenario = self.scenario();
         let present = Scenario {
             clients: self.state.cluster.clients.len() as u32,
             ..scenario.world()
         };
-        let mut commands = present.parse_commands(lines).map_err(CommandError::Parse)?;
+        let (mut commands, delay, later) = parse(&present, lines)?;
         let end_of_caption = self.end_of_caption(&commands);
         let count = commands.len() + usize::from(end_of_caption.is_some());
         // The result must be a valid scenario: the page stores it in links.
@@ -91,19 +117,22 @@ impl Session {
             return Err(CommandError::Refused(sentence.into()));
         }
         // At equal times, the simulation carries out commands before everything else. So what has happened must be earlier.
-        let at_end = self.state.seq == self.history.end() && self.history.last_moment_at() <= self.at;
+        let at_end =
+            !is_branch && self.state.seq == self.history.end() && self.history.last_moment_at() <= self.at;
         let last = if at_end {
             self.history.last_moment_at()
         } else {
             self.last_event_at()
         };
-        let now = self.at.max(last + Duration::micros(1));
-        if now.0 > limits::TIME.end().0 {
+        let now = self.time_after(last);
+        if (now + delay).0 > limits::TIME.end().0 {
             let sentence = "A scenario can last at most 24 hours.";
             return Err(CommandError::Refused(sentence.into()));
         }
-        let at_end = at_end || self.forget_unseen();
-        let initial_settings = self.initial_settings_with(&commands);
+        let at_end = at_end || !is_branch && self.forget_unseen();
+        let initial_settings = self
+            .initial_settings_with(&commands)
+            .filter(|_| !is_branch && later == 0);
         let at = if initial_settings.is_some() {
             WorldTime(0)
         } else {
@@ -112,9 +141,10 @@ impl Session {
         if initial_settings.is_none() {
             commands.splice(0..0, end_of_caption); // first, because no command can follow `end`
         }
-        let timed = |command| Timed::new(at, command);
+        let first_delayed = commands.len() - later;
+        let timed = |(i, command)| Timed::new(if i < first_delayed { at } else { at + delay }, command);
         let mut given = UserCommand {
-            commands: commands.into_iter().map(timed).collect(),
+            commands: commands.into_iter().enumerate().map(timed).collect(),
             given_on: self.current_id(),
             part_of: self.current_id(),
             at: self.at,
@@ -133,6 +163,11 @@ impl Session {
         given.part_of = self.current_id();
         self.user_commands.push(given);
         Ok(())
+    }
+
+    /// The time of the playhead, or the next one if the last moment was at that time.
+    fn time_after(&self, last: WorldTime) -> WorldTime {
+        self.at.max(last + Duration::micros(1))
     }
 
     /// The command that [`Session::undo`] takes back next, written as in a scenario.
@@ -193,7 +228,9 @@ impl Session {
         let place = scenario.script.partition_point(|timed| timed.at <= now);
         let mut removed = remove_captions(&mut scenario.script, place, commands);
         removed.extend(end);
-        scenario.script.splice(place..place, commands.iter().cloned());
+        for timed in commands.iter().cloned() {
+            timed.add_to(&mut scenario.script);
+        }
         scenario.expects.clear();
         self.history.replan(&scenario.script);
         self.play_to(now);
@@ -205,21 +242,9 @@ impl Session {
         if self.branches.len() >= MAX_BRANCHES {
             return Err(CommandError::too_many_branches());
         }
-        let mut scenario = self.scenario().clone();
-        draw_times(&mut scenario);
-        scenario.expects.clear(); // they belong to the run without the commands
-        let ended = self.state.cluster.ended;
-        if ended {
-            scenario
-                .script
-                .retain(|timed| !matches!(timed.command, Command::End));
-            self.step_back(); // the new branch has no `end`, so it leaves the old one before that event
-        }
-        let history = self.fork_here();
-        if !ended {
-            // Of several commands at the time of the playhead, it may have passed only some.
-            let passed = scenario.script.partition_point(|timed| timed.at < self.at);
-            scenario.script.truncate(history.commands_done().max(passed));
+        let (mut scenario, history) = self.branch_here();
+        if self.state.cluster.ended {
+            self.step_back();
         }
         let origin = Origin {
             parent: self.current_id(),
@@ -230,6 +255,28 @@ impl Session {
         self.start_branch(scenario, origin, history);
         self.play_to(now);
         Ok(())
+    }
+
+    /// The script and the history of the current branch up to the playhead, without the end of the scenario.
+    fn branch_here(&self) -> (Scenario, History) {
+        let mut scenario = self.scenario().clone();
+        draw_times(&mut scenario);
+        scenario.expects.clear(); // they belong to the run without the commands
+        if self.state.cluster.ended {
+            scenario
+                .script
+                .retain(|timed| !matches!(timed.command, Command::End));
+            let before_end = self
+                .trace()
+                .moment_before(self.state.seq)
+                .unwrap_or(self.state.seq);
+            return (scenario, self.history.fork(&self.scenario().script, before_end));
+        }
+        let history = self.fork_here();
+        // Of several commands at the time of the playhead, it may have passed only some.
+        let passed = scenario.script.partition_point(|timed| timed.at < self.at);
+        scenario.script.truncate(history.commands_done().max(passed));
+        (scenario, history)
     }
 
     /// Starts a branch at the playhead that has the script of the current one without this command.
@@ -286,6 +333,24 @@ impl Session {
             .filter(|branch| **branch == other)
             .for_each(|branch| *branch = current);
     }
+}
+
+/// The commands of some lines, the delay among them, and how many commands have that delay.
+fn parse(scenario: &Scenario, lines: &str) -> Result<(Vec<Command>, Duration, usize), CommandError> {
+    let parse = |lines: &str| scenario.parse_commands(lines).map_err(CommandError::Parse);
+    let Some((first, delay, rest)) = delayed(lines) else {
+        return Ok((parse(lines)?, Duration(0), 0));
+    };
+    let commands = parse(&format!("{first}\n{rest}"))?;
+    let count = commands.len() - parse(first)?.len();
+    Ok((commands, delay, count))
+}
+
+/// Divides lines at the one that begins with a delay: the lines before it, the delay, and the rest.
+fn delayed(lines: &str) -> Option<(&str, Duration, &str)> {
+    let (first, rest) = lines.split_once("\n+")?;
+    let (millis, later) = rest.split_once("ms ")?;
+    Some((first, Duration::millis(millis.parse::<u32>().ok()?.into()), later))
 }
 
 /// The commands as in a scenario, but on one line. Leaves out the end of a caption, which the user did not ask for.

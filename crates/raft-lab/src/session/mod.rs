@@ -8,9 +8,11 @@ mod commands;
 mod history;
 mod initial_settings;
 mod simulation;
+mod tried_read;
 mod views;
 
 pub use commands::CommandError;
+pub use tried_read::{ReadMessage, TriedRead};
 
 use branch::{Branch, BranchHistory};
 use commands::UserCommand;
@@ -60,6 +62,11 @@ impl Session {
     #[must_use]
     pub fn open(scenario: Scenario) -> Session {
         let history = History::new(&scenario);
+        Session::with_history(scenario, history)
+    }
+
+    /// A session with one branch. The playhead is at the last checkpoint; the caller sets its time if that is not the first one.
+    fn with_history(scenario: Scenario, history: History) -> Session {
         let state = history.checkpoint_before(history.end()).view();
         let first = Branch {
             id: 0,

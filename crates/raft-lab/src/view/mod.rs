@@ -25,5 +25,6 @@ pub use window::ARROW_FIELDS;
 pub const ONE_BY_ONE: usize = 9;
 
 pub(crate) use frame_builder::log_difference;
+pub(crate) use operations::Op;
 pub(crate) use source::View;
 pub(crate) use timeline::Timeline;

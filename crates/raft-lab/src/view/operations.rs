@@ -16,7 +16,7 @@ pub(crate) struct Op {
     /// The event that told the client of its success.
     acknowledged: Option<Seq>,
     /// Of the writes to its key that were acknowledged at its start: when the last one started.
-    newest_write: Option<Seq>,
+    pub(crate) newest_write: Option<Seq>,
 }
 
 /// All operations, by number, which is also the order of their start.
