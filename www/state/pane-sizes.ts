@@ -14,6 +14,9 @@ export interface PaneSize {
 /** The height of the comparison of read modes: five rows, their column headings and the heading of the card. */
 const READS_HEIGHT = 196;
 
+/** The height at which the card of controls shows the main ones of a tab. It opens with the faults, which leave more room for the events. */
+const CONTROLS_HEIGHT = { faults: 350, others: 440 };
+
 /** The minimum lengths of the panes before and after each divider. */
 const MIN_LENGTHS: Record<Divider, readonly [before: number, after: number]> = {
   cluster: [220, 220],
@@ -34,6 +37,8 @@ export interface PaneContext {
   readonly editing: boolean;
   /** The tab below the scenario's text. The controls need more room than the events. */
   readonly tab?: string;
+  /** The open tab of the controls. */
+  readonly group?: string;
 }
 
 /** The position of a divider: where the reader has moved it, or its default. */
@@ -50,7 +55,9 @@ export function paneSizeOf(divider: Divider, context: PaneContext): PaneSize {
     side: 1 - column / length,
     editor: 1 - (wide ? clamp(page.width * 0.44, 400, 680) : page.width * 0.54) / length, // 80 characters, where there is room
     'space-time': wide ? 0.54 : clamp(1 - 238 / length, 0.4, 0.58),
-    lower: wide ? 0.56 : 0.5,
+    lower: wide
+      ? Math.max(0.56, CONTROLS_HEIGHT[context.group === 'faults' ? 'faults' : 'others'] / length)
+      : 0.5,
     reads: 1 - READS_HEIGHT / length,
     text: context.tab === 'controls' ? 0.36 : wide ? 0.68 : 0.6,
   };

@@ -27,9 +27,9 @@ const GROUP_CONTENT: Readonly<Partial<Record<Group, (panel: Panel) => TemplateRe
   start,
 };
 
-/** A group of controls, with warnings about its settings. */
+/** A group of controls. Warnings about its settings follow them, so that no control moves when one appears. */
 export const groupControls = (id: Group, panel: Panel): TemplateResult =>
-  html`${warningsFor(id, panel)}${GROUP_CONTENT[id]?.(panel)}`;
+  html`${GROUP_CONTENT[id]?.(panel)}${warningsFor(id, panel)}`;
 
 /** The groups with warnings about their settings. */
 export const groupsWithWarnings = (panel: Panel): readonly Group[] =>

@@ -31,13 +31,13 @@ export function start(panel: Panel): TemplateResult {
       @change=${(event: Event) => change(name, (event.target as HTMLInputElement).value.trim())} />`,
     );
   const dice = html`<button type="button" class="tool" aria-label="Fresh seed" title="New random seed" @click=${() => dispatch({ type: 'freshSeedRequested' })}>${DICE}</button>`;
-  return html`<p class="soft">A change here restarts the scenario.</p>
-    ${typed('title', frame.title)}
+  return html`${typed('title', frame.title)}
     ${row('protocol', panel, protocol(panel))}
     ${stepper('servers', frame.servers.length, Math.max(1, text.includes('\nvoters ') ? voters : 1), 101, panel)}
     ${isRaft ? stepper('voters', voters, 1, frame.servers.length, panel) : ''}
     ${stepper('clients', Number(/^clients (\d)/m.exec(text)?.[1]), 0, 9, panel)}
     <div class="seeded">${typed('seed', frame.seed)}${dice}</div>
+    <p class="soft">A change of these restarts the scenario.</p>
     ${isRaft ? html`<h3>Settings of real systems</h3>${presetPicker(panel)}` : ''}
     <h3>Caption at the current time</h3>
     <div class="form two">${textField(panel, 'say', 'Text', '')}

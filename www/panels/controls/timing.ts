@@ -35,8 +35,8 @@ export const warningsFor = (group: Group, panel: Panel): Content => {
 export function timing(panel: Panel): TemplateResult {
   const { frame } = panel.viewModel;
   const judged = timingOf(panel);
-  return html`${frame.protocol === 'raft' ? html`${timingChart(judged)}${fasterPlayback(judged.failover[1], panel)}` : nothing}
-    ${settings('timing', panel)}`;
+  return html`${settings('timing', panel)}
+    ${frame.protocol === 'raft' ? html`${fasterPlayback(judged.failover[1], panel)}${timingChart(judged)}` : nothing}`;
 }
 
 /** If a failover takes longer than this to watch, the panel offers a higher speed. */
