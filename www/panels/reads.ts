@@ -102,19 +102,21 @@ function comparisonTable(
   </div>`;
 }
 
-/** Whether the writes and the reads of this mode are linearizable. If reads were stale, a button lists them. */
+/** Whether the writes and the reads of this mode are linearizable. A mode that does not promise that gets no tick for a lucky run. If reads were stale, a button lists them. */
 function verdict(
   way: WayRow,
   off: RulesOff,
   { reads: { listed } }: State,
   dispatch: Dispatch,
 ): TemplateResult {
-  const { mode, linearizable, because, stale, cutShort, atUs } = way;
+  const { mode, promises, linearizable, because, stale, cutShort, atUs } = way;
   const [look, mark, words] =
     way.reads.asked === 0
       ? ['', '', '–']
       : linearizable === 'yes'
-        ? ['good', '✓', 'linearizable']
+        ? promises
+          ? ['good', '✓', 'linearizable']
+          : ['', '', 'no guarantee']
         : linearizable === 'no'
           ? ['bad', '✗', stale > 0 ? `${stale} stale` : 'not linearizable']
           : ['', '?', 'unknown'];
