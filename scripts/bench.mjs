@@ -15,16 +15,21 @@ const EDITS = 50;
 
 /** With `--programs`, only the programs of users are measured. */
 const only = process.argv.includes('--programs') ? ['--programs'] : [];
+/** With `--reads`, only Compare reads is. */
+const isReadsOnly = process.argv.includes('--reads');
 
 const bench = ['run', '--release', '--quiet', '-p', 'raft-cli', '--', 'bench', ...only];
-const native = execFileSync('cargo', bench, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
+const native = isReadsOnly
+  ? ''
+  : execFileSync('cargo', bench, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
 console.log(native.trimEnd());
 
 const { initSync, LongHistory, Run, Session } = await import('../www/pkg/raft_wasm.js');
 const { memory } = initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 
-if (only.length === 0) engine();
-await programs();
+if (!isReadsOnly && only.length === 0) engine();
+if (only.length === 0) await fiveReads();
+if (!isReadsOnly) await programs();
 
 function engine() {
   console.log('\nthe same in WebAssembly (Node):');
@@ -105,6 +110,33 @@ function edits(session) {
     for (const [name, ms] of Object.entries(best)) worst[name] = Math.max(worst[name] ?? 0, ms);
   }
   for (const [name, ms] of Object.entries(worst)) row(`${name}, worst of ${EDITS}`, ms, 'ms', 'at most 50');
+}
+
+/** Measures Compare reads with the page's own code: the best of three rounds at each place, and the worst place. */
+async function fiveReads() {
+  const server = await createServer({
+    configFile: false,
+    logLevel: 'error',
+    server: { middlewareMode: true },
+    optimizeDeps: { noDiscovery: true },
+  });
+  const { askFiveWays } = await server.ssrLoadModule('/www/pages/play/stage-panels.ts');
+  await server.close();
+  console.log(`Compare reads, worst of ${EDITS} moments:`);
+  for (const [what, scenario, untilUs] of [
+    ['in an hour', SCENARIO, 60 * MINUTE],
+    ['leader cut off', PARTITION, 60 * MINUTE],
+    ['101 servers, 10 s', SCENARIO.replace(/^servers \d+/m, 'servers 101'), MINUTE / 6],
+  ]) {
+    const session = Session.open(scenario);
+    session.seek(untilUs);
+    const times = Array.from({ length: EDITS }, (_, n) => {
+      session.seek(place(n + 1) % untilUs);
+      return Math.min(...Array.from({ length: TRIES }, () => milliseconds(() => askFiveWays(session, {}))));
+    });
+    row(what, Math.max(...times), 'ms', 'at most 100');
+    session.free();
+  }
 }
 
 /** Makes a change and reads what the page draws after it. */

@@ -10,8 +10,9 @@ const LOADERS = {
   sheets: () => import('./overlays.ts'),
   /** The comparison of read modes. */
   reads: () => import('./reads.ts'),
-  /** The settings of real systems. */
-  systems: () => import('../scenario/system-presets.ts'),
+  /** The panels of the stage. */
+  fiveReads: () => import('./stage/five-reads.ts'),
+  timeouts: () => import('./stage/timeouts.ts'),
   /** The menu of a group of servers. */
   site: () => import('./stage/site.ts'),
   /** The menu of what the reader has selected on the stage. */

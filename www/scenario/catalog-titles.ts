@@ -1,7 +1,6 @@
 // The names and titles of the built-in scenarios, grouped by the question that they answer.
 
 import order from '../../scenarios/order?raw';
-import systems from '../../scenarios/systems/order?raw';
 
 export interface CatalogEntry {
   /** The path of its file in `scenarios/`, without the extension. */
@@ -32,6 +31,3 @@ export const SCENARIO_GROUPS: readonly CatalogGroup[] = order
   });
 
 export const SCENARIOS: readonly CatalogEntry[] = SCENARIO_GROUPS.flatMap(({ scenarios }) => scenarios);
-
-/** The real systems whose settings are in `scenarios/systems/`. system-presets.ts has the settings. */
-export const SYSTEMS: readonly CatalogEntry[] = entriesOf(systems.trim().split('\n'));

@@ -23,6 +23,9 @@ export interface LinkNotes {
   readonly speed?: string;
   readonly play?: string;
   readonly from?: string;
+  /** The open panel of the stage, and the question of Compare reads. */
+  readonly panel?: string;
+  readonly ask?: string;
   /** The release that made the link. Release 0.1.0 did not write this. */
   readonly by?: string;
   /** The first digits of the fingerprint. */

@@ -2,9 +2,9 @@
 // scenario without commands, which the command line and tests read too. The comment at its top has the differences that no setting
 // expresses. The comment after each setting says where its value was found.
 
+import order from '../../scenarios/systems/order?raw';
 import { defaultOf, type Settings, settingValue } from '../engine/settings.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
-import { SYSTEMS } from './catalog-titles.ts';
 import { isSameValue } from './setting-values.ts';
 
 export interface SystemPreset {
@@ -23,16 +23,19 @@ const TEXTS: Readonly<Record<string, string>> = import.meta.glob('../../scenario
   eager: true,
 });
 
-export const SYSTEM_PRESETS: readonly SystemPreset[] = SYSTEMS.map(({ name, title }) => {
-  const text = TEXTS[`../../scenarios/systems/${name}.raft`] ?? '';
-  const lines = [...text.matchAll(/^set (.+?) *# (.+)$/gm)];
-  return {
-    name: title,
-    settings: lines.map(([, setting = '']) => setting),
-    sources: lines.map(([, , source = '']) => source),
-    notes: Array.from(text.matchAll(/^# (.+)$/gm), ([, words]) => words).join(' '),
-  };
-});
+export const SYSTEM_PRESETS: readonly SystemPreset[] = Array.from(
+  order.matchAll(/^(\S+) +(.+)$/gm),
+  ([, name, title = '']) => {
+    const text = TEXTS[`../../scenarios/systems/${name}.raft`] ?? '';
+    const lines = [...text.matchAll(/^set (.+?) *# (.+)$/gm)];
+    return {
+      name: title,
+      settings: lines.map(([, setting = '']) => setting),
+      sources: lines.map(([, , source = '']) => source),
+      notes: Array.from(text.matchAll(/^# (.+)$/gm), ([, words]) => words).join(' '),
+    };
+  },
+);
 
 const nameOf = (setting: string): string => setting.split(' ', 1)[0] ?? '';
 const wordsAfterName = (setting: string): string => setting.slice(nameOf(setting).length + 1);
@@ -41,7 +44,7 @@ const wordsAfterName = (setting: string): string => setting.slice(nameOf(setting
 const COMPARED = [...new Set(SYSTEM_PRESETS.flatMap(({ settings }) => settings.map(nameOf)))];
 
 /** The settings that a cluster with the settings `now` needs to be like a system. What the system does not set returns to its default. */
-const settingsLike = ({ settings }: SystemPreset, now: Settings): readonly string[] => [
+const settingsLike = ({ settings }: Pick<SystemPreset, 'settings'>, now: Settings): readonly string[] => [
   ...settings,
   ...COMPARED.filter((name) => !settings.some((one) => nameOf(one) === name))
     .filter((name) => !isSameValue(settingValue(now, name), defaultOf(name)))
@@ -49,7 +52,7 @@ const settingsLike = ({ settings }: SystemPreset, now: Settings): readonly strin
 ];
 
 /** The commands that give a running cluster the settings of a system. */
-export const applySystem = (system: SystemPreset, now: Settings): string =>
+export const applySystem = (system: Pick<SystemPreset, 'settings'>, now: Settings): string =>
   settingsLike(system, now)
     .map((setting) => `set ${setting}`)
     .join('\n');

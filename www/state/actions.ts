@@ -2,6 +2,7 @@
 
 import type { DiagramAction, Name, Size, Ui } from '../diagrams/types.ts';
 import type { EventLevel } from '../engine/trace-reader.ts';
+import type { Way } from '../explain/five-reads.ts';
 import type { Violation } from '../explain/violations.ts';
 import type { DiagnosisFrame, ParseErrorFrame, ReadTable, StaleRead } from '../generated/engine.ts';
 import type { LessonCommand, LessonProgress } from '../lessons/progress.ts';
@@ -9,6 +10,7 @@ import type { HeaderWord } from '../scenario/header-edits.ts';
 import type { Group } from '../scenario/vocabulary.ts';
 import type { ExportRequest } from './export-request.ts';
 import type { Chrome, Divider, Layout, View, WorkbenchView } from './layout.ts';
+import type { StagePanels } from './stage-panels.ts';
 import type { BranchesState, Overlay, ScenarioText, Sheet, StagePanel, Tab } from './state.ts';
 
 /** Applies an action to the page's state and runs its effects. */
@@ -59,11 +61,9 @@ export type Action =
       readonly line: string;
       readonly insteadOf?: string;
       readonly plays?: boolean;
+      /** Whether the rest of the script is dropped, as for a command in the past. */
+      readonly startsBranch?: boolean;
     }
-  /** Gives the running cluster the settings of a real system, a leader, and a client that writes. */
-  | { readonly type: 'systemChosen'; readonly name: string }
-  /** Moves to the next moment with a leader. */
-  | { readonly type: 'leaderAwaited' }
   | { readonly type: 'undoRequested' }
   | {
       readonly type: 'commandRefused';
@@ -130,6 +130,12 @@ export type Action =
   | { readonly type: 'sheetToggled'; readonly sheet: Sheet }
   /** Opens a panel of the stage, or closes it if it is open. */
   | { readonly type: 'stagePanelToggled'; readonly panel: StagePanel }
+  | { readonly type: 'stagePanelUpdated'; readonly results: Partial<Omit<StagePanels, 'wish'>> }
+  /** The reader or a link chooses who asks whom for what in Compare reads. */
+  | { readonly type: 'readWished'; readonly wish: StagePanels['wish'] }
+  | { readonly type: 'readPlayed'; readonly way: Way }
+  /** Opens a prepared case of Compare reads. `null` is the reader's own run. */
+  | { readonly type: 'readCaseChosen'; readonly name: string | null }
   | { readonly type: 'tabChosen'; readonly tab: Tab }
   /** The parts of the page that load on demand are ready to be shown. */
   | { readonly type: 'partsLoaded' }

@@ -7,6 +7,7 @@ import type { DiagnosisFrame, ParseErrorFrame, ReadTable } from '../generated/en
 import type { LessonProgress } from '../lessons/progress.ts';
 import type { Group } from '../scenario/vocabulary.ts';
 import type { Chrome, Divider, Layout, View, WorkbenchView } from './layout.ts';
+import type { StagePanels } from './stage-panels.ts';
 
 /** The views that share a place as tabs where there is no room for all of them. */
 export type Tab = WorkbenchView | 'inspector';
@@ -92,6 +93,7 @@ export interface State {
   readonly activeView: WorkbenchView;
   readonly sheet: Sheet | null;
   readonly stagePanel: StagePanel | null;
+  readonly stagePanels: StagePanels;
   readonly window: Ui['window'];
   readonly selection: Selection | null;
   readonly partitionChoice: readonly Name[] | null;
@@ -193,6 +195,7 @@ export const INITIAL_STATE: State = {
   activeView: 'cluster',
   sheet: null,
   stagePanel: null,
+  stagePanels: { wish: {}, fiveReads: null, report: '' },
   size: { cluster: NO_SIZE, logs: NO_SIZE, 'space-time': NO_SIZE, timeline: NO_SIZE },
   window: { fromUs: 0, toUs: WINDOW_US },
   selection: null,

@@ -13,6 +13,7 @@ import {
   INITIAL_STATE,
   MAX_BRANCH_NAME,
   SPEEDS,
+  type StagePanel,
   type State,
   type Tab,
   tellsStory,
@@ -175,7 +176,11 @@ export function update(state: State, action: Action): State {
     case 'sheetToggled':
       return { ...state, sheet: state.sheet === action.sheet ? null : action.sheet };
     case 'stagePanelToggled':
-      return { ...state, stagePanel: state.stagePanel === action.panel ? null : action.panel };
+      return togglePanel(state, action.panel);
+    case 'stagePanelUpdated':
+      return { ...state, stagePanels: { ...state.stagePanels, ...action.results } };
+    case 'readWished':
+      return { ...state, stagePanels: { ...state.stagePanels, wish: action.wish } };
     case 'tabChosen':
       return { ...state, tab: action.tab };
     case 'groupChosen':
@@ -222,8 +227,8 @@ export function update(state: State, action: Action): State {
     case 'ticked':
     case 'partsLoaded':
     case 'presetChosen':
-    case 'systemChosen':
-    case 'leaderAwaited':
+    case 'readPlayed':
+    case 'readCaseChosen':
     case 'readModeChosen':
     case 'scenarioApplied':
     case 'headerChanged':
@@ -252,6 +257,13 @@ function renameBranch(
   const { [id]: _, ...others } = names;
   const given = name.trim().slice(0, MAX_BRANCH_NAME);
   return given === '' ? others : { ...others, [id]: given };
+}
+
+/** Compare reads is about one moment, so it pauses. */
+function togglePanel(state: State, panel: StagePanel): State {
+  const stagePanel = state.stagePanel === panel ? null : panel;
+  const playing = state.playing && stagePanel !== 'reads';
+  return { ...state, stagePanel, playing, stagePanels: INITIAL_STATE.stagePanels };
 }
 
 /** The editor belongs to the workbench. */
@@ -348,6 +360,7 @@ function openScenario(
     overlay: null,
     dismissedViolation: null,
     evidence: null,
+    stagePanels: { ...state.stagePanels, wish: {} },
     window: INITIAL_STATE.window,
     extraEvents: INITIAL_STATE.extraEvents,
   };

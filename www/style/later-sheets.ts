@@ -15,6 +15,7 @@ import settings from './settings.css?inline';
 import share from './share.css?inline';
 import { laterSheets } from './sheets.ts';
 import spaceTime from './space-time.css?inline';
+import stagePanels from './stage-panels.css?inline';
 import timeline from './timeline.css?inline';
 import toolbar from './toolbar.css?inline';
 import violations from './violations.css?inline';
@@ -35,6 +36,7 @@ const texts: Record<keyof typeof laterSheets, string> = {
   settings,
   share,
   spaceTime,
+  stagePanels,
   timeline,
   toolbar,
   violations,

@@ -30,6 +30,7 @@ export const laterSheets = {
   settings: new CSSStyleSheet(),
   share: new CSSStyleSheet(),
   spaceTime: new CSSStyleSheet(),
+  stagePanels: new CSSStyleSheet(),
   timeline: new CSSStyleSheet(),
   toolbar: new CSSStyleSheet(),
   violations: new CSSStyleSheet(),
@@ -68,6 +69,7 @@ export const sheets: CSSStyleSheet[] = [
   sheetOf(footer),
   sheetOf(titleRow),
   sheetOf(stagePicture),
+  laterSheets.stagePanels,
   sheetOf(article),
   laterSheets.overlays,
 ];

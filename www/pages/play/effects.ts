@@ -6,7 +6,7 @@ import { prepare, watchProgram } from '../../engine/prepare.ts';
 import type { ExportedFile } from '../../export/export.ts';
 import type { DiagnosisFrame } from '../../generated/engine.ts';
 import { copyText } from '../../panels/clipboard.ts';
-import { loadParts, part } from '../../panels/on-demand.ts';
+import { loadParts } from '../../panels/on-demand.ts';
 import { loadLessons, loadWorkbench } from '../../panels/page.ts';
 import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
 import { catalogNameOf, loadedText, SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
@@ -21,6 +21,7 @@ import {
   isEditing,
   type ScenarioText,
   type State,
+  showsControls,
   UNDO_SCENARIO_CHANGE,
 } from '../../state/state.ts';
 import type { LessonHost, LessonRunner } from '../lessons/runner.ts';
@@ -31,6 +32,7 @@ import { Places } from './places.ts';
 import { ReadComparison } from './read-comparison.ts';
 import { scenarioErrors } from './scenario-errors.ts';
 import { type PreviousScenario, ScenarioHistory } from './scenario-history.ts';
+import type { StagePanelRunner } from './stage-panels.ts';
 
 /** How long the engine may simulate within one frame of the page. */
 const PLAY_BUDGET_MS = 8;
@@ -76,6 +78,8 @@ export class Effects {
   #branch = 0;
   /** Runs the lessons. `null` until a reader opens them for the first time. */
   #lessons: LessonRunner | null = null;
+  /** Fills the panels of the stage. `null` until a reader opens one. */
+  #panels: StagePanelRunner | null = null;
   #state = INITIAL_STATE;
   #hintsStored = false;
   #stopWatching = () => {};
@@ -134,6 +138,7 @@ export class Effects {
     try {
       this.#perform(action, state);
       if (state.overlay === 'verdict' && !state.playing) void this.#diagnose(state);
+      if (state.stagePanel !== null && showsControls(state)) this.#tellPanel(action);
       this.places.did(action);
     } catch (thrown) {
       if (isRefusal(thrown)) this.#dispatch({ type: 'commandRefused', message: thrown.message });
@@ -185,9 +190,6 @@ export class Effects {
         break;
       case 'exportRequested':
         void this.#export(action.request, state);
-        break;
-      case 'systemChosen':
-        void this.#runLike(action.name);
         break;
       case 'undoRequested':
         this.#undo(state);
@@ -320,18 +322,6 @@ export class Effects {
     this.#dispatch({ type: 'scenarioOpened', ...details });
   }
 
-  /** Gives the running cluster the settings of a real system, and moves to the first moment with a leader. */
-  async #runLike(name: string): Promise<void> {
-    await this.loadParts();
-    const [systems, session] = [part('systems'), this.#session];
-    if (systems === null) this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
-    if (systems === null || session === null) return;
-    const line = systems.runLike(name, session.text(), session.frame(1, 0));
-    this.#dispatch({ type: 'commandGiven', line });
-    this.#dispatch({ type: 'leaderAwaited' });
-    if (!this.#state.playing && !this.#state.prefersStill) this.#dispatch({ type: 'playToggled' });
-  }
-
   /** Undoes the last command, otherwise the last change of the scenario. */
   #undo(state: State): void {
     if (this.#session?.undo()) {
@@ -445,6 +435,19 @@ export class Effects {
       }
     }
     if (action.type === 'lessonCommanded') this.#lessons?.do(action.command);
+  }
+
+  /** Passes an action to the open panel of the stage. Loads what fills the panels when the reader opens one for the first time. */
+  #tellPanel(action: Action): void {
+    if (this.#panels !== null) this.#panels.did(action);
+    else if (action.type !== 'commandRefused' && action.type !== 'refusalDismissed')
+      import('./stage-panels.ts').then(
+        ({ StagePanelRunner }) => {
+          this.#panels ??= new StagePanelRunner({ ...this.#host(), broke: (thrown) => this.broke(thrown) });
+          this.#panels.did(action);
+        },
+        () => this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED }),
+      );
   }
 
   async #export(request: ExportRequest, state: State): Promise<void> {

@@ -12,9 +12,6 @@ export const SEARCH_BUDGET_MS = 400;
 const BEYOND_END_US = 1_000_000;
 /** How many events *Previous event* looks at. */
 const EVENTS_BACK = 80;
-/** How much simulated time a search for a leader covers, and how far it goes at a time. */
-const LONGEST_ELECTION_US = 30_000_000;
-const LOOK_US = 5_000;
 
 /** Carries out an action that moves the playhead or gives a command. Returns false for all other actions. */
 export function navigate(session: Session, action: Action, state: State): boolean {
@@ -52,14 +49,12 @@ export function navigate(session: Session, action: Action, state: State): boolea
       return true;
     case 'commandGiven':
       if (action.insteadOf !== undefined && session.undoable() === action.insteadOf) session.undo();
-      session.command(action.line);
+      if (action.startsBranch) session.branchWith(action.line);
+      else session.command(action.line);
       return true;
     case 'gestureDone':
     case 'partitionConfirmed':
       session.command(action.line);
-      return true;
-    case 'leaderAwaited':
-      toLeader(session);
       return true;
     case 'branchChosen':
       session.switchBranch(action.id);
@@ -70,17 +65,6 @@ export function navigate(session: Session, action: Action, state: State): boolea
     default:
       return false;
   }
-}
-
-/** Moves to the next moment with a leader. If none is elected soon, the playhead stays. */
-function toLeader(session: Session): void {
-  const start = session.atUs();
-  const deadline = performance.now() + SEARCH_BUDGET_MS;
-  for (let at = start; at < start + LONGEST_ELECTION_US && performance.now() < deadline; at += LOOK_US) {
-    session.playTo(at, SEARCH_BUDGET_MS);
-    if (session.hasLeader()) return;
-  }
-  session.seek(start);
 }
 
 /** Moves to the end of the known run; from there, plays to the end of the scenario. */

@@ -15,6 +15,7 @@ import type { Action } from '../../state/actions.ts';
 import { parseView, VIEW_NAMES } from '../../state/layout.ts';
 import { DEFAULT_SPEED, INITIAL_STATE, SPEEDS, type State } from '../../state/state.ts';
 import { originalRun } from './original-run.ts';
+import { panelActions, panelNotes } from './panel-notes.ts';
 
 /** Longer links are refused without reading them. */
 const LONGEST_LINK = 4 * LONGEST_TEXT;
@@ -111,18 +112,19 @@ export class LinkOpener {
     }
   }
 
-  /** Applies the rest of the link: view, speed and time. Returns whether the page stays paused at that time. */
-  #arrange(session: Session, { view, at, speed, play }: LinkNotes): boolean {
+  /** Applies the rest of the link: view, panel, speed and time. Returns whether the page stays paused at that time. */
+  #arrange(session: Session, { view, at, speed, play, panel, ask }: LinkNotes): boolean {
     const { dispatch } = this.#host;
     const shown = parseView(view ?? null);
     const { soloView, chrome } = this.#host.state();
     const keepsStage = chrome === 'play' || chrome === 'explore'; // stays on the stage, whatever the link's author saw
     if (!keepsStage && (shown !== null || soloView !== null)) dispatch({ type: 'viewChosen', view: shown });
+    for (const action of panelActions(this.#host.state(), { panel, ask })) dispatch(action);
     const fast = SPEEDS.findIndex((one) => String(one) === speed);
     if (fast >= 0) dispatch({ type: 'speedChanged', speed: fast });
     const atUs = Math.round(Number(/^([\d.]{1,15})ms$/.exec(at ?? '')?.[1]) * 1000);
     if (atUs > 0) this.#goTo(session, atUs);
-    return atUs > 0 && play === undefined;
+    return (atUs > 0 || panel === 'reads') && play === undefined;
   }
 
   /** Plays up to the time in the link, in slices, so that the page stays responsive. */
@@ -169,5 +171,6 @@ export function notesOf(state: State, text: string): LinkNotes {
     ...(soloView !== null && { view: VIEW_NAMES[soloView].toLowerCase() }),
     ...(!isUsualSpeed && { speed: String(SPEEDS[speed] ?? SPEEDS[INITIAL_STATE.speed]) }),
     ...(!playing && atUs > 0 && { at: `${atUs / 1000}ms` }),
+    ...panelNotes(state),
   };
 }

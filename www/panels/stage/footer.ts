@@ -7,8 +7,7 @@ import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { icons, lines } from '../icons.ts';
 import { actionOf, type Item, type MainAction, mainActions } from '../selection-actions.ts';
-import { isRoomy, playButton, progressDots } from './parts.ts';
-import { systemPicker } from './system.ts';
+import { playButton, progressDots } from './parts.ts';
 
 /** The rule that *Now break it* switches off: servers may vote twice, so two of them lead in one term. */
 const FIRST_BROKEN = 'one-vote';
@@ -62,7 +61,6 @@ function storyControls(props: PageProps, story: StoryView): TemplateResult {
         ? html`<button type="button" class="button undo" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>`
         : progressDots(story, ({ atUs }) => dispatch({ type: 'stepChosen', atUs, playing: false }))
     }
-    ${!isRoomy(state) && state.chrome === 'all' && state.isEmbedded ? systemPicker(props) : nothing}
     ${(!isOwn && restartLink(props, story)) || speedList(props)}
   </div>`;
 }

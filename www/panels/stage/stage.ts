@@ -10,11 +10,11 @@ import { undoButton } from '../shared-tools.ts';
 import { scenarioTitle, titleRow } from '../title-row.ts';
 import { article } from './article.ts';
 import { footer } from './footer.ts';
-import { isRoomy, isWholePage, refusalText, stagePage } from './parts.ts';
+import { panelSentence, stagePanel } from './panel.ts';
+import { isWholePage, refusalText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { sentenceOf, stageText } from './sentence.ts';
 import { STORY_SHAPES } from './shapes.ts';
-import { systemPicker } from './system.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
@@ -30,25 +30,17 @@ function bar(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const undo =
     viewModel.undoable === null || showsControls(state) ? nothing : undoButton(viewModel, dispatch);
-  return titleRow(
-    props,
-    scenarioTitle(props),
-    html`<span class="spring"></span>${isRoomy(state) ? systemPicker(props) : nothing}${undo}`,
-  );
+  return titleRow(props, scenarioTitle(props), html`<span class="spring"></span>${undo}`);
 }
 
 function picture(props: PageProps): TemplateResult {
-  if (!isWholePage(props.state)) return stagePicture(props);
-  // The bar of a phone has no room for the list of systems.
-  return stagePicture(props, {
-    shapes: STORY_SHAPES,
-    forServers: isRoomy(props.state) ? nothing : systemPicker(props),
-  });
+  const panel = stagePanel(props);
+  return stagePicture(props, isWholePage(props.state) ? { shapes: STORY_SHAPES, panel } : { panel });
 }
 
 function sentence(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   if (state.refusal !== null) return refusalText(props);
-  const said = sentenceOf(viewModel);
+  const said = panelSentence(props) ?? sentenceOf(viewModel);
   return stageText(said, said.isBad ? nothing : helpLink(viewModel.frame, state, dispatch));
 }

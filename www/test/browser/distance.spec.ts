@@ -5,6 +5,7 @@ import { accessibilityProblems, expect, leader, open, openEditor, playUntil, ser
 
 const menu = (page: Page) => page.locator('.stage-menu.site');
 const system = (page: Page) => page.getByRole('combobox', { name: 'Settings of' });
+const timeouts = (page: Page) => page.getByRole('button', { name: 'Timeouts' });
 const sentence = (page: Page) => page.locator('.stage-text');
 
 async function visit(page: Page): Promise<void> {
@@ -38,9 +39,11 @@ test.describe('on the stage', () => {
 
   test('a system, a loop and a distance show what a distance means for a cluster', async ({ page }) => {
     await visit(page);
+    await timeouts(page).click();
     await system(page).selectOption('etcd');
-    await expect(leader(page)).toHaveCount(1);
     await expect(system(page)).toHaveValue('etcd');
+    await timeouts(page).click();
+    await playUntil(page, leader(page), 'ArrowRight');
     await circle(page, 20);
     await expect(menu(page).getByRole('textbox', { name: 'Or move far away' })).toBeFocused();
     await expect(page.getByRole('button', { name: /^Undo set election-timeout / })).toBeVisible(); // the loop has changed nothing
@@ -106,9 +109,11 @@ test.describe('on the stage', () => {
     test('the distance of a group is set without covering the cluster', async ({ page }) => {
       await visit(page);
       await expect(page.getByRole('group', { name: 'Story' }).getByRole('combobox')).toHaveCount(0);
-      await server(page, /^S4, /).tap();
+      await timeouts(page).tap();
       await system(page).selectOption('Consul server');
-      await expect(leader(page)).toHaveCount(1);
+      await timeouts(page).tap();
+      await playUntil(page, leader(page), 'ArrowRight');
+      await server(page, /^S4, /).tap();
       await page.getByRole('button', { name: 'Move far away…' }).tap();
       await menu(page).getByRole('button', { name: 'S5', exact: true }).tap();
       await menu(page).getByRole('textbox').fill('80');

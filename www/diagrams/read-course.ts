@@ -1,0 +1,46 @@
+// The messages of one read over time, on three lanes: the client below, the asked server in the middle, all other servers above.
+
+import { html, nothing, svg, type TemplateResult } from 'lit-html';
+import { answerOf, type ReadQuestion, tookUs, verdictOf } from '../explain/five-reads.ts';
+import type { ReadMessage, TriedRead } from '../generated/engine.ts';
+import { round } from './geometry.ts';
+
+/** The heights of the lanes. The drawing is 100 units wide and high, and is stretched to its place. */
+const [OTHERS, ASKED, CLIENT] = [8, 50, 92];
+
+/** The length of the axis that some reads share. It shows every answer, and that the reads without one wait much longer. */
+export function axisUs(reads: readonly TriedRead[]): number {
+  const answered = reads.filter((read) => verdictOf(read) !== 'unanswered').map(tookUs);
+  const longest = Math.max(1, ...(answered.length > 0 ? answered : reads.map(tookUs)));
+  return longest * (answered.length === 0 ? 1 : answered.length < reads.length ? 5 : 1.5);
+}
+
+export function readCourse(
+  read: TriedRead,
+  { client, server }: ReadQuestion,
+  lengthUs: number,
+): TemplateResult {
+  const beganUs = read.beganUs ?? 0;
+  const x = (us: number) => round((100 * (us - beganUs)) / lengthUs);
+  const y = (name: string) => (name === client ? CLIENT : name === server ? ASKED : OTHERS);
+  const endOf = ({ from, to, arrivesUs, lost }: ReadMessage) =>
+    `${x(arrivesUs)} ${lost ? (y(from) + y(to)) / 2 : y(to)}`;
+  const shown = read.messages.filter(({ sentUs }) => sentUs - beganUs < lengthUs);
+  const lines = (look: string, is: (message: ReadMessage) => boolean) =>
+    svg`<path class=${look} d=${shown
+      .filter(is)
+      .map((message) => `M${x(message.sentUs)} ${y(message.from)}L${endOf(message)}`)
+      .join('')} />`;
+  const answer = answerOf(read, client);
+  const losses = shown.filter(({ lost }) => lost).map((message) => `M${endOf(message)}h0`);
+  const isAnswered = verdictOf(read) !== 'unanswered';
+  return html`<svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+    <path class="lanes" d="M0 ${OTHERS}H100M0 ${ASKED}H100M0 ${CLIENT}H100" />
+    ${read.beganUs === null || isAnswered ? nothing : svg`<path class="waits" d="M0 ${CLIENT}H${Math.min(100, x(read.endedUs))}" />`}
+    ${lines('sent', (message) => !message.lost && message !== answer)}
+    ${lines('lost', ({ lost }) => lost)}
+    <path class="losses" d=${losses.join('')} />
+    ${lines('answer', (message) => message === answer)}
+    ${isAnswered ? svg`<path class="end" d="M${x(read.endedUs)} ${CLIENT}h0" />` : nothing}
+  </svg>`;
+}

@@ -1,0 +1,191 @@
+// Keeps the open panel of the stage up to date with the run, and carries out what the reader chooses in Compare reads.
+
+import { isRefusal, type Session } from '../../engine/engine.ts';
+import { comparisonText, hintText, obstacleOf, WAYS, type Way, whyNoWays } from '../../explain/five-reads.ts';
+import type { Frame } from '../../generated/engine.ts';
+import { SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
+import { askers, keysOf, questionAt, READ_CASES, readLines } from '../../scenario/read-question.ts';
+import type { Action } from '../../state/actions.ts';
+import type { FiveReads, StagePanels } from '../../state/stage-panels.ts';
+import { type State, UNSENT_SETTING } from '../../state/state.ts';
+import { electionsText, trialText } from './timeouts-report.ts';
+
+/** While time runs, a panel gets new results at most this often. */
+const PAUSE_MS = { reads: 1000, timeouts: 200 };
+
+export interface StagePanelHost {
+  session(): Session | null;
+  state(): State;
+  dispatch(action: Action): void;
+  broke(thrown: unknown): void;
+}
+
+/** The five answers to a question at the playhead. The session does not change. */
+export function askFiveWays(
+  session: Session,
+  wish: StagePanels['wish'],
+): Omit<FiveReads, 'played' | 'readCase' | 'canReturn'> {
+  const frame = session.frame(1, 0);
+  const question = questionAt(frame, wish);
+  const obstacle = obstacleOf(frame, question);
+  const asked = {
+    atUs: frame.atUs,
+    question,
+    obstacle,
+    hint: null,
+    clients: askers(frame),
+    keys: keysOf(frame),
+  };
+  const why = whyNoWays(frame, session.text()) ?? frame.limit;
+  if (why !== null) return { ...asked, rows: [], text: why };
+  const moment = session.copy(); // finds the moment in the history once for all five
+  try {
+    const rows = WAYS.map(({ way }) => {
+      const lines = readLines(frame, question, way);
+      return { way, lines, read: moment.tryRead(lines) };
+    });
+    return { ...asked, rows, text: comparisonText(rows, question), hint: hintText(rows, question, frame) };
+  } catch (thrown) {
+    if (!isRefusal(thrown)) throw thrown;
+    return { ...asked, rows: [], text: thrown.message };
+  } finally {
+    moment.free();
+  }
+}
+
+export class StagePanelRunner {
+  readonly #host: StagePanelHost;
+  /** What the shown results are about. */
+  #shown: { session: Session; subject: string; moment: string; realMs: number } | null = null;
+  #isDue = false;
+  /** The row that the run plays, as undo names it. */
+  #played: string | undefined;
+  /** The run of a prepared case, and the question in the run that the reader has left for it. */
+  #visit: { session: Session | null; ownWish: StagePanels['wish'] } | null = null;
+  #trial = { subject: '', text: '' };
+
+  constructor(host: StagePanelHost) {
+    this.#host = host;
+  }
+
+  /** Called after each action while a panel is open. One click can cause many actions, so the update waits for the last one. */
+  did(action: Action): void {
+    if (action.type === 'readPlayed') this.#play(action.way);
+    else if (action.type === 'readCaseChosen') void this.#openCase(action.name);
+    else if (action.type === 'stagePanelToggled' || action.type === 'readWished') this.#askAgain();
+    if (this.#isDue) return;
+    this.#isDue = true;
+    queueMicrotask(() => {
+      try {
+        this.#update();
+      } catch (thrown) {
+        this.#host.broke(thrown);
+      }
+      this.#isDue = false;
+    });
+  }
+
+  #askAgain(): void {
+    this.#played = undefined;
+    this.#shown = null;
+  }
+
+  #update(): void {
+    const [session, state] = [this.#host.session(), this.#host.state()];
+    const { stagePanel, playing, fields } = state;
+    if (session === null || stagePanel === null || (stagePanel === 'reads' && this.#isPlaying(session)))
+      return;
+    const draft = Object.entries(fields)
+      .filter(([name]) => name.startsWith(UNSENT_SETTING))
+      .map((setting) => setting.join(' '))
+      .join('\n');
+    const subject = `${session.branch()} ${session.undoable()} ${draft}`;
+    const moment = `${session.seq()} ${session.atUs()}`;
+    const [shown, realMs] = [this.#shown, performance.now()];
+    const isSame = shown?.session === session && shown.subject === subject;
+    if (isSame && (shown.moment === moment || (playing && realMs - shown.realMs < PAUSE_MS[stagePanel])))
+      return;
+    if (!isSame) this.#trial.subject = '';
+    this.#shown = { session, subject, moment, realMs };
+    if (stagePanel === 'reads') this.#ask(session, state);
+    else this.#report(session, session.frame(1, 0), draft);
+  }
+
+  /** Whether the run still plays a row. */
+  #isPlaying(session: Session): boolean {
+    const askedUs = this.#host.state().stagePanels.fiveReads?.atUs ?? Infinity;
+    const isPlayed = this.#played !== undefined && session.undoable() === this.#played;
+    return isPlayed && session === this.#shown?.session && session.atUs() >= askedUs;
+  }
+
+  #ask(session: Session, { preset, written, stagePanels }: State): void {
+    const found = READ_CASES.find(({ scenario, atUs }) => scenario === preset && atUs === session.atUs());
+    const readCase = found && session.text() === written.canonical ? found.name : null;
+    if (readCase === null || session !== this.#visit?.session) this.#visit = null;
+    this.#played = undefined;
+    const asked = askFiveWays(session, stagePanels.wish);
+    this.#tell({ fiveReads: { ...asked, played: null, readCase, canReturn: this.#visit !== null } });
+  }
+
+  #report(session: Session, frame: Frame, draft: string): void {
+    let report = frame.protocol !== 'raft' ? '' : draft === '' ? electionsText(session, frame) : null;
+    if (report === null && frame.limit === null && whyNoWays(frame, session.text()) === null) {
+      // One trial holds until the reader changes something, or the cluster does.
+      const subject = frame.servers.map(({ up, term }) => (up ? term : '-')).join() + frame.groups;
+      if (subject !== this.#trial.subject) this.#trial = { subject, text: tried(session, draft) };
+      report = this.#trial.text;
+    }
+    if ((report ?? '') !== this.#host.state().stagePanels.report) this.#tell({ report: report ?? '' });
+  }
+
+  #tell(results: Partial<Omit<StagePanels, 'wish'>>): void {
+    this.#host.dispatch({ type: 'stagePanelUpdated', results });
+  }
+
+  /** Makes a row part of the scenario, in place of the row that was played before. */
+  #play(way: Way): void {
+    const { dispatch } = this.#host;
+    const [session, { fiveReads }] = [this.#host.session(), this.#host.state().stagePanels];
+    const row = fiveReads?.rows.find((one) => one.way === way);
+    if (!session || !fiveReads || !row) return;
+    if (this.#isPlaying(session)) dispatch({ type: 'undoRequested' });
+    if (session.atUs() !== fiveReads.atUs)
+      dispatch({ type: 'stepChosen', atUs: fiveReads.atUs, playing: false });
+    const before = session.branch();
+    dispatch({ type: 'commandGiven', line: row.lines, plays: true, startsBranch: true });
+    if (session.branch() === before) return; // refused
+    this.#played = session.undoable();
+    if (this.#shown) this.#shown.subject = '';
+    this.#tell({ fiveReads: { ...fiveReads, played: way } });
+  }
+
+  /** Opens a prepared case. With `null`, returns to the reader's own run and asks at its playhead. */
+  async #openCase(name: string | null): Promise<void> {
+    const { dispatch, session, state } = this.#host;
+    const chosen = READ_CASES.find((one) => one.name === name);
+    if (chosen && !(await scenarioText(chosen.scenario).catch(() => null))) {
+      dispatch({ type: 'commandRefused', message: SCENARIO_NOT_LOADED });
+      return;
+    }
+    const ownWish = this.#visit?.ownWish ?? state().stagePanels.wish;
+    if (this.#visit !== null) {
+      // So however many cases the reader looks at, one undo leads back.
+      if (session()?.undoable() !== undefined) dispatch({ type: 'undoRequested' });
+      dispatch({ type: 'undoRequested' });
+    }
+    if (chosen) dispatch({ type: 'presetChosen', name: chosen.scenario });
+    this.#visit = chosen ? { session: session(), ownWish } : null;
+    dispatch(chosen ? { type: 'stepChosen', atUs: chosen.atUs, playing: false } : { type: 'paused' });
+    dispatch({ type: 'readWished', wish: chosen?.question ?? ownWish });
+  }
+}
+
+/** The result of a trial; empty if there is none, as when the scenario can take no more commands. */
+function tried(session: Session, lines: string): string {
+  try {
+    return trialText(session, lines) ?? '';
+  } catch (thrown) {
+    if (isRefusal(thrown)) return '';
+    throw thrown;
+  }
+}

@@ -1,0 +1,119 @@
+// The panel Timeouts: sliders for the times that must fit together, prepared choices, and what came of them.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { rareValue, settingValue } from '../../engine/settings.ts';
+import { duration, scenarioTime } from '../../explain/format.ts';
+import { isAvailable, SETTINGS, type Setting } from '../../scenario/language.ts';
+import { exceptions, isSameValue } from '../../scenario/setting-values.ts';
+import { runLike, SYSTEM_PRESETS, systemLike } from '../../scenario/system-presets.ts';
+import { choiceLines, isChosen, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
+import { nearestStep, parseQuantity, sliderSteps } from '../../scenario/units.ts';
+import { UNSENT_SETTING } from '../../state/state.ts';
+import type { PageProps } from '../card.ts';
+import { choiceButton } from './choice.ts';
+
+const SLIDERS = ['election-timeout', 'heartbeat', 'vote-timeout', 'ask-again', 'latency'].flatMap((name) =>
+  SETTINGS.filter((one) => one.name === name),
+);
+
+/** All sliders have the steps of the election timeout, so that the reader sees which time is longer. */
+const STEPS = SLIDERS.slice(0, 1).flatMap(sliderSteps);
+
+export function timeoutsPanel(props: PageProps): TemplateResult {
+  const { viewModel, state } = props;
+  const { protocol } = viewModel.frame;
+  return html`<section class="stage-panel timeouts" aria-label="Timeouts">
+    <h2>Timeouts</h2>
+    ${SLIDERS.filter((one) => isAvailable(one, protocol)).map((one) => slider(one, props))}
+    ${protocol === 'raft' ? choices(props) : nothing}
+    <p class="outcome" role="status" aria-live=${state.playing ? 'off' : 'polite'}>${state.stagePanels.report || 'A change counts from now on.'}</p>
+  </section>`;
+}
+
+function choices({ viewModel: { frame, text }, dispatch }: PageProps): TemplateResult {
+  const give = (line: string) => dispatch({ type: 'commandGiven', line, plays: true });
+  const current = systemLike(frame.settings) ?? '';
+  const chooseSystem = ({ target }: Event) => give(runLike((target as HTMLSelectElement).value, text, frame));
+  return html`<div class="choices" role="group" aria-label="Choices">
+    ${TIMEOUT_CHOICES.map((choice) =>
+      choiceButton(
+        choice.name,
+        isChosen(choice, frame),
+        () => give(choiceLines(choice, frame)),
+        `An election timeout of ${rangeText(endsOf(choice.timeout))}${choice.crashes ? ', and the leader crashes' : ''}`,
+      ),
+    )}
+    <select class="choice ${current === '' ? '' : 'chosen'}" aria-label="Settings of" title="Run these servers with the settings of a real system" @change=${chooseSystem}>
+      <option value="" disabled .selected=${live(current === '')}>Like etcd, Consul…</option>
+      ${SYSTEM_PRESETS.map(({ name }) => html`<option .selected=${live(name === current)}>${name}</option>`)}
+    </select>
+  </div>`;
+}
+
+type Ends = readonly [min: number, max: number];
+
+function endsOf(value: string): Ends {
+  const [min = '', max = min] = (value.split(' ', 1)[0] ?? '').split('..');
+  return [parseQuantity('range', min), parseQuantity('range', max)];
+}
+
+/** `150–300 ms`, `800 ms–2 s`, `50 ms` */
+function rangeText([min, max]: Ends): string {
+  const [from, to] = [duration(min), duration(max)];
+  if (min === max) return to;
+  const [number, unit] = from.split(' ');
+  return `${to.endsWith(` ${unit}`) ? number : from}–${to}`;
+}
+
+/** A time, or a range with a thumb for each end. The value follows the thumb, and becomes a command when the reader lets go. */
+function slider(
+  { name, label, kind, description }: Setting,
+  { viewModel, state, dispatch }: PageProps,
+): TemplateResult {
+  const { settings } = viewModel.frame;
+  const rare = rareValue(settings, name);
+  const current = settingValue(settings, name);
+  const ends = endsOf(state.fields[UNSENT_SETTING + name] ?? current);
+  const [min, max] = ends;
+  /** The value with one end at a step. An end pushes the other one along. */
+  const moved = (end: number, { target }: Event): string => {
+    const us = STEPS[Number((target as HTMLInputElement).value)] ?? min;
+    const both = kind !== 'range' ? [us] : end === 0 ? [us, Math.max(us, max)] : [Math.min(us, min), us];
+    return [...new Set(both)].map(scenarioTime).join('..') + (rare && ` sometimes ${rare}`);
+  };
+  const edit = (value: string) => dispatch({ type: 'fieldEdited', name: UNSENT_SETTING + name, value });
+  const apply = (value: string) =>
+    dispatch({ type: 'commandGiven', line: `set ${name} ${value}`, plays: true });
+  const thumb = (us: number, end: number) =>
+    html`<input type="range" min="0" max=${STEPS.length - 1} .value=${live(String(nearestStep(STEPS, us)))}
+      aria-label=${kind === 'range' ? `${label}, ${end === 0 ? 'at least' : 'at most'}` : label} aria-valuetext=${duration(us)}
+      @input=${(event: Event) => edit(moved(end, event))}
+      @change=${(event: Event) => whenKeyIsUp(event, moved(end, event), apply)}
+      @keydown=${holdKey} @keyup=${releaseKey} @blur=${releaseKey} />`;
+  const [from, to] = ends.map((us) => nearestStep(STEPS, us) / (STEPS.length - 1));
+  const differs = exceptions(settings, name).some(({ value }) => !isSameValue(value, current));
+  return html`<div class="time-slider ${kind}" role="group" aria-label=${label} title=${description} .style=${`--from:${from};--to:${to}`}>
+    <span>${label}${differs ? html` <span class="soft">(some links differ)</span>` : nothing}</span><b>${rangeText(ends)}</b>
+    <span class="track">${(kind === 'range' ? ends : [min]).map(thumb)}</span>
+  </div>`;
+}
+
+/** The sliders on which a key is down, and what they do when it comes up. A key that is held is one change, like a drag. */
+const held = new WeakMap<EventTarget, (() => void) | null>();
+
+function holdKey({ target }: Event): void {
+  if (target && !held.has(target)) held.set(target, null);
+}
+
+function whenKeyIsUp({ target }: Event, value: string, apply: (value: string) => void): void {
+  if (target && held.has(target)) held.set(target, () => apply(value));
+  else apply(value);
+}
+
+function releaseKey({ target }: Event): void {
+  if (!target) return;
+  const apply = held.get(target);
+  held.delete(target);
+  apply?.();
+}

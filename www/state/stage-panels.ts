@@ -1,0 +1,34 @@
+// What the panels Timeouts and Compare reads keep in the page's state.
+
+import type { ReadQuestion, ReadRow, Way } from '../explain/five-reads.ts';
+
+/** One question, asked in five copies of one moment. */
+export interface FiveReads {
+  readonly atUs: number;
+  readonly question: ReadQuestion;
+  /** The clients that could ask at that moment, and the keys that were in use. */
+  readonly clients: readonly string[];
+  readonly keys: readonly string[];
+  /** Empty if the question cannot be asked. */
+  readonly rows: readonly ReadRow[];
+  /** What the answers show, or why there are none. */
+  readonly text: string;
+  /** What the reader can try next. */
+  readonly hint: string | null;
+  /** What kept the asked server from answering. */
+  readonly obstacle: string | null;
+  /** The row that the run plays. As long as it does, the rows stay those of the earlier moment. */
+  readonly played: Way | null;
+  /** The name of the prepared case, if this moment is one. */
+  readonly readCase: string | null;
+  /** Whether the reader has left a run for that case. */
+  readonly canReturn: boolean;
+}
+
+export interface StagePanels {
+  /** The parts of the question that the reader or a link has chosen. */
+  readonly wish: Partial<ReadQuestion>;
+  readonly fiveReads: FiveReads | null;
+  /** What the timeouts do. */
+  readonly report: string;
+}

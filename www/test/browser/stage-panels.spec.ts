@@ -1,0 +1,67 @@
+// The panels Timeouts and Compare reads on the stage.
+
+import type { Page } from '@playwright/test';
+import { accessibilityProblems, expect, server, test } from './page.ts';
+import { smallTexts } from './small-text.ts';
+
+test.use({ isFirstVisit: true, viewport: { width: 1280, height: 720 } });
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+
+async function openPanel(page: Page, name: string) {
+  await page.goto('./');
+  await expect(server(page, /^S1, /)).toBeVisible();
+  await page.keyboard.press('End');
+  await button(page, name).click();
+  return page.getByRole('region', { name });
+}
+
+test('a case of Compare reads is played, shared and left again', async ({ page, context }) => {
+  const panel = await openPanel(page, 'Compare reads');
+  await expect(panel.getByRole('button', { name: /ms x is 10 fresh$/ })).toHaveCount(5);
+  await button(page, 'Leader cut off').click();
+  await expect(page.locator('.stage-text')).toContainText(
+    'Two ways return an old value. Three get no answer.',
+  );
+  expect([...(await accessibilityProblems(page)), ...(await smallTexts(page))]).toEqual([]);
+  const stale = /^Leader alone .* 21 ms x is 1 stale: x is 2$/;
+  await button(page, stale).press('Enter');
+  await expect(button(page, stale)).toHaveAttribute('aria-pressed', 'true');
+  await expect(page).toHaveURL(/C1\+get\+x\+leader-local\+via\+S1\/.*panel=reads\/ask=C1\.S1\.x/);
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await expect(button(other, stale)).toBeVisible();
+  await button(page, 'Your run').click();
+  await expect(panel.getByRole('button', { name: /ms x is 10 fresh$/ })).toHaveCount(5);
+  await button(page, 'Table of many reads').click();
+  await expect(page.getByText('No client reads in this scenario.')).toBeVisible();
+});
+
+test('a drag or a held key is one change of a timeout, and its effect shows before it ends', async ({
+  page,
+}) => {
+  const panel = await openPanel(page, 'Timeouts');
+  const [report, undo] = [panel.getByRole('status'), button(page, /^Undo/)];
+  await expect(report).toContainText('replacing a crashed leader took');
+  expect([...(await accessibilityProblems(page)), ...(await smallTexts(page))]).toEqual([]);
+  const {
+    x = 0,
+    y = 0,
+    width = 0,
+  } = (await panel.getByRole('slider', { name: 'Heartbeat' }).boundingBox()) ?? {};
+  await page.mouse.move(x + width * 0.4, y + 16);
+  await page.mouse.down();
+  await page.mouse.move(x + width * 0.7, y + 16, { steps: 4 });
+  await expect(report).toContainText('In a trial without a new fault');
+  await expect(undo).toHaveCount(0);
+  await page.mouse.up();
+  await undo.click();
+  await expect(undo).toHaveCount(0);
+  await panel.getByRole('slider', { name: 'Election timeout, at most' }).focus();
+  for (let n = 0; n < 3; n += 1) await page.keyboard.down('ArrowLeft');
+  await page.keyboard.up('ArrowLeft');
+  await expect(report).toContainText('a crashed leader had no successor');
+  await expect(undo).toHaveAttribute('title', /^Undo set election-timeout 150ms \(/);
+  await undo.click();
+  await expect(panel.getByRole('group', { name: 'Election timeout' })).toContainText('150–300 ms');
+});

@@ -1,0 +1,193 @@
+// The panel Compare reads: its prepared cases, its answers in any state of the cluster, and the rows that the reader plays.
+
+import { beforeAll, expect, test, vi } from 'vitest';
+import { answerText, roughly, tookUs, verdictOf, WAYS } from '../../explain/five-reads.ts';
+import { notesOf } from '../../pages/play/permalink.ts';
+import { askFiveWays } from '../../pages/play/stage-panels.ts';
+import { LinkMaker } from '../../scenario/links.ts';
+import { READ_CASES } from '../../scenario/read-question.ts';
+import type { Action } from '../../state/actions.ts';
+import type { FiveReads } from '../../state/stage-panels.ts';
+import { ENGINE, startEngine } from '../engine.ts';
+import { scenarioTexts } from '../scenarios.ts';
+import { unrenderedPage } from '../unrendered-page.ts';
+
+beforeAll(startEngine);
+
+type Page = ReturnType<typeof unrenderedPage>;
+
+const SPLIT = `raft 1\nclients 2\n@100ms timeout S1\n@400ms C1 put x=1\n@600ms partition S1 S2 C1 | S3 S4 S5 C2
+@1200ms C2 put x=2\n@1300ms C1 put x=3 via S1\n`;
+
+/** The results of the panel, once they fulfil a condition. */
+const shown = ({ state }: Page, is: (reads: FiveReads) => boolean = () => true): Promise<FiveReads> =>
+  vi.waitUntil(
+    () => {
+      const reads = state().stagePanels.fiveReads;
+      return reads !== null && is(reads) && reads;
+    },
+    { timeout: 60_000, interval: 5 },
+  );
+
+async function opened(text: string, atUs: number): Promise<Page> {
+  const page = unrenderedPage();
+  const actions: Action[] = [
+    { type: 'viewChosen', view: 'stage' },
+    { type: 'scenarioApplied', text },
+    { type: 'scrubbed', atUs },
+    { type: 'stagePanelToggled', panel: 'reads' },
+  ];
+  for (const action of actions) page.dispatch(action);
+  await shown(page);
+  return page;
+}
+
+function asked(text: string, atUs: number) {
+  const session = ENGINE.open(text);
+  session.seek(atUs);
+  return askFiveWays(session, {});
+}
+
+const verdicts = ({ rows }: Pick<FiveReads, 'rows'>): string =>
+  rows.map(({ read }) => verdictOf(read)).join(' ');
+
+test('each prepared case makes one more way fail, and the reader can return to their own run', async () => {
+  const page = await opened(SPLIT, 1_500_000);
+  const own = await shown(page);
+  const table: Record<string, readonly string[]> = {};
+  for (const { name } of READ_CASES) {
+    page.dispatch({ type: 'readCaseChosen', name });
+    const { rows, text } = await shown(page, ({ readCase }) => readCase === name);
+    const cell = ({ read }: (typeof rows)[number]) =>
+      verdictOf(read) === 'fresh' ? roughly(tookUs(read)) : verdictOf(read);
+    table[name] = [rows.map(cell).join(', '), text];
+  }
+  expect(table).toEqual({
+    'All is well': [
+      '21 ms, 21 ms, 21 ms, 48 ms, 49 ms',
+      'All five ways give a fresh answer. The fastest takes 21 ms, the slowest 49 ms.',
+    ],
+    'A follower lags': [
+      'stale, 55 ms, 55 ms, 456 ms, 85 ms',
+      'A client was told that x is 2. One way returns an old value. Four give a fresh answer.',
+    ],
+    'Leader cut off': [
+      'stale, stale, unanswered, unanswered, unanswered',
+      'A client was told that x is 2. Two ways return an old value. Three get no answer.',
+    ],
+    'Clocks drift': [
+      'stale, stale, stale, unanswered, unanswered',
+      'A client was told that x is 2. Three ways return an old value. Two get no answer.',
+    ],
+  });
+  page.dispatch({ type: 'readPlayed', way: 'lease' });
+  page.dispatch({ type: 'readCaseChosen', name: null });
+  expect(await shown(page, ({ readCase }) => readCase === null)).toEqual(own);
+  expect(page.effects.undoable).toBeNull();
+});
+
+test('a busy client gets a new one at its side, which asks the leader that was replaced', () => {
+  const reads = asked(SPLIT, 1_500_000);
+  expect(reads).toMatchObject({
+    question: { client: 'C3', server: 'S1', key: 'x' },
+    obstacle: 'S1 reaches no majority',
+  });
+  expect(reads.rows.slice(1, 3).map(({ read }) => answerText(read, reads.question))).toEqual([
+    ['x is 1', 'stale: x is 2'],
+    ['no answer', 'for 2 s'],
+  ]);
+});
+
+test('until the new leader has written, the old one has fresh data, and the panel says what to try', () => {
+  const reads = asked(SPLIT, 1_190_000);
+  expect(verdicts(reads)).toBe('fresh fresh unanswered unanswered unanswered');
+  expect(reads.hint).toMatch(/^S1 has been replaced\. See what it answers after S[345] has written x\.$/);
+  expect([asked(SPLIT, 500_000).hint, asked(SPLIT, 1_500_000).hint]).toEqual([null, null]);
+});
+
+const FRESH = 'fresh fresh fresh fresh fresh';
+const NONE = 'unanswered unanswered unanswered unanswered unanswered';
+const BUSY = Array.from({ length: 9 }, (_, i) => `@0ms load C${i + 1} put after 0ms\n`).join('');
+
+test.each([
+  ['before the first election', 'raft 1', 0, FRESH],
+  ['without clients', 'raft 1\nclients 0', 1_000_000, FRESH],
+  ['with nine busy clients', `raft 1\nclients 9\n${BUSY}`, 1_000_000, FRESH],
+  [
+    'with another default way',
+    'raft 1\nset reads stale\n@0ms timeout S1\n@1s crash S2 S3 S4',
+    1_100_000,
+    'fresh fresh unanswered unanswered unanswered',
+  ],
+  ['after the end', 'raft 1\n@500ms C1 put x=1\n@1s end', 2_000_000, FRESH],
+  ['with all servers down', 'raft 1\n@1s crash S1..S5', 2_000_000, NONE],
+  ['with 101 servers', 'raft 1\nservers 101\n@0ms timeout S1\n@200ms C1 put x=1 via S1', 500_000, FRESH],
+])('the five ways are compared %s', (_, text, atUs, expected) => {
+  expect(verdicts(asked(text, atUs))).toBe(expected);
+});
+
+test('two-phase commit gets a sentence instead of rows', () => {
+  const { rows, text } = asked('raft 1\nprotocol two-phase-commit', 0);
+  expect([rows, text]).toEqual([[], expect.stringContaining('only one way to read')]);
+});
+
+test.each(scenarioTexts())('$name: a played row gives the answer that it showed', ({ name, text }) => {
+  const session = ENGINE.open(text);
+  session.playTo(3_000_000, Infinity);
+  session.seek(Math.round((session.atUs() * (1 + (name.length % 4))) / 4));
+  const before = [session.text(), session.fingerprint()];
+  const { rows, question } = askFiveWays(session, {});
+  expect([session.text(), session.fingerprint()]).toEqual(before);
+  for (const { lines, read } of rows) {
+    session.branchWith(lines);
+    const replay = ENGINE.open(session.text());
+    replay.seek(read.endedUs);
+    const played = replay
+      .lanes(read.endedUs, read.endedUs)
+      .ops.findLast(({ client, invokedUs }) => client === question.client && invokedUs === read.beganUs);
+    const { outcome } = read;
+    if (read.beganUs !== null)
+      expect(played, lines).toMatchObject({
+        outcome: outcome?.type.toLowerCase() ?? 'waiting',
+        returnedUs: outcome && read.endedUs,
+        value: outcome?.type === 'Ok' ? outcome.value : null,
+        stale: read.missed !== null,
+      });
+    replay.free();
+    session.undo();
+  }
+  session.free();
+});
+
+test('the rows stay while one is played, the next one replaces it, and one undo removes it', async () => {
+  const page = await opened(SPLIT, 1_500_000);
+  const [{ rows }, text] = [await shown(page), page.text()];
+  for (const { way } of WAYS) {
+    page.dispatch({ type: 'readPlayed', way });
+    page.dispatch({ type: 'scrubbed', atUs: 1_700_000 });
+    await Promise.resolve();
+    expect(await shown(page)).toMatchObject({ played: way, rows });
+    expect(page.text().match(/ get x/g)).toHaveLength(1);
+  }
+  page.dispatch({ type: 'undoRequested' });
+  expect((await shown(page, ({ played }) => played === null)).rows).toEqual(rows);
+  expect(page.text()).toBe(text);
+});
+
+test('a link restores the panel with its question and its answers, wherever its author had been', async () => {
+  const author = await opened(SPLIT, 3_000_000);
+  author.dispatch({ type: 'scrubbed', atUs: 1_290_000 });
+  author.dispatch({ type: 'readWished', wish: { client: 'C1', server: 'S4', key: 'a.b' } });
+  const reads = await shown(author, ({ question }) => question.key === 'a.b');
+  const link = await new LinkMaker(ENGINE).make(author.text(), notesOf(author.state(), author.text()), false);
+  expect(link).toContain('/panel=reads/ask=C1.S4.a.b');
+  const reader = unrenderedPage();
+  expect(await reader.effects.places.open(link ?? '')).toBe(true);
+  expect(await shown(reader, ({ atUs }) => atUs > 0)).toEqual(reads);
+  await reader.effects.places.open('raft+1/view=stage/panel=reads/ask=C77.S0.x;crash');
+  expect((await shown(reader, ({ atUs }) => atUs === 0)).question).toEqual({
+    client: 'C1',
+    server: 'S1',
+    key: 'x',
+  });
+});
