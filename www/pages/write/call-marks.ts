@@ -1,7 +1,7 @@
 // Turns a call of the program into marks beside its lines: what it got, what each line changed, and what it sent.
 
 import { diffLines } from '../../editor/diff.ts';
-import type { Call, Change, Mistake, Sent } from './exam.ts';
+import type { Call, Change, ConsoleLine, Sent } from './exam.ts';
 import type { CodeMarks, Note, Piece } from './marks.ts';
 
 /** The fields whose change breaks a rule. */
@@ -108,7 +108,7 @@ function sentNotes({ sent, returned, lines, from }: Call): readonly Note[] {
 }
 
 /** The line with a mistake, and what is wrong there. */
-export const marksOfMistake = ({ line, text }: Mistake): CodeMarks =>
+export const marksOfMistake = ({ line, text }: ConsoleLine): CodeMarks =>
   line === null
     ? { ran: [], wrong: [], notes: [] }
     : { ran: [], wrong: [line], notes: [{ line, kind: 'mistake', pieces: [withoutPlace(text)] }] };

@@ -5,9 +5,9 @@ import { lastIndexOf } from '../../diagrams/logs/layout.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size } from '../../diagrams/types.ts';
 import type { Engine, Session } from '../../engine/engine.ts';
+import type { FoundRun } from '../../generated/search.ts';
 import { LOG_ENTRIES, type Panel, panelsOf, storyOf } from '../../shell/storyboard.ts';
 import { stillCluster, stillUi } from '../../shell/storyboard-view.ts';
-import type { OwnRun } from './exam.ts';
 import type { Storyboard } from './state.ts';
 
 const MOST_PICTURES = 4;
@@ -20,7 +20,7 @@ const FEWEST_COLUMNS = 4;
 /** An event has at most this many causes between it and the call that led to it: messages wait for the disk. */
 const MOST_CAUSES = 8;
 
-export function tellOwnRun(engine: Pick<Engine, 'open'>, run: OwnRun): Storyboard {
+export function tellOwnRun(engine: Pick<Engine, 'open'>, run: FoundRun): Storyboard {
   const session = engine.open(run.text);
   try {
     const panels = panelsOf(session, storyOf(session), run, MOST_PICTURES);

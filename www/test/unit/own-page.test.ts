@@ -39,7 +39,14 @@ const mistaken = (stage: number): StageReport => ({
   ...passed(stage),
   state: 'failed',
   sentence: 'ElectionTimeout, line 2: a mistake',
-  mistake: { text: 'ElectionTimeout, line 2: a mistake', line: 2, server: 1, atUs: 0 },
+  mistake: {
+    seq: 0,
+    isMistake: true,
+    text: 'ElectionTimeout, line 2: a mistake',
+    line: 2,
+    server: 1,
+    atUs: 0,
+  },
 });
 
 const given = (state: State, ...actions: readonly Action[]): State => actions.reduce(update, state);

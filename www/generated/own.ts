@@ -1,0 +1,99 @@
+// Generated from the Rust types by `cargo test -p raft-own`. Do not edit.
+
+import type { FoundRun } from './search.ts';
+
+/** From this stage on, a program saves its state itself. Before, the world does so after each call. */
+export const SAVES_ITSELF = 9;
+
+/** One call of a function of the program. */
+export type Call = {
+/** The event that led to the call: a message that arrived, a timer that fired, a command, or a start. */
+seq: number, atUs: number, server: number,
+/** The mistake that ended the call. */
+mistake: string | null,
+/** `RequestVote` */
+name: string,
+/** The server that sent the message, if the call is about one. */
+from: number | null,
+/** What the program got, as JavaScript: `{ term: 1, lastLogIndex: 0, lastLogTerm: 0 }`. Empty if it got only `me`. */
+argument: string,
+/** What it returned, as JavaScript. Empty if nothing. */
+returned: string,
+/** The lines that ran, in their order. A line can run several times. */
+lines: Array<number>, changes: Array<Change>, sent: Array<Sent>, printed: Array<Printed>, };
+
+/** What a line changed in `me`: `me.votedFor was 3, now 1`. */
+export type Change = { line: number | null,
+/** `votedFor`, `log[2]`, `nextIndex[3]` */
+name: string,
+/** As JavaScript; `undefined` if it was not there. */
+was: string, now: string, };
+
+/** A line that a program has printed, or a mistake that has ended a server's process. */
+export type ConsoleLine = {
+/** The event that led to the call. */
+seq: number, atUs: number, server: number,
+/** A mistake begins with its place: `ElectionTimeout, line 26: …` */
+text: string, isMistake: boolean,
+/** The line of the program with the mistake, from 1 on, if it is known. */
+line: number | null, };
+
+/** What a reader gets: a program to begin with, and the stages in which it grows. */
+export type Course = { starter: string, stages: Array<Stage>, };
+
+/** What a line printed with `console.log`. */
+export type Printed = { line: number | null, text: string, };
+
+/** A message that the program sent with `send`. */
+export type Sent = { line: number | null, to: number,
+/** `RequestVote`, `AppendEntries` or `InstallSnapshot` */
+kind: string,
+/** Its fields, as JavaScript. */
+fields: string, };
+
+/** A program that passes a stage and all before it. */
+export type Solution = {
+/** Its text. */
+program: string,
+/** The lines that the program of the stage before does not have, from 1 on. */
+added: Array<number>,
+/** The same lines with their reasons, from top to bottom. A new function comes before its parts. */
+parts: Array<SolutionPart>, };
+
+/** Lines that a stage adds. */
+export type SolutionPart = {
+/** The first of them, from 1 on. */
+first: number,
+/** The last of them. */
+last: number,
+/** What they do, as one or two sentences. */
+why: string, };
+
+/** One step on the way to a complete Raft. */
+export type Stage = {
+/** From 1 on. */
+number: number,
+/** `Elect a leader` */
+title: string,
+/** What to reach, as a sentence. */
+goal: string,
+/** The section of the paper, such as `§5.2`. */
+section: string,
+/** The run that shows whether the program has reached the goal, without a program. */
+scenario: string, solution: Solution, };
+
+/** What is known about a program in a stage. Later reports about the same stage replace earlier ones. */
+export type StageReport = { stage: number, state: StageState,
+/** How many runs have tried to break it. */
+attempts: number,
+/** Why it failed, in one sentence: the broken rule, the mistake, or `No rule is broken.` and what the stage waits for. */
+sentence: string | null,
+/** The mistake that ended a server, if there was one. */
+mistake: ConsoleLine | null,
+/** What the program printed in the run that it failed, or else in the scenario of the stage. */
+printed: Array<ConsoleLine>,
+/** The shortest run in which it fails, as a scenario with the program. Without a broken rule, its property is empty. */
+run: FoundRun | null, };
+
+/** `searching`: the program has passed the scenario of the stage, and the page still tries to break it. */
+export type StageState = "searching" | "passed" | "failed";
