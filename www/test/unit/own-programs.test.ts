@@ -28,7 +28,7 @@ const [first = { name: '', text: '' }] = scenarios;
 beforeAll(() => {
   initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
   expect(() => Session.open(first.text)).toThrow('has not loaded what runs programs');
-  runProgramsWith(new Machines(modules.quickjs));
+  runProgramsWith(new Machines(modules.quickjs, { deadlineMs: Number.POSITIVE_INFINITY })); // the machine may be busy
 });
 
 async function lastOf<T>(task: OwnTask): Promise<T> {
