@@ -3729,9 +3729,9 @@ var pictures = (function(exports) {
 	var emptyPlaces = (cells, snapshot, layout) => {
 		const taken = new Set(cells.map(({ index }) => index));
 		const [width, r] = [round(layout.column - 4 - 8), 4];
-		const top = (layout.row - layout.cell) / 2;
+		const [top, side] = [round((layout.row - layout.cell) / 2), round(layout.cell - 2 * r)];
 		const corner = (x, y) => `a${r} ${r} 0 0 1 ${x} ${y}`;
-		const box = `h${width}${corner(r, r)}v${layout.cell - 2 * r}${corner(-r, r)}h${-width}${corner(-r, -r)}v${2 * r - layout.cell}${corner(r, -r)}z`;
+		const box = `h${width}${corner(r, r)}v${side}${corner(-r, r)}h${-width}${corner(-r, -r)}v${-side}${corner(r, -r)}z`;
 		return columns(layout).filter((index) => !taken.has(index) && index > snapshot).map((index) => `M${round(columnAt(index, layout) + 2 + r)} ${top}${box}`).join("");
 	};
 	/** The visible indices. */

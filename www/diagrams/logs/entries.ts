@@ -149,9 +149,9 @@ const votersText = (text: string, letters: number): string => {
 export const emptyPlaces = (cells: readonly LogCell[], snapshot: number, layout: LogsLayout): string => {
   const taken = new Set(cells.map(({ index }) => index));
   const [width, r] = [round(layout.column - GAP - 8), 4];
-  const top = (layout.row - layout.cell) / 2;
+  const [top, side] = [round((layout.row - layout.cell) / 2), round(layout.cell - 2 * r)];
   const corner = (x: number, y: number): string => `a${r} ${r} 0 0 1 ${x} ${y}`;
-  const box = `h${width}${corner(r, r)}v${layout.cell - 2 * r}${corner(-r, r)}h${-width}${corner(-r, -r)}v${2 * r - layout.cell}${corner(r, -r)}z`;
+  const box = `h${width}${corner(r, r)}v${side}${corner(-r, r)}h${-width}${corner(-r, -r)}v${-side}${corner(r, -r)}z`;
   return columns(layout)
     .filter((index) => !taken.has(index) && index > snapshot)
     .map((index) => `M${round(columnAt(index, layout) + GAP / 2 + r)} ${top}${box}`)

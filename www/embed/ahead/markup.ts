@@ -4,7 +4,8 @@ import type { TemplateResult } from 'lit-html';
 import { drawElement, type HeadlessElement } from '../../export/headless/elements.ts';
 import { escapeXml } from '../../export/svg.ts';
 
-const INTERACTIVE_PART = /^(hit|focus|ground|timer-hit|timer-grip)$/;
+/** The stage does not show a healthy disk either. */
+const INTERACTIVE_PART = /^(hit|focus|ground|timer-hit|timer-grip|disk)$/;
 const INTERACTIVE_ATTRIBUTE = /^(role|tabindex|aria-.*)$/;
 
 /** The result is one line, because Markdown ends HTML at an empty one. */

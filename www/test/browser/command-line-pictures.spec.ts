@@ -38,7 +38,7 @@ function isSame(a = '', b = ''): boolean {
 }
 
 for (const [title, name] of [
-  ['The leader crashes', 'leader-crash'],
+  ['A stale read from a deposed leader', 'leader-local-read'],
   ['Two leaders: servers vote twice', 'broken/one-vote'],
   ['Two-phase commit: one server tells the others', 'one-was-told'],
 ] as const)
