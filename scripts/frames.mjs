@@ -136,10 +136,9 @@ async function measureControls() {
     for (let round = 0; round < 3; round += 1)
       for (const name of ['write', 'crash', 'crash', 'split', 'write', 'split']) {
         await waitForFrames(30);
-        const [click, answer] = frames(
-          await traced(() => page.locator(`[data-control=${name}]`).evaluate(press)),
-        );
-        times.push(click.sum + answer.sum);
+        const all = frames(await traced(() => page.locator(`[data-control=${name}]`).evaluate(press)));
+        // The click and its answer are the two neighbouring frames that take longest.
+        times.push(Math.max(...all.slice(1).map(({ sum }, i) => sum + all[i].sum)));
       }
     times.sort((a, b) => a - b);
     slowestAnswer = Math.max(slowestAnswer, ...times);

@@ -34,7 +34,7 @@ export class StoryTeller implements Story {
   seq: number;
   /** Until when the run has been read. */
   knownUs: number;
-  /** When a log, a commit index or a client changed last. */
+  /** When a log, a commit index, a role or a client changed last. */
   changedUs = 0;
 
   /** Without a frame, the story begins with the run. */
@@ -120,4 +120,5 @@ export class StoryTeller implements Story {
 const isChange = (event: Event): boolean =>
   event.type === 'Committed' ||
   event.type === 'Returned' ||
+  (event.type === 'Noted' && event.note.type === 'Became') ||
   (event.type === 'Written' && event.write.append !== null);

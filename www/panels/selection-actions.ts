@@ -10,7 +10,7 @@ import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
 import { uncommittedEntry } from '../explain/uncommitted-entry.ts';
 import type { Frame, MessageFrame, ServerFrame } from '../generated/engine.ts';
-import { clientsOn, mainServer, splitCommand, writeCommand } from '../scenario/instructive.ts';
+import { clientsOn, isElecting, mainServer, splitCommand, writeCommand } from '../scenario/instructive.ts';
 import { type Destination, moveCommand } from '../scenario/partition.ts';
 import { FAULTS } from '../scenario/vocabulary.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
@@ -55,7 +55,11 @@ export function mainActions(frame: Frame) {
         : { label: `Crash ${main}`, key: 'C', does: shows(`crash ${main}`) },
     split: isPartitioned(frame)
       ? { label: 'Heal', key: 'H', kind: 'cut', does: shows('heal') }
-      : { label: 'Split', key: 'I', does: shows(splitCommand(frame)) },
+      : {
+          label: 'Split',
+          key: 'I',
+          does: isElecting(frame) ? { type: 'splitAfterElection' } : shows(splitCommand(frame)),
+        },
     timeouts: { label: 'Timeouts', key: 'T', does: { type: 'stagePanelToggled', panel: 'timeouts' } },
     reads: { label: 'Compare reads', key: 'M', does: { type: 'stagePanelToggled', panel: 'reads' } },
   } satisfies Readonly<Record<string, Item>>;

@@ -1,6 +1,6 @@
 // Chooses the write, the crash and the split from which a reader learns most at this moment.
 
-import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
+import { canDecide, currentConfiguration, leaderOf } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
 import type { ClientFrame, Frame, ServerFrame } from '../generated/engine.ts';
 import { partition } from './partition.ts';
@@ -24,6 +24,12 @@ export function mainServer(
     running.sort((a, b) => deadline(a) - deadline(b))[0]
   );
 }
+
+/** Whether nobody leads, although enough servers run to elect somebody. */
+export const isElecting = (frame: Frame): boolean =>
+  frame.protocol === 'raft' &&
+  leaderOf(frame) === undefined &&
+  canDecide(frame, idsOf(frame.servers.filter(({ up }) => up)), 'election-majority');
 
 /** Puts the main server into the largest minority, and a client on each side. A single server is split from its clients. */
 export function splitCommand(frame: Frame): string {

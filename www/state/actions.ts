@@ -64,6 +64,8 @@ export type Action =
       /** Whether the rest of the script is dropped, as for a command in the past. */
       readonly startsBranch?: boolean;
     }
+  /** Moves to the end of the election that is under way, and splits the network there. */
+  | { readonly type: 'splitAfterElection' }
   | { readonly type: 'undoRequested' }
   | {
       readonly type: 'commandRefused';

@@ -130,6 +130,8 @@ export function update(state: State, action: Action): State {
       const playing = state.playing || (action.plays === true && !state.prefersStill);
       return afterCommand({ ...state, playing, fields: withoutUnsentSettings(state.fields) }, action.line);
     }
+    case 'splitAfterElection':
+      return { ...state, refusal: null, playing: !state.prefersStill };
     case 'undoRequested':
       // The stage shows the moment before the command, until the reader goes on.
       return { ...state, refusal: null, playing: state.playing && !tellsStory(state) };

@@ -118,7 +118,7 @@ function readAhead(teller: StoryTeller, session: Session, frame: Frame, events: 
 }
 
 /** The value of a setting in µs. Of a range, the end. */
-const longest = ({ settings }: Frame, name: string): number =>
+export const longest = ({ settings }: Frame, name: string): number =>
   usOf(settingValue(settings, name).split('..').at(-1) ?? '');
 
 /** Nobody waits for a client that tries longer than this. */

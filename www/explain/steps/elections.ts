@@ -1,7 +1,7 @@
 // Tells elections: timeouts, requests for votes, votes, and how leaders begin and end. The first election is told in more detail.
 
 import type { Body, Event, Note, Refusal, TraceEvent } from '../../generated/engine.ts';
-import { capitalized, list, serverName } from '../format.ts';
+import { capitalized, duration, list, serverName } from '../format.ts';
 import { inWords, type Server } from './cluster.ts';
 import type { Narration } from './narration.ts';
 
@@ -14,6 +14,8 @@ const MOST_FAILURES = 3;
 interface Election {
   readonly term: number;
   isWon: boolean;
+  /** The term of the election before, if nobody has won it. */
+  readonly failed: number | null;
   /** The servers that have sent each candidate their vote, and the candidate itself. */
   readonly votes: Map<number, string[]>;
 }
@@ -25,6 +27,8 @@ export class Elections {
   #hadLeader: boolean;
   /** How many elections have failed in a row. After a few of them, another failure is no news. */
   #failures = 0;
+  /** When the only leader stopped, if nobody has led since. */
+  #stoppedUs: number | null = null;
 
   constructor(story: Narration) {
     this.#story = story;
@@ -51,6 +55,10 @@ export class Elections {
         ([leader]) => [`${leader} sends heartbeats, so that no other server starts an election.`],
         { once: 'heartbeats' },
       );
+    } else if (event.type === 'Crashed' || event.type === 'PoweredOff') {
+      const { cluster } = this.#story;
+      const isLed = cluster.servers.some(({ isUp, role }) => isUp && role === 'leader');
+      if (!isLed && cluster.server(event.server).role === 'leader') this.#stoppedUs ??= traceEvent.atUs;
     } else if (event.type === 'Noted') this.#note(traceEvent, event);
   }
 
@@ -95,17 +103,20 @@ export class Elections {
     const isOpen = last !== null && !last.isWon;
     const isNext = last === null || term > last.term;
     if (isNext) {
-      this.#election = { term, isWon: false, votes: new Map() };
+      this.#election = { term, isWon: false, failed: isOpen ? last.term : null, votes: new Map() };
       const isChanged = this.#story.steps.at(-1)?.kind === 'incident';
       this.#failures = isOpen && !isChanged ? this.#failures + 1 : 0;
     }
     if (this.#failures >= MOST_FAILURES) return;
     const why = this.#whyCandidate(traceEvent);
+    const failed = this.#election?.term === term ? this.#election.failed : null;
     this.#story.tell(
       traceEvent,
       'timeout',
       [name],
       (names) => {
+        if (names.length > 1 && failed !== null)
+          return [`Nobody has won term ${failed}, so ${list(names)} become candidates together.`];
         if (names.length > 1)
           return [`${list(names)} become candidates at the same time.`, 'Each votes for itself.'];
         if (isOpen && isNext)
@@ -206,6 +217,8 @@ export class Elections {
     const { cluster } = this.#story;
     this.#hadLeader = true;
     if (this.#election?.term === term) this.#election.isWon = true;
+    const gapUs = this.#stoppedUs === null ? null : traceEvent.atUs - this.#stoppedUs;
+    this.#stoppedUs = null;
     const counted = [...votes];
     const share = cluster.share(counted);
     const old = cluster.servers.filter(
@@ -215,7 +228,9 @@ export class Elections {
       ? 'No majority: a rule is off.'
       : old.length > 0
         ? `${list(old.map((other) => other.name))} still ${old.length > 1 ? 'believe that they lead' : 'believes that it leads'}.`
-        : 'It is the leader now.';
+        : gapUs === null
+          ? 'It is the leader now.'
+          : `Nobody led for ${duration(Math.round(gapUs / 1000) * 1000)}.`;
     this.#story.tell(traceEvent, 'elected', [name], () => [
       `${name} wins term ${term} with ${share} votes.`,
       aside,

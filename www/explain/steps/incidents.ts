@@ -127,7 +127,13 @@ export class Incidents {
       this.#describe(traceEvent, '');
       return;
     }
-    const deciding = sides.filter((side) => cluster.canDecide(side));
+    // As in the picture, a side counts the running servers that it reaches.
+    const grouped = cluster.groups.flat();
+    const reached = (side: readonly string[]) =>
+      cluster.servers
+        .filter(({ name, isUp }) => isUp && (side.includes(name) || !grouped.includes(name)))
+        .map(({ name }) => name);
+    const deciding = sides.filter((side) => cluster.canDecide(reached(side)));
     const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === 'leader');
     const isInMinority =
       leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side));

@@ -449,7 +449,7 @@ export class RaftPlayground extends HTMLElement {
   /** The element hears its own keys first, so that those of a guest do not reach the page around it. */
   readonly #keyPressed = (event: KeyboardEvent): void => {
     // If nothing has the focus, keys are shortcuts only for a playground that fills the page, not for one within an article.
-    const wholePage = event.target === document.body && this.clientHeight >= window.innerHeight * 0.9;
+    const wholePage = event.target === document.body && this.clientHeight >= window.innerHeight * 0.8;
     if (event.currentTarget !== this && !wholePage) return;
     if (this.#state.chrome === 'play' && event.key !== ' ') return; // the other keys belong to the article
     this.#readerActed();

@@ -3,8 +3,10 @@
 import type { Session } from '../../engine/engine.ts';
 import { isShownAt, TraceReader } from '../../engine/trace-reader.ts';
 import { violationAt } from '../../explain/violations.ts';
+import { splitCommand } from '../../scenario/instructive.ts';
 import type { Action } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
+import { longest } from '../../state/story.ts';
 
 /** The longest time for which a search in the run may block the page. */
 export const SEARCH_BUDGET_MS = 400;
@@ -12,6 +14,9 @@ export const SEARCH_BUDGET_MS = 400;
 const BEYOND_END_US = 1_000_000;
 /** How many events *Previous event* looks at. */
 const EVENTS_BACK = 80;
+/** For how many election timeouts *Split* waits for a leader, and how often it looks within each. */
+const ELECTIONS = 4;
+const LOOKS_PER_ELECTION = 30;
 
 /** Carries out an action that moves the playhead or gives a command. Returns false for all other actions. */
 export function navigate(session: Session, action: Action, state: State): boolean {
@@ -56,6 +61,10 @@ export function navigate(session: Session, action: Action, state: State): boolea
     case 'partitionConfirmed':
       session.command(action.line);
       return true;
+    case 'splitAfterElection':
+      toLeader(session);
+      session.command(splitCommand(session.frame(0, 1, true)));
+      return true;
     case 'branchChosen':
       session.switchBranch(action.id);
       return true;
@@ -65,6 +74,17 @@ export function navigate(session: Session, action: Action, state: State): boolea
     default:
       return false;
   }
+}
+
+/** Moves to the next moment with a leader. If the next few elections have no winner, the playhead stays. */
+function toLeader(session: Session): void {
+  const frame = session.frame(0, 1, true);
+  const stepUs = longest(frame, 'election-timeout') / LOOKS_PER_ELECTION;
+  for (let look = 1; look <= ELECTIONS * LOOKS_PER_ELECTION; look += 1) {
+    session.playTo(Math.ceil(frame.atUs + look * stepUs), SEARCH_BUDGET_MS);
+    if (session.hasLeader()) return;
+  }
+  session.seek(frame.atUs);
 }
 
 /** Moves to the end of the known run; from there, plays to the end of the scenario. */

@@ -98,7 +98,7 @@ function speedList({ state, dispatch }: PageProps): TemplateResult {
     dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
   };
   return html`<select class="speed-list stage-speed" aria-label="Speed" title="Speed (+ and −): simulated time over real time" @change=${choose}>
-    <option value="" .selected=${!state.hasOwnSpeed}>Auto</option>
+    <option value="" .selected=${!state.hasOwnSpeed}>Auto speed</option>
     ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${state.hasOwnSpeed && at === state.speed}>${speedLabel(at)}</option>`)}
   </select>`;
 }

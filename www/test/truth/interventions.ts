@@ -3,6 +3,7 @@
 import type { Frame } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
 import { mainActions, moveItems, operationItems } from '../../panels/selection-actions.ts';
+import { choiceLines, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 
 /** A generator of random numbers below a limit (mulberry32). */
 export function randomOf(seed: number): (below: number) => number {
@@ -58,5 +59,6 @@ export function randomCommand(frame: Frame, random: (below: number) => number): 
     ...Object.values(mainActions(frame)),
     pick([...operationItems(frame, one), ...moveItems(client ?? one, frame), ...moveItems(one, frame)]),
   ].flatMap(({ does }) => (typeof does === 'string' ? does : 'line' in does ? does.line : []));
-  return pick(random(3) === 0 ? offered : commands);
+  const choices = isRaft ? [choiceLines(pick(TIMEOUT_CHOICES), frame)] : [];
+  return pick(random(3) === 0 ? [...offered, ...choices] : commands);
 }

@@ -7,6 +7,7 @@ import { actionOf, type MainAction, mainActions, operationItems } from '../../pa
 import { sentenceOf } from '../../panels/stage/sentence.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
 import { runLike } from '../../scenario/system-presets.ts';
+import { choiceLines, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
@@ -65,7 +66,7 @@ test('after the first story, each control names what it does, and the stage tell
     [
       "S3 crashed. It was the leader.",
       "No heartbeat came in time: S1 starts an election in term 2.",
-      "S1 wins term 2 with three of five votes. It is the leader now.",
+      "S1 wins term 2 with three of five votes. Nobody led for 195 ms.",
       "S1 is the leader in term 2. S3 is down.",
     ]
   `);
@@ -114,6 +115,9 @@ test('Split puts the leader into the minority, and Write shows what each side ca
   `);
 });
 
+/** Undo does not bring back the expectations. */
+const commandsOf = (text: string): string => text.replace(/^expect .*\n/gm, '');
+
 const STATES: readonly (readonly [name: string, text: string, atUs: number])[] = [
   ['no leader yet', FIRST, 0],
   ['the end of the scenario', FIRST, 1_200_000],
@@ -133,11 +137,11 @@ test.each(STATES)(
   (_, text, atUs) => {
     const page = stage(text, atUs);
     for (const name of ['write', 'crash', 'split', 'write', 'split', 'crash'] as const) {
-      const [sentence, fingerprint] = [page.sentence(), page.session().fingerprint()];
+      const [sentence, before] = [page.sentence(), page.text()];
       page.dispatch(actionOf(mainActions(page.frame())[name]));
       expect(page.sentence(), name).not.toBe(sentence);
       page.dispatch({ type: 'undoRequested' });
-      expect([page.session().fingerprint(), page.state().playing], name).toEqual([fingerprint, false]);
+      expect([commandsOf(page.text()), page.state().playing], name).toEqual([commandsOf(before), false]);
       page.press(name);
     }
     expect(page.refusals).toEqual([]);
@@ -146,6 +150,33 @@ test.each(STATES)(
     expect(replay.fingerprint(), 'a link replays the run').toBe(page.session().fingerprint());
   },
 );
+
+test('before there is a leader, Split waits for one and puts it into the minority', () => {
+  const { press } = stage(FIRST, 0);
+  const said = press('split');
+  expect(said[0]).toBe('S2 and S3 can no longer reach S1, S4 and S5. The leader has no majority.');
+  expect(said.at(-1)).toMatch(/^S3 reaches only 2 of 5 servers, so it cannot commit x=10\./);
+});
+
+test.each(TIMEOUT_CHOICES)(
+  'after the timeouts $name, the stage tells their effect and comes to rest',
+  (choice) => {
+    const { dispatch, frame, watch } = stage(FIRST, 1_200_000);
+    dispatch({ type: 'commandGiven', line: choiceLines(choice, frame()), plays: true });
+    const said = watch();
+    expect(said[0]).toMatch(/^Servers now wait .+ for a leader\./);
+    expect(said.some((text) => text.startsWith('S3 crashed.'))).toBe(choice.crashes);
+  },
+);
+
+test('a new leader says for how long nobody led', () => {
+  const { press, session } = stage(FIRST, 1_200_000);
+  const told = /Nobody led for (\d+) ms/.exec(press('crash').join())?.[1];
+  session().seek(1_200_000 + Number(told) * 1000 - 1000);
+  expect(session().hasLeader()).toBe(false);
+  session().seek(1_200_000 + Number(told) * 1000 + 1000);
+  expect(session().hasLeader()).toBe(true);
+});
 
 test('a control in the past starts a branch there, before the second client exists', () => {
   const { press, dispatch, frame, refusals } = stage(FIRST, 1_200_000);

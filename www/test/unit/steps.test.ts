@@ -2,10 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { censusOf } from '../../diagrams/cluster/islands.ts';
 import { isBlocked } from '../../diagrams/cluster/partition-sides.ts';
 import type { Session } from '../../engine/engine.ts';
 import { settingValue } from '../../engine/settings.ts';
-import { list } from '../../explain/format.ts';
+import { duration, list } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
 import { canDecide, leaderOf } from '../../explain/quorum.ts';
 import { ALL_ON, rulesOffIn } from '../../explain/rules-off.ts';
@@ -16,6 +17,7 @@ import { withSpaces } from '../../explain/violations.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { withoutCaptions } from '../../scenario/captions.ts';
 import { runLike, SYSTEM_PRESETS } from '../../scenario/system-presets.ts';
+import { parseQuantity } from '../../scenario/units.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { scenarioTexts } from '../scenarios.ts';
 import { storyOf } from '../stories.ts';
@@ -96,6 +98,14 @@ const isOnDisk = (one: ServerFrame, entry = ''): boolean =>
   placesOf(one, entry).some((index) => index <= one.syncedIndex);
 const isAsking: Claim = (frame, ids) =>
   names(ids).every((id) => client(frame, id)?.current ?? client(frame, id)?.last);
+
+/** Whether a setting has the time or range that a sentence names, such as `150 ms to 1.9 s`. */
+const isSetTo =
+  (name: string): Claim =>
+  ({ settings }, time) => {
+    const ends = new Set(settingValue(settings, name).split('..'));
+    return [...ends].map((end) => duration(parseQuantity('time', end))).join(' to ') === time;
+  };
 
 /** What each sentence claims about the cluster at the time of its step. */
 const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
@@ -222,6 +232,10 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     },
   ],
   [/^There (?:is|are) (a|\d) clients? now\./, ({ clients }, n) => clients.length === (Number(n) || 1)],
+  [/^Servers now wait (.+) for a leader\./, isSetTo('election-timeout')],
+  [/^(?:A leader now sends a heartbeat every|Heartbeat:) (.+)\./, isSetTo('heartbeat')],
+  [/^(?:A message now takes|Latency:) (.+)\./, isSetTo('latency')],
+  [/^Nobody has won term \d+, so (.+) become candidates together\./, isCandidate],
   [/^The network is split:/, ({ groups }) => groups !== null],
   [
     /^(S\d) reaches only (\d+) of \d+ .+, so it cannot commit (.+)\./,
@@ -259,12 +273,16 @@ const PASSING =
 const isLarger = (part = '', of = ''): boolean =>
   NUMBERS.indexOf(part.toLowerCase()) > NUMBERS.indexOf(of) / 2;
 const hasRuleOff: Claim = (frame) => rulesOffIn(frame).size > 0;
-const sidesWithMajority = (frame: Frame): number =>
-  (frame.groups ?? []).filter((group) => canDecide(frame, group, 'commit-majority', ALL_ON)).length;
+/** The sides whose islands say that they have a majority. */
+const majoritySides = (frame: Frame) =>
+  (frame.groups ?? []).filter(
+    (group) => group.some((name) => name.startsWith('S')) && !censusOf(group, frame).isMinority,
+  );
+const sidesWithMajority = (frame: Frame): number => majoritySides(frame).length;
 
 /** Reasons and consequences that leave no trace in the state. */
 const PASSING_ASIDES =
-  /lacks entries|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^That is stale|^Any server may answer|voted no|no decision/;
+  /lacks entries|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^That is stale|^Any server may answer|voted no|no decision/;
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [
@@ -283,11 +301,6 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
       return !canDecide(frame, left, 'commit-majority', ALL_ON);
     },
   ],
-  [
-    /^Servers now wait (\S+) s to (\S+) s for a leader\./,
-    ({ settings }, min, max) =>
-      settingValue(settings, 'election-timeout') === `${Number(min) * 1000}ms..${Number(max) * 1000}ms`,
-  ],
   [/^Round trip: /, ({ settings }) => settings.some(({ target }) => target.startsWith('latency S'))],
   [
     /^The others are still a majority\./,
@@ -303,7 +316,7 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
     /^The leader has no majority\./,
     (frame) => {
       const side = frame.groups?.find((group) => group.includes(leaderOf(frame)?.id ?? ''));
-      return side !== undefined && !canDecide(frame, side, 'commit-majority', ALL_ON);
+      return side !== undefined && !majoritySides(frame).includes(side);
     },
   ],
   [
