@@ -10,6 +10,7 @@ import { NARROWEST_CLIENT } from './message-paths.ts';
 
 const LETTER = 6.3;
 const PADDING = 14;
+const ONE_LINE = 24;
 /** The letters that the name takes, with the space after it. */
 const NAME = 3.4;
 
@@ -43,11 +44,14 @@ export function clientLines({ current, last, waiting }: ClientFrame, room: Box):
   ];
 }
 
+const widthOf = ([first = '', second = '']: readonly string[], room: Box): number =>
+  Math.floor(
+    clamp(Math.max(first.length + NAME, second.length) * LETTER + PADDING + 4, NARROWEST_CLIENT, room.width),
+  );
+
 /** The part of its room that a client covers. */
 export function clientBounds(client: ClientFrame, room: Box): Box {
-  const [first = '', second = ''] = clientLines(client, room);
-  const letters = Math.max(first.length + NAME, second.length);
-  const width = clamp(letters * LETTER + PADDING + 4, NARROWEST_CLIENT, room.width);
+  const width = widthOf(clientLines(client, room), room);
   return { ...room, x: room.x + (room.width - width) / 2, width };
 }
 
@@ -61,33 +65,25 @@ export interface ClientProps {
   readonly dispatch: Dispatch;
 }
 
+/** The name stands on the left. The rest of the first line is centred in the room beside it. */
 export function client({ client: c, room, at, ground, ui, dispatch }: ClientProps): TemplateResult {
   const op = c.current ?? c.last;
-  const result =
-    op && `${operationResult(op)}${op.stale ? ', stale' : ''}${c.waiting > 0 ? ` +${c.waiting}` : ''}`;
-  const [first, second] = clientLines(c, room);
+  const result = op
+    ? `${operationResult(op)}${op.stale ? ', stale' : ''}${c.waiting > 0 ? ` +${c.waiting}` : ''}`
+    : 'idle';
+  const lines = clientLines(c, room);
+  const [first, second] = lines;
+  const [width, height] = [widthOf(lines, room), second ? room.height : Math.min(ONE_LINE, room.height)];
+  const [x, y, radius] = [-width / 2, -height / 2, Math.min(ONE_LINE, height) / 2];
   const selected = isSelected(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
   const select = dispatching(dispatch, { type: 'clientSelected', id: c.id });
-  const outline = (name: string, out: number) => {
-    const [width, height] = [
-      round(clientBounds(c, room).width + 2 * out),
-      (second ? room.height : Math.min(24, room.height)) + 2 * out,
-    ];
-    return svg`<rect class=${name} x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${Math.min(12 + out, height / 2)} />`;
-  };
   return svg`<g class=${classes('client', op?.stale ? 'stale' : (op?.outcome ?? 'idle'), ground, selected && 'selected')}
-      role="button" tabindex="0" aria-label="Client ${c.id}, ${result ?? 'idle'}" aria-pressed=${selected}
+      role="button" tabindex="0" aria-label="Client ${c.id}, ${result}" aria-pressed=${selected}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    ${outline('focus', 3)}${outline('body', 0)}
-    ${texts(c.id, first ?? '', second, clientBounds(c, room).width)}
-    <title>${c.id}: ${result ?? 'idle'}</title>
+    <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />
+    <rect class="body" x=${x} y=${y} width=${width} height=${height} rx=${radius} />
+    <text class="name" x=${round(x + 16)} y=${second ? -3 : 4}>${c.id}</text>
+    <text class="operation" x="10" y=${second ? -3 : 4}>${first}</text>
+    ${second && svg`<text class="operation" y="11">${second}</text>`}
   </g>`;
-}
-
-/** The name stands on the left. The rest of the first line is centred in the room beside it. */
-function texts(name: string, first: string, second: string | undefined, width: number): TemplateResult {
-  const y = second ? -3 : 4;
-  return svg`<text class="name" x=${round(16 - width / 2)} y=${y}>${name}</text>
-    <text class="operation" x="10" y=${y}>${first}</text>
-    ${second && svg`<text class="operation" y="11">${second}</text>`}`;
 }

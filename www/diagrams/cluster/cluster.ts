@@ -4,7 +4,7 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import { type Box, type Point, pointOnPath, round, shorten, within } from '../geometry.ts';
+import { type Box, type Point, pointOnPath, shorten, within } from '../geometry.ts';
 import { glide } from '../glide.ts';
 import { summarizeBySide, summarizeRows } from '../large-clusters.ts';
 import { classes, dispatching } from '../selectable.ts';
@@ -37,7 +37,7 @@ export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const { width, height } = ui.size.cluster;
   // During playback messages move in every rendering. Everything else changes only with a new frame.
   const inputs = [frame, layout, ui.selection, ui.partitionChoice, ui.site, ui.gesture, ui.highlight];
-  return svg`<svg class=${classes('picture cluster', ui.isEnlarged && 'enlarged', ui.partitionChoice && 'choosing-sides', ui.gesture && 'gesturing')} width=${width} height=${height} viewBox="0 0 ${round(layout.size.width)} ${round(layout.size.height)}"
+  return svg`<svg class=${classes('picture cluster', ui.isEnlarged && 'enlarged', ui.partitionChoice && 'choosing-sides', ui.gesture && 'gesturing')} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
       role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up} @touchmove=${listeners.hold}
       @click=${{ handleEvent: clickListener(listeners.endsDrag, scene), capture: true }} .glides=${glide(ui.glides ? layout.arrangement : null, ui.gesture?.type === 'line')} >
     ${guard(inputs, () => belowMessages(scene))}
@@ -69,7 +69,7 @@ function belowMessages(scene: Scene): TemplateResult {
     const census = ground && lands.get(ground);
     return classes(census && 'ashore', census?.isMinority && 'minority');
   };
-  return svg`<rect class="ground" width=${round(layout.size.width)} height=${round(layout.size.height)} @click=${dispatching(dispatch, { type: 'selectionCleared' })} />
+  return svg`<rect class="ground" width=${layout.size.width} height=${layout.size.height} @click=${dispatching(dispatch, { type: 'selectionCleared' })} />
     ${bridges(layout)}
     ${islands(lands, effect?.island)}
     ${ui.isRecorded ? nothing : links(scene)}

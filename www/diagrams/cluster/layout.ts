@@ -55,7 +55,8 @@ export const arrangementOf = (zones: readonly Zone[]): string =>
 
 function search(zones: readonly Zone[], given: Size, hasCaption: boolean, looks: readonly ServerLayout[]) {
   for (let scale = 1; ; scale *= 1.15) {
-    const size = { width: Math.max(1, given.width) * scale, height: Math.max(1, given.height) * scale };
+    const enlarged = (length: number) => Math.round(Math.max(1, length) * scale);
+    const size = { width: enlarged(given.width), height: enlarged(given.height) };
     const area = {
       x: 1,
       y: 1,

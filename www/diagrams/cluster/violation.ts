@@ -36,7 +36,7 @@ export const violationMarks = (
       const { id } = client;
       const { x, y, width, height } = clientBounds(client, layout.clients[i] as Box);
       const box = svg`<rect class="outline" x=${round(x - 4)} y=${round(y - 4)} width=${round(width + 8)} height=${height + 8} rx="16" />`;
-      return names.has(id) ? mark(id, box, x + width - 4, y + height) : null;
+      return names.has(id) ? mark(id, box, x + width - 4, y - 1) : null;
     }),
     ...frame.messages.map((message) => {
       const position = events.has(message.seq) ? positionOf(message) : undefined;
