@@ -58,7 +58,7 @@ function storyControls(props: PageProps, story: StoryView): TemplateResult {
     ${playButton(props)}
     ${
       isOwn
-        ? html`<button type="button" class="button undo" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>`
+        ? html`<button type="button" class="button undo" aria-label="Undo ${undoable}" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>`
         : progressDots(story, ({ atUs }) => dispatch({ type: 'stepChosen', atUs, playing: false }))
     }
     ${(!isOwn && restartLink(props, story)) || speedList(props)}

@@ -57,7 +57,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
         await press(name, key);
         await app.find('text', sentence);
       }
-      for (let n = 0; n < 3; n += 1) await app.click('button', /^Undo$/);
+      for (let n = 0; n < 3; n += 1) await app.click('button', /^Undo /);
       for (const [name, key, control] of [
         [/^Timeouts$/, 't', 'timeouts'],
         [/^Compare reads$/, 'm', 'reads'],
