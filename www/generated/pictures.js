@@ -2979,7 +2979,7 @@ var pictures = (function(exports) {
       ${headingLines(census, heading).map((line, i) => b`<text x=${round(heading.x + heading.width / 2)} y=${round(heading.y + 11 + i * LINE)}>${line}</text>`)}
     </g>`;
 	});
-	/** A line from everybody between the islands to each of them. A server has links to the servers there instead. */
+	/** A line from each client between the islands to each of them. A server there has its links instead. */
 	function bridges(layout) {
 		const lines = layout.grounds.find(({ kind }) => kind === "between")?.clients.flatMap((name) => {
 			const { x, y } = centreOf(name, layout);
@@ -3547,7 +3547,7 @@ var pictures = (function(exports) {
       @click=${{
 			handleEvent: clickListener(listeners.endsDrag, scene),
 			capture: true
-		}} .glides=${glide$1(ui.glides ? layout.arrangement : null, ui.gesture?.type === "line")} >
+		}} .glides=${glide$1(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === "line")} >
     ${i$2(inputs, () => belowMessages(scene))}
     ${flights ? movingMessages(flights, layout, ui.atUs) : c(frame.messages, (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => message(m, path, frame.atUs, ui, dispatch)))}
     ${i$2(inputs, () => aboveMessages(scene))}

@@ -13,7 +13,7 @@ import { caption } from './caption.ts';
 import { client } from './client.ts';
 import { effectOf, gestureListeners, localPoint, type Scene } from './gestures.ts';
 import { bridges, censuses, islands } from './islands.ts';
-import { areApart, type ClusterLayout, centreOf, groundOf, layOutCluster } from './layout.ts';
+import { areApart, arrangementOf, type ClusterLayout, centreOf, groundOf, layOutCluster } from './layout.ts';
 import { cutMarks, drawGesture, healButton } from './marks.ts';
 import { lostMessage, message, progressOf } from './message.ts';
 import { pathOf, SERVER_CLEARANCE } from './message-paths.ts';
@@ -39,7 +39,7 @@ export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const inputs = [frame, layout, ui.selection, ui.partitionChoice, ui.site, ui.gesture, ui.highlight];
   return svg`<svg class=${classes('picture cluster', ui.isEnlarged && 'enlarged', ui.partitionChoice && 'choosing-sides', ui.gesture && 'gesturing')} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
       role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up} @touchmove=${listeners.hold}
-      @click=${{ handleEvent: clickListener(listeners.endsDrag, scene), capture: true }} .glides=${glide(ui.glides ? layout.arrangement : null, ui.gesture?.type === 'line')} >
+      @click=${{ handleEvent: clickListener(listeners.endsDrag, scene), capture: true }} .glides=${glide(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === 'line')} >
     ${guard(inputs, () => belowMessages(scene))}
     ${
       flights

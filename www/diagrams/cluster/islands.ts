@@ -90,7 +90,7 @@ const LETTER = 6.4;
 const LINE = 13;
 
 /** The lines of a heading, as detailed as its size allows. */
-export function headingLines({ counts, verdicts }: Census, { width, height }: Ground['heading']): string[] {
+function headingLines({ counts, verdicts }: Census, { width, height }: Ground['heading']): string[] {
   const letters = width / LETTER;
   if (height >= 2 * LINE) return [firstFitting(counts, letters), firstFitting(verdicts, letters)];
   const joined = verdicts.flatMap((verdict) =>
@@ -111,7 +111,7 @@ export const islands = (all: ReadonlyMap<Ground, Census>, target: Ground | undef
     </g>`;
   });
 
-/** A line from everybody between the islands to each of them. A server has links to the servers there instead. */
+/** A line from each client between the islands to each of them. A server there has its links instead. */
 export function bridges(layout: ClusterLayout): TemplateResult | undefined {
   const between = layout.grounds.find(({ kind }) => kind === 'between');
   const lines = between?.clients.flatMap((name) => {

@@ -86,7 +86,7 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const x = (width - right - (look.hasValues ? VALUES_WIDTH : 0)) / 2;
   const context = { frame, layout, look, ui, dispatch };
   return svg`<svg class=${classes('picture logs staged', look.isPlain && 'plain')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
-      role="group" aria-label="Logs" .glides=${glide(ui.glides && look.isGrouped ? arrangementOf(zones) : null)}>
+      role="group" aria-label="Logs" .glides=${glide(ui.glides && look.isGrouped ? arrangementOf(zonesOf(whole)) : null)}>
     <g transform="translate(${round(x)} ${round((height - bottom - legendHeight) / 2)})">
       ${columns(layout).map((index) => svg`<text class="log-index" aria-hidden="true" x=${round(layout.left + columnAt(index, layout) + layout.column / 2)} y="12">${index}</text>`)}
       ${look.hasValues ? svg`<text class="log-index" aria-hidden="true" x=${round(right + VALUES_WIDTH / 2)} y="12">stores</text>` : nothing}
