@@ -8,6 +8,7 @@ import { requireBrowser } from './lib/browser.mjs';
 
 const SCENARIO = readFileSync('crates/raft-cli/src/bench.raft', 'utf8');
 const PARTITION = readFileSync('crates/raft-cli/src/bench-partition.raft', 'utf8');
+const LARGE_SPLIT = 'raft 1\nservers 101\n@0ms timeout S1\n@1s partition S1..S20 C1 | S21..S101';
 const MINUTE = 60e6;
 const TRIES = 3;
 const SEEKS = 1000;
@@ -126,7 +127,7 @@ async function fiveReads() {
   for (const [what, scenario, untilUs] of [
     ['in an hour', SCENARIO, 60 * MINUTE],
     ['leader cut off', PARTITION, 60 * MINUTE],
-    ['101 servers, 10 s', SCENARIO.replace(/^servers \d+/m, 'servers 101'), MINUTE / 6],
+    ['101 servers, split', LARGE_SPLIT, MINUTE / 6],
   ]) {
     const session = Session.open(scenario);
     session.seek(untilUs);

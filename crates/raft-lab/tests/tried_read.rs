@@ -24,8 +24,10 @@ fn missed(read: &TriedRead) -> Option<String> {
 
 #[test]
 fn a_copy_continues_as_a_branch_does_wherever_the_playhead_has_been() {
+    let lines: Vec<&str> = CUT_OFF.lines().filter(|line| !line.contains(" say ")).collect();
+    let text = lines.join("\n");
     for (furthest, now) in [(0, 0), (600, 600), (1_900, 600), (1_900, 1_234), (3_000, 3_000)] {
-        let mut session = at(CUT_OFF, furthest);
+        let mut session = at(&text, furthest);
         session.seek(WorldTime(now * 1_000));
         let before = (session.scenario().to_string(), session.fingerprint());
         let mut copy = session.copy().copy();

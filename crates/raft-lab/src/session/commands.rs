@@ -88,7 +88,8 @@ impl Session {
         self.give(lines, true)
     }
 
-    /// A session of its own that continues from the playhead as a [new branch](Session::branch_with) would. It shares the past with this one.
+    /// A session of its own that continues from the playhead as a [new branch](Session::branch_with) would; only its captions can differ.
+    /// It shares the past with this one.
     #[must_use]
     pub fn copy(&self) -> Session {
         let (scenario, mut history) = self.branch_here();

@@ -85,13 +85,13 @@ impl History {
         self.known_until = self.known_until.max(self.trace.last_at());
         self.seen = self.end();
         if self.checkpoints.is_due(self.end()) {
+            self.live.share_memory();
             self.add_checkpoint();
         }
     }
 
     /// Keeps the simulation at the end of this history, so that a [fork](History::fork) there simulates nothing again.
     pub(crate) fn add_checkpoint(&mut self) {
-        self.live.share_memory();
         let bytes = self.live.world().estimated_bytes();
         self.checkpoints.add(self.end(), bytes, self.live.clone());
     }

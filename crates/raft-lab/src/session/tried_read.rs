@@ -11,8 +11,8 @@ use serde::Serialize;
 
 /// How long a read is followed. A client gives up after this time, unless the scenario says otherwise.
 const LONGEST_READ: Duration = Duration::secs(2);
-/// A read is followed for at most this many events. With the usual settings, 101 servers cause fewer in that time.
-const MAX_EVENTS: u32 = 40_000;
+/// A read is followed for at most this many events. That ends it earlier in large or very busy clusters, so the page stays quick.
+const MAX_EVENTS: u32 = 6_000;
 /// Of the messages that do not lead to the answer, a result lists the latest ones, up to this number.
 const MAX_MESSAGES: usize = 500;
 
