@@ -29,7 +29,7 @@ export const warningsFor = (group: Group, panel: Panel): Content => {
   const own = warningsOf(panel).filter((warning) => warning.group === group);
   return own.length === 0
     ? nothing
-    : html`<ul class="notice warn">${own.map(({ text }) => html`<li>${text}</li>`)}</ul>`;
+    : html`<ul class="notice warn" aria-label="Warnings" tabindex="0">${own.map(({ text }) => html`<li>${text}</li>`)}</ul>`;
 };
 
 export function timing(panel: Panel): TemplateResult {
