@@ -75,10 +75,11 @@ export function readComparisonPicture({ ways, atUs, endUs }: ReadTable): Templat
     texts.map(
       (one, n) => svg`<text class=${n === 0 ? look : 'caption start'} x=${columns[n]} y=${y}>${one}</text>`,
     );
-  const verdict = ({ stale, linearizable }: WayRow) =>
+  const verdict = ({ stale, linearizable, promises }: WayRow) =>
     stale > 0
       ? `✗ ${stale} stale`
-      : ({ yes: '✓ linearizable', no: '✗ not linearizable' }[linearizable] ?? '? unknown');
+      : ({ yes: promises ? '✓ linearizable' : 'no guarantee', no: '✗ not linearizable' }[linearizable] ??
+        '? unknown');
   const row = (way: WayRow, i: number) => {
     const y = top + pitch * i;
     return svg`${textRow(y + 20, [way.mode, ...shown.map(([, , format]) => format(way)), verdict(way)], 'export-text start')}

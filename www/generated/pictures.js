@@ -4186,8 +4186,8 @@ var pictures = (function(exports) {
 		];
 		const shown = COLUMNS.slice(0, columns.length - 2);
 		const textRow = (y, texts, look) => texts.map((one, n) => b`<text class=${n === 0 ? look : "caption start"} x=${columns[n]} y=${y}>${one}</text>`);
-		const verdict = ({ stale, linearizable }) => stale > 0 ? `✗ ${stale} stale` : {
-			yes: "✓ linearizable",
+		const verdict = ({ stale, linearizable, promises }) => stale > 0 ? `✗ ${stale} stale` : {
+			yes: promises ? "✓ linearizable" : "no guarantee",
 			no: "✗ not linearizable"
 		}[linearizable] ?? "? unknown";
 		const row = (way, i) => {

@@ -166,6 +166,15 @@ test('the table shows the guarantee and the cost of each read mode', () => {
   expect(container.querySelector('.current')?.textContent).toContain('leader-local');
 });
 
+test('a mode that promises nothing gets no tick for a run without a stale read', () => {
+  const { rows } = renderReads('raft 1\n@0ms timeout S1\n@200ms C1 put x=1\n@600ms C1 get x\n@1s end\n');
+  expect(rows().map((row) => row.at(-1))).toEqual([
+    'no guarantee',
+    'no guarantee',
+    ...Array.from({ length: 3 }, () => '✓ linearizable'),
+  ]);
+});
+
 test('a stale read is listed, and a click opens its run', () => {
   const { container, actions } = renderReads(FOUR_WAYS);
   container.querySelectorAll<HTMLElement>('.verdict button')[1]?.click();
