@@ -19,6 +19,8 @@ export interface Choice {
   readonly play: boolean;
   /** Whether an embedded stage has the five controls, instead of one button. */
   readonly explores: boolean;
+  /** The part of a link that opens a panel of the stage; empty for none. */
+  readonly panel: string;
 }
 
 /** What is shared. */
@@ -36,6 +38,10 @@ export const STAGE = 'stage';
 export const isEmbedding = (format: string | undefined): boolean => format === 'Frame' || format === 'Tag';
 export const isEmbeddedStage = ({ format, view }: Choice): boolean => isEmbedding(format) && view === STAGE;
 const isArticle = (choice: Choice): boolean => isEmbeddedStage(choice) && !choice.explores;
+
+/** Whether the shared run opens with a panel. Only a stage with the five controls has them. */
+export const showsPanel = (choice: Choice): boolean =>
+  choice.panel !== '' && choice.view === STAGE && !isArticle(choice);
 
 /** The attribute `controls`; empty for the view's own. */
 const controlsOf = (choice: Choice): string => (isEmbeddedStage(choice) && choice.explores ? 'explore' : '');
@@ -67,6 +73,7 @@ export function linkWithOptions(choice: Choice, fragment: string): string {
   const at = momentOf(choice);
   const options = [
     view && !isEmbeddedStage(choice) && `/view=${view}`,
+    showsPanel(choice) && choice.panel,
     speed && `/speed=${speed}`,
     at && `/at=${at}`,
     at && play && '/play=1',
@@ -95,6 +102,7 @@ export function shareText(choice: Choice, { page, fragment, text, title }: Share
       })}></iframe>`;
     case 'Tag': {
       const options = attributes({
+        link: fragment !== '' && showsPanel(choice) && target,
         at: momentOf(choice),
         view,
         controls,
@@ -114,6 +122,6 @@ export function shareText(choice: Choice, { page, fragment, text, title }: Share
 /** The frame that shows a run in an article, from its start. */
 export const articleFrame = (page: string, fragment: string, title: string): string =>
   shareText(
-    { format: 'Frame', view: STAGE, theme: '', speed: '', atUs: 0, play: false, explores: false },
+    { format: 'Frame', view: STAGE, theme: '', speed: '', atUs: 0, play: false, explores: false, panel: '' },
     { page, fragment, title, text: '' },
   );

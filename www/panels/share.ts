@@ -7,6 +7,7 @@ import { LINK_PENDING } from '../scenario/links.ts';
 import { readersStartUs } from '../scenario/readers-start.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { VIEW_NAMES, VIEWS } from '../state/layout.ts';
+import { linkedUs, panelNotes } from '../state/panel-notes.ts';
 import { DEFAULT_SPEED, SPEEDS, type State, speedLabel } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { copyField } from './clipboard.ts';
@@ -21,6 +22,7 @@ import {
   type ShareFormat,
   STAGE,
   shareText,
+  showsPanel,
 } from './share-texts.ts';
 
 const FORMAT_NAMES: Readonly<Record<ShareFormat, string>> = {
@@ -42,7 +44,7 @@ const startsHere = ({ fields, stagePanel }: State): boolean =>
 
 /** A link shows what its author sees. In place of the workbench, another page gets the stage, which fits into an article. */
 function choiceOf(state: State, text: string): Choice {
-  const { fields, soloView, speed, hasOwnSpeed, atUs, written } = state;
+  const { fields, soloView, speed, hasOwnSpeed, written } = state;
   const format = FORMATS.find((one) => one === fields['share way']) ?? 'Link';
   const storyUs = readersStartUs(text, written.canonicalAtOpening) ?? 0;
   const isChecked = (name: string, byDefault: boolean) =>
@@ -52,9 +54,12 @@ function choiceOf(state: State, text: string): Choice {
     view: fields['share view'] ?? (soloView !== null ? nameOf(soloView) : isEmbedding(format) ? STAGE : ''),
     theme: fields['share theme'] ?? '',
     speed: fields['share speed'] ?? (hasOwnSpeed ? String(SPEEDS[speed]) : ''),
-    atUs: startsHere(state) ? atUs : storyUs,
+    atUs: startsHere(state) ? linkedUs(state) : storyUs,
     play: isChecked('share play', !startsHere(state) && !isEmbedding(format)),
     explores: isChecked('share controls', state.stagePanel !== null),
+    panel: Object.entries(panelNotes(state))
+      .map(([name, value]) => `/${name}=${value}`)
+      .join(''),
   };
 }
 
@@ -76,7 +81,7 @@ function speedOptions({ view }: Choice): (readonly [value: string, label: string
 
 export function share({ frame, text }: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const choice = choiceOf(state, text);
-  const { fields, atUs } = state;
+  const { fields } = state;
   const title = frame.title || 'Raft Playground';
   const fragment = fields.link === LINK_PENDING ? undefined : fields.link;
   const edit = (name: string, value: string) =>
@@ -117,7 +122,7 @@ export function share({ frame, text }: ViewModel, state: State, dispatch: Dispat
           : nothing
       }
       ${selectOption('Speed', ownSpeed(choice), speedOptions(choice), (value) => edit('speed', value))}
-      ${checkbox(`Start at this moment, ${time(atUs)}`, startsHere(state), (on) => edit('here', on))}
+      ${checkbox(`Start at this moment, ${time(linkedUs(state))}`, startsHere(state), (on) => edit('here', on))}
       ${checkbox('Play automatically', choice.play, (on) => edit('play', on))}
       ${isEmbeddedStage(choice) ? checkbox('With the five controls', choice.explores, (on) => edit('controls', on)) : nothing}
     </div>
@@ -139,9 +144,10 @@ const copyStatus = (content: string, fields: State['fields']): string => {
 const preview = (choice: Choice, fragment: string): TemplateResult => {
   const link = linkWithOptions(choice, fragment);
   const { theme, play } = choice;
+  const controls = showsPanel(choice) ? 'explore' : isEmbeddedStage(choice) ? 'play' : 'none';
   return html`<h3>Preview</h3>${keyed(
-    `${link} ${theme} ${play} ${isEmbeddedStage(choice)}`,
-    html`<raft-playground class="share-preview" view=${isEmbeddedStage(choice) ? STAGE : nothing} controls=${isEmbeddedStage(choice) ? 'play' : 'none'} inert link=${link} theme=${theme || nothing} ?playing=${play}></raft-playground>`,
+    `${link} ${theme} ${play} ${controls}`,
+    html`<raft-playground class="share-preview" view=${controls === 'none' ? nothing : STAGE} controls=${controls} inert link=${link} theme=${theme || nothing} ?playing=${play}></raft-playground>`,
   )}`;
 };
 

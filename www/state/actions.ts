@@ -10,7 +10,7 @@ import type { HeaderWord } from '../scenario/header-edits.ts';
 import type { Group } from '../scenario/vocabulary.ts';
 import type { ExportRequest } from './export-request.ts';
 import type { Chrome, Divider, Layout, View, WorkbenchView } from './layout.ts';
-import type { StagePanels } from './stage-panels.ts';
+import type { PanelResults, StagePanels } from './stage-panels.ts';
 import type { BranchesState, Overlay, ScenarioText, Sheet, StagePanel, Tab } from './state.ts';
 
 /** Applies an action to the page's state and runs its effects. */
@@ -132,7 +132,8 @@ export type Action =
   | { readonly type: 'sheetToggled'; readonly sheet: Sheet }
   /** Opens a panel of the stage, or closes it if it is open. */
   | { readonly type: 'stagePanelToggled'; readonly panel: StagePanel }
-  | { readonly type: 'stagePanelUpdated'; readonly results: Partial<Omit<StagePanels, 'wish'>> }
+  | { readonly type: 'stagePanelUpdated'; readonly results: Partial<PanelResults> }
+  | { readonly type: 'timeDragged'; readonly draft: StagePanels['draft'] }
   /** The reader or a link chooses who asks whom for what in Compare reads. */
   | { readonly type: 'readWished'; readonly wish: StagePanels['wish'] }
   | { readonly type: 'readPlayed'; readonly way: Way }

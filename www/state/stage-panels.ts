@@ -25,10 +25,16 @@ export interface FiveReads {
   readonly canReturn: boolean;
 }
 
-export interface StagePanels {
-  /** The parts of the question that the reader or a link has chosen. */
-  readonly wish: Partial<ReadQuestion>;
+/** What the engine has found for the panels. */
+export interface PanelResults {
   readonly fiveReads: FiveReads | null;
   /** What the timeouts do. */
   readonly report: string;
+}
+
+export interface StagePanels extends PanelResults {
+  /** The parts of the question that the reader or a link has chosen. */
+  readonly wish: Partial<ReadQuestion>;
+  /** The setting whose slider the reader holds, and its value there. */
+  readonly draft: { readonly name: string; readonly value: string } | null;
 }

@@ -195,7 +195,7 @@ export const INITIAL_STATE: State = {
   activeView: 'cluster',
   sheet: null,
   stagePanel: null,
-  stagePanels: { wish: {}, fiveReads: null, report: '' },
+  stagePanels: { wish: {}, draft: null, fiveReads: null, report: '' },
   size: { cluster: NO_SIZE, logs: NO_SIZE, 'space-time': NO_SIZE, timeline: NO_SIZE },
   window: { fromUs: 0, toUs: WINDOW_US },
   selection: null,

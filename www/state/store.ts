@@ -181,6 +181,8 @@ export function update(state: State, action: Action): State {
       return togglePanel(state, action.panel);
     case 'stagePanelUpdated':
       return { ...state, stagePanels: { ...state.stagePanels, ...action.results } };
+    case 'timeDragged':
+      return { ...state, stagePanels: { ...state.stagePanels, draft: action.draft } };
     case 'readWished':
       return { ...state, stagePanels: { ...state.stagePanels, wish: action.wish } };
     case 'tabChosen':

@@ -13,9 +13,9 @@ import {
 } from '../../scenario/links.ts';
 import type { Action } from '../../state/actions.ts';
 import { parseView, VIEW_NAMES } from '../../state/layout.ts';
+import { linkedUs, panelActions, panelNotes } from '../../state/panel-notes.ts';
 import { DEFAULT_SPEED, INITIAL_STATE, SPEEDS, type State } from '../../state/state.ts';
 import { originalRun } from './original-run.ts';
-import { panelActions, panelNotes } from './panel-notes.ts';
 
 /** Longer links are refused without reading them. */
 const LONGEST_LINK = 4 * LONGEST_TEXT;
@@ -163,14 +163,15 @@ export class LinkOpener {
 
 /** The parts of the page's state that the link restores. */
 export function notesOf(state: State, text: string): LinkNotes {
-  const { soloView, playing, atUs, speed, hasOwnSpeed, preset, written } = state;
+  const { soloView, playing, speed, hasOwnSpeed, preset, written } = state;
+  const atUs = linkedUs(state);
   // The stage chooses its speed itself, unless the reader has chosen one.
   const isUsualSpeed = soloView === 'stage' ? !hasOwnSpeed : speed === DEFAULT_SPEED;
   return {
     ...(preset !== null && text === written.canonical && { from: preset }),
     ...(soloView !== null && { view: VIEW_NAMES[soloView].toLowerCase() }),
+    ...panelNotes(state),
     ...(!isUsualSpeed && { speed: String(SPEEDS[speed] ?? SPEEDS[INITIAL_STATE.speed]) }),
     ...(!playing && atUs > 0 && { at: `${atUs / 1000}ms` }),
-    ...panelNotes(state),
   };
 }

@@ -6,8 +6,8 @@ import type { Frame } from '../../generated/engine.ts';
 import { SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
 import { askers, keysOf, questionAt, READ_CASES, readLines } from '../../scenario/read-question.ts';
 import type { Action } from '../../state/actions.ts';
-import type { FiveReads, StagePanels } from '../../state/stage-panels.ts';
-import { type State, UNSENT_SETTING } from '../../state/state.ts';
+import type { FiveReads, PanelResults, StagePanels } from '../../state/stage-panels.ts';
+import type { State } from '../../state/state.ts';
 import { electionsText, trialText } from './timeouts-report.ts';
 
 /** While time runs, a panel gets new results at most this often. */
@@ -92,13 +92,10 @@ export class StagePanelRunner {
 
   #update(): void {
     const [session, state] = [this.#host.session(), this.#host.state()];
-    const { stagePanel, playing, fields } = state;
+    const { stagePanel, playing, stagePanels } = state;
     if (session === null || stagePanel === null || (stagePanel === 'reads' && this.#isPlaying(session)))
       return;
-    const draft = Object.entries(fields)
-      .filter(([name]) => name.startsWith(UNSENT_SETTING))
-      .map((setting) => setting.join(' '))
-      .join('\n');
+    const draft = stagePanels.draft ? `set ${stagePanels.draft.name} ${stagePanels.draft.value}` : '';
     const subject = `${session.branch()} ${session.undoable()} ${draft}`;
     const moment = `${session.seq()} ${session.atUs()}`;
     const [shown, realMs] = [this.#shown, performance.now()];
@@ -138,7 +135,7 @@ export class StagePanelRunner {
     if ((report ?? '') !== this.#host.state().stagePanels.report) this.#tell({ report: report ?? '' });
   }
 
-  #tell(results: Partial<Omit<StagePanels, 'wish'>>): void {
+  #tell(results: Partial<PanelResults>): void {
     this.#host.dispatch({ type: 'stagePanelUpdated', results });
   }
 

@@ -41,7 +41,8 @@ export function electionsText(session: Session, frame: Frame): string | null {
   const failedTerms = led.size > 0 ? ` ${terms - led.size}` : terms > 1 ? ' all' : '';
   const failed = thinned || led.size === terms ? '' : `,${failedTerms} without a leader`;
   const leader = leaderOf(frame);
-  const now = leader ? `${leader.id} leads term ${leader.term}.` : 'Nobody leads.';
+  const still = leader && leader.term < before + terms ? ' still' : '';
+  const now = leader ? `${leader.id}${still} leads term ${leader.term}.` : 'Nobody leads.';
   return `Since the change: ${newTerms(terms)}${failed}. ${now}`;
 }
 

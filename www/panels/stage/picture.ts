@@ -16,7 +16,8 @@ import { isStacked, READABLE_ZOOM, type Shapes, sizeFor } from './shapes.ts';
 
 /** Within another page, a diagram is enlarged if its area is larger than this. */
 const DESIGN_SIZE: Size = { width: 600, height: 440 };
-const PROJECTOR: Size = { width: 1280, height: 720 };
+/** The playground in a window of 1280×720, below the bar. */
+const PROJECTOR: Size = { width: 1280, height: 668 };
 /** The logs of more servers than this need more room below the cluster. */
 const FEW = 5;
 

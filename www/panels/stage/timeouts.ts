@@ -9,7 +9,6 @@ import { exceptions, isSameValue } from '../../scenario/setting-values.ts';
 import { runLike, SYSTEM_PRESETS, systemLike } from '../../scenario/system-presets.ts';
 import { choiceLines, isChosen, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import { nearestStep, parseQuantity, sliderSteps } from '../../scenario/units.ts';
-import { UNSENT_SETTING } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { choiceButton } from './choice.ts';
 
@@ -74,7 +73,8 @@ function slider(
   const { settings } = viewModel.frame;
   const rare = rareValue(settings, name);
   const current = settingValue(settings, name);
-  const ends = endsOf(state.fields[UNSENT_SETTING + name] ?? current);
+  const { draft } = state.stagePanels;
+  const ends = endsOf(draft?.name === name ? draft.value : current);
   const [min, max] = ends;
   /** The value with one end at a step. An end pushes the other one along. */
   const moved = (end: number, { target }: Event): string => {
@@ -82,15 +82,19 @@ function slider(
     const both = kind !== 'range' ? [us] : end === 0 ? [us, Math.max(us, max)] : [Math.min(us, min), us];
     return [...new Set(both)].map(scenarioTime).join('..') + (rare && ` sometimes ${rare}`);
   };
-  const edit = (value: string) => dispatch({ type: 'fieldEdited', name: UNSENT_SETTING + name, value });
-  const apply = (value: string) =>
+  const edit = (value: string) => dispatch({ type: 'timeDragged', draft: { name, value } });
+  const forget = () => dispatch({ type: 'timeDragged', draft: null });
+  const apply = (value: string) => {
+    forget();
     dispatch({ type: 'commandGiven', line: `set ${name} ${value}`, plays: true });
+  };
+  // A thumb that is dragged back to its place causes no `change`.
   const thumb = (us: number, end: number) =>
     html`<input type="range" min="0" max=${STEPS.length - 1} .value=${live(String(nearestStep(STEPS, us)))}
       aria-label=${kind === 'range' ? `${label}, ${end === 0 ? 'at least' : 'at most'}` : label} aria-valuetext=${duration(us)}
       @input=${(event: Event) => edit(moved(end, event))}
       @change=${(event: Event) => whenKeyIsUp(event, moved(end, event), apply)}
-      @keydown=${holdKey} @keyup=${releaseKey} @blur=${releaseKey} />`;
+      @mouseup=${forget} @touchend=${forget} @keydown=${holdKey} @keyup=${releaseKey} @blur=${releaseKey} />`;
   const [from, to] = ends.map((us) => nearestStep(STEPS, us) / (STEPS.length - 1));
   const differs = exceptions(settings, name).some(({ value }) => !isSameValue(value, current));
   return html`<div class="time-slider ${kind}" role="group" aria-label=${label} title=${description} .style=${`--from:${from};--to:${to}`}>

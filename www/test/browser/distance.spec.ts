@@ -46,7 +46,7 @@ test.describe('on the stage', () => {
     await playUntil(page, leader(page), 'ArrowRight');
     await circle(page, 20);
     await expect(menu(page).getByRole('textbox', { name: 'Or move far away' })).toBeFocused();
-    await expect(page.getByRole('button', { name: /^Undo set election-timeout / })).toBeVisible(); // the loop has changed nothing
+    await expect(page.getByTitle(/^Undo set election-timeout /)).toBeVisible(); // the loop has changed nothing
     await page.keyboard.type('80');
     await expect(menu(page)).toContainText('160 ms round trip');
     await page.keyboard.press('Enter');
@@ -65,8 +65,8 @@ test.describe('on the stage', () => {
     // A client writes, and the leader stays.
     await playUntil(page, sentence(page).filter({ hasText: /\w=\d+ is committed/ }), 'ArrowRight');
     await expect(server(page, /^S1, term 1, leader/)).toBeVisible();
-    await page.getByRole('button', { name: /^Undo set latency S4->S1 80ms; / }).click();
-    await expect(page.getByRole('button', { name: /^Undo set election-timeout / })).toBeVisible();
+    await page.getByTitle(/^Undo set latency S4->S1 80ms; /).click();
+    await expect(page.getByTitle(/^Undo set election-timeout /)).toBeVisible();
   });
 
   test('after a loop and Split off, H heals the network and Z takes the partition back', async ({ page }) => {

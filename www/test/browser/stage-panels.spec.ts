@@ -12,6 +12,7 @@ async function openPanel(page: Page, name: string) {
   await page.goto('./');
   await expect(server(page, /^S1, /)).toBeVisible();
   await page.keyboard.press('End');
+  await expect(server(page, /^S3, term 1, leader/)).toBeVisible();
   await button(page, name).click();
   return page.getByRole('region', { name });
 }
@@ -28,9 +29,14 @@ test('a case of Compare reads is played, shared and left again', async ({ page, 
   await button(page, stale).press('Enter');
   await expect(button(page, stale)).toHaveAttribute('aria-pressed', 'true');
   await expect(page).toHaveURL(/C1\+get\+x\+leader-local\+via\+S1\/.*panel=reads\/ask=C1\.S1\.x/);
-  const other = await context.newPage();
-  await other.goto(page.url());
-  await expect(button(other, stale)).toBeVisible();
+  await button(page, 'Share or embed').click();
+  await button(page, 'Embed: frame').click();
+  const frame = page.getByRole('textbox', { name: 'Text to copy' });
+  await expect(frame).toHaveValue(/controls=explore#/);
+  const embedded = await context.newPage();
+  await embedded.goto(/src="(.*?)"/.exec(await frame.inputValue())?.[1]?.replaceAll('&amp;', '&') ?? '');
+  await expect(button(embedded, stale)).toBeVisible();
+  await page.keyboard.press('Escape');
   await button(page, 'Your run').click();
   await expect(panel.getByRole('button', { name: /ms x is 10 fresh$/ })).toHaveCount(5);
   await button(page, 'Table of many reads').click();
@@ -64,4 +70,18 @@ test('a drag or a held key is one change of a timeout, and its effect shows befo
   await expect(undo).toHaveAttribute('title', /^Undo set election-timeout 150ms \(/);
   await undo.click();
   await expect(panel.getByRole('group', { name: 'Election timeout' })).toContainText('150–300 ms');
+});
+
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
+
+  test('a tap moves the nearer end of a range, and all five reads are in view', async ({ page }) => {
+    const panel = await openPanel(page, 'Timeouts');
+    const range = panel.getByRole('group', { name: 'Election timeout' });
+    await range.tap({ position: { x: 80, y: 34 } });
+    await expect(range).toContainText(/timeout\s*\d\d?–300 ms/);
+    await expect(button(page, /^Undo/)).toBeVisible();
+    await button(page, 'Compare reads').tap();
+    await expect(button(page, /^Through the log/)).toBeInViewport({ ratio: 1 });
+  });
 });

@@ -180,7 +180,7 @@ test('a link restores the panel with its question and its answers, wherever its 
   author.dispatch({ type: 'readWished', wish: { client: 'C1', server: 'S4', key: 'a.b' } });
   const reads = await shown(author, ({ question }) => question.key === 'a.b');
   const link = await new LinkMaker(ENGINE).make(author.text(), notesOf(author.state(), author.text()), false);
-  expect(link).toContain('/panel=reads/ask=C1.S4.a.b');
+  expect(link).toContain('/panel=reads/ask=C1.S4.a.b/at=1290ms');
   const reader = unrenderedPage();
   expect(await reader.effects.places.open(link ?? '')).toBe(true);
   expect(await shown(reader, ({ atUs }) => atUs > 0)).toEqual(reads);
