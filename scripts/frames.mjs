@@ -136,9 +136,7 @@ async function measureControls() {
     for (let round = 0; round < 3; round += 1)
       for (const name of ['write', 'crash', 'crash', 'split', 'write', 'split']) {
         await waitForFrames(30);
-        const all = frames(await traced(() => page.locator(`[data-control=${name}]`).evaluate(press)));
-        // The click and its answer are the two neighbouring frames that take longest.
-        times.push(Math.max(...all.slice(1).map(({ sum }, i) => sum + all[i].sum)));
+        times.push(answerTime(await traced(() => page.locator(`[data-control=${name}]`).evaluate(press))));
       }
     times.sort((a, b) => a - b);
     slowestAnswer = Math.max(slowestAnswer, ...times);
@@ -148,6 +146,15 @@ async function measureControls() {
     );
   }
   console.log(`\nlimit: ${ANSWER_LIMIT_MS} ms, ${slowestAnswer <= ANSWER_LIMIT_MS ? 'met' : 'missed'}`);
+}
+
+/** The time of the click in a trace, and of the next frame. */
+function answerTime(events) {
+  const click = events.find(({ name, args }) => name === 'EventDispatch' && args.data.type === 'click');
+  const starts = events.filter(({ name, ts }) => name === 'FireAnimationFrame' && ts <= click.ts);
+  const from = Math.max(...starts.map(({ ts }) => ts));
+  const [first, second] = frames(events.filter(({ ts }) => ts >= from));
+  return first.sum + second.sum;
 }
 
 /** Runs in the page. Clicks within a frame, so that the trace counts the click. The next frame shows its effect. */

@@ -231,7 +231,11 @@ export function viewContent(
       return clusterCard({ viewModel, state, dispatch });
     case 'space-time':
       return diagramArea('space-time', ui, () =>
-        spaceTimeDiagram(viewModel.spaceTime, withMinimumHeight('space-time', frame, ui), dispatch),
+        spaceTimeDiagram(
+          viewModel.spaceTime,
+          withMinimumHeight('space-time', viewModel.spaceTime.frame, ui),
+          dispatch,
+        ),
       );
     case 'controls':
       return renderIfChanged('controls', viewModel, () => controlsPanel(viewModel, state, dispatch));

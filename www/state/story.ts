@@ -23,9 +23,12 @@ export interface StoryView {
   readonly isReading: boolean;
 }
 
-/** How long the engine may look ahead within one frame of the page, and how many events the story reads then. */
+/**
+ * How long the engine may look ahead within one frame of the page, and how many events the story reads then. The frame that answers
+ * a command has other work too.
+ */
 const BUDGET_MS = 8;
-const BUDGET_EVENTS = { playing: 600, paused: 2_500 };
+const BUDGET_EVENTS = { answering: 100, playing: 500, paused: 2_500 };
 /** The engine looks ahead in slices of this length, so that it simulates little more than the story reads. */
 const SLICE_US = 1_000_000;
 /** The story of a scenario with an end is read this many events ahead of the playhead. */
@@ -53,7 +56,8 @@ export class StoryBuilder {
   build(session: Session, frame: Frame, text: string, playing = false): StoryView {
     const teller = this.#tellerFor(session, frame, text);
     const knownUs = teller.knownUs;
-    const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[playing ? 'playing' : 'paused']);
+    const mode = !playing ? 'paused' : this.#steps.length === 0 ? 'answering' : 'playing';
+    const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[mode]);
     if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
     const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
     const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);

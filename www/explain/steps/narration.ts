@@ -72,6 +72,9 @@ const MOST_WORDS = 16;
 /** The number of words that a reader has to read. */
 export const wordCount = (text: string): number => text.split(/\s+/).filter(Boolean).length;
 
+/** S2 comes before S10. */
+const byName = (a: string, b: string): number => a.length - b.length || (a < b ? -1 : 1);
+
 const fits = (text: string, aside: string): boolean => wordCount(`${text} ${aside}`) <= MOST_WORDS;
 
 /** Steps of these kinds are told rather than others of the same moment. */
@@ -126,7 +129,7 @@ export class Narration {
       atUs - last.beganUs <= TOGETHER_US &&
       !names.some((name) => last.names.includes(name));
     if (once !== undefined && !this.isNew(once) && !joins) return;
-    const all = joins ? [...last.names, ...names].sort() : names;
+    const all = joins ? [...last.names, ...names].sort(byName) : names;
     const [text, more = null] = say(all);
     const aside = more !== null && fits(text, more) ? more : null;
     const beganUs = joins ? last.beganUs : atUs;
