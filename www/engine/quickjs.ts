@@ -91,9 +91,10 @@ class Deadline {
 
   /** A call of a program begins. Returns whether it may. */
   begin(key: string): boolean {
+    const isRefused = this.hasRefused(key);
     this.#callBegan = performance.now();
     if (this.#taskBegan === null) this.#beginTask();
-    return !this.#isOver(this.#callBegan) && !this.hasRefused(key);
+    return !isRefused && !this.#isOver(this.#callBegan);
   }
 
   #beginTask(): void {
@@ -118,7 +119,8 @@ class Deadline {
 
   hasRefused(key: string): boolean {
     if (this.#refused.size === 0) return false;
-    if (performance.now() - this.#refusedAt > REFUSED_MS) this.#refused.clear();
+    // Only between tasks, so that all worlds of one search get the same answer.
+    if (this.#taskBegan === null && performance.now() - this.#refusedAt > REFUSED_MS) this.#refused.clear();
     return this.#refused.has(key);
   }
 

@@ -1,10 +1,10 @@
 // The row above the stage and above the workbench: the title of the scenario on the left, and the switch between both on the right.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { SCENARIOS } from '../scenario/catalog-titles.ts';
 import type { Overlay } from '../state/state.ts';
 import type { PageProps } from './card.ts';
 import { icons, lines } from './icons.ts';
+import { part } from './on-demand.ts';
 
 type Content = TemplateResult | typeof nothing;
 
@@ -33,10 +33,10 @@ export const titleButton = (
 export function scenarioTitle(props: PageProps): TemplateResult {
   const { preset, lessonProgress } = props.state;
   const { title } = props.viewModel.frame;
-  const listed = SCENARIOS.find((one) => (preset === null ? one.title === title : one.name === preset));
   // A scenario with the title of a built-in one is a changed one, except for the scenario of a lesson.
-  const isChanged = listed && preset === null && !(lessonProgress?.isOriginalRun && lessonProgress.lesson);
-  const shown = `${listed?.title ?? (title || 'Your scenario')}${isChanged ? ' (changed)' : ''}`;
+  const isOwn = preset === null && !(lessonProgress?.isOriginalRun && lessonProgress.lesson);
+  const isChanged = isOwn && part('titles')?.SCENARIOS.some((one) => one.title === title);
+  const shown = `${title || 'Your scenario'}${isChanged ? ' (changed)' : ''}`;
   return titleButton(props, shown, 'scenarios', 'Choose a scenario');
 }
 

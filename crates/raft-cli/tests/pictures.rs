@@ -8,7 +8,7 @@ use std::process::{Command, Output};
 #[test]
 fn every_view_is_a_picture_with_plain_colours() {
     for (view, scenario, text) in [
-        ("cluster", "leader-crash", ">follower<"),
+        ("cluster", "leader-crash", ">leader<"),
         ("space-time", "leader-crash", ">leader of term 2<"),
         ("logs", "leader-crash", ">no-op<"),
         ("terms", "leader-crash", ">term 2<"),

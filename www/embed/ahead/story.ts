@@ -6,7 +6,6 @@ import { footerWith } from '../../panels/stage/footer.ts';
 import { sentenceOf, stageText } from '../../panels/stage/sentence.ts';
 import { STORY_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, loadedText } from '../../scenario/catalog.ts';
-import { SCENARIOS } from '../../scenario/catalog-titles.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import footer from '../../style/footer.css?inline';
 import titleRow from '../../style/title-row.css?inline';
@@ -48,7 +47,7 @@ async function draw(): Promise<string> {
   const { frame } = viewModel;
   const picture = stillPicture(inAllShapes(STORY_SHAPES), viewModel, true);
   return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
-    <section class="bar title-row" aria-label="Tools"><h1 class="title"><button type="button" disabled><span>${SCENARIOS.find(({ name }) => name === DEFAULT_SCENARIO)?.title}</span></button></h1></section>
+    <section class="bar title-row" aria-label="Tools"><h1 class="title"><button type="button" disabled><span>${frame.title}</span></button></h1></section>
     <main class="stage-main">
       <div class="stage-picture" role="img" aria-label="A cluster of ${frame.servers.length} servers">${picture}</div>
       ${stageText(sentenceOf(viewModel))}

@@ -1,9 +1,9 @@
 // The searches for runs that do harm. The page runs this file in a worker, or in short slices on its own thread.
 
+import type { SearchReport } from '../../generated/search.ts';
 import { initSync, Search, shrink } from '../../pkg/raft_worker_wasm.js';
-import type { SearchReport } from '../generated/search.ts';
 
-export type * from '../generated/search.ts';
+export type * from '../../generated/search.ts';
 
 /** What the page can search for. A scenario is a text or a link. */
 export type SearchTask =

@@ -100,7 +100,7 @@ test('a command in the past starts a branch, and the old branch stays', async ({
 
 test('playback starts, pauses and keeps the chosen speed', async ({ page }) => {
   await open(page);
-  await page.getByLabel('Speed').fill('8');
+  await page.getByLabel('Speed').selectOption('8');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Play' }).click();
   await expect.poll(() => timeMs(page)).toBeGreaterThan(50);

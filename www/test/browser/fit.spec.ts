@@ -37,6 +37,7 @@ function elementsThatDoNotFit(page: Page): Promise<string[]> {
       if (box.width === 0 || box.height === 0) continue;
       if (box.left < -0.5 || box.right > window.innerWidth + 0.5)
         found.push(`${name(element)} leaves the page`);
+      if (element.matches('.title span')) continue; // like a drop-down list, it shortens its text
       const style = getComputedStyle(element);
       if (style.overflowY === 'hidden' && element.scrollHeight > element.clientHeight + 1)
         found.push(`${name(element)} is cut off below: ${element.scrollHeight} > ${element.clientHeight}`);

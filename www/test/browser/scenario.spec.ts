@@ -143,7 +143,7 @@ test('the keys in the hints work, and a command at the end of the run continues 
   page,
 }) => {
   await open(page);
-  await page.getByLabel('Speed').fill('11');
+  await page.getByLabel('Speed').selectOption('11');
   await page.keyboard.press('Escape');
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();

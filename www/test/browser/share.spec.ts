@@ -35,8 +35,9 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   const dialog = page.getByRole('dialog', { name: 'Share' });
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeAttached(); // it has paused
   await expect(toCopy(page)).toHaveValue(/\/206\d+us\+crash\+S2\/.*\/at=206ms\/play=1$/);
-  await page.keyboard.press('Escape');
-  for (const key of ['Escape', 'z', 'n', 's']) await page.keyboard.press(key);
+  await page.goto('about:blank');
+  await open(page);
+  for (const key of ['n', 's']) await page.keyboard.press(key);
   await dialog.getByRole('checkbox', { name: 'Start at this moment' }).check();
   await expect(toCopy(page)).toHaveValue(/#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/length=\d+\/.*\/at=[\d.]+ms$/);
   await dialog.getByRole('combobox', { name: 'View' }).selectOption('Space-time');

@@ -6,7 +6,7 @@ import { expect, open, runText, server, test, timeMs } from './page.ts';
 
 /** Plays at ten times real time, so that a run takes only a few frames. */
 const playFast = async (page: Page): Promise<void> => {
-  await page.getByLabel('Speed').fill('12');
+  await page.getByLabel('Speed').selectOption('12');
   await page.keyboard.press('k');
 };
 

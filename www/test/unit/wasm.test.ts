@@ -47,7 +47,8 @@ test('the module imports only the functions that it needs', () => {
     values: ['__wbindgen_debug_string', '__wbindgen_is_undefined', '__wbindgen_string_get'],
     randomSeeds: ['getRandomValues'],
     clock: ['now', ...['GLOBAL', 'GLOBAL_THIS', 'SELF', 'WINDOW'].map((name) => `static_accessor_${name}`)],
-    programsOfReaders: ['call', 'end', 'evaluate', 'isLoaded', 'keep', 'start'],
+    programsOfReaders: ['call', 'end', 'evaluate', 'include', 'isLoaded', 'keep', 'refuse', 'start'],
+    stoppedCalls: ['description', 'isAtStepLimit', 'isLate'],
   };
   expect(new Set(imports.map(plain))).toEqual(new Set(Object.values(needed).flat()));
 });

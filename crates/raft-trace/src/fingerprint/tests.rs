@@ -34,10 +34,10 @@ fn counting_from(mut n: u64) -> Vec<Event> {
 /// change it.
 #[test]
 fn the_fingerprint_of_all_samples_is_fixed() {
-    assert_eq!(
-        fingerprint(&trace(counting_from(1 << 40))).to_string(),
-        "dcf8ec52fee68af2"
-    );
+    let all = trace(counting_from(1 << 40));
+    assert_eq!(fingerprint(&all).to_string(), "d803a1b0a7621bce");
+    let (_clients_added, of_release_0_2) = all.split_last().expect("samples");
+    assert_eq!(fingerprint(of_release_0_2).to_string(), "dcf8ec52fee68af2");
 }
 
 #[test]
