@@ -29,9 +29,9 @@ export function writeDocs(site, address) {
   for (const [source, path] of pages) {
     const { html, description } = render(texts.get(source), { source, path, pages, site, address });
     const title = `${titleOf(source, texts.get(source))} · Docs`;
-    const body = `<a class="to-pages" href="#pages">All pages of the docs</a>
-<div class="docs">
+    const body = `<div class="docs">
 <main class="text">
+<a class="to-pages" href="#pages">All pages of the docs</a>
 ${html}</main>
 ${navigation(menu, path)}
 </div>`;

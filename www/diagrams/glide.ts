@@ -17,6 +17,8 @@ class Glide extends Directive {
   #arrangement: string | null = null;
   #wasDragged = false;
   #running: Animation[] = [];
+  /** Whether the last glide followed a change of the arrangement, and not only a drag. */
+  #wasRearranged = false;
 
   /** `arrangement` changes when parts go elsewhere; it is `null` if they should jump. A part that was dragged glides from the pointer. */
   render(_arrangement: string | null, _isDragged = false): unknown {
@@ -39,7 +41,8 @@ class Glide extends Directive {
 
   #start(diagram: Element, before: readonly (readonly [Element, number[]])[], hasChanged: boolean): void {
     // If the network changes faster than they glide, the parts would never be where they belong.
-    const isHurried = this.#running.some(({ playState }) => playState === 'running');
+    const isHurried = this.#wasRearranged && this.#running.some(({ playState }) => playState === 'running');
+    this.#wasRearranged = hasChanged;
     for (const animation of this.#running) animation.cancel();
     if (isHurried) return;
     const timing = { duration: GLIDE_MS, easing: 'ease-in-out' };

@@ -1248,6 +1248,8 @@ var pictures = (function(exports) {
 		#arrangement = null;
 		#wasDragged = false;
 		#running = [];
+		/** Whether the last glide followed a change of the arrangement, and not only a drag. */
+		#wasRearranged = false;
 		/** `arrangement` changes when parts go elsewhere; it is `null` if they should jump. A part that was dragged glides from the pointer. */
 		render(_arrangement, _isDragged = false) {
 			return E;
@@ -1262,7 +1264,8 @@ var pictures = (function(exports) {
 			return E;
 		}
 		#start(diagram, before, hasChanged) {
-			const isHurried = this.#running.some(({ playState }) => playState === "running");
+			const isHurried = this.#wasRearranged && this.#running.some(({ playState }) => playState === "running");
+			this.#wasRearranged = hasChanged;
 			for (const animation of this.#running) animation.cancel();
 			if (isHurried) return;
 			const timing = {

@@ -147,7 +147,10 @@ export class Places {
   async #arrive(): Promise<void> {
     const { dispatch, state } = this.#host;
     const [place, link] = [this.#history.state, location.hash.slice(1)];
-    if (place === null && link === '') return location.reload(); // the parameters of the address say what to open
+    if (place === null && link === '') {
+      if (query().size > 0) location.reload(); // the parameters of the address say what to open
+      return;
+    }
     const arrivals = ++this.#arrivals;
     const lesson = place?.lesson ?? null;
     this.#wait();

@@ -13,7 +13,7 @@ import { stagePicture } from '../stage/picture.ts';
 import type { LessonView } from './view.ts';
 
 /** The size for which the diagrams are made. In a larger area everything in them is drawn larger. */
-const DESIGN_SIZE: Size = { width: 390, height: 275 };
+const DESIGN_SIZE: Size = { width: 390, height: 270 };
 const LARGEST_ZOOM = 2.4;
 
 export function scene(view: LessonView): TemplateResult {

@@ -36,7 +36,7 @@ export function footerWith(story: TemplateResult, { viewModel, state, dispatch }
       aria-expanded=${isOpen} @click=${() => dispatch(action)}>${ICONS[name as MainAction]}${label(name, item.label)}</button>`;
   };
   return html`<div class="stage-footer">${story}
-    <div class="main-controls" role="group" aria-label="Cluster controls">${Object.entries(mainActions(viewModel.frame)).map(control)}</div>
+    <div class="main-controls" role="group" aria-label="Main controls">${Object.entries(mainActions(viewModel.frame)).map(control)}</div>
   </div>`;
 }
 

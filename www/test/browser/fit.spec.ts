@@ -136,7 +136,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Share' }).click();
   await expect(page.getByRole('heading', { name: 'Preview' })).toBeVisible();
-  await page.getByRole('button', { name: 'Frame', exact: true }).click(); // this form has the most options
+  await page.getByRole('button', { name: 'Embed: frame' }).click(); // this form has the most options
   yield 'share';
   await page.keyboard.press('Escape');
   await chooseScenario(page, 'Five ways to read');
@@ -290,11 +290,11 @@ test('dividers move with the pointer and with the keyboard, and nothing overlaps
     if (!before) throw new Error('no line');
     await page.mouse.move(before.x + 50, before.y + 4);
     await page.mouse.down();
-    await page.mouse.move(before.x + 50, before.y - 26, { steps: 3 });
+    await page.mouse.move(before.x + 50, before.y + 34, { steps: 3 });
     await page.mouse.up();
     await settled(page);
     const after = await line.boundingBox();
-    expect(Math.abs((after?.y ?? 0) - before.y + 30)).toBeLessThan(4);
+    expect(Math.abs((after?.y ?? 0) - before.y - 30)).toBeLessThan(4);
   }
 });
 

@@ -128,7 +128,8 @@ test('the inspector explains why a vote was refused and why an entry is not comm
   const answer = page.locator('#inspector .inspect-answer');
   await expect(answer).toHaveText(/^\s*Why was this refused\?.*vote/s);
   await playUntil(page, leader(page));
-  for (const key of ['2', 'i', 'a']) await page.keyboard.press(key);
+  for (const key of ['2', 'i']) await page.keyboard.press(key);
+  await page.getByRole('button', { name: 'Write x=1 here' }).click();
   const entry = page.getByRole('button', { name: /^S2 entry 2: x=1, term 1, not known to be committed/ });
   await playUntil(page, entry);
   await entry.click();

@@ -173,7 +173,7 @@ test('the last lesson leads on to writing a Raft', async ({ page }) => {
   await openLesson(page, LESSONS.at(-1) ?? '');
   await goToStep(page, 'Only the coordinator can end it');
   await goThrough(page, () => page.keyboard.press('ArrowRight'));
-  await expect(page.getByRole('link', { name: /^Write your own Raft/ })).toHaveAttribute('href', '?own');
+  await expect(page.getByRole('link', { name: /^Write Raft yourself/ })).toHaveAttribute('href', '?own');
 });
 
 test('an embedded lesson has the same button and keys', async ({ page }) => {

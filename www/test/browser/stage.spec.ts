@@ -130,7 +130,7 @@ test.describe('the five controls', () => {
 
   test('each takes one click, tap or key, also before the engine has loaded', async ({ page }) => {
     const control = (name: RegExp) =>
-      page.getByRole('group', { name: 'Cluster controls' }).getByRole('button', { name });
+      page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name });
     const release = await hold(page, /\.wasm$/);
     await page.goto('./', { waitUntil: 'domcontentloaded' });
     await control(/^Crash S3$/).tap();

@@ -1,6 +1,5 @@
-// Takes the screenshots in docs/gallery: the stage at eight moments, the workbench during a partition, diagrams of the first scenario, and the
-// pictures that chats show next to links.
-// Look at all of them after each change to the page. The README shows some of them.
+// Takes screenshots of the stage and the workbench in `screenshots/`. Look at all of them after each change to the page.
+// Also renews the pictures in docs/gallery, which the README and the previews of links show.
 
 import { type Page, test } from '@playwright/test';
 import { chooseScenario, open, usedWorkbench } from '../browser/page.ts';
@@ -25,7 +24,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await page.getByRole('button', { name: 'No more hints' }).click();
       for (let n = 0; n < 26; n += 1) await page.keyboard.press('n');
       for (let n = 0; n < 4; n += 1) await page.keyboard.press('ArrowRight');
-      await page.screenshot({ path: `docs/gallery/${name}.png` });
+      await page.screenshot({ path: `screenshots/workbench-${name}.png` });
+      if (name === 'light-1440x900') await page.screenshot({ path: 'docs/gallery/workbench.png' });
     });
   }
 }
@@ -62,7 +62,9 @@ const MOMENTS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.keyboard.press('Escape');
     await page.keyboard.press('End');
   },
-  '8-broken': async (page) => {
+  '8-timeouts': (page) => page.keyboard.press('t'),
+  '9-reads': (page) => page.keyboard.press('m'),
+  '10-broken': async (page) => {
     await page.getByRole('link', { name: /^Now break it/ }).click();
     await page.getByRole('heading', { name: 'Two leaders in one term' }).waitFor();
   },
@@ -86,9 +88,23 @@ for (const colorScheme of ['light', 'dark'] as const)
       for (const [name, go] of Object.entries(MOMENTS)) {
         await go(page);
         await page.waitForTimeout(300); // animations end
-        await page.screenshot({ path: `docs/gallery/stage/${name}-${colorScheme}-${width}x${height}.png` });
+        await page.screenshot({ path: `screenshots/${name}-${colorScheme}-${width}x${height}.png` });
       }
     });
+
+test('the stage for the README', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+  await page.goto('./');
+  await page.getByRole('button', { name: /^S1, / }).waitFor();
+  for (const key of ['End', 'i']) await page.keyboard.press(key);
+  await goOn(page, 4);
+  await page.keyboard.press('a');
+  await page.getByRole('button', { name: /^Undo .*put/ }).waitFor();
+  await goOn(page, 5);
+  await page.waitForTimeout(300); // animations end
+  await page.screenshot({ path: 'docs/gallery/stage.png' });
+});
 
 /** What chats show next to a link to each part of the playground. */
 const PREVIEWS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
