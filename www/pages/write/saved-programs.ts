@@ -77,7 +77,10 @@ export class SavedPrograms {
 
   #change(key: unknown, change: (work: Work) => Work): void {
     this.#pending.set(key, change);
-    this.failure = stored.write(JSON.stringify(this.work));
+    const { work } = this;
+    // A reader who has written nothing gets the starter of a later release. Writing nothing still shows whether storage is blocked.
+    const isUntouched = work.text === this.#starter && work.versions.length === 0 && stored.read() === null;
+    this.failure = stored.write(isUntouched ? null : JSON.stringify(work));
     if (this.failure === null) this.#pending.clear();
   }
 

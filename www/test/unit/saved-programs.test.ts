@@ -13,6 +13,7 @@ beforeEach(() => {
   refusal = null;
   vi.stubGlobal('localStorage', {
     getItem: (key: string) => items.get(key) ?? null,
+    removeItem: (key: string) => items.delete(key),
     setItem: (key: string, text: string) => {
       if (refusal) throw refusal;
       items.set(key, text);
@@ -44,6 +45,8 @@ describe('one tab', () => {
   test('replaces its own program, and never keeps the starter', () => {
     const one = tab();
     one.keep({ text: STARTER, at: 1, passed: 0 });
+    one.save(one.work);
+    expect([items.size, one.failure]).toEqual([0, null]);
     one.save(draft('a', 1));
     one.save(draft('b', 2));
     expect(found()).toEqual({ text: 'b', versions: [] });
