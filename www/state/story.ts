@@ -126,11 +126,11 @@ export const longest = ({ settings }: Frame, name: string): number =>
   usOf(settingValue(settings, name).split('..').at(-1) ?? '');
 
 /** Nobody waits for a client that tries longer than this. */
-const PATIENCE_US = 10_000_000;
+const LONGEST_WAIT_US = 10_000_000;
 
 /** If nothing is to be told until this time, no election and no client's timeout is still to come. */
 function calmUs({ steps, commandedUs }: StoryTeller, frame: Frame): number {
-  const waitUs = Math.min(longest(frame, 'client-timeout'), PATIENCE_US);
+  const waitUs = Math.min(longest(frame, 'client-timeout'), LONGEST_WAIT_US);
   return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, 'election-timeout') + waitUs;
 }
 

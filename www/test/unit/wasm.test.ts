@@ -44,7 +44,7 @@ test('the module imports only the functions that it needs', () => {
   const needed = {
     errors: ['Error', '__wbindgen_throw', 'error', 'stack'],
     objects: ['__wbindgen_generic', '__wbindgen_init_externref_table', 'from', 'get', 'new', 'set'],
-    values: ['__wbindgen_debug_string', '__wbindgen_is_undefined', '__wbindgen_string_get'],
+    values: ['__wbindgen_debug_string', '__wbindgen_is_undefined'],
     randomSeeds: ['getRandomValues'],
     clock: ['now', ...['GLOBAL', 'GLOBAL_THIS', 'SELF', 'WINDOW'].map((name) => `static_accessor_${name}`)],
     programsOfReaders: ['call', 'end', 'evaluate', 'include', 'isLoaded', 'keep', 'refuse', 'start'],
