@@ -151,6 +151,8 @@ class WritePage extends Page {
 
   #typed(text: string): void {
     this.#dispatch({ type: 'typed', text });
+    // Tabs that close together do not see each other's last write to the storage, so no edit waits until then.
+    if (this.#state.guest === null) this.#store();
     clearTimeout(this.#typing);
     this.#typing = setTimeout(() => this.#run(false), TYPING_PAUSE_MS);
   }
