@@ -50,7 +50,8 @@ export class SavedPrograms {
   save(draft: Draft): void {
     const ownText = this.#ownText;
     this.#change('draft', (work) => {
-      const [newer, older] = draft.at >= work.at ? [draft, work] : [work, draft];
+      const isEdited = draft.at > 0;
+      const [newer, older] = isEdited && draft.at >= work.at ? [draft, work] : [work, draft];
       const isReplaced = older === work && older.text === ownText;
       const isKept = [this.#starter, newer.text, ...work.versions.map(({ text }) => text)].includes(
         older.text,

@@ -107,3 +107,10 @@ test.each([
   expect(one.failure).toBeNull();
   expect(found()).toEqual({ text: 'c', versions: ['of another tab', 'a'] });
 });
+
+test('a tab without an edit does not replace what a tab of release 0.2.0 stores meanwhile', () => {
+  const one = tab();
+  items.set(KEY, JSON.stringify({ text: '// old', worked: 1, versions: [] }));
+  one.save({ text: STARTER, at: 0, worked: 0 });
+  expect(one.work).toMatchObject({ text: '// old', worked: 1, versions: [] });
+});
