@@ -7,7 +7,7 @@ use crate::{ParseError, Scenario, limits};
 use raft_core::{
     Append, Durable, HardState, Index, Input, Message, NodeId, ReadId, Role, Snapshot, Term, Timer,
 };
-use raft_trace::{Seq, WorldTime};
+use raft_trace::{Letter, Seq, WorldTime};
 use std::fmt::{self, Debug, Formatter};
 use std::hash::{Hash, Hasher};
 use std::panic::RefUnwindSafe;
@@ -139,7 +139,8 @@ pub trait Engine: Debug {
         disk: &Durable,
     ) -> (u32, Result<Changes, NoChanges>);
 
-    /// Gives an input to a server for which these are the voters: a timer fired, a message arrived, or somebody wants something.
+    /// Gives an input to a server for which these are the voters: a timer fired, a message arrived, or somebody wants something. A message
+    /// comes with its letter.
     fn step(
         &self,
         now: Moment,
@@ -147,6 +148,7 @@ pub trait Engine: Debug {
         state: u32,
         voters: &[NodeId],
         input: &Input,
+        letter: Option<&Letter>,
     ) -> Result<Changes, NoChanges>;
 
     /// Copies a state, and returns the number of the copy.
@@ -222,6 +224,8 @@ pub struct Changes {
     pub unsaved: Option<Append>,
     /// Messages to send when everything saved so far is on disk.
     pub messages: Vec<Message>,
+    /// The program's own fields of each message. They come back in its [`Letter`]. The list may end early.
+    pub own_fields: Vec<Option<Arc<str>>>,
     /// The timer to start. A server waits for one thing at a time.
     pub timer: Option<Timer>,
     /// The reads that can be answered once everything is applied that this server knows to be committed.

@@ -6,7 +6,7 @@ use crate::recorder::{Buffer, EventRecorder};
 use crate::seeded_rng::SeededRng;
 use raft_core::{Duration, Output};
 use raft_scenario::{Setting, Settings};
-use raft_trace::{Event, Handling, MessageId, OpId, Packet, Protocol, Seq, Text, WorldTime};
+use raft_trace::{Event, Handling, Letter, MessageId, OpId, Packet, Protocol, Seq, Step, Text, WorldTime};
 use std::sync::Arc;
 
 /// Everything in the simulation except the servers and clients themselves.
@@ -34,6 +34,12 @@ pub(crate) struct Environment {
     pub(crate) refusal: Option<Arc<str>>,
     /// The outputs of a server.
     pub(crate) outputs: Buffer<Output>,
+    /// Whether a letter travels with each message between servers.
+    pub(crate) uses_letters: bool,
+    /// The letter of the message that is being delivered.
+    pub(crate) arrived: Option<Arc<Letter>>,
+    /// The steps of servers that nobody has taken yet. `None` if the world does not record them.
+    pub(crate) steps: Option<Vec<Step>>,
 }
 
 /// A command that has changed a setting. It names the server that led in the place of `leader`.
@@ -55,8 +61,19 @@ impl Environment {
 
     /// Sends a packet. Returns whether the network also sent a duplicate.
     pub(crate) fn send(&mut self, packet: Packet, cause: Seq) -> bool {
-        self.network
-            .send(packet, cause, &self.settings, self.rng, &mut self.recorder)
+        self.send_with(packet, None, cause)
+    }
+
+    /// The same with a letter beside the packet.
+    pub(crate) fn send_with(&mut self, packet: Packet, letter: Option<Arc<Letter>>, cause: Seq) -> bool {
+        self.network.send(
+            packet,
+            letter,
+            cause,
+            &self.settings,
+            self.rng,
+            &mut self.recorder,
+        )
     }
 
     /// Applies the operator's action to a message on its way. If that duplicated the message, returns its packet.

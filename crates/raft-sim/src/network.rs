@@ -6,7 +6,7 @@ use crate::recorder::EventRecorder;
 use crate::seeded_rng::{Purpose, SeededRng};
 use raft_core::{Duration, NodeId};
 use raft_scenario::{Link, Settings, limits};
-use raft_trace::{Endpoint, Event, Handling, LostBecause, MessageId, Packet, Plan, Seq, WorldTime};
+use raft_trace::{Endpoint, Event, Handling, Letter, LostBecause, MessageId, Packet, Plan, Seq, WorldTime};
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 use std::sync::Arc;
@@ -75,6 +75,7 @@ pub(crate) struct InTransit {
     /// When it arrives, or would have arrived.
     pub(crate) arrives: WorldTime,
     pub(crate) packet: Packet,
+    pub(crate) letter: Option<Arc<Letter>>,
     /// The position of its link in [`Network::links`].
     link: u32,
     /// The message of which this one is a duplicate.
@@ -113,6 +114,7 @@ impl Network {
     pub(crate) fn send(
         &mut self,
         packet: Packet,
+        letter: Option<Arc<Letter>>,
         cause: Seq,
         settings: &Settings,
         rng: SeededRng,
@@ -155,6 +157,7 @@ impl Network {
             sent_at: now,
             arrives,
             packet,
+            letter,
             link: position as u32, // there are at most 110 × 110 links
             original: None,
             is_handled: false,
@@ -227,6 +230,7 @@ impl Network {
             sent_at: recorder.at,
             arrives,
             packet: original.packet.clone(),
+            letter: original.letter.clone(),
             link: original.link,
             original: Some(original.message),
             is_handled: false,

@@ -3,6 +3,7 @@
 mod faults;
 mod forwarding;
 mod halt;
+mod letters;
 mod outputs;
 mod own;
 mod process;
@@ -23,7 +24,10 @@ use outputs::OPERATOR;
 use process::Process;
 use raft_core::{Durable, Index, Input, Instant, Log, Message, NodeId, ReadMode, SortedMap, Term, Timer};
 use raft_scenario::Engine;
-use raft_trace::{ClientId, Event, KeyValue, OpId, Order, Protocol, Seq, ServerState, Text, TimerState};
+use raft_trace::{
+    ClientId, Event, KeyValue, Letter, OpId, Order, Protocol, Seq, ServerState, Text, TimerState,
+};
+use std::collections::VecDeque;
 use std::rc::Rc;
 use work::Work;
 
@@ -50,6 +54,8 @@ pub(crate) struct Server {
     reads: PendingReads,
     /// For each request that a follower has forwarded: the follower that gets the answer.
     forwarders: SortedMap<(ClientId, OpId), NodeId>,
+    /// The letters of messages that wait for the disk.
+    unsent: VecDeque<Letter>,
     /// What the state machine still has to do.
     work: Work,
     /// How often each timer was set.
@@ -76,6 +82,7 @@ impl Server {
             proposals: Proposals::default(),
             reads: PendingReads::default(),
             forwarders: SortedMap::default(),
+            unsent: VecDeque::new(),
             work: Work::default(),
             timers_set: [0; 2],
             timers_due: [Instant(0); 2],
@@ -152,6 +159,7 @@ impl Server {
         self.proposals.crash();
         self.reads.crash();
         self.forwarders.clear();
+        self.unsent.clear();
         self.work.crash();
         env.alarms.stop_server(self.id);
     }

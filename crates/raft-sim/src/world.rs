@@ -13,7 +13,7 @@ use crate::server::Server;
 use raft_core::{Durable, NodeId};
 use raft_scenario::{Command, ConsoleLine, Engine, Scenario, Settings, Timed, limits};
 use raft_trace::{
-    ClientId, Endpoint, Event, LostBecause, OpId, Packet, Protocol, Seq, TraceEvent, WorldTime,
+    ClientId, Endpoint, Event, LostBecause, OpId, Packet, Protocol, Seq, Step, TraceEvent, WorldTime,
 };
 use std::mem;
 use std::sync::Arc;
@@ -88,11 +88,25 @@ impl World {
                 said: None,
                 refusal: None,
                 outputs: Buffer(Vec::new()),
+                uses_letters: program.is_some(),
+                arrived: None,
+                steps: None,
             },
             script: with_end(&scenario.script, SeededRng::new(scenario.seed)),
             done: 0,
             next: Some((WorldTime(0), Next::Begin)),
         }
+    }
+
+    /// Makes a world that has not begun record the steps of its servers, for a referee. The run stays the same.
+    pub fn record_steps(&mut self) {
+        self.env.uses_letters = true;
+        self.env.steps = Some(Vec::new());
+    }
+
+    /// Takes the steps that were recorded since the last call.
+    pub fn take_steps(&mut self) -> impl Iterator<Item = Step> {
+        self.env.steps.iter_mut().flat_map(|steps| steps.drain(..))
     }
 
     /// The changes of settings so far, in order.
@@ -297,7 +311,9 @@ impl World {
         let cause = self.env.record(in_transit.seq, Event::Delivered { message });
         match in_transit.packet {
             Packet::Raft { message } => {
+                self.env.arrived = in_transit.letter;
                 self.servers[message.to.0 as usize - 1].on_message(message, cause, &mut self.env);
+                self.env.arrived = None;
             }
             Packet::TwoPhase { message } => {
                 self.servers[message.to.0 as usize - 1].on_two_phase(message, cause, &mut self.env);

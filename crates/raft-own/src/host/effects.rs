@@ -473,6 +473,7 @@ impl<'a> Effects<'a> {
             unsaved: unsaved.and_then(|disk| disk.change_to(&state.log)),
             save: self.save,
             messages: self.messages,
+            own_fields: Vec::new(),
             timer,
             answers: self.answers,
         })

@@ -1,10 +1,11 @@
 //! The engine of a world whose servers run a program: it makes the calls, and keeps what the program prints.
 
-use super::call::{Call, members_after};
+use super::call::{Argument, Call, members_after};
 use super::effects::{Effects, State};
 use super::mistake::Mistake;
 use raft_core::{Durable, Entry, Input, NodeId};
 use raft_scenario::{Changes, ConsoleLine, Engine, Moment, NoChanges, Program};
+use raft_trace::Letter;
 use std::cell::RefCell;
 use std::fmt::{self, Debug, Display, Formatter};
 use std::rc::Rc;
@@ -164,14 +165,19 @@ impl<R: Runner> Engine for Host<R> {
         state: u32,
         voters: &[NodeId],
         input: &Input,
+        letter: Option<&Letter>,
     ) -> Result<Changes, NoChanges> {
         let members = members_after(voters, input);
-        let call = Call::of(
+        let mut call = Call::of(
             server,
             input,
             &self.states.borrow()[state as usize].log,
             members.as_deref(),
         );
+        if let (Some(call), Some(request)) = (&mut call, letter.and_then(|letter| letter.request.as_ref())) {
+            call.request
+                .push(("term", Argument::Number(request.message.term.0)));
+        }
         self.call(now, state, &call.ok_or(NoChanges::Ignored)?, Some(input))
     }
 

@@ -400,6 +400,7 @@
     prevLogIndex = words[9];
     entries = { length: words[10] };
     round = words[11];
+    term = words[12];
   }
   class InstallSnapshot {
     from = words[4];
@@ -416,6 +417,7 @@
   }
   class AnsweredSnapshot {
     lastIncludedIndex = words[6];
+    term = words[7];
   }
   for (const Message of [RequestVote, AppendEntries, AnsweredEntries, InstallSnapshot, AnsweredSnapshot])
     guard('request', Message);

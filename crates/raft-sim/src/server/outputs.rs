@@ -6,7 +6,7 @@ use crate::environment::Environment;
 use crate::proposals::Proposal;
 use crate::seeded_rng::Purpose;
 use raft_core::{Body, Index, Message, Output, ProposalId, Span, Term, Timer};
-use raft_trace::{ClientId, Event, KeyValue, OpId, Packet, Reply, Seq};
+use raft_trace::{ClientId, Event, KeyValue, OpId, Reply, Seq};
 
 impl Server {
     pub(super) fn execute_all(&mut self, mut outputs: Vec<Output>, cause: Seq, env: &mut Environment) {
@@ -33,7 +33,7 @@ impl Server {
             Output::Send(message) => self.send(message, cause, env),
             Output::SendWhenDurable(message) => {
                 if let Some(message) = self.disk.hold(message) {
-                    env.send(Packet::Raft { message }, cause);
+                    self.post(message, cause, env);
                 }
             }
             Output::Write(write) => {

@@ -2,6 +2,7 @@
 //! order. So the trace, the checks and the diagrams are the same for both.
 
 use super::Server;
+use super::letters::got;
 use super::process::Process;
 use crate::environment::Environment;
 use raft_core::{
@@ -9,7 +10,7 @@ use raft_core::{
     ProgressState, Role, Snapshot, Span, Term, Timer, Write, WriteId,
 };
 use raft_scenario::{Changes, Engine, Moment, NoChanges, Save};
-use raft_trace::{Event, Progress, Seq, ServerState};
+use raft_trace::{Event, Got, Letter, Memory, Progress, Seq, ServerState};
 use std::mem;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -35,6 +36,8 @@ pub(super) struct Running {
     votes: Vec<NodeId>,
     log: Log,
     commit_index: Index,
+    /// `commitIndex` as the program has set it. The world waits for the disk of a single voter, and takes nothing back.
+    own_commit_index: Index,
     progress: Vec<Progress>,
     configuration: Arc<Configuration>,
     /// The configuration before the log.
@@ -131,6 +134,7 @@ impl Server {
             leader: None,
             votes: Vec::new(),
             commit_index: disk.log.base().0,
+            own_commit_index: disk.log.base().0,
             log: disk.log,
             progress: Vec::new(),
             configuration: Arc::clone(&initial),
@@ -148,6 +152,9 @@ impl Server {
         outputs.extend(running.snapshot.clone().map(Output::Restore));
         let called = changes.map(|changes| running.follow(changes, None, &mut outputs));
         own.running = Some(Box::new(running));
+        if env.steps.is_some() {
+            self.record_step(Got::Start(self.disk.written()), &outputs, cause, env);
+        }
         self.finish_own(called.err(), outputs, cause, env);
     }
 
@@ -161,8 +168,15 @@ impl Server {
         };
         let mut outputs = mem::take(&mut env.outputs.0);
         let at = env.recorder.at;
-        let called = running.step(Moment { at, cause }, input, &mut outputs);
-        self.finish_own(called.err(), outputs, cause, env);
+        let letter = Server::letter_of(input, env);
+        let called = running.step(Moment { at, cause }, input, letter.as_deref(), &mut outputs);
+        let failure = called.map(|own_fields| {
+            self.enclose(&outputs, letter.as_ref(), own_fields);
+            if env.steps.is_some() {
+                self.record_step(got(input, letter), &outputs, cause, env);
+            }
+        });
+        self.finish_own(failure.err(), outputs, cause, env);
     }
 
     /// Carries out what the program wants. A mistake ends its process.
@@ -213,22 +227,35 @@ impl Server {
 }
 
 impl Running {
-    fn step(&mut self, now: Moment, input: &Input, out: &mut Vec<Output>) -> Result<(), NoChanges> {
+    /// Returns the program's own fields of each message among the outputs.
+    fn step(
+        &mut self,
+        now: Moment,
+        input: &Input,
+        letter: Option<&Letter>,
+        out: &mut Vec<Output>,
+    ) -> Result<Vec<Option<Arc<str>>>, NoChanges> {
         if let Input::Synced(write) = input {
             self.count_own_vote(*write, out);
             self.synced = *write;
             if let Some(through) = self.waits.take() {
                 self.commit(through, out);
             }
-            return Ok(());
+            return Ok(Vec::new());
         }
         let State { engine, number } = &self.state;
-        match engine.step(now, self.id, *number, &self.configuration.voters, input) {
-            Ok(changes) => self.follow(changes, Some(input), out),
-            Err(NoChanges::Ignored) => self.answer(Some(input), false, out),
-            Err(failure) => return Err(failure),
+        match engine.step(now, self.id, *number, &self.configuration.voters, input, letter) {
+            Ok(mut changes) => {
+                let own_fields = mem::take(&mut changes.own_fields);
+                self.follow(changes, Some(input), out);
+                Ok(own_fields)
+            }
+            Err(NoChanges::Ignored) => {
+                self.answer(Some(input), false, out);
+                Ok(Vec::new())
+            }
+            Err(failure) => Err(failure),
         }
-        Ok(())
     }
 
     fn count_own_vote(&mut self, synced: WriteId, out: &mut Vec<Output>) {
@@ -286,6 +313,7 @@ impl Running {
         if let Some(save) = new.save {
             self.save(save, input, out);
         }
+        self.own_commit_index = new.commit_index;
         if new.commit_index > self.commit_index {
             self.commit(new.commit_index, out);
         }
@@ -470,6 +498,19 @@ impl Running {
         };
         out.push(Output::StopTimer(other));
         out.push(Output::SetTimer(timer, span));
+    }
+
+    pub(super) fn memory(&self) -> Memory {
+        let matched = |known: &Progress| (known.server, known.match_index);
+        Memory {
+            role: self.role,
+            term: self.term,
+            voted_for: self.voted_for,
+            log: self.log.clone(),
+            commit_index: self.own_commit_index,
+            configuration: Arc::clone(&self.configuration),
+            matched: self.progress.iter().map(matched).collect(),
+        }
     }
 
     /// Adds what the world knows about the server to its state.

@@ -6,7 +6,7 @@ use super::two_phase::Participant;
 use crate::environment::Environment;
 use raft_core::{Append, Command, Log, NodeId, Raft, Role, Snapshot, Term, Timer, WriteId};
 use raft_scenario::Engine;
-use raft_trace::{ClientId, Event, OpId, Protocol, Seq, ServerState};
+use raft_trace::{ClientId, Event, Memory, OpId, Protocol, Seq, ServerState};
 use std::rc::Rc;
 
 /// What a process runs.
@@ -65,6 +65,14 @@ impl Process {
         match self {
             Process::Own(own) => own.log(),
             _ => self.raft().map(Raft::log),
+        }
+    }
+
+    /// What the step rules speak of, while a Raft runs.
+    pub(super) fn memory(&self) -> Option<Memory> {
+        match self {
+            Process::Own(own) => Some(own.running.as_ref()?.memory()),
+            _ => self.raft().map(super::raft::memory),
         }
     }
 

@@ -1,11 +1,12 @@
 //! A server that runs the Raft of `raft-core`.
 
 use super::Server;
+use super::letters::got;
 use super::outputs::{LEADER_ALONE, proposal_id};
 use super::process::Process;
 use crate::environment::Environment;
 use raft_core::{Command, Config, Input, NodeId, ProposalId, Raft};
-use raft_trace::{ClientId, OpId, Progress, Request, Seq, ServerState};
+use raft_trace::{ClientId, Got, Memory, OpId, Progress, Request, Seq, ServerState};
 use std::mem;
 use std::sync::Arc;
 
@@ -18,6 +19,9 @@ impl Server {
         raft.promote_learners_at(env.settings.promote_at.0);
         raft.begin_terms_with_noop(env.settings.noop);
         self.process = Process::Raft(Some(raft));
+        if env.steps.is_some() {
+            self.record_step(Got::Start(self.disk.written()), &outputs, cause, env);
+        }
         self.execute_all(outputs, cause, env);
     }
 
@@ -73,7 +77,17 @@ impl Server {
             return;
         };
         let mut outputs = mem::take(&mut env.outputs.0);
+        let recorded = env
+            .steps
+            .is_some()
+            .then(|| got(&input, Server::letter_of(&input, env)));
         raft.step(self.clock.read(env.recorder.at), input, &mut outputs);
+        if let Some(got) = recorded {
+            if let Got::Letter(letter) = &got {
+                self.enclose(&outputs, Some(letter), Vec::new());
+            }
+            self.record_step(got, &outputs, cause, env);
+        }
         self.execute_all(outputs, cause, env);
     }
 }
@@ -93,6 +107,20 @@ pub(super) fn show(raft: &Raft, state: &mut ServerState) {
     state.log = raft.log().clone();
     state.commit_index = raft.commit_index();
     state.progress = raft.progress().iter().map(progress).collect();
+}
+
+/// What the step rules speak of.
+pub(super) fn memory(raft: &Raft) -> Memory {
+    let matched = |known: &raft_core::Progress| (known.server, known.match_index);
+    Memory {
+        role: raft.role(),
+        term: raft.current_term(),
+        voted_for: raft.voted_for(),
+        log: raft.log().clone(),
+        commit_index: raft.commit_index(),
+        configuration: Arc::new(raft.configuration().clone()),
+        matched: raft.progress().iter().map(matched).collect(),
+    }
 }
 
 fn progress(known: &raft_core::Progress) -> Progress {

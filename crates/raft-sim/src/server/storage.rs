@@ -7,7 +7,7 @@ use crate::environment::Environment;
 use crate::seeded_rng::Purpose;
 use raft_core::{Body, Duration, Entries, Index, Message, WriteId};
 use raft_scenario::{DiskMode, Storage};
-use raft_trace::{Event, Packet, Seq};
+use raft_trace::{Event, Seq};
 
 impl Server {
     /// Starts the disk's next batch if the disk is idle and has something to do, now or later.
@@ -86,7 +86,7 @@ impl Server {
     /// The process learns that its disk has synced.
     pub(super) fn on_synced(&mut self, through: WriteId, synced: Seq, env: &mut Environment) {
         while let Some(message) = self.disk.release(through) {
-            env.send(Packet::Raft { message }, synced);
+            self.post(message, synced, env);
         }
         self.on_durable(through, synced, env);
     }
@@ -113,7 +113,7 @@ impl Server {
             Storage::Parallel | Storage::Blocking => Some(message),
         };
         if let Some(message) = now {
-            env.send(Packet::Raft { message }, cause);
+            self.post(message, cause, env);
         }
     }
 
