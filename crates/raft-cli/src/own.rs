@@ -37,8 +37,8 @@ pub(crate) struct Arguments {
     /// Run only this stage, 1 to 14
     #[arg(long, value_name = "STAGE", allow_hyphen_values = true)]
     stage: Option<usize>,
-    /// How many random runs a stage tries for each kind of fault
-    #[arg(long, value_name = "N", default_value_t = Exam::WORLDS, value_parser = clap::value_parser!(u64).range(..=1_000_000), allow_hyphen_values = true)]
+    /// How many random runs a stage tries
+    #[arg(long, value_name = "N", default_value_t = Exam::RUNS, value_parser = clap::value_parser!(u64).range(..=1_000_000), allow_hyphen_values = true)]
     runs: u64,
     /// Run only this scenario, such as one that --save wrote for an earlier version of the program
     #[arg(long, value_name = "FILE", allow_hyphen_values = true, conflicts_with_all = ["stage", "runs", "new"])]
@@ -109,7 +109,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
             set_deadline(&mut stage, timeout.unwrap_or(js::DEADLINE), arguments.json);
         }
         let mut exam = Exam::begin(stage, arguments.runs);
-        exam.advance(u64::MAX);
+        exam.finish();
         let (stage, mut judged, mut found) = (exam.stage(), exam.judged().clone(), exam.found().cloned());
         // Without a broken rule, the whole scenario shows what is wrong.
         let mut failed = found.clone().unwrap_or_else(|| stage.scenario.clone());
@@ -175,7 +175,7 @@ fn chosen(arguments: &Arguments, program: &Program) -> Result<Vec<Stage>, String
             auto_save,
             ..program.clone()
         });
-        let goal = "No rule is broken, and what the scenario expects holds.";
+        let goal = "The run should break no rule, and do what the scenario expects.";
         return Ok(vec![Stage {
             number: 0,
             goal,

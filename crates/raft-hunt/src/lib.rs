@@ -2,10 +2,12 @@
 //!
 //! * [`Hunt`] looks for the shortest run in which a rule of the protocol is missed.
 //! * [`Around`] looks for faults and seeds that break a scenario of the user.
+//! * [`tour`] looks for a wrong step of a program.
 //! * [`shrink`] removes everything from a scenario that a violation does not need.
 #![forbid(unsafe_code)]
 
 mod around;
+mod flaw;
 mod harm;
 mod hunt;
 mod label;
@@ -18,9 +20,12 @@ mod small_world;
 mod trial;
 
 pub use around::{Around, Broken};
+pub use flaw::{Flaw, Standard};
 pub use harm::Harm;
 pub use hunt::{Found, Hunt, Progress, SEEDS};
 pub use report::{FoundRun, SearchReport};
 pub use shrink::{Shrunk, commands, first_violation, property_to_keep, shrink};
-pub use small_world::{Tried, rules_to_control, try_around, try_program, violation_with_all_rules};
+pub use small_world::{
+    Probe, Theme, Toured, Tried, rules_to_control, tour, try_around, try_program, violation_with_all_rules,
+};
 pub use trial::Trial;

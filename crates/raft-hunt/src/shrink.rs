@@ -85,19 +85,30 @@ pub(crate) fn as_one_run(scenario: &Scenario) -> Scenario {
 
 /// Removes everything from the scenario without which the judge still finds the harm.
 pub(crate) fn shrink_with(judge: &mut Judge, scenario: &Scenario) -> Option<Scenario> {
+    // The judge needs its rule to be off, so it would refuse after two runs.
+    let kept = judge.rule.map(|rule| Setting::Rule(rule, false));
+    let shortest = shrink_while(scenario, kept, &mut |shorter| judge.harm_at(shorter))?;
+    Some(with_expectation(shortest, judge.harm))
+}
+
+/// Says when a scenario does what a shorter one must do too.
+type Test<'a> = &'a mut dyn FnMut(&Scenario) -> Option<WorldTime>;
+
+/// Removes everything from the scenario that the test does not need, except for one setting. The result expects nothing.
+pub(crate) fn shrink_while(scenario: &Scenario, kept: Option<Setting>, test: Test<'_>) -> Option<Scenario> {
     let mut shrinker = Shrinker {
         best: as_one_run(scenario),
-        judge,
+        test,
     };
     shrinker.best.expects.clear();
-    let at = shrinker.judge.harm_at(scenario)?;
+    let at = (shrinker.test)(scenario)?;
     shrinker.cut(at);
     shrinker.without_comments();
     loop {
         let before = shrinker.best.clone();
         shrinker.fewer_commands();
         shrinker.simpler_commands();
-        shrinker.fewer_settings();
+        shrinker.fewer_settings(kept);
         shrinker.emptier_disks();
         shrinker.smaller_cluster();
         shrinker.rounder_times();
@@ -105,7 +116,7 @@ pub(crate) fn shrink_with(judge: &mut Judge, scenario: &Scenario) -> Option<Scen
             break;
         }
     }
-    Some(with_expectation(shrinker.best, judge.harm))
+    Some(shrinker.best)
 }
 
 /// Leaves out commands that are not in `original`, one by one, as long as the harm stays.
@@ -127,16 +138,16 @@ pub(crate) fn fewer_additions(judge: &mut Judge, scenario: Scenario, original: &
 
 /// Ends the scenario after its harm, and leaves out servers and clients that it does not need. The commands stay.
 pub(crate) fn tidy(judge: &mut Judge, scenario: &Scenario) -> Scenario {
-    let at = judge.harm_at(scenario);
+    let (at, harm) = (judge.harm_at(scenario), judge.harm);
     let mut shrinker = Shrinker {
         best: scenario.clone(),
-        judge,
+        test: &mut |shorter| judge.harm_at(shorter),
     };
     if let Some(at) = at {
         shrinker.cut(at);
         shrinker.smaller_cluster();
     }
-    with_expectation(shrinker.best, judge.harm)
+    with_expectation(shrinker.best, harm)
 }
 
 /// Lets the scenario expect its violation.
@@ -153,13 +164,13 @@ pub(crate) fn with_expectation(mut scenario: Scenario, harm: Harm) -> Scenario {
 
 struct Shrinker<'a> {
     best: Scenario,
-    judge: &'a mut Judge,
+    test: Test<'a>,
 }
 
 impl Shrinker<'_> {
     /// Takes the candidate if it still does the harm.
     fn try_out(&mut self, mut candidate: Scenario) -> bool {
-        let Some(at) = self.judge.harm_at(&candidate) else {
+        let Some(at) = (self.test)(&candidate) else {
             return false;
         };
         end_after(&mut candidate, at);
@@ -213,13 +224,11 @@ impl Shrinker<'_> {
         }
     }
 
-    fn fewer_settings(&mut self) {
+    fn fewer_settings(&mut self, kept: Option<Setting>) {
         for position in (0..self.best.settings.len()).rev() {
             let mut candidate = self.best.clone();
             let setting = candidate.settings.remove(position);
-            // The judge needs this rule to be off, so it would refuse after two runs.
-            let subject = matches!(setting, Setting::Rule(rule, false) if self.judge.rule == Some(rule));
-            if !subject {
+            if Some(setting) != kept {
                 self.try_out(candidate);
             }
         }

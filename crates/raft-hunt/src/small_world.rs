@@ -3,15 +3,20 @@
 mod client_phrases;
 mod member_phrases;
 mod phrases;
+mod probe;
 mod topics;
+mod tour;
 
 use crate::Harm;
 use crate::trial::Trial;
 use raft_core::{Duration, NodeId, Rule};
 use raft_scenario::{Command, Program, Scenario, Setting, Timed};
 use raft_sim::ScenarioRng;
-use raft_trace::{ClientId, Endpoint, WorldTime};
+use raft_trace::{ClientId, Endpoint, Plan, WorldTime};
 use topics::Topic;
+
+pub use probe::Probe;
+pub use tour::{Theme, Toured, tour};
 
 /// The harm of a missing leader or answer shows only after this time without commands.
 const LASTING: Duration = Duration::millis(10_700);
@@ -31,6 +36,10 @@ pub(crate) struct SmallWorld {
     later: Vec<Timed>,
     /// How often clients have written. Every write has its own value.
     pub(crate) writes: u32,
+    /// Whether a client has read.
+    has_read: bool,
+    /// The messages that are held until a phrase releases them, each with the server whose request it is or answers.
+    held: Vec<(NodeId, Plan)>,
 }
 
 /// A scenario that did harm, or nothing, and the steps that it took.
@@ -114,13 +123,19 @@ pub fn try_around(scenario: &Scenario, seed: u64) -> Tried {
 
 impl SmallWorld {
     fn new(scenario: Scenario, harm: Option<Harm>, rng: ScenarioRng) -> SmallWorld {
+        SmallWorld::with(Trial::new(&scenario, harm), scenario, rng)
+    }
+
+    fn with(trial: Trial, scenario: Scenario, rng: ScenarioRng) -> SmallWorld {
         SmallWorld {
-            trial: Trial::new(&scenario, harm),
+            trial,
             rng,
             scenario,
             at: WorldTime(0),
             later: Vec::new(),
             writes: 0,
+            has_read: false,
+            held: Vec::new(),
         }
     }
 
@@ -166,8 +181,7 @@ impl SmallWorld {
             let most = self.rng.one_of(&[10, 40, 100, 300]);
             self.wait(0, most);
         }
-        let last = self.later.iter().map(|timed| timed.at).max().unwrap_or_default();
-        let last = self.at.max(last);
+        let last = self.last_command();
         if !self.trial.lasts() {
             self.run_until(last + SOON);
             return;
@@ -176,6 +190,14 @@ impl SmallWorld {
         if !self.trial.is_healthy() {
             self.run_until(last + LASTING);
         }
+    }
+
+    /// When all commands so far are carried out.
+    fn last_command(&self) -> WorldTime {
+        self.later
+            .iter()
+            .map(|timed| timed.at)
+            .fold(self.at, WorldTime::max)
     }
 
     /// Waits until this server leads, but at most this many milliseconds.
@@ -250,15 +272,23 @@ impl SmallWorld {
         (1..=self.scenario.servers).map(NodeId).collect()
     }
 
-    /// Separates some servers and the first client from the others.
+    /// Separates some servers and the first client from the others. In a tour, clients reach all servers.
     pub(crate) fn separate(&mut self, servers: &[NodeId]) {
         let here = |endpoint: &Endpoint| match endpoint {
             Endpoint::Server(id) => servers.contains(id),
             Endpoint::Client(id) => *id == ClientId(1),
         };
         let all = self.servers().into_iter().map(Endpoint::Server);
-        let clients = (1..=self.scenario.clients).map(|n| Endpoint::Client(ClientId(n)));
-        let (some, others) = all.chain(clients).partition(here);
-        self.act(Command::Partition(vec![some, others]));
+        let clients = if self.trial.referee().is_some() {
+            0
+        } else {
+            self.scenario.clients
+        };
+        let clients = (1..=clients).map(|n| Endpoint::Client(ClientId(n)));
+        let (some, others): (_, Vec<_>) = all.chain(clients).partition(here);
+        match others.is_empty() && self.trial.referee().is_some() {
+            true => self.act(Command::Heal),
+            false => self.act(Command::Partition(vec![some, others])),
+        }
     }
 }

@@ -1,12 +1,12 @@
 //! One run of a search, with every property checked.
 
-use crate::Harm;
 use crate::service::Service;
+use crate::{Flaw, Harm, Standard};
 use raft_core::Rule;
 use raft_lab::Run;
-use raft_scenario::{Command, Scenario, Setting};
+use raft_scenario::{Command, Expected, Scenario, Setting};
 use raft_sim::World;
-use raft_trace::{Violation, WorldTime};
+use raft_trace::{Referee, Violation, WorldTime};
 
 /// A run in progress. Clones are cheap.
 #[derive(Clone, Debug)]
@@ -17,24 +17,69 @@ pub struct Trial {
     harm: Option<Harm>,
     /// When the harm was done.
     harmed: Option<WorldTime>,
+    /// With a referee, the first flaw counts as the harm.
+    refereed: Option<Box<Refereed>>,
     /// The number of steps of the simulation. Searches measure their work in this unit.
     pub(crate) steps: u64,
+}
+
+#[derive(Clone, Debug)]
+struct Refereed {
+    referee: Referee,
+    standard: Standard,
+    flaw: Option<Flaw>,
 }
 
 impl Trial {
     /// Begins a run that looks for this harm.
     #[must_use]
     pub fn new(scenario: &Scenario, harm: Option<Harm>) -> Trial {
+        Trial::begin(scenario, harm, None)
+    }
+
+    /// Begins a run that looks for a flaw.
+    pub(crate) fn refereed(scenario: &Scenario, standard: Standard) -> Trial {
+        let (referee, flaw) = (Referee::default(), None);
+        Trial::begin(
+            scenario,
+            None,
+            Some(Box::new(Refereed {
+                referee,
+                standard,
+                flaw,
+            })),
+        )
+    }
+
+    fn begin(scenario: &Scenario, harm: Option<Harm>, refereed: Option<Box<Refereed>>) -> Trial {
+        let mut run = Run::with_observer(scenario, ());
+        if refereed.is_some() {
+            run.record_steps();
+        }
         let mut trial = Trial {
-            run: Run::with_observer(scenario, ()),
+            run,
             service: Service::default(),
             harm,
             harmed: None,
+            refereed,
             steps: 0,
         };
         // The servers start.
         trial.advance(Run::step);
         trial
+    }
+
+    pub(crate) fn referee(&self) -> Option<&Referee> {
+        Some(&self.refereed.as_ref()?.referee)
+    }
+
+    pub(crate) fn flaw(&self) -> Option<Flaw> {
+        self.refereed.as_ref()?.flaw
+    }
+
+    /// Whether this is true of the cluster now.
+    pub(crate) fn holds(&self, what: &Expected) -> bool {
+        self.run.refute(what).is_none()
     }
 
     /// The simulation.
@@ -79,6 +124,17 @@ impl Trial {
         let before = self.run.violations().len();
         let lasts = self.lasts();
         step(&mut self.run);
+        if let Some(refereed) = self.refereed.as_deref_mut() {
+            let Refereed {
+                referee,
+                standard,
+                flaw,
+            } = refereed;
+            self.run.take_steps().for_each(|step| referee.judge(step));
+            *flaw = standard.flaw(referee, &self.run);
+            self.harmed = flaw.map(|_| self.run.now());
+            return;
+        }
         if lasts {
             self.run
                 .moment()

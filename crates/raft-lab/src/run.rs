@@ -1,9 +1,12 @@
 //! One run of a scenario: the loop in which a world makes events and the monitor checks them. Sessions, experiments and searches all use it.
 
-use raft_scenario::{Command, ConsoleLine, Scenario, Timed};
+use crate::expected::refute;
+use raft_scenario::{Command, ConsoleLine, Expected, Scenario, Timed};
 use raft_sim::World;
 use raft_trace::linearizability::Verdict;
-use raft_trace::{ClusterState, Event, Fingerprint, Monitor, Trace, TraceEvent, Violation, Wait, WorldTime};
+use raft_trace::{
+    ClusterState, Event, Fingerprint, Monitor, Step, Trace, TraceEvent, Violation, Wait, WorldTime,
+};
 
 /// The largest number of events in a run. A scenario with more is stopped there. An hour of five servers with ten writes per second has 3.4
 /// million events.
@@ -78,6 +81,22 @@ impl<O: Observer> Run<O> {
             self.moment.iter().for_each(|event| self.monitor.observe(event));
         }
         self.observer.observe(&self.moment);
+    }
+
+    /// Makes a run that has not begun record the steps of its servers, like [`World::record_steps`].
+    pub fn record_steps(&mut self) {
+        self.world.record_steps();
+    }
+
+    /// Takes the steps that were recorded since the last call.
+    pub fn take_steps(&mut self) -> impl Iterator<Item = Step> {
+        self.world.take_steps()
+    }
+
+    /// Why this is not true of the run now. `None` if it is true.
+    #[must_use]
+    pub fn refute(&self, what: &Expected) -> Option<String> {
+        refute(what, &self.state(), self.violations(), self.linearizable())
     }
 
     /// Continues with another script, like [`World::replan`].

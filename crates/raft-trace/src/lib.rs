@@ -15,6 +15,7 @@ pub mod linearizability;
 mod monitor;
 mod packet;
 mod property;
+mod referee;
 #[cfg(test)]
 mod samples;
 mod server;
@@ -37,6 +38,7 @@ pub use kv::{KeyValue, Operation, Request, StoredValue, read_mode_name};
 pub use monitor::{Monitor, Wait};
 pub use packet::{Handling, LostBecause, Packet, PacketKind, Plan, Reply};
 pub use property::Property;
+pub use referee::{Effect, Referee, WrongStep};
 pub use server::{Progress, ServerState};
 pub use step::{Got, Letter, Memory, Step};
 pub use step_rule::{Needs, StepRule, Weight};

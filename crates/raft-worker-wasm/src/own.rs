@@ -33,7 +33,7 @@ impl Judging {
         let program = Program::new(program, false, js::engine);
         let stage = stages(&program).into_iter().find(|one| one.number == stage);
         let stage = stage.ok_or_else(|| JsError::new("there is no such stage"))?;
-        Ok(Judging(Ok(unless_refused(|| Exam::begin(stage, Exam::WORLDS))?)))
+        Ok(Judging(Ok(unless_refused(|| Exam::begin(stage, Exam::RUNS))?)))
     }
 
     /// Searches for about this many steps of the simulation, or shortens a scenario that broke a rule. Returns whether there is more to do.

@@ -38,13 +38,22 @@ pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) 
     let mut out = format!("✗ {title}\n  {}\n", stage.goal);
     let mistakes = mistakes(&judged.console);
     out.push_str(&mistakes);
+    if let Some(step) = &judged.wrong_step {
+        let _ = writeln!(
+            out,
+            "  [{}] At {}, {}",
+            step.rule.name(),
+            ms(step.at.0),
+            step.sentence
+        );
+    }
     // The rest follows from the first thing that went wrong.
     if let Some(first) = judged.violations.first() {
         let _ = writeln!(out, "  At {}, {first}", ms(first.at.0));
     } else if mistakes.is_empty() {
         out.push_str("  No rule is broken.\n");
         for missed in &judged.missed {
-            let _ = writeln!(out, "  {}", stage.waits_for(missed));
+            let _ = writeln!(out, "  {}", missed);
         }
     }
     let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_mistake).collect();
@@ -80,7 +89,6 @@ pub(crate) fn mistakes(console: &[ConsoleLine]) -> String {
 pub(super) fn json(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>, link: Option<&str>) -> Value {
     let (mistakes, printed): (Vec<_>, Vec<_>) = judged.console.iter().partition(|line| line.is_mistake);
     let shown = |line: &ConsoleLine| json!({ "server": line.server.to_string(), "atUs": line.at.0, "line": line.line, "text": line.text });
-    let missed = judged.missed.iter().map(|missed| stage.waits_for(missed));
     let violations = judged.violations.iter().map(|violation| {
         json!({ "property": violation.property().name(), "atUs": violation.at.0, "sentence": violation.to_string() })
     });
@@ -91,7 +99,7 @@ pub(super) fn json(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>, 
         "passed": judged.passed(),
         "mistakes": mistakes.into_iter().map(shown).collect::<Vec<_>>(),
         "violations": violations.collect::<Vec<_>>(),
-        "missed": missed.collect::<Vec<_>>(),
+        "missed": judged.missed,
         "printed": printed.into_iter().map(shown).collect::<Vec<_>>(),
         "shortestRun": shortest.map(ToString::to_string),
         "link": link,

@@ -82,10 +82,11 @@ fn read_by(world: &mut SmallWorld, mode: ReadMode) {
     get(world, client, mode, server);
 }
 
-fn get(world: &mut SmallWorld, client: u32, mode: ReadMode, via: NodeId) {
+pub(crate) fn get(world: &mut SmallWorld, client: u32, mode: ReadMode, via: NodeId) {
     if world.scenario.clients == 0 {
         return;
     }
+    world.has_read = true;
     world.act(Command::Client {
         client: ClientId(client),
         operation: Operation::Read {

@@ -1,7 +1,6 @@
 //! Checks the `expect` lines of a scenario.
 
 use super::Run;
-use crate::expected::refute;
 use raft_scenario::{Expect, Scenario};
 
 /// The result of one `expect` line.
@@ -42,7 +41,7 @@ fn check(run: &Run, expect: &Expect) -> ExpectationResult {
     let refuted = match &expect.what {
         // The run stopped before this time, so the expectation may or may not hold.
         _ if run.limit().is_some() => run.limit(),
-        what => refute(what, &run.state(), run.violations(), run.linearizable()),
+        what => run.refute(what),
     };
     let sentence = match &refuted {
         None => format!("expect {expect} holds"),

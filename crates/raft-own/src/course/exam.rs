@@ -1,62 +1,77 @@
 //! Decides whether a program of the user passes a stage. The page and the command line both name the first stage whose exam fails.
 
-use super::search::{ProgramHunt, shortest};
+use super::search::Search;
 use super::{Judged, Stage};
+use raft_hunt::Flaw;
 use raft_scenario::Scenario;
+use raft_trace::Weight;
 
-/// A program in a stage: first in its scenario, and then in random worlds with the faults that matter to this stage. The caller continues it
-/// piece by piece, and the result does not depend on the size of the pieces.
+/// A program in a stage: first in its scenario, and then in random runs. After an unsafe step, the exam looks for a run in which such a step does
+/// harm. The caller continues it piece by piece, and the result does not depend on the size of the pieces.
 #[derive(Debug)]
 pub struct Exam {
     stage: Stage,
     judged: Judged,
-    hunt: ProgramHunt,
+    /// `None` when the exam is over.
+    search: Option<Search>,
     found: Option<Scenario>,
-    is_over: bool,
+    attempts: u64,
 }
 
 impl Exam {
-    /// How many random worlds are usually tried for each kind of fault. The slowest of the typical mistakes needs about so many.
-    pub const WORLDS: u64 = 100;
+    /// How many random runs a stage usually has.
+    pub const RUNS: u64 = 100;
 
-    /// Runs the scenario of the stage. Later, at most this many worlds are tried for each kind of fault.
+    /// Runs the scenario of the stage. Later, at most this many random runs are tried.
     #[must_use]
-    pub fn begin(stage: Stage, worlds: u64) -> Exam {
+    pub fn begin(stage: Stage, runs: u64) -> Exam {
+        let judged = stage.judge();
+        let is_first = |at| judged.wrong_step.as_ref().is_none_or(|step| at <= step.at);
+        // The scenario shows such a mistake well enough.
+        let has_ended = judged.mistake().is_some_and(|mistake| is_first(mistake.at));
         Exam {
-            judged: stage.judge(),
-            hunt: ProgramHunt::new(&stage, worlds),
+            search: (!has_ended).then(|| Search::for_flaw(&stage, &judged, runs)),
+            judged,
             stage,
             found: None,
-            is_over: false,
+            attempts: 1,
         }
     }
 
-    /// Searches for about this many steps of the simulation, or shortens a scenario that broke a rule. Returns whether there is more to do.
+    /// Searches for about this many steps of the simulation, or until it has found and shortened a run. Returns whether there is more to do.
     pub fn advance(&mut self, steps: u64) -> bool {
-        if self.is_over {
+        let Some(search) = &mut self.search else {
             return false;
+        };
+        let found = search.advance(steps);
+        if self.found.is_none() {
+            self.attempts = 1 + search.runs();
         }
-        if self.judged.passed() {
-            self.found = self.hunt.advance(steps);
-            self.is_over = self.found.is_some() || self.hunt.is_exhausted();
-        } else {
-            let is_first = |at| self.judged.mistake().is_none_or(|mistake| at < mistake.at);
-            let broken = self
-                .judged
-                .violations
-                .first()
-                .filter(|broken| is_first(broken.at));
-            self.found = broken.and_then(|broken| shortest(&self.stage, broken.property()));
-            self.is_over = true;
+        if let Some((flaw, mut scenario)) = found {
+            scenario.title.clone_from(&self.stage.scenario.title);
+            self.search = match flaw {
+                Flaw::Step(rule) if rule.weight() == Weight::Unsafe => {
+                    Some(Search::for_harm(&self.stage, rule, &scenario))
+                }
+                _ => None,
+            };
+            self.judged = self.stage.judge_other(&scenario);
+            self.found = Some(scenario);
+        } else if search.is_exhausted() {
+            self.search = None;
         }
-        if let Some(found) = &mut self.found {
-            found.title.clone_from(&self.stage.scenario.title);
-            let Judged {
-                violations, console, ..
-            } = Judged::of(found);
-            (self.judged.violations, self.judged.console) = (violations, console);
-        }
-        !self.is_over
+        self.search.is_some()
+    }
+
+    /// Does all that is left to do.
+    pub fn finish(&mut self) {
+        while self.advance(u64::MAX) {}
+    }
+
+    /// Whether nothing is left to try.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        self.search.is_none()
     }
 
     /// The stage.
@@ -65,13 +80,13 @@ impl Exam {
         &self.stage
     }
 
-    /// A shorter or a random run that shows what is wrong. Without one, the scenario of the stage does.
+    /// A short run that shows what is wrong. Without one, the scenario of the stage does.
     #[must_use]
     pub fn found(&self) -> Option<&Scenario> {
         self.found.as_ref()
     }
 
-    /// What is known so far. Violations and mistakes are those of the run that was found, if there is one.
+    /// What is known so far: about the run that was found, or else about the scenario of the stage.
     #[must_use]
     pub fn judged(&self) -> &Judged {
         &self.judged
@@ -86,6 +101,6 @@ impl Exam {
     /// How many runs have tried to break the program.
     #[must_use]
     pub fn attempts(&self) -> u64 {
-        self.hunt.worlds + 1
+        self.attempts
     }
 }

@@ -136,11 +136,10 @@ impl From<&Exam> for StageReport {
             .console
             .iter()
             .filter(|line| !line.is_mistake && line.at <= end);
-        let waits = |missed| format!("No rule is broken. {}", stage.waits_for(missed));
         let sentence = match (violation, mistake) {
             (_, Some(mistake)) => Some(mistake.text.clone()),
             (Some(violation), _) => Some(violation.evidence.to_string()),
-            _ => judged.missed.first().map(waits),
+            _ => judged.missed.first().cloned(),
         };
         let run = scenario.map(|scenario| match violation {
             Some(violation) => FoundRun::violating(&scenario, violation.property(), exam.commands()),

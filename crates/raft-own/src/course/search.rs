@@ -1,170 +1,135 @@
-//! Looks for a short run in which a program of the user breaks a rule of Raft.
+//! Looks for a short run in which a program of the user takes a wrong step, or in which such a step does harm.
 
-use super::Stage;
-use raft_core::Rule;
-use raft_hunt::{Trial, commands, shrink, try_around, try_program};
-use raft_scenario::Scenario;
-use raft_trace::Property;
+use super::{Judged, Stage};
+use raft_core::Duration;
+use raft_hunt::{Flaw, Standard, Theme, Toured, Tried, tour, try_around, try_program};
+use raft_scenario::{Command, Program, Scenario, Timed};
+use raft_trace::StepRule;
 
-/// Faults that break a program without one of these rules, and the properties that such a program violates. Each with the stage that asks for them.
-const AIMS: [(usize, &[Rule], &[Property]); 8] = [
-    (
-        3,
-        &[
-            Rule::OneVote,
-            Rule::ElectionMajority,
-            Rule::VotesOfThisTerm,
-            Rule::CountVotersOnce,
-        ],
-        &[Property::ElectionSafety, Property::OneVotePerTerm],
-    ),
-    (
-        7,
-        &[Rule::UpToDateVote, Rule::TermBeforeIndex],
-        &[Property::LeaderCompleteness],
-    ),
-    (
-        8,
-        &[
-            Rule::TruncateOnConflict,
-            Rule::LogCheck,
-            Rule::StaleAppend,
-            Rule::StaleAck,
-            Rule::AckWhatWasSent,
-            Rule::CommitWhatWasSent,
-        ],
-        &[
-            Property::MonotonicCommit,
-            Property::LogMatching,
-            Property::StateMachineSafety,
-            Property::LeaderAppendOnly,
-        ],
-    ),
-    (
-        9,
-        &[Rule::DurableVote, Rule::SyncedAck],
-        &[
-            Property::Durability,
-            Property::QuorumDurability,
-            Property::MonotonicTerm,
-        ],
-    ),
-    (
-        10,
-        &[Rule::CommitMajority, Rule::CommitAfterCheck],
-        &[Property::LeaderCompleteness],
-    ),
-    (12, &[Rule::DropWhatConflicts, Rule::KeepWhatFollows], &[]),
-    (
-        13,
-        &[Rule::OwnTermRead, Rule::ReadRound],
-        &[Property::ReadFreshness, Property::Linearizability],
-    ),
-    (
-        14,
-        &[
-            Rule::OneChangeAtATime,
-            Rule::OwnTermChange,
-            Rule::RollBackConfiguration,
-        ],
-        &[Property::ConfigurationOverlap],
-    ),
-];
-
-/// How many worlds of each kind are tried if a rule is broken already, and only a shorter run is wanted.
-const WORLDS_TO_SHORTEN: u64 = 25;
-/// The scenario of a stage is about so many times as long as a small world, so fewer of its kind are tried.
-const LONGER: u64 = 10;
+/// How many steps of the simulation the search for harm may take.
+const HARM_STEPS: u64 = 120_000;
+/// How long a run goes on after its wrong step, so that harm can follow.
+const AFTERWARDS: Duration = Duration::millis(600);
 
 /// A search that the caller continues piece by piece.
 #[derive(Debug)]
-pub(super) struct ProgramHunt {
-    /// That of the stage, with the program.
-    scenario: Scenario,
-    aims: Vec<Rule>,
-    properties: Vec<Property>,
-    /// Whether a mistake in the program is a result as well.
-    wants_mistakes: bool,
+pub(super) struct Search {
+    program: Option<Program>,
+    themes: &'static [Theme],
+    standard: Standard,
+    aim: Aim,
+    /// The scenario of the stage, if it is worth a look before the random runs.
+    first: Option<Scenario>,
+    /// The seeds of different stages differ.
+    stage: u64,
+    runs: u64,
     steps: u64,
-    pub(super) worlds: u64,
-    /// So many worlds are small ones with aimed faults. The rest varies the scenario.
-    aimed: u64,
-    most: u64,
 }
 
-impl ProgramHunt {
-    /// A search with the faults that matter to a stage, for violations that a program must have learned to avoid by then. It tries at most this
-    /// many worlds for each kind of fault, and then some around the scenario of the stage.
-    pub(super) fn new(stage: &Stage, each: u64) -> ProgramHunt {
-        let until = AIMS.iter().filter(|(since, ..)| *since <= stage.number);
-        let properties: Vec<Property> = until.flat_map(|(.., properties)| *properties).copied().collect();
-        let aims = AIMS.iter().filter(|(since, ..)| *since == stage.number);
-        let aims: Vec<Rule> = aims.flat_map(|(_, rules, _)| *rules).copied().collect();
-        let aimed = each * aims.len() as u64;
-        let around = if properties.is_empty() { 0 } else { each / LONGER };
-        ProgramHunt {
-            scenario: Scenario {
-                expects: Vec::new(),
-                ..stage.scenario.clone()
-            },
-            aims,
-            properties,
-            wants_mistakes: true,
+#[derive(Debug)]
+enum Aim {
+    /// Any flaw, in at most this many runs. A program that misses the goal of its stage may also be stuck in them: that is no news.
+    Flaw { most: u64, may_stick: bool },
+    /// The harm of a step that breaks this rule. The run has such a step.
+    Harm(StepRule, Box<Scenario>),
+}
+
+impl Search {
+    /// A search with the rules and the faults of a stage, whose own scenario is judged already.
+    pub(super) fn for_flaw(stage: &Stage, judged: &Judged, runs: u64) -> Search {
+        let most = if stage.themes().is_empty() { 0 } else { runs };
+        let may_stick = !judged.missed.is_empty();
+        let mut search = Search::new(stage, stage.standard(), Aim::Flaw { most, may_stick });
+        search
+            .first
+            .take_if(|_| judged.wrong_step.is_none() && judged.violations.is_empty());
+        search
+    }
+
+    /// A search for a violation after a step that breaks this rule, as one does in `wrong`.
+    pub(super) fn for_harm(stage: &Stage, rule: StepRule, wrong: &Scenario) -> Search {
+        let mut longer = wrong.clone();
+        longer.script.pop();
+        longer
+            .script
+            .push(Timed::new(wrong.ends_at() + AFTERWARDS, Command::End));
+        Search::new(
+            stage,
+            stage.standard().harm_of(rule),
+            Aim::Harm(rule, Box::new(longer)),
+        )
+    }
+
+    fn new(stage: &Stage, standard: Standard, aim: Aim) -> Search {
+        Search {
+            program: stage.scenario.program.clone(),
+            themes: stage.themes(),
+            standard,
+            aim,
+            first: Some(stage.scenario.clone()),
+            stage: stage.number as u64,
+            runs: 0,
             steps: 0,
-            worlds: 0,
-            aimed,
-            most: aimed + around,
         }
     }
 
-    /// Continues for about this many steps of the simulation, or until it has a run in which the program fails.
-    pub(super) fn advance(&mut self, steps: u64) -> Option<Scenario> {
+    /// Continues for about this many steps of the simulation, or until it has found and shortened a run.
+    pub(super) fn advance(&mut self, steps: u64) -> Option<(Flaw, Scenario)> {
         let until = self.steps.saturating_add(steps);
         while self.steps < until && !self.is_exhausted() {
-            if let Some(found) = self.try_next() {
-                return Some(found);
+            if let Some((flaw, scenario)) = self.try_next()
+                && let Some(shrunk) = self.standard.shrink(&scenario, flaw)
+            {
+                return Some((flaw, shrunk.scenario));
             }
         }
         None
     }
 
+    /// How many random runs it has tried.
+    pub(super) fn runs(&self) -> u64 {
+        self.runs
+    }
+
     pub(super) fn is_exhausted(&self) -> bool {
-        self.worlds >= self.most
-    }
-
-    fn try_next(&mut self) -> Option<Scenario> {
-        let kinds = self.aims.len() as u64;
-        let tried = match &self.scenario.program {
-            Some(program) if self.worlds < self.aimed => {
-                let rule = self.aims[(self.worlds % kinds) as usize];
-                try_program(program, rule, 1 + self.worlds / kinds)
+        self.first.is_none()
+            && match self.aim {
+                Aim::Flaw { most, .. } => self.runs >= most,
+                Aim::Harm(..) => self.steps >= HARM_STEPS || self.themes.is_empty(),
             }
-            _ => try_around(&self.scenario, 1 + self.worlds.saturating_sub(self.aimed)),
-        };
-        self.worlds += 1;
-        self.steps += tried.steps;
-        let scenario = tried.scenario?;
-        let mut trial = Trial::new(&scenario, None);
-        trial.run_until(scenario.ends_at());
-        if trial.world().console().iter().any(|line| line.is_mistake) {
-            return self.wants_mistakes.then_some(scenario);
-        }
-        let property = trial.violations().first()?.property();
-        let shrunk = self
-            .properties
-            .contains(&property)
-            .then(|| shrink(&scenario, property))??;
-        Some(shrunk.scenario)
     }
-}
 
-/// The shortest run that is found for a property which the scenario of a stage violates: a small world, or a part of that scenario.
-pub(super) fn shortest(stage: &Stage, property: Property) -> Option<Scenario> {
-    let mut hunt = ProgramHunt::new(stage, WORLDS_TO_SHORTEN);
-    (hunt.properties, hunt.wants_mistakes, hunt.most) = (vec![property], false, hunt.aimed);
-    let part = shrink(&stage.scenario, property).map(|shrunk| shrunk.scenario);
-    hunt.advance(u64::MAX)
-        .into_iter()
-        .chain(part)
-        .min_by_key(commands)
+    fn try_next(&mut self) -> Option<(Flaw, Scenario)> {
+        if let Some(scenario) = self.first.take() {
+            return self.flaw_in(scenario);
+        }
+        self.runs += 1;
+        let (program, seed) = (self.program.as_ref()?, self.runs);
+        // Short runs come first: they are shortened faster, and end up shorter.
+        let Tried { scenario, steps } = match (&self.aim, seed % 8) {
+            (Aim::Harm(rule, _), 1..=5) if !rule.core_rules().is_empty() => {
+                let rules = rule.core_rules();
+                try_program(program, rules[(seed / 8) as usize % rules.len()], seed)
+            }
+            (Aim::Harm(_, wrong), 1..) => try_around(wrong, seed),
+            _ => {
+                let Toured { found, steps } = tour(
+                    program,
+                    self.themes,
+                    &self.standard,
+                    self.stage * 1_000_000 + seed,
+                );
+                self.steps += steps;
+                let counts_stuck = matches!(self.aim, Aim::Flaw { may_stick: false, .. });
+                return found.filter(|(flaw, _)| counts_stuck || !matches!(flaw, Flaw::Stuck(_)));
+            }
+        };
+        self.steps += steps;
+        self.flaw_in(scenario?)
+    }
+
+    fn flaw_in(&mut self, scenario: Scenario) -> Option<(Flaw, Scenario)> {
+        let (flaw, _) = self.standard.first_flaw(&scenario, &mut self.steps)?;
+        Some((flaw, scenario))
+    }
 }

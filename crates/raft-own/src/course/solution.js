@@ -60,7 +60,7 @@ function RequestVote(me, request) {
 
 // 1: Count a vote.
 function RequestVoteReply(me, reply) {
-  // 4: Catch up with a later term. This line only makes it faster.
+  // 4: Catch up with a later term.
   enterTerm(me, reply.term);
   // 3: Votes of an earlier election do not count, and a leader needs no more.
   if (me.role !== "candidate" || reply.term !== me.currentTerm) return;
@@ -160,10 +160,10 @@ function AppendEntries(me, request) {
 
 // 4: Hear a follower's answer.
 function AppendEntriesReply(me, reply, request) {
-  // 4: A leader that was replaced learns it here, before it hears from the new one. This line only makes it faster.
+  // 4: A leader that was replaced learns it here, before it hears from the new one.
   enterTerm(me, reply.term);
-  // 6: Answers to an earlier term of this leader say nothing about the log of today.
-  if (me.role !== "leader" || reply.term !== me.currentTerm) return;
+  // 6: An answer to a request of an earlier term says nothing about today, whatever term the follower has reached since.
+  if (me.role !== "leader" || request.term !== me.currentTerm) return;
   const peer = reply.from;
   // 13: The follower still follows, so that counts for all reads that came before this round.
   for (const read of me.reads) {
@@ -193,7 +193,8 @@ function AppendEntriesReply(me, reply, request) {
   }
   // 13: Answer the reads for which a majority has confirmed this leader, and before which everything is committed.
   me.reads = me.reads.filter((read) => {
-    if (!isMajority(me, read.heard.length + 1) || read.index > me.commitIndex) return true;
+    const heard = me.peers.filter((other) => read.heard.includes(other));
+    if (!isMajority(me, heard.length + 1) || read.index > me.commitIndex) return true;
     answer(read.id);
     return false;
   });
@@ -234,7 +235,7 @@ function InstallSnapshot(me, request) {
 // 12: The follower has the snapshot, so it needs what follows.
 function InstallSnapshotReply(me, reply, request) {
   enterTerm(me, reply.term);
-  if (me.role !== "leader" || reply.term !== me.currentTerm) return;
+  if (me.role !== "leader" || request.term !== me.currentTerm) return;
   const peer = reply.from;
   me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.lastIncludedIndex);
   me.nextIndex[peer] = me.matchIndex[peer] + 1;
@@ -263,8 +264,15 @@ function ChangeServers(me, servers) {
   // 14: A leader before this one may have begun a change that this one does not know.
   if (me.log[me.commitIndex].term !== me.currentTerm) return;
   // 14: The change holds as soon as it is in the log.
+  const old = me.peers;
   me.log.push({ term: me.currentTerm, servers });
   save();
-  for (const peer of me.peers) me.matchIndex[peer] ??= 0;
+  // 14: What this leader once knew about a new member is out of date.
+  for (const peer of me.peers) {
+    if (old.includes(peer)) continue;
+    me.matchIndex[peer] = 0;
+    me.nextIndex[peer] = me.log.length;
+  }
+  // 14: Do not wait for the next heartbeat. This line only makes it faster.
   Heartbeat(me);
 }

@@ -1,10 +1,9 @@
 //! The stages in which a Raft grows. Each is a scenario in `scenarios/own/`, whose first line says what to reach. The comment above an `expect` line says it
 //! in plain words.
 
-use raft_lab::Run;
-use raft_lab::experiments::{ExpectationResult, check_expectations_of};
-use raft_scenario::{ConsoleLine, Program, Scenario};
-use raft_trace::Violation;
+use raft_hunt::{Standard, Theme};
+use raft_scenario::{Expect, Program, Scenario};
+use raft_trace::StepRule;
 
 const SCENARIOS: [&str; 14] = [
     include_str!("../../../../scenarios/own/01-elect.raft"),
@@ -26,26 +25,58 @@ const SCENARIOS: [&str; 14] = [
 /// From this stage on, a program saves its state itself. Before, the world does so after each call.
 pub const SAVES_ITSELF: usize = 9;
 
+/// The stage that teaches a step rule. All later stages judge by it too.
+#[must_use]
+pub const fn stage_of(rule: StepRule) -> usize {
+    use StepRule::*;
+    match rule {
+        TermNeverFalls | LeaderHasVotes => 1,
+        TimerRestarts => 2,
+        VoteStands | VoteRemembered | VoteGranted => 3,
+        LaterTerm | LaterTermInReply | OldRequest | CurrentTermSent | CandidateGivesWay => 4,
+        OnlyLeaderLeads | LeaderSendsItsLog | EntriesAccepted => 5,
+        MatchIndexConfirmed | CommitNeverFalls | CommitMajority => 6,
+        VoteUpToDate | CandidateSaysLog | TimerRunsOn => 7,
+        LogCheck | RemoveOnlyConflicts | LogAsSent | CommitWhatWasSent => 8,
+        VoteSaved | EntriesSaved | OwnCopySaved => 9,
+        CommitOwnTerm => 10,
+        SnapshotKeeps | SnapshotReplaces => 12,
+        ReadConfirmed | ReadCommitted => 13,
+        OneChangeAtATime | OwnTermChange => 14,
+    }
+}
+
+/// What happens in the random runs of a stage. The last theme is in each of its runs.
+fn themes(stage: usize) -> &'static [Theme] {
+    use Theme::*;
+    const ALL: [Theme; 8] = [
+        Writes,
+        Losses,
+        Elections,
+        OldMessages,
+        PowerFailures,
+        Snapshots,
+        Reads,
+        Members,
+    ];
+    match stage {
+        ..=2 => &[],
+        3 | 4 => &[Losses, Elections, OldMessages],
+        5..=9 => &ALL[..stage - 4],
+        10 | 11 => &ALL[..5],
+        _ => &ALL[..stage - 6],
+    }
+}
+
 /// A stage with the program that it judges.
 #[derive(Clone, Debug)]
 pub struct Stage {
-    /// From 1 on.
+    /// From 1 on. A scenario of the user is stage 0.
     pub number: usize,
     /// What to reach, with the section of the paper.
     pub goal: &'static str,
     /// The run that shows whether the program has reached it.
     pub scenario: Scenario,
-}
-
-/// What became of a program in a stage.
-#[derive(Clone, Debug, Default)]
-pub struct Judged {
-    /// The expectations that do not hold.
-    pub missed: Vec<ExpectationResult>,
-    /// The rules of Raft that the run has broken.
-    pub violations: Vec<Violation>,
-    /// What the program has printed, and its mistakes.
-    pub console: Vec<ConsoleLine>,
 }
 
 /// All stages for this program.
@@ -72,56 +103,23 @@ pub fn stages(program: &Program) -> Vec<Stage> {
 }
 
 impl Stage {
-    /// Runs the program through the scenario.
-    #[must_use]
-    pub fn judge(&self) -> Judged {
-        Judged::of(&self.scenario)
+    /// The step rules that the stages up to this one have taught. A scenario of the user has all of them, unless a stage has saved it.
+    pub(super) fn standard(&self) -> Standard {
+        let title = format!("\ntitle {}\n", self.scenario.title);
+        let last = SCENARIOS.iter().position(|text| text.contains(&title));
+        let is_taught = |rule: &StepRule| last.is_none_or(|place| stage_of(*rule) <= place + 1);
+        Standard::of(StepRule::ALL.iter().copied().filter(is_taught))
     }
 
-    /// What the stage still waits for, for somebody who does not know the language of scenarios.
-    #[must_use]
-    pub fn waits_for(&self, missed: &ExpectationResult) -> String {
-        let (expect, why) = (
-            missed.expect.to_string(),
-            missed.why.as_deref().unwrap_or_default(),
-        );
-        let comment = || {
-            let text = SCENARIOS.get(self.number.checked_sub(1)?)?;
-            let (above, _) = text.split_once(&format!("\nexpect {expect}\n"))?;
-            above.lines().last()?.strip_prefix("# ")
-        };
-        match (comment(), expect.split(' ').next()) {
-            (Some(plain), Some("role" | "term")) => format!("{plain} But {why}."),
-            (Some(plain), _) => plain.to_owned(),
-            (None, _) => format!("Expected {expect}, but {why}."),
-        }
-    }
-}
-
-impl Judged {
-    /// Runs a scenario with a program.
-    #[must_use]
-    pub fn of(scenario: &Scenario) -> Judged {
-        let mut run = Run::new(scenario);
-        let mut missed = check_expectations_of(scenario, &mut run);
-        missed.retain(|result| !result.holds);
-        run.until(scenario.ends_at());
-        Judged {
-            missed,
-            violations: run.violations().to_vec(),
-            console: run.console(),
-        }
+    pub(super) fn themes(&self) -> &'static [Theme] {
+        themes(self.number)
     }
 
-    /// Whether the program has reached the goal without any mistake.
+    /// What an `expect` line of the stage's scenario waits for, in plain words.
     #[must_use]
-    pub fn passed(&self) -> bool {
-        self.missed.is_empty() && self.violations.is_empty() && self.mistake().is_none()
-    }
-
-    /// The first mistake in the program.
-    #[must_use]
-    pub fn mistake(&self) -> Option<&ConsoleLine> {
-        self.console.iter().find(|line| line.is_mistake)
+    pub fn wish(&self, expect: &Expect) -> Option<&'static str> {
+        let text = SCENARIOS.get(self.number.checked_sub(1)?)?;
+        let (above, _) = text.split_once(&format!("\nexpect {expect}\n"))?;
+        above.lines().last()?.strip_prefix("# ")
     }
 }

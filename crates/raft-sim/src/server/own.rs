@@ -172,7 +172,8 @@ impl Server {
         let called = running.step(Moment { at, cause }, input, letter.as_deref(), &mut outputs);
         let failure = called.map(|own_fields| {
             self.enclose(&outputs, letter.as_ref(), own_fields);
-            if env.steps.is_some() {
+            // A program is not called when its disk has synced.
+            if env.steps.is_some() && !matches!(input, Input::Synced(_)) {
                 self.record_step(got(input, letter), &outputs, cause, env);
             }
         });
@@ -489,15 +490,19 @@ impl Running {
     }
 
     fn start_timer(&self, timer: Option<Timer>, out: &mut Vec<Output>) {
-        let Some(timer) = timer.filter(|_| self.configuration.is_voter(self.id)) else {
-            return;
-        };
+        let Some(timer) = timer else { return };
         let (other, span) = match timer {
             Timer::Election => (Timer::Heartbeat, self.election_timeout),
             Timer::Heartbeat => (Timer::Election, self.heartbeat),
         };
         out.push(Output::StopTimer(other));
-        out.push(Output::SetTimer(timer, span));
+        // A server without a vote stands for no election. A leader that has removed itself goes on until it steps down.
+        out.push(
+            match timer == Timer::Heartbeat || self.configuration.is_voter(self.id) {
+                true => Output::SetTimer(timer, span),
+                false => Output::StopTimer(timer),
+            },
+        );
     }
 
     pub(super) fn memory(&self) -> Memory {

@@ -1,0 +1,114 @@
+//! What can be wrong in the run of a program, if a referee judges each of its steps.
+
+use crate::Harm;
+use crate::Trial;
+use crate::shrink::{Shrunk, shrink_while, with_expectation};
+use raft_lab::Run;
+use raft_scenario::Scenario;
+use raft_trace::{Event, Property, Referee, StepRule, Weight, WorldTime, WrongStep};
+use std::rc::Rc;
+
+/// The first thing that is wrong in a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flaw {
+    /// A step breaks this rule.
+    Step(StepRule),
+    /// The program has ended with a mistake.
+    Mistake,
+    /// The run violates this safety property.
+    Violation(Property),
+    /// All faults have ended, and the cluster does not serve a client.
+    Stuck(crate::Probe),
+}
+
+/// What a program is judged by. A step may break a rule that is not among these. If such a step is unsafe, the program is not blamed for the
+/// violations and mistakes that follow.
+#[derive(Clone, Debug)]
+pub struct Standard {
+    rules: Rc<[StepRule]>,
+    /// If it is set, only a violation counts, and only one after a first wrong step with this rule.
+    harm_of: Option<StepRule>,
+}
+
+impl Standard {
+    /// A standard with these rules.
+    #[must_use]
+    pub fn of(rules: impl IntoIterator<Item = StepRule>) -> Standard {
+        let rules = rules.into_iter().collect();
+        Standard { rules, harm_of: None }
+    }
+
+    /// The standard for a search that looks for the harm of breaking a rule.
+    #[must_use]
+    pub fn harm_of(&self, rule: StepRule) -> Standard {
+        let harm_of = Some(rule);
+        Standard {
+            harm_of,
+            ..self.clone()
+        }
+    }
+
+    /// The first step that breaks one of the rules.
+    #[must_use]
+    pub fn first_wrong<'a>(&self, referee: &'a Referee) -> Option<&'a WrongStep> {
+        referee
+            .wrong_steps()
+            .iter()
+            .find(|step| self.rules.contains(&step.rule))
+    }
+
+    /// Whether a step has broken an unsafe rule that is not among these.
+    pub(crate) fn excuses(&self, referee: &Referee) -> bool {
+        let excuses =
+            |step: &WrongStep| step.rule.weight() == Weight::Unsafe && !self.rules.contains(&step.rule);
+        referee.wrong_steps().iter().any(excuses)
+    }
+
+    /// The flaw of a run after its last step.
+    pub(crate) fn flaw(&self, referee: &Referee, run: &Run<()>) -> Option<Flaw> {
+        let wrong = self.first_wrong(referee).map(|step| step.rule);
+        let mut properties = run.violations().iter().map(raft_trace::Violation::property);
+        let violation = properties
+            .find(|property| *property != Property::Progress)
+            .map(Flaw::Violation);
+        // The world ends the process of a program that has made a mistake. A crash by command has no cause.
+        let has_failed = || {
+            run.moment()
+                .iter()
+                .any(|one| one.cause.is_some() && matches!(one.event, Event::Crashed { .. }))
+        };
+        let is_mistaken = || has_failed() && run.console().iter().any(|line| line.is_mistake);
+        let consequence = match self.harm_of {
+            Some(_) => violation.filter(|_| wrong == self.harm_of),
+            None if wrong.is_some() => return wrong.map(Flaw::Step),
+            None => violation.or_else(|| is_mistaken().then_some(Flaw::Mistake)),
+        };
+        consequence.filter(|_| !self.excuses(referee))
+    }
+
+    /// Runs a scenario until its first flaw. Adds the steps of the simulation to `work`.
+    pub fn first_flaw(&self, scenario: &Scenario, work: &mut u64) -> Option<(Flaw, WorldTime)> {
+        let mut trial = Trial::refereed(scenario, self.clone());
+        trial.run_until(scenario.ends_at());
+        *work += trial.steps;
+        trial.flaw().zip(trial.harmed())
+    }
+
+    /// Removes everything from the scenario that this flaw does not need. `None` if the run does not have it.
+    #[must_use]
+    pub fn shrink(&self, scenario: &Scenario, flaw: Flaw) -> Option<Shrunk> {
+        let mut work = 0;
+        let scenario = match flaw {
+            Flaw::Stuck(probe) => probe.shrink(scenario, self, &mut work)?,
+            _ => shrink_while(scenario, None, &mut |shorter| {
+                let (found, at) = self.first_flaw(shorter, &mut work)?;
+                (found == flaw).then_some(at)
+            })?,
+        };
+        let scenario = match flaw {
+            Flaw::Violation(property) => with_expectation(scenario, Harm::Violation(property)),
+            _ => scenario,
+        };
+        Some(Shrunk { scenario, work })
+    }
+}

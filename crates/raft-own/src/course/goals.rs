@@ -1,0 +1,260 @@
+//! Runs a program through one scenario: with the referee, and with the goals of its stage.
+
+use super::Stage;
+use raft_core::{Body, Index, NodeId, Output, Payload, Role};
+use raft_lab::Run;
+use raft_scenario::{ConsoleLine, Expect, Expected, Fact, Scenario};
+use raft_trace::{ClusterState, Outcome, Referee, ServerState, Step, Violation, WorldTime, WrongStep};
+use std::collections::BTreeSet;
+
+/// What became of a program in a run.
+#[derive(Clone, Debug, Default)]
+pub struct Judged {
+    /// The first step that breaks a rule of the stage.
+    pub wrong_step: Option<WrongStep>,
+    /// For each goal that is not reached: what should happen, and what did.
+    pub missed: Vec<String>,
+    /// The properties that the run has violated.
+    pub violations: Vec<Violation>,
+    /// What the program has printed, and its mistakes.
+    pub console: Vec<ConsoleLine>,
+}
+
+impl Judged {
+    /// Whether the program has reached the goal without any mistake.
+    #[must_use]
+    pub fn passed(&self) -> bool {
+        self.wrong_step.is_none()
+            && self.missed.is_empty()
+            && self.violations.is_empty()
+            && self.mistake().is_none()
+    }
+
+    /// The first mistake in the program.
+    #[must_use]
+    pub fn mistake(&self) -> Option<&ConsoleLine> {
+        self.console.iter().find(|line| line.is_mistake)
+    }
+}
+
+/// A goal that no `expect` line can state, because it must allow entries without a command and messages of any size.
+struct Goal {
+    stage: usize,
+    at: WorldTime,
+    wish: &'static str,
+    /// What has happened instead.
+    refute: fn(&Watched) -> Option<String>,
+}
+
+const GOALS: [Goal; 3] = [
+    Goal {
+        stage: 5,
+        at: WorldTime(1_000_000),
+        wish: "Every log should have the three commands that the leader got, each once, and not the one that a follower got.",
+        refute: |watched| watched.run.state().servers.iter().find_map(other_commands),
+    },
+    Goal {
+        stage: 11,
+        at: WorldTime(2_500_000),
+        wish: "The leader should skip the wrong entries, and not go back one by one.",
+        refute: |watched| {
+            let refused = |id| watched.refusals.iter().filter(|(by, _)| *by == id).count();
+            let (server, places) = [2, 3]
+                .map(NodeId)
+                .map(|id| (id, refused(id)))
+                .into_iter()
+                .find(|(_, n)| *n > 8)?;
+            Some(format!(
+                "{server} refused {places} different values of prevLogIndex"
+            ))
+        },
+    },
+    Goal {
+        stage: 13,
+        at: WorldTime(690_000),
+        wish: "The two reads should not add an entry each. One entry without a command is enough for a term.",
+        refute: |watched| {
+            let entries = watched.referee.memory(NodeId(1))?.log.last_index().0;
+            (entries > 2).then(|| format!("the log of S1 has {entries} entries after one write"))
+        },
+    },
+];
+
+fn other_commands(server: &ServerState) -> Option<String> {
+    let commands = server
+        .log
+        .iter_from(Index(1))
+        .filter_map(|entry| match &entry.payload {
+            Payload::Command(command) => Some(String::from_utf8_lossy(command.as_bytes())),
+            _ => None,
+        });
+    // `C1.7 put x=1`
+    let writes: Vec<String> = commands
+        .map(|text| text.rsplit(' ').next().unwrap_or_default().into())
+        .collect();
+    let found = if writes.is_empty() {
+        "no command".into()
+    } else {
+        writes.join(", ")
+    };
+    (writes != ["x=1", "x=2", "x=3"]).then(|| format!("the log of {} has {found}", server.id))
+}
+
+/// A run with a referee.
+struct Watched {
+    run: Run,
+    referee: Referee,
+    /// Each follower with each `prevLogIndex` that it has refused.
+    refusals: BTreeSet<(NodeId, Index)>,
+}
+
+impl Watched {
+    fn until(&mut self, at: WorldTime) {
+        let mut goes_on = true;
+        while goes_on {
+            goes_on = self.run.observe_some(at, 1_000, |_| ());
+            for step in self.run.take_steps() {
+                self.refusals
+                    .extend(refused(&step).map(|index| (step.server, index)));
+                self.referee.judge(step);
+            }
+        }
+    }
+}
+
+fn refused(step: &Step) -> Option<Index> {
+    step.outputs.iter().find_map(|output| match output {
+        Output::SendWhenDurable(reply) => match reply.body {
+            Body::AppendEntriesReply {
+                success: false,
+                index,
+                ..
+            } => Some(index),
+            _ => None,
+        },
+        _ => None,
+    })
+}
+
+impl Stage {
+    /// Runs the program through the scenario of the stage.
+    #[must_use]
+    pub fn judge(&self) -> Judged {
+        let goal = GOALS.iter().find(|goal| goal.stage == self.number);
+        self.judge_with(&self.scenario, goal)
+    }
+
+    /// Judges another run by the rules of this stage.
+    pub(super) fn judge_other(&self, scenario: &Scenario) -> Judged {
+        self.judge_with(scenario, None)
+    }
+
+    fn judge_with(&self, scenario: &Scenario, mut goal: Option<&Goal>) -> Judged {
+        let mut watched = Watched {
+            run: Run::new(scenario),
+            referee: Referee::default(),
+            refusals: BTreeSet::new(),
+        };
+        watched.run.record_steps();
+        let end = scenario.ends_at();
+        let mut expects: Vec<_> = scenario
+            .expects
+            .iter()
+            .map(|expect| (expect.at.unwrap_or(end), Some(expect)))
+            .collect();
+        expects.push((end, None));
+        expects.sort_by_key(|(at, _)| *at);
+        let mut missed = Vec::new();
+        for (at, expect) in expects {
+            if let Some(goal) = goal.take_if(|goal| goal.at <= at) {
+                watched.until(goal.at);
+                missed.extend((goal.refute)(&watched).map(|did| format!("{} But {did}.", goal.wish)));
+            }
+            watched.until(at);
+            missed.extend(expect.and_then(|expect| self.missed(expect, &watched.run)));
+        }
+        let Watched { run, referee, .. } = watched;
+        missed.extend(
+            run.limit()
+                .map(|limit| format!("The run should reach its end. But {limit}.")),
+        );
+        Judged {
+            wrong_step: self.standard().first_wrong(&referee).cloned(),
+            missed,
+            violations: run.violations().to_vec(),
+            console: run.console(),
+        }
+    }
+
+    /// What should have happened by now, and what has.
+    fn missed(&self, expect: &Expect, run: &Run) -> Option<String> {
+        let why = run.refute(&expect.what).filter(|_| run.limit().is_none())?;
+        let did = instead(&expect.what, run, &run.state()).unwrap_or(why);
+        Some(match (self.wish(expect), &expect.what) {
+            (Some(wish), _) => format!("{wish} But {did}."),
+            (None, Expected::NoViolation) => format!("The run should violate no property. But {did}."),
+            (None, Expected::Servers { .. }) if self.number > 0 => {
+                format!("When all faults have ended, every server should commit the next write. But {did}.")
+            }
+            (None, Expected::Client(..)) if self.number > 0 => {
+                format!("When all faults have ended, the next read should get an answer. But {did}.")
+            }
+            (None, _) => format!("The scenario has `expect {expect}`. But {did}."),
+        })
+    }
+}
+
+/// What is true instead, for somebody who does not know the language of scenarios.
+fn instead(what: &Expected, run: &Run, cluster: &ClusterState) -> Option<String> {
+    match what {
+        Expected::Servers { fact, on } => {
+            let differs = |server: &&ServerState| {
+                let (fact, on) = (fact.clone(), vec![server.id]);
+                run.refute(&Expected::Servers { fact, on }).is_some()
+            };
+            let mut meant = cluster
+                .servers
+                .iter()
+                .filter(|server| server.up && (on.is_empty() || on.contains(&server.id)));
+            describe(meant.find(differs)?, fact)
+        }
+        Expected::Client(client, _) => Some(
+            match cluster.client(*client)?.last.as_ref().map(|(_, outcome)| outcome) {
+                None | Some(Outcome::Unknown) => format!("{client} has no answer"),
+                Some(Outcome::Failed) => format!("no server took the request of {client}"),
+                Some(Outcome::Ok {
+                    value: Some(value), ..
+                }) => format!("the last answer to {client} was {value}"),
+                Some(Outcome::Ok { .. }) => format!("the last answer to {client} was ok, without a value"),
+            },
+        ),
+        _ => None,
+    }
+}
+
+fn describe(server: &ServerState, fact: &Fact) -> Option<String> {
+    let (id, term, end, commit) = (
+        server.id,
+        server.term.0,
+        server.log.last_index().0,
+        server.commit_index.0,
+    );
+    Some(match fact {
+        Fact::Role(_) if server.role == Role::Leader => format!("{id} is the leader of term {term}"),
+        Fact::Role(_) if server.role == Role::Candidate => format!("{id} is a candidate in term {term}"),
+        Fact::Role(_) => format!("{id} is a follower in term {term}"),
+        Fact::Term(_) => format!("{id} is in term {term}"),
+        Fact::Log(_) => format!(
+            "{id} has entries up to index {end}, and a snapshot up to index {}",
+            server.log.base().0.0
+        ),
+        Fact::State(key, _) => {
+            let value = server
+                .machine
+                .get(key)
+                .map_or("has no value".into(), |value| format!("is {value}"));
+            format!("{key} {value} on {id}. Its log ends at index {end}, and its commitIndex is {commit}")
+        }
+        _ => return None,
+    })
+}
