@@ -111,6 +111,22 @@ const pictures: UserConfig = {
   },
 };
 
+/**
+ * A script that runs in QuickJS: the `reader` of programs with its parser, or their `host`. They are in the repository for the same reason, and
+ * scripts/test/program-scripts.test.mjs keeps them up to date.
+ */
+const inQuickjs = (name: 'reader' | 'host'): UserConfig => ({
+  ...common,
+  build: {
+    ...target,
+    rolldownOptions: {
+      input: `crates/raft-own/src/js/${name}/main.js`,
+      optimization: { inlineConst: { mode: 'all' } },
+      output: { format: 'iife', strict: true, topLevelVar: true },
+    },
+  },
+});
+
 /** A module that draws first pictures without a browser, while a page is built. */
 const drawingAhead = (name: string): UserConfig => ({
   ...common,
@@ -141,6 +157,8 @@ const BUILDS: Readonly<Record<string, UserConfig>> = {
   single,
   pictures,
   reveal,
+  reader: inQuickjs('reader'),
+  host: inQuickjs('host'),
   story: drawingAhead('story'),
   ahead: drawingAhead('first-picture'),
 };

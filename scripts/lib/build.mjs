@@ -93,7 +93,6 @@ function xtask(...args) {
 const PAGE = [
   'index.html',
   'www',
-  'crates/raft-own/src/js',
   'scenarios',
   'lessons',
   'vite.config.ts',

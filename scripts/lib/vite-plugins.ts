@@ -73,7 +73,7 @@ export const withoutPrograms: Plugin = {
   apply: 'build',
   enforce: 'pre',
   load: {
-    filter: { id: /\bquickjs\.wasm\?url$|\braft-own\/src\/js\/\w+\.js\?raw$/ },
+    filter: { id: /\bquickjs\.wasm\?url$|\bgenerated\/program-\w+\.js\?raw$/ },
     handler: () => 'export default ""',
   },
 };

@@ -1,9 +1,9 @@
 // QuickJS as a WebAssembly module, for the programs of readers. `crates/raft-own` calls it. The command line contains the same release of
 // QuickJS, so a program runs the same there.
 
-/** The scripts that run beside a program, by their names. */
-const SCRIPTS = import.meta.glob<string>('./*.js', {
-  base: '../../crates/raft-own/src/js',
+/** The scripts that read a program and run beside it, by their names. */
+const SCRIPTS = import.meta.glob<string>('./program-*.js', {
+  base: '../generated',
   query: '?raw',
   import: 'default',
   eager: true,
@@ -34,18 +34,12 @@ interface Exports extends WebAssembly.Exports {
   wasm_free(address: number): void;
 }
 
-/** What a QuickJS held in its memory when it had loaded a program. */
-interface Loaded {
-  readonly key: string;
-  readonly memory: Uint8Array;
-}
-
 /** Why a call has not returned. `browser.rs` reads it. */
 class Stop {
   /** Whether the deadline has stopped the call. Otherwise an exception has. */
   isLate = false;
   isAtStepLimit = false;
-  /** What `bridge.js` says about the exception. It is missing if QuickJS lacks the memory even for that. */
+  /** What `describe` of the bridge says about the exception. It is missing if QuickJS lacks the memory even for that. */
   description: string | undefined;
 
   constructor(why: Partial<Stop> = {}) {
@@ -143,11 +137,12 @@ class Deadline {
 export class Machines {
   readonly #module: WebAssembly.Module;
   readonly #deadline: Deadline;
-  /** Searches run thousands of worlds with one program. It is loaded once, and the memory copied. */
-  #loaded: Loaded | null = null;
+  /**
+   * Searches run thousands of worlds with one program. It is loaded once, and the memory copied. These are the memories by the keys of their
+   * programs. The last one was used last.
+   */
+  readonly #loaded = new Map<string, Uint8Array>();
   readonly #idle: Machine[] = [];
-  /** Changes a program before it is loaded, so that it tells what it does. */
-  instrument: ((program: string) => string) | null = null;
 
   /** `module` is QuickJS with fuel, as `xtask/src/meter.rs` writes it. */
   constructor(module: WebAssembly.Module, limits: Limits = {}) {
@@ -157,18 +152,24 @@ export class Machines {
 
   /** Starts a QuickJS with at most so many bytes of memory. It stops a call after `stepLimit` times 10,000 steps. */
   start(key: string, memory: number, stepLimit: number): Machine {
-    const known = this.#loaded?.key === key && this.instrument === null ? this.#loaded.memory : null;
-    const machine = (known && this.#idle.pop()) ?? new Machine(this.#module, stepLimit, this, this.#deadline);
-    machine.key = key;
+    const known = this.#loaded.get(key);
+    const machine = (known && this.#idle.pop()) ?? new Machine(this.#module, this, this.#deadline);
+    [machine.key, machine.stepLimit] = [key, stepLimit];
     if (this.#deadline.hasRefused(key)) machine.beginRefused();
-    else if (known === null) machine.begin(memory);
-    else machine.restore(known);
+    else if (known === undefined) machine.begin(memory);
+    else {
+      this.keep(key, known);
+      machine.restore(known);
+    }
     return machine;
   }
 
-  /** Remembers the program that a QuickJS has just loaded. */
-  keep(key: string, memory: () => Uint8Array): void {
-    if (this.instrument === null) this.#loaded = { key, memory: memory() };
+  /** Remembers the memory of a QuickJS that has just loaded a program. */
+  keep(key: string, memory: Uint8Array): void {
+    this.#loaded.delete(key);
+    this.#loaded.set(key, memory);
+    const [oldest = ''] = this.#loaded.keys();
+    if (this.#loaded.size > MOST_LOADED) this.#loaded.delete(oldest);
   }
 
   /** Takes back a QuickJS that no world needs any longer. */
@@ -183,10 +184,10 @@ const FUEL = 100_000;
 const STACK = 256 << 10;
 /** How many bytes WebAssembly adds to a memory at once. */
 const PAGE = 65_536;
-/** What the engine calls the program of the reader. */
-const PROGRAM = 'own-raft.js';
 /** `JS_EVAL_FLAG_STRICT`: scripts run in strict mode, as on the command line. */
 const STRICT = 8;
+/** How many memories are kept: that of the parser, and those of a program with and without watching. */
+const MOST_LOADED = 3;
 /** How many QuickJS wait for the next world. */
 const MOST_IDLE = 4;
 /** A memory that has grown beyond this is not used again, because it never shrinks. */
@@ -202,7 +203,7 @@ class Machine {
   readonly #quickjs: Exports;
   readonly #machines: Machines;
   readonly #deadline: Deadline;
-  readonly #stepLimit: number;
+  stepLimit = 0;
   /** Stands for its program. */
   key = '';
   /** Whether the deadline applies at the moment. */
@@ -221,11 +222,11 @@ class Machine {
   #words = 0;
   #view: Int32Array = new Int32Array();
 
-  constructor(module: WebAssembly.Module, stepLimit: number, machines: Machines, deadline: Deadline) {
+  constructor(module: WebAssembly.Module, machines: Machines, deadline: Deadline) {
     const none = () => 0;
     const { exports } = new WebAssembly.Instance(module, {
       env: {
-        host_interrupt: () => Number(++this.#asked > stepLimit),
+        host_interrupt: () => Number(++this.#asked > this.stepLimit),
         refuel: () => {
           if (this.#isInCall && deadline.hasPassed()) throw new Stop({ isLate: true });
           return FUEL;
@@ -243,7 +244,6 @@ class Machine {
     this.#quickjs = exports as Exports;
     this.#machines = machines;
     this.#deadline = deadline;
-    this.#stepLimit = stepLimit;
   }
 
   /** Begins with an empty memory. */
@@ -285,11 +285,9 @@ class Machine {
   }
 
   /** The program is loaded. The next QuickJS for this key begins here. */
-  keep(key: string): void {
-    this.#machines.keep(key, () => {
-      const memory = new Uint8Array(this.#quickjs.memory.buffer);
-      return memory.slice(0, memory.findLastIndex((byte) => byte !== 0) + 1);
-    });
+  keep(): void {
+    const memory = new Uint8Array(this.#quickjs.memory.buffer);
+    this.#machines.keep(this.key, memory.slice(0, memory.findLastIndex((byte) => byte !== 0) + 1));
   }
 
   /** No world needs this QuickJS any longer. */
@@ -310,8 +308,7 @@ class Machine {
 
   #evaluate(file: string, script: string): void {
     const [name] = this.#write(file);
-    const { instrument } = this.#machines;
-    const [text, length] = this.#write(instrument !== null && file === PROGRAM ? instrument(script) : script);
+    const [text, length] = this.#write(script);
     this.#asked = 0;
     const result = this.#quickjs.qjs_eval(text, length, name, STRICT);
     this.#quickjs.wasm_free(text);
@@ -375,11 +372,11 @@ class Machine {
   #checked(result: number): number {
     if (this.#quickjs.qjs_is_exception(result) === 0) return result;
     const error = this.#quickjs.qjs_get_exception();
-    const isAtStepLimit = this.#asked > this.#stepLimit;
+    const isAtStepLimit = this.#asked > this.stepLimit;
     const described = this.#run(this.#ofBridge('describe'), error);
     throw new Stop({
       description: this.#quickjs.qjs_is_exception(described) === 0 ? this.#read(described) : undefined,
-      isAtStepLimit: isAtStepLimit || this.#asked > this.#stepLimit,
+      isAtStepLimit: isAtStepLimit || this.#asked > this.stepLimit,
     });
   }
 

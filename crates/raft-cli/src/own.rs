@@ -118,7 +118,13 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
             if let Some(first) = judged.console.iter().position(|line| line.is_mistake) {
                 judged.console.truncate(first + 1);
             }
-            failed = piped.recorded(&failed);
+            let (recorded, warning) = piped.recorded(&failed);
+            failed = recorded;
+            if let Some(warning) =
+                warning.filter(|_| arguments.save.is_some() || arguments.link || arguments.json)
+            {
+                eprintln!("{warning}");
+            }
             found = found.and(Some(failed.clone()));
         }
         let link = home

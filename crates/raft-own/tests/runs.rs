@@ -4,7 +4,7 @@ use raft_core::{Durable, Input, NodeId, Role, Timer};
 use raft_lab::Run;
 use raft_lab::session::Session;
 use raft_own::js::{engine, watched_engine};
-use raft_scenario::{MakeEngine, Moment, Program, Scenario};
+use raft_scenario::{MakeEngine, Moment, OwnFields, Program, Scenario};
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -105,11 +105,11 @@ function ElectionTimeout(me) {
     let (now, id, timeout) = (Moment::default(), NodeId(1), Input::TimerFired(Timer::Election));
     let term = |state| {
         engine
-            .step(now, id, state, &[id], &timeout)
+            .step(now, id, state, &[id], &timeout, None)
             .ok()
             .map(|changes| changes.term.0)
     };
-    let (state, _) = engine.start(now, id, 1, &[], &Durable::default());
+    let (state, _) = engine.start(now, id, 1, &[], &Durable::default(), &OwnFields::new());
     assert_eq!(term(state), Some(1));
     let copy = engine.copy(state);
     assert_eq!([term(copy), term(copy), term(state)], [2, 3, 2].map(Some));

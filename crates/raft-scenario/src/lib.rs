@@ -43,7 +43,9 @@ pub use fault::Fault;
 pub use leader::LEADER;
 pub use link::Permalink;
 pub use nearest::nearest;
-pub use program::{Changes, ConsoleLine, Engine, MakeEngine, Moment, NoChanges, Program, Save};
+pub use program::{
+    Changes, ConsoleLine, Engine, MakeEngine, Moment, NoChanges, OwnFields, Program, Save, Saved,
+};
 pub use region::{Region, RegionName, links_between};
 pub use scope::{PerLink, PerServer, Scope, link_position};
 pub use setting::{Setting, Settings};

@@ -8,6 +8,7 @@ use raft_core::{
     Append, Durable, HardState, Index, Input, Message, NodeId, ReadId, Role, Snapshot, Term, Timer,
 };
 use raft_trace::{Letter, Seq, WorldTime};
+use std::collections::BTreeMap;
 use std::fmt::{self, Debug, Formatter};
 use std::hash::{Hash, Hasher};
 use std::panic::RefUnwindSafe;
@@ -130,6 +131,7 @@ impl Hash for Program {
 /// has, and what they get.
 pub trait Engine: Debug {
     /// Begins the state of a server that starts from this disk, in a world with so many servers. Returns the number of the state as well.
+    /// `own_fields` are all that the server has ever saved.
     fn start(
         &self,
         now: Moment,
@@ -137,6 +139,7 @@ pub trait Engine: Debug {
         servers: u32,
         peers: &[NodeId],
         disk: &Durable,
+        own_fields: &OwnFields,
     ) -> (u32, Result<Changes, NoChanges>);
 
     /// Gives an input to a server for which these are the voters: a timer fired, a message arrived, or somebody wants something. A message
@@ -243,4 +246,19 @@ pub struct Save {
     pub snapshot: Option<Snapshot>,
     /// The new end of the log.
     pub append: Option<Append>,
+    /// The new entries and the new snapshot that have fields of the program's own.
+    pub own_fields: Vec<(Saved, Arc<str>)>,
 }
+
+/// Something on a disk to which a program can add fields.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Saved {
+    /// The entry with this index and term.
+    Entry(Index, Term),
+    /// The snapshot with this last index.
+    Snapshot(Index),
+}
+
+/// The fields that a program has added to what it saved. Only its engine reads them, and only for what the disk still has. So the world need not
+/// remove any when a write is lost.
+pub type OwnFields = BTreeMap<Saved, Arc<str>>;

@@ -1,18 +1,16 @@
 //! Programs of users who write a Raft themselves: the stages, what a program reaches, and what it says in a run.
 
 use crate::javascript::{parse, to_object};
-use raft_lab::Run;
-use raft_own::course::{self, ConsoleFrame, Exam, StageReport, stages};
+use raft_own::course::{self, Exam, StageReport, stages};
 use raft_own::host::Refusal;
 use raft_own::js::{self, unless_refused};
 use raft_scenario::Program;
 use raft_trace::WorldTime;
-use std::sync::Arc;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = "import type { ConsoleLine, Course, StageReport } from '../generated/own.ts';";
+const TYPES: &str = "import type { Call, Course, StageReport } from '../generated/own.ts';";
 
 /// The program to begin with, and the stages.
 #[wasm_bindgen(unchecked_return_type = "Course")]
@@ -72,17 +70,9 @@ impl Judging {
     }
 }
 
-/// What a program has done in a run until a time in µs: each call as JSON, and its mistakes. Throws an `Error` if it is refused.
-#[wasm_bindgen(js_name = callsIn, unchecked_return_type = "ConsoleLine[]")]
+/// What a program has done in each call of a run, until a time in µs. Throws an `Error` if it is refused.
+#[wasm_bindgen(js_name = callsIn, unchecked_return_type = "Call[]")]
 pub fn calls_in(text: &str, until_us: f64) -> Result<JsValue, JsError> {
-    let mut scenario = parse(text)?;
-    if let Some(program) = &mut scenario.program {
-        program.engine = Arc::new(js::watched_engine);
-    }
-    let console = unless_refused(|| {
-        let mut run = Run::new(&scenario);
-        run.until(WorldTime(until_us.max(0.0) as u64).min(scenario.ends_at()));
-        run.console()
-    })?;
-    to_object(&console.iter().map(ConsoleFrame::from).collect::<Vec<_>>())
+    let (scenario, until) = (parse(text)?, WorldTime(until_us.max(0.0) as u64));
+    to_object(&unless_refused(|| js::calls(&scenario, until))?)
 }

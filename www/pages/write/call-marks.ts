@@ -21,13 +21,12 @@ const HARMFUL: Readonly<Record<string, RegExp>> = {
 const MOST_NOTES = 12;
 
 /** The marks of a call in the program that ran. `broken` is the property that this call violated; empty if it did no harm. */
-export function marksOfCall(program: string, call: Call, broken = ''): CodeMarks {
-  const head = program
-    .split('\n')
-    .findIndex((line) => new RegExp(`^\\s*function +${call.name}\\b`).test(line));
+export function marksOfCall(call: Call, broken = ''): CodeMarks {
   const wrong = broken === '' ? [] : harmfulLines(call, broken);
   const notes = [
-    ...(head === -1 ? [] : [{ line: head + 1, kind: 'got', pieces: gotPieces(call) } as const]),
+    ...(call.firstLine === null
+      ? []
+      : [{ line: call.firstLine, kind: 'got', pieces: gotPieces(call) } as const]),
     ...changeNotes(call.changes, wrong),
     ...sentNotes(call),
     ...call.printed.flatMap(({ line, text }) =>
@@ -35,7 +34,7 @@ export function marksOfCall(program: string, call: Call, broken = ''): CodeMarks
     ),
   ];
   return {
-    ran: [...new Set([...call.lines, ...(head === -1 ? [] : [head + 1])])],
+    ran: [...new Set(call.lines)],
     wrong,
     notes: notes.slice(0, MOST_NOTES),
   };
@@ -53,6 +52,8 @@ function gotPieces({ name, server, from, argument }: Call): readonly Piece[] {
   if (from !== null) return [who, ' got this from ', { strong: `S${from}` }, ': ', { code: argument }];
   if (name === 'Command') return [who, ' got this from a client: ', { code: argument }];
   if (name === 'ElectionTimeout') return [who, ' has waited in vain.'];
+  if (name === 'ChangeServers') return [who, ' got this from the operator: ', { code: argument }];
+  if (name === 'Snapshot') return [who, ' got this from its state machine: ', { code: argument }];
   return [who, ' ran this.'];
 }
 
@@ -89,7 +90,7 @@ function changeNotes(changes: readonly Change[], wrong: readonly number[]): read
 }
 
 /** What a line sent, and the reply below the last line. Equal messages share a note. */
-function sentNotes({ sent, returned, lines, from }: Call): readonly Note[] {
+function sentNotes({ sent, returned, lastLine: last, from }: Call): readonly Note[] {
   const alike = grouped(sent, ({ line, kind, fields }: Sent) => JSON.stringify([line, kind, fields]));
   const notes = [...alike.values()].flatMap((same) => {
     const [first] = same;
@@ -98,8 +99,7 @@ function sentNotes({ sent, returned, lines, from }: Call): readonly Note[] {
     const pieces = ['sent ', { strong: first.kind }, ' to ', { strong: to }, ': ', { code: first.fields }];
     return [{ line: first.line, kind: 'sent', pieces } as const];
   });
-  const last = lines.at(-1);
-  return returned === '' || last === undefined || from === null
+  return returned === '' || last === null || from === null
     ? notes
     : [
         ...notes,

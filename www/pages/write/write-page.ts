@@ -251,7 +251,7 @@ class WritePage extends Page {
     if (by.every((part, at) => part === this.#markedBy[at])) return;
     this.#markedBy = by;
     const program = programOf(call === null ? '' : (shownRun(state) ?? '')) ?? state.judged;
-    const marks = mistake !== null ? marksOfMistake(mistake) : call && marksOfCall(program, call, broken);
+    const marks = mistake !== null ? marksOfMistake(mistake) : call && marksOfCall(call, broken);
     clearTimeout(this.#marking);
     // A run that plays passes some steps too quickly to be read.
     this.#marking = setTimeout(

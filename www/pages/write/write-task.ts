@@ -1,7 +1,7 @@
 // Judges programs, and says what they did. The page runs this file in a worker, or on its own thread.
 
 import { Machines } from '../../engine/quickjs.ts';
-import type { Call, ConsoleLine, Course, StageReport } from '../../generated/own.ts';
+import type { Call, Course, StageReport } from '../../generated/own.ts';
 import { callsIn, course, initSync, Judging, runProgramsWith } from '../../pkg/raft_worker_wasm.js';
 
 /** The compiled engine, and QuickJS. */
@@ -18,15 +18,13 @@ export type OwnTask =
 /** How many steps of the simulation run between two reports: about a tenth of a second. */
 const SLICE = 10_000;
 
-let machines: Machines | null = null;
+let isLoaded = false;
 
-function load({ engine, quickjs }: OwnModules): Machines {
-  if (machines === null) {
-    initSync({ module: engine });
-    machines = new Machines(quickjs);
-    runProgramsWith(machines);
-  }
-  return machines;
+function load({ engine, quickjs }: OwnModules): void {
+  if (isLoaded) return;
+  initSync({ module: engine });
+  runProgramsWith(new Machines(quickjs));
+  isLoaded = true;
 }
 
 export interface WriteInput {
@@ -38,13 +36,11 @@ export type WriteOutput = Course | StageReport | readonly Call[];
 
 /** Does a task piece by piece. The last value that it yields is the answer. */
 export async function* writeTask({ modules, task }: WriteInput): AsyncGenerator<WriteOutput> {
-  const loaded = load(modules);
+  load(modules);
   if (task.type === 'course') yield course();
   else if (task.type === 'judge') yield* judged(task.program, task.stages);
-  else yield await callsOf(loaded, task.text, task.untilUs);
+  else yield callsIn(task.text, task.untilUs);
 }
-
-// ---- The judgement ----
 
 /**
  * As on the command line, the result is the first stage that fails. But the scenarios of all stages come before any search, because they take
@@ -81,24 +77,4 @@ function* searched(begun: readonly Judging[]): Generator<StageReport> {
     return;
   }
   if (passed) yield { ...passed, attempts: attempts() };
-}
-
-// ---- The calls ----
-
-async function callsOf(loaded: Machines, text: string, untilUs: number): Promise<readonly Call[]> {
-  const { withLines } = await import('../../engine/instrument.ts');
-  loaded.instrument = withLines;
-  let lines: readonly ConsoleLine[];
-  try {
-    lines = callsIn(text, untilUs);
-  } finally {
-    loaded.instrument = null;
-  }
-  const calls: Call[] = [];
-  for (const { seq, atUs, server, text, isMistake } of lines) {
-    const last = calls.at(-1);
-    if (!isMistake) calls.push({ ...(JSON.parse(text) as Call), seq, atUs, server, mistake: null });
-    else if (last?.seq === seq && last.server === server) calls.splice(-1, 1, { ...last, mistake: text });
-  }
-  return calls;
 }

@@ -31,12 +31,15 @@ const CALL: Call = {
   from: 1,
   argument: '{ term: 1 }',
   returned: '{ term: 1, voteGranted: true }',
-  lines: [16, 17],
+  firstLine: 15,
+  lastLine: 17,
+  lines: [15, 16, 17],
   changes: [
     { line: 16, name: 'heard', was: 'undefined', now: '2' },
     { line: 16, name: 'votedFor', was: '3', now: '1' },
   ],
   sent: [],
+  asked: [],
   printed: [],
   mistake: null,
 };
@@ -82,8 +85,8 @@ describe('the program', () => {
 
 describe('the marks of a call', () => {
   test('say what the function got, changed and answered, and which line did harm', () => {
-    const { ran, wrong, notes } = marksOfCall(PROGRAM, CALL, 'OneVotePerTerm');
-    expect(ran).toEqual([16, 17, 15]);
+    const { ran, wrong, notes } = marksOfCall(CALL, 'OneVotePerTerm');
+    expect(ran).toEqual([15, 16, 17]);
     expect(wrong).toEqual([16]);
     expect(notes.map(({ line, kind }) => [line, kind])).toEqual([
       [15, 'got'],
@@ -97,9 +100,9 @@ describe('the marks of a call', () => {
   });
 
   test('move with their lines', () => {
-    const marks = marksOfCall(PROGRAM, CALL);
+    const marks = marksOfCall(CALL);
     const longer = `// New\n${PROGRAM.replace('  me.votedFor = request.from;\n', '')}`;
-    expect(movedMarks(marks, PROGRAM, longer).ran).toEqual([17, 16]);
+    expect(movedMarks(marks, PROGRAM, longer).ran).toEqual([16, 17]);
   });
 });
 

@@ -2,7 +2,6 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { withLines } from '../../engine/instrument.ts';
 import { Machines } from '../../engine/quickjs.ts';
 import type { Call, Course, StageReport } from '../../generated/own.ts';
 import { type OwnTask, writeTask } from '../../pages/write/write-task.ts';
@@ -114,14 +113,4 @@ test('the page names the same stage, sentence and run as the command line', asyn
   });
   const lines = run?.text.split('\nprogram\n')[0];
   expect(`${stage}\n${run?.harm}: ${sentence}\n${lines}\n`).toBe(read('old-votes.txt'));
-});
-
-test('a program that tells its lines has the same lines', () => {
-  const program = `'use strict'\nconst even = (n) => n % 2 === 0\nfunction f(me) {\n  'use strict'\n  if (even(me)) return 1\n  else if (me > 5) for (const a of [1]) me += a\n  else { me = 0 }\n  outer: for (;;) { switch (me) { case 0: break outer\n default: me-- } }\n  me\n  ++me\n  return me\n}\n`;
-  const written = withLines(program);
-  expect(written.split('\n')).toHaveLength(program.split('\n').length);
-  const lines: number[] = [];
-  const run = new Function('raftLine', `${written}\nreturn [f(4), f(7), f(1)]`);
-  expect(run((line: number) => lines.push(line))).toEqual([1, 1, 1]);
-  expect(lines.filter((line) => line > 0).slice(0, 6)).toEqual([3, 5, 5, 3, 5, 6]);
 });

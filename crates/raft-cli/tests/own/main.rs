@@ -328,14 +328,17 @@ fn a_mistake_names_the_function_the_line_and_what_was_expected() {
 }
 
 #[test]
-fn a_wrong_next_index_names_the_lines_that_set_it() {
+fn a_wrong_next_index_names_the_line_that_set_it() {
     let program = "function ElectionTimeout(me) {\n  me.role = 'leader'\n  me.nextIndex[2] = -1\n}";
     let (_, text) = own(
         "next-index",
         &program.replace("-1", "1\n  me.nextIndex[2]--"),
         "1",
     );
-    assert!(text.contains("but it is 0. Lines 3 and 4 set it"), "{text}");
+    assert!(
+        text.contains("line 4: me.nextIndex[2] must be 1 or more, but it is 0"),
+        "{text}"
+    );
     let (_, text) = own("next-index", program, "1");
     assert!(
         text.contains("line 3: me.nextIndex[2] must be 1 or more, but it is -1"),
@@ -373,8 +376,8 @@ fn a_program_that_cannot_work_is_refused_before_it_runs() {
     for (name, old, new, says) in [
         (
             "shared",
-            top,
-            "let votes = 0;\nconst isMajority =",
+            "const isMajority = (me, count) => count",
+            "let votes = 0; const isMajority = (me, count) => (votes = count)",
             "line 1: \"votes\" would be shared by all servers. Keep it in the state: me.votes",
         ),
         (

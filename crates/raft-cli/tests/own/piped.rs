@@ -148,8 +148,8 @@ const MISTAKES: &[(&str, &str)] = &[
         r#": role is "Leader", not follower, candidate or leader"#,
     ),
     (
-        r#"say '"votedFor":-1'"#,
-        "votedFor is -1, neither a server nor null",
+        r#"say '"votedFor":-2'"#,
+        "votedFor is -2, neither a server nor null",
     ),
     (
         r#"say '"commitIndex":7'"#,
@@ -164,8 +164,8 @@ const MISTAKES: &[(&str, &str)] = &[
         "logFrom must be an index from 1 to 1, but it is 3",
     ),
     (
-        r#"say '"nextIndex":[1,1]'"#,
-        "nextIndex must hold a number for each peer",
+        r#"say '"matchIndex":[1,1]'"#,
+        "matchIndex must hold a number for each peer",
     ),
     (
         r#"say '"snapshot":{"lastIncludedIndex":9,"lastIncludedTerm":1,"data":""}'"#,
@@ -196,6 +196,14 @@ fn a_program_that_dies_or_answers_nonsense_is_told_the_event() {
             "{action}: {text}"
         );
     }
+}
+
+#[test]
+fn what_go_prints_for_nothing_and_what_is_only_drawn_end_no_server() {
+    let answer = r#"say '"role":"leader","votedFor":0,"log":null,"logFrom":0,"nextIndex":{"2":0},"snapshot":{"lastIncludedIndex":0}'"#;
+    let scenario = "raft 1;servers 3;@1ms timeout S1;@2ms end;expect leader S1";
+    let (_, text) = own(&at_timeout("zeros.sh", answer), &["--scenario", scenario]);
+    assert!(text.starts_with(['✓', '✗']) && !text.contains("event:"), "{text}");
 }
 
 #[test]

@@ -1,12 +1,13 @@
 //! What the world tells a program, with the names of the paper.
 
 use raft_core::{
-    Body, Change, Configuration, Durable, Entry, Input, Log, Message, NodeId, Payload, Round, Snapshot, Term,
-    Timer,
+    Body, Change, Configuration, Durable, Entry, Input, Log, Message, NodeId, Payload, Snapshot, Term, Timer,
 };
+use raft_scenario::{OwnFields, Saved};
+use raft_trace::Letter;
 use std::fmt::{self, Display, Formatter, Write};
 
-/// What a program is called for. `bridge.js` lists them in the same order.
+/// What a program is called for. `js/common/names.js` lists them in the same order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "docs/OWN.md describes them")]
 pub enum Function {
@@ -42,10 +43,21 @@ pub struct Call<'a> {
     pub server: NodeId,
     /// What has happened.
     pub function: Function,
-    /// A function always gets the same arguments in the same order.
-    pub arguments: Vec<(&'static str, Argument<'a>)>,
-    /// For a reply: the fields of the request that it answers.
-    pub request: Vec<(&'static str, Argument<'a>)>,
+    /// What the program gets.
+    pub got: Arguments<'a>,
+    /// For a reply: the request that it answers.
+    pub request: Option<Arguments<'a>>,
+    /// How many of the entries in the request, from the first on, the log of the server has in the same places.
+    pub known_entries: usize,
+}
+
+/// The fields of an event.
+#[derive(Debug)]
+pub struct Arguments<'a> {
+    /// A function always gets the same ones in the same order.
+    pub of_world: Vec<(&'static str, Argument<'a>)>,
+    /// What the program itself has put there, as a JSON object. It can replace fields of the world: entries with own fields come whole.
+    pub own: Option<&'a str>,
 }
 
 /// A value that a program gets. It prints as JSON.
@@ -61,6 +73,8 @@ pub enum Argument<'a> {
     Text(&'a [u8]),
     /// Some servers.
     Servers(&'a [NodeId]),
+    /// An entry of a log.
+    Entry(&'a Entry),
     /// A part of a log.
     Entries(&'a [Entry]),
     /// The snapshot on a disk.
@@ -69,47 +83,24 @@ pub enum Argument<'a> {
 
 use Argument::{Flag, Nothing, Number, Servers, Text};
 
-/// What a program is told with a reply to AppendEntries, although the built-in Raft's reply has no place for it. It travels in the round.
-pub(super) struct Echo {
-    pub(super) round: u64,
-    pub(super) conflict_term: u64,
-    pub(super) entries: u64,
-}
-
-impl Echo {
-    const BITS: u32 = 20;
-    const MASK: u64 = (1 << Echo::BITS) - 1;
-
-    pub(super) fn packed(&self) -> Round {
-        Round((self.round << Echo::BITS | self.conflict_term & Echo::MASK) << Echo::BITS | self.entries)
-    }
-
-    fn unpacked(Round(bits): Round) -> Echo {
-        Echo {
-            round: bits >> (2 * Echo::BITS),
-            conflict_term: bits >> Echo::BITS & Echo::MASK,
-            entries: bits & Echo::MASK,
-        }
-    }
-}
-
 impl<'a> Call<'a> {
-    fn new(server: NodeId, function: Function, arguments: Vec<(&'static str, Argument<'a>)>) -> Call<'a> {
-        let request = Vec::new();
+    fn new(server: NodeId, function: Function, of_world: Vec<(&'static str, Argument<'a>)>) -> Call<'a> {
         Call {
             server,
             function,
-            arguments,
-            request,
+            got: Arguments { of_world, own: None },
+            request: None,
+            known_entries: 0,
         }
     }
 
-    /// A server starts from this disk, whose log has these entries.
+    /// A server starts from this disk, whose log has these entries. `own` comes from [`own_fields_on`].
     pub(super) fn start(
         server: NodeId,
         peers: &'a [NodeId],
         disk: &'a Durable,
         log: &'a [Entry],
+        own: Option<&'a str>,
     ) -> Call<'a> {
         let vote = disk.hard_state.voted_for;
         let arguments = vec![
@@ -122,7 +113,9 @@ impl<'a> Call<'a> {
                 disk.snapshot.as_deref().map_or(Nothing, Argument::Snapshot),
             ),
         ];
-        Call::new(server, Function::Start, arguments)
+        let mut call = Call::new(server, Function::Start, arguments);
+        call.got.own = own;
+        call
     }
 
     /// The call for an input of a server with this log. `members` are those [after the input](members_after). `None` if programs have no
@@ -130,11 +123,12 @@ impl<'a> Call<'a> {
     pub(super) fn of(
         server: NodeId,
         input: &'a Input,
+        letter: Option<&'a Letter>,
         log: &Log,
         members: Option<&'a [NodeId]>,
     ) -> Option<Call<'a>> {
         let (function, arguments) = match input {
-            Input::Message(message) => return Call::of_message(server, message),
+            Input::Message(_) => return Call::of_letter(server, letter?, log),
             Input::TimerFired(Timer::Election) => (Function::ElectionTimeout, vec![]),
             Input::TimerFired(Timer::Heartbeat) => (Function::Heartbeat, vec![]),
             Input::Propose { command, .. } => {
@@ -151,76 +145,129 @@ impl<'a> Call<'a> {
         Some(Call::new(server, function, arguments))
     }
 
-    fn of_message(server: NodeId, message: &'a Message) -> Option<Call<'a>> {
-        let (mut arguments, mut request) = (Vec::with_capacity(7), Vec::new());
-        arguments.push(("from", Number(message.from.0.into())));
-        arguments.push(("term", Number(message.term.0)));
-        let function = match &message.body {
-            Body::RequestVote {
-                last_log_index,
-                last_log_term,
-                ..
-            } => {
-                arguments.push(("lastLogIndex", Number(last_log_index.0)));
-                arguments.push(("lastLogTerm", Number(last_log_term.0)));
-                Function::RequestVote
-            }
-            Body::RequestVoteReply { granted } => {
-                arguments.push(("voteGranted", Flag(*granted)));
-                Function::RequestVoteReply
-            }
-            Body::AppendEntries {
-                prev_log_index,
-                prev_log_term,
-                entries,
-                leader_commit,
-                round,
-            } => {
-                arguments.push(("prevLogIndex", Number(prev_log_index.0)));
-                arguments.push(("prevLogTerm", Number(prev_log_term.0)));
-                arguments.push(("entries", Argument::Entries(entries)));
-                arguments.push(("leaderCommit", Number(leader_commit.0)));
-                arguments.push(("round", Number(round.0)));
-                Function::AppendEntries
-            }
-            Body::AppendEntriesReply {
-                success,
-                index,
-                conflict,
-                round,
-            } => {
-                let echo = Echo::unpacked(*round);
-                let term = Some(echo.conflict_term).filter(|term| *term > 0);
-                let before = index.0 - if *success { echo.entries } else { 0 };
-                arguments.push(("success", Flag(*success)));
-                arguments.push((
-                    "conflictIndex",
-                    conflict.map_or(Nothing, |at| Number(at.index.0 + 1)),
-                ));
-                arguments.push(("conflictTerm", term.map_or(Nothing, Number)));
-                request.push(("prevLogIndex", Number(before)));
-                request.push(("entryCount", Number(echo.entries)));
-                request.push(("round", Number(echo.round)));
-                Function::AppendEntriesReply
-            }
-            Body::InstallSnapshot { snapshot } => {
-                arguments.extend(snapshot_arguments(
-                    snapshot.last_index.0,
-                    snapshot.last_term,
-                    &snapshot.data,
-                ));
-                arguments.push(("servers", Servers(&snapshot.configuration.voters)));
-                Function::InstallSnapshot
-            }
-            Body::InstallSnapshotReply { index } => {
-                request.push(("lastIncludedIndex", Number(index.0)));
-                Function::InstallSnapshotReply
-            }
-            _ => return None,
-        };
-        let call = Call::new(server, function, arguments);
-        Some(Call { request, ..call })
+    fn of_letter(server: NodeId, letter: &'a Letter, log: &Log) -> Option<Call<'a>> {
+        let (function, got) = fields_of(letter)?;
+        let answered = letter.request.as_deref();
+        Some(Call {
+            server,
+            function,
+            got,
+            request: answered.and_then(fields_of).map(|(_, fields)| fields),
+            known_entries: known_entries(&answered.unwrap_or(letter).message, log),
+        })
     }
+}
+
+/// The function that gets a message, and its fields.
+fn fields_of(letter: &Letter) -> Option<(Function, Arguments<'_>)> {
+    let Message { from, term, body, .. } = &letter.message;
+    let mut fields = Vec::with_capacity(7);
+    fields.extend([("from", Number(from.0.into())), ("term", Number(term.0))]);
+    let function = match body {
+        Body::RequestVote {
+            last_log_index,
+            last_log_term,
+            ..
+        } => {
+            fields.push(("lastLogIndex", Number(last_log_index.0)));
+            fields.push(("lastLogTerm", Number(last_log_term.0)));
+            Function::RequestVote
+        }
+        Body::RequestVoteReply { granted } => {
+            fields.push(("voteGranted", Flag(*granted)));
+            Function::RequestVoteReply
+        }
+        Body::AppendEntries {
+            prev_log_index,
+            prev_log_term,
+            entries,
+            leader_commit,
+            round,
+        } => {
+            fields.extend([
+                ("prevLogIndex", Number(prev_log_index.0)),
+                ("prevLogTerm", Number(prev_log_term.0)),
+                ("entries", Argument::Entries(entries)),
+                ("leaderCommit", Number(leader_commit.0)),
+                ("round", Number(round.0)),
+            ]);
+            Function::AppendEntries
+        }
+        Body::AppendEntriesReply {
+            success, conflict, ..
+        } => {
+            let index = conflict.map_or(Nothing, |at| Number(at.index.0 + 1));
+            // The message has no place for `conflictTerm`, so it travels among the own fields.
+            fields.extend([
+                ("success", Flag(*success)),
+                ("conflictIndex", index),
+                ("conflictTerm", Nothing),
+            ]);
+            Function::AppendEntriesReply
+        }
+        Body::InstallSnapshot { snapshot } => {
+            fields.extend(snapshot_arguments(
+                snapshot.last_index.0,
+                snapshot.last_term,
+                &snapshot.data,
+            ));
+            fields.push(("servers", Servers(&snapshot.configuration.voters)));
+            Function::InstallSnapshot
+        }
+        Body::InstallSnapshotReply { .. } => Function::InstallSnapshotReply,
+        _ => return None,
+    };
+    let own = letter.own_fields.as_deref();
+    Some((
+        function,
+        Arguments {
+            of_world: fields,
+            own,
+        },
+    ))
+}
+
+/// How many commands of a request, from the first on, this log has in the same places. Leaders send the same entries again and again.
+fn known_entries(request: &Message, log: &Log) -> usize {
+    match &request.body {
+        Body::AppendEntries {
+            prev_log_index,
+            entries,
+            ..
+        } if !entries.is_empty() && *prev_log_index >= log.base().0 => {
+            let pairs = entries.iter().zip(log.iter_from(prev_log_index.next()));
+            let is_command = |entry: &Entry| matches!(entry.payload, Payload::Command(_));
+            pairs
+                .take_while(|(sent, own)| sent == own && is_command(sent))
+                .count()
+        }
+        _ => 0,
+    }
+}
+
+/// The log and the snapshot of a disk as a JSON object, as far as they have own fields. `log` has its entries.
+pub(super) fn own_fields_on(disk: &Durable, log: &[Entry], saved: &OwnFields) -> Option<String> {
+    let (base, _) = disk.log.base();
+    let indexes = std::iter::successors(Some(base.next()), |index| Some(index.next()));
+    let entries = indexes
+        .zip(log)
+        .map(|(index, entry)| (entry, saved.get(&Saved::Entry(index, entry.term))));
+    let mut fields = Vec::new();
+    if entries.clone().any(|(_, own)| own.is_some()) {
+        let json = |(entry, own): (_, Option<&_>)| {
+            own.map_or_else(|| Argument::Entry(entry).to_string(), ToString::to_string)
+        };
+        fields.push(format!(
+            r#""log":[{}]"#,
+            entries.map(json).collect::<Vec<_>>().join(",")
+        ));
+    }
+    fields.extend(
+        saved
+            .get(&Saved::Snapshot(base))
+            .map(|own| format!(r#""snapshot":{own}"#)),
+    );
+    (!fields.is_empty()).then(|| format!("{{{}}}", fields.join(",")))
 }
 
 /// The members that an input asks for, if these servers are members now. A program is told all new members. It knows only changes of one server
@@ -246,21 +293,6 @@ fn snapshot_arguments(index: u64, term: Term, data: &[u8]) -> [(&'static str, Ar
     ]
 }
 
-/// One line of JSON.
-impl Display for Call<'_> {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        write!(f, r#"{{"server":{},"event":"{:?}""#, self.server.0, self.function)?;
-        for (name, value) in &self.arguments {
-            write!(f, r#","{name}":{value}"#)?;
-        }
-        if !self.request.is_empty() {
-            f.write_str(r#","request":"#)?;
-            object(f, &self.request)?;
-        }
-        f.write_char('}')
-    }
-}
-
 impl Display for Argument<'_> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match *self {
@@ -269,17 +301,26 @@ impl Display for Argument<'_> {
             Flag(flag) => flag.fmt(f),
             Text(bytes) => {
                 f.write_char('"')?;
-                for letter in String::from_utf8_lossy(bytes).chars() {
-                    match letter {
-                        '"' | '\\' => write!(f, "\\{letter}")?,
-                        ..' ' => write!(f, "\\u{:04x}", u32::from(letter))?,
-                        _ => f.write_char(letter)?,
+                let text = String::from_utf8_lossy(bytes);
+                let mut rest = &*text;
+                while let Some(at) = rest
+                    .bytes()
+                    .position(|byte| matches!(byte, b'"' | b'\\' | ..b' '))
+                {
+                    match (&rest[..at], rest.as_bytes()[at]) {
+                        (before, control @ ..b' ') => write!(f, "{before}\\u{control:04x}")?,
+                        (before, sign) => write!(f, "{before}\\{}", char::from(sign))?,
                     }
+                    rest = &rest[at + 1..];
                 }
+                f.write_str(rest)?;
                 f.write_char('"')
             }
             Servers(servers) => joined(f, ['[', ']'], servers, |f, server| server.0.fmt(f)),
-            Argument::Entries(entries) => joined(f, ['[', ']'], entries, |f, entry| {
+            Argument::Entries(entries) => {
+                joined(f, ['[', ']'], entries, |f, entry| Argument::Entry(entry).fmt(f))
+            }
+            Argument::Entry(entry) => {
                 let term = ("term", Number(entry.term.0));
                 match &entry.payload {
                     Payload::Command(command) => object(f, &[term, ("command", Text(command.as_bytes()))]),
@@ -288,7 +329,7 @@ impl Display for Argument<'_> {
                     }
                     Payload::Noop => object(f, &[term]),
                 }
-            }),
+            }
             Argument::Snapshot(of) => object(f, &snapshot_arguments(of.last_index.0, of.last_term, &of.data)),
         }
     }

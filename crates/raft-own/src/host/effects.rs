@@ -8,8 +8,9 @@ use raft_core::{
     Append, Body, Durable, Entry, HardState, Index, Input, Log, Message, NodeId, Payload, ReadId, Role,
     Snapshot, Term, Timer,
 };
-use raft_scenario::{Changes, Save};
+use raft_scenario::{Changes, Save, Saved};
 use raft_trace::WorldTime;
+use std::sync::Arc;
 
 /// How many requests a server may send to each other one in a second, because of messages. More are a storm that would never end.
 const MOST_ECHOES: usize = 2_000;
@@ -32,6 +33,8 @@ pub(super) struct State {
     pub(super) log: Log,
     /// The log on disk, if that in memory may differ from it.
     disk: Option<Earlier>,
+    /// The entries and the snapshot with own fields that it has not saved yet.
+    unsaved_fields: Vec<(Saved, Arc<str>)>,
     /// The members before the log, and those that entries name, with their indexes. The last ones hold (§6).
     members: Vec<(Index, Vec<NodeId>)>,
 }
@@ -89,6 +92,7 @@ impl State {
             progress: Vec::new(),
             log: disk.log.clone(),
             disk: None,
+            unsaved_fields: Vec::new(),
             members: vec![(Index(0), peers.to_vec())],
         };
         state.follow_members(base.next());
@@ -158,6 +162,7 @@ pub struct Effects<'a> {
     /// The log on disk before this call, if the call has saved another one.
     overwritten: Option<Earlier>,
     messages: Vec<Message>,
+    own_fields: Vec<Option<Arc<str>>>,
     answers: Vec<ReadId>,
     resets_timer: bool,
     takes_reads: bool,
@@ -188,6 +193,7 @@ impl<'a> Effects<'a> {
             save: None,
             overwritten: None,
             messages: Vec::new(),
+            own_fields: Vec::new(),
             answers: Vec::new(),
             resets_timer: matches!(input, None | Some(Input::TimerFired(Timer::Election))),
             takes_reads: true,
@@ -303,7 +309,7 @@ impl<'a> Effects<'a> {
     }
 
     /// The program replaces its log from an index on. Without an index: all of it that follows the snapshot.
-    pub fn log(&mut self, from: &Value, entries: &[Value]) -> Result<(), Mistake> {
+    pub fn log(&mut self, from: &Value, values: &[Value]) -> Result<(), Mistake> {
         let (least, most) = (self.state.log.base().0.0 + 1, self.state.log.last_index().0 + 1);
         let first = match from.number() {
             Some(first) if (least..=most).contains(&first) => Index(first),
@@ -313,12 +319,23 @@ impl<'a> Effects<'a> {
                 return Err(Mistake::LogFrom { least, most, value });
             }
         };
-        let entries = reader::entries(Name::State("log"), first.0, entries)?;
+        let entries = reader::entries(Name::State("log"), first.0, values)?;
         self.state.check_members(&entries)?;
+        for ((index, entry), value) in (first.0..).zip(&entries).zip(values) {
+            if let Value::Entry(fields) = value {
+                self.keep_own_fields(Saved::Entry(Index(index), entry.term), &fields[3]);
+            }
+        }
         self.log_changes(first);
         self.state.log.replace_from(first, &entries);
         self.state.follow_members(first);
         Ok(())
+    }
+
+    fn keep_own_fields(&mut self, of: Saved, whole: &Value) {
+        if let Value::Text(json) = whole {
+            self.state.unsaved_fields.push((of, json.as_str().into()));
+        }
     }
 
     fn log_changes(&mut self, from: Index) {
@@ -326,10 +343,12 @@ impl<'a> Effects<'a> {
         Earlier::keep(&mut self.state.disk, &self.state.log, from);
     }
 
-    /// The program sets `snapshot`. That replaces the entries up to its last one.
+    /// The program sets `snapshot`. That replaces the entries up to its last one. If it has own fields, its last field `whole` is all of it
+    /// as a text of JSON.
     pub fn snapshot(&mut self, fields: Fields<'_>) -> Result<(), Mistake> {
         let of = Name::State("snapshot");
-        let snapshot = Reader { of, fields }.snapshot()?;
+        let mut read = Reader { of, fields };
+        let (snapshot, whole) = (read.snapshot()?, (read.fields)("whole"));
         let (index, term) = (snapshot.last_index, snapshot.last_term);
         if (index, term) == self.state.log.base() {
             return Ok(());
@@ -348,6 +367,7 @@ impl<'a> Effects<'a> {
         self.state.members = vec![(Index(0), members)];
         self.state.follow_members(index.next());
         self.snapshot = Some(snapshot);
+        self.keep_own_fields(Saved::Snapshot(index), &whole);
         Ok(())
     }
 
@@ -356,10 +376,16 @@ impl<'a> Effects<'a> {
         if let Some(disk) = self.state.disk.take() {
             Earlier::keep(&mut self.overwritten, &disk.log, disk.from);
         }
-        let snapshot = self.snapshot.take().or_else(|| self.save.take()?.snapshot);
+        let (snapshot, mut own_fields) = self
+            .save
+            .take()
+            .map(|save| (save.snapshot, save.own_fields))
+            .unwrap_or_default();
+        own_fields.append(&mut self.state.unsaved_fields);
         self.save = Some(Save {
             hard_state: self.state.hard_state,
-            snapshot,
+            snapshot: self.snapshot.take().or(snapshot),
+            own_fields,
             append: self
                 .overwritten
                 .as_ref()
@@ -372,7 +398,7 @@ impl<'a> Effects<'a> {
         let from = self.state.id;
         let peer = self.server(to).filter(|peer| *peer != from);
         let to = peer.ok_or_else(|| Mistake::Receiver(to.clone()))?;
-        let (term, body) = messages::request(kind, fields)?;
+        let (term, body) = messages::request(kind, &self.state.log, fields)?;
         match &body {
             Body::AppendEntries { entries, .. } => self.state.check_members(entries)?,
             Body::InstallSnapshot { snapshot } => self.state.check_snapshot(snapshot)?,
@@ -390,6 +416,14 @@ impl<'a> Effects<'a> {
         let (from, to) = (self.state.id, request.from);
         self.messages.push(Message { from, to, term, body });
         Ok(())
+    }
+
+    /// The last request or reply has these fields of the program's own, as a JSON object.
+    pub fn own_fields(&mut self, json: &str) {
+        self.own_fields.resize(self.messages.len(), None);
+        if let Some(last) = self.own_fields.last_mut() {
+            *last = Some(json.into());
+        }
     }
 
     /// The program wants a new election timeout.
@@ -473,7 +507,7 @@ impl<'a> Effects<'a> {
             unsaved: unsaved.and_then(|disk| disk.change_to(&state.log)),
             save: self.save,
             messages: self.messages,
-            own_fields: Vec::new(),
+            own_fields: self.own_fields,
             timer,
             answers: self.answers,
         })

@@ -1,10 +1,10 @@
 //! The engine of a world whose servers run a program: it makes the calls, and keeps what the program prints.
 
-use super::call::{Argument, Call, members_after};
+use super::call::{Call, members_after, own_fields_on};
 use super::effects::{Effects, State};
 use super::mistake::Mistake;
 use raft_core::{Durable, Entry, Input, NodeId};
-use raft_scenario::{Changes, ConsoleLine, Engine, Moment, NoChanges, Program};
+use raft_scenario::{Changes, ConsoleLine, Engine, Moment, NoChanges, OwnFields, Program};
 use raft_trace::Letter;
 use std::cell::RefCell;
 use std::fmt::{self, Debug, Display, Formatter};
@@ -151,10 +151,12 @@ impl<R: Runner> Engine for Host<R> {
         servers: u32,
         peers: &[NodeId],
         disk: &Durable,
+        own_fields: &OwnFields,
     ) -> (u32, Result<Changes, NoChanges>) {
         let state = self.add(State::new(server, servers, peers, disk));
         let log: Vec<Entry> = disk.log.iter_from(disk.log.base().0.next()).cloned().collect();
-        let call = Call::start(server, peers, disk, &log);
+        let own = own_fields_on(disk, &log, own_fields);
+        let call = Call::start(server, peers, disk, &log, own.as_deref());
         (state, self.call(now, state, &call, None))
     }
 
@@ -168,16 +170,13 @@ impl<R: Runner> Engine for Host<R> {
         letter: Option<&Letter>,
     ) -> Result<Changes, NoChanges> {
         let members = members_after(voters, input);
-        let mut call = Call::of(
+        let call = Call::of(
             server,
             input,
+            letter,
             &self.states.borrow()[state as usize].log,
             members.as_deref(),
         );
-        if let (Some(call), Some(request)) = (&mut call, letter.and_then(|letter| letter.request.as_ref())) {
-            call.request
-                .push(("term", Argument::Number(request.message.term.0)));
-        }
         self.call(now, state, &call.ok_or(NoChanges::Ignored)?, Some(input))
     }
 

@@ -1,16 +1,15 @@
 //! The messages that a program sends, as those of the built-in Raft.
 
-use super::call::Echo;
 use super::mistake::{Mistake, Name};
 use super::reader::{Fields, Reader};
 use raft_core::{Body, Conflict, Index, Log, Round, Term};
 use std::sync::Arc;
 
-/// The kinds of requests. `host.js` numbers them in this order.
+/// The kinds of requests. `js/host/sending.js` numbers them in this order.
 pub(crate) const REQUESTS: [&str; 3] = ["AppendEntries", "RequestVote", "InstallSnapshot"];
 
-/// Reads a request of this kind.
-pub(super) fn request(kind: &str, fields: Fields<'_>) -> Result<(Term, Body), Mistake> {
+/// Reads a request of this kind from a server with this log.
+pub(super) fn request(kind: &str, log: &Log, fields: Fields<'_>) -> Result<(Term, Body), Mistake> {
     let unknown = || Mistake::Kind(kind.to_owned());
     let known = REQUESTS.into_iter().find(|known| *known == kind);
     let mut read = Reader {
@@ -26,16 +25,18 @@ pub(super) fn request(kind: &str, fields: Fields<'_>) -> Result<(Term, Body), Mi
                 transfer: false,
             },
         ),
-        "AppendEntries" => (
-            Term(read.number("term")?),
-            Body::AppendEntries {
-                prev_log_index: Index(read.number("prevLogIndex")?),
+        "AppendEntries" => {
+            let term = Term(read.number("term")?);
+            let prev_log_index = Index(read.number("prevLogIndex")?);
+            let body = Body::AppendEntries {
+                prev_log_index,
                 prev_log_term: Term(read.number("prevLogTerm")?),
-                entries: read.entries("entries")?.into(),
+                entries: read.entries("entries", log, prev_log_index.next())?,
                 leader_commit: Index(read.number("leaderCommit")?),
                 round: Round(read.optional("round")?.unwrap_or_default()),
-            },
-        ),
+            };
+            (term, body)
+        }
         "InstallSnapshot" => (
             Term(read.number("term")?),
             Body::InstallSnapshot {
@@ -68,19 +69,15 @@ pub(super) fn reply(to: &Body, log: &Log, fields: Fields<'_>) -> Result<(Term, B
         } => {
             let success = read.flag("success")?;
             let conflict = read.optional("conflictIndex")?.map(|index| Index(index).prev());
-            let echo = Echo {
-                round: round.0,
-                conflict_term: read.optional("conflictTerm")?.unwrap_or_default(),
-                entries: entries.len() as u64,
-            };
+            read.optional("conflictTerm")?; // it travels among the own fields
             Body::AppendEntriesReply {
                 success,
-                index: Index(prev_log_index.0 + if success { echo.entries } else { 0 }),
+                index: Index(prev_log_index.0 + if success { entries.len() as u64 } else { 0 }),
                 conflict: conflict.map(|index| Conflict {
                     index,
                     term: log.term_at(index).unwrap_or_default(),
                 }),
-                round: echo.packed(),
+                round: *round,
             }
         }
         Body::InstallSnapshot { snapshot } => Body::InstallSnapshotReply {

@@ -8,7 +8,7 @@ mod mistake;
 mod reader;
 mod value;
 
-pub use call::{Argument, Call, Function};
+pub use call::{Argument, Arguments, Call, Function};
 pub use effects::Effects;
 pub use engine::{Failure, Host, Refusal, Runner};
 pub(crate) use messages::REQUESTS;

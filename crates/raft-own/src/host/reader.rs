@@ -2,7 +2,7 @@
 
 use super::mistake::{EntryPart, Mistake, Name};
 use super::value::Value;
-use raft_core::{Command, Configuration, Entry, Index, Payload, Snapshot, Term};
+use raft_core::{Command, Configuration, Entries, Entry, Index, Log, Payload, Snapshot, Term};
 use std::sync::Arc;
 
 /// Gives the fields of a message or a snapshot. Each is asked for once, in the order of docs/OWN.md.
@@ -26,7 +26,7 @@ fn entry(value: &Value) -> Result<Entry, (EntryPart, &Value)> {
     let Value::Entry(fields) = value else {
         return Err((EntryPart::Term, value));
     };
-    let [term, command, servers] = &**fields;
+    let [term, command, servers, _] = &**fields;
     let term = Term(term.number().ok_or((EntryPart::Term, value))?);
     let payload = match (command, servers) {
         (Value::Text(command), _) => Payload::Command(Command::new(command.as_bytes())),
@@ -78,10 +78,17 @@ impl Reader<'_> {
         }
     }
 
-    pub(super) fn entries(&mut self, name: &'static str) -> Result<Vec<Entry>, Mistake> {
+    /// The entries of a request. The first one has this index in the sender's log.
+    pub(super) fn entries(
+        &mut self,
+        name: &'static str,
+        log: &Log,
+        first: Index,
+    ) -> Result<Entries, Mistake> {
         match (self.fields)(name) {
-            Value::List(values) if values.is_empty() => Ok(Vec::new()),
-            Value::List(values) => entries(Name::Message(name), 0, &values),
+            Value::InLog(0) => Ok(Entries::NONE),
+            Value::InLog(count) => Ok(log.entries(first, count)),
+            Value::List(values) => Ok(entries(Name::Message(name), 0, &values)?.into()),
             value => Err(self.needs(name, "list", value)),
         }
     }

@@ -23,8 +23,10 @@ pub enum Value {
     Text(String),
     /// A list.
     List(Vec<Value>),
-    /// An entry of a log: its term, command and servers.
-    Entry(Box<[Value; 3]>),
+    /// An entry of a log: its term, command and servers. If it has own fields, the fourth value is the whole entry as a text of JSON.
+    Entry(Box<[Value; 4]>),
+    /// In AppendEntries: so many entries of the sender's log, behind `prevLogIndex`.
+    InLog(u32),
     /// Anything else, as the program's language writes it.
     Other(String),
 }
@@ -61,6 +63,7 @@ impl Display for Value {
             Value::Text(text) => Argument::Text(text.as_bytes()).fmt(f),
             Value::List(items) => joined(f, ['[', ']'], items, |f, item| item.fmt(f)),
             Value::Entry(fields) => write!(f, r#"{{"term":{},…}}"#, fields[0]),
+            Value::InLog(count) => write!(f, "{count} entries of the log"),
             Value::Other(shown) => f.write_str(shown),
         }
     }

@@ -1,7 +1,7 @@
 //! QuickJS as a WebAssembly module that the page has loaded.
 
 use super::error::{Cause, Error};
-use super::wire::{MEMORY, OURS, STEP_LIMIT, WORDS};
+use super::wire::{MEMORY, OURS, WORDS};
 use crate::host::{Function, Refusal};
 use std::cell::{Cell, OnceCell};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -20,7 +20,7 @@ extern "C" {
     fn is_loaded(this: &Running) -> bool;
 
     #[wasm_bindgen(method)]
-    fn keep(this: &Running, key: &str);
+    fn keep(this: &Running);
 
     #[wasm_bindgen(method)]
     fn end(this: &Running);
@@ -50,7 +50,7 @@ extern "C" {
     fn is_late(this: &Stop) -> bool;
 }
 
-/// A script of this folder: its name. The page loads the texts with QuickJS, so that a first visit does without them.
+/// A script in `www/generated/`: its name. The page loads the texts with QuickJS, so that a first visit does without them.
 macro_rules! script {
     ($file:literal) => {
         $file
@@ -89,9 +89,9 @@ pub(super) struct Machine(Running);
 
 impl Machine {
     /// A QuickJS that has loaded the program with this key already, if one has done so before.
-    pub(super) fn new(key: &str) -> Machine {
+    pub(super) fn new(key: &str, step_limit: u32) -> Machine {
         let memory = u32::try_from(MEMORY).unwrap_or(u32::MAX);
-        let start = |known: &OnceCell<Machines>| Some(known.get()?.start(key, memory, STEP_LIMIT));
+        let start = |known: &OnceCell<Machines>| Some(known.get()?.start(key, memory, step_limit));
         Machine(MACHINES.with(start).expect("QuickJS is loaded"))
     }
 
@@ -101,11 +101,11 @@ impl Machine {
     }
 
     /// The program is loaded now.
-    pub(super) fn loaded(&mut self, key: &str) {
-        self.0.keep(key);
+    pub(super) fn loaded(&mut self) {
+        self.0.keep();
     }
 
-    /// Runs a [`script`] of this folder.
+    /// Runs a [`script`].
     pub(super) fn include(&mut self, script: &str) -> Result<(), Error> {
         self.0
             .include(OURS, script)

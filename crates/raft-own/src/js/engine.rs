@@ -2,22 +2,25 @@
 
 use super::error::{Cause, Error};
 use super::machine::{Machine, script};
-use super::wire::{self, OURS, WORDS};
-use crate::host::{Call, Effects, Failure, Function, Host, Runner};
+use super::wire::{self, OURS, READER_STEP_LIMIT, STEP_LIMIT, WORDS};
+use crate::host::{Call, Effects, Failure, Function, Host, Mistake, Runner};
 use raft_scenario::{Engine, Program};
+use std::cell::RefCell;
 use std::rc::Rc;
-use std::sync::Arc;
 
-const BRIDGE: &str = script!("bridge.js");
-const SOURCE: &str = script!("source.js");
-const HOST: &str = script!("host.js");
-const WATCH: &str = script!("watch.js");
-/// What QuickJS calls the program in the stack of an error. `bridge.js` finds the line there.
+/// The scripts that Vite makes of the folders `reader/` and `host/`.
+const READER: &str = script!("program-reader.js");
+const HOST: &str = script!("program-host.js");
+/// What QuickJS calls the program in the stack of an error. `common/bridge.js` finds the line there.
 const FILE: &str = "own-raft.js";
+
+thread_local! {
+    /// The key of the program that was read last, and what came of it. Worlds that live at the same time each load it.
+    static READ: RefCell<Option<(String, Result<String, Error>)>> = const { RefCell::new(None) };
+}
 
 /// A program in a QuickJS of its own.
 pub(super) struct Script {
-    text: Arc<str>,
     machine: Machine,
     words: Box<[i32; WORDS]>,
     /// Why the program cannot even start, or was refused.
@@ -31,6 +34,7 @@ pub fn engine(program: &Program) -> Rc<dyn Engine> {
 }
 
 /// Like [`engine`], but the program says what it does: after each call one line of JSON, instead of what it prints. The run is the same.
+/// [`calls`](super::calls) reads these lines.
 #[must_use]
 pub fn watched_engine(program: &Program) -> Rc<dyn Engine> {
     Host::engine(program, Script::new(program, true))
@@ -40,42 +44,51 @@ impl Script {
     pub(super) fn new(program: &Program, is_watched: bool) -> Script {
         let key = format!("{is_watched} {}", program.text);
         let mut script = Script {
-            text: Arc::clone(&program.text),
-            machine: Machine::new(&key),
+            machine: Machine::new(&key, STEP_LIMIT),
             words: Box::new([0; WORDS]),
             unusable: None,
         };
         if !script.machine.is_loaded() {
-            match script.load(is_watched) {
-                Ok(()) => script.machine.loaded(&key),
+            match script.load(&key, &program.text, is_watched) {
+                Ok(()) => script.machine.loaded(),
                 Err(error) => script.unusable = Some(error),
             }
         }
         script
     }
 
-    fn load(&mut self, is_watched: bool) -> Result<(), Error> {
-        // Another QuickJS reads the text, so that the first world with a program begins exactly like all later ones.
-        let mut reader = Machine::new("");
-        reader.include(BRIDGE)?;
-        reader.include(SOURCE)?;
-        let found = reader.call(Function::Start, &mut self.words, Some(&self.text))?;
-        self.machine.include(BRIDGE)?;
+    fn load(&mut self, key: &str, text: &str, is_watched: bool) -> Result<(), Error> {
+        let known = READ.take().filter(|(known, _)| known == key);
+        let read = known.map_or_else(|| self.read(text, is_watched), |(_, read)| read);
+        // A refusal depends on the moment.
+        if !matches!(&read, Err(error) if error.is_refusal()) {
+            READ.set(Some((key.to_owned(), read.clone())));
+        }
+        let script = read?;
         self.machine.include(HOST)?;
         if is_watched {
-            self.machine.include(WATCH)?;
+            self.machine.evaluate(OURS, "raftBridge.watch()")?;
         }
-        self.machine.evaluate(FILE, &self.text)?;
-        let first = if is_watched { "raftWatch" } else { "raftBridge" };
-        self.machine.evaluate(OURS, &format!("{first}.begin({found})"))
+        self.machine.evaluate(FILE, &script)
     }
 
-    /// Sends the words to `host.js`, on behalf of a function. After a refusal, nothing runs in this QuickJS any more.
+    /// The script that runs instead of a program. Another QuickJS has the parser, so that worlds do without it.
+    fn read(&mut self, text: &str, is_watched: bool) -> Result<String, Error> {
+        let mut reader = Machine::new("reader", READER_STEP_LIMIT);
+        if !reader.is_loaded() {
+            reader.include(READER)?;
+            reader.loaded();
+        }
+        self.words[..2].copy_from_slice(&[2, is_watched.into()]);
+        reader.call(Function::Start, &mut self.words, Some(text))
+    }
+
+    /// Sends the words to the host, on behalf of a function. After a refusal, nothing runs in this QuickJS any more.
     fn send(&mut self, function: Function, json: Option<&str>) -> Result<String, Error> {
         self.usable()?;
         let answer = self.machine.call(function, &mut self.words, json);
         if let Err(error) = &answer
-            && matches!(error.cause, Cause::Refused(_))
+            && error.is_refusal()
         {
             self.unusable = Some(error.clone());
         }
@@ -86,11 +99,22 @@ impl Script {
         self.unusable.clone().map_or(Ok(()), Err)
     }
 
-    /// Asks `host.js` for something that calls no function of the program.
+    /// Asks the host for something that calls no function of the program.
     fn ask(&mut self, function: Function, operation: &[i32]) -> String {
         self.words[0] = operation.len() as i32 + 1;
         self.words[1..=operation.len()].copy_from_slice(operation);
         self.send(function, None).unwrap_or_default()
+    }
+
+    /// A wrong `nextIndex` or `matchIndex` shows only after the call. Its line is the last one that has set a place of that field.
+    fn with_line(&mut self, function: Function, cause: Cause) -> Error {
+        let mut line = None;
+        if let Cause::Mistake(Mistake::Progress { name, .. }) = cause {
+            self.ask(function, &[wire::PROGRESS_LINES]);
+            let word = self.words[if name == "nextIndex" { 1 } else { 2 }];
+            line = u32::try_from(word).ok().filter(|line| *line > 0);
+        }
+        Error { cause, line }
     }
 }
 
@@ -107,9 +131,11 @@ impl Runner for Script {
         self.usable()?;
         let json = wire::write(&mut self.words, state, call);
         let has_printed = match self.send(call.function, json.as_deref()) {
-            Ok(text) => wire::read(&self.words, &text, effects).map_err(Error::from),
+            Ok(text) => {
+                wire::read(&self.words, &text, effects).map_err(|cause| self.with_line(call.function, cause))
+            }
             Err(Error { cause, line }) => {
-                // `host.js` stops the program at a wrong value, and the checks of its effects say what is wrong with it.
+                // The host stops the program at a wrong value, and the checks of its effects say what is wrong with it.
                 let done = self.ask(call.function, &[wire::STOPPED]);
                 let cause = wire::read(&self.words, &done, effects).err().unwrap_or(cause);
                 Err(Error { cause, line })
@@ -126,6 +152,6 @@ impl Runner for Script {
     }
 
     fn explain(&self, call: &Call<'_>, error: Error) -> Failure {
-        error.explain(call.function, &self.text)
+        error.explain(call.function)
     }
 }

@@ -19,13 +19,13 @@ pub(super) struct Error {
 
 #[derive(Clone, Debug)]
 pub(super) enum Cause {
-    /// The program, QuickJS or `host.js` has thrown an error with this message.
+    /// The program, QuickJS or the host has thrown an error with this message.
     Thrown(String),
     StepLimit,
     OutOfMemory,
     /// The effects of the call do not fit into the words.
     TooManyEffects,
-    /// `host.js` has written something that it never writes.
+    /// The host has written something that it never writes.
     Unreadable,
     Mistake(Mistake),
     #[cfg_attr(
@@ -49,7 +49,7 @@ impl<C: Into<Cause>> From<C> for Error {
 }
 
 impl Error {
-    /// An exception has ended a call. `description` is what `describe` in `bridge.js` says about it: its line, and below that its message.
+    /// An exception has ended a call. `description` is what `describe` of the bridge says about it: its line, and below that its message.
     /// There is none if QuickJS lacks the memory even for that.
     pub(super) fn exception(description: Option<&str>, at_step_limit: bool) -> Error {
         let parts = description.and_then(|text| text.split_once('\n'));
@@ -63,9 +63,13 @@ impl Error {
         }
     }
 
+    pub(super) fn is_refusal(&self) -> bool {
+        matches!(self.cause, Cause::Refused(_))
+    }
+
     /// What to tell the author of this program.
-    pub(super) fn explain(self, function: Function, program: &str) -> Failure {
-        let Error { cause, mut line } = self;
+    pub(super) fn explain(self, function: Function) -> Failure {
+        let Error { cause, line } = self;
         let during = match function {
             Function::Start => "the program".into(),
             function => format!("{function:?}"),
@@ -73,30 +77,12 @@ impl Error {
         let text = match cause {
             Cause::Refused(refusal) => return Failure::Refused(refusal),
             Cause::Thrown(message) if message.is_empty() => "it threw an error without a message".into(),
-            Cause::Thrown(message) if is_about_frozen_value(&message) => {
-                message
-                    + ". Entries, and what is outside the functions, never change. Keep what changes in me"
-            }
             Cause::Thrown(message) => message,
             Cause::StepLimit => format!("{during} did not end"),
             Cause::OutOfMemory => "the memory is full".into(),
             Cause::TooManyEffects => "one call does too much: it may send about 1,800 messages".into(),
             Cause::Unreadable => "the program has changed the functions of the language".into(),
-            Cause::Mistake(mistake) => {
-                let mut text = mistake.sentence(&WORDING);
-                // A wrong `nextIndex` or `matchIndex` shows only after the call. So the sentence names the lines that set this field.
-                if let Mistake::Progress { name, .. } = mistake {
-                    match &lines_that_set(name, program)[..] {
-                        [] => {}
-                        [only] => line = Some(*only),
-                        [others @ .., last] => {
-                            let others: Vec<String> = others.iter().map(u32::to_string).collect();
-                            text = format!("{text}. Lines {} and {last} set it", others.join(", "));
-                        }
-                    }
-                }
-                text
-            }
+            Cause::Mistake(mistake) => mistake.sentence(&WORDING),
         };
         let text = match line {
             Some(line) => format!("{during}, line {line}: {text}"),
@@ -104,21 +90,4 @@ impl Error {
         };
         Failure::Mistake { text, line }
     }
-}
-
-/// Whether the program has tried to change a frozen value. That is a `TypeError` like many others, and only its message tells them apart.
-fn is_about_frozen_value(message: &str) -> bool {
-    message.ends_with("is not extensible") || message.ends_with("is read-only")
-}
-
-/// The numbers of the lines that set a place of the list with this name.
-fn lines_that_set(name: &str, program: &str) -> Vec<u32> {
-    let assigns = |behind_name: &str| {
-        let (_, rest) = behind_name.strip_prefix('[')?.split_once(']')?;
-        let rest = rest.trim_start();
-        let mut signs = ["=", "+=", "-=", "++", "--"].iter();
-        signs.find(|sign| rest.starts_with(*sign) && !rest.starts_with("=="))
-    };
-    let setting = |(number, line): (u32, &str)| line.split(name).skip(1).find_map(assigns).map(|_| number);
-    (1..).zip(program.lines()).filter_map(setting).collect()
 }

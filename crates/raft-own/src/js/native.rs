@@ -1,18 +1,19 @@
 //! QuickJS as a library.
 
 use super::error::Error;
-use super::wire::{MEMORY, OURS, STEP_LIMIT, WORDS};
+use super::heap::Heap;
+use super::wire::{MEMORY, OURS, WORDS};
 use crate::host::Refusal;
-use rquickjs::{ArrayBuffer, Context, Ctx, FromJs, Function, Object, Persistent, Runtime, Value, qjs};
+use rquickjs::context::EvalOptions;
+use rquickjs::{ArrayBuffer, Context, Ctx, FromJs, Function, Object, Persistent, Runtime, Value};
 use std::cell::{Cell, RefCell};
-use std::ffi::CString;
 use std::ptr::NonNull;
 use std::rc::Rc;
 
-/// A script of this folder: its text.
+/// A script in `www/generated/`: its text.
 macro_rules! script {
     ($file:literal) => {
-        include_str!($file)
+        include_str!(concat!("../../../../www/generated/", $file))
     };
 }
 pub(super) use script;
@@ -28,71 +29,72 @@ pub fn unless_refused<T>(work: impl FnOnce() -> T) -> Result<T, Refusal> {
     Ok(work())
 }
 
+/// How many QuickJS wait for another world.
+const MOST_IDLE: usize = 8;
+
 thread_local! {
-    /// The key and the scripts of the program that was loaded last. A search runs thousands of worlds with one program, and compiling it takes
-    /// longer than such a world.
-    static COMPILED: RefCell<Option<(String, Vec<Bytecode>)>> = const { RefCell::new(None) };
+    /// Each is as it was when it had loaded its program, and the last one was used last. A search runs thousands of worlds with one program, and
+    /// loading it takes longer than such a world.
+    static IDLE: RefCell<Vec<QuickJs>> = const { RefCell::new(Vec::new()) };
 }
 
-/// A QuickJS of its own.
-pub(super) struct Machine {
-    /// `call` and `buffer` of the bridge. They must be dropped before the context.
+/// A QuickJS of its own. It is `None` only while it is dropped.
+pub(super) struct Machine(Option<QuickJs>);
+
+struct QuickJs {
+    /// Stands for its program.
+    key: String,
+    /// `call` and `buffer` of the bridge, once the program is loaded. They must be dropped before the context.
     bridge: Option<(Persistent<Function<'static>>, Persistent<ArrayBuffer<'static>>)>,
     context: Context,
+    heap: Heap,
     /// How often QuickJS has asked in this call whether to go on.
     asked: Rc<Cell<u32>>,
-    evaluated: Vec<Bytecode>,
-    is_loaded: bool,
+    step_limit: u32,
 }
 
 impl Machine {
-    /// A QuickJS that has loaded the program with this key already, if the one before did.
-    pub(super) fn new(key: &str) -> Machine {
-        let runtime = Runtime::new().expect("memory for QuickJS");
-        runtime.set_memory_limit(MEMORY);
-        let asked = Rc::new(Cell::new(0));
-        let asks = Rc::clone(&asked);
-        runtime.set_interrupt_handler(Some(Box::new(move || {
-            asks.set(asks.get() + 1);
-            asks.get() > STEP_LIMIT
-        })));
-        let mut machine = Machine {
-            bridge: None,
-            context: Context::full(&runtime).expect("memory for QuickJS"),
-            asked,
-            evaluated: Vec::new(),
-            is_loaded: false,
-        };
-        machine.is_loaded = COMPILED.with_borrow(|compiled| {
-            let runs = |script: &Bytecode| machine.run(|context| script.run(context)).is_ok();
-            compiled
-                .as_ref()
-                .is_some_and(|(known, scripts)| known == key && scripts.iter().all(runs))
+    /// A QuickJS that has loaded the program with this key already, if an earlier one did. It stops a call after `step_limit` times 10,000 steps.
+    pub(super) fn new(key: &str, step_limit: u32) -> Machine {
+        let idle = IDLE.with_borrow_mut(|idle| {
+            let place = idle.iter().rposition(|one| one.key == key);
+            place.map(|place| idle.remove(place))
         });
-        machine
+        Machine(Some(idle.unwrap_or_else(|| QuickJs::new(key, step_limit))))
+    }
+
+    fn quickjs(&mut self) -> &mut QuickJs {
+        self.0.as_mut().expect("the machine is not dropped")
     }
 
     /// Whether the program is loaded already.
     pub(super) fn is_loaded(&self) -> bool {
-        self.is_loaded
+        self.0.as_ref().is_some_and(|quickjs| quickjs.bridge.is_some())
     }
 
-    /// The program is loaded now.
-    pub(super) fn loaded(&mut self, key: &str) {
-        COMPILED.set(Some((key.to_owned(), std::mem::take(&mut self.evaluated))));
+    /// The program is loaded now. Later worlds with this QuickJS begin here.
+    pub(super) fn loaded(&mut self) {
+        let quickjs = self.quickjs();
+        let bridge = quickjs.run(|context| {
+            let call: Function = of_bridge(context, "call")?;
+            let buffer: ArrayBuffer = of_bridge(context, "buffer")?;
+            Ok((Persistent::save(context, call), Persistent::save(context, buffer)))
+        });
+        quickjs.bridge = bridge.ok();
+        quickjs.heap.keep();
     }
 
-    /// Runs a [`script`] of this folder.
+    /// Runs a [`script`].
     pub(super) fn include(&mut self, script: &str) -> Result<(), Error> {
         self.evaluate(OURS, script)
     }
 
-    /// Runs a script.
+    /// Runs a script in strict mode.
     pub(super) fn evaluate(&mut self, file: &str, script: &str) -> Result<(), Error> {
-        let compiled = self.run(|context| Bytecode::of(context, file, script))?;
-        self.run(|context| compiled.run(context))?;
-        self.evaluated.push(compiled);
-        Ok(())
+        let mut options = EvalOptions::default();
+        options.filename = Some(file.to_owned());
+        self.quickjs()
+            .run(|context| context.eval_with_options::<Value, _>(script, options).map(drop))
     }
 
     /// Calls the bridge with these words and this text. Its answer replaces the words.
@@ -102,18 +104,9 @@ impl Machine {
         words: &mut [i32; WORDS],
         text: Option<&str>,
     ) -> Result<String, Error> {
-        let (call, buffer) = match &self.bridge {
-            Some(bridge) => bridge.clone(),
-            None => {
-                let bridge = self.run(|context| {
-                    let call: Function = of_bridge(context, "call")?;
-                    let buffer: ArrayBuffer = of_bridge(context, "buffer")?;
-                    Ok((Persistent::save(context, call), Persistent::save(context, buffer)))
-                })?;
-                self.bridge.insert(bridge).clone()
-            }
-        };
-        self.run(|context| {
+        let quickjs = &*self.quickjs();
+        quickjs.run(|context| {
+            let (call, buffer) = quickjs.bridge.clone().ok_or(rquickjs::Error::Unknown)?;
             let buffer = buffer.restore(context)?;
             with_words(&buffer, |shared| copy_words(words, shared))?;
             let answer: Option<String> = call.restore(context)?.call((text,))?;
@@ -121,19 +114,59 @@ impl Machine {
             Ok(answer.unwrap_or_default())
         })
     }
+}
+
+impl Drop for Machine {
+    fn drop(&mut self) {
+        let Some(quickjs) = self.0.take().filter(|quickjs| quickjs.bridge.is_some()) else {
+            return;
+        };
+        // SAFETY: no JavaScript runs, and Rust holds the same values of this QuickJS as in `loaded`: the context and the bridge.
+        unsafe { quickjs.heap.restore() };
+        // A thread that ends needs no further QuickJS.
+        let _ = IDLE.try_with(|idle| {
+            let mut idle = idle.borrow_mut();
+            if idle.len() == MOST_IDLE {
+                idle.remove(0);
+            }
+            idle.push(quickjs);
+        });
+    }
+}
+
+impl QuickJs {
+    fn new(key: &str, step_limit: u32) -> QuickJs {
+        let heap = Heap::default();
+        let runtime = Runtime::new_with_alloc(heap.clone()).expect("memory for QuickJS");
+        runtime.set_memory_limit(MEMORY);
+        let asked = Rc::new(Cell::new(0));
+        let asks = Rc::clone(&asked);
+        runtime.set_interrupt_handler(Some(Box::new(move || {
+            asks.set(asks.get() + 1);
+            asks.get() > step_limit
+        })));
+        QuickJs {
+            key: key.to_owned(),
+            bridge: None,
+            context: Context::full(&runtime).expect("memory for QuickJS"),
+            heap,
+            asked,
+            step_limit,
+        }
+    }
 
     fn run<T>(&self, work: impl FnOnce(&Ctx<'_>) -> rquickjs::Result<T>) -> Result<T, Error> {
         self.asked.set(0);
         self.context.with(|context| {
             work(&context).map_err(|_| {
                 let exception = context.catch();
-                let at_step_limit = self.asked.replace(0) > STEP_LIMIT;
+                let at_step_limit = self.asked.replace(0) > self.step_limit;
                 let describe = of_bridge::<Function>(&context, "describe");
                 let description: Option<String> =
                     describe.and_then(|describe| describe.call((exception,))).ok();
                 Error::exception(
                     description.as_deref(),
-                    at_step_limit || self.asked.get() > STEP_LIMIT,
+                    at_step_limit || self.asked.get() > self.step_limit,
                 )
             })
         })
@@ -160,54 +193,4 @@ fn with_words(buffer: &ArrayBuffer<'_>, work: impl FnOnce(&mut [i32; WORDS])) ->
     // SAFETY: size and alignment are checked, `buffer` keeps the memory alive, and nothing else uses it while no JavaScript runs.
     work(unsafe { words.ok_or(rquickjs::Error::Unknown)?.as_mut() });
     Ok(())
-}
-
-/// A compiled script. `rquickjs` offers that only for modules, whose names other scripts cannot see.
-struct Bytecode(Vec<u8>);
-
-impl Bytecode {
-    fn of(context: &Ctx<'_>, file: &str, script: &str) -> rquickjs::Result<Bytecode> {
-        let (raw, file, text) = (
-            context.as_raw().as_ptr(),
-            CString::new(file)?,
-            format!("{script}\0"),
-        );
-        let flags = (qjs::JS_EVAL_FLAG_STRICT | qjs::JS_EVAL_FLAG_COMPILE_ONLY) as i32;
-        // SAFETY: both texts end with a zero. `Value` releases the compiled script. QuickJS returns `size` bytes, or null.
-        unsafe {
-            let compiled = qjs::JS_Eval(raw, text.as_ptr().cast(), script.len() as _, file.as_ptr(), flags);
-            let compiled = Value::from_raw(context.clone(), checked(compiled)?);
-            let mut size = 0;
-            let bytes = qjs::JS_WriteObject(
-                raw,
-                &mut size,
-                compiled.as_raw(),
-                qjs::JS_WRITE_OBJ_BYTECODE as i32,
-            );
-            if bytes.is_null() {
-                return Err(rquickjs::Error::Exception);
-            }
-            let copy = std::slice::from_raw_parts(bytes, size as usize).to_vec();
-            qjs::js_free(raw, bytes.cast());
-            Ok(Bytecode(copy))
-        }
-    }
-
-    fn run(&self, context: &Ctx<'_>) -> rquickjs::Result<()> {
-        let (raw, flags) = (context.as_raw().as_ptr(), qjs::JS_READ_OBJ_BYTECODE as i32);
-        // SAFETY: this QuickJS has written the bytes, in `of`. `JS_EvalFunction` releases the script.
-        unsafe {
-            let script = checked(qjs::JS_ReadObject(raw, self.0.as_ptr(), self.0.len() as _, flags))?;
-            qjs::JS_FreeValue(raw, checked(qjs::JS_EvalFunction(raw, script))?);
-        }
-        Ok(())
-    }
-}
-
-fn checked(value: qjs::JSValue) -> rquickjs::Result<qjs::JSValue> {
-    // SAFETY: it reads only the tag of the value.
-    match unsafe { qjs::JS_IsException(value) } {
-        true => Err(rquickjs::Error::Exception),
-        false => Ok(value),
-    }
 }

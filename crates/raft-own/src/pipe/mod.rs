@@ -5,10 +5,11 @@
 
 mod answer;
 mod error;
+mod event;
 mod process;
 mod recording;
 
-use crate::host::{Call, Effects, Failure, Function, Host, Runner};
+use crate::host::{Argument, Call, Effects, Failure, Function, Host, Runner};
 use answer::{Object, shown};
 use error::Error;
 pub use error::{SpawnError, StartError};
@@ -105,15 +106,18 @@ impl Piped {
     }
 
     /// The same run without the process: its program is a script that gives the same answers.
-    pub fn recorded(&self, scenario: &Scenario) -> Scenario {
+    ///
+    /// A script has room for 56 kB. If the answers need more, the second result is the sentence that says so.
+    pub fn recorded(&self, scenario: &Scenario) -> (Scenario, Option<String>) {
         self.shared().recording = Some(Recording::default());
         Run::new(scenario).until(scenario.ends_at());
-        let script = self.shared().recording.take().unwrap_or_default().script();
+        let recording = self.shared().recording.take().unwrap_or_default();
         let auto_save = scenario.program.as_ref().is_some_and(|program| program.auto_save);
-        Scenario {
-            program: Some(Program::new(&script, auto_save, crate::js::engine)),
+        let recorded = Scenario {
+            program: Some(Program::new(&recording.script(), auto_save, crate::js::engine)),
             ..scenario.clone()
-        }
+        };
+        (recorded, recording.warning())
     }
 }
 
@@ -220,19 +224,23 @@ impl Runner for InWorld {
         effects: &mut Effects<'_>,
         printed: &mut Vec<String>,
     ) -> Result<(), Error> {
+        // A snapshot of index 0 replaces nothing.
+        if call.function == Function::Snapshot && matches!(call.got.of_world[0], (_, Argument::Number(0))) {
+            return Ok(());
+        }
         let life = self.lives.entry(state).or_default();
         if call.function == Function::Start {
             *life = Life::default();
         }
         let mut shared = self.piped.shared();
-        let (outcome, answer) = shared.tell(call.server, life, call.to_string());
+        let (outcome, answer) = shared.tell(call.server, life, event::line(call));
         self.last = outcome;
         printed.append(&mut self.last.printed);
         if let Some(failure) = self.last.failure.take() {
             return Err(failure);
         }
         let answer = answer.map_or_else(|| answer::parse(&self.last.line, call.server), Ok)?;
-        answer::report(&answer, effects)?;
+        answer::report(call.function, &answer, effects)?;
         if let Some(recording) = &mut shared.recording {
             recording.add(call, answer);
         }
@@ -246,7 +254,7 @@ impl Runner for InWorld {
     fn explain(&self, call: &Call<'_>, error: Error) -> Failure {
         let mut text = format!("{:?}: {}", call.function, shown(&error.to_string()));
         let lines = [
-            ("event: ", &call.to_string()),
+            ("event: ", &event::line(call)),
             ("answer:", &self.last.line),
             ("before:", &self.last.earlier),
         ];

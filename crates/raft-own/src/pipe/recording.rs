@@ -1,6 +1,7 @@
 //! What a process has answered in one run, as a program in JavaScript. With it, a file or a link shows the run and starts no process.
 
 use super::answer::Object;
+use super::event;
 use crate::host::{Call, Function};
 use raft_core::NodeId;
 use raft_scenario::limits;
@@ -8,6 +9,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 const PLAYER: &str = include_str!("recording.js");
+/// How many bytes a script needs beside the player and the steps.
+const FRAME: usize = 100;
 /// The parts of an answer that hold until another answer changes them.
 const STATE: [&str; 9] = [
     "role",
@@ -30,12 +33,20 @@ pub(super) struct Recording {
     /// The present life of each server, and its state.
     servers: BTreeMap<NodeId, (usize, Object)>,
     bytes: usize,
+    /// How many steps the run has, and how many of them the script has no room for.
+    count: usize,
+    left_out: usize,
 }
 
 impl Recording {
     /// Adds a step, as long as the script fits into a scenario.
     pub(super) fn add(&mut self, call: &Call<'_>, mut answer: Object) {
-        let mut event: Object = serde_json::from_str(&call.to_string()).expect("an event is JSON");
+        let mut event: Object = serde_json::from_str(&event::line(call)).expect("an event is JSON");
+        if let Some(Value::Object(request)) = event.get_mut("request") {
+            // These are long, and the other fields tell which request it is.
+            request.retain(|name, _| name != "entries" && name != "data");
+        }
+        self.count += 1;
         let starts = call.function == Function::Start;
         let (life, state) = self.servers.entry(call.server).or_default();
         if starts {
@@ -50,7 +61,8 @@ impl Recording {
         let step = json!([event, answer]).to_string();
         let known = self.steps.iter().position(|known| *known == step);
         self.bytes += "[999],".len() + known.map_or(step.len() + "  ,\n".len(), |_| 0);
-        if PLAYER.len() + self.bytes + "\nconst steps = [\n];\nconst lives = [];\n".len() > limits::PROGRAM {
+        if PLAYER.len() + self.bytes + FRAME > limits::PROGRAM {
+            self.left_out += 1;
             return;
         }
         self.lives.extend(starts.then(Vec::new));
@@ -58,11 +70,23 @@ impl Recording {
         self.steps.extend(known.is_none().then_some(step));
     }
 
+    /// What to tell the user if steps are left out.
+    pub(super) fn warning(&self) -> Option<String> {
+        let (kept, count, most) = (self.count - self.left_out, self.count, limits::PROGRAM / 1024);
+        (kept < count).then(|| {
+            format!(
+                "The recording has only the first {kept} of {count} answers, because it holds {most} kB. Without your program, \
+                 the servers crash where it ends. --scenario runs all of it with your program."
+            )
+        })
+    }
+
     pub(super) fn script(&self) -> String {
         let steps: String = self.steps.iter().map(|step| format!("  {step},\n")).collect();
         format!(
-            "{PLAYER}\nconst steps = [\n{steps}];\nconst lives = {};\n",
-            json!(self.lives)
+            "{PLAYER}\nconst steps = [\n{steps}];\nconst lives = {};\nconst isCut = {};\n",
+            json!(self.lives),
+            self.left_out > 0
         )
     }
 }

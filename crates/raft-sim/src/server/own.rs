@@ -9,7 +9,7 @@ use raft_core::{
     Append, Body, Configuration, Entry, HardState, Index, Input, Log, Message, NodeId, Note, Output, Payload,
     ProgressState, Role, Snapshot, Span, Term, Timer, Write, WriteId,
 };
-use raft_scenario::{Changes, Engine, Moment, NoChanges, Save};
+use raft_scenario::{Changes, Engine, Moment, NoChanges, OwnFields, Save};
 use raft_trace::{Event, Got, Letter, Memory, Progress, Seq, ServerState};
 use std::mem;
 use std::rc::Rc;
@@ -20,6 +20,8 @@ use std::sync::Arc;
 pub(crate) struct Own {
     pub(super) engine: Rc<dyn Engine>,
     pub(super) running: Option<Box<Running>>,
+    /// They outlive a crash, like the disk.
+    saved_fields: Rc<OwnFields>,
 }
 
 /// What the world knows about a running server.
@@ -81,6 +83,7 @@ impl Own {
         Own {
             engine,
             running: None,
+            saved_fields: Rc::default(),
         }
     }
 
@@ -117,9 +120,14 @@ impl Server {
         let voters = initial.voters.iter().copied();
         let peers: Vec<NodeId> = voters.filter(|peer| *peer != self.id).collect();
         let at = env.recorder.at;
-        let (number, changes) = own
-            .engine
-            .start(Moment { at, cause }, self.id, env.servers, &peers, &disk);
+        let (number, changes) = own.engine.start(
+            Moment { at, cause },
+            self.id,
+            env.servers,
+            &peers,
+            &disk,
+            &own.saved_fields,
+        );
         let mut running = Running {
             state: State {
                 engine: Rc::clone(&own.engine),
@@ -161,6 +169,7 @@ impl Server {
     pub(super) fn step_own(&mut self, input: &Input, cause: Seq, env: &mut Environment) {
         let Process::Own(Own {
             running: Some(running),
+            saved_fields,
             ..
         }) = &mut self.process
         else {
@@ -169,7 +178,13 @@ impl Server {
         let mut outputs = mem::take(&mut env.outputs.0);
         let at = env.recorder.at;
         let letter = Server::letter_of(input, env);
-        let called = running.step(Moment { at, cause }, input, letter.as_deref(), &mut outputs);
+        let called = running.step(
+            Moment { at, cause },
+            input,
+            letter.as_deref(),
+            saved_fields,
+            &mut outputs,
+        );
         let failure = called.map(|own_fields| {
             self.enclose(&outputs, letter.as_ref(), own_fields);
             // A program is not called when its disk has synced.
@@ -234,6 +249,7 @@ impl Running {
         now: Moment,
         input: &Input,
         letter: Option<&Letter>,
+        saved_fields: &mut Rc<OwnFields>,
         out: &mut Vec<Output>,
     ) -> Result<Vec<Option<Arc<str>>>, NoChanges> {
         if let Input::Synced(write) = input {
@@ -248,6 +264,9 @@ impl Running {
         match engine.step(now, self.id, *number, &self.configuration.voters, input, letter) {
             Ok(mut changes) => {
                 let own_fields = mem::take(&mut changes.own_fields);
+                if let Some(save) = changes.save.as_mut().filter(|save| !save.own_fields.is_empty()) {
+                    Rc::make_mut(saved_fields).extend(save.own_fields.drain(..));
+                }
                 self.follow(changes, Some(input), out);
                 Ok(own_fields)
             }
