@@ -80,6 +80,10 @@ class Server:
         named = (entry["servers"] for entry in reversed(self.log) if "servers" in entry)
         return [server for server in next(named, self.members_before_log) if server != self.id]
 
+    def is_current(self, reply: Json) -> bool:
+        """A reply has the term of its sender. So only its request tells whether it is about this term."""
+        return reply["request"]["term"] == self.term
+
     def is_majority(self, count: int) -> bool:
         return 2 * count > len(self.peers()) + 1
 
@@ -104,7 +108,7 @@ class Server:
         return {"term": self.term, "voteGranted": granted}
 
     def RequestVoteReply(self, reply: Json) -> None:
-        counts = self.role == "candidate" and reply["term"] == self.term and reply["voteGranted"]
+        counts = self.role == "candidate" and self.is_current(reply) and reply["voteGranted"]
         if counts and reply["from"] not in self.votes:
             self.votes.append(reply["from"])
             self.lead_if_elected()
@@ -172,7 +176,7 @@ class Server:
         return {"term": self.term, "success": True}
 
     def AppendEntriesReply(self, reply: Json) -> None:
-        if self.role != "leader" or reply["term"] != self.term:
+        if self.role != "leader" or not self.is_current(reply):
             return
         peer, request = reply["from"], reply["request"]
         if reply["success"]:
@@ -213,7 +217,7 @@ class Server:
         return {"term": self.term}
 
     def InstallSnapshotReply(self, reply: Json) -> None:
-        if self.role == "leader" and reply["term"] == self.term:
+        if self.role == "leader" and self.is_current(reply):
             self.acknowledged(reply["from"], reply["request"]["lastIncludedIndex"])
 
     # ---- Reads (§8) ----
@@ -236,6 +240,8 @@ class Server:
         is_changing = any("servers" in entry for entry in self.log[self.commit_index - self.base() :])
         has_committed = self.term_at(self.commit_index) == self.term
         if self.role == "leader" and self.id in event["servers"] and has_committed and not is_changing:
+            for added in set(event["servers"]) - {self.id, *self.peers()}:  # it may have been a member before
+                self.next_index[added], self.match_index[added] = 1, 0
             self.append(servers=event["servers"])
             self.Heartbeat({})
 

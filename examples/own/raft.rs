@@ -44,6 +44,7 @@ struct Event {
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 struct Answered {
+    term: u64,
     prev_log_index: usize,
     entry_count: usize,
     last_included_index: usize,
@@ -144,7 +145,9 @@ impl Server {
             (self.current_term, self.voted_for, self.role) = (event.term, None, Role::Follower);
             self.wants.save = true;
         }
-        let (leads, is_current) = (self.role == Role::Leader, event.term == self.current_term);
+        // A reply has the term of its sender. So only its request tells whether it is about this term.
+        let is_current = event.request.term == self.current_term;
+        let leads = self.role == Role::Leader;
         match event.event.as_str() {
             "ElectionTimeout" => self.campaign(),
             "RequestVote" => self.wants.reply = Some(self.request_vote(&event)),
@@ -395,6 +398,12 @@ impl Server {
         let is_changing = uncommitted.iter().any(|entry| entry.servers.is_some());
         let has_committed = self.term_at(self.commit_index) == Some(self.current_term);
         if servers.contains(&self.id) && has_committed && !is_changing {
+            // A new member may have been one before.
+            let peers = self.peers();
+            for added in servers.iter().filter(|id| **id != self.id && !peers.contains(id)) {
+                self.next_index.insert(*added, 1);
+                self.match_index.insert(*added, 0);
+            }
             self.append(None, Some(servers));
         }
     }
