@@ -5,10 +5,26 @@ import type { FoundRun } from './search.ts';
 /** From this stage on, a program saves its state itself. Before, the world does so after each call. */
 export const SAVES_ITSELF = 9;
 
+/** A function of the world, but `send`. */
+export type Ask = "save" | "resetElectionTimer" | "answer";
+
+/** A call of `save`, `resetElectionTimer` or `answer`. */
+export type Asked = {
+/** Where. */
+line: number | null,
+/** Which of them. */
+name: Ask,
+/** The read that it answers. */
+read: number | null, };
+
 /** One call of a function of the program. */
 export type Call = {
-/** The event that led to the call: a message that arrived, a timer that fired, a command, or a start. */
-seq: number, atUs: number, server: number,
+/** The event that led to the call: a message that arrived, a timer that fired, or a command. One event can lead to several calls. */
+seq: number,
+/** When, in µs. */
+atUs: number,
+/** Whose function ran. */
+server: number,
 /** The mistake that ended the call. */
 mistake: string | null,
 /** `RequestVote` */
@@ -19,15 +35,31 @@ from: number | null,
 argument: string,
 /** What it returned, as JavaScript. Empty if nothing. */
 returned: string,
+/** The line in which the function begins. */
+firstLine: number | null,
+/** The last line that ran in the function itself, not in one that it called. If it has returned a reply, that is the `return`. */
+lastLine: number | null,
 /** The lines that ran, in their order. A line can run several times. */
-lines: Array<number>, changes: Array<Change>, sent: Array<Sent>, printed: Array<Printed>, };
+lines: Array<number>,
+/** What it changed in `me`, in this order. */
+changes: Array<Change>,
+/** The requests that it sent, in this order. */
+sent: Array<Sent>,
+/** What else it asked of the world, in this order. */
+asked: Array<Asked>,
+/** What it printed. */
+printed: Array<Printed>, };
 
 /** What a line changed in `me`: `me.votedFor was 3, now 1`. */
-export type Change = { line: number | null,
+export type Change = {
+/** Where. */
+line: number | null,
 /** `votedFor`, `log[2]`, `nextIndex[3]` */
 name: string,
 /** As JavaScript; `undefined` if it was not there. */
-was: string, now: string, };
+was: string,
+/** The same for the new value. */
+now: string, };
 
 /** A line that a program has printed, or a mistake that has ended a server's process. */
 export type ConsoleLine = {
@@ -41,11 +73,19 @@ line: number | null, };
 /** What a reader gets: a program to begin with, and the stages in which it grows. */
 export type Course = { starter: string, stages: Array<Stage>, };
 
-/** What a line printed with `console.log`. */
-export type Printed = { line: number | null, text: string, };
+/** What a line printed with `console.log`. What the world remarks after the function has no line. */
+export type Printed = {
+/** Where. */
+line: number | null,
+/** What. */
+text: string, };
 
 /** A message that the program sent with `send`. */
-export type Sent = { line: number | null, to: number,
+export type Sent = {
+/** Where. */
+line: number | null,
+/** Its receiver. */
+to: number,
 /** `RequestVote`, `AppendEntries` or `InstallSnapshot` */
 kind: string,
 /** Its fields, as JavaScript. */
