@@ -37,7 +37,7 @@ pub(crate) struct Arguments {
     /// Run only this stage, 1 to 14
     #[arg(long, value_name = "STAGE", allow_hyphen_values = true)]
     stage: Option<usize>,
-    /// How many random runs a stage tries
+    /// How many random runs a stage tries at most
     #[arg(long, value_name = "N", default_value_t = Exam::RUNS, value_parser = clap::value_parser!(u64).range(..=1_000_000), allow_hyphen_values = true)]
     runs: u64,
     /// Run only this scenario, such as one that --save wrote for an earlier version of the program

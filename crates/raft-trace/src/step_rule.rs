@@ -72,7 +72,7 @@ macro_rules! step_rules {
                 match self { $(StepRule::$rule => Weight::$weight,)* }
             }
 
-            /// The rules of the built-in Raft without which it takes such a step. *Break Raft* shows the harm with the first of them.
+            /// The rules of the built-in Raft whose absence does the same harm. *Break Raft* shows it with the first of them.
             #[must_use]
             pub const fn core_rules(self) -> &'static [Rule] {
                 match self { $(StepRule::$rule => &[$(Rule::$core),*],)* }
@@ -84,19 +84,19 @@ macro_rules! step_rules {
 // The order of the rows decides which rule is named if one step breaks several. `referee/` has the exceptions of each row.
 step_rules! {
     // Terms.
-    TermNeverFalls "term-never-falls" "§5.1" States Unsafe []
+    TermNeverFalls "term-never-falls" "§5.1" States Unsafe [DurableVote]
         "A server's term never falls."
         "A server votes twice in one term, or follows a leader that was replaced.";
-    LaterTerm "later-term" "§5.1" Calls Unsafe []
+    LaterTerm "later-term" "§5.1" Calls Unsafe [StaleAppend]
         "A server that gets a request of a later term enters that term as a follower."
         "A server goes on following a leader that was replaced, or being one.";
-    LaterTermInReply "later-term-in-reply" "§5.1" Calls CostsTime []
+    LaterTermInReply "later-term-in-reply" "§5.1" Calls CostsTime [CheckQuorum]
         "A leader or candidate that gets a reply of a later term enters that term as a follower."
         "A leader that was replaced goes on taking writes, which are never committed.";
     OldRequest "old-request" "§5.1" Calls Unsafe [StaleAppend]
         "A server refuses a request of an earlier term, and changes nothing."
         "A leader that was replaced overwrites what its successor has committed.";
-    CurrentTermSent "current-term-sent" "§5.1" Calls Unsafe []
+    CurrentTermSent "current-term-sent" "§5.1" Calls Unsafe [StaleAck]
         "Each message carries the current term of its sender."
         "The receiver cannot tell an old message from a new one.";
 
@@ -110,7 +110,7 @@ step_rules! {
     VoteUpToDate "vote-up-to-date" "§5.4.1" Calls Unsafe [UpToDateVote TermBeforeIndex]
         "A server votes only for a log that is at least as up to date as its own. The later last term decides, then the longer log."
         "A server without a committed entry becomes the leader, and the entry is lost.";
-    VoteGranted "vote-granted" "§5.2, §5.4.1" Calls CostsTime []
+    VoteGranted "vote-granted" "§5.2, §5.4.1" Calls CostsTime [LearnersVote]
         "The first candidate of a term gets the vote if its log is up to date. The later last term decides, then the longer log."
         "Elections fail although a candidate could win, perhaps for ever.";
     CandidateSaysLog "candidate-says-log" "§5.4.1" Calls Unsafe [UpToDateVote]
@@ -145,7 +145,7 @@ step_rules! {
     LogAsSent "log-as-sent" "§5.3" Calls Unsafe [AckWhatWasSent]
         "A follower puts each entry in its place. An entry that conflicts goes, with all that follow it."
         "The leader counts a copy that does not exist, and a committed entry is lost.";
-    EntriesAccepted "entries-accepted" "§5.3" Calls CostsTime []
+    EntriesAccepted "entries-accepted" "§5.3" Calls CostsTime [ServeStrangers]
         "A follower accepts the message of its leader if its log has the entry before the new ones."
         "The leader cannot count this follower, and commits later or never.";
 

@@ -321,6 +321,16 @@ impl fmt::Display for Evidence {
                 index,
                 term,
                 other,
+            } if server == other => write!(
+                f,
+                "{server} still has its entry of term {} at index {}, but that entry or one before it has changed.",
+                term.0, index.0
+            ),
+            Evidence::LogsDiffer {
+                server,
+                index,
+                term,
+                other,
             } => write!(
                 f,
                 "{server} has an entry of term {} at index {}, as {other} had, but their logs differ at that index or before it.",

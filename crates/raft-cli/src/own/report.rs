@@ -1,6 +1,6 @@
 //! What `raft own` prints about a stage.
 
-use raft_own::course::{Judged, Stage};
+use raft_own::course::{Judged, Stage, WrongStepFrame, needs};
 use raft_own::host::Refusal;
 use raft_scenario::{ConsoleLine, Scenario};
 use serde_json::{Value, json};
@@ -22,40 +22,66 @@ pub(super) fn refusal_text(stage: &Stage, refusal: &Refusal) -> String {
     format!("✗ {}\n  {}\n  {refusal}\n", title(stage), stage.goal)
 }
 
+/// What is known about a program in a stage.
+pub(super) struct Verdict<'a> {
+    pub(super) stage: &'a Stage,
+    pub(super) judged: &'a Judged,
+    pub(super) wrong_step: Option<WrongStepFrame>,
+    /// A short run that shows what is wrong.
+    pub(super) shortest: Option<&'a Scenario>,
+}
+
 /// The usual fields, without anything from a run, and `refusal`.
 pub(super) fn refusal_json(stage: &Stage, refusal: &Refusal) -> Value {
-    let mut object = json(stage, &Judged::default(), None, None);
+    let nothing = Verdict { stage, judged: &Judged::default(), wrong_step: None, shortest: None };
+    let mut object = json(&nothing, None);
     object["passed"] = false.into();
     object["refusal"] = refusal.to_string().into();
     object
 }
 
-pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) -> String {
+/// The step, the rule, and what it leads to.
+fn wrong_step(step: &WrongStepFrame, verdict: &Verdict<'_>) -> String {
+    let mut out = format!("  First wrong step, at {}: {}\n", ms(step.at_us), step.sentence);
+    let program = verdict.stage.scenario.program.as_ref();
+    let code = |line: u32| program?.text.lines().nth(line as usize - 1);
+    if let Some((line, code)) = step.line.zip(step.line.and_then(code)) {
+        let _ = writeln!(out, "    line {line}: {}", code.trim());
+    }
+    let _ = writeln!(out, "  The rule ({}): {}", step.section, step.demand);
+    let _ = match (verdict.judged.violations.first(), step.break_raft) {
+        (Some(first), _) => writeln!(out, "  What follows, at {}: {first}", ms(first.at.0)),
+        (None, Some(rule)) => writeln!(out, "  What can follow: {} `raft hunt {rule}` shows that with the built-in Raft.", step.risk),
+        (None, None) => writeln!(out, "  What can follow: {}", step.risk),
+    };
+    out
+}
+
+/// The first thing that went wrong. The rest follows from it.
+fn cause(verdict @ &Verdict { stage, judged, .. }: &Verdict<'_>) -> String {
+    if let Some(step) = &verdict.wrong_step {
+        return wrong_step(step, verdict);
+    }
+    let mut out = mistakes(&judged.console);
+    if let Some(first) = judged.violations.first() {
+        let _ = writeln!(out, "  At {}, {first}", ms(first.at.0));
+    } else if out.is_empty() {
+        for missed in &judged.missed {
+            let _ = writeln!(out, "  {missed}");
+        }
+        for need in needs(stage.number).filter(|_| verdict.shortest.is_none()) {
+            let _ = writeln!(out, "    {}\n      {}", need.code, need.meaning);
+        }
+    }
+    out
+}
+
+pub(super) fn text(verdict @ &Verdict { stage, judged, shortest, .. }: &Verdict<'_>) -> String {
     let title = title(stage);
     if judged.passed() {
         return format!("✓ {title}\n");
     }
-    let mut out = format!("✗ {title}\n  {}\n", stage.goal);
-    let mistakes = mistakes(&judged.console);
-    out.push_str(&mistakes);
-    if let Some(step) = &judged.wrong_step {
-        let _ = writeln!(
-            out,
-            "  [{}] At {}, {}",
-            step.rule.name(),
-            ms(step.at.0),
-            step.sentence
-        );
-    }
-    // The rest follows from the first thing that went wrong.
-    if let Some(first) = judged.violations.first() {
-        let _ = writeln!(out, "  At {}, {first}", ms(first.at.0));
-    } else if mistakes.is_empty() {
-        out.push_str("  No rule is broken.\n");
-        for missed in &judged.missed {
-            let _ = writeln!(out, "  {}", missed);
-        }
-    }
+    let mut out = format!("✗ {title}\n  {}\n{}", stage.goal, cause(verdict));
     let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_mistake).collect();
     let last = &printed[printed.len().saturating_sub(LINES)..];
     for call in last.chunk_by(|one, next| (one.cause, one.server) == (next.cause, next.server)) {
@@ -64,7 +90,7 @@ pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) 
         let _ = writeln!(out, "  At {at}, {server} printed: {}", lines.join("\n    "));
     }
     if let Some(shortest) = shortest {
-        let _ = writeln!(out, "  This run breaks it (--save FILE keeps it):");
+        let _ = writeln!(out, "  This run shows it (--save FILE keeps it):");
         let run = Scenario {
             program: None,
             ..shortest.clone()
@@ -86,17 +112,23 @@ pub(crate) fn mistakes(console: &[ConsoleLine]) -> String {
         .collect()
 }
 
-pub(super) fn json(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>, link: Option<&str>) -> Value {
+pub(super) fn json(verdict @ &Verdict { stage, judged, shortest, .. }: &Verdict<'_>, link: Option<&str>) -> Value {
     let (mistakes, printed): (Vec<_>, Vec<_>) = judged.console.iter().partition(|line| line.is_mistake);
     let shown = |line: &ConsoleLine| json!({ "server": line.server.to_string(), "atUs": line.at.0, "line": line.line, "text": line.text });
     let violations = judged.violations.iter().map(|violation| {
         json!({ "property": violation.property().name(), "atUs": violation.at.0, "sentence": violation.to_string() })
+    });
+    let wrong_step = verdict.wrong_step.as_ref().map(|step| {
+        let mut object = json!(step);
+        object["server"] = format!("S{}", step.server).into();
+        object
     });
     json!({
         "stage": stage.number,
         "title": stage.scenario.title,
         "goal": stage.goal,
         "passed": judged.passed(),
+        "wrongStep": wrong_step,
         "mistakes": mistakes.into_iter().map(shown).collect::<Vec<_>>(),
         "violations": violations.collect::<Vec<_>>(),
         "missed": judged.missed,

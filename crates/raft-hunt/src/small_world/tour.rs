@@ -12,6 +12,8 @@ use raft_trace::{ClientId, Endpoint, Handling, PacketKind, Plan};
 
 /// How many phrases a tour has.
 const PHRASES: u32 = 16;
+/// One tour in so many begins with a long log. It costs as much as several others.
+const LONG_LOG_EVERY: u64 = 40;
 
 /// A kind of things that happen to a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,10 +88,12 @@ pub fn tour(program: &Program, themes: &[Theme], standard: &Standard, seed: u64)
     let mut world = SmallWorld::with(Trial::refereed(&scenario, standard.clone()), scenario, rng);
     world.act(Command::Timeout(NodeId(1)));
     world.wait(30, 60);
-    if chosen.contains(&Theme::Writes) && world.rng.percent(10) {
-        burst(&mut world, 100);
+    let repairs = chosen.contains(&Theme::Writes) && chosen.contains(&Theme::OldMessages);
+    let is_long = repairs && seed.is_multiple_of(LONG_LOG_EVERY);
+    if is_long {
+        long_wrong_log(&mut world);
     }
-    for _ in 0..PHRASES {
+    for _ in 0..if is_long { PHRASES / 4 } else { PHRASES } {
         if world.trial.harmed().is_none() {
             let most = world.rng.one_of(&[10, 30, 80]);
             world.wait(0, most);
@@ -100,9 +104,7 @@ pub fn tour(program: &Program, themes: &[Theme], standard: &Standard, seed: u64)
     // The probe begins after the last command, also when the scenario is run again.
     world.act(Command::Heal);
     // A removed server can depose leaders for ever. The remedy (§6) needs a clock, and programs have none.
-    let is_probed = chosen.contains(&Theme::Writes)
-        && chosen.contains(&Theme::OldMessages)
-        && !chosen.contains(&Theme::Members);
+    let is_probed = repairs && !chosen.contains(&Theme::Members);
     let reads = chosen.contains(&Theme::Reads) && world.rng.percent(50);
     let probe = if reads { Probe::Read } else { Probe::Write };
     let before = world.scenario.clone();
@@ -181,6 +183,26 @@ fn burst(world: &mut SmallWorld, writes: u32) {
     world.wait(writes, writes);
     world.act(Command::LoadStop(client));
     world.wait(10, 40);
+}
+
+/// A leader has more entries than one message may take, and its last one is wrong. A leader two terms later must repair that log.
+fn long_wrong_log(world: &mut SmallWorld) {
+    let (old, writes) = (world.leader(), world.rng.one_of(&[70, 70, 130]));
+    burst(world, writes);
+    world.wait(50, 100);
+    world.separate(&[old]);
+    write(world, 1, Some(old));
+    let mut others = world.servers();
+    others.retain(|id| *id != old);
+    for new in [others[0], others[1]] {
+        world.act(Command::Timeout(new));
+        world.await_leader(new, 80);
+        write(world, 2, Some(new));
+        world.wait(90, 140);
+    }
+    world.act(Command::Fault(Fault::Crash, vec![old]));
+    world.act(Command::Fault(Fault::Restart, vec![old]));
+    heal(world);
 }
 
 /// Holds the next message of this kind, until a later phrase releases it.

@@ -19,18 +19,17 @@ pub struct Exam {
 }
 
 impl Exam {
-    /// How many random runs a stage usually has.
+    /// How many random runs the largest stages usually have.
     pub const RUNS: u64 = 100;
 
     /// Runs the scenario of the stage. Later, at most this many random runs are tried.
     #[must_use]
     pub fn begin(stage: Stage, runs: u64) -> Exam {
         let judged = stage.judge();
-        let is_first = |at| judged.wrong_step.as_ref().is_none_or(|step| at <= step.at);
-        // The scenario shows such a mistake well enough.
-        let has_ended = judged.mistake().is_some_and(|mistake| is_first(mistake.at));
+        // The scenario shows a mistake well enough.
+        let has_ended = judged.mistake().is_some() && judged.wrong_step.is_none();
         Exam {
-            search: (!has_ended).then(|| Search::for_flaw(&stage, &judged, runs)),
+            search: Some(Search::for_flaw(&stage, &judged, runs)).filter(|search| !has_ended && !search.is_exhausted()),
             judged,
             stage,
             found: None,

@@ -178,11 +178,15 @@ impl Stage {
             run.limit()
                 .map(|limit| format!("The run should reach its end. But {limit}.")),
         );
+        let console = run.console();
+        // What follows a mistake says little.
+        let mistake = console.iter().find(|line| line.is_mistake);
+        let is_first = |step: &&WrongStep| mistake.is_none_or(|mistake| step.cause < mistake.cause);
         Judged {
-            wrong_step: self.standard().first_wrong(&referee).cloned(),
+            wrong_step: self.standard().first_wrong(&referee).filter(is_first).cloned(),
             missed,
             violations: run.violations().to_vec(),
-            console: run.console(),
+            console,
         }
     }
 

@@ -1,6 +1,6 @@
 //! What the page shows of the stages and of an exam. `www/generated/own.ts` has the same types.
 
-use super::{Exam, STARTER, Solution, solution, stages};
+use super::{Exam, Need, STARTER, Solution, WrongStepFrame, needs, solution, stages};
 use crate::js;
 use raft_core::Duration;
 use raft_hunt::FoundRun;
@@ -33,28 +33,35 @@ struct StageFrame {
     section: &'static str,
     /// The run that shows whether the program has reached the goal, without a program.
     scenario: String,
+    /// The parts of the interface that it needs for the first time.
+    needs: Vec<Need>,
     solution: Solution,
 }
 
 /// What is known about a program in a stage. Later reports about the same stage replace earlier ones.
 #[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct StageReport {
     stage: usize,
     state: StageState,
     /// How many runs have tried to break it.
     attempts: u64,
-    /// Why it failed, in one sentence: the broken rule, the mistake, or `No rule is broken.` and what the stage waits for.
+    /// Why it failed: the wrong step, the mistake, the violation, or the goal that it has missed.
     sentence: Option<String>,
+    /// The first step that breaks a rule of the stage.
+    wrong_step: Option<WrongStepFrame>,
+    /// The first violation of a property in the run.
+    violation: Option<String>,
     /// The mistake that ended a server, if there was one.
     mistake: Option<ConsoleFrame>,
     /// What the program printed in the run that it failed, or else in the scenario of the stage.
     printed: Vec<ConsoleFrame>,
-    /// The shortest run in which it fails, as a scenario with the program. Without a broken rule, its property is empty.
+    /// The shortest run in which it fails, as a scenario with the program. Without a violation, its property is empty.
     run: Option<FoundRun>,
 }
 
-/// `searching`: the program has passed the scenario of the stage, and the page still tries to break it.
+/// `searching`: the program has passed the scenario of the stage, and random runs are left to try.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -111,6 +118,7 @@ pub fn course() -> Course {
             goal: goal.trim_end_matches('.').to_owned() + ".",
             section: section.trim_end_matches([')', '.']),
             scenario: without_program.to_string(),
+            needs: needs(stage.number).collect(),
             solution: solution(stage.number),
         }
     });
@@ -120,29 +128,29 @@ pub fn course() -> Course {
     }
 }
 
+/// The program must be in JavaScript.
 impl From<&Exam> for StageReport {
     fn from(exam: &Exam) -> StageReport {
         let (stage, judged) = (exam.stage(), exam.judged());
-        let (passed, mistake) = (judged.passed(), judged.mistake());
+        let mistake = judged.mistake().filter(|_| judged.wrong_step.is_none());
         let scenario = match (exam.found(), mistake) {
-            _ if passed => None,
+            _ if judged.passed() => None,
             (Some(found), _) => Some(found.clone()),
             (None, Some(mistake)) => Some(ending(&stage.scenario, mistake.at)),
             _ => Some(stage.scenario.clone()),
         };
-        let end = scenario.as_ref().unwrap_or(&stage.scenario).ends_at();
+        let shown = scenario.as_ref().unwrap_or(&stage.scenario);
+        let end = shown.ends_at();
         let violation = judged.violations.first().filter(|violation| violation.at <= end);
-        let printed = judged
-            .console
-            .iter()
-            .filter(|line| !line.is_mistake && line.at <= end);
-        let sentence = match (violation, mistake) {
-            (_, Some(mistake)) => Some(mistake.text.clone()),
-            (Some(violation), _) => Some(violation.evidence.to_string()),
-            _ => judged.missed.first().cloned(),
+        let evidence = violation.map(|violation| violation.evidence.to_string());
+        let printed = judged.console.iter().filter(|line| !line.is_mistake && line.at <= end);
+        let sentence = match (&judged.wrong_step, mistake) {
+            (Some(step), _) => Some(step.sentence.clone()),
+            (None, Some(mistake)) => Some(mistake.text.clone()),
+            (None, None) => evidence.clone().or_else(|| judged.missed.first().cloned()),
         };
-        let run = scenario.map(|scenario| match violation {
-            Some(violation) => FoundRun::violating(&scenario, violation.property(), exam.commands()),
+        let run = scenario.as_ref().map(|scenario| match violation {
+            Some(violation) => FoundRun::violating(scenario, violation.property(), exam.commands()),
             None => FoundRun {
                 text: scenario.to_string(),
                 harm: sentence.clone().unwrap_or_default(),
@@ -153,13 +161,15 @@ impl From<&Exam> for StageReport {
         });
         StageReport {
             stage: stage.number,
-            state: if passed {
-                StageState::Passed
-            } else {
-                StageState::Failed
+            state: match (judged.passed(), exam.is_over()) {
+                (true, true) => StageState::Passed,
+                (true, false) => StageState::Searching,
+                (false, _) => StageState::Failed,
             },
             attempts: exam.attempts(),
             sentence,
+            wrong_step: judged.wrong_step.as_ref().map(|step| WrongStepFrame::with_line(step, shown)),
+            violation: evidence,
             mistake: mistake.map(ConsoleFrame::from),
             printed: printed.map(ConsoleFrame::from).collect(),
             run,

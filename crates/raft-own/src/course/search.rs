@@ -1,20 +1,21 @@
 //! Looks for a short run in which a program of the user takes a wrong step, or in which such a step does harm.
 
-use super::{Judged, Stage};
+use super::{Judged, Stage, stage_of};
 use raft_core::Duration;
 use raft_hunt::{Flaw, Standard, Theme, Toured, Tried, tour, try_around, try_program};
-use raft_scenario::{Command, Program, Scenario, Timed};
+use raft_lab::Run;
+use raft_scenario::{Command, ConsoleLine, Program, Scenario, Timed};
 use raft_trace::StepRule;
 
 /// How many steps of the simulation the search for harm may take.
-const HARM_STEPS: u64 = 120_000;
+const HARM_STEPS: u64 = 60_000;
 /// How long a run goes on after its wrong step, so that harm can follow.
 const AFTERWARDS: Duration = Duration::millis(600);
 
 /// A search that the caller continues piece by piece.
 #[derive(Debug)]
 pub(super) struct Search {
-    program: Option<Program>,
+    program: Program,
     themes: &'static [Theme],
     standard: Standard,
     aim: Aim,
@@ -37,7 +38,7 @@ enum Aim {
 impl Search {
     /// A search with the rules and the faults of a stage, whose own scenario is judged already.
     pub(super) fn for_flaw(stage: &Stage, judged: &Judged, runs: u64) -> Search {
-        let most = if stage.themes().is_empty() { 0 } else { runs };
+        let most = stage.runs(runs);
         let may_stick = !judged.missed.is_empty();
         let mut search = Search::new(stage, stage.standard(), Aim::Flaw { most, may_stick });
         search
@@ -62,7 +63,7 @@ impl Search {
 
     fn new(stage: &Stage, standard: Standard, aim: Aim) -> Search {
         Search {
-            program: stage.scenario.program.clone(),
+            program: stage.scenario.program.clone().expect("a stage has a program"),
             themes: stage.themes(),
             standard,
             aim,
@@ -104,7 +105,7 @@ impl Search {
             return self.flaw_in(scenario);
         }
         self.runs += 1;
-        let (program, seed) = (self.program.as_ref()?, self.runs);
+        let (program, seed) = (&self.program, self.runs);
         // Short runs come first: they are shortened faster, and end up shorter.
         let Tried { scenario, steps } = match (&self.aim, seed % 8) {
             (Aim::Harm(rule, _), 1..=5) if !rule.core_rules().is_empty() => {
@@ -120,12 +121,26 @@ impl Search {
                     self.stage * 1_000_000 + seed,
                 );
                 self.steps += steps;
-                let counts_stuck = matches!(self.aim, Aim::Flaw { may_stick: false, .. });
-                return found.filter(|(flaw, _)| counts_stuck || !matches!(flaw, Flaw::Stuck(_)));
+                return found.filter(|(flaw, scenario)| self.counts(*flaw, scenario));
             }
         };
         self.steps += steps;
         self.flaw_in(scenario?)
+    }
+
+    /// Whether the stage blames the program for this flaw of a random run.
+    fn counts(&self, flaw: Flaw, scenario: &Scenario) -> bool {
+        match flaw {
+            Flaw::Stuck(_) => matches!(self.aim, Aim::Flaw { may_stick: false, .. }),
+            // A leader that goes back after each refusal can go too far. That belongs to the stage which teaches going back.
+            Flaw::Mistake if self.stage < stage_of(StepRule::LogCheck) as u64 => {
+                let mut run = Run::new(scenario);
+                run.until(scenario.ends_at());
+                let is_about_replies = |line: &ConsoleLine| line.is_mistake && line.text.starts_with("AppendEntriesReply");
+                !run.console().iter().any(is_about_replies)
+            }
+            _ => true,
+        }
     }
 
     fn flaw_in(&mut self, scenario: Scenario) -> Option<(Flaw, Scenario)> {

@@ -68,6 +68,9 @@ fn themes(stage: usize) -> &'static [Theme] {
     }
 }
 
+/// How many random runs each stage has, in percent of the number that is asked for. The stages that bring new faults have all of them.
+const SHARES: [u64; 14] = [0, 0, 40, 20, 5, 15, 40, 100, 40, 30, 10, 100, 100, 100];
+
 /// A stage with the program that it judges.
 #[derive(Clone, Debug)]
 pub struct Stage {
@@ -113,6 +116,12 @@ impl Stage {
 
     pub(super) fn themes(&self) -> &'static [Theme] {
         themes(self.number)
+    }
+
+    /// How many random runs this stage has, if the largest stages have this many.
+    pub(super) fn runs(&self, most: u64) -> u64 {
+        let share = self.number.checked_sub(1).map_or(0, |place| SHARES[place]);
+        (most * share).div_ceil(100)
     }
 
     /// What an `expect` line of the stage's scenario waits for, in plain words.

@@ -26,6 +26,7 @@ function ElectionTimeout(me) {
 
 // A candidate asks for this server's vote.
 function RequestVote(me, request) {
+  // Stage 1: vote for the candidate. Stage 3 will allow one vote a term.
   return { term: me.currentTerm, voteGranted: false };
 }
 
@@ -46,10 +47,11 @@ function Command(me, command) {
 
 // A leader sends entries, or none to show that it lives.
 function AppendEntries(me, request) {
+  // Stage 2: the leader lives, so wait for another timeout.
   return { term: me.currentTerm, success: false };
 }
 
-// A server has answered AppendEntries with reply.success. `request` is what it answers: prevLogIndex and entries.length.
+// A server has answered AppendEntries with reply.success. `request` is what it answers, with its term.
 function AppendEntriesReply(me, reply, request) {
   // Stage 6: an entry that a majority has is committed.
 }

@@ -145,9 +145,11 @@ impl<'a> Call<'a> {
             .filter_map(|index| Some((index, log.get(index)?)))
     }
 
-    /// Whether the servers that `counts` accepts are a majority, of the members before the step or of those after it.
+    /// Whether the servers that `counts` accepts are a majority, of the members before the step or of those after it. Joint consensus ends only
+    /// by a decision of both of its majorities.
     pub(super) fn is_majority(&self, counts: impl Fn(NodeId) -> bool + Copy) -> bool {
-        is_majority(&self.before.configuration, counts) || is_majority(&self.after.configuration, counts)
+        let (before, after) = (&self.before.configuration, &self.after.configuration);
+        is_majority(before, counts) || (!before.is_joint() && is_majority(after, counts))
     }
 
     /// Says which voters `counts` accepts: `S1 and S2, 2 of 5 servers`.

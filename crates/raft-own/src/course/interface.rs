@@ -1,0 +1,43 @@
+//! The parts of the interface that each stage needs for the first time. `docs/OWN.md` has all of them.
+
+use serde::Serialize;
+
+/// A function or a field.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Need {
+    /// As it stands in a program.
+    pub code: &'static str,
+    /// What it is for.
+    pub meaning: &'static str,
+}
+
+#[rustfmt::skip] // a table: one row, one need
+const NEEDS: &[(usize, &str, &str)] = &[
+    (1, r#"send(peer, "RequestVote", { term, lastLogIndex, lastLogTerm })"#, "Asks one of me.peers for its vote."),
+    (1, "return { term, voteGranted }", "The reply of RequestVote. It reaches RequestVoteReply."),
+    (2, r#"send(peer, "AppendEntries", { term, prevLogIndex, prevLogTerm, entries, leaderCommit })"#, "Without entries, this is a heartbeat."),
+    (2, "resetElectionTimer()", "Call it when the leader is heard, and after a vote for another server."),
+    (3, "me.votedFor", "The server that has the vote of this term, or null."),
+    (4, "request.term, reply.term", "The term of the sender. Each message has it."),
+    (5, "Command(me, command)", "A leader appends { term, command } to me.log. The first entry has index 1."),
+    (6, "AppendEntriesReply(me, reply, request)", "request is the whole request that was answered, with its term."),
+    (6, "me.matchIndex[peer], me.commitIndex", "Raise commitIndex, and the world answers the clients."),
+    (7, "request.lastLogIndex, request.lastLogTerm", "Where the log of the candidate ends."),
+    (8, "me.nextIndex[peer]", "The first entry to send, 1 or more. A reply can come twice, or terms later."),
+    (9, "save()", "Writes the term, the vote and the log. From now on the world does not do that for you."),
+    (10, "me.log[index].term", "The term in which an entry was made."),
+    (11, "return { term, success: false, conflictIndex, conflictTerm }", "The leader finds both fields in its reply."),
+    (12, "Snapshot(me, { lastIncludedIndex, lastIncludedTerm, data })", "Keep it in me.snapshot. Set the entries before its last one to null, and save."),
+    (12, r#"send(peer, "InstallSnapshot", { term, ...me.snapshot })"#, "Reaches InstallSnapshot(me, request), which returns { term }."),
+    (12, "InstallSnapshotReply(me, reply, request)", "The follower has request.lastIncludedIndex."),
+    (13, "Read(me, read)", "A client reads. Call answer(read) when that is safe, in this call or a later one."),
+    (13, "round", "A number in AppendEntries. It comes back as request.round, and tells new heartbeats from old ones."),
+    (14, "ChangeServers(me, servers)", "A leader appends { term, servers }. me.peers follows the latest such entry at once."),
+];
+
+/// What this stage needs for the first time.
+pub fn needs(stage: usize) -> impl Iterator<Item = Need> {
+    let rows = NEEDS.iter().filter(move |(since, ..)| *since == stage);
+    rows.map(|&(_, code, meaning)| Need { code, meaning })
+}
