@@ -85,12 +85,16 @@ export function panelsOf(
   const end = session.frame(1, LOG_ENTRIES);
   const violation = end.violations.find(({ property }) => property === run.property);
   const harmUs = violation?.atUs ?? end.atUs;
-  const before = [...steps, ...(violation ? commitsBefore(violation, steps, session) : [])]
-    .filter(({ atUs }) => atUs < harmUs)
-    .sort((a, b) => a.seq - b.seq);
-  const panels = chosen(before, session, most - 1).map((step) => stepPanel(session, step));
+  const all = [...steps, ...(violation ? commitsBefore(violation, steps, session) : [])];
+  const panels = panelsBefore(session, all, harmUs, most - 1);
   const last = steps.find(({ atUs }) => atUs === harmUs);
   return [...panels, violation ? violationPanel(session, violation, last, run) : harmPanel(end, run)];
+}
+
+/** The pictures of the steps before this time that matter most. */
+export function panelsBefore(session: Session, steps: readonly Step[], untilUs: number, most: number): readonly Panel[] {
+  const before = steps.filter(({ atUs }) => atUs < untilUs).sort((a, b) => a.seq - b.seq);
+  return chosen(before, session, most).map((step) => stepPanel(session, step));
 }
 
 /** The commits that the violation is about and that the story of the run leaves out. */

@@ -1,6 +1,6 @@
 // What a screen reader says after a run. The focus stays in the program.
 
-import { mistake } from './run-view.ts';
+import { mistake } from './verdict-view.ts';
 import { shownStage, stageNumbered, verdictOf } from './selectors.ts';
 import type { State } from './state.ts';
 
@@ -9,7 +9,9 @@ export function announcementAfter(state: State): string {
   const number = shownStage(state);
   switch (verdict.type) {
     case 'complete':
-      return 'Your Raft works. All stages are passed.';
+      return 'Your Raft passes all stages.';
+    case 'searching':
+      return '';
     case 'mistaken':
       return mistake(verdict.report);
     case 'broken':
@@ -17,7 +19,7 @@ export function announcementAfter(state: State): string {
       return `Stage ${number}: ${verdict.report.sentence}`;
     default: {
       const stage = stageNumbered(state, number);
-      return `${number > 1 ? `Stage ${number - 1} passed. ` : ''}Stage ${number}: ${stage?.title}. ${stage?.goal}`;
+      return `${state.reports.get(number - 1)?.state === 'passed' ? `Stage ${number - 1} passed. ` : ''}Stage ${number}: ${stage?.title}. ${stage?.goal}`;
     }
   }
 }

@@ -2,13 +2,13 @@
 // run to watch, or a solution.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { withoutPlace } from './call-marks.ts';
-import type { Stage, StageReport } from './exam.ts';
+import type { Stage } from './exam.ts';
 import type { Actions, PageView } from './page-view.ts';
 import { shownStage, stageNumbered, type Verdict, verdictOf } from './selectors.ts';
 import { solutionPane } from './solution-view.ts';
-import type { State, Watched } from './state.ts';
+import type { Watched } from './state.ts';
 import { frames } from './storyboard.ts';
+import { words } from './verdict-view.ts';
 
 export function runPane(page: PageView, actions: Actions): TemplateResult {
   return html`<section class="pane-run" aria-label="Run">${content(page, actions)}</section>`;
@@ -44,47 +44,6 @@ function stagePane(page: PageView, stage: Stage, actions: Actions): TemplateResu
     ${isTold ? nothing : printed(verdict)}
     ${buttons(verdict, actions)}`;
 }
-
-/** What the stage asks for, or what the program did. */
-function words(verdict: Verdict, stage: Stage, state: State): TemplateResult {
-  const { number, title } = stage;
-  const name = `Stage ${number} · ${title}`;
-  switch (verdict.type) {
-    case 'begun':
-      return html`<div class="own-words"><h2 class=${number > 1 ? 'good' : ''}>${number > 1 ? `✓ Stage ${number - 1} passed. Next:` : `Stage ${number}`}</h2>
-        <p class="ask">${title}</p>${goal(stage)}</div>`;
-    case 'searching':
-      return html`<div class="own-words"><h2>${name}</h2><p class="ask">It works so far.</p>
-        <p class="sub">${tries(verdict.report.attempts)} to break it found nothing yet.</p></div>`;
-    case 'passed':
-      return html`<div class="own-words"><h2 class="good">✓ Stage ${number}</h2><p class="ask">${title}</p>${goal(stage)}</div>`;
-    case 'mistaken':
-      // While the reader types, a mistake is no alarm: the line will go on.
-      return state.isByHand
-        ? html`<div class="own-words"><h2>${name}</h2><p class="bad">${mistake(verdict.report)}</p>
-            ${state.running === null || state.running === state.judged ? nothing : html`<p class="sub">Your last program that worked still runs.</p>`}</div>`
-        : html`<div class="own-words"><h2>Stage ${number}</h2><p class="ask">${title}</p><p class="why">${mistake(verdict.report)}</p></div>`;
-    case 'missed':
-      return html`<div class="own-words"><h2>Stage ${number}</h2><p class="ask">${title}</p><p class="why">${verdict.report.sentence}</p>${goal(stage)}</div>`;
-    case 'broken':
-      return html`<div class="own-words"><h2>${name}</h2><p class="bad">${verdict.report.sentence}</p></div>`;
-    case 'complete':
-      return html`<div class="own-words"><h2 class="good">✓ All ${state.course?.stages.length} stages</h2><p class="ask">Your Raft works.</p>
-        <p class="sub">${tries(verdict.attempts)} to break it found nothing.</p></div>`;
-  }
-}
-
-const tries = (attempts: number): string =>
-  `${attempts.toLocaleString('en')} ${attempts === 1 ? 'attempt' : 'attempts'}`;
-
-const goal = ({ goal, section }: Stage): TemplateResult =>
-  html`<p class="sub">${goal} <span class="section">${section}</span></p>`;
-
-/** A mistake begins with its line, because the function is in view there. */
-export const mistake = ({ mistake, sentence }: StageReport): string =>
-  mistake === null
-    ? (sentence ?? '')
-    : `${mistake.line === null ? '' : `Line ${mistake.line}: `}${withoutPlace(mistake.text)}`;
 
 /** The last lines that the program printed, if it failed. */
 const MOST_PRINTED = 4;

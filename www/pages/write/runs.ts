@@ -72,11 +72,11 @@ export class Runs {
   /** Fetches what the page needs to show the run of this state. */
   follow(state: State): void {
     const verdict = verdictOf(state);
-    const broken = verdict.type === 'broken' ? verdict.report.run : null;
+    const { run: broken = null, wrongStep = null } = verdict.type === 'broken' ? verdict.report : {};
     if (broken !== null && broken.text !== state.board?.text && broken.text !== this.#drawn) {
       this.#drawn = broken.text;
       // The page shows the sentence first.
-      setTimeout(() => this.#dispatch({ type: 'storyboardMade', board: tellOwnRun(this.#engine, broken) }));
+      setTimeout(() => this.#dispatch({ type: 'storyboardMade', board: tellOwnRun(this.#engine, broken, wrongStep) }));
     }
     const run = shownRun(state);
     if (run !== null && run !== this.#called) {

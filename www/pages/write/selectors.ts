@@ -1,19 +1,33 @@
 // What follows from the state of the page.
 
-import type { Call, Stage, StageReport } from './exam.ts';
+import type { Call, Stage, StageReport, WrongStep } from './exam.ts';
 import { withBuiltIn, withProgram } from './programs.ts';
 import type { State } from './state.ts';
 
-/** The first stage that the program has not passed. After the last stage, it is the number behind it. */
+/** The first stage that the program has failed, or has not reached. After the last stage, it is the number behind it. */
 export function openStage({ course, reports }: State): number {
   const stages = course?.stages ?? [];
-  const open = stages.find(({ number }) => reports.get(number)?.state !== 'passed');
+  const open = stages.find(({ number }) => (reports.get(number)?.state ?? 'failed') === 'failed');
   return open?.number ?? stages.length + 1;
 }
 
+/** How many stages the program has passed, with all their random runs. */
+export const passedStages = ({ reports }: State): number =>
+  [...reports.values()].filter(({ state }) => state === 'passed').length;
+
+/** The report with the mistake that has ended the program, if there is one. */
+const mistaken = ({ reports }: State): StageReport | undefined =>
+  [...reports.values()].find(({ mistake }) => mistake !== null);
+
+/** The stage on which the reader works. A mistake, such as a line that is half typed, does not lead back to an earlier one. */
+export function workStage(state: State): number {
+  const stays = mistaken(state) !== undefined || state.reports.size === 0;
+  const stage = Math.max(openStage(state), stays ? state.ticks + 1 : 1);
+  return Math.min(stage, state.course?.stages.length ?? 1);
+}
+
 /** The stage on the page. */
-export const shownStage = (state: State): number =>
-  state.chosen ?? Math.min(openStage(state), state.course?.stages.length ?? 1);
+export const shownStage = (state: State): number => state.chosen ?? workStage(state);
 
 export const stageNumbered = (state: State, number: number): Stage | undefined =>
   state.course?.stages.find((stage) => stage.number === number);
@@ -22,7 +36,8 @@ export const stageNumbered = (state: State, number: number): Stage | undefined =
 export type Verdict =
   /** The reader has just come to this stage: what the program does not reach yet is no news. A whole program that was pasted gets further. */
   | { readonly type: 'begun' }
-  | { readonly type: 'searching'; readonly report: StageReport }
+  /** Random runs are left to try, first in the stage of this report. */
+  | { readonly type: 'searching'; readonly report: StageReport; readonly attempts: number }
   /** The program passes the stage that the reader has chosen. */
   | { readonly type: 'passed'; readonly report: StageReport }
   /** The program ended with a mistake. */
@@ -37,14 +52,25 @@ export type Verdict =
 export function verdictOf(state: State): Verdict {
   const { course, chosen, reports, worked } = state;
   const stage = shownStage(state);
-  if (course !== null && chosen === null && openStage(state) > course.stages.length)
-    return { type: 'complete', attempts: [...reports.values()].reduce((sum, one) => sum + one.attempts, 0) };
+  const attempts = [...reports.values()].reduce((sum, one) => sum + one.attempts, 0);
+  const mistake = mistaken(state);
+  if (mistake !== undefined && stage >= mistake.stage) return { type: 'mistaken', report: mistake };
+  if (chosen === null && passedStages(state) === course?.stages.length) return { type: 'complete', attempts };
   const report = reports.get(stage);
   if (report === undefined) return { type: 'begun' };
-  if (report.state !== 'failed') return { type: report.state, report };
-  if (report.mistake !== null) return { type: 'mistaken', report };
-  if (stage === worked + 1) return { type: 'begun' };
-  return { type: report.run?.property ? 'broken' : 'missed', report };
+  if (report.state === 'passed') return { type: 'passed', report };
+  if (report.state === 'failed' && stage !== worked + 1)
+    return { type: report.wrongStep !== null || report.violation !== null ? 'broken' : 'missed', report };
+  const searched = [...reports.values()].find((one) => one.state === 'searching');
+  return searched === undefined ? { type: 'begun' } : { type: 'searching', report: searched, attempts };
+}
+
+/** The wrong step, if the reader looks at its call. */
+export function shownWrongStep(state: State): WrongStep | null {
+  const [verdict, call] = [verdictOf(state), shownCall(state)];
+  if (verdict.type !== 'broken' || shownRun(state) !== verdict.report.run?.text) return null;
+  const step = verdict.report.wrongStep;
+  return step !== null && call?.seq === step.seq && call.server === step.server ? step : null;
 }
 
 /** The run on the page, as a scenario with the program; `null` if there is none yet. */

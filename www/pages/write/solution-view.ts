@@ -24,7 +24,7 @@ export function solutionPane(state: State, stage: Stage, actions: Actions): Temp
       return html`<li class=${isRemoved ? 'removed' : ''}>
         <pre>${ownLines(solution, part).join('\n')}</pre>
         <p>${part.why} <button type="button" class="link" aria-label="What breaks without this? ${part.why}" @click=${() => actions.remove(part)}>What breaks without this?</button></p>
-        ${isRemoved ? answer(removal, actions) : nothing}
+        ${isRemoved ? answer(removal, stage.number, actions) : nothing}
       </li>`;
     })}</ol>
     <div class="own-go">
@@ -33,11 +33,11 @@ export function solutionPane(state: State, stage: Stage, actions: Actions): Temp
     </div>`;
 }
 
-function answer({ report }: Removal, { dispatch }: Actions): TemplateResult {
-  if (report === null || report.state === 'searching')
-    return html`<p class="answer" role="status">Looking for a run that breaks without it…${report ? ` ${report.attempts} tried` : ''}</p>`;
+function answer({ report }: Removal, last: number, { dispatch }: Actions): TemplateResult {
+  if (report === null || (report.state !== 'failed' && (report.state !== 'passed' || report.stage < last)))
+    return html`<p class="answer" role="status">Looking for a run that breaks without it…</p>`;
   if (report.state === 'passed')
-    return html`<p class="answer" role="status">Nothing broke in ${report.attempts} attempts.</p>`;
+    return html`<p class="answer" role="status">The stages up to this one pass without it.</p>`;
   const { run } = report;
   const watch = () =>
     run &&

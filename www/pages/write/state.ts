@@ -26,6 +26,8 @@ export interface Storyboard {
   readonly panels: readonly Panel[];
   /** For each picture, the event that it shows and its causes, the latest first. */
   readonly events: readonly (readonly number[])[];
+  /** The picture that is chosen at first: that of the wrong step, or else the last one. */
+  readonly first: number;
 }
 
 /** What the program did in a run. */
@@ -69,6 +71,8 @@ export interface State {
   readonly reports: ReadonlyMap<number, StageReport>;
   /** What is known about it so far. It replaces `reports` when it says more than them. */
   readonly incoming: ReadonlyMap<number, StageReport>;
+  /** How many stages have a tick. They stay while a changed program is judged, and if it ends with a mistake. */
+  readonly ticks: number;
   /** The last program that ran without a mistake. It runs in the cluster. */
   readonly running: string | null;
   /** The last stage that the reader has worked on. What a program fails in a later one is no news. */
@@ -107,6 +111,7 @@ export const INITIAL_STATE: State = {
   isByHand: false,
   reports: new Map(),
   incoming: new Map(),
+  ticks: 0,
   running: null,
   worked: 0,
   chosen: null,

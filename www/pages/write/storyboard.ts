@@ -5,9 +5,11 @@ import { lastIndexOf } from '../../diagrams/logs/layout.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size } from '../../diagrams/types.ts';
 import type { Engine, Session } from '../../engine/engine.ts';
+import { NO_HIGHLIGHT } from '../../explain/violations.ts';
 import type { FoundRun } from '../../generated/search.ts';
-import { LOG_ENTRIES, type Panel, panelsOf, storyOf } from '../../shell/storyboard.ts';
+import { frameAt, LOG_ENTRIES, type Panel, panelsBefore, panelsOf, storyOf } from '../../shell/storyboard.ts';
 import { stillCluster, stillUi } from '../../shell/storyboard-view.ts';
+import type { WrongStep } from './exam.ts';
 import type { Storyboard } from './state.ts';
 
 const MOST_PICTURES = 4;
@@ -20,14 +22,32 @@ const FEWEST_COLUMNS = 4;
 /** An event has at most this many causes between it and the call that led to it: messages wait for the disk. */
 const MOST_CAUSES = 8;
 
-export function tellOwnRun(engine: Pick<Engine, 'open'>, run: FoundRun): Storyboard {
+/** The pictures up to the violation, one of them with the wrong step. Without a violation they end with that step. */
+export function tellOwnRun(engine: Pick<Engine, 'open'>, run: FoundRun, step: WrongStep | null): Storyboard {
   const session = engine.open(run.text);
   try {
-    const panels = panelsOf(session, storyOf(session), run, MOST_PICTURES);
-    return { text: run.text, panels, events: panels.map(({ seq }) => withCauses(session, seq)) };
+    const story = storyOf(session);
+    const others = story.filter(({ atUs }) => atUs !== step?.atUs);
+    const room = MOST_PICTURES - (step === null ? 0 : 1);
+    const told =
+      run.property === '' && step !== null
+        ? panelsBefore(session, story, step.atUs, room)
+        : panelsOf(session, others, run, room);
+    const panels = step === null ? told : withWrongStep(told, step, session);
+    const first = step === null ? panels.length - 1 : panels.findIndex(({ seq }) => seq === step.seq);
+    return { text: run.text, panels, events: panels.map(({ seq }) => withCauses(session, seq)), first };
   } finally {
     session.free();
   }
+}
+
+/** A violation in the same moment needs no picture of its own. */
+function withWrongStep(panels: readonly Panel[], { seq, atUs, server }: WrongStep, session: Session): readonly Panel[] {
+  const same = panels.find(({ frame }) => frame.atUs === atUs);
+  const highlight = same?.highlight ?? { ...NO_HIGHLIGHT, names: new Set([`S${server}`]) };
+  const text = `S${server} takes the first wrong step.`;
+  const wrong = { seq, frame: frameAt(session, atUs), text, aside: null, highlight, isHarm: true };
+  return [...panels.filter((panel) => panel !== same), wrong].sort((a, b) => a.seq - b.seq);
 }
 
 /** An event and its causes, the latest first. */

@@ -1,7 +1,7 @@
 // Computes the next state of the page from the current state and an action. A pure function: `write-page.ts` has the effects.
 
 import type { StageReport } from './exam.ts';
-import { openStage, shownStage } from './selectors.ts';
+import { shownStage, workStage } from './selectors.ts';
 import { type Action, INITIAL_STATE, type State } from './state.ts';
 
 export function update(state: State, action: Action): State {
@@ -38,7 +38,7 @@ export function update(state: State, action: Action): State {
     case 'runEnded':
       return { ...state, isJudging: false };
     case 'storyboardMade':
-      return { ...state, board: action.board, picture: action.board.panels.length - 1 };
+      return { ...state, board: action.board, picture: action.board.first };
     case 'pictureChosen':
       return { ...state, picture: action.at };
     case 'called':
@@ -97,13 +97,22 @@ function runBegan(state: State, byHand: boolean): State {
 
 function reported(state: State, report: StageReport): State {
   const incoming = new Map(state.incoming).set(report.stage, report);
+  const hasFailed = report.state === 'failed';
+  // A random run of an early stage can fail after the scenarios of later ones have passed.
+  for (const stage of incoming.keys()) if (hasFailed && stage > report.stage) incoming.delete(stage);
   // Until the program is as far as before, the last results stay.
-  const isNews = report.state === 'failed' || report.stage >= openStage(state) || state.reports.size === 0;
+  const isNews = hasFailed || report.stage >= workStage(state) || state.reports === state.incoming;
   if (!isNews) return { ...state, incoming };
   return {
     ...state,
     incoming,
     reports: incoming,
+    ticks: ticksAfter(state.ticks, report),
     running: report.mistake === null ? state.judged : state.running,
   };
+}
+
+function ticksAfter(ticks: number, { state, stage, mistake }: StageReport): number {
+  if (state === 'passed') return Math.max(ticks, stage);
+  return state === 'failed' && mistake === null ? Math.min(ticks, stage - 1) : ticks;
 }

@@ -6,7 +6,7 @@ import { codeBar } from './code-bar.ts';
 import { filesPanel } from './files-view.ts';
 import type { Actions, PageView } from './page-view.ts';
 import { runPane } from './run-view.ts';
-import { openStage, shownStage, verdictOf } from './selectors.ts';
+import { shownStage, verdictOf } from './selectors.ts';
 import type { Dispatch, State, View } from './state.ts';
 
 /** The paper. Its second figure has all of Raft on one page. */
@@ -70,18 +70,21 @@ const guest = ({ guest, notice }: State, actions: Actions): TemplateResult | typ
           <button type="button" class="link" @click=${actions.keepGuest}>Continue with this one</button></p>`;
 
 function ladder(state: State, dispatch: Dispatch): TemplateResult {
-  const { course, reports } = state;
+  const { course, reports, ticks } = state;
   const here = shownStage(state);
-  const open = openStage(state);
-  const broken = ['broken', 'mistaken'].includes(verdictOf(state).type);
+  const isBroken = ['broken', 'mistaken'].includes(verdictOf(state).type);
   return html`<nav class="pane-stages" aria-label="Stages"><ol class="ladder">${(course?.stages ?? []).map(
     ({ number, title }) => {
-      const isPassed = reports.get(number)?.state === 'passed';
       const isHere = number === here;
-      const look = `${isPassed ? 'past' : ''} ${isHere ? 'here' : ''} ${isHere && broken ? 'broken' : ''}`;
-      const standing = isPassed ? ', passed' : number === open && broken ? ', broken' : '';
-      return html`<li class=${look}><button type="button" aria-current=${isHere ? 'step' : nothing} title=${title}
-        @click=${() => dispatch({ type: 'stageChosen', stage: number })}><b aria-hidden="true">${isPassed && !isHere ? '✓' : number}</b><span class="title">${title}<span class="visually-hidden">${standing}</span></span></button></li>`;
+      const [tick, standing] =
+        reports.get(number)?.state === 'passed'
+          ? ['past', ', passed']
+          : number <= ticks
+            ? ['earlier', ', passed by an earlier version']
+            : ['', isHere && isBroken ? ', broken' : ''];
+      const look = `${tick} ${isHere ? 'here' : ''} ${isHere && isBroken ? 'broken' : ''}`;
+      return html`<li class=${look}><button type="button" aria-current=${isHere ? 'step' : nothing} title=${title + standing}
+        @click=${() => dispatch({ type: 'stageChosen', stage: number })}><b aria-hidden="true">${tick !== '' && !isHere ? '✓' : number}</b><span class="title">${title}<span class="visually-hidden">${standing}</span></span></button></li>`;
     },
   )}</ol></nav>`;
 }

@@ -8,7 +8,7 @@ import { messageOf } from '../../shell/errors.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { createPage, Page } from '../../shell/page.ts';
 import type { Shared } from '../../shell/share-dialog.ts';
-import { type Course, course, runnable, type StageReport } from './exam.ts';
+import { type Course, course, runnable } from './exam.ts';
 import '../../style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import { announcementAfter } from './announcement.ts';
@@ -24,13 +24,15 @@ import { programOf, withProgram } from './programs.ts';
 import { Runs } from './runs.ts';
 import { SavedPrograms } from './saved-programs.ts';
 import {
-  openStage,
+  passedStages,
   playedRun,
   shownCall,
   shownRun,
   shownStage,
+  shownWrongStep,
   stageNumbered,
   verdictOf,
+  workStage,
 } from './selectors.ts';
 import { type Action, INITIAL_STATE, type State } from './state.ts';
 import { update } from './update.ts';
@@ -145,7 +147,7 @@ class WritePage extends Page {
 
   #folds(): readonly FoldedPart[] {
     const { course, text } = this.#state;
-    const stage = stageNumbered(this.#state, openStage(this.#state)) ?? course?.stages.at(-1);
+    const stage = stageNumbered(this.#state, workStage(this.#state));
     return course && stage ? foldsOf(text, course.starter, stage.solution.program) : [];
   }
 
@@ -169,8 +171,8 @@ class WritePage extends Page {
     if (this.#state === before) return;
     if (action.type === 'runBegan') this.#settled = '';
     if (action.type === 'runBegan' && action.byHand) this.#announcement = ''; // the same sentence is read again
-    if (openStage(this.#state) > openStage(before)) this.#unfold();
-    if (action.type === 'reported' && action.report.state !== 'passed') this.#settle(action.report);
+    if (workStage(this.#state) > workStage(before)) this.#unfold();
+    if (action.type === 'reported' && this.#state.reports === this.#state.incoming) this.#settle();
     if (['typed', 'replaced', 'guestKept'].includes(action.type)) this.#edited();
     if (action.type === 'solutionToggled' || action.type === 'stageChosen') this.#runs?.stopRemoval();
     this.requestRender();
@@ -178,11 +180,12 @@ class WritePage extends Page {
   };
 
   /** It is known how far the program gets: it becomes a version, and a screen reader says the result. */
-  #settle({ stage, state }: StageReport): void {
-    const result = `${stage} ${state}`;
+  #settle(): void {
+    const state = this.#state;
+    const result = `${verdictOf(state).type} ${passedStages(state)} ${state.reports.get(workStage(state))?.sentence}`;
     if (result === this.#settled) return; // only more attempts
     this.#settled = result;
-    this.#keep(this.#state.judged, openStage(this.#state) - 1);
+    this.#keep(state.judged, passedStages(state));
     this.#store();
     this.#announcement = announcementAfter(this.#state);
   }
@@ -244,14 +247,12 @@ class WritePage extends Page {
     const call = shownCall(state);
     const verdict = verdictOf(state);
     const mistake = verdict.type === 'mistaken' ? verdict.report.mistake : null;
-    const isHarm =
-      verdict.type === 'broken' && state.watched === null && state.board?.panels[state.picture]?.isHarm;
-    const broken = isHarm ? (verdict.report.run?.property ?? '') : '';
-    const by = [call, mistake, broken];
+    const wrong = shownWrongStep(state)?.line ?? null;
+    const by = [call, mistake, wrong];
     if (by.every((part, at) => part === this.#markedBy[at])) return;
     this.#markedBy = by;
     const program = programOf(call === null ? '' : (shownRun(state) ?? '')) ?? state.judged;
-    const marks = mistake !== null ? marksOfMistake(mistake) : call && marksOfCall(call, broken);
+    const marks = mistake !== null ? marksOfMistake(mistake) : call && marksOfCall(call, wrong);
     clearTimeout(this.#marking);
     // A run that plays passes some steps too quickly to be read.
     this.#marking = setTimeout(
@@ -299,7 +300,7 @@ class WritePage extends Page {
   };
 
   #replace(text: string): void {
-    this.#keep(this.#state.text, openStage(this.#state) - 1);
+    this.#keep(this.#state.text, passedStages(this.#state));
     this.#dispatch({ type: 'replaced', text });
     this.#editor?.open(text);
     this.#fold();
