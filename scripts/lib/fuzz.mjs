@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { run, Stop, say, which } from './shell.mjs';
 
 /** The fuzz targets and their shares of the time. `steer` runs the most code. */
-const SHARES = { steer: 0.6, parse: 0.2, link: 0.2 };
+const SHARES = { steer: 0.4, parse: 0.15, link: 0.15, trace: 0.2, answers: 0.1 };
 
 /** Useful inputs that the grammar does not list: line ends, typical values, percent-encoded characters. */
 const MORE_WORDS = ['\n', '\n---\n', 'raft 1', '@1ms ', 'S1', 'S9', 'C1', '150ms..300ms', '1us', '24', '%20'];

@@ -1,12 +1,17 @@
 // Generated from the Rust types by `cargo test -p raft-import`. Do not edit.
 
-import type { MessageId, PacketKind, Property, Role } from './engine.ts';
+import type { MessageId, PacketKind, Role } from './engine.ts';
+
+export const MOST_TRACE_BYTES = 1000000000;
+export const TRACE_TOO_LARGE = 'expected at most 1000 MB. Run fewer tests at once, or print only the end of each log, with `from`';
 
 /** An election that went wrong. */
 export type Election = { term: number, candidates: Array<string>, };
 
 /** A violation in a trace. */
-export type Failure = { property: Property, text: string, step: number,
+export type Failure = {
+/** The name of the property or of the step rule. */
+property: string, text: string, step: number,
 /** The earlier step that this one contradicts. */
 contradicts: number | null, servers: Array<string>,
 /** The index of the entry that it is about. */
@@ -18,6 +23,13 @@ election: Election | null, };
 export type LinkedEntry = { before: number | null, index: number, term: number,
 /** The command; empty if the trace shows none. */
 text: string, };
+
+/** What the lines leave open. */
+export type Question = {
+/** The question, as a sentence. */
+text: string,
+/** The text of each possible [`Answer`]. */
+answers: Array<string>, };
 
 /** A message in a trace. */
 export type RecordedMessage = { from: string, to: string, kind: PacketKind, term: number,
@@ -49,20 +61,32 @@ export type Recording = {
 /** The test, or the cluster's own name. */
 name: string | null, servers: Array<RecordedServer>, lines: number,
 /** For a trace without times: each line takes 1 ms, and this is the number of the line at time 0. */
-lineAtStart: number | null,
+lineAtStart: number | null, verdict: TraceVerdict,
 /** What the reader had to assume. */
 notes: Array<string>,
-/** The properties about which the run shows anything. */
-judged: Array<Property>,
+/** What was not judged, why, and what to change. */
+gaps: Array<string>, question: Question | null,
+/** The names of the properties and step rules that were checked. */
+judged: Array<string>,
+/** The names of the others, each with what it lacks. */
+lacking: Array<[string, string]>,
+/** What each step rule demands, by its name. */
+demands: Array<[string, string]>,
+/** How many lines of killed servers were skipped. */
+skipped: number, testFailure: TestFailure | null,
+/** What had not happened when the test failed. */
+observations: Array<string>,
 /** From this step on, the trace does not show all logs. */
 logsUntil: number | null, entries: Array<LinkedEntry>, steps: Array<Step>, messages: Array<RecordedMessage>,
 /** The first violation of each property, in order. */
 failures: Array<Failure>, };
 
-/** All runs in one file. Steps, messages and entries are named by their positions. */
+/** All runs in one file, or in the files of one cluster. Steps, messages and entries are named by their positions. */
 export type Recordings = { file: string, runs: Array<Recording>,
-/** The first lines that look like a trace but cannot be read: the number of each, and what was expected. */
-brokenLines: Array<[number, string]>, brokenCount: number, };
+/** The first lines that look like a trace but cannot be read in full: the number of each, and what was expected. */
+brokenLines: Array<[number, string]>, brokenCount: number,
+/** The failures of tests that printed no trace. */
+otherFailures: Array<TestFailure>, };
 
 /** A line that changes a server or tells of a message. */
 export type Step = { line: number,
@@ -73,4 +97,18 @@ atUs: number, server: string,
 /** The server after this step, if it has changed. */
 state: RecordedState | null, restarts: boolean,
 /** What the server sends or receives. */
-message: MessageId | null, };
+message: MessageId | null,
+/** What it does for a client: `begins read 7`. */
+service?: string, };
+
+/** A test that failed, or a program that crashed. */
+export type TestFailure = {
+/** The test, if the output names it. */
+test: string | null,
+/** The line that tells of it. */
+line: number,
+/** What the program printed there. */
+output: Array<string>, };
+
+/** The result. The worst one of several counts. */
+export type TraceVerdict = "holds" | "incomplete" | "failed" | "broken";

@@ -1,14 +1,15 @@
 //! `raft judge`
 
 mod html;
+mod report;
+mod text;
 
-use crate::out::{out, outln};
-use raft_core::{Entry, Payload, Role};
-use raft_import::{BrokenLine, Lines, Reader, Recordings, Run, Step};
-use raft_trace::{ServerState, Violation};
-use serde::Serialize;
+use crate::out::{outln, safe};
+use flate2::read::MultiGzDecoder;
+use raft_import::{Answer, BrokenLine, Lines, MOST_BYTES, Options, Reader, Recorder, TooLarge, Verdict};
+use report::Report;
 use std::fs::File;
-use std::io::{IsTerminal, Read, stdin};
+use std::io::{self, IsTerminal, Read, stdin};
 use std::process::ExitCode;
 
 /// Judge the trace of another Raft implementation: which rule broke, and in which line
@@ -24,14 +25,24 @@ pub(crate) struct Arguments {
     /// Also write a web page with all runs, which opens at the first broken rule
     #[arg(long, value_name = "PAGE", allow_hyphen_values = true)]
     html: Option<String>,
+    /// Say how the lines are meant, such as index-from-0 or leader=2. The verdict asks if it needs this
+    #[arg(
+        long,
+        value_name = "ANSWER",
+        value_delimiter = ',',
+        allow_hyphen_values = true
+    )]
+    read: Vec<Answer>,
 }
 
 const AFTER_HELP: &str = "\
 A program prints a trace if each server prints its state after each step, as a line of JSON:
   {\"s\":1,\"term\":2,\"role\":\"leader\",\"vote\":1,\"commit\":1,\"log\":[[1,\"x=1\"],[2,\"x=2\"]]}
-All other lines are skipped. docs/TRACES.md has a function for Go, Rust, Java and Python.
+Of all other lines, failures and panics are shown. docs/TRACES.md has a file for the labs of
+MIT 6.5840, and examples in Go, Rust, Java and Python.
 
-Exit status: 0 no broken rule, 1 a broken rule, 2 no trace.
+Exit status: 0 no broken rule, 1 a broken rule, 2 no trace or too large, 3 no broken rule, but a
+test failed or not all was judged.
 
 Example:
   raft judge output.txt
@@ -49,66 +60,15 @@ const CHUNK: usize = 1 << 16;
 /// This many broken lines are named. The others are mostly broken in the same way.
 const MOST_NAMED: usize = 5;
 
-/// This much of a command is printed, in characters.
-const MOST_SHOWN: usize = 20;
-
-/// What was found in one file.
-#[derive(Default, Serialize)]
-struct Report {
-    file: String,
-    /// The clusters, in the order in which they ended.
-    clusters: Vec<Judged>,
-    broken_lines: Vec<Broken>,
+/// The input so far, and what has been found in it.
+struct Judging<'a> {
+    arguments: &'a Arguments,
+    reader: Reader,
+    /// One for each file.
+    reports: Vec<Report>,
     /// The whole runs, if they are needed for a page.
-    #[serde(skip)]
-    recordings: Option<Recordings>,
-}
-
-#[derive(Serialize)]
-struct Judged {
-    /// The test, or the cluster's own name.
-    name: Option<String>,
-    servers: Vec<String>,
-    lines: u32,
-    violations: Vec<Found>,
-    notes: Vec<String>,
-}
-
-/// A violation, with the server that printed the line before and after it.
-#[derive(Serialize)]
-struct Found {
-    property: &'static str,
-    line: u32,
-    why: String,
-    server: Option<String>,
-    before: Option<State>,
-    after: Option<State>,
-    /// The earlier line that this one contradicts.
-    contradicts: Option<Earlier>,
-}
-
-#[derive(Serialize)]
-struct Earlier {
-    line: u32,
-    server: String,
-    after: State,
-}
-
-#[derive(Serialize)]
-struct State {
-    role: Role,
-    term: u64,
-    vote: Option<String>,
-    commit: u64,
-    log_len: u64,
-    /// The last entries: term and command.
-    log_end: Vec<(u64, String)>,
-}
-
-#[derive(Serialize)]
-struct Broken {
-    line: u32,
-    expected: String,
+    recorder: Option<Recorder>,
+    printer: text::Printer,
 }
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
@@ -121,240 +81,173 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     if let Some(path) = &arguments.html {
         html::check(path, files)?;
     }
-    let mut reports = Vec::new();
-    for file in files {
-        let report = if file == "-" {
-            if stdin().is_terminal() {
-                return Err("expected a file, or the output of a program: go test | raft judge".into());
-            }
-            judge("standard input", stdin(), arguments)
-        } else {
-            File::open(file).and_then(|open| judge(file, open, arguments))
-        };
-        reports.push(report.map_err(|error| format!("{file}: {error}"))?);
+    if files.contains(&standard_input[0]) && stdin().is_terminal() {
+        return Err("expected a file, or the output of a program: go test | raft judge".into());
     }
-    if !arguments.json && reports.iter().any(|report| !report.clusters.is_empty()) {
-        outln!("Not judged, because a trace does not show them: disks, clients, cut links");
+    let mut judging = Judging::new(arguments, files);
+    let unread = files.iter().enumerate().find_map(|(place, file)| {
+        let error = judging.read(file).err()?;
+        // What was read before the error is judged too.
+        judging.reports[place].stop(error.to_string());
+        Some((place, format!("{}: {error}", judging.reports[place].file)))
+    });
+    let reports = judging.finish(unread.as_ref().map_or(files.len(), |(place, _)| place + 1))?;
+    if let Some((_, error)) = unread {
+        return Err(safe(&error));
     }
-    let clusters = || reports.iter().flat_map(|report| &report.clusters);
-    if let Some(path) = arguments.html.as_ref().filter(|_| clusters().next().is_some()) {
-        let files: Vec<_> = reports.iter().flat_map(|report| &report.recordings).collect();
-        html::write(path, &files).map_err(|error| format!("{path}: {error}"))?;
-        if !arguments.json {
-            outln!("Open {path} in a browser to see what happened");
-        }
-    }
-    if clusters().any(|cluster| !cluster.violations.is_empty()) {
-        return Ok(ExitCode::from(1));
-    }
-    match reports.iter().find(|report| report.clusters.is_empty()) {
-        Some(report) => Err(format!(
+    let worst = reports
+        .iter()
+        .map(|report| report.verdict)
+        .max()
+        .unwrap_or_default();
+    match (worst, reports.iter().find(|report| report.clusters.is_empty())) {
+        (Verdict::Broken, _) => Ok(ExitCode::from(1)),
+        (_, Some(report)) => Err(format!(
             "{}: no line of a trace found. Expected lines such as {EXAMPLE}",
-            report.file
+            safe(&report.file)
         )),
-        None => Ok(ExitCode::SUCCESS),
+        (Verdict::Failed | Verdict::Incomplete, None) => Ok(ExitCode::from(3)),
+        (Verdict::Holds, None) => Ok(ExitCode::SUCCESS),
     }
 }
 
-/// Reads a file and judges each of its clusters as soon as it ends.
-fn judge(name: &str, mut input: impl Read, arguments: &Arguments) -> std::io::Result<Report> {
-    let mut report = Report {
-        file: name.into(),
-        recordings: arguments.html.as_ref().map(|_| Recordings::new(name)),
-        ..Report::default()
-    };
-    let (mut lines, mut reader) = (Lines::default(), Reader::default());
-    let mut chunk = vec![0; CHUNK];
-    for number in 0_u64.. {
-        let size = input.read(&mut chunk)?;
-        if size == 0 {
-            break;
-        }
-        if number == 0 && chunk.starts_with(&GZIP) {
-            return Err(std::io::Error::other(
-                "expected text, found a compressed file. Try: gzip -dc FILE | raft judge",
-            ));
-        }
-        lines.push(&chunk[..size], |line| report.read(line, &mut reader));
-        report.add(&mut reader, arguments);
-    }
-    lines.finish(|line| report.read(line, &mut reader));
-    reader.finish();
-    report.add(&mut reader, arguments);
-    if arguments.json {
-        outln!("{}", serde_json::to_string(&report)?);
+/// The content of a file, unpacked if gzip has compressed it.
+fn open(file: &str) -> io::Result<Box<dyn Read>> {
+    let mut input: Box<dyn Read> = if file == "-" {
+        Box::new(stdin())
     } else {
-        out!("{}", report.summary());
+        let open = File::open(file)?;
+        if open.metadata()?.len() > MOST_BYTES {
+            return Err(io::Error::other(TooLarge::Bytes));
+        }
+        Box::new(open)
+    };
+    let mut first = Vec::new();
+    input.by_ref().take(GZIP.len() as u64).read_to_end(&mut first)?;
+    if first == GZIP {
+        return Ok(Box::new(Unpacked(MultiGzDecoder::new(
+            io::Cursor::new(first).chain(input),
+        ))));
     }
-    Ok(report)
+    // The first piece shows how the lines end, so it must be more than these bytes.
+    let mut more = vec![0; CHUNK];
+    let size = input.read(&mut more)?;
+    first.extend(&more[..size]);
+    Ok(Box::new(io::Cursor::new(first).chain(input)))
 }
 
-impl Report {
-    fn read(&mut self, line: &str, reader: &mut Reader) {
-        self.recordings.iter_mut().for_each(|all| all.line(line));
-        reader.line(line);
-    }
+/// Says that an error comes from gzip.
+struct Unpacked<R>(MultiGzDecoder<R>);
 
-    /// Adds what has been read since the last call, and prints it.
-    fn add(&mut self, reader: &mut Reader, arguments: &Arguments) {
-        for line in reader.broken_lines() {
-            self.recordings.iter_mut().for_each(|all| all.add_broken(&line));
-            let BrokenLine { number, why } = line;
-            if self.broken_lines.len() < MOST_NAMED {
-                eprintln!("raft: {}: line {number}: {why}", self.file);
+impl<R: Read> Read for Unpacked<R> {
+    fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
+        let damaged = |error| io::Error::other(format!("expected a whole file of gzip: {error}"));
+        self.0.read(bytes).map_err(damaged)
+    }
+}
+
+impl<'a> Judging<'a> {
+    fn new(arguments: &'a Arguments, files: &[String]) -> Judging<'a> {
+        let name = |file: &String| {
+            if file == "-" {
+                "standard input".into()
+            } else {
+                file.clone()
             }
-            self.broken_lines.push(Broken {
-                line: number,
-                expected: why.to_string(),
-            });
+        };
+        let names: Vec<String> = files.iter().map(name).collect();
+        Judging {
+            arguments,
+            reports: names.iter().map(|name| Report::new(name)).collect(),
+            recorder: arguments.html.as_ref().map(|_| Recorder::new(&names)),
+            printer: text::Printer::new(&names),
+            reader: Reader::new(Options {
+                answers: arguments.read.iter().copied().collect(),
+                quotes: arguments.html.is_some(),
+                files: names,
+            }),
         }
-        for run in reader.ended() {
-            self.recordings.iter_mut().for_each(|all| all.add(&run));
-            let judged = Judged::of(&run);
-            if !arguments.json {
-                let one_of_several = arguments.files.len() > 1;
-                out!("{}", judged.text(one_of_several.then_some(self.file.as_str())));
+    }
+
+    /// Reads a file and judges each of its tests as soon as it ends.
+    fn read(&mut self, file: &str) -> io::Result<()> {
+        let (mut input, mut lines) = (open(file)?, Lines::default());
+        let mut chunk = vec![0; CHUNK];
+        loop {
+            let size = input.read(&mut chunk)?;
+            if size == 0 {
+                break;
             }
-            self.clusters.push(judged);
+            (lines.push(&chunk[..size], |line| self.reader.line(line))).map_err(io::Error::other)?;
+            self.collect();
+        }
+        lines.finish(|line| self.reader.line(line));
+        self.reader.end_file();
+        self.collect();
+        Ok(())
+    }
+
+    /// Takes what has been found since the last call, and prints it.
+    fn collect(&mut self) {
+        let prints = !self.arguments.json;
+        for line in self.reader.broken_lines() {
+            self.recorder.iter_mut().for_each(|all| all.add_broken(&line));
+            let (BrokenLine { number, why, .. }, report) = (&line, &mut self.reports[line.file]);
+            if report.broken_lines.len() < MOST_NAMED {
+                eprintln!(
+                    "raft: {}",
+                    safe(&format!("{}: line {number}: {why}", report.file))
+                );
+            }
+            report.add_broken(line);
+        }
+        for run in self.reader.ended() {
+            self.recorder.iter_mut().for_each(|all| all.add(&run));
+            (run.sources.iter()).for_each(|source| self.reports[source.file].add(&run, source));
+            if prints {
+                self.printer.run(&run);
+            }
+        }
+        for failure in self.reader.other_failures() {
+            self.recorder.iter_mut().for_each(|all| all.add_failure(&failure));
+            if prints {
+                self.printer.other_failure(&failure);
+            }
+            self.reports[failure.file].add_failure(failure);
         }
     }
 
-    /// The last lines of the text.
-    fn summary(&self) -> String {
-        let more = self.broken_lines.len().saturating_sub(MOST_NAMED);
-        if more > 0 {
-            eprintln!("raft: {}: {more} more lines are broken", self.file);
+    /// Ends the input after so many files. Prints their verdicts, and writes the page.
+    fn finish(mut self, files: usize) -> Result<Vec<Report>, String> {
+        self.reader.finish();
+        self.collect();
+        self.reports.truncate(files);
+        for (file, report) in self.reports.iter_mut().enumerate() {
+            report.skipped_lines += self.reader.leftovers(file);
+            let more = report.broken_lines.len().saturating_sub(MOST_NAMED);
+            if more > 0 {
+                eprintln!("raft: {}: {more} more lines are broken", safe(&report.file));
+            }
+            if report.clusters.is_empty() {
+                report.verdict = report.verdict.max(Verdict::Incomplete);
+            }
+            if self.arguments.json && (report.error.is_none() || !report.clusters.is_empty()) {
+                outln!(
+                    "{}",
+                    safe(&serde_json::to_string(report).map_err(|error| error.to_string())?)
+                );
+            }
         }
-        let lines: u32 = self.clusters.iter().map(|cluster| cluster.lines).sum();
-        let broken = self
-            .clusters
-            .iter()
-            .filter(|cluster| !cluster.violations.is_empty())
-            .count();
-        let verdict = match (self.clusters.len(), broken) {
-            (0, _) => return String::new(),
-            (1, 0) => "no broken rule in this run".into(),
-            (1, _) => "a rule is broken".into(),
-            (all, 0) => format!("no broken rule in these {all} runs"),
-            (all, broken) => format!("a rule is broken in {broken} of {all} runs"),
-        };
-        format!("{}: {lines} lines of traces, {verdict}\n", self.file)
-    }
-}
-
-impl Judged {
-    fn of(run: &Run) -> Judged {
-        Judged {
-            name: run.name.clone(),
-            servers: run.servers.clone(),
-            lines: run.steps,
-            violations: run
-                .judge()
-                .iter()
-                .map(|violation| Found::of(run, violation))
-                .collect(),
-            notes: run.notes.clone(),
+        let has_runs = self.reports.iter().any(|report| !report.clusters.is_empty());
+        if has_runs && !self.arguments.json {
+            self.printer.verdicts(&self.reports);
         }
-    }
-
-    /// The first violation in full, and the lines of the others, which are mostly its consequences. Without a violation: what was
-    /// not judged.
-    fn text(&self, file: Option<&str>) -> String {
-        let names = file.into_iter().chain(self.name.as_deref());
-        let name: String = names.map(|name| format!("{name}: ")).collect();
-        let Some((first, others)) = self.violations.split_first() else {
-            return self.notes.iter().map(|note| format!("{name}{note}\n")).collect();
-        };
-        let Found {
-            property, line, why, ..
-        } = first;
-        let mut text = format!("{name}{property} is violated in line {line}\n  {why}\n");
-        if let Some(Earlier { line, server, after }) = &first.contradicts {
-            text += &format!("  {server} in line {line}: {}\n", after.text());
+        if let (Some(path), Some(recorder), true) = (&self.arguments.html, self.recorder, has_runs) {
+            html::write(path, &recorder.finish()).map_err(|error| format!("{path}: {error}"))?;
+            if !self.arguments.json {
+                outln!("Open {path} in a browser to see what happened");
+            }
         }
-        if let (Some(server), Some(before), Some(after)) = (&first.server, &first.before, &first.after) {
-            text += &format!("  {server} before line {}: {}\n", first.line, before.text());
-            text += &format!("  {server} in line {}: {}\n", first.line, after.text());
-        }
-        for Found { property, line, .. } in others {
-            text += &format!("  later: {property}, line {line}\n");
-        }
-        text
-    }
-}
-
-impl Found {
-    fn of(run: &Run, violation: &Violation) -> Found {
-        let step = run.step(violation.seq);
-        let state = |server: &ServerState| State::of(run, server);
-        let earlier = |event| {
-            let Step { after, .. } = run.step(event)?;
-            let (line, server) = (run.line_of(event), run.name_of(after.id));
-            Some(Earlier {
-                line,
-                server,
-                after: state(&after),
-            })
-        };
-        Found {
-            property: violation.property().name(),
-            line: run.line_of(violation.seq),
-            why: run.with_names(&violation.evidence.to_string()),
-            server: step.as_ref().map(|Step { after, .. }| run.name_of(after.id)),
-            before: step.as_ref().map(|step| state(&step.before)),
-            after: step.as_ref().map(|step| state(&step.after)),
-            contradicts: run.contradicted_by(violation).and_then(earlier),
-        }
-    }
-}
-
-impl State {
-    fn of(run: &Run, server: &ServerState) -> State {
-        const SHOWN: u64 = 3;
-        let last = server.log.last_index();
-        let first = raft_core::Index(last.0.saturating_sub(SHOWN - 1).max(1));
-        let entry = |entry: &Entry| match &entry.payload {
-            Payload::Command(command) => (
-                entry.term.0,
-                String::from_utf8_lossy(command.as_bytes()).into_owned(),
-            ),
-            _ => (entry.term.0, String::new()),
-        };
-        State {
-            role: server.role,
-            term: server.term.0,
-            vote: server.voted_for.map(|vote| run.name_of(vote)),
-            commit: server.commit_index.0,
-            log_len: last.0,
-            log_end: server.log.iter_from(first).map(entry).collect(),
-        }
-    }
-
-    fn text(&self) -> String {
-        let role = match self.role {
-            Role::Leader => "leader",
-            Role::PreCandidate => "pre-candidate",
-            Role::Candidate => "candidate",
-            Role::Follower => "follower",
-        };
-        let mut parts = vec![format!("{role}, term {}", self.term)];
-        parts.extend(self.vote.as_ref().map(|vote| format!("voted for {vote}")));
-        if self.commit > 0 {
-            parts.push(format!("committed {}", self.commit));
-        }
-        if self.log_len > 0 {
-            let shown = |(term, command): &(u64, String)| {
-                let command: String = command.chars().take(MOST_SHOWN).collect();
-                format!(" [{term} {command}]").replace(" ]", "]")
-            };
-            let is_cut = self.log_len > self.log_end.len() as u64;
-            let end: String = self.log_end.iter().map(shown).collect();
-            parts.push(format!(
-                "log {}:{}{end}",
-                self.log_len,
-                if is_cut { " …" } else { "" }
-            ));
-        }
-        parts.join(", ")
+        Ok(self.reports)
     }
 }

@@ -19,6 +19,22 @@ pub(crate) fn print(text: Arguments) {
     }
 }
 
+/// Text from a trace or a program, as one line that a terminal only shows. Control characters, and those that change the direction of
+/// writing, are written as in JSON: `\n`, `\u001b`. Tabs stay.
+pub(crate) fn safe(text: &str) -> String {
+    let is_unsafe =
+        |c: char| c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let mut shown = String::with_capacity(text.len());
+    for c in text.chars() {
+        match c {
+            '\n' => shown.push_str("\\n"),
+            _ if c != '\t' && is_unsafe(c) => shown.push_str(&format!("\\u{:04x}", u32::from(c))),
+            _ => shown.push(c),
+        }
+    }
+    shown
+}
+
 /// Like `print!`, but ends the process silently when the reader has closed standard output.
 macro_rules! out {
     ($($text:tt)*) => {

@@ -115,6 +115,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "clap",
             "clap_complete",
             "data-encoding",
+            "flate2",
             "miniz_oxide",
             "pulldown-cmark",
             "rquickjs",

@@ -1,5 +1,8 @@
 //! `raft judge` from the user's side, and the example programs that print a trace.
 
+#[path = "../../../fuzz/src/answers.rs"]
+mod answers;
+
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
@@ -121,9 +124,179 @@ fn the_page_carries_the_run_and_never_replaces_a_trace() {
 }
 
 #[test]
-fn a_compressed_file_is_recognised() {
-    let output = raft(&["judge"], b"\x1f\x8b\x08");
-    assert!(String::from_utf8_lossy(&output.stderr).contains("gzip -dc FILE | raft judge"));
+fn a_compressed_file_is_read_as_far_as_it_is_whole() {
+    let mut packer = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+    packer.write_all(TWO_LEADERS.as_bytes()).expect("memory");
+    let packed = packer.finish().expect("memory");
+    assert_eq!(
+        raft(&["judge"], &packed),
+        raft(&["judge"], TWO_LEADERS.as_bytes())
+    );
+    let cut = raft(&["judge"], &packed[..packed.len() - 4]);
+    assert_eq!(cut.status.code(), Some(2));
+    assert!(text(&cut.stderr).contains("expected a whole file of gzip"));
+    assert!(
+        text(&cut.stdout)
+            .contains("a rule is broken, and a test failed, and the rest of the file was not read")
+    );
+}
+
+#[test]
+fn a_failed_test_has_a_status_of_its_own_and_is_shown_with_its_cluster() {
+    let failing = r#"=== RUN   TestCommit
+{"s":0,"term":1,"role":"leader","commit":1,"log":[[1,"a"]]}
+{"s":1,"term":1,"role":"follower","commit":0,"log":[[1,"a"]]}
+    commit_test.go:3: S1 applies nothing
+--- FAIL: TestCommit (2.0s)
+"#;
+    let output = raft(&["judge"], failing.as_bytes());
+    assert_eq!(output.status.code(), Some(3));
+    for part in [
+        "TestCommit: The test failed in line 4\n  |     commit_test.go:3: S1 applies nothing\n",
+        "    S1: follower, term 1, log 1: [1 a]\n",
+        "S1 has the entries and stays at commit index 0.",
+        "no broken rule in this run, but a test failed\n",
+        "Not checked without `vote`: OneVotePerTerm, vote-stands, leader-has-votes\n",
+    ] {
+        assert!(
+            text(&output.stdout).contains(part),
+            "{part} in {}",
+            text(&output.stdout)
+        );
+    }
+    let output = raft(&["judge", "--json"], failing.as_bytes());
+    let json: serde_json::Value = serde_json::from_slice(&output.stdout).expect("only JSON");
+    let (cluster, failure) = (&json["clusters"][0], &json["clusters"][0]["failure"]);
+    assert_eq!(
+        (output.status.code(), &json["verdict"]),
+        (Some(3), &"failed".into())
+    );
+    assert_eq!(
+        (&failure["line"], &failure["servers"][1]["state"]["commit"]),
+        (&4.into(), &0.into())
+    );
+    assert_eq!(
+        (&cluster["checked"][0], &cluster["not_checked"][0]["needs"]),
+        (&"ElectionSafety".into(), &"`vote`".into())
+    );
+}
+
+#[test]
+fn what_was_not_judged_has_that_status_too_and_a_flag_answers_a_question() {
+    let line = r#"{"s":0,"term":2,"role":"leader"}"#;
+    let broken = raft(&["judge"], format!("{line}\n{}", &line[..20]).as_bytes());
+    assert_eq!(broken.status.code(), Some(3));
+    assert!(
+        text(&broken.stdout).contains("no broken rule in this run, but 1 line could not be read in full")
+    );
+    let numbered = format!("{line}\n{}", line.replace(":0", ":1")).replace(r#""leader""#, "2");
+    let asked = raft(&["judge"], numbered.as_bytes());
+    assert!(text(&asked.stdout).contains("--read leader=2"));
+    let answered = raft(&["judge", "--read", "leader=2"], numbered.as_bytes());
+    assert_eq!((asked.status.code(), answered.status.code()), (Some(3), Some(1)));
+    let wrong = raft(&["judge", "--read", "fast"], b"");
+    assert!(
+        text(&wrong.stderr).contains("expected leader=NUMBER"),
+        "{}",
+        text(&wrong.stderr)
+    );
+}
+
+#[test]
+fn text_from_a_trace_cannot_control_the_terminal() {
+    let trace = r#"{"s":"a\u001b[2J\u009b","term":2,"role":"leader","log":[[2,"\r\u202e"]]}
+{"s":"b\nno broken rule","term":2,"role":"leader","commit":"\u0007"}
+panic: "#;
+    for arguments in [&["judge"][..], &["judge", "--json"]] {
+        let output = raft(arguments, format!("{trace}\x1b]0;title\x07").as_bytes());
+        let all = text(&output.stdout) + &text(&output.stderr);
+        assert!(
+            !all.contains(|c: char| c.is_control() && c != '\n' || c == '\u{202e}'),
+            "{all:?}"
+        );
+        assert!(
+            all.contains(r"a\u001b[2J\u009b") && all.contains(r"b\nno broken rule"),
+            "{all}"
+        );
+    }
+}
+
+#[test]
+fn the_files_of_one_cluster_are_judged_together_and_a_huge_one_is_refused() {
+    let folder = std::env::temp_dir().join(format!("raft-files-{}", std::process::id()));
+    std::fs::create_dir_all(&folder).expect("a writable folder");
+    let [first, second] = [1, 2].map(|server| {
+        let path = folder.join(format!("{server}.log"));
+        std::fs::write(&path, format!(r#"{{"s":{server},"term":2,"role":"leader"}}"#))
+            .expect("a writable file");
+        path.to_string_lossy().into_owned()
+    });
+    let output = raft(&["judge", "--json", &first, &second], b"");
+    let objects: Vec<serde_json::Value> = (text(&output.stdout).lines())
+        .map(|line| serde_json::from_str(line).expect("JSON"))
+        .collect();
+    let violation = &objects[1]["clusters"][0]["violations"][0];
+    assert_eq!((output.status.code(), objects.len()), (Some(1), 2));
+    assert_eq!(
+        (&violation["line"], &violation["contradicts"]["file"]),
+        (&1.into(), &first.as_str().into())
+    );
+
+    let without_content = std::fs::File::create(&first).expect("a writable file");
+    without_content
+        .set_len(1_000_000_001)
+        .expect("a file with a hole");
+    let refused = raft(&["judge", &first], b"");
+    let _ = std::fs::remove_dir_all(folder);
+    assert_eq!(refused.status.code(), Some(2));
+    assert!(text(&refused.stderr).contains("expected at most 1000 MB"));
+}
+
+/// `examples/trace/lab` has the mutex for the labs, and a small Raft that uses it.
+#[test]
+fn the_mutex_for_the_labs_prints_a_trace() {
+    let lab = |bug: &str, tests: &str| {
+        let mut go = Command::new("go");
+        go.args(["test", "-v", "-vet=off", "-count=1", "-run", tests]);
+        let printed = go
+            .env("BUG", bug)
+            .current_dir(examples().join("lab"))
+            .output()
+            .ok()?;
+        let judged = raft(&["judge"], &printed.stdout);
+        Some((
+            judged.status.code(),
+            text(&judged.stdout) + &text(&printed.stderr),
+        ))
+    };
+    let cases = [
+        (
+            "",
+            "Test",
+            0,
+            "no broken rule in these 2 runs\nChecked: ElectionSafety, LeaderAppendOnly",
+        ),
+        ("erases-vote", "TestAgreement", 1, "vote-stands is violated"),
+        (
+            "never-commits",
+            "TestAgreement",
+            3,
+            "at commit index 0. A follower takes",
+        ),
+    ];
+    for (bug, tests, status, part) in cases {
+        let Some((found, text)) = lab(bug, tests) else {
+            return eprintln!("skipped: go is not installed");
+        };
+        assert!(found == Some(status) && text.contains(part), "{bug}: {text}");
+    }
+}
+
+#[test]
+fn no_seed_of_the_fuzzer_crashes_the_reader_of_answers() {
+    for entry in std::fs::read_dir(examples().join("../../fuzz/seeds/answers")).expect("a folder") {
+        answers::read(&std::fs::read(entry.expect("an entry").path()).expect("a file"));
+    }
 }
 
 /// The examples are the same program in several languages, so they print the same steps.
@@ -179,12 +352,19 @@ fn the_examples_print_traces() {
 
 /// Runs a program in the folder of the examples. `None` if it is not installed.
 fn run(program: &str, arguments: &[&str]) -> Option<Output> {
-    let folder: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/trace");
     Command::new(program)
         .args(arguments)
-        .current_dir(folder)
+        .current_dir(examples())
         .output()
         .ok()
+}
+
+fn examples() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/trace")
+}
+
+fn text(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).into_owned()
 }
 
 fn raft(arguments: &[&str], input: &[u8]) -> Output {

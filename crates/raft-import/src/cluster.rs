@@ -1,17 +1,29 @@
-//! Turns the lines of one cluster into events. A line shows a state, so its events are the differences from the state before.
+//! Turns the rows of one cluster into events. A row shows a state, so its events are the differences from the state before.
+
+mod finish;
+mod restart;
+mod traffic;
 
 use crate::entries::Change;
 use crate::error::LineError;
-use crate::lengths::{Before, Lengths, Offer, correction};
-use crate::line::{Line, Logged, State, TracedMessage};
-use crate::messages::{Messages, body, snapshot};
-use crate::run::{Run, label};
-use crate::server::{LogStep, Server, Unclear};
+use crate::finding::Finding;
+use crate::lengths::{Before, Lengths, Offer};
+use crate::line::{PrintedRole, Service};
+use crate::lists::Listed;
+use crate::messages::{Messages, snapshot};
+use crate::order;
+use crate::reads::Reads;
+use crate::row::{Fate, Name, Names, Row, RowLog, RowState};
+use crate::run::{BrokenLine, Source, locate, place};
+use crate::server::{LogStep, Printed, Server, Unclear, label};
+use crate::state_rules::{Observed, StateRules};
+use crate::style::{Habit, Style};
 use raft_core::{
-    Append, Configuration, Entries, HardState, Index, Message, NodeId, Note, Role, Term, Write, WriteId,
+    Append, Configuration, Entries, HardState, Index, NodeId, Note, Payload, Role, Term, Write, WriteId,
 };
-use raft_trace::{Event, LostBecause, WorldTime};
-use std::collections::BTreeSet;
+use raft_trace::{Event, Seq, WorldTime};
+use restart::{Committed, Remark, Saved};
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use std::sync::Arc;
 
@@ -21,100 +33,166 @@ const MOST_SERVERS: usize = 101;
 /// No run takes longer, in µs.
 const LONGEST: u64 = 1 << 50;
 
+/// What is known about all rows of a cluster before the first one is replayed.
+pub(crate) struct Context<'a> {
+    names: &'a Names,
+    sources: &'a [Source],
+    style: Style,
+    /// The servers that print.
+    printers: BTreeSet<Name>,
+    is_ordered: bool,
+    /// Whether the meaning of the roles is known.
+    shows_roles: bool,
+    has_reads: bool,
+    has_acks: bool,
+}
+
+impl<'a> Context<'a> {
+    pub(crate) fn of(
+        rows: &[Row],
+        names: &'a Names,
+        sources: &'a [Source],
+        style: Style,
+        shows_roles: bool,
+    ) -> Context<'a> {
+        let mut printers = BTreeSet::new();
+        printers.extend(rows.iter().map(|row| row.server));
+        let services = || rows.iter().filter_map(|row| row.service.as_deref());
+        Context {
+            names,
+            sources,
+            style,
+            printers,
+            is_ordered: sources.len() == 1 && order::is_ordered(rows),
+            shows_roles,
+            has_reads: services().next().is_some(),
+            has_acks: services().any(|service| matches!(service, Service::Acked(_))),
+        }
+    }
+}
+
 /// One cluster.
-#[derive(Debug, Default)]
-pub(crate) struct Cluster {
+pub(crate) struct Cluster<'a> {
+    context: &'a Context<'a>,
     servers: Vec<Server>,
-    /// Earlier processes of servers, by name. They may go on printing after they were killed.
-    killed: BTreeSet<(String, String)>,
     /// The events, each with the number of its line.
     events: Vec<(u32, WorldTime, Event)>,
     messages: Messages,
     lengths: Lengths,
+    rules: StateRules,
+    reads: Reads,
+    services: BTreeMap<u32, String>,
     /// The number of the current line.
     line: u32,
     steps: u32,
+    skipped: u32,
     now: WorldTime,
     /// The time of the first line, by the clock of the trace.
     began: Option<u64>,
+    /// The highest term that had a leader.
+    led: u64,
+    committed: Option<Committed>,
+    /// What the server of the current line had before it restarted.
+    saved: Option<Saved>,
+    /// The loss of a committed entry.
+    lost: Option<Finding>,
     /// Whether the servers say when they start.
     announces: bool,
+    shows_votes: bool,
+    shows_commits: bool,
     /// From this event on, the trace does not show all logs.
     logs_until: Option<usize>,
-    /// Whether a server has restarted without saying so.
-    is_silent: bool,
+    /// Why that is so.
+    gap: Option<String>,
     /// Whether the lines come from etcd/raft.
     is_etcd: bool,
-    notes: Vec<String>,
+    remarks: Vec<(Remark, String)>,
+    broken: Vec<BrokenLine>,
 }
 
-impl Cluster {
-    /// A cluster that runs after this one. Servers of this one may still print.
-    pub(crate) fn next(&mut self) -> Cluster {
-        let current = self
-            .servers
-            .iter()
-            .filter_map(|server| Some((server.name.clone(), server.process.clone()?)));
-        self.killed.extend(current);
+impl<'a> Cluster<'a> {
+    pub(crate) fn new(context: &'a Context<'a>) -> Cluster<'a> {
         Cluster {
-            killed: mem::take(&mut self.killed),
-            ..Cluster::default()
+            context,
+            servers: Vec::new(),
+            events: Vec::new(),
+            messages: Messages::default(),
+            lengths: Lengths::default(),
+            rules: StateRules::new(context.is_ordered),
+            reads: Reads::new(context.has_acks),
+            services: BTreeMap::new(),
+            line: 0,
+            steps: 0,
+            skipped: 0,
+            now: WorldTime(0),
+            began: None,
+            led: 0,
+            committed: None,
+            saved: None,
+            lost: None,
+            announces: false,
+            shows_votes: false,
+            shows_commits: false,
+            logs_until: None,
+            gap: None,
+            is_etcd: false,
+            remarks: Vec::new(),
+            broken: Vec::new(),
         }
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
-        self.steps == 0
-    }
-
-    /// Adds the next line. The error says what was expected.
-    pub(crate) fn add(&mut self, number: u32, line: &Line) -> Result<(), LineError> {
-        if self.is_killed(line) {
-            return Ok(());
-        }
-        let at = self.server(&line.server)?;
-        self.line = number;
-        self.tell_time(line.at);
-        if let Some(traced) = line.message.as_ref().filter(|traced| !traced.sent) {
-            self.receive(at, traced)?;
-        }
-        if let Some(state) = &line.state {
-            self.is_etcd |= matches!(state.log, Logged::Length(_));
-            self.restart(at, line, state);
-            let reads_disk =
-                matches!(state.log, Logged::Length(_)) && state.term == 0 && self.servers[at].term > 0;
-            if !reads_disk {
-                self.step(at, state)?;
+    /// Adds the next row, which has printed this list. `with_killed` says whether rows of killed processes count.
+    pub(crate) fn add(&mut self, row: &Row, list: Listed, with_killed: bool) {
+        match row.fate {
+            Fate::Killed if !with_killed => self.skipped += row.count,
+            Fate::NoState => {}
+            _ => {
+                self.line = row.line;
+                if let Err(why) = self.replay(row, list) {
+                    self.refuse(why);
+                }
             }
         }
-        if let Some(traced) = &line.message {
+    }
+
+    fn refuse(&mut self, why: LineError) {
+        let (Source { file, .. }, number) = locate(self.context.sources, self.line);
+        self.broken.push(BrokenLine {
+            file: *file,
+            number,
+            why,
+        });
+    }
+
+    fn replay(&mut self, row: &Row, list: Listed) -> Result<(), LineError> {
+        let at = self.server(self.context.names.text(row.server))?;
+        self.tell_time(row.at);
+        self.steps += row.count;
+        if let Some(traced) = row.message.as_ref().filter(|traced| !traced.sent) {
+            self.receive(at, traced)?;
+        }
+        if let Some(state) = &row.state {
+            let is_etcd = matches!(state.log, RowLog::Length(_));
+            self.is_etcd |= is_etcd;
+            self.restart(at, row, state);
+            let reads_disk = is_etcd && state.term == 0 && self.servers[at].term > 0;
+            if !reads_disk {
+                self.step(at, state, (row.fate != Fate::HalfStep).then_some(list))?;
+            }
+            if let Some(saved) = self.saved.take() {
+                self.check_losses(at, &saved);
+            }
+        }
+        (self.servers[at].last_at, self.servers[at].last_step) = (self.now, self.steps);
+        if let Some(traced) = &row.message {
             self.servers[at].offer = Offer::of(traced).filter(|_| !traced.sent);
             if traced.sent {
                 self.send(at, traced)?;
             }
         }
-        self.steps += 1;
-        Ok(())
-    }
-
-    /// Whether a server that had a state starts with an empty disk.
-    pub(crate) fn starts_anew(&self, line: &Line) -> bool {
-        let known = self.servers.iter().find(|server| server.name == line.server);
-        let had_state = |server: &&Server| match line.state.as_ref().map(|state| &state.log) {
-            // After a restart, etcd/raft prints term 0 until it has read its disk.
-            Some(Logged::Length(length)) => *length == 0 && !server.log.is_empty(),
-            _ => server.term > 0,
-        };
-        known.filter(had_state).is_some() && line.state.as_ref().is_some_and(|state| state.term == 0)
-    }
-
-    /// Whether the line comes from a process that was replaced by a newer one.
-    fn is_killed(&self, line: &Line) -> bool {
-        let is_new = line.started || line.state.as_ref().is_some_and(|state| state.term == 0);
-        let process = line.process.as_ref().filter(|_| !is_new);
-        process.is_some_and(|process| {
-            self.killed
-                .contains(&(line.server.to_string(), process.to_string()))
-        })
+        row.service
+            .as_ref()
+            .map_or(Ok(()), |service| self.serve(at, service))
     }
 
     /// The position of the server with this name, which may be a new one.
@@ -135,15 +213,13 @@ impl Cluster {
         Ok(self.servers.len() - 1)
     }
 
-    fn ids(&mut self, names: &[impl AsRef<str>]) -> Result<Vec<NodeId>, LineError> {
-        names
-            .iter()
-            .map(|name| self.server(name.as_ref()).map(id))
-            .collect()
+    fn id_of(&mut self, name: Name) -> Result<NodeId, LineError> {
+        self.server(self.context.names.text(name)).map(id)
     }
 
     fn tell_time(&mut self, at: Option<u64>) {
-        let next = match at {
+        // The clocks of several files need not agree.
+        let next = match at.filter(|_| self.context.sources.len() == 1) {
             Some(at) => at.saturating_sub(*self.began.get_or_insert(at)).min(LONGEST),
             None if self.began.is_some() => return,
             None => self.now.0 + 1000,
@@ -155,79 +231,59 @@ impl Cluster {
         self.events.push((self.line, self.now, event));
     }
 
-    /// Remembers which process of the server prints. Returns whether it is another one than before.
-    fn follow_process(&mut self, at: usize, line: &Line) -> bool {
-        self.announces |= line.started || line.process.is_some();
-        let Some(process) = &line.process else {
-            return false;
-        };
-        let server = &mut self.servers[at];
-        let before = server.process.replace(process.to_string());
-        if before.as_deref() != Some(process) {
-            // A new process can have the address or the id of one that is gone.
-            self.killed.remove(&(server.name.clone(), process.to_string()));
-        }
-        let killed = before.filter(|before| before != process);
-        let is_other = killed.is_some();
-        self.killed
-            .extend(killed.map(|killed| (server.name.clone(), killed)));
-        is_other
+    /// The position that the next event will have.
+    fn next_seq(&self) -> Seq {
+        Seq(self.events.len() as u32) // a file has too few lines for more
     }
 
-    /// Finds out whether the server has restarted before this line.
-    fn restart(&mut self, at: usize, line: &Line, state: &State) {
-        let is_other = self.follow_process(at, line);
-        let wiped = self.starts_anew(line);
-        let base = match state.log {
-            Logged::Entries { base, .. } => base.map_or(0, |(index, _)| index),
-            _ => 0,
-        };
-        let server = &mut self.servers[at];
-        // In a correct server, only a restart sets the commit index back, to the end of the snapshot.
-        let falls = |commit| commit < server.commit && commit <= base;
-        let silently = !self.announces && state.role != Role::Leader && state.commit.is_some_and(falls);
-        if !server.seen || !(line.started || is_other || wiped || silently) {
-            return;
-        }
-        (server.role, server.commit, server.offer) = (Role::Follower, 0, None);
-        if wiped {
-            server.lose_disk();
-        }
-        let name = label(&server.name);
-        let server = id(at);
-        self.push(Event::Crashed { server });
-        if wiped {
-            self.push(Event::Wiped { server });
-        }
-        self.push(Event::Restarted { server });
-        if silently && !mem::replace(&mut self.is_silent, true) {
-            let line = self.line;
-            self.notes.push(format!(
-                "In line {line}, the commit index of {name} falls to {base}, as after a restart. Print `started` at each start to have this checked."
-            ));
-        }
+    fn last_seq(&self) -> Seq {
+        Seq(self.next_seq().0.saturating_sub(1))
     }
 
-    /// Compares the state of a server with the one before.
-    fn step(&mut self, at: usize, state: &State) -> Result<(), LineError> {
-        let vote = match &state.vote {
-            Some(Some(name)) if self.is_nobody(name) => Some(None),
-            Some(Some(name)) => Some(Some(id(self.server(name)?))),
-            Some(None) => Some(None),
-            None => None,
+    /// The current line, in words.
+    fn place(&self) -> String {
+        place(self.context.sources, self.line)
+    }
+
+    /// Compares the state of a server with the one before. Without a list, its log and its commit index do not count.
+    fn step(&mut self, at: usize, state: &RowState, list: Option<Listed>) -> Result<(), LineError> {
+        let vote = match state.vote {
+            Some(Some(name)) if !self.is_nobody(name) => Some(Some(self.id_of(name)?)),
+            vote => vote.map(|_| None),
         };
-        let voters = state.voters.as_deref().map(|names| self.ids(names)).transpose()?;
+        let voters = state
+            .voters
+            .as_deref()
+            .map(|names| names.iter().map(|name| self.id_of(*name)).collect());
+        let voters: Option<Vec<NodeId>> = voters.transpose()?;
+        let (role, mut commit) = (state.role(), self.context.style.commit(state));
+        let is_elected =
+            role == Role::Leader && (self.servers[at].role, self.servers[at].term) != (role, state.term);
+        self.shows_votes |= vote.is_some();
+        self.shows_commits |= commit.is_some();
+        let log_step = list.and_then(|list| self.log_step(at, state, list, is_elected));
+        // With an old log, the new commit index would commit the wrong entries.
+        commit = commit.filter(|_| log_step.is_some());
         let LogStep {
             snapshot,
             installed,
             change,
-        } = self.log_step(at, state)?;
+        } = log_step.unwrap_or_default();
+        let kept = change
+            .as_ref()
+            .map(|change| if installed.is_some() { 0 } else { change.kept });
         let server = &mut self.servers[at];
-        server.seen = true;
-        server.needs_log |= state.role == Role::Leader || state.commit.is_some_and(|commit| commit > 0);
+        if mem::replace(&mut server.seen, true) {
+            let appends = change.as_ref().is_some_and(|change| !change.new.is_empty());
+            server.appended_step = Some(self.steps).filter(|_| appends).or(server.appended_step);
+            server.committed_step = Some(self.steps)
+                .filter(|_| commit > Some(server.commit))
+                .or(server.committed_step);
+        }
+        server.needs_log |= role == Role::Leader || commit.is_some_and(|commit| commit > 0);
         server.log = installed.unwrap_or(mem::take(&mut server.log));
         let mut change = change.unwrap_or_else(|| Change::none(&server.log));
-        if state.role == Role::Leader && (server.role, server.term) != (Role::Leader, state.term) {
+        if is_elected {
             // A leader was a candidate before. Entries of earlier terms were in its log when it was elected.
             let own = change.new.iter().position(|entry| entry.term.0 >= state.term);
             let own = change.new.split_off(own.unwrap_or(change.new.len()));
@@ -235,34 +291,89 @@ impl Cluster {
             self.vote(at, vote);
             self.write(at, snapshot, &change);
             self.become_role(at, Role::Leader, state.term);
+            self.led = self.led.max(state.term);
             let kept = self.servers[at].log.len();
             self.write(at, None, &Change { kept, new: own });
         } else {
-            self.become_role(at, state.role, state.term);
+            self.become_role(at, role, state.term);
             self.vote(at, vote);
             self.write(at, snapshot, &change);
         }
         self.follow_voters(at, voters);
-        if let Some(commit) = state.commit.filter(|commit| *commit != self.servers[at].commit) {
-            self.servers[at].commit = commit;
-            self.push(Event::Committed {
-                server: id(at),
-                through: Index(commit),
-            });
-        }
-        if state.role == Role::Leader && matches!(state.log, Logged::Length(_)) {
+        commit.into_iter().for_each(|commit| self.commit(at, commit));
+        if role == Role::Leader && matches!(state.log, RowLog::Length(_)) {
             self.lengths.lead(state.term, &self.servers[at].log);
         }
+        self.check_step(at, state, vote, commit, kept);
         Ok(())
     }
 
+    /// Gives the new state to the step rules. `kept` says how many entries are as before, if the row shows the log.
+    fn check_step(
+        &mut self,
+        at: usize,
+        state: &RowState,
+        vote: Option<Option<NodeId>>,
+        commit: Option<u64>,
+        kept: Option<u64>,
+    ) {
+        let (seq, events) = (self.last_seq(), self.events.len());
+        let server = &mut self.servers[at];
+        server.log_shown_at = kept.map_or(server.log_shown_at, |_| events);
+        let appended = server.log.iter_from(kept.unwrap_or(server.log.len()));
+        let terms: Vec<u64> = appended.map(|entry| entry.term.0).collect();
+        self.rules.allow_leader_as_vote(!self.is_etcd);
+        self.rules.observe(&Observed {
+            server: id(at),
+            seq,
+            restarted: mem::take(&mut server.has_restarted),
+            term: state.term,
+            role: state.role(),
+            is_learner: state.role == PrintedRole::Learner,
+            vote,
+            commit,
+            log: kept.map(|kept| (kept, &terms[..])),
+            voters: &server.voters,
+        });
+    }
+
+    fn commit(&mut self, at: usize, index: u64) {
+        let before = mem::replace(&mut self.servers[at].commit, index);
+        if index == before {
+            return;
+        }
+        let (seq, log) = (self.next_seq(), &self.servers[at].log);
+        let highest = self.committed.map_or(0, |committed| committed.index);
+        let entry = |index: u64| log.get(index - 1).filter(|_| self.logs_until.is_none());
+        if index > highest {
+            if self.context.has_reads && self.reads.counts_commits() {
+                // A read need not see a no-op.
+                let is_command =
+                    |index: &u64| entry(*index).is_none_or(|entry| entry.payload != Payload::Noop);
+                let command = (highest + 1..=index).rfind(is_command);
+                command
+                    .into_iter()
+                    .for_each(|index| self.reads.acknowledge(index, seq));
+            }
+            let committed = entry(index).map(|entry| Committed {
+                index,
+                term: entry.term.0,
+                seq,
+            });
+            self.committed = committed.or(self.committed);
+        }
+        self.push(Event::Committed {
+            server: id(at),
+            through: Index(index),
+        });
+    }
+
     /// Whether a vote for this server means that there is none. Programs without an empty value use 0 or a very large number.
-    fn is_nobody(&self, name: &str) -> bool {
+    fn is_nobody(&self, name: Name) -> bool {
+        let text = self.context.names.text(name);
         let is_unusual = |number: usize| number == 0 || number > MOST_SERVERS;
-        let is_number = name.bytes().all(|byte| byte.is_ascii_digit());
-        is_number
-            && name.parse().map_or(true, is_unusual)
-            && !self.servers.iter().any(|server| server.name == name)
+        let is_number = text.bytes().all(|byte| byte.is_ascii_digit());
+        is_number && text.parse().map_or(true, is_unusual) && !self.context.printers.contains(&name)
     }
 
     fn follow_voters(&mut self, at: usize, voters: Option<Vec<NodeId>>) {
@@ -278,58 +389,73 @@ impl Cluster {
         self.push(Event::Noted { server: id(at), note });
     }
 
-    /// What the line changes about the log. Nothing if the trace does not show all logs.
-    fn log_step(&mut self, at: usize, state: &State) -> Result<LogStep, LineError> {
-        let server = &self.servers[at];
-        let found = match &state.log {
-            _ if self.logs_until.is_some() => Ok(LogStep::default()),
-            Logged::Absent => {
-                let ends_later =
-                    server.shows_log && state.commit.is_some_and(|commit| commit > server.log.len());
-                if ends_later {
-                    Err(Unclear::Hidden)
-                } else {
-                    Ok(LogStep::default())
+    /// What the row changes about the log: nothing if the trace does not show all logs. `None` if its log cannot be used.
+    fn log_step(&mut self, at: usize, state: &RowState, list: Listed, is_elected: bool) -> Option<LogStep> {
+        let found = self.compare_logs(at, state, list);
+        self.servers[at].shows_log |= state.log != RowLog::Absent;
+        let (why, advice) = match found {
+            Ok(step) => return Some(step),
+            Err(Unclear::Hidden) => (
+                "has log entries that no line shows",
+                "Print the whole log from the start of each server.",
+            ),
+            Err(Unclear::NoBase) => (
+                "has lost the beginning of its log, as after a snapshot, but prints no `base`",
+                "Print `base`: the index and the term of the snapshot's last entry.",
+            ),
+            Err(unreadable) => {
+                if let Unclear::Wrong(why) = unreadable {
+                    self.refuse(why);
                 }
-            }
-            Logged::Length(length) => {
-                let (term, role, commit) = (state.term, state.role, server.commit);
-                let (log, offer) = (&server.log, server.offer.as_ref());
-                let change = self.lengths.change(
-                    &Before {
-                        term,
-                        role,
-                        commit,
-                        log,
-                        offer,
-                    },
-                    *length,
-                );
-                let step = |change| LogStep {
-                    change: Some(change),
-                    ..LogStep::default()
-                };
-                change.map(step).ok_or(Unclear::Hidden)
-            }
-            Logged::Entries { base, from, entries } => {
-                Server::compare(&mut self.servers, at, *base, *from, entries, state.commit)
+                // The server's next line can show its log again. But a leader is judged by the log that it is elected with.
+                if !is_elected {
+                    return None;
+                }
+                (
+                    "becomes leader with a log that cannot be read",
+                    "Repair the broken lines.",
+                )
             }
         };
-        self.servers[at].shows_log |= !matches!(state.log, Logged::Absent);
-        let why = match found {
-            Ok(step) => return Ok(step),
-            Err(Unclear::Wrong(why)) => return Err(why),
-            Err(Unclear::Hidden) => "has log entries that no line shows",
-            Err(Unclear::NoBase) => {
-                "has lost the beginning of its log, as after a snapshot, but prints no `base`"
-            }
-        };
-        let (line, name) = (self.line, label(&self.servers[at].name));
+        let (place, name) = (self.place(), label(&self.servers[at].name));
         self.logs_until = Some(self.events.len());
-        self.notes.push(format!(
-            "In line {line}, {name} {why}. From there on, only terms, leaders, votes and commit indices are judged."
+        self.gap = Some(format!(
+            "In {place}, {name} {why}. From there on, only terms, leaders, votes and commit indices are judged. {advice}"
         ));
-        Ok(LogStep::default())
+        Some(LogStep::default())
+    }
+
+    fn compare_logs(&mut self, at: usize, state: &RowState, list: Listed) -> Result<LogStep, Unclear> {
+        let (server, style) = (&self.servers[at], &self.context.style);
+        let commit = style.commit(state);
+        match &state.log {
+            _ if self.logs_until.is_some() => Ok(LogStep::default()),
+            RowLog::Unreadable => Err(Unclear::Unreadable),
+            RowLog::Absent if server.shows_log && commit > Some(server.log.len()) => Err(Unclear::Hidden),
+            RowLog::Absent => Ok(LogStep::default()),
+            RowLog::Length(length) => {
+                let before = Before {
+                    term: state.term,
+                    role: state.role(),
+                    commit: server.commit,
+                    log: &server.log,
+                    offer: server.offer.as_ref(),
+                };
+                Ok(LogStep {
+                    change: Some(self.lengths.change(&before, *length).ok_or(Unclear::Hidden)?),
+                    ..LogStep::default()
+                })
+            }
+            RowLog::List(printed) => {
+                let printed = Printed {
+                    base: style.base(&printed.bounds),
+                    from: style.from(&printed.bounds),
+                    keeps_base: style.has(Habit::KeepsBase),
+                    list,
+                };
+                Server::compare(&mut self.servers, at, &printed, commit)
+            }
+        }
     }
 
     fn become_role(&mut self, at: usize, role: Role, term: u64) {
@@ -394,97 +520,6 @@ impl Cluster {
         }
         self.push(Event::Written { server, write });
         self.push(Event::Synced { server, through });
-    }
-
-    fn send(&mut self, at: usize, traced: &TracedMessage) -> Result<(), LineError> {
-        let (from, to) = (id(at), id(self.server(&traced.peer)?));
-        let server = &self.servers[at];
-        if let Some(change) = correction(traced, &server.log).filter(|_| self.logs_until.is_none()) {
-            self.write(at, None, &change);
-        }
-        let agrees = traced
-            .content
-            .is_some_and(|content| !content.refused && content.term == self.servers[at].term);
-        if agrees && traced.kind == "MsgVoteResp" {
-            // The candidate counts this vote, whatever the voter remembers.
-            self.vote(at, Some(Some(to)));
-            self.write(at, None, &Change::none(&self.servers[at].log));
-        }
-        let server = &self.servers[at];
-        let granted = traced
-            .content
-            .map_or(server.vote == Some(to), |content| !content.refused);
-        let term = Term(traced.content.map_or(server.term, |content| content.term));
-        let carried = traced
-            .content
-            .map(|content| self.lengths.carried(&content))
-            .unwrap_or_default();
-        if let Some(body) = body(traced, granted, Entries::from(&carried[..])).filter(|_| from != to) {
-            let message = Message { from, to, term, body };
-            let event = self.messages.send(message, traced, self.now, self.events.len());
-            self.push(event);
-        }
-        Ok(())
-    }
-
-    fn receive(&mut self, at: usize, traced: &TracedMessage) -> Result<(), LineError> {
-        let from = id(self.server(&traced.peer)?);
-        if let Some((message, place)) = self.messages.receive(from, id(at), traced) {
-            if let Event::Sent { arrives, .. } = &mut self.events[place].2 {
-                *arrives = self.now;
-            }
-            self.push(Event::Delivered { message });
-        }
-        Ok(())
-    }
-
-    /// The whole run.
-    pub(crate) fn finish(mut self, name: Option<String>) -> Run {
-        let hides_log = |server: &&Server| server.needs_log && !server.shows_log;
-        if let Some(server) = self.servers.iter().find(hides_log) {
-            self.logs_until = Some(0);
-            let name = label(&server.name);
-            self.notes = vec![format!(
-                "{name} does not print its log. So only terms, leaders, votes and commit indices are judged."
-            )];
-        }
-        let servers = self.servers.len() as u32; // at most `MOST_SERVERS`
-        let began = Event::Began {
-            servers,
-            voters: servers,
-            clients: 0,
-        };
-        let mut run = Run {
-            name,
-            servers: self.servers.into_iter().map(|server| server.name).collect(),
-            steps: self.steps,
-            notes: self.notes,
-            has_real_votes: self.is_etcd,
-            has_times: self.began.is_some(),
-            messages: mem::take(&mut self.messages.details),
-            ..Run::default()
-        };
-        let first = self.events.first().map_or(self.line, |(line, ..)| *line);
-        run.push(first, WorldTime(0), began);
-        let lost = self.messages.lost();
-        for (place, (line, at, event)) in self.events.into_iter().enumerate() {
-            if self.logs_until == Some(place) {
-                run.logs_until = Some(run.next_seq());
-            }
-            run.push(line, at, event);
-            if let Some(message) = lost.get(&place) {
-                let because = LostBecause::Loss;
-                run.push(
-                    line,
-                    at,
-                    Event::Lost {
-                        message: *message,
-                        because,
-                    },
-                );
-            }
-        }
-        run
     }
 }
 

@@ -26,6 +26,12 @@ pub enum LineError {
     Log(Option<String>),
     /// The entry with this index has no term.
     Entry { index: u64, found: String },
+    /// An entry is `{}`.
+    EmptyEntry,
+    /// `same` counts more entries than the line before had.
+    Same { most: usize },
+    /// A read is answered that has not begun.
+    ReadNotBegun(String),
     /// `base` is no pair of an index and a term.
     Base,
     /// `from` is no index from `least` to `most`.
@@ -53,6 +59,9 @@ impl Display for LineError {
             Log(None) => f.write_str("`log` to be a list of [term, command]"),
             Log(Some(found)) => write!(f, "`log` to be a list of [term, command], found {found}"),
             Entry { index, found } => write!(f, "[term, command] at index {index} of `log`, found {found}"),
+            EmptyEntry => f.write_str("[term, command] in `log`, found {}. Go prints no unexported fields: name them Term and Command"),
+            Same { most } => write!(f, "`same` to be at most {most}, the number of known entries in the server's line before"),
+            ReadNotBegun(read) => write!(f, "an earlier line of this server in which read {read} begins"),
             Base => f.write_str("`base` to be [index, term] of the last entry in the snapshot"),
             From { least, most, found } => write!(f, "`from` to be between {least} and {most}, where the known log ends, found {found}"),
             TooManyServers { most, name } => write!(f, "at most {most} servers in a cluster, found one more: {name}"),

@@ -1,8 +1,8 @@
 //! Reads the traces that etcd/raft writes if it is built with the tag `with_tla`, alone or inside a line of zap.
 
 use crate::error::LineError;
-use crate::line::{Content, Line, Logged, State, TracedMessage};
-use crate::object::{Object, decimal, text, whole, yes};
+use crate::line::{Content, Line, Logged, PrintedRole, State, TracedMessage};
+use crate::object::{Object, decimal, index, text, whole, yes};
 use raft_core::Role;
 use std::borrow::Cow;
 
@@ -23,6 +23,8 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Option<Result<Line<'a>, LineError
             message: event
                 .object("msg")
                 .and_then(|traced| message(&traced, name.starts_with("Send"))),
+            service: None,
+            flaw: None,
         }
     }))
 }
@@ -38,9 +40,9 @@ fn state<'a>(event: &Object<'a>) -> Option<State<'a>> {
     };
     Some(State {
         term: whole(state.get("term")?)?,
-        role,
+        role: PrintedRole::Named(role),
         vote: Some(Some(vote).filter(|vote| vote != "0")),
-        commit: Some(whole(state.get("commit")?)?),
+        commit: Some(index(state.get("commit")?)?),
         log: Logged::Length(whole(event.get("log")?)?),
         voters: voters(event.get("conf")?).filter(|voters| !voters.is_empty()),
     })

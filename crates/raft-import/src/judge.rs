@@ -1,13 +1,14 @@
 //! Checks a run with the properties that a trace can prove to be violated.
 
+use crate::finding::{Check, Finding};
 use crate::run::Run;
 use raft_core::{NodeId, Note, Role, Term};
 use raft_trace::{Event, Evidence, Monitor, Property, Seq, TraceEvent, Violation};
 use std::collections::BTreeMap;
 
-/// The properties that are judged. A trace does not show what the others need: disks, clients, cut links, and when a server begins
-/// to use a configuration.
-pub const JUDGED: [Property; 8] = [
+/// The properties that the monitor judges. A trace does not show what it needs for the others: disks, clients, cut links, and when a
+/// server begins to use a configuration.
+const JUDGED: [Property; 8] = [
     Property::ElectionSafety,
     Property::LeaderAppendOnly,
     Property::LogMatching,
@@ -40,6 +41,51 @@ impl Run {
         found.extend(of_states.cloned());
         found.sort_by_key(|violation| violation.seq);
         found
+    }
+
+    /// A violation, with the servers, the entry and the election that it is about.
+    pub(crate) fn finding(&self, violation: &Violation) -> Finding {
+        let (servers, index) = match violation.evidence {
+            Evidence::TwoLeaders { first, second, .. } => (vec![first, second], None),
+            Evidence::VotedTwice { server, .. } | Evidence::TermWentBack { server, .. } => {
+                (vec![server], None)
+            }
+            Evidence::LeaderRewrote {
+                leader: server, from, ..
+            }
+            | Evidence::CommitWentBack { server, from, .. }
+            | Evidence::CommittedRemoved { server, from, .. } => (vec![server], Some(from.0)),
+            Evidence::LeaderLacks {
+                leader: server,
+                by: other,
+                index,
+                ..
+            }
+            | Evidence::LogsDiffer {
+                server, other, index, ..
+            }
+            | Evidence::CommittedDiffers {
+                server, other, index, ..
+            } => (vec![server, other], Some(index.0)),
+            _ => (Vec::new(), None),
+        };
+        let election = match violation.evidence {
+            Evidence::TwoLeaders { term, first, second }
+            | Evidence::VotedTwice {
+                term, first, second, ..
+            } => Some((term.0, vec![first, second])),
+            Evidence::LeaderLacks { term, leader, .. } => Some((term.0, vec![leader])),
+            _ => None,
+        };
+        Finding {
+            check: Check::Property(violation.property()),
+            seq: violation.seq,
+            why: violation.evidence.to_string(),
+            contradicts: self.contradicted_by(violation),
+            servers,
+            index,
+            election,
+        }
     }
 
     /// Whether the trace shows all that this violation depends on.

@@ -1,85 +1,165 @@
-//! Finds out where a test begins and ends in the output of a test program.
+//! Finds out where a test begins, ends and fails in the output of a test program.
 
 /// A line that a test program prints between the traces.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Marker<'a> {
     /// A test begins.
     Begins(&'a str),
+    /// A test of Go begins inside another one.
+    Subtest(&'a str),
     /// This test is running. Its servers may have started before.
     Runs(&'a str),
+    /// A test of Go goes on, perhaps beside others.
+    Continues(&'a str),
     /// A test has ended.
-    Ended(Option<&'a str>),
+    Ended(Option<&'a str>, Outcome),
+    /// The result alone, which `cargo test` and pytest print after the output of a test.
+    Word(Outcome),
+    /// All tests of a package of Go have ended.
+    Package(Outcome),
+    /// A panic, an exception, or another sign of a failure.
+    Crash,
+    /// Some test has failed. Mostly an earlier line has said which one.
+    SomeFailed,
 }
 
+/// How a test ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Outcome {
+    Passed,
+    Failed,
+}
+
+/// How lines begin that tell of a crash, in Go, Python, Java, Node.js and the tests of MIT 6.5840.
+const CRASHES: [&str; 11] = [
+    "panic: ",
+    "fatal error: ",
+    "WARNING: DATA RACE",
+    "Fatal: ",
+    "Traceback (most recent call last)",
+    "Exception in ",
+    "AssertionError",
+    "FAIL: ",
+    "FAILED ",
+    "not ok ",
+    "[  FAILED  ]",
+];
+
+/// How lines begin that sum up a failure.
+const SUMMARIES: [&str; 8] = [
+    "exit status ",
+    "signal: ",
+    "test result: FAILED",
+    "error: test failed",
+    "FAILED (",
+    "BUILD FAILED",
+    "[INFO] BUILD FAILURE",
+    "[ERROR] Tests run:",
+];
+
 impl<'a> Marker<'a> {
-    /// Recognises the lines of `go test`, of the tests of MIT 6.5840, of `cargo test` and of pytest.
+    /// Recognises the lines of `go test`, of the tests of MIT 6.5840, of `cargo test` and of pytest, and the usual crashes.
     pub(crate) fn of(line: &'a str) -> Option<Marker<'a>> {
         let line = line.trim();
+        (Marker::of_go(line).or_else(|| Marker::of_others(line))).or_else(|| Marker::of_failure(line))
+    }
+
+    fn of_go(line: &'a str) -> Option<Marker<'a>> {
         let after = |start: &str| line.strip_prefix(start).map(str::trim);
-        let word = |text: &'a str| text.split_whitespace().next();
         if let Some(name) = after("=== RUN") {
-            return Some(Marker::Begins(name));
-        }
-        if let Some(result) = ["--- PASS:", "--- FAIL:", "--- SKIP:"]
-            .into_iter()
-            .find_map(after)
-        {
-            return Some(Marker::Ended(word(result)));
-        }
-        if after("... Passed").is_some() {
-            return Some(Marker::Ended(None));
-        }
-        if line.starts_with("Test (") {
-            return Some(Marker::Runs(line.trim_end_matches([' ', '.'])));
-        }
-        if let Some((name, result)) = after("test ").and_then(|test| test.split_once(" ...")) {
-            return Some(if result.is_empty() {
-                Marker::Begins(name)
+            let is_inner = name.contains('/');
+            return Some(if is_inner {
+                Marker::Subtest(name)
             } else {
-                Marker::Ended(Some(name))
+                Marker::Begins(name)
             });
         }
+        // A server may have printed the beginning of a line just before.
+        if let Some((_, result)) = line.split_once("--- FAIL:") {
+            return Some(Marker::Ended(word(result), Outcome::Failed));
+        }
+        if let Some(result) = after("--- PASS:").or_else(|| after("--- SKIP:")) {
+            return Some(Marker::Ended(word(result), Outcome::Passed));
+        }
+        match line.split_once('\t') {
+            Some(("ok  ", _)) => Some(Marker::Package(Outcome::Passed)),
+            Some(("FAIL", _)) => Some(Marker::Package(Outcome::Failed)),
+            _ if after("... Passed").is_some() => Some(Marker::Ended(None, Outcome::Passed)),
+            _ if line.starts_with("Test (") => Some(Marker::Runs(line.trim_end_matches([' ', '.']))),
+            _ => after("=== CONT").map(Marker::Continues),
+        }
+    }
+
+    fn of_others(line: &'a str) -> Option<Marker<'a>> {
+        let of_cargo = line
+            .strip_prefix("test ")
+            .and_then(|test| test.split_once(" ..."));
         let is_pytest = word(line).is_some_and(|first| first.contains(".py::"));
-        is_pytest.then(|| match line.split_once(' ') {
-            None => Marker::Begins(line),
-            Some((name, _)) => Marker::Ended(Some(name)),
+        let of_pytest = is_pytest.then(|| line.split_once(' ').unwrap_or((line, "")));
+        let Some((name, result)) = of_cargo.or(of_pytest) else {
+            // pytest can add how far it is: `PASSED [ 50%]`.
+            return match line
+                .split_once(" [")
+                .map_or(line, |(result, _)| result.trim_end())
+            {
+                "ok" | "PASSED" => Some(Marker::Word(Outcome::Passed)),
+                "FAILED" => Some(Marker::Word(Outcome::Failed)),
+                _ => None,
+            };
+        };
+        Some(match word(result).map(|word| word.trim_end_matches(',')) {
+            Some("FAILED" | "ERROR") => Marker::Ended(Some(name), Outcome::Failed),
+            Some("ok" | "ignored" | "PASSED" | "SKIPPED" | "XFAIL" | "XPASS") => {
+                Marker::Ended(Some(name), Outcome::Passed)
+            }
+            _ => Marker::Begins(name),
         })
     }
+
+    fn of_failure(line: &str) -> Option<Marker<'a>> {
+        let begins = |starts: &[&str]| starts.iter().any(|start| line.starts_with(start));
+        if line == "FAIL" || begins(&SUMMARIES) && line != "exit status 0" {
+            return Some(Marker::SomeFailed);
+        }
+        let panics = line
+            .split_once(" panicked at ")
+            .is_some_and(|(who, _)| who.contains('\''));
+        (panics || begins(&CRASHES) || line.ends_with("<<< FAILURE!")).then_some(Marker::Crash)
+    }
+}
+
+fn word(text: &str) -> Option<&str> {
+    text.split_whitespace().next()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Marker::{self, Begins, Ended, Runs};
+    use super::Marker::{self, *};
+    use super::Outcome::{Failed, Passed};
 
     #[test]
+    #[rustfmt::skip] // a table
     fn the_lines_of_usual_test_programs_are_recognised() {
         let lines = [
             ("=== RUN   TestBackup3B", Some(Begins("TestBackup3B"))),
-            (
-                "--- FAIL: TestBackup3B (12.31s)",
-                Some(Ended(Some("TestBackup3B"))),
-            ),
-            (
-                "    --- PASS: TestBackup3B/small (0.00s)",
-                Some(Ended(Some("TestBackup3B/small"))),
-            ),
-            (
-                "Test (3B): basic agreement ...",
-                Some(Runs("Test (3B): basic agreement")),
-            ),
-            ("  ... Passed --   0.9  3   16    4430    3", Some(Ended(None))),
+            ("=== RUN   TestBackup3B/small", Some(Subtest("TestBackup3B/small"))),
+            ("--- FAIL: TestBackup3B (12.31s)", Some(Ended(Some("TestBackup3B"), Failed))),
+            ("    --- PASS: TestBackup3B/small (0.00s)", Some(Ended(Some("TestBackup3B/small"), Passed))),
+            ("Test (3B): basic agreement ...", Some(Runs("Test (3B): basic agreement"))),
+            ("  ... Passed --   0.9  3   16    4430    3", Some(Ended(None, Passed))),
+            ("ok  \texample/raft\t1.2s", Some(Package(Passed))),
+            ("FAIL\texample/raft [build failed]", Some(Package(Failed))),
             ("test raft::election ... ", Some(Begins("raft::election"))),
-            ("test raft::election ... ok", Some(Ended(Some("raft::election")))),
-            (
-                "test_raft.py::test_election ",
-                Some(Begins("test_raft.py::test_election")),
-            ),
-            (
-                "test_raft.py::test_election PASSED",
-                Some(Ended(Some("test_raft.py::test_election"))),
-            ),
-            ("panic: test timed out after 2m0s", None),
+            ("test raft::election ... ok", Some(Ended(Some("raft::election"), Passed))),
+            ("test raft::election ... FAILED", Some(Ended(Some("raft::election"), Failed))),
+            ("test_raft.py::test_election ", Some(Begins("test_raft.py::test_election"))),
+            ("test_raft.py::test_election PASSED", Some(Ended(Some("test_raft.py::test_election"), Passed))),
+            ("FAILED   [ 50%]", Some(Word(Failed))),
+            ("panic: test timed out after 2m0s", Some(Crash)),
+            ("thread 'main' (7) panicked at src/raft.rs:3:5:", Some(Crash)),
+            ("exit status 1", Some(SomeFailed)),
             ("test the leader", None),
+            ("AppendEntries FAILED for S2", None),
             ("", None),
         ];
         for (line, expected) in lines {

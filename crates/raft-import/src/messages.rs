@@ -77,7 +77,7 @@ fn key(from: NodeId, to: NodeId, traced: &TracedMessage) -> Key {
     (
         from,
         to,
-        format!("{} {}", traced.kind, traced.id.unwrap_or_default()),
+        format!("{} {}", traced.kind, traced.id.as_deref().unwrap_or_default()),
         traced.content,
     )
 }

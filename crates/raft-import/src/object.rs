@@ -6,21 +6,34 @@ use serde_json::value::RawValue;
 use std::borrow::Cow;
 use std::fmt;
 
-/// The fields of a JSON object: each name in small letters and digits only, and its value as JSON. So `votedFor`, `VotedFor` and
-/// `voted_for` are the same.
-pub(crate) struct Object<'a>(Vec<(String, &'a str)>);
+/// The fields of a JSON object, in the order of the text.
+pub(crate) struct Object<'a>(pub(crate) Vec<Field<'a>>);
+
+/// One field of an object.
+#[derive(Clone)]
+pub(crate) struct Field<'a> {
+    /// The name as it is written.
+    pub(crate) written: Cow<'a, str>,
+    /// The name in small letters and digits only. So `votedFor`, `VotedFor` and `voted_for` are the same.
+    pub(crate) name: Cow<'a, str>,
+    /// The value as JSON.
+    pub(crate) value: &'a str,
+}
 
 impl<'a> Object<'a> {
-    /// The fields in the order of the text.
-    pub(crate) fn fields(&self) -> impl Iterator<Item = (&str, &'a str)> {
-        self.0.iter().map(|(name, value)| (name.as_str(), *value))
+    /// The whole fields at the beginning of an object that does not end.
+    pub(crate) fn beginning(text: &'a str) -> Object<'a> {
+        let mut fields = Vec::new();
+        let _ = serde_json::Deserializer::from_str(text).deserialize_map(Fields(&mut fields));
+        // A number at the end may have lost digits.
+        fields.pop_if(|last| last.value.ends_with(|c: char| c.is_ascii_digit()));
+        Object(fields)
     }
 
     /// The value of the field with this name.
     pub(crate) fn get(&self, name: &str) -> Option<&'a str> {
-        self.fields()
-            .find(|(known, _)| *known == name)
-            .map(|(_, value)| value)
+        let field = self.0.iter().find(|field| field.name == name)?;
+        Some(field.value)
     }
 
     /// The object that is the value of this field.
@@ -31,30 +44,39 @@ impl<'a> Object<'a> {
 
 impl<'de> Deserialize<'de> for Object<'de> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_map(Fields)
+        let mut fields = Vec::with_capacity(8);
+        deserializer.deserialize_map(Fields(&mut fields))?;
+        if fields.is_empty() {
+            return Err(D::Error::custom("expected fields"));
+        }
+        Ok(Object(fields))
     }
 }
 
-struct Fields;
+/// Collects fields. They stay if a later one is broken.
+struct Fields<'v, 'de>(&'v mut Vec<Field<'de>>);
 
-impl<'de> Visitor<'de> for Fields {
-    type Value = Object<'de>;
+#[derive(Deserialize)]
+struct Key<'a>(#[serde(borrow)] Cow<'a, str>);
+
+impl<'de> Visitor<'de> for Fields<'_, 'de> {
+    type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("an object")
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
-        let mut fields = Vec::with_capacity(8);
-        while let Some(mut name) = map.next_key::<String>()? {
-            name.retain(|c| c.is_ascii_alphanumeric());
-            name.make_ascii_lowercase();
-            fields.push((name, map.next_value::<&RawValue>()?.get()));
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
+        while let Some(Key(written)) = map.next_key()? {
+            let mut name = written.clone();
+            if !name.bytes().all(|byte| byte.is_ascii_lowercase()) {
+                name.to_mut().retain(|c| c.is_ascii_alphanumeric());
+                name.to_mut().make_ascii_lowercase();
+            }
+            let value = map.next_value::<&RawValue>()?.get();
+            self.0.push(Field { written, name, value });
         }
-        if fields.is_empty() {
-            return Err(A::Error::custom("expected fields"));
-        }
-        Ok(Object(fields))
+        Ok(())
     }
 }
 
@@ -88,16 +110,22 @@ pub(crate) fn whole(value: &str) -> Option<u64> {
     number.filter(|_| rest.bytes().all(|digit| digit == b'0'))
 }
 
+/// A whole number or -1, which means "none" in programs that count from 0.
+pub(crate) fn index(value: &str) -> Option<i64> {
+    match whole(value) {
+        Some(number) => i64::try_from(number).ok(),
+        None => (text(value).strip_prefix('-').and_then(whole) == Some(1)).then_some(-1),
+    }
+}
+
 /// A decimal number, in units of 10^-`places`. Further decimal places are cut off.
 pub(crate) fn decimal(value: &str, places: usize) -> Option<u64> {
     let digits = text(value);
     let (whole, rest) = digits.split_once('.').unwrap_or((&digits, ""));
-    let rest: String = rest
-        .chars()
-        .chain("0".repeat(places).chars())
-        .take(places)
-        .collect();
-    format!("{whole}{rest}").parse().ok()
+    let mut rest = rest.chars().chain(std::iter::repeat('0')).take(places);
+    rest.try_fold(whole.parse().ok()?, |number: u64, digit| {
+        number.checked_mul(10)?.checked_add(digit.to_digit(10)?.into())
+    })
 }
 
 /// Whether a field says yes.
@@ -107,10 +135,14 @@ pub(crate) fn yes(value: &str) -> bool {
 
 /// A value for an error message.
 pub(crate) fn shown(value: &str) -> String {
-    const MOST: usize = 40;
-    match value.char_indices().nth(MOST) {
-        Some((end, _)) => format!("{}…", &value[..end]),
-        None => value.into(),
+    cut(value, 40)
+}
+
+/// At most so many characters of a text.
+pub(crate) fn cut(text: &str, most: usize) -> String {
+    match text.char_indices().nth(most) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.into(),
     }
 }
 
@@ -123,7 +155,11 @@ mod tests {
         let object: Object =
             serde_json::from_str(r#"{"votedFor":1,"current_term":2,"Log":[3]}"#).expect("JSON");
         assert_eq!(
-            object.fields().collect::<Vec<_>>(),
+            object
+                .0
+                .iter()
+                .map(|field| (&*field.name, field.value))
+                .collect::<Vec<_>>(),
             [("votedfor", "1"), ("currentterm", "2"), ("log", "[3]")]
         );
     }

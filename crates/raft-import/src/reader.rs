@@ -1,248 +1,259 @@
-//! Finds the lines of traces in the output of a program, and tells the clusters in it apart.
+//! Reads the output of programs line by line, and turns each test into runs as soon as it has ended.
 
-use crate::cluster::Cluster;
 use crate::error::LineError;
+use crate::failure::TestFailure;
 use crate::line::Line;
-use crate::marker::Marker;
-use crate::object::{Object, text};
-use crate::run::Run;
-use crate::{etcd, simple};
-use std::borrow::Cow;
+use crate::object::Object;
+use crate::program::Program;
+use crate::reading::Reading;
+use crate::row::Names;
+use crate::run::{BrokenLine, Run, Source};
+use crate::scan::{Item, scan};
+use crate::style::Answers;
+use crate::together;
+use crate::transcript::Transcript;
+use crate::unwrap::{Indented, Reported};
 use std::collections::BTreeMap;
 use std::mem;
 
-/// Reads the lines of a program's output, in order. It skips what is no trace.
+/// Of a longer line, a quotation has so many bytes at each end.
+const QUOTED_END: usize = 200;
+
+/// How the input is read.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// What the user says about the form of the lines.
+    pub answers: Answers,
+    /// Whether runs keep the text of their lines, for a page.
+    pub quotes: bool,
+    /// The names of the files, in the order in which they are read.
+    pub files: Vec<String>,
+}
+
+/// Reads the lines of one or several files, in order.
 #[derive(Debug, Default)]
 pub struct Reader {
-    /// The number of the last line.
+    /// The number of the last line in the current file.
     number: u32,
-    /// The beginning of a line that `go test -json` has not reported in full.
-    part: String,
-    /// The cluster of the current test.
-    test: Test,
-    /// Clusters that name themselves.
-    named: BTreeMap<String, Test>,
-    found: Found,
-}
-
-/// A line that looks like a line of a trace, but is none.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BrokenLine {
-    /// The number of the line, from 1.
-    pub number: u32,
-    /// What was expected.
-    pub why: LineError,
-}
-
-/// What has been read.
-#[derive(Debug, Default)]
-struct Found {
+    /// The programs whose output the file has, by their package.
+    outputs: BTreeMap<String, Output>,
+    /// Tests in which only one server prints. Other files may have the other servers.
+    alone: Vec<(Source, Transcript)>,
+    reading: Reading,
+    shared: Shared,
     runs: Vec<Run>,
+    failures: Vec<TestFailure>,
+    leftovers: Vec<u32>,
+}
+
+/// What all programs share.
+#[derive(Debug, Default)]
+struct Shared {
+    options: Options,
+    /// The position of the current file.
+    file: usize,
+    names: Names,
     broken: Vec<BrokenLine>,
 }
 
-impl Found {
-    fn broken(&mut self, number: u32, why: LineError) {
-        self.broken.push(BrokenLine { number, why });
-    }
-}
-
-/// One cluster, and what is known about its test.
+/// The output of one program.
 #[derive(Debug, Default)]
-struct Test {
-    name: Option<String>,
-    /// Whether the test has said that it runs.
-    runs: bool,
-    cluster: Cluster,
-    /// Lines of one server that starts with an empty disk, each with its number. If another server does so too, they belong to a
-    /// new cluster. Otherwise the server has lost its disk.
-    held: Vec<(u32, String)>,
-    /// That server.
-    holds: String,
-}
-
-impl Test {
-    fn add(&mut self, number: u32, line: &Line, text: &str, found: &mut Found) {
-        let is_held = !self.held.is_empty() && self.holds == line.server;
-        let starts_anew = self.cluster.starts_anew(line);
-        if is_held || starts_anew && self.held.is_empty() {
-            self.holds = line.server.to_string();
-            return self.held.push((number, text.into()));
-        }
-        if starts_anew {
-            let next = self.cluster.next();
-            let cluster = mem::replace(&mut self.cluster, next);
-            found.runs.push(cluster.finish(self.name.clone()));
-        }
-        self.release(found);
-        if let Err(why) = self.cluster.add(number, line) {
-            found.broken(number, why);
-        }
-    }
-
-    /// Gives the lines that were held to the cluster.
-    fn release(&mut self, found: &mut Found) {
-        for (number, text) in mem::take(&mut self.held) {
-            let object: Option<Object> = serde_json::from_str(&text).ok();
-            let line = object.as_ref().and_then(|object| read(object).ok().flatten());
-            if let Some(Err(why)) = line.map(|line| self.cluster.add(number, &line)) {
-                found.broken(number, why);
-            }
-        }
-    }
-
-    fn finish(mut self, found: &mut Found) {
-        self.release(found);
-        if !self.cluster.is_empty() {
-            found.runs.push(self.cluster.finish(self.name));
-        }
-    }
+struct Output {
+    /// The beginning of a line that has not been reported in full.
+    part: String,
+    indented: Indented,
+    program: Program,
 }
 
 impl Reader {
+    /// A reader before the first line of the first file.
+    #[must_use]
+    pub fn new(options: Options) -> Reader {
+        let mut reader = Reader::default();
+        reader.shared.options = options;
+        reader
+    }
+
     /// Reads the next line.
     pub fn line(&mut self, line: &str) {
         self.number += 1;
-        self.read(line);
+        let reported = Reported::of(line);
+        let package = reported.as_ref().map_or("", |reported| &reported.package);
+        let output = match self.outputs.get_mut(package) {
+            Some(output) => output,
+            None => self.outputs.entry(package.into()).or_default(),
+        };
+        match &reported {
+            None => output.line(self.number, line, &mut self.shared),
+            Some(Reported { part, .. }) => output.part(self.number, part, &mut self.shared),
+        }
+        for transcript in mem::take(&mut output.program.done) {
+            self.take(transcript);
+        }
     }
 
-    fn read(&mut self, line: &str) {
-        let (mut rest, mut is_trace) = (line, false);
-        let mut names_fields = None;
-        while let Some(start) = rest.find('{') {
-            let before = &rest[..start];
-            rest = &rest[start..];
-            let mut values = serde_json::Deserializer::from_str(rest).into_iter::<Object>();
-            let end = match values.next() {
-                Some(Ok(object)) => {
-                    let end = values.byte_offset();
-                    if let Some(printed) = printed(&object) {
-                        return self.read_printed(&printed);
-                    }
-                    match read(&object) {
-                        Ok(None) => {}
-                        Ok(Some(line)) => {
-                            // Some test programs print the name of a test without a line end.
-                            if !mem::replace(&mut is_trace, true) {
-                                self.mark(before);
-                            }
-                            self.add(&line, &rest[..end]);
-                        }
-                        Err(why) => self.found.broken(self.number, why),
-                    }
-                    end
-                }
-                Some(Err(error)) => {
-                    let is_meant = *names_fields.get_or_insert_with(|| names_fields_of_a_trace(line));
-                    match is_meant.then(|| mistake(rest)).flatten() {
-                        Some(why) => return self.found.broken(self.number, why),
-                        None if error.is_eof() => break,
-                        None => after(rest, error.column()),
-                    }
-                }
-                None => break,
-            };
-            rest = &rest[end..];
+    /// Ends a file. The next line is the first one of the next file.
+    pub fn end_file(&mut self) {
+        for mut output in mem::take(&mut self.outputs).into_values() {
+            output.part(self.number, "\n", &mut self.shared);
+            let Output {
+                indented, program, ..
+            } = &mut output;
+            indented.finish(|number, text| self.shared.read(number, text, program));
+            program.finish();
+            output
+                .program
+                .done
+                .into_iter()
+                .for_each(|transcript| self.take(transcript));
         }
-        if !is_trace {
-            self.mark(line);
+        (self.number, self.reading) = (0, Reading::default());
+        self.shared.file += 1;
+    }
+
+    /// Ends the input. Then [`ended`](Reader::ended) returns the last runs.
+    pub fn finish(&mut self) {
+        self.end_file();
+        let transcripts = self.alone.iter_mut().map(|(_, transcript)| transcript);
+        (self.reading).name_roles(transcripts.collect(), &self.shared.options.answers);
+        for (sources, transcript) in together::join(mem::take(&mut self.alone)) {
+            self.judge(&sources, transcript);
         }
     }
 
     /// The runs that have ended since the last call.
     pub fn ended(&mut self) -> Vec<Run> {
-        mem::take(&mut self.found.runs)
+        mem::take(&mut self.runs)
     }
 
     /// The broken lines since the last call.
     pub fn broken_lines(&mut self) -> Vec<BrokenLine> {
-        mem::take(&mut self.found.broken)
+        self.shared.broken.sort_by_key(|line| (line.file, line.number));
+        mem::take(&mut self.shared.broken)
     }
 
-    /// Ends the input. Then [`ended`](Reader::ended) returns the last runs.
-    pub fn finish(&mut self) {
-        self.end_test(None);
-        for (_, test) in mem::take(&mut self.named) {
-            test.finish(&mut self.found);
+    /// The failures since the last call that belong to no run, because their tests printed no trace.
+    pub fn other_failures(&mut self) -> Vec<TestFailure> {
+        mem::take(&mut self.failures)
+    }
+
+    /// How many lines of a file came from killed servers and belong to no run.
+    #[must_use]
+    pub fn leftovers(&self, file: usize) -> u32 {
+        self.leftovers.get(file).copied().unwrap_or(0)
+    }
+
+    fn take(&mut self, mut transcript: Transcript) {
+        let Shared { file, options, .. } = &self.shared;
+        transcript
+            .failure
+            .iter_mut()
+            .for_each(|failure| failure.file = *file);
+        self.leftovers.resize(file + 1, 0);
+        self.leftovers[*file] += transcript.leftovers;
+        let source = Source::of(*file, options.files.get(*file).map_or("", String::as_str));
+        if options.files.len() > 1 && transcript.only_server().is_some() {
+            self.alone.push((source, transcript));
+        } else {
+            self.judge(&[source], transcript);
         }
     }
 
-    /// Reads what `go test -json` reports as printed. A long line comes in several parts.
-    fn read_printed(&mut self, part: &str) {
-        self.part.push_str(part);
-        if self.part.ends_with('\n') {
-            let line = mem::take(&mut self.part);
-            self.read(line.trim_end());
+    fn judge(&mut self, sources: &[Source], transcript: Transcript) {
+        let failure = transcript.failure.clone();
+        let Shared {
+            options,
+            names,
+            broken,
+            ..
+        } = &mut self.shared;
+        let mut runs = self.reading.runs(transcript, sources, names, &options.answers);
+        runs.iter_mut().for_each(|run| broken.append(&mut run.broken));
+        // A run whose lines are all broken or skipped has nothing to show.
+        runs.retain(|run| {
+            let has_steps = run.steps > 0;
+            self.leftovers[sources[0].file] += if has_steps { 0 } else { run.skipped };
+            has_steps
+        });
+        if runs.iter().all(|run| run.failure.is_none()) {
+            self.failures.extend(failure);
         }
+        self.runs.append(&mut runs);
     }
+}
 
-    fn add(&mut self, line: &Line, text: &str) {
-        let test = match &line.cluster {
-            None => &mut self.test,
-            Some(name) => self.named.entry(name.to_string()).or_insert_with(|| Test {
-                name: Some(name.to_string()),
-                ..Test::default()
-            }),
-        };
-        test.add(self.number, line, text, &mut self.found);
-    }
-
-    /// Follows the lines between the traces that say where a test begins and ends.
-    fn mark(&mut self, text: &str) {
-        match Marker::of(text) {
-            None => {}
-            Some(Marker::Begins(name)) => {
-                self.end_test(None);
-                self.test.name = Some(name.into());
+impl Output {
+    /// Reads what another program reports as printed. A long line comes in several parts.
+    fn part(&mut self, number: u32, part: &str, shared: &mut Shared) {
+        for piece in part.split_inclusive('\n') {
+            self.part.push_str(piece);
+            if piece.ends_with('\n') {
+                let line = mem::take(&mut self.part);
+                self.line(number, line.trim_end(), shared);
             }
-            Some(Marker::Runs(name)) => {
-                if mem::replace(&mut self.test.runs, true) {
-                    self.end_test(None);
-                    self.test.runs = true;
+        }
+    }
+
+    fn line(&mut self, number: u32, line: &str, shared: &mut Shared) {
+        let program = &mut self.program;
+        (self.indented).add(number, line, |number, text| shared.read(number, text, program));
+    }
+}
+
+impl Shared {
+    fn read(&mut self, number: u32, text: &str, program: &mut Program) {
+        let mut is_broken = false;
+        let is_trace = scan(text, &mut |item| match item {
+            Item::Prefix(text) => drop(program.mark(number, text)),
+            Item::Line(line, object) => self.add(number, text, (line, object), program),
+            Item::Beginning(line, object) => {
+                // The rest of the line may have named another cluster or a killed process.
+                let lacks_cluster = line.cluster.is_none() && program.has_named_clusters();
+                if !lacks_cluster && (line.process.is_some() || !program.transcript(line).has_processes()) {
+                    self.add(number, text, (line, object), program);
                 }
-                self.test.name.get_or_insert_with(|| name.into());
             }
-            Some(Marker::Ended(name)) => self.end_test(name),
+            Item::Broken(why) => {
+                is_broken = true;
+                self.broken(number, why);
+            }
+        });
+        if is_broken {
+            program.mark(number, text); // a result can stand in the middle of a line
+        } else if !is_trace {
+            program.other(number, text);
         }
     }
 
-    fn end_test(&mut self, name: Option<&str>) {
-        let mut test = mem::take(&mut self.test);
-        test.release(&mut self.found);
-        self.test.cluster = test.cluster.next();
-        test.name = test.name.or(name.map(Into::into));
-        test.finish(&mut self.found);
+    fn add(&mut self, number: u32, text: &str, (line, object): (&Line, &Object), program: &mut Program) {
+        let transcript = program.transcript(line);
+        let (is_news, flaw) = transcript.add(number, line, &mut self.names);
+        if is_news && line.state.is_some() {
+            transcript.note_fields(object);
+        }
+        if is_news && self.options.quotes {
+            transcript.quotes.entry(number).or_insert_with(|| shortened(text));
+        }
+        if let Some(why) = line.flaw.clone().or(flaw) {
+            self.broken(number, why);
+        }
+    }
+
+    fn broken(&mut self, number: u32, why: LineError) {
+        let file = self.file;
+        self.broken.push(BrokenLine { file, number, why });
     }
 }
 
-/// What a test has printed, if the object is such an event of `go test -json`.
-fn printed<'a>(object: &Object<'a>) -> Option<Cow<'a, str>> {
-    let printed = object.get("output")?;
-    (object.get("action")? == "\"output\"").then(|| text(printed))
-}
-
-/// Reads a line of a trace. `None` if the object is none.
-fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, LineError> {
-    etcd::read(object).map_or_else(|| simple::read(object), |line| line.map(Some))
-}
-
-/// Whether a text that is no JSON was probably meant to be a line of a trace.
-fn names_fields_of_a_trace(text: &str) -> bool {
-    let names = ["term", "role", "currentTerm", "nid"];
-    let quoted = |quote| move |name: &&str| text.contains(&format!("{quote}{name}{quote}"));
-    names.iter().any(quoted('"')) || names.iter().any(quoted('\''))
-}
-
-/// What is wrong with such a text, if it begins like an object.
-fn mistake(text: &str) -> Option<LineError> {
-    let single = text.starts_with("{'").then_some(LineError::SingleQuotes);
-    single.or(text.starts_with("{\"").then_some(LineError::Incomplete))
-}
-
-/// The end of the part of a text in which the error at this column has been found.
-fn after(text: &str, column: usize) -> usize {
-    let end = column.saturating_sub(1).max(1);
-    (end..text.len())
-        .find(|end| text.is_char_boundary(*end))
-        .unwrap_or(text.len())
+fn shortened(line: &str) -> Box<str> {
+    if line.len() <= 2 * QUOTED_END + 8 {
+        return line.into();
+    }
+    let boundary = |from| {
+        (from..line.len())
+            .find(|at| line.is_char_boundary(*at))
+            .unwrap_or(line.len())
+    };
+    let (start, end) = (boundary(QUOTED_END), boundary(line.len() - QUOTED_END));
+    format!("{} … {}", &line[..start], &line[end..]).into()
 }

@@ -5,84 +5,120 @@ mod logs;
 mod names;
 mod steps;
 
-use crate::judge::JUDGED;
-use crate::reader::BrokenLine;
-use crate::run::Run;
+use crate::failure::TestFailure;
+use crate::finding::Check;
+use crate::reader::Reader;
+use crate::run::{BrokenLine, Run};
+use crate::style::Question;
+use crate::verdict::Verdict;
 use failure::Failure;
-use raft_core::Note;
-use raft_trace::{Event, Property};
 use serde::Serialize;
 use steps::{Message, Step, Steps};
-
-/// Of a longer line, so many bytes are kept at each end.
-const LINE_END: usize = 200;
 
 /// So many broken lines are named. The others are mostly broken in the same way.
 const MOST_NAMED: usize = 5;
 
-/// All runs in one file. Steps, messages and entries are named by their positions.
+/// All runs in one file, or in the files of one cluster. Steps, messages and entries are named by their positions.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Recordings {
     file: String,
     runs: Vec<Recording>,
-    /// The first lines that look like a trace but cannot be read: the number of each, and what was expected.
+    /// The first lines that look like a trace but cannot be read in full: the number of each, and what was expected.
     broken_lines: Vec<(u32, String)>,
     broken_count: u32,
-    /// The text of each line of the file.
-    #[serde(skip)]
-    texts: Vec<Box<str>>,
+    /// The failures of tests that printed no trace.
+    other_failures: Vec<TestFailure>,
+}
+
+/// Collects the [`Recordings`] of all files.
+#[derive(Debug, Default)]
+pub struct Recorder {
+    files: Vec<Recordings>,
+    /// For each file: the first file that has a server of the same cluster.
+    first: Vec<usize>,
+}
+
+impl Recorder {
+    /// The files with these names, before their first line.
+    #[must_use]
+    pub fn new(files: &[String]) -> Recorder {
+        let empty = |file: &String| Recordings {
+            file: file.clone(),
+            ..Recordings::default()
+        };
+        Recorder {
+            files: files.iter().map(empty).collect(),
+            first: (0..files.len()).collect(),
+        }
+    }
+
+    /// Adds all that a reader has found since the last call.
+    pub fn take_from(&mut self, reader: &mut Reader) {
+        reader
+            .broken_lines()
+            .iter()
+            .for_each(|line| self.add_broken(line));
+        reader.ended().iter().for_each(|run| self.add(run));
+        reader
+            .other_failures()
+            .iter()
+            .for_each(|failure| self.add_failure(failure));
+    }
+
+    /// Adds a run.
+    pub fn add(&mut self, run: &Run) {
+        let first = self.first[run.sources[0].file];
+        (run.sources.iter()).for_each(|source| self.first[source.file] = first);
+        self.files[first].runs.push(Recording::of(run));
+    }
+
+    /// Adds a line that could not be read in full.
+    pub fn add_broken(&mut self, line: &BrokenLine) {
+        let file = &mut self.files[line.file];
+        file.broken_count += 1;
+        if file.broken_lines.len() < MOST_NAMED {
+            file.broken_lines.push((line.number, line.why.to_string()));
+        }
+    }
+
+    /// Adds the failure of a test that printed no trace.
+    pub fn add_failure(&mut self, failure: &TestFailure) {
+        self.files[failure.file].other_failures.push(failure.clone());
+    }
+
+    /// The recordings of each file. The files of one cluster share theirs.
+    #[must_use]
+    pub fn finish(self) -> Vec<Recordings> {
+        let mut files: Vec<Option<Recordings>> = self.files.into_iter().map(Some).collect();
+        for (place, first) in self
+            .first
+            .into_iter()
+            .enumerate()
+            .filter(|(place, first)| first < place)
+        {
+            if let (before, [other, ..]) = files.split_at_mut(place)
+                && let Some(first) = &mut before[first]
+                && let Some(other) = other.take()
+            {
+                first.include(other);
+            }
+        }
+        files.into_iter().flatten().collect()
+    }
 }
 
 impl Recordings {
-    /// The file with this name, before its first line.
-    #[must_use]
-    pub fn new(file: &str) -> Recordings {
-        Recordings {
-            file: file.into(),
-            ..Recordings::default()
-        }
+    fn include(&mut self, other: Recordings) {
+        let with_file = |(line, why)| (line, format!("{why} ({})", other.file));
+        self.broken_lines
+            .extend(other.broken_lines.into_iter().map(with_file));
+        self.broken_count += other.broken_count;
+        self.file = format!("{}, {}", self.file, other.file);
+        self.runs.extend(other.runs);
+        self.other_failures.extend(other.other_failures);
     }
-
-    /// Remembers the next line of the file, so that a step can quote it.
-    pub fn line(&mut self, line: &str) {
-        self.texts.push(if line.contains('{') {
-            shortened(line)
-        } else {
-            Box::default()
-        });
-    }
-
-    /// Judges a run of the lines so far, and adds it.
-    pub fn add(&mut self, run: &Run) {
-        self.runs.push(Recording::of(run, &self.texts));
-    }
-
-    /// Adds a line that could not be read.
-    pub fn add_broken(&mut self, line: &BrokenLine) {
-        self.broken_count += 1;
-        if self.broken_lines.len() < MOST_NAMED {
-            self.broken_lines.push((line.number, line.why.to_string()));
-        }
-    }
-}
-
-fn shortened(line: &str) -> Box<str> {
-    if line.len() <= 2 * LINE_END + 8 {
-        return line.into();
-    }
-    let boundary = |from| {
-        (from..line.len())
-            .find(|at| line.is_char_boundary(*at))
-            .unwrap_or(line.len())
-    };
-    format!(
-        "{} … {}",
-        &line[..boundary(LINE_END)],
-        &line[boundary(line.len() - LINE_END)..]
-    )
-    .into()
 }
 
 /// The run of one cluster.
@@ -96,10 +132,23 @@ struct Recording {
     lines: u32,
     /// For a trace without times: each line takes 1 ms, and this is the number of the line at time 0.
     line_at_start: Option<u32>,
+    verdict: Verdict,
     /// What the reader had to assume.
     notes: Vec<String>,
-    /// The properties about which the run shows anything.
-    judged: Vec<Property>,
+    /// What was not judged, why, and what to change.
+    gaps: Vec<String>,
+    question: Option<Question>,
+    /// The names of the properties and step rules that were checked.
+    judged: Vec<&'static str>,
+    /// The names of the others, each with what it lacks.
+    lacking: Vec<(&'static str, &'static str)>,
+    /// What each step rule demands, by its name.
+    demands: Vec<(&'static str, String)>,
+    /// How many lines of killed servers were skipped.
+    skipped: u32,
+    test_failure: Option<TestFailure>,
+    /// What had not happened when the test failed.
+    observations: Vec<String>,
     /// From this step on, the trace does not show all logs.
     logs_until: Option<usize>,
     entries: Vec<logs::Linked>,
@@ -110,55 +159,51 @@ struct Recording {
 }
 
 impl Recording {
-    fn of(run: &Run, texts: &[Box<str>]) -> Recording {
+    fn of(run: &Run) -> Recording {
         let names = names::Names::of(&run.servers);
-        let mut found = Steps::of(run, &names, texts);
+        let mut found = Steps::of(run, &names);
         // A round number, because the axis of the space-time diagram counts from it.
-        let line_at_start = (!run.has_times).then(|| run.lines[0].saturating_sub(1) / 10 * 10);
+        let counts_lines = !run.has_times && run.sources.len() == 1;
+        let line_at_start = counts_lines.then(|| run.lines[0].saturating_sub(1) / 10 * 10);
         found.set_times(line_at_start);
-        let failures = run
-            .judge()
-            .iter()
-            .map(|violation| Failure::of(violation, run, &names, &found))
-            .collect();
+        let failures = run.findings.iter().map(|one| Failure::of(one, &names, &found));
+        let checked = || run.coverage.checked.iter().copied();
+        let all = checked().chain(run.coverage.lacking.iter().map(|(check, _)| *check));
         Recording {
             name: run.name.clone(),
             servers: names.in_order(),
             lines: run.steps,
             line_at_start,
-            notes: run.notes.clone(),
-            judged: judged(run, !found.logs.entries.is_empty()),
+            verdict: run.verdict(),
+            notes: run
+                .notes
+                .iter()
+                .filter(|note| !run.gaps.contains(note))
+                .cloned()
+                .collect(),
+            gaps: run.gaps.clone(),
+            question: run.question.clone(),
+            judged: checked().map(Check::name).collect(),
+            lacking: (run.coverage.lacking.iter())
+                .map(|(check, needs)| (check.name(), *needs))
+                .collect(),
+            demands: all
+                .filter_map(|check| Some((check.name(), check.demand()?)))
+                .collect(),
+            skipped: run.skipped,
+            test_failure: run.failure.clone(),
+            observations: run
+                .ending
+                .iter()
+                .flat_map(|ending| ending.observations.clone())
+                .collect(),
             logs_until: run.logs_until.map(|seq| found.step_of(seq)),
+            failures: failures.collect(),
             entries: found.logs.entries,
             steps: found.steps,
             messages: found.messages,
-            failures,
         }
     }
-}
-
-/// The properties about which the run shows anything.
-fn judged(run: &Run, has_entries: bool) -> Vec<Property> {
-    let has = |is: fn(&Event) -> bool| run.events.iter().any(|event| is(&event.event));
-    let votes = has(|event| {
-        matches!(
-            event,
-            Event::Noted {
-                note: Note::VoteGranted { .. },
-                ..
-            }
-        )
-    });
-    let commits = has(|event| matches!(event, Event::Committed { .. }));
-    let all_logs = has_entries && run.logs_until.is_none_or(|until| until.0 > 1);
-    let is_shown = |property: &Property| match property {
-        Property::OneVotePerTerm => votes,
-        Property::MonotonicCommit => commits,
-        Property::LeaderAppendOnly | Property::LogMatching => has_entries,
-        Property::LeaderCompleteness | Property::StateMachineSafety => commits && all_logs,
-        _ => true,
-    };
-    JUDGED.into_iter().filter(is_shown).collect()
 }
 
 #[cfg(test)]
@@ -173,8 +218,11 @@ mod tests {
         types.import::<raft_core::Role>("engine.ts");
         types.import::<raft_trace::MessageId>("engine.ts");
         types.import::<raft_trace::PacketKind>("engine.ts");
-        types.import::<raft_trace::Property>("engine.ts");
         types.visit::<super::Recordings>();
-        types.assert_committed("recording.ts", "raft-import", "");
+        let (most, refusal) = (crate::MOST_BYTES, crate::TooLarge::Bytes);
+        let constants = format!(
+            "\nexport const MOST_TRACE_BYTES = {most};\nexport const TRACE_TOO_LARGE = '{refusal}';\n"
+        );
+        types.assert_committed("recording.ts", "raft-import", &constants);
     }
 }

@@ -1,13 +1,13 @@
 //! Reads the format of `docs/TRACES.md`: one object a line, which shows the state of a server after a step.
 
 use crate::error::LineError;
-use crate::line::{Line, Logged, State, TracedMessage};
-use crate::object::{Object, decimal, name, shown, text, whole, yes};
+use crate::line::{Bounds, Line, Logged, PrintedRole, Service, State, TracedMessage};
+use crate::object::{Object, decimal, index, name, shown, text, whole, yes};
 use raft_core::Role;
 use std::borrow::Cow;
 
 /// The fields and the names that people give them, in small letters without `_`.
-const NAMES: [(Field, &[&str]); 19] = [
+const NAMES: [(Field, &[&str]); 23] = [
     (
         Field::Server,
         &["s", "server", "serverid", "me", "node", "nodeid", "replica"],
@@ -17,7 +17,15 @@ const NAMES: [(Field, &[&str]); 19] = [
     (Field::Log, &["log", "logs", "entries"]),
     (
         Field::Commit,
-        &["commit", "commitindex", "commitidx", "committed"],
+        &[
+            "commit",
+            "commitindex",
+            "commitidx",
+            "committed",
+            "committedindex",
+            "commitlength",
+            "lastcommitted",
+        ],
     ),
     (Field::Vote, &["vote", "votedfor"]),
     (Field::Time, &["t", "time", "ms"]),
@@ -33,6 +41,10 @@ const NAMES: [(Field, &[&str]); 19] = [
     (Field::By, &["by"]),
     (Field::Message, &["msg", "message", "rpc"]),
     (Field::Id, &["id"]),
+    (Field::Same, &["same"]),
+    (Field::Read, &["read"]),
+    (Field::Answered, &["answered"]),
+    (Field::Acked, &["acked"]),
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -56,6 +68,10 @@ enum Field {
     By,
     Message,
     Id,
+    Same,
+    Read,
+    Answered,
+    Acked,
 }
 
 /// The known fields of an object, as JSON.
@@ -63,8 +79,16 @@ struct Fields<'a>([Option<&'a str>; NAMES.len()]);
 
 impl<'a> Fields<'a> {
     fn of(object: &Object<'a>) -> Fields<'a> {
-        // If several names are used for a field, the first one counts.
-        Fields(NAMES.map(|(_, names)| names.iter().find_map(|name| object.get(name))))
+        // If several names are used for a field, the first one in the table counts.
+        let (mut values, mut ranks) = ([None; NAMES.len()], [usize::MAX; NAMES.len()]);
+        for found in &object.0 {
+            if let Some((field, rank)) =
+                field_named(&found.name).filter(|(field, rank)| *rank < ranks[*field])
+            {
+                (values[field], ranks[field]) = (Some(found.value), rank);
+            }
+        }
+        Fields(values)
     }
 
     /// The value of a field, unless it is `null`.
@@ -80,7 +104,7 @@ impl<'a> Fields<'a> {
         self.get(field).map(name)
     }
 
-    fn whole(&self, field: Field) -> Result<Option<u64>, LineError> {
+    fn number<T>(&self, field: Field, read: fn(&str) -> Option<T>) -> Result<Option<T>, LineError> {
         let Some(value) = self.get(field) else {
             return Ok(None);
         };
@@ -89,8 +113,19 @@ impl<'a> Fields<'a> {
             name,
             found: shown(value),
         };
-        whole(value).map(Some).ok_or_else(wrong)
+        read(value).map(Some).ok_or_else(wrong)
     }
+}
+
+/// The position of a field in the table, and that of this name among its names.
+fn field_named(name: &str) -> Option<(usize, usize)> {
+    let rank = |names: &[&str]| names.iter().position(|known| *known == name);
+    (NAMES.iter().enumerate()).find_map(|(field, (_, names))| Some((field, rank(names)?)))
+}
+
+/// Whether the format has a field with this name.
+pub(crate) fn is_known(name: &str) -> bool {
+    field_named(name).is_some()
 }
 
 /// Reads a line. `None` if the object is no line of a trace.
@@ -101,9 +136,14 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, LineErro
     let id = fields.name(Field::Id).filter(|_| message.is_none());
     let server = fields.name(Field::Server).or(id);
     let has = |field| fields.get(field).is_some();
+    let mut service = None;
     let is_state = match [server.is_some(), has(Field::Term), has(Field::Role)] {
         [true, true, true] => true,
         _ if message.is_some() && server.is_some() => false,
+        [true, false, false] if has(Field::Read) || has(Field::Acked) => {
+            service = read_service(&fields)?;
+            false
+        }
         // Other programs also write JSON with a server or a term, and mostly a text for people.
         _ if has(Field::Message) => return Ok(None),
         [false, true, true] => return Err(LineError::NoServer),
@@ -111,8 +151,13 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, LineErro
         [true, true, false] => return Err(LineError::NoRole),
         _ => return Ok(None),
     };
-    if is_state && fields.text(Field::Role).is_some_and(|role| is_stopped(&role)) {
-        return Ok(None);
+    let mut flaw = None;
+    let state = match is_state.then(|| state(&fields, &mut flaw)).transpose() {
+        Err(_) if fields.text(Field::Role).is_some_and(|role| is_stopped(&role)) => return Ok(None),
+        state => state?,
+    };
+    if is_state && has(Field::Read) {
+        service = read_service(&fields)?;
     }
     Ok(Some(Line {
         server: server.unwrap_or_default(),
@@ -120,8 +165,20 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, LineErro
         cluster: fields.text(Field::Cluster),
         process: fields.text(Field::Process),
         started: fields.get(Field::Started).is_some_and(yes),
-        state: if is_state { Some(state(&fields)?) } else { None },
+        state,
         message,
+        service,
+        flaw,
+    }))
+}
+
+fn read_service(fields: &Fields) -> Result<Option<Service>, LineError> {
+    let Some(read) = fields.text(Field::Read) else {
+        return Ok(fields.number(Field::Acked, index)?.map(Service::Acked));
+    };
+    Ok(Some(match fields.number(Field::Answered, index)? {
+        Some(applied) => Service::Answered(read.into(), applied),
+        None => Service::Read(read.into()),
     }))
 }
 
@@ -131,44 +188,61 @@ fn message<'a>(fields: &Fields<'a>) -> Option<TracedMessage<'a>> {
         sent: to.is_some(),
         peer: to.or_else(|| fields.name(Field::By))?,
         kind: fields.text(Field::Message)?,
-        id: fields.get(Field::Id),
+        id: fields.get(Field::Id).map(Cow::Borrowed),
         content: None,
     })
 }
 
-fn state<'a>(fields: &Fields<'a>) -> Result<State<'a>, LineError> {
+/// Reads the state. A field that is not required and cannot be read is left out, and `flaw` says why.
+fn state<'a>(fields: &Fields<'a>, flaw: &mut Option<LineError>) -> Result<State<'a>, LineError> {
     let found = fields.get(Field::Role).unwrap_or_default();
     let role = role(&text(found)).ok_or_else(|| LineError::Role(shown(found)))?;
-    let vote = fields.0[Field::Vote as usize].map(name);
-    let is_nobody = |name: &str| matches!(name, "null" | "nil" | "none" | "None" | "" | "-1");
+    let term = fields.number(Field::Term, whole)?.unwrap_or_default();
+    let voters = fields
+        .get(Field::Voters)
+        .map(|all| list(all).ok_or(LineError::Voters));
+    let mut note = |error| {
+        flaw.get_or_insert(error);
+    };
     Ok(State {
-        term: fields.whole(Field::Term)?.unwrap_or_default(),
+        term,
         role,
-        vote: vote.map(|name| Some(name).filter(|name| !is_nobody(name))),
-        // Some programs count entries from 0, so that -1 means none.
-        commit: match fields.get(Field::Commit) {
-            Some("-1") => Some(0),
-            _ => fields.whole(Field::Commit)?,
-        },
-        log: log(fields)?,
-        voters: match fields.get(Field::Voters) {
-            Some(voters) => Some(list(voters).ok_or(LineError::Voters)?),
-            None => None,
-        },
+        vote: fields.0[Field::Vote as usize].map(vote),
+        commit: fields
+            .number(Field::Commit, index)
+            .map_err(&mut note)
+            .unwrap_or(None),
+        log: log(fields).map_err(&mut note).unwrap_or(Logged::Unreadable),
+        voters: voters.and_then(|voters| voters.map_err(&mut note).ok()),
     })
 }
 
-/// The role in any usual spelling: `Leader`, `LEADER`, `StateLeader`, `Role.LEADER`.
-fn role(name: &str) -> Option<Role> {
+fn vote(value: &str) -> Option<Cow<'_, str>> {
+    // Rust's loggers print `Some(2)`.
+    let inner = value
+        .strip_prefix("\"Some(")
+        .and_then(|rest| rest.strip_suffix(")\""));
+    let name = name(inner.map_or(value, |inner| inner.trim_matches(['\\', '"'])));
+    let is_nobody = matches!(&*name, "null" | "nil" | "<nil>" | "none" | "None" | "" | "-1");
+    (!is_nobody).then_some(name)
+}
+
+/// The role as a number, or in any usual spelling: `Leader`, `LEADER`, `StateLeader`, `Role.LEADER`, `L`.
+fn role(name: &str) -> Option<PrintedRole> {
     let roles = [
-        ("precandidate", Role::PreCandidate),
-        ("candidate", Role::Candidate),
-        ("leader", Role::Leader),
-        ("follower", Role::Follower),
-        ("learner", Role::Follower),
+        ("precandidate", PrintedRole::Named(Role::PreCandidate)),
+        ("candidate", PrintedRole::Named(Role::Candidate)),
+        ("leader", PrintedRole::Named(Role::Leader)),
+        ("follower", PrintedRole::Named(Role::Follower)),
+        ("learner", PrintedRole::Learner),
     ];
+    if let Some(number) = index(name) {
+        return i16::try_from(number).ok().map(PrintedRole::Number);
+    }
     let name = plain(name);
-    let found = roles.into_iter().find(|(role, _)| name.ends_with(role));
+    let found = roles
+        .into_iter()
+        .find(|(role, _)| name.ends_with(role) || name == role[..1]);
     found.map(|(_, role)| role)
 }
 
@@ -186,29 +260,39 @@ fn plain(role: &str) -> String {
 }
 
 fn log<'a>(fields: &Fields<'a>) -> Result<Logged<'a>, LineError> {
-    // Go writes an empty list as `null`.
-    let Some(entries) = fields.0[Field::Log as usize] else {
+    let Some(value) = fields.0[Field::Log as usize] else {
         return Ok(Logged::Absent);
     };
-    let entries = if entries == "null" { "[]" } else { entries };
+    // Go writes an empty list as `null`. Some loggers put a list into a string.
+    let entries = text(if value == "null" { "[]" } else { value });
     if !entries.starts_with('[') {
-        return Err(LineError::Log(Some(shown(entries))));
+        return Err(LineError::Log(Some(shown(value))));
     }
-    let base = match fields.get(Field::Base) {
-        Some(base) => Some(pair(base).ok_or(LineError::Base)?),
-        None => (fields.whole(Field::BaseIndex)?).zip(fields.whole(Field::BaseTerm)?),
+    let (base, base_term) = match fields.get(Field::Base) {
+        Some(base) => pair(base).ok_or(LineError::Base)?,
+        None => (
+            fields.number(Field::BaseIndex, index)?.unwrap_or(0),
+            fields.number(Field::BaseTerm, index)?.unwrap_or(0),
+        ),
     };
+    let bounds = Bounds {
+        base,
+        base_term: u64::try_from(base_term).unwrap_or(0),
+        // A name is no index, so it is a sender.
+        from: fields.get(Field::From).and_then(whole),
+        names_message: fields.get(Field::Message).is_some(),
+    };
+    let same = fields.number(Field::Same, whole)?.unwrap_or(0);
     Ok(Logged::Entries {
-        base: base.filter(|(index, _)| *index > 0),
-        from: fields.whole(Field::From)?,
+        bounds,
+        same,
         entries,
     })
 }
 
-fn pair(value: &str) -> Option<(u64, u64)> {
-    match list(value)?.as_slice() {
-        [index, term] if index == "0" && term == "-1" => Some((0, 0)),
-        [index, term] => Some((whole(index)?, whole(term)?)),
+fn pair(value: &str) -> Option<(i64, i64)> {
+    match list(&text(value))?.as_slice() {
+        [first, second] => Some((index(first)?, index(second)?)),
         _ => None,
     }
 }

@@ -1,6 +1,50 @@
 //! Cuts bytes into lines, however the file was saved.
 
 use raft_trace::Utf16;
+use std::borrow::Cow;
+use std::fmt;
+
+/// A file has at most so many bytes, after gzip has unpacked it.
+pub const MOST_BYTES: u64 = 1_000_000_000;
+
+/// A file has at most so many lines.
+const MOST_LINES: u32 = 10_000_000;
+
+/// A line has at most so many bytes.
+pub(crate) const LONGEST_LINE: usize = 50_000_000;
+
+/// The limit that a file exceeds. It prints as what was expected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TooLarge {
+    /// It has too many bytes.
+    Bytes,
+    /// It has too many lines.
+    Lines,
+    /// The line with this number is too long.
+    Line(u32),
+}
+
+impl fmt::Display for TooLarge {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        const MILLION: u64 = 1_000_000;
+        match self {
+            TooLarge::Bytes => write!(f, "expected at most {} MB", MOST_BYTES / MILLION),
+            TooLarge::Lines => write!(
+                f,
+                "expected at most {} million lines",
+                u64::from(MOST_LINES) / MILLION
+            ),
+            TooLarge::Line(line) => write!(
+                f,
+                "line {line}: expected at most {} MB in a line",
+                LONGEST_LINE as u64 / MILLION
+            ),
+        }?;
+        f.write_str(". Run fewer tests at once, or print only the end of each log, with `from`")
+    }
+}
+
+impl std::error::Error for TooLarge {}
 
 /// Cuts a stream of bytes into lines. It reads UTF-8 and UTF-16, which Windows PowerShell writes, with or without a byte order
 /// mark, and the line ends of all systems. Other bytes are replaced: they can only stand in commands.
@@ -11,6 +55,8 @@ pub struct Lines {
     rest: Vec<u8>,
     /// How much of `rest` is known to contain no line end.
     searched: usize,
+    bytes: u64,
+    lines: u32,
 }
 
 /// How the bytes spell a line end.
@@ -42,9 +88,10 @@ impl Form {
         Some(from + 2 * end + 2)
     }
 
-    fn decode(self, line: &[u8]) -> String {
+    fn decode(self, line: &[u8]) -> Cow<'_, str> {
         let Some(wide) = self.wide else {
-            return String::from_utf8_lossy(line).into_owned();
+            // The check alone is much faster.
+            return str::from_utf8(line).map_or_else(|_| String::from_utf8_lossy(line), Cow::Borrowed);
         };
         wide.decode(line)
             .map(|unit| unit.unwrap_or(char::REPLACEMENT_CHARACTER))
@@ -54,19 +101,31 @@ impl Form {
 
 impl Lines {
     /// Adds bytes, and calls `each` for every line that they complete.
-    pub fn push(&mut self, bytes: &[u8], mut each: impl FnMut(&str)) {
+    pub fn push(&mut self, bytes: &[u8], mut each: impl FnMut(&str)) -> Result<(), TooLarge> {
+        self.bytes += bytes.len() as u64;
+        if self.bytes > MOST_BYTES {
+            return Err(TooLarge::Bytes);
+        }
         self.rest.extend_from_slice(bytes);
         if self.rest.len() < 2 {
-            return;
+            return Ok(());
         }
         let form = *self.form.get_or_insert_with(|| Form::of(&self.rest));
         let mut start = 0;
         while let Some(end) = form.end_after(&self.rest, self.searched) {
+            if self.lines == MOST_LINES {
+                return Err(TooLarge::Lines);
+            }
+            self.lines += 1;
             each(trim(&form.decode(&self.rest[start..end])));
             (start, self.searched) = (end, end);
         }
         self.rest.drain(..start);
         self.searched = self.rest.len() / 2 * 2;
+        if self.rest.len() > LONGEST_LINE {
+            return Err(TooLarge::Line(self.lines + 1));
+        }
+        Ok(())
     }
 
     /// Calls `each` for the last line if it has no line end.
@@ -84,14 +143,16 @@ fn trim(line: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use super::Lines;
+    use super::{LONGEST_LINE, Lines, MOST_BYTES, MOST_LINES, TooLarge};
 
     /// The lines of these bytes, given in pieces of `size`.
     fn lines(bytes: &[u8], size: usize) -> Vec<String> {
         let mut found = Vec::new();
         let mut lines = Lines::default();
         for piece in bytes.chunks(size) {
-            lines.push(piece, |line| found.push(line.to_owned()));
+            lines
+                .push(piece, |line| found.push(line.to_owned()))
+                .expect("a small file");
         }
         lines.finish(|line| found.push(line.to_owned()));
         found
@@ -129,6 +190,23 @@ mod tests {
             }
         }
         assert_eq!(lines(text.replace('\n', "\r").as_bytes(), 1000), expected);
+    }
+
+    #[test]
+    fn each_limit_ends_the_reading() {
+        let push = |mut lines: Lines, bytes: &[u8]| lines.push(bytes, |_| {});
+        let after = |bytes, lines| Lines {
+            bytes,
+            lines,
+            ..Lines::default()
+        };
+        assert_eq!(push(after(MOST_BYTES - 2, MOST_LINES - 1), b"a\n"), Ok(()));
+        assert_eq!(push(after(MOST_BYTES - 1, 0), b"a\n"), Err(TooLarge::Bytes));
+        assert_eq!(push(after(0, MOST_LINES), b"a\n"), Err(TooLarge::Lines));
+        assert_eq!(
+            push(after(0, 6), &vec![b'a'; LONGEST_LINE + 1]),
+            Err(TooLarge::Line(7))
+        );
     }
 
     #[test]

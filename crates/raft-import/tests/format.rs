@@ -205,7 +205,7 @@ fn a_broken_line_is_named_and_the_others_are_read() {
     let found = reader
         .broken_lines()
         .into_iter()
-        .map(|BrokenLine { number, why }| (number, why.to_string()));
+        .map(|BrokenLine { number, why, .. }| (number, why.to_string()));
     assert_eq!(found.collect::<Vec<_>>(), expected.collect::<Vec<_>>());
     assert_eq!(reader.ended()[0].judge().len(), 1);
 }

@@ -170,11 +170,8 @@ fn the_step_and_the_sentence_use_the_names_of_the_trace() {
         "east became leader of term 2, which already had S0 as its leader."
     );
     let step = run.step(violation.seq).expect("a server");
-    assert_eq!((step.before.term.0, step.after.term.0), (1, 2));
-    assert_eq!(
-        (step.before.log.last_index().0, step.after.log.last_index().0),
-        (1, 2)
-    );
+    assert_eq!((step.before.term, step.after.term), (1, 2));
+    assert_eq!((step.before.log_len, step.after.log_len), (1, 2));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The output of a test program has many clusters.
 
-use crate::{broken, runs};
+use crate::{assert_holds, broken, found, read_files, run, runs, trace};
+use raft_import::Verdict;
 
 const FIRST: &str = r#"{"s":0,"term":0,"role":"follower"}
 {"s":1,"term":0,"role":"follower"}
@@ -109,4 +110,123 @@ fn a_new_process_may_have_the_address_of_one_in_an_earlier_test() {
 {"s":0,"process":"0xc1","term":1,"role":"leader"}
 {"s":1,"process":"0xc2","term":1,"role":"leader"}"#;
     assert_eq!(broken(text), [("ElectionSafety", 6)]);
+}
+
+#[test]
+fn subtests_share_the_cluster_of_their_test_if_it_has_one() {
+    let [first, second] = ["1 L 2 1 0 -", "2 L 2 2 0 -"].map(trace);
+    let shared = format!("=== RUN   A\n{first}\n=== RUN   A/b\n--- PASS: A/b (1s)\n=== RUN   A/c\n{second}");
+    assert_eq!(broken(&shared), [("ElectionSafety", 6)]);
+    let apart = format!("=== RUN   A\n=== RUN   A/b\n{first}\n=== RUN   A/c\n{second}");
+    assert_eq!(names(&apart), [Some("A/b".into()), Some("A/c".into())]);
+}
+
+#[test]
+fn the_packages_of_go_test_are_read_apart() {
+    let event = |(package, line): (&str, &str)| {
+        format!(
+            r#"{{"Action":"output","Package":"{package}","Output":{}}}"#,
+            json(&format!("{line}\n"))
+        )
+    };
+    let [first, second] = ["1 L 2 1 0 -", "2 L 2 2 0 -"].map(trace);
+    let text = |last| {
+        [
+            ("a", "=== RUN   A"),
+            ("a", &first),
+            ("b", "=== RUN   B"),
+            (last, &second),
+        ]
+        .map(event)
+        .join("\n")
+    };
+    assert_eq!(broken(&text("a")), [("ElectionSafety", 4)]);
+    assert_eq!(names(&text("b")), [Some("A".into()), Some("B".into())]);
+}
+
+#[test]
+fn servers_that_all_start_anew_have_lost_their_disks_if_the_test_fails() {
+    let lines = trace("1 L 1 1 1 1; 2 F 1 1 1 1; 1 F 0 - 0 -; 2 F 0 - 0 -; 2 L 2 2 0 -");
+    let failed = run(&format!("=== RUN   A\n{lines}\n--- FAIL: A (1s)"));
+    assert_eq!(found(&failed), [("Durability", 5), ("LeaderCompleteness", 6)]);
+    let passed = runs(&format!("=== RUN   A\n{lines}\n--- PASS: A (1s)"));
+    assert_eq!(
+        (passed[0].verdict(), passed[1].verdict()),
+        (Verdict::Holds, Verdict::Holds)
+    );
+    assert!(passed[1].notes[0].contains("This is read as a new cluster."));
+    // Without -v, the first cluster can belong to a test that has passed in silence.
+    let silent = runs(&format!("{lines}\n--- FAIL: B (1s)"));
+    assert_eq!(
+        (silent[0].verdict(), silent[1].verdict()),
+        (Verdict::Holds, Verdict::Failed)
+    );
+}
+
+#[test]
+fn servers_that_print_before_they_read_their_disks_have_not_lost_them() {
+    let restart = |server| format!(r#"{server} F 0 - 0 - "started":true"#);
+    let rows = format!(
+        "1 L 1 1 2 11; 2 F 1 1 2 11; {}; {}; 1 F 1 1 0 11; 2 F 1 1 0 11",
+        restart(1),
+        restart(2)
+    );
+    assert_holds(&trace(&rows));
+}
+
+#[test]
+fn skipped_lines_that_would_break_a_rule_make_a_run_incomplete() {
+    let with = |last: &str| {
+        let rows = format!(
+            r#"1 F 1 2 1 1 "process":"0xa"; 1 F 1 2 0 1 "process":"0xb"; 2 L 2 2 1 1 "process":"0xc"; {last} "process":"0xa""#
+        );
+        run(&trace(&rows))
+    };
+    for (last, property) in [
+        ("1 L 2 1 1 1", "ElectionSafety"),
+        ("1 L 3 1 0 -", "LeaderCompleteness"),
+    ] {
+        let run = with(last);
+        assert_eq!(run.verdict(), Verdict::Incomplete);
+        assert!(
+            run.gaps[0].contains(&format!("{property} would be violated in line 4")),
+            "{:?}",
+            run.gaps
+        );
+    }
+    let harmless = with("1 C 2 1 1 1");
+    assert_eq!((harmless.verdict(), harmless.skipped), (Verdict::Holds, 1));
+    // A start, and the process before it prints no more.
+    let restarted = with("1 F 1 2 0 1");
+    assert_eq!((restarted.verdict(), restarted.skipped), (Verdict::Holds, 0));
+    assert_holds(&trace(
+        r#"1 F 1 2 1 1 "process":"0xa"; 1 F 1 2 0 1 "process":"0xa""#,
+    ));
+}
+
+#[test]
+fn files_with_one_server_each_are_one_cluster() {
+    let files = ["1 L 2 1 0 -; 1 F 3 - 0 -", "2 F 1 - 0 -; 2 L 2 2 0 -"].map(trace);
+    let runs = read_files(&files, &[]).runs;
+    assert_eq!(
+        (runs.len(), runs[0].place_of(runs[0].findings[0].seq)),
+        (1, "line 2 of 2.log".into())
+    );
+    let lacks = ["1 L 3 1 0 -", "2 L 1 2 1 1"].map(trace);
+    assert_eq!(
+        found(&read_files(&lacks, &[]).runs[0]),
+        [("LeaderCompleteness", 1)]
+    );
+    let verdicts = |files: &[&String]| -> Vec<Verdict> {
+        read_files(files, &[])
+            .runs
+            .iter()
+            .map(raft_import::Run::verdict)
+            .collect()
+    };
+    assert_eq!(verdicts(&[&files[0], &files[0]]), [Verdict::Holds; 2]);
+    assert_eq!(
+        verdicts(&[&files[0], &files[0], &files[1]]),
+        [Verdict::Incomplete; 3]
+    );
 }

@@ -2,13 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
-import { withSpaces } from '../../explain/violations.ts';
 import type { Failure } from '../../generated/recording.ts';
 import type { Clipboard } from '../../panels/clipboard.ts';
 import { icons } from '../../panels/icons.ts';
 import type { Answer } from './answer.ts';
 import { type Continuation, differences, failureAt } from './continuation.ts';
-import { evidenceOf, sentenceOf } from './explain.ts';
+import { checkName, demandOf, evidenceOf, sentenceOf } from './explain.ts';
 import { type Moment, momentAt, stillFrame } from './frames.ts';
 import { area, lineLink, type Props, uiFor } from './parts.ts';
 import { entriesOf, type Replay } from './replay.ts';
@@ -51,7 +50,7 @@ function happened(props: Props, failure: Failure | undefined): TemplateResult {
   return html`<div class="told"><h2>What happened${failure ? '' : ' next'}</h2>
       <ol>${steps.map((step) => html`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
       ${steps.length === 0 ? html`<p class="soft">No later line changes a server.</p>` : nothing}
-      ${failure ? outcome(false, `${withSpaces(failure.property)} is violated.`) : nothing}</div>
+      ${failure ? outcome(false, `${checkName(failure.property)} is violated.`) : nothing}</div>
     ${replay.showsLogs(last) ? logs({ ...props, at: last }, 'happened', momentAt(replay, last)) : nothing}`;
 }
 
@@ -93,11 +92,13 @@ function builtIn(
 /** Whether the built-in Raft avoids the failure. It cannot if the mistake is in the state that it takes over. */
 export function verdictOf(
   replay: Replay,
-  { contradicts, step, index, servers }: Failure,
+  { property, contradicts, step, index, servers }: Failure,
   { cluster, entries }: Answer,
 ): [isAvoided: boolean, text: string] {
   const [name, leader] = [...cluster].find(([, { role }]) => role === 'leader') ?? [];
   if (leader === undefined) return [false, 'These servers elect no leader.'];
+  const demand = demandOf(replay, property);
+  if (demand) return [true, `The built-in Raft keeps the rule. ${demand}`];
   const states = [contradicts ?? step - 1, step].flatMap((at) =>
     servers.map((server) => replay.stateOf(server, at)),
   );

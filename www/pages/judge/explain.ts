@@ -2,6 +2,7 @@
 
 import type { Name } from '../../diagrams/types.ts';
 import { entries, list } from '../../explain/format.ts';
+import { withSpaces } from '../../explain/violations.ts';
 import type { Failure, LinkedEntry, RecordedMessage, RecordedState } from '../../generated/recording.ts';
 import type { Replay } from './replay.ts';
 
@@ -28,7 +29,7 @@ interface Change {
 const REACTION = 3;
 
 export function deedsOf(replay: Replay, at: number): Deed[] {
-  const { server, state, restarts } = replay.step(at);
+  const { server, state, restarts, service } = replay.step(at);
   const earlier = replay.stateOf(server, at - 1);
   const before: RecordedState = restarts ? { ...earlier, role: 'follower', commit: 0 } : earlier;
   const change = { replay, at, server, before, after: replay.stateOf(server, at) };
@@ -40,6 +41,7 @@ export function deedsOf(replay: Replay, at: number): Deed[] {
       : []),
     ...(message?.received === at ? [receipt(message)] : []),
     ...changes,
+    ...(service ? [{ what: service }] : []),
     ...(message?.sent === at ? [sending(message)] : []),
   ];
   return deeds.length > 0 ? deeds : [{ what: 'prints its state' }];
@@ -61,6 +63,14 @@ export function causesOf(replay: Replay, at: number): number[] {
     causes.add(message.received);
   return [...causes].filter((cause) => cause < at).sort((a, b) => b - a);
 }
+
+/** What a step rule demands. A property has no such sentence. */
+export const demandOf = ({ run }: Replay, check: string): string | undefined =>
+  run.demands.find(([name]) => name === check)?.[1];
+
+/** `Election Safety`, `The rule vote-stands` */
+export const checkName = (check: string): string =>
+  check.includes('-') ? `The rule ${check}` : withSpaces(check);
 
 /** The votes in the election of a failure that Raft forbids. They are usually the bug. */
 export function wrongVotes(replay: Replay, { election, step }: Failure): number[] {

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { engine } from '../../engine/engine.ts';
 import { download } from '../../export/download.ts';
-import type { Recordings } from '../../generated/recording.ts';
+import { MOST_TRACE_BYTES, type Recordings, TRACE_TOO_LARGE } from '../../generated/recording.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
@@ -11,12 +11,13 @@ import { PageHistory } from '../../shell/history.ts';
 import { createPage, Page } from '../../shell/page.ts';
 import { failureOf, notStored } from '../../shell/storage.ts';
 import { answerTo } from './answer.ts';
-import { entryOf, fileOf, type TraceEntry } from './entries.ts';
+import { entryOf, type TraceEntry, traceOf } from './entries.ts';
 import example from './example.ndjson?raw';
 import { judgeTrace } from './judge.ts';
+import type { Trace } from './judge-task.ts';
 import { type Kept, keptTraces } from './kept.ts';
 import opening from './opening.css?inline';
-import { brokenLines } from './parts.ts';
+import { brokenLines, failedOutput, withFields } from './parts.ts';
 import { EXAMPLE_LINE, problemNote, progressNote, startPage } from './start-view.ts';
 import { recordingSheet } from './styles.ts';
 import { Viewer, type ViewerHost } from './viewer.ts';
@@ -32,7 +33,7 @@ class JudgePage extends Page {
   given: File | string | undefined;
   readonly #history = new PageHistory<TraceEntry>('judge');
   /** `id` is that of a kept trace. */
-  #shown: { readonly viewer: Viewer; readonly file: File; id: number | 'storing' | null } | null = null;
+  #shown: { readonly viewer: Viewer; readonly trace: Trace; id: number | 'storing' | null } | null = null;
   #reading: { readonly name: string; readonly stop: AbortController; share: number } | null = null;
   #problem: TemplateResult | null = null;
   #kept: readonly Kept[] = [];
@@ -47,7 +48,7 @@ class JudgePage extends Page {
     this.#history.listen(() => void this.#followAddress(), signal);
     signal.addEventListener('abort', () => this.#close());
     void this.#listKept();
-    void (this.given === undefined ? this.#followAddress() : this.#open(this.given, 'replace'));
+    void (this.given === undefined ? this.#followAddress() : this.#open([this.given], 'replace'));
   }
 
   /** Shows what the current entry of the history stands for: a kept trace, one that was open, or none. */
@@ -58,26 +59,43 @@ class JudgePage extends Page {
       await this.#listKept();
       if (query().get('run') !== wanted) return;
       const kept = this.#kept.find(({ id }) => String(id) === wanted);
-      if (kept) await this.#read(new File([kept.content], kept.name), kept.id);
+      if (kept) await this.#read(traceOfKept(kept), kept.id);
       else this.#tell(NOT_KEPT);
     } else if (entry !== null) {
-      const file = fileOf(entry);
-      if (file) await this.#read(file);
+      const trace = traceOf(entry);
+      if (trace) await this.#read(trace);
       else
         this.#tell(html`<p>“${entry.name}” is too large for the browser’s history. Open its file again.</p>`);
     }
   }
 
   /** Opens a new trace, and gives it an entry in the history. */
-  async #open(given: File | string, entry: 'push' | 'replace' = 'push'): Promise<void> {
-    const file = await this.#read(given);
-    if (file !== null) this.#history[entry]('?run', await entryOf(file));
+  async #open(given: readonly (File | string)[], entry: 'push' | 'replace' = 'push'): Promise<void> {
+    const files = given.map((one) => (typeof one === 'string' ? new File([one], 'Pasted lines') : one));
+    const large = files.find(({ size }) => size > MOST_TRACE_BYTES);
+    if (large)
+      return this.#tell(
+        html`<p><b>“${large.name}” is too large.</b> Raft Playground ${withFields(TRACE_TOO_LARGE)}.</p>`,
+      );
+    const [first, ...others] = files;
+    if (first) await this.#show({ files: [first, ...others], answers: [] }, entry);
   }
 
+  async #show(given: Trace, entry: 'push' | 'replace'): Promise<void> {
+    const trace = await this.#read(given);
+    if (trace !== null) this.#history[entry]('?run', await entryOf(trace));
+  }
+
+  /** Reads the shown trace again, with the reader's answer to its question. */
+  readonly #answer = (answer: string): void => {
+    const trace = this.#shown?.trace;
+    if (trace) void this.#show({ ...trace, answers: [...trace.answers, answer] }, 'push');
+  };
+
   /** Reads a trace and shows it. If it is none, the page says why and stays as it is, and the result is `null`. */
-  async #read(given: File | string, id: number | null = null): Promise<File | null> {
+  async #read(given: Trace, id: number | null = null): Promise<Trace | null> {
     this.#reading?.stop.abort();
-    const name = typeof given === 'string' ? 'Pasted lines' : given.name;
+    const name = given.files.map((file) => file.name).join(', ');
     const reading = { name, stop: new AbortController(), share: 0 };
     this.#reading = reading;
     this.#tell(null);
@@ -86,15 +104,16 @@ class JudgePage extends Page {
       this.requestRender();
     };
     try {
-      // A copy, because the next test may replace the file before the reader keeps it.
-      const file = new File([typeof given === 'string' ? given : await given.arrayBuffer()], name);
-      const read = await judgeTrace(file, progress, reading.stop.signal);
-      if (read.runs.length > 0) {
+      const trace = await copyOf(given);
+      const read = await judgeTrace(trace, progress, reading.stop.signal);
+      const empty = read.find(({ runs }) => runs.length === 0);
+      if (empty) this.#tell(noTrace(empty));
+      if (read.some(({ runs }) => runs.length > 0)) {
         this.#shown?.viewer.close();
-        this.#shown = { viewer: new Viewer([read], { buttons: this.#buttons, carryOn }), file, id };
-        return file;
+        const viewer = new Viewer(read, { buttons: this.#buttons, carryOn, answer: this.#answer });
+        this.#shown = { viewer, trace, id };
+        return trace;
       }
-      this.#tell(noTrace(read));
     } catch (thrown) {
       if (!reading.stop.signal.aborted) this.#tell(unreadable(name, thrown));
     } finally {
@@ -129,15 +148,15 @@ class JudgePage extends Page {
   readonly #keep = async (): Promise<void> => {
     const shown = this.#shown;
     if (shown === null || shown.id !== null) return;
-    const { file } = shown;
+    const [[file, ...more], answers] = [shown.trace.files, shown.trace.answers];
     shown.id = 'storing';
     try {
-      shown.id = await keptTraces.add({ name: file.name, since: Date.now(), content: file });
+      shown.id = await keptTraces.add({ name: file.name, since: Date.now(), content: file, more, answers });
       if (shown === this.#shown) this.#history.replace(`?run=${shown.id}`);
     } catch (thrown) {
       shown.id = null;
       this.#tell(html`<p>${notStored(failureOf(thrown), 'this trace')}
-        <button type="button" class="link" @click=${() => download(file.name, file)}>Save it as a file</button></p>`);
+        <button type="button" class="link" @click=${() => [file, ...more].map((one) => download(one.name, one))}>Save it as a file</button></p>`);
     }
     shown.viewer.requestRender();
     await this.#listKept();
@@ -155,8 +174,8 @@ class JudgePage extends Page {
     if (!dataTransfer && target instanceof HTMLTextAreaElement && target.value !== '') return; // the reader edits lines
     event.preventDefault();
     const data = dataTransfer ?? clipboardData;
-    const given = data?.files[0] ?? data?.getData('text');
-    if (given && event.type !== 'dragover') void this.#open(given);
+    const given = data?.files.length ? [...data.files] : [data?.getData('text') ?? ''];
+    if (given[0] && event.type !== 'dragover') void this.#open(given);
   };
 
   protected view(): TemplateResult {
@@ -164,8 +183,8 @@ class JudgePage extends Page {
     const page =
       this.#shown?.viewer.element ??
       startPage(this.#kept, {
-        open: (given) => void this.#open(given),
-        openExample: () => void this.#open(new File([example], 'A Raft with a bug')),
+        open: (given) => void this.#open(typeof given === 'string' ? [given] : given),
+        openExample: () => void this.#open([new File([example], 'A Raft with a bug')]),
         openKept: (id) => this.#goTo(`?run=${id}`),
         forget: (id) => void keptTraces.remove(id).finally(() => this.#listKept()),
       });
@@ -174,6 +193,17 @@ class JudgePage extends Page {
       : nothing;
     return html`${this.#problem ? problemNote(this.#problem, () => this.#tell(null)) : progress}${page}`;
   }
+}
+
+const traceOfKept = ({ content, name, more = [], answers = [] }: Kept): Trace => ({
+  files: [new File([content], name), ...more],
+  answers,
+});
+
+/** The next test may replace a file before the reader keeps it. */
+async function copyOf({ files: [first, ...others], answers }: Trace): Promise<Trace> {
+  const copy = async (file: File) => new File([await file.arrayBuffer()], file.name);
+  return { files: [await copy(first), ...(await Promise.all(others.map(copy)))], answers };
 }
 
 const carryOn: ViewerHost['carryOn'] = async (replay, continuation) => {
@@ -189,6 +219,7 @@ const NOT_KEPT = html`<p>This browser does not have that trace. A trace stays in
 
 const noTrace = (read: Recordings): TemplateResult =>
   html`<p><b>No line of a trace was found in “${read.file}”.</b></p>${read.brokenCount > 0 ? brokenLines(read) : nothing}
+    ${read.otherFailures.slice(0, 1).map(failedOutput)}
     <p>Expected lines such as</p><code class="quoted">${EXAMPLE_LINE}</code>`;
 
 const unreadable = (name: string, thrown: unknown): TemplateResult =>

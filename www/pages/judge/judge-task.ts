@@ -2,17 +2,34 @@
 
 import { Import, initSync } from '../../pkg/raft_import_wasm.js';
 
-export interface TraceFile {
+/** What the reader has opened. */
+export interface Trace {
+  /** Several files can have one server each. */
+  readonly files: readonly [File, ...File[]];
+  /** What the reader has said about the form of the lines, as for `raft judge --read`. */
+  readonly answers: readonly string[];
+}
+
+export interface TraceToRead extends Trace {
   readonly module: WebAssembly.Module;
-  readonly file: File;
 }
 
 /** So many bytes are read between two reports. */
 const PIECE = 1 << 18;
 
-/** Yields the share of the file that it has read, now and then, and in the end its `Recordings` as JSON. */
-export async function* judgeTask({ module, file }: TraceFile): AsyncGenerator<number | string> {
+/** Yields the share of the files that it has read, now and then, and in the end their `Recordings` as a list in JSON. */
+export async function* judgeTask({ module, files, answers }: TraceToRead): AsyncGenerator<number | string> {
   initSync({ module });
+  const names = files.map(({ name }) => name);
+  const reading = new Import(names, [...answers]);
+  for (const [before, file] of files.entries()) {
+    for await (const share of read(file, reading)) yield (before + share) / files.length;
+    reading.endFile();
+  }
+  yield reading.finish();
+}
+
+async function* read(file: File, reading: Import): AsyncGenerator<number> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   let share = 0;
   const bytes = piecesOf(file, (read) => {
@@ -20,7 +37,6 @@ export async function* judgeTask({ module, file }: TraceFile): AsyncGenerator<nu
   });
   const isGzip = first === 0x1f && second === 0x8b;
   const pieces = (isGzip ? bytes.pipeThrough(new DecompressionStream('gzip')) : bytes).getReader();
-  const reading = new Import(file.name);
   let unreported = 0;
   for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) {
     reading.push(piece.value);
@@ -29,7 +45,6 @@ export async function* judgeTask({ module, file }: TraceFile): AsyncGenerator<nu
     unreported = 0;
     yield share;
   }
-  yield reading.finish();
 }
 
 function piecesOf(file: File, report: (share: number) => void): ReadableStream<Uint8Array<ArrayBuffer>> {

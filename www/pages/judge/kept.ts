@@ -8,6 +8,9 @@ export interface Kept {
   /** When it was stored, in ms since 1970. */
   readonly since: number;
   readonly content: Blob;
+  /** The files after the first one. */
+  readonly more?: readonly File[];
+  readonly answers?: readonly string[];
 }
 
 export const keptTraces = new StoredRecords<Kept>('traces');

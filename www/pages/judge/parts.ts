@@ -7,7 +7,7 @@ import { minSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { type Highlight, NO_HIGHLIGHT } from '../../explain/violations.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
-import type { Failure, Recordings } from '../../generated/recording.ts';
+import type { Failure, Recordings, TestFailure } from '../../generated/recording.ts';
 import { evidenceOf } from './explain.ts';
 import { firstIndex, type Moment } from './frames.ts';
 import type { RunLanes } from './lanes.ts';
@@ -25,6 +25,8 @@ export interface Props {
   /** The measured sizes of the page and of the areas of the diagrams, by name. */
   readonly sizes: ReadonlyMap<string, Size>;
   readonly dispatch: Dispatch;
+  /** Answers the question of the run. `null` if the trace cannot be read again. */
+  readonly answer: ((answer: string) => void) | null;
 }
 
 /** While the layout changes, an area can be narrower than any diagram. */
@@ -90,3 +92,11 @@ export const lineCount = (lines: number): string =>
 export const brokenLines = ({ brokenLines, brokenCount }: Recordings): TemplateResult =>
   html`<ul class="broken-lines">${brokenLines.map(([line, expected]) => html`<li>Line ${line}: ${expected}</li>`)}
     ${brokenCount > brokenLines.length ? html`<li>… and ${brokenCount - brokenLines.length} more</li>` : nothing}</ul>`;
+
+/** A sentence in which the names of fields stand in backticks. */
+export const withFields = (text: string): unknown[] =>
+  text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`));
+
+/** What a program printed when it failed. */
+export const failedOutput = ({ test, line, output }: TestFailure): TemplateResult =>
+  html`<h2>Failed in line ${line}${test === null ? '' : `: ${test}`}</h2><pre class="quoted output">${output.join('\n')}</pre>`;

@@ -14,6 +14,7 @@ export async function showReport(element: HTMLElement): Promise<void> {
   ).json();
   const viewer = new Viewer(files, {
     buttons: () => html`<a class="brand wide-only" href=${home || nothing}>Raft Playground</a>`,
+    answer: null,
     carryOn: async (_, continuation) => ({
       continuation,
       answer: null,

@@ -5,7 +5,7 @@ import { opensHere } from '../../shell/history.ts';
 import type { Kept } from './kept.ts';
 
 export interface StartActions {
-  open(given: File | string): void;
+  open(given: readonly File[] | string): void;
   openExample(): void;
   openKept(id: number): void;
   forget(id: number): void;
@@ -16,8 +16,7 @@ export const EXAMPLE_LINE =
 
 export function startPage(kept: readonly Kept[], actions: StartActions): TemplateResult {
   const chosen = ({ target }: { target: HTMLInputElement }) => {
-    const [file] = target.files ?? [];
-    if (file) actions.open(file);
+    if (target.files?.length) actions.open([...target.files]);
     target.value = ''; // the reader may choose the same file after the next test
   };
   const typed = (event: SubmitEvent) => {
@@ -32,15 +31,16 @@ export function startPage(kept: readonly Kept[], actions: StartActions): Templat
         <textarea id="lines" name="lines" class="field mono" rows="4" required spellcheck="false" autocapitalize="off" placeholder="Lines of a trace"></textarea>
         <div class="row wrap">
           <button class="button primary judge">Judge these lines</button>
-          <label class="button primary">Choose a file<input class="visually-hidden" type="file" @change=${chosen} /></label>
+          <label class="button primary">Choose a file<input class="visually-hidden" type="file" multiple @change=${chosen} /></label>
           <button type="button" class="button" @click=${actions.openExample}>Try a Raft with a bug</button>
         </div>
       </form>
       ${kept.length === 0 ? nothing : html`<section class="card"><h2>Kept in this browser</h2><ul class="kept">${kept.toReversed().map((one) => keptRow(one, actions))}</ul></section>`}
       <section class="card"><h2>How to get a trace</h2>
-        <p>Let each server print its state after each step, as one line of JSON. Other output is skipped.</p>
+        <p>Let each server print its state after each step, as one line of JSON. Of the other output, failures and panics are shown.
+          If each server has a file of its own, choose them all.</p>
         <code class="quoted">${EXAMPLE_LINE}</code>
-        <p><a class="link" href="docs/traces.html">The format</a> comes with examples in Go, Rust, Java and Python. The traces of etcd/raft are read as they are.</p>
+        <p><a class="link" href="docs/traces.html">The format</a> comes with a file for the labs of MIT 6.5840, and with examples in Go, Rust, Java and Python. The traces of etcd/raft are read as they are.</p>
       </section>
     </main>
   </div>`;

@@ -44,17 +44,19 @@ export const SPEEDS = [2, 10, 50, 500] as const;
 /** How many steps before the playhead the space-time diagram shows at first. */
 const STEPS_SHOWN = { withMessages: 100, without: 20 };
 
-/** A run opens at its first violation, otherwise at its end. */
+/** A run opens at its first violation, otherwise where its test failed, or at its end. */
 export function initialState(replay: Replay): State {
+  const { steps, testFailure } = replay.run;
+  const last = steps.findLastIndex(({ line }) => testFailure === null || line <= testFailure.line);
   const state: State = {
-    atUs: replay.endUs,
+    atUs: replay.timeOf(last),
     playing: false,
     speed: SPEEDS[1],
-    window: windowAround(replay, replay.run.steps.length - 1),
+    window: windowAround(replay, last),
     logFrom: null,
     selection: null,
     failure: null,
-    tab: 'cluster',
+    tab: testFailure ? 'checks' : 'cluster',
     listsMessages: false,
     continues: false,
   };

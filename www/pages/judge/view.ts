@@ -7,18 +7,16 @@ import { wave } from '../../diagrams/space-time/arrows.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import { timeline } from '../../diagrams/timeline.ts';
 import type { Ui } from '../../diagrams/types.ts';
-import { withSpaces } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
-import type { Failure } from '../../generated/recording.ts';
 import { icons } from '../../panels/icons.ts';
 import { tabs } from '../../panels/tabs.ts';
 import { checks } from './checks.ts';
-import { wrongVotes } from './explain.ts';
 import { frameAt, momentAt } from './frames.ts';
 import { inspector } from './inspector.ts';
 import { lines } from './lines.ts';
-import { area, lineCount, lineLink, type Props, uiFor } from './parts.ts';
+import { area, type Props, uiFor } from './parts.ts';
 import { type Action, SPEEDS, type Tab } from './state.ts';
+import { verdictNote } from './verdict.ts';
 
 const VIEWS: Readonly<Record<Tab, readonly [label: string, view: (props: Props) => TemplateResult]>> = {
   cluster: ['Cluster', cluster],
@@ -41,7 +39,7 @@ export function recordingPage(
   return html`<div class="page recording ${isNarrow ? 'narrow' : 'wide'}" data-area="page">
     <section class="bar" aria-label="Trace">${bar}</section>
     ${isNarrow ? nothing : timeControls(props)}
-    <main>${verdict(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
+    <main>${verdictNote(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
     ${isNarrow ? timeControls(props) : nothing}
   </div>`;
 }
@@ -66,42 +64,6 @@ function timeControls(props: Props): TemplateResult {
     <button type="button" class="button continue" title=${state.continues ? 'Esc' : 'The built-in Raft takes over the logs, terms and votes'}
       @click=${() => dispatch({ type: 'continueToggled' })}>${state.continues ? 'Back to the trace' : 'Continue from here'}</button>
   </section>`;
-}
-
-function verdict(props: Props): TemplateResult {
-  const {
-    file,
-    replay: { run },
-    state: { failure },
-    dispatch,
-  } = props;
-  const toChecks = (words: string) =>
-    html`<button type="button" class="link" @click=${() => {
-      dispatch({ type: 'selectionCleared' });
-      dispatch({ type: 'tabChosen', tab: 'checks' });
-    }}>${words}</button>`;
-  const skipped =
-    file.brokenCount === 0 ? nothing : toChecks(`${lineCount(file.brokenCount)} could not be read.`);
-  if (failure) return failureNote(props, failure, skipped);
-  return html`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
-    ${toChecks(`${run.judged.length} properties`)} were judged in ${lineCount(run.lines)}${run.logsUntil ? `, the logs only before line ${run.steps[run.logsUntil]?.line}` : ''}. Another run may still show a bug. ${skipped}</p></div>`;
-}
-
-function failureNote(props: Props, failure: Failure, skipped: unknown): TemplateResult {
-  const { replay, state, dispatch } = props;
-  const show = () => dispatch({ type: 'failureShown', failure });
-  const ask = () => {
-    show();
-    dispatch({ type: 'continueToggled' });
-  };
-  const [vote] = wrongVotes(replay, failure);
-  return html`<div class="fall">
-    <p><b>${icons.bad} ${withSpaces(failure.property)} is violated in <button type="button" class="link" @click=${show}>line ${replay.step(failure.step).line}</button>:</b>
-      ${failure.text}
-      ${failure.contradicts === null ? nothing : html`This contradicts ${lineLink(props, failure.contradicts)}.`}
-      ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`} ${skipped}</p>
-    <button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>
-  </div>`;
 }
 
 function allViews(props: Props): TemplateResult {

@@ -3,7 +3,7 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import type { Size } from '../../diagrams/types.ts';
-import type { Recording, Recordings } from '../../generated/recording.ts';
+import type { Recording, Recordings, TraceVerdict } from '../../generated/recording.ts';
 import { Clipboard } from '../../panels/clipboard.ts';
 import { oncePerFrame } from '../../shell/once-per-frame.ts';
 import { Player } from '../../shell/playback.ts';
@@ -21,6 +21,8 @@ export interface ViewerHost {
   buttons(): TemplateResult;
   /** Runs a continuation, or says why that is not possible. */
   carryOn(replay: Replay, continuation: Continuation): Promise<Continued | string>;
+  /** Reads the trace again with the answer to a question. `null` if the host does not have the trace. */
+  readonly answer: ((answer: string) => void) | null;
 }
 
 interface Choice {
@@ -37,6 +39,14 @@ interface Shown {
 
 /** Real traces have bursts and long pauses. So for the player, each step takes one second. */
 const STEP_US = 1_000_000;
+
+/** The sign of each verdict in the list of runs, the worst first. */
+const SIGNS: Readonly<Record<TraceVerdict, string>> = {
+  broken: '✗',
+  failed: '!',
+  incomplete: '?',
+  holds: '✓',
+};
 
 export class Viewer {
   readonly element = document.createElement('div');
@@ -56,13 +66,14 @@ export class Viewer {
   #continued: Continued | string = '';
   #scrolledTo: Element | null = null;
 
-  /** Opens the first run that breaks a rule. The files have at least one run. */
+  /** Opens the first run with the worst verdict. The files have at least one run. */
   constructor(files: readonly Recordings[], host: ViewerHost) {
     this.#host = host;
     this.#choices = files.flatMap((file) => file.runs.map((run) => ({ file, run })));
-    this.#shown = opened(
-      this.#choices.find(({ run }) => run.failures.length > 0) ?? (this.#choices[0] as Choice),
+    const [worst] = Object.keys(SIGNS).flatMap(
+      (verdict) => this.#choices.find(({ run }) => run.verdict === verdict) ?? [],
     );
+    this.#shown = opened(worst as Choice);
     this.element.className = 'root';
     window.addEventListener('keydown', this.#keyPressed);
     this.requestRender();
@@ -101,7 +112,13 @@ export class Viewer {
   #render(): void {
     const { replay, state } = this.#shown;
     const at = replay.stepAt(state.atUs);
-    const props = { ...this.#shown, at, sizes: this.#sizes, dispatch: this.#dispatch };
+    const props = {
+      ...this.#shown,
+      at,
+      sizes: this.#sizes,
+      dispatch: this.#dispatch,
+      answer: this.#host.answer,
+    };
     const compared = state.continues ? comparison(props, this.#continued, this.#clipboard) : null;
     const told = state.playing || at < 0 ? '' : `Line ${replay.step(at).line}: ${sentenceOf(replay, at)}`;
     render(
@@ -121,7 +138,7 @@ export class Viewer {
     };
     const isOneFile = this.#choices.every((choice) => choice.file === file);
     const option = ({ file, run }: Choice, i: number) =>
-      html`<option .selected=${run === replay.run}>${run.failures.length > 0 ? '✗' : '✓'} ${isOneFile ? '' : `${file.file}: `}${run.name ?? `run ${i + 1}`}</option>`;
+      html`<option .selected=${run === replay.run}>${SIGNS[run.verdict === 'holds' && file.brokenCount > 0 ? 'incomplete' : run.verdict]} ${isOneFile ? '' : `${file.file}: `}${run.name ?? `run ${i + 1}`}</option>`;
     return html`<h1>${file.file}${this.#choices.length === 1 && replay.run.name ? `: ${replay.run.name}` : ''}</h1>
       ${this.#choices.length === 1 ? nothing : html`<select class="picker" aria-label="Run" @change=${choose}>${this.#choices.map(option)}</select>`}
       <span class="spring"></span>${this.#host.buttons()}`;

@@ -99,3 +99,28 @@ test('the file of raft judge opens at the test that fails, and shows markup as t
   await page.getByRole('combobox', { name: 'Run' }).selectOption('✓ TestGood');
   await expect(page.locator('.quoted')).toHaveText(passing);
 });
+
+test('the page asks what it cannot tell, judges the files of one cluster, and shows a failed test', async ({
+  page,
+}) => {
+  const file = (s: number) => ({
+    name: `node${s}.log`,
+    mimeType: 'text/plain',
+    buffer: Buffer.from(JSON.stringify({ s, term: 2, role: 2 })),
+  });
+  await page.goto('./?run');
+  await page.getByLabel('Choose a file').setInputFiles([file(1), file(2)]);
+  await expect(page.getByText('No broken rule, but not all was judged.')).toBeVisible();
+  await page.getByRole('group', { name: 'Which number' }).getByRole('button', { name: '2' }).click();
+  await expect(page.getByText('Election Safety is violated')).toBeVisible();
+  await button(page, 'Keep').click();
+  await expect(page).toHaveURL(/\?run=1$/);
+  await page.reload();
+  await expect(page.getByText('Election Safety is violated')).toBeVisible();
+
+  const candidate = JSON.stringify({ s: 1, term: 9, role: 'candidate' });
+  await paste(page, `${candidate}\n    a_test.go:7: <b>no leader\n--- FAIL: TestElection`);
+  await expect(page.locator('.fall')).toContainText('the test failed in line 2. The term rose from 0 to 9');
+  await expect(page.locator('.output')).toContainText('<b>no leader');
+  expect(await accessibilityProblems(page)).toEqual([]);
+});

@@ -14,6 +14,7 @@ import { judgeTask } from '../../pages/judge/judge-task.ts';
 import { RunLanes } from '../../pages/judge/lanes.ts';
 import { entriesOf, Replay } from '../../pages/judge/replay.ts';
 import { initialState, update } from '../../pages/judge/state.ts';
+import { verdictIn } from '../../pages/judge/verdict.ts';
 import { isTrace } from '../../scenario/trace-or-scenario.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 
@@ -24,12 +25,23 @@ const ETCD = readFileSync('www/test/traces/etcd-raft.ndjson.gz');
 
 beforeAll(startEngine);
 
-async function read(content: BlobPart, report = (_: number) => {}): Promise<Replay> {
+async function readFiles(
+  [first, ...others]: readonly [BlobPart, ...BlobPart[]],
+  answers: readonly string[] = [],
+  report = (_: number) => {},
+): Promise<Recordings> {
+  const files = [new File([first], 'test'), ...others.map((other) => new File([other], 'other'))] as const;
   let json = '';
-  for await (const output of judgeTask({ module, file: new File([content], 'test') }))
+  for await (const output of judgeTask({ module, files, answers }))
     if (typeof output === 'number') report(output);
     else json = output;
-  const { runs, brokenLines }: Recordings = JSON.parse(json);
+  const all: Recordings[] = JSON.parse(json);
+  expect(all).toHaveLength(1);
+  return all[0] as Recordings;
+}
+
+async function read(content: BlobPart, report?: (share: number) => void): Promise<Replay> {
+  const { runs, brokenLines } = await readFiles([content], [], report);
   expect(brokenLines).toEqual([]);
   return new Replay(runs[0] as Recording);
 }
@@ -171,8 +183,25 @@ describe('continue from here', () => {
     expect([commit, entriesOf(answer.entries, log)[249]?.text]).toEqual([501, 'x=250']);
   });
 
-  test('a commit without a majority is not blamed on the election', async () => {
+  test('a commit without a majority is named, and not blamed on the election', async () => {
     const replay = await stale(7);
+    const [commit, election] = replay.run.failures as [Failure, Failure];
+    expect(verdictOf(replay, commit, continued(replay).answer)).toEqual([
+      true,
+      expect.stringContaining('only when a majority has stored it'),
+    ]);
+    expect(verdictOf(replay, election, continued(replay, election.step).answer)).toEqual([
+      false,
+      expect.stringContaining('Line 1 has already broken a rule'),
+    ]);
+  });
+
+  test('if no line shows the wrong commit, the mistake is still called earlier', async () => {
+    const replay = await traceOf(
+      { s: 2, term: 1, role: 'follower', log: [] },
+      { s: 1, term: 1, role: 'leader', commit: 1, log: logOf(1) },
+      { s: 3, term: 2, role: 'leader', log: [] },
+    );
     expect(verdictOf(replay, failureOf(replay), continued(replay).answer)).toEqual([
       false,
       expect.stringContaining('the mistake is earlier'),
@@ -261,6 +290,37 @@ test('what a trace does not show is not said to hold', async () => {
   expect([replay.run.judged, replay.showsLogs(0)]).toEqual([['ElectionSafety', 'MonotonicTerm'], false]);
 });
 
+test('a run is green only if all its lines were judged and no test failed', async () => {
+  const leader = (s: number, more = '') => `{"s":${s},"term":2,"role":"leader"${more}}\n`;
+  const verdict = async (...given: Parameters<typeof readFiles>) => {
+    const file = await readFiles(...given);
+    return verdictIn(file, file.runs[0] as Recording);
+  };
+  expect(await verdict([leader(1)])).toBe('holds');
+  expect(await verdict([`${leader(1)}{"s":2,"term":2,"ro`])).toBe('incomplete');
+  expect(await verdict([leader(1, ',"myCommit":1')])).toBe('incomplete');
+  expect(await verdict([`${leader(1)}panic: now`])).toBe('failed');
+  expect(await verdict([`${leader(1)}--- PASS: A\n--- FAIL: B`])).toBe('failed');
+  expect(await verdict([leader(1), leader(2)])).toBe('broken');
+  const numbered = (leader(1) + leader(2)).replaceAll('"leader"', '2');
+  expect([await verdict([numbered]), await verdict([numbered], ['leader=2'])]).toEqual([
+    'incomplete',
+    'broken',
+  ]);
+});
+
+test('a stale read is a step, and a failed test opens at its failure', async () => {
+  const replay = await traceOf(
+    { s: 2, term: 2, role: 'leader', commit: 2, log: logOf(2) },
+    { s: 1, read: 7 },
+    { s: 1, read: 7, answered: 1 },
+  );
+  expect(sentenceOf(replay, failureOf(replay).step)).toBe('S1 answers read 7 from its state at index 1.');
+  const line = (term: number) => JSON.stringify({ s: 1, term, role: 'candidate' });
+  const failed = await read(`${line(1)}\npanic: now\n${line(2)}`);
+  expect(failed.stepAt(initialState(failed).atUs)).toBe(0);
+});
+
 test('the playground tells traces from scenarios', async () => {
   const traces = [
     EXAMPLE,
@@ -293,14 +353,25 @@ test('traces of servers that do anything at all are shown as printed, explained 
     ...sometimes({ msg: 'RequestVote', [below(2) === 0 ? 'to' : 'by']: below(3) }),
   });
   for (let n = 0; n < (process.env.SWEEP ? 1000 : 50); n++) {
-    const replay = await traceOf(...Array.from({ length: 1 + below(10) }, line));
+    const lines = Array.from({ length: 1 + below(10) }, line);
+    const { runs } = await readFiles(
+      [lines.map((one) => JSON.stringify(one)).join('\n')],
+      ['commit-from-start'],
+    );
+    const replay = new Replay(runs[0] as Recording);
     new RunLanes(replay).within(initialState(replay).window);
     replay.run.steps.forEach(({ server, text, atUs }, at) => {
       const { role, term, commit } = JSON.parse(text);
       const shown = frameAt(replay, atUs, { logFrom: 1, logCount: 9 }).servers.find(
         ({ id }) => id === server,
       );
-      expect(shown).toMatchObject({ role, term, commitIndex: commit });
+      // Half a step, which the server's next line completes, keeps the old commit index. A leader's new term shows as a follower's.
+      const before = replay.stateOf(server, at - 1);
+      const goesOn = lines.slice(replay.step(at).line).some(({ s }) => `S${s}` === server);
+      const stepsDown = goesOn && before.role === 'leader' && term > before.term;
+      expect(shown?.term).toBe(term);
+      expect(stepsDown ? [role, 'follower'] : [role]).toContain(shown?.role);
+      expect(goesOn ? [commit, before.commit] : [commit]).toContain(shown?.commitIndex);
       expect(JSON.stringify(deedsOf(replay, at))).not.toMatch(/undefined|null|NaN/);
       const continuation = continuationOf(replay, at);
       if (typeof continuation !== 'string')

@@ -27,6 +27,10 @@ pub(super) struct Step {
     restarts: bool,
     /// What the server sends or receives.
     message: Option<MessageId>,
+    /// What it does for a client: `begins read 7`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    service: Option<String>,
     #[serde(skip)]
     first_event: Seq,
 }
@@ -73,11 +77,10 @@ pub(super) struct Steps<'a> {
     states: Vec<State>,
     run: &'a Run,
     names: &'a Names,
-    texts: &'a [Box<str>],
 }
 
 impl<'a> Steps<'a> {
-    pub(super) fn of(run: &'a Run, names: &'a Names, texts: &'a [Box<str>]) -> Steps<'a> {
+    pub(super) fn of(run: &'a Run, names: &'a Names) -> Steps<'a> {
         let mut steps = Steps {
             steps: Vec::new(),
             messages: Vec::new(),
@@ -85,7 +88,6 @@ impl<'a> Steps<'a> {
             states: vec![State::default(); run.servers.len()],
             run,
             names,
-            texts,
         };
         run.events.iter().for_each(|event| steps.add(event));
         steps
@@ -139,7 +141,7 @@ impl<'a> Steps<'a> {
 
     /// The step of an event, which may be a new one. Several objects in one line of the file can be several steps.
     fn step(&mut self, event: &TraceEvent, server: Name) -> &mut Step {
-        let line = self.run.line_of(event.seq);
+        let (line, number) = (self.run.line_of(event.seq), self.run.number_of(event.seq));
         let is_message = matches!(event.event, Event::Sent { .. } | Event::Delivered { .. });
         let goes_on = |last: &Step| {
             last.line == line && last.server == server && !(is_message && last.message.is_some())
@@ -147,7 +149,8 @@ impl<'a> Steps<'a> {
         if !self.steps.last().is_some_and(goes_on) {
             self.steps.push(Step {
                 line,
-                text: self.texts.get(line as usize - 1).cloned().unwrap_or_default(),
+                text: self.run.quotes.get(&number).cloned().unwrap_or_default(),
+                service: self.run.services.get(&number).cloned(),
                 at_us: event.at.0,
                 server,
                 state: None,

@@ -1,0 +1,134 @@
+//! Prints runs of the built-in Raft in every form, and compares the verdicts with those of the world that ran them.
+
+#[path = "built_in/forms.rs"]
+mod forms;
+#[path = "built_in/record.rs"]
+mod record;
+
+use crate::read_files;
+use forms::Form;
+use raft_core::Rule;
+use raft_import::{Check, Run, Verdict};
+use raft_scenario::Scenario;
+use raft_sim::{random_scenario, random_scenario_without};
+use raft_trace::{Needs, Property, StepRule};
+use record::{Recorded, record};
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// The properties of Figure 3. States decide them, so the world and the judge must agree.
+const FIGURE_3: &[Property] = Property::ALL.split_at(5).0;
+
+#[test]
+fn with_all_rules_no_form_raises_an_alarm() {
+    no_alarms(0..6, 500);
+}
+
+#[test]
+fn with_a_rule_off_every_form_has_the_verdict_of_the_world() {
+    let found = same_verdicts(0..2, 400, 3);
+    assert!(found.len() >= 5, "{found:?}");
+}
+
+#[test]
+#[ignore = "takes some minutes"]
+fn many_longer_runs_agree_too() {
+    no_alarms(6..150, 2500);
+    let found = same_verdicts(2..25, 1500, 1);
+    // Each step rule that a rule of the protocol prevents is seen broken. A second vote breaks the property in the same line.
+    let is_prevented = |rule: &&StepRule| rule.needs() == Needs::States && !rule.core_rules().is_empty();
+    for rule in StepRule::ALL
+        .iter()
+        .filter(is_prevented)
+        .filter(|rule| **rule != StepRule::VoteStands)
+    {
+        assert!(found.contains(&Check::Step(*rule)), "{rule:?}");
+    }
+}
+
+fn judged(recorded: &Recorded, form: Form, seed: u64) -> Run {
+    let files = form.print(&recorded.shots, seed);
+    let mut read = read_files(&files, &[]);
+    assert_eq!(
+        (read.runs.len(), read.broken.first()),
+        (1, None),
+        "seed {seed}, {form:?}"
+    );
+    read.runs.remove(0)
+}
+
+fn no_alarms(seeds: Range<u64>, steps: usize) {
+    for seed in seeds {
+        let recorded = record(&random_scenario(seed), steps);
+        assert_eq!(recorded.violated, []);
+        for form in Form::ALL {
+            let run = judged(&recorded, form, seed);
+            // A file can begin with a snapshot whose entries only a later file shows.
+            let is_right =
+                run.verdict() == Verdict::Holds || form == Form::Concatenated && run.findings.is_empty();
+            assert!(
+                is_right,
+                "seed {seed}, {form:?}: {:?} {:?} {:?}",
+                run.findings.first().map(|f| (run.line_of(f.seq), f)),
+                run.gaps,
+                run.question
+            );
+        }
+    }
+}
+
+/// Tries one of `skip` forms for each run. Returns all checks that were broken.
+fn same_verdicts(seeds: Range<u64>, steps: usize, skip: usize) -> BTreeSet<Check> {
+    use Rule::*;
+    let rules = [
+        UpToDateVote,
+        TermBeforeIndex,
+        OneVote,
+        ElectionMajority,
+        CountVotersOnce,
+        VotesOfThisTerm,
+        LogCheck,
+        TruncateOnConflict,
+        CommitMajority,
+        OwnTermCommit,
+        StaleAppend,
+        AckWhatWasSent,
+    ];
+    let mut all = BTreeSet::new();
+    for (turn, (seed, rule)) in seeds.flat_map(|seed| rules.map(|rule| (seed, rule))).enumerate() {
+        let scenario: Scenario = random_scenario_without(seed, Some(rule));
+        let recorded = record(&scenario, steps);
+        let checks = |run: &Run| -> Vec<Check> { run.findings.iter().map(|found| found.check).collect() };
+        let clean = checks(&judged(&recorded, Form::Clean, seed));
+        let of_world = recorded
+            .violated
+            .iter()
+            .find(|property| FIGURE_3.contains(property));
+        let of_judge = clean
+            .iter()
+            .find(|check| FIGURE_3.iter().any(|one| **check == Check::Property(*one)));
+        assert!(
+            of_judge.copied() == of_world.map(|one| Check::Property(*one)),
+            "seed {seed} without {rule:?}: {clean:?} {:?}",
+            recorded.violated
+        );
+        for form in Form::ALL.into_iter().skip(1 + turn % skip).step_by(skip) {
+            let run = judged(&recorded, form, seed);
+            let is_right = match form.keeps_order() {
+                true => checks(&run).first() == clean.first(),
+                // Without a common order, another violation can come first, and other wrong steps show.
+                false if of_world.is_some() => run.verdict() != Verdict::Holds,
+                false => {
+                    !clean.is_empty() || checks(&run).iter().all(|check| matches!(check, Check::Step(_)))
+                }
+            };
+            assert!(
+                is_right,
+                "seed {seed} without {rule:?}, {form:?}: {:?} for {clean:?}",
+                checks(&run)
+            );
+        }
+        all.extend(clean);
+    }
+    all
+}

@@ -1,0 +1,95 @@
+// The note at the top of a recording: the broken rule, or what stands between the run and a green verdict.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { Failure, Question, Recording, Recordings, TraceVerdict } from '../../generated/recording.ts';
+import { icons, lines } from '../../panels/icons.ts';
+import { checkName, demandOf, wrongVotes } from './explain.ts';
+import { lineCount, lineLink, type Props, withFields } from './parts.ts';
+
+const WARNING = lines('M8 3v6', [8, 12.5, 1.2]);
+
+/** The built-in Raft continues without the clients and the disks of the trace, so it has no answer to these. */
+const NOT_REPEATED = ['ReadFreshness', 'Durability'];
+
+/** The verdict of a run, with what is wrong in the rest of its file. */
+export function verdictIn({ brokenCount, otherFailures }: Recordings, { verdict }: Recording): TraceVerdict {
+  if (verdict === 'broken' || verdict === 'failed') return verdict;
+  if (otherFailures.length > 0) return 'failed';
+  return brokenCount > 0 ? 'incomplete' : verdict;
+}
+
+export function verdictNote(props: Props): TemplateResult {
+  const { run } = props.replay;
+  if (props.state.failure) return failureNote(props, props.state.failure);
+  if (verdictIn(props.file, run) !== 'holds') return openNote(props);
+  const lacking = run.lacking.length === 0 ? '' : ` ${run.lacking.length} need more than the lines show.`;
+  const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? 'note' : 'notes'}`);
+  return html`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
+    ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines)}.${lacking} Another run may still show a bug.
+    ${run.notes.length === 0 ? nothing : html`See ${notes} on how the lines were read.`}</p></div>`;
+}
+
+function toChecks({ dispatch }: Props, words: string): TemplateResult {
+  const show = () => {
+    dispatch({ type: 'selectionCleared' });
+    dispatch({ type: 'tabChosen', tab: 'checks' });
+  };
+  return html`<button type="button" class="link" @click=${show}>${words}</button>`;
+}
+
+/** No rule is broken, but a test failed or not all was judged. */
+function openNote(props: Props): TemplateResult {
+  const { file, replay } = props;
+  const { testFailure, observations, gaps, question } = replay.run;
+  const [other] = file.otherFailures;
+  const [firstBroken] = file.brokenLines;
+  const but = testFailure
+    ? `the ${testFailure.test ? 'test' : 'program'} failed in line ${testFailure.line}`
+    : other
+      ? `${other.test ?? 'the program'} failed in line ${other.line}`
+      : 'not all was judged';
+  return html`<div class="fall open">
+    <p><b>${WARNING} No broken rule, but ${but}.</b>
+      ${observations.length === 0 ? nothing : html`${observations[0]} This is an observation: a trace does not show cut links.`}
+      ${withFields(gaps[0] ?? '')}
+      ${firstBroken ? withFields(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : nothing}
+      ${toChecks(props, 'All details')}</p>
+    ${question ? asked(props, question) : nothing}</div>`;
+}
+
+function asked({ answer }: Props, { text, answers }: Question): TemplateResult {
+  if (answer === null)
+    return html`<p class="question">${withFields(text)} Answer with <code>raft judge --read ${answers.join(' | ')}</code>.</p>`;
+  return html`<div class="question row wrap" role="group" aria-label=${text}><span>${withFields(text)}</span>
+    ${answers.map((one) => html`<button type="button" class="button" @click=${() => answer(one)}>${one.match(/(?<==).*|\d+$/)?.[0]}</button>`)}</div>`;
+}
+
+function failureNote(props: Props, failure: Failure): TemplateResult {
+  const { file, replay, state, dispatch } = props;
+  const { failures, testFailure, gaps, question } = replay.run;
+  const link = (shown: Failure) =>
+    html`<button type="button" class="link" @click=${() => dispatch({ type: 'failureShown', failure: shown })}>line ${replay.step(shown.step).line}</button>`;
+  const ask = () => {
+    dispatch({ type: 'failureShown', failure });
+    dispatch({ type: 'continueToggled' });
+  };
+  const [vote] = wrongVotes(replay, failure);
+  const demand = demandOf(replay, failure.property);
+  const harm =
+    demand && failures.find(({ step, property }) => step >= failure.step && !demandOf(replay, property));
+  const limits = [
+    testFailure && 'The test failed.',
+    file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`,
+    (gaps.length > 0 || question) && 'Not all was judged.',
+  ].filter(Boolean);
+  return html`<div class="fall">
+    <p><b>${icons.bad} ${checkName(failure.property)} is violated in ${link(failure)}:</b>
+      ${withFields(failure.text)} ${demand}
+      ${failure.contradicts === null ? nothing : html`This contradicts ${lineLink(props, failure.contradicts)}.`}
+      ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`}
+      ${harm ? html`Later, ${checkName(harm.property)} is violated in ${link(harm)}.` : nothing}
+      ${limits.length === 0 ? nothing : toChecks(props, limits.join(' '))}</p>
+    ${NOT_REPEATED.includes(failure.property) ? nothing : html`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>`}
+    ${question ? asked(props, question) : nothing}
+  </div>`;
+}
