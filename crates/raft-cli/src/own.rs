@@ -6,12 +6,12 @@ use crate::input::Files;
 use crate::link;
 use crate::out::{out, outln};
 use raft_lab::Run;
-use raft_own::course::Exam;
-use raft_own::course::{STARTER, Stage, stages};
+use raft_own::course::{Exam, STARTER, Stage, WrongStepFrame, stages};
 use raft_own::host::Refusal;
 use raft_own::js;
 use raft_own::pipe::{Piped, TIMEOUT};
 use raft_scenario::{Expected, Program, Scenario, decode, limits};
+use raft_trace::WorldTime;
 pub(crate) use report::mistakes;
 use std::fs::File;
 use std::io::{ErrorKind, Read, Write};
@@ -64,7 +64,7 @@ raft own [OPTIONS] <FILE>
 
 const AFTER_HELP: &str = "\
 Runs the program on all servers of a simulated cluster, from the first election to changes of the
-members, each time also with random faults. Stops at the first stage that it does not pass.
+members, each time also with random faults. A referee judges each call. Stops at the first stage that it does not pass.
 
 docs/OWN.md has the lines that a command gets and prints. examples/own has a Raft in Python and in Rust.
 
@@ -110,45 +110,61 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         }
         let mut exam = Exam::begin(stage, arguments.runs);
         exam.finish();
-        let (stage, mut judged, mut found) = (exam.stage(), exam.judged().clone(), exam.found().cloned());
-        // Without a broken rule, the whole scenario shows what is wrong.
-        let mut failed = found.clone().unwrap_or_else(|| stage.scenario.clone());
-        if let Some(piped) = piped.as_ref().filter(|_| !judged.passed()) {
-            // One process serves all servers, so what follows its first mistake says little.
-            if let Some(first) = judged.console.iter().position(|line| line.is_mistake) {
-                judged.console.truncate(first + 1);
-            }
-            let (recorded, warning) = piped.recorded(&failed);
-            failed = recorded;
-            if let Some(warning) =
-                warning.filter(|_| arguments.save.is_some() || arguments.link || arguments.json)
-            {
-                eprintln!("{warning}");
-            }
-            found = found.and(Some(failed.clone()));
+        tell(&exam, piped.as_ref(), arguments, home)?;
+        if !exam.judged().passed() {
+            return Ok(ExitCode::FAILURE);
         }
-        let link = home
-            .filter(|_| !judged.passed())
-            .map(|home| link_to(&failed, home));
-        let made = link.as_ref().and_then(|link| link.as_deref().ok());
-        if arguments.json {
-            outln!("{}", report::json(stage, &judged, found.as_ref(), made));
-        } else {
-            out!("{}", report::text(stage, &judged, found.as_ref()));
-            made.iter().for_each(|link| outln!("{link}"));
-        }
-        if judged.passed() {
-            continue;
-        }
-        if let Some(to) = &arguments.save {
-            std::fs::write(to, failed.to_string()).map_err(|error| format!("{to}: {error}"))?;
-        }
-        return link.transpose().map(|_| ExitCode::FAILURE);
     }
     if !arguments.json && arguments.stage.is_none() && arguments.scenario.is_none() {
         outln!("Your Raft has passed all stages.");
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// Prints the result of an exam. If the program has failed, saves and links the run as the user has asked.
+fn tell(exam: &Exam, piped: Option<&Piped>, arguments: &Arguments, home: Option<&str>) -> Result<(), String> {
+    let (stage, mut judged) = (exam.stage(), exam.judged().clone());
+    let has_failed = !judged.passed();
+    // Without a shorter run, the whole scenario shows what is wrong.
+    let mut failed = exam.found().unwrap_or(&stage.scenario).clone();
+    let wrong_step = judged.wrong_step.as_ref().map(|step| match piped {
+        Some(_) => step.into(),
+        None => WrongStepFrame::with_line(step, &failed),
+    });
+    if let Some(piped) = piped.filter(|_| has_failed) {
+        // One process serves all servers, so what follows its first mistake says little.
+        if let Some(first) = judged.console.iter().position(|line| line.is_mistake) {
+            judged.console.truncate(first + 1);
+        }
+        let warning;
+        (failed, warning) = piped.recorded(&failed);
+        if let Some(warning) =
+            warning.filter(|_| arguments.save.is_some() || arguments.link || arguments.json)
+        {
+            eprintln!("{warning}");
+        }
+    }
+    let link = home
+        .filter(|_| has_failed)
+        .map(|home| link_to(&failed, judged.wrong_step.as_ref().map(|step| step.at), home));
+    let made = link.as_ref().and_then(|link| link.as_deref().ok());
+    let shortest = exam.found().map(|_| &failed);
+    let verdict = report::Verdict {
+        stage,
+        judged: &judged,
+        wrong_step,
+        shortest,
+    };
+    if arguments.json {
+        outln!("{}", report::json(&verdict, made));
+    } else {
+        out!("{}", report::text(&verdict));
+        made.iter().for_each(|link| outln!("{link}"));
+    }
+    if let Some(to) = arguments.save.as_ref().filter(|_| has_failed) {
+        std::fs::write(to, failed.to_string()).map_err(|error| format!("{to}: {error}"))?;
+    }
+    link.transpose().map(drop)
 }
 
 /// A program in JavaScript that takes too long fails its stage. There is no run to show, save or link.
@@ -197,11 +213,11 @@ fn chosen(arguments: &Arguments, program: &Program) -> Result<Vec<Stage>, String
     }
 }
 
-/// A link to this run, at the moment when it breaks a rule.
-fn link_to(scenario: &Scenario, home: &str) -> Result<String, String> {
+/// A link to this run, at the moment of its wrong step, or else of its violation.
+fn link_to(scenario: &Scenario, wrong: Option<WorldTime>, home: &str) -> Result<String, String> {
     let mut run = Run::new(scenario);
     run.until(scenario.ends_at());
-    let broken = run.violations().first().map(|violation| violation.at);
+    let broken = wrong.or(run.violations().first().map(|violation| violation.at));
     let fragment = link::fragment(scenario, Some(&run.fingerprint().to_string()), broken);
     let fragment = fragment.map_err(|_| "this program is too long for a link: --save FILE keeps the run")?;
     Ok(format!("{home}#{fragment}"))

@@ -47,16 +47,16 @@ impl Judging {
         Ok(self.exam()?.judged().passed())
     }
 
-    /// Whether a shorter or a random run shows what is wrong.
-    #[wasm_bindgen(getter, js_name = hasFound)]
-    pub fn has_found(&self) -> Result<bool, JsError> {
-        Ok(self.exam()?.found().is_some())
+    /// Whether a step has broken a rule of the stage.
+    #[wasm_bindgen(getter, js_name = hasWrongStep)]
+    pub fn has_wrong_step(&self) -> Result<bool, JsError> {
+        Ok(self.exam()?.judged().wrong_step.is_some())
     }
 
-    /// How many runs have tried to break the program.
+    /// The short run that shows what is wrong, if one was found.
     #[wasm_bindgen(getter)]
-    pub fn attempts(&self) -> Result<f64, JsError> {
-        Ok(self.exam()?.attempts() as f64)
+    pub fn found(&self) -> Result<Option<String>, JsError> {
+        Ok(self.exam()?.found().map(ToString::to_string))
     }
 
     fn exam(&self) -> Result<&Exam, JsError> {
@@ -66,7 +66,8 @@ impl Judging {
     /// What is known so far.
     #[wasm_bindgen(unchecked_return_type = "StageReport")]
     pub fn report(&self) -> Result<JsValue, JsError> {
-        to_object(&StageReport::from(self.exam()?))
+        let exam = self.exam()?;
+        to_object(&unless_refused(|| StageReport::from(exam))?)
     }
 }
 

@@ -4,25 +4,12 @@ import { diffLines } from '../../editor/diff.ts';
 import type { Call, Change, ConsoleLine, Sent } from './exam.ts';
 import type { CodeMarks, Note, Piece } from './marks.ts';
 
-/** The fields whose change breaks a rule. */
-const HARMFUL: Readonly<Record<string, RegExp>> = {
-  ElectionSafety: /^role/,
-  OneVotePerTerm: /^votedFor/,
-  MonotonicTerm: /^currentTerm/,
-  LeaderCompleteness: /^role/,
-  LeaderAppendOnly: /^log/,
-  LogMatching: /^log/,
-  StateMachineSafety: /^commitIndex/,
-  MonotonicCommit: /^(?:log|commitIndex)/,
-  QuorumDurability: /^commitIndex/,
-};
-
 /** A call with more notes than this shows the first ones. */
 const MOST_NOTES = 12;
 
-/** The marks of a call in the program that ran. `broken` is the property that this call violated; empty if it did no harm. */
-export function marksOfCall(call: Call, broken = ''): CodeMarks {
-  const wrong = broken === '' ? [] : harmfulLines(call, broken);
+/** The marks of a call in the program that ran. If it is a wrong step, `wrongLine` is the line that did it. */
+export function marksOfCall(call: Call, wrongLine: number | null = null): CodeMarks {
+  const wrong = wrongLine === null ? [] : [wrongLine];
   const notes = [
     ...(call.firstLine === null
       ? []
@@ -38,13 +25,6 @@ export function marksOfCall(call: Call, broken = ''): CodeMarks {
     wrong,
     notes: notes.slice(0, MOST_NOTES),
   };
-}
-
-/** The line that did harm: the last one that changed what the property is about, or else the last one that ran: it answered. */
-function harmfulLines({ changes, lines }: Call, property: string): readonly number[] {
-  const about = changes.filter(({ name, line }) => line !== null && HARMFUL[property]?.test(name));
-  const line = about.at(-1)?.line ?? lines.at(-1);
-  return line ? [line] : [];
 }
 
 function gotPieces({ name, server, from, argument }: Call): readonly Piece[] {

@@ -44,7 +44,7 @@ export async function* writeTask({ modules, task }: WriteInput): AsyncGenerator<
 
 /**
  * As on the command line, the result is the first stage that fails. But the scenarios of all stages come before any search, because they take
- * no time.
+ * no time. The search of a stage that has failed comes next, because the reader works on that one.
  */
 function* judged(program: string, stages: readonly number[]): Generator<StageReport> {
   const begun: Judging[] = [];
@@ -52,29 +52,31 @@ function* judged(program: string, stages: readonly number[]): Generator<StageRep
     for (const stage of stages) {
       const judging = Judging.begin(program, stage);
       begun.push(judging);
-      const report = judging.report();
-      yield judging.passes && stage === stages.at(-1) ? { ...report, state: 'searching' } : report;
-      if (judging.passes) continue;
-      judging.advance(SLICE);
-      if (judging.hasFound) yield judging.report();
+      if (judging.passes) {
+        yield judging.report();
+        continue;
+      }
+      // A wrong step is told only with its short run, so that the sentence does not change at once.
+      if (judging.hasWrongStep) judging.advance(SLICE);
+      yield judging.report();
+      yield* searched(judging);
       break;
     }
-    yield* searched(begun);
+    for (const judging of begun.filter(({ passes }) => passes)) {
+      yield* searched(judging);
+      if (!judging.passes) return;
+    }
   } finally {
     for (const judging of begun) judging.free();
   }
 }
 
-/** The last stage has passed only when nothing is left to try. */
-function* searched(begun: readonly Judging[]): Generator<StageReport> {
-  const last = begun.at(-1);
-  const passed = last?.passes ? last.report() : null;
-  const attempts = () => begun.reduce((sum, judging) => sum + judging.attempts, 0);
-  for (const judging of begun.filter(({ passes }) => passes)) {
-    while (judging.advance(SLICE)) if (passed) yield { ...passed, attempts: attempts(), state: 'searching' };
-    if (judging.passes) continue;
-    yield judging.report();
-    return;
+/** The reports of one stage, until nothing is left to try. A failure is told again only if another run shows it. */
+function* searched(judging: Judging): Generator<StageReport> {
+  let told = judging.found;
+  for (let goesOn = true; goesOn; ) {
+    goesOn = judging.advance(SLICE);
+    if (judging.passes || judging.found !== told) yield judging.report();
+    told = judging.found;
   }
-  if (passed) yield { ...passed, attempts: attempts() };
 }

@@ -33,7 +33,12 @@ pub(super) struct Verdict<'a> {
 
 /// The usual fields, without anything from a run, and `refusal`.
 pub(super) fn refusal_json(stage: &Stage, refusal: &Refusal) -> Value {
-    let nothing = Verdict { stage, judged: &Judged::default(), wrong_step: None, shortest: None };
+    let nothing = Verdict {
+        stage,
+        judged: &Judged::default(),
+        wrong_step: None,
+        shortest: None,
+    };
     let mut object = json(&nothing, None);
     object["passed"] = false.into();
     object["refusal"] = refusal.to_string().into();
@@ -51,7 +56,11 @@ fn wrong_step(step: &WrongStepFrame, verdict: &Verdict<'_>) -> String {
     let _ = writeln!(out, "  The rule ({}): {}", step.section, step.demand);
     let _ = match (verdict.judged.violations.first(), step.break_raft) {
         (Some(first), _) => writeln!(out, "  What follows, at {}: {first}", ms(first.at.0)),
-        (None, Some(rule)) => writeln!(out, "  What can follow: {} `raft hunt {rule}` shows that with the built-in Raft.", step.risk),
+        (None, Some(rule)) => writeln!(
+            out,
+            "  What can follow: {} `raft hunt --off {rule}` shows that with the built-in Raft.",
+            step.risk
+        ),
         (None, None) => writeln!(out, "  What can follow: {}", step.risk),
     };
     out
@@ -76,7 +85,14 @@ fn cause(verdict @ &Verdict { stage, judged, .. }: &Verdict<'_>) -> String {
     out
 }
 
-pub(super) fn text(verdict @ &Verdict { stage, judged, shortest, .. }: &Verdict<'_>) -> String {
+pub(super) fn text(
+    verdict @ &Verdict {
+        stage,
+        judged,
+        shortest,
+        ..
+    }: &Verdict<'_>,
+) -> String {
     let title = title(stage);
     if judged.passed() {
         return format!("✓ {title}\n");
@@ -112,7 +128,15 @@ pub(crate) fn mistakes(console: &[ConsoleLine]) -> String {
         .collect()
 }
 
-pub(super) fn json(verdict @ &Verdict { stage, judged, shortest, .. }: &Verdict<'_>, link: Option<&str>) -> Value {
+pub(super) fn json(
+    verdict @ &Verdict {
+        stage,
+        judged,
+        shortest,
+        ..
+    }: &Verdict<'_>,
+    link: Option<&str>,
+) -> Value {
     let (mistakes, printed): (Vec<_>, Vec<_>) = judged.console.iter().partition(|line| line.is_mistake);
     let shown = |line: &ConsoleLine| json!({ "server": line.server.to_string(), "atUs": line.at.0, "line": line.line, "text": line.text });
     let violations = judged.violations.iter().map(|violation| {

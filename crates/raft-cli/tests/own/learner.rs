@@ -1,7 +1,6 @@
 //! The stages with a program that follows Figure 2 and is not built like the solution.
 
 use super::{own, raft, temporary};
-use raft_lab::experiments::check_expectations;
 use raft_own::course::{STARTER, stages};
 use raft_scenario::{Expected, Program};
 use serde_json::Value;
@@ -23,15 +22,20 @@ fn only_stage_8_asks_a_leader_to_go_back() {
 }
 
 #[test]
-fn every_stage_says_in_plain_words_what_it_waits_for() {
+fn every_stage_says_in_plain_words_what_should_happen_and_what_did() {
     for stage in stages(&Program::new(STARTER, false, raft_own::js::engine)) {
-        for result in check_expectations(&stage.scenario) {
-            let sentence = stage.waits_for(&result);
+        let goals = stage.scenario.expects.iter();
+        for expect in goals.filter(|expect| !matches!(expect.what, Expected::NoViolation)) {
             assert!(
-                result.expect.what == Expected::NoViolation || sentence.contains(" should "),
-                "{sentence}"
+                stage.wish(expect).is_some_and(|wish| wish.contains(" should ")),
+                "{expect}"
             );
         }
+        let missed = stage.judge().missed;
+        assert!(
+            !missed.is_empty() && missed.iter().all(|goal| goal.contains(". But ")),
+            "{missed:?}"
+        );
     }
 }
 
@@ -40,10 +44,10 @@ fn every_stage_says_in_plain_words_what_it_waits_for() {
 fn the_command_line_names_the_same_stage_sentence_and_run_as_the_page() {
     let file = temporary("old-votes.js");
     std::fs::write(&file, without("// old votes")).expect("a file");
-    let (_, text) = raft(&["own", "--json", &file.to_string_lossy()]);
+    let (_, text) = raft(&["own", "--json", "--stage", "3", &file.to_string_lossy()]);
     let last: Value = serde_json::from_str(text.lines().last().expect("a stage")).expect("JSON");
     let [sentence, run] =
-        [&last["violations"][0]["sentence"], &last["shortestRun"]].map(|text| text.as_str().expect("a text"));
+        [&last["wrongStep"]["sentence"], &last["shortestRun"]].map(|text| text.as_str().expect("a text"));
     let (lines, _) = run.split_once("\nprogram\n").expect("a program");
     assert_eq!(
         format!("{}\n{sentence}\n{lines}\n", last["stage"]),

@@ -3,6 +3,7 @@
 mod deadline;
 mod learner;
 mod piped;
+mod referee;
 mod slow;
 
 use raft_own::course::{STARTER, Solution, solution};
@@ -12,8 +13,8 @@ use std::process::Command;
 /// The last stage with a solution of its own.
 const LAST: usize = 14;
 
-/// A quarter of the usual random runs. `slow.rs` tries all of them.
-const RUNS: &str = "25";
+/// A tenth of the usual random runs. `slow.rs` tries a hundred times as many as usual.
+const RUNS: &str = "10";
 
 /// A line of `ElectionTimeout`. Mistakes go behind it.
 const IN_ELECTION: &str = "  me.votes = [me.id];\n";
@@ -85,107 +86,6 @@ fn each_stage_asks_for_something_new() {
             assert_eq!(status, 1, "after stage {stage}: {text}");
         }
     }
-}
-
-/// A mistake that people make: its name, how the complete program changes, the stage that finds it, and the rule that it breaks.
-const BUGS: &[(&str, &str, &str, &str, &str)] = &[
-    (
-        "two-votes-in-a-term",
-        "  if (me.votedFor !== null && me.votedFor !== request.from) return refusal;\n",
-        "",
-        "3",
-        "OneVotePerTerm is violated: S1 voted for both S1 and S5 in term 1",
-    ),
-    (
-        "half-is-a-majority",
-        "count > (me.peers",
-        "count >= (me.peers",
-        "3",
-        "ElectionSafety is violated: S1 became leader of term 1, which already had S2",
-    ),
-    (
-        "old-votes-counted",
-        "  if (me.role !== \"candidate\" || reply.term !== me.currentTerm) return;",
-        "  if (me.role !== \"candidate\") return;",
-        "3",
-        "ElectionSafety is violated: S1 became leader of term 2, which already had S3",
-    ),
-    (
-        "logs-not-compared",
-        "  if (request.lastLogTerm < lastLogTerm) return refusal;
-  if (request.lastLogTerm === lastLogTerm && request.lastLogIndex < lastLogIndex) return refusal;\n",
-        "",
-        "7",
-        "LeaderCompleteness is violated: S3 leads term 2 without the entry of term 1",
-    ),
-    (
-        "longer-log-wins",
-        "  if (request.lastLogTerm < lastLogTerm) return refusal;
-  if (request.lastLogTerm === lastLogTerm && request.lastLogIndex < lastLogIndex) return refusal;\n",
-        "  if (request.lastLogIndex < lastLogIndex) return refusal;\n",
-        "7",
-        "LeaderCompleteness is violated: S3 leads term 3 without the entry of term 2",
-    ),
-    (
-        "log-cut-at-every-message",
-        "  entries.forEach(",
-        "  me.log.length = prevLogIndex + 1;\n  entries.forEach(",
-        "8",
-        "MonotonicCommit is violated: S2 removed its log entries",
-    ),
-    (
-        "vote-not-saved",
-        "  me.votedFor = request.from;\n  save();\n",
-        "  me.votedFor = request.from;\n",
-        "9",
-        "Durability is violated: S1 voted for S3 in term 1, but this vote is not on its disk",
-    ),
-    (
-        "log-not-saved",
-        "  });\n  save();\n",
-        "  });\n",
-        "9",
-        "QuorumDurability is violated: S1 committed the entry at index 1, which is on the disks of only 1 of 2",
-    ),
-    (
-        "old-terms-by-counting",
-        "    if (me.log[index].term !== me.currentTerm) break;\n",
-        "",
-        "10",
-        "LeaderCompleteness is violated: S5 leads term 5 without the entry of term 2",
-    ),
-];
-
-/// The commands of a scenario in what `raft own` prints.
-fn commands(text: &str) -> usize {
-    let commands = text.lines().filter(|line| line.starts_with("    @"));
-    commands.count() - 1 // the end
-}
-
-#[test]
-fn typical_bugs_break_a_rule_in_a_short_run() {
-    for (name, old, new, stage, says) in BUGS {
-        let (status, text) = own(name, &with(old, new), stage);
-        assert_eq!(status, 1, "{name}: {text}");
-        assert!(text.contains(says), "{name}: {text}");
-        assert!(commands(&text) <= 8, "{name}: {text}");
-    }
-}
-
-#[test]
-fn without_a_broken_rule_the_stage_says_what_it_still_expects() {
-    let wrong = with(
-        "  const refusal = { term: me.currentTerm, voteGranted: false };\n",
-        "  const refusal = { term: me.currentTerm, voteGranted: false };\n  resetElectionTimer();\n",
-    );
-    let (status, text) = own("timer-reset-by-every-request", &wrong, "7");
-    assert_eq!(status, 1, "{text}");
-    assert!(
-        text.contains(
-            "No rule is broken.\n  S2 should time out and lead by 1190 ms. Requests that it refuses must not reset its timer. But S2 has role follower."
-        ),
-        "{text}"
-    );
 }
 
 /// Mistakes in `ElectionTimeout`: a name, the wrong line, and what `raft own` says about it.
@@ -350,12 +250,12 @@ fn a_wrong_next_index_names_the_line_that_set_it() {
 fn a_mistake_that_only_a_random_run_shows_fails_the_stage() {
     let program = with(
         IN_ELECTION,
-        &format!("{IN_ELECTION}  if (me.peers.length === 4) me.x.y = 1\n"),
+        &format!("{IN_ELECTION}  if (me.currentTerm === 6) me.x.y = 1\n"),
     );
     let (status, text) = own("rare", &program, "3");
     assert_eq!(status, 1, "{text}");
     assert!(
-        text.contains("ElectionTimeout, line") && text.contains("servers 5"),
+        text.contains("ElectionTimeout, line") && text.contains("This run shows it"),
         "{text}"
     );
 }

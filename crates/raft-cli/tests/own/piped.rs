@@ -1,6 +1,6 @@
 //! `raft own --program`: the examples, and programs that do not keep to the protocol.
 
-use super::{LAST, commands, raft, temporary};
+use super::{LAST, raft, temporary};
 use serde_json::Value;
 use std::path::Path;
 use std::process::Command;
@@ -272,4 +272,10 @@ fn shells_complete_commands_and_flags() {
     }
     let (status, text) = raft(&["completions", "dos"]);
     assert!(status == 2 && text.contains("zsh"), "{text}");
+}
+
+/// The commands of a scenario in what `raft own` prints.
+fn commands(text: &str) -> usize {
+    let commands = text.lines().filter(|line| line.starts_with("    @"));
+    commands.count() - 1 // the end
 }

@@ -8,7 +8,7 @@ use raft_scenario::{Command, Program};
 use raft_trace::Property;
 
 #[test]
-#[ignore = "takes half a minute"]
+#[ignore = "takes minutes"]
 fn the_solution_of_each_stage_survives_all_random_runs_up_to_that_stage() {
     for stage in 1..=LAST {
         let file = temporary(&format!("slow-{stage}.js"));
@@ -16,6 +16,15 @@ fn the_solution_of_each_stage_survives_all_random_runs_up_to_that_stage() {
         let (_, text) = raft(&["own", &file.to_string_lossy()]);
         assert_eq!(text.matches('✓').count(), stage, "{text}");
     }
+}
+
+#[test]
+#[ignore = "takes an hour"]
+fn the_solution_passes_with_a_hundred_times_the_usual_runs() {
+    let file = temporary("slow-complete.js");
+    std::fs::write(&file, solution(LAST).program).expect("a writable folder");
+    let (status, text) = raft(&["own", "--runs", "10000", &file.to_string_lossy()]);
+    assert_eq!(status, 0, "{text}");
 }
 
 #[test]

@@ -29,7 +29,8 @@ impl Exam {
         // The scenario shows a mistake well enough.
         let has_ended = judged.mistake().is_some() && judged.wrong_step.is_none();
         Exam {
-            search: Some(Search::for_flaw(&stage, &judged, runs)).filter(|search| !has_ended && !search.is_exhausted()),
+            search: Some(Search::for_flaw(&stage, &judged, runs))
+                .filter(|search| !has_ended && !search.is_exhausted()),
             judged,
             stage,
             found: None,

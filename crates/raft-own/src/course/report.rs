@@ -143,7 +143,10 @@ impl From<&Exam> for StageReport {
         let end = shown.ends_at();
         let violation = judged.violations.first().filter(|violation| violation.at <= end);
         let evidence = violation.map(|violation| violation.evidence.to_string());
-        let printed = judged.console.iter().filter(|line| !line.is_mistake && line.at <= end);
+        let printed = judged
+            .console
+            .iter()
+            .filter(|line| !line.is_mistake && line.at <= end);
         let sentence = match (&judged.wrong_step, mistake) {
             (Some(step), _) => Some(step.sentence.clone()),
             (None, Some(mistake)) => Some(mistake.text.clone()),
@@ -168,7 +171,10 @@ impl From<&Exam> for StageReport {
             },
             attempts: exam.attempts(),
             sentence,
-            wrong_step: judged.wrong_step.as_ref().map(|step| WrongStepFrame::with_line(step, shown)),
+            wrong_step: judged
+                .wrong_step
+                .as_ref()
+                .map(|step| WrongStepFrame::with_line(step, shown)),
             violation: evidence,
             mistake: mistake.map(ConsoleFrame::from),
             printed: printed.map(ConsoleFrame::from).collect(),

@@ -136,7 +136,8 @@ impl Search {
             Flaw::Mistake if self.stage < stage_of(StepRule::LogCheck) as u64 => {
                 let mut run = Run::new(scenario);
                 run.until(scenario.ends_at());
-                let is_about_replies = |line: &ConsoleLine| line.is_mistake && line.text.starts_with("AppendEntriesReply");
+                let is_about_replies =
+                    |line: &ConsoleLine| line.is_mistake && line.text.starts_with("AppendEntriesReply");
                 !run.console().iter().any(is_about_replies)
             }
             _ => true,

@@ -75,9 +75,16 @@ fn line_of(step: &WrongStep, calls: &[Call], program: &str) -> Option<u32> {
             let line = program.lines().nth(**number as usize - 1).unwrap_or_default();
             matches!(step.effect, Effect::MatchIndex(_)) && line.contains("matchIndex")
         };
-        let earlier = || calls.iter().flat_map(|call| &call.record.changes).rfind(is_meant)?.line;
+        let earlier = || {
+            calls
+                .iter()
+                .flat_map(|call| &call.record.changes)
+                .rfind(is_meant)?
+                .line
+        };
         let now = call.changes.iter().rfind(is_meant).and_then(|change| change.line);
-        now.or_else(|| call.lines.iter().find(keeps).copied()).or_else(earlier)
+        now.or_else(|| call.lines.iter().find(keeps).copied())
+            .or_else(earlier)
     };
     let line = match step.effect {
         Effect::TermOrVote => changed(&["currentTerm", "votedFor"]),
@@ -86,7 +93,11 @@ fn line_of(step: &WrongStep, calls: &[Call], program: &str) -> Option<u32> {
         Effect::Snapshot => changed(&["snapshot"]),
         Effect::Commit => changed(&["commitIndex"]),
         Effect::MatchIndex(follower) => changed(&[&format!("matchIndex[{}]", follower.0)]),
-        Effect::Request(to) => call.sent.iter().find(|sent| sent.to == to.0).and_then(|sent| sent.line),
+        Effect::Request(to) => call
+            .sent
+            .iter()
+            .find(|sent| sent.to == to.0)
+            .and_then(|sent| sent.line),
         Effect::Timer => asked(Ask::ResetElectionTimer),
         Effect::Answer => asked(Ask::Answer),
         Effect::Reply => None,

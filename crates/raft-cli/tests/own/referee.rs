@@ -1,0 +1,142 @@
+//! The referee: wrong programs fail at the line with the mistake, and right ones pass however they are built.
+
+use super::{LAST, own, raft, temporary, with};
+use raft_own::course::{Exam, WrongStepFrame, solution, stages};
+use raft_scenario::Program;
+use raft_trace::StepRule::{self, *};
+
+/// A mistake that people make: how the complete program changes, the stage that finds it, the rule, and a part of the marked line.
+type Bug = (&'static str, &'static str, usize, StepRule, &'static str);
+
+const OF_THIS_TERM: &str = "request.term !== me.currentTerm) return;\n  const peer = reply.from;\n  for";
+
+#[rustfmt::skip] // a table: one row, one mistake
+const BUGS: &[Bug] = &[
+    ("me.votedFor !== null && me.votedFor !== request.from", "false", 3, VoteStands, "me.votedFor = request.from"),
+    ("count > (me.peers", "count >= (me.peers", 3, LeaderHasVotes, "me.role = \"leader\""),
+    (" || reply.term !== me.currentTerm", "", 3, LeaderHasVotes, "me.role = \"leader\""),
+    ("me.matchIndex[peer] = 0;\n    me.nextIndex[peer] = me.log.length;\n  }\n  me.reads", "me.matchIndex[peer] ??= 0;\n    me.nextIndex[peer] = me.log.length;\n  }\n  me.reads", 7, MatchIndexConfirmed, "??= 0"),
+    ("request.lastLogTerm < lastLogTerm", "request.lastLogIndex < lastLogIndex", 7, VoteUpToDate, "voteGranted: true"),
+    ("request.lastLogTerm === lastLogTerm && ", "", 7, VoteGranted, "return refusal"),
+    ("  const refusal = { term: me.currentTerm, voteG", "  resetElectionTimer(); // early\n  const refusal = { term: me.currentTerm, voteG", 7, TimerRunsOn, "// early"),
+    ("  entries.forEach(", "  me.log.length = prevLogIndex + 1;\n  entries.forEach(", 8, RemoveOnlyConflicts, "me.log.length = prevLogIndex + 1"),
+    (OF_THIS_TERM, "false) return;\n  const peer = reply.from;\n  for", 8, MatchIndexConfirmed, "me.matchIndex[peer] = Math.max"),
+    ("  me.votedFor = request.from;\n  save();\n", "  me.votedFor = request.from;\n", 9, VoteSaved, "me.votedFor = request.from"),
+    ("  });\n  save();\n", "  });\n", 9, EntriesSaved, "me.log.push(entry)"),
+    ("command });\n  save();\n", "command });\n", 9, OwnCopySaved, "command }"),
+    ("    if (me.log[index].term !== me.currentTerm) break;\n", "", 10, CommitOwnTerm, "me.commitIndex = index"),
+    ("me.log[lastIncludedIndex]?.term !== lastIncludedTerm", "true", 12, SnapshotKeeps, "me.snapshot ="),
+    ("request.round >= read.round && ", "", 13, ReadConfirmed, "answer(read.id)"),
+    (" || read.index > me.commitIndex", "", 13, ReadCommitted, "answer(read.id)"),
+    ("  if (me.log[me.commitIndex].term !== me.currentTerm) return;\n", "", 14, OwnTermChange, "servers }"),
+    ("    if (old.includes(peer)) continue;\n    me.matchIndex[peer] = 0;", "    if (old.includes(peer)) continue;\n    me.matchIndex[peer] ??= 0;", 14, MatchIndexConfirmed, "??= 0"),
+];
+
+/// The exam of a stage, until it has found a run.
+fn examined(program: &str, stage: usize, runs: u64) -> Exam {
+    let program = Program::new(program, false, raft_own::js::engine);
+    let mut exam = Exam::begin(stages(&program).swap_remove(stage - 1), runs);
+    while exam.found().is_none() && exam.advance(1_000) {}
+    exam
+}
+
+#[test]
+fn a_typical_mistake_is_found_at_its_line_in_a_short_run() {
+    let differs = |&(old, new, stage, rule, marked): &Bug| {
+        let program = with(old, new);
+        let exam = examined(&program, stage, Exam::RUNS);
+        let step = exam.judged().wrong_step.as_ref().zip(exam.found());
+        let step = step.map(|(step, run)| WrongStepFrame::with_line(step, run));
+        let line = step
+            .as_ref()
+            .and_then(|step| program.lines().nth(step.line? as usize - 1));
+        let is_right = step.as_ref().is_some_and(|step| step.rule == rule)
+            && line.is_some_and(|line| line.contains(marked));
+        (!is_right || exam.commands() > 12).then(|| {
+            format!(
+                "{rule:?}: {line:?} after {} commands: {:?}",
+                exam.commands(),
+                exam.judged()
+            )
+        })
+    };
+    assert_eq!(BUGS.iter().filter_map(differs).collect::<Vec<_>>().join("\n"), "");
+}
+
+#[test]
+fn a_refusal_of_an_old_request_must_not_count_as_an_answer_of_today() {
+    let wrong = with(OF_THIS_TERM, &OF_THIS_TERM.replace("request.term", "reply.term"));
+    assert!(!examined(&wrong, 8, Exam::RUNS).judged().passed());
+}
+
+#[test]
+fn a_failure_says_the_step_with_its_line_the_rule_and_what_follows() {
+    let (status, text) = own(
+        "figure-8",
+        &with("    if (me.log[index].term !== me.currentTerm) break;\n", ""),
+        "10",
+    );
+    assert_eq!(status, 1, "{text}");
+    for part in [
+        "S1 leads term 4, and committed the entry of term 2 at index 2 by counting its copies.\n    line ",
+        "me.commitIndex = index;\n  The rule (§5.4.2): A leader commits by counting copies only an entry of its own term.\n",
+        "LeaderCompleteness is violated: S5 leads term 5 without the entry of term 2",
+    ] {
+        assert!(text.contains(part), "{text}");
+    }
+}
+
+#[test]
+fn a_step_that_only_costs_time_leads_to_a_run_of_the_built_in_raft() {
+    let (_, text) = own(
+        "no-timer",
+        &with("  resetElectionTimer();\n  return { term", "  return { term"),
+        "2",
+    );
+    assert!(
+        text.contains("did not restart its election timer.")
+            && text.contains("`raft hunt --off timer-on-vote`"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_cluster_that_stays_stuck_after_all_faults_fails_without_a_wrong_step() {
+    let exam = examined(
+        &with(
+            "    if (request.prevLogIndex !== me.nextIndex[peer] - 1) return;",
+            "    if (request.prevLogIndex < 9) return;",
+        ),
+        8,
+        Exam::RUNS,
+    );
+    let missed = exam.judged().missed.join(" ");
+    assert!(
+        missed.contains("When all faults have ended, every server should commit the next write. But "),
+        "{missed}"
+    );
+}
+
+#[test]
+fn a_no_op_single_entries_and_empty_heartbeats_pass() {
+    let noop = with(
+        "  me.reads = [];\n",
+        "  me.reads = [];\n  me.log.push({ term: me.currentTerm });\n  save();\n",
+    );
+    let single = with(
+        "slice(prevLogIndex + 1)",
+        "slice(prevLogIndex + 1, prevLogIndex + 2)",
+    );
+    let empty = solution(LAST)
+        .program
+        .replace("of me.peers) replicate(me, peer)", "of me.peers) replicate(me, peer, true)")
+        .replace("function replicate(me, peer)", "function replicate(me, peer, isEmpty)")
+        .replace("const entries = me.log", "const entries = isEmpty ? [] : me.log")
+        .replace("  for (let index = me.log.length - 1;", "  if (request.entries.length === 0 && me.nextIndex[peer] < me.log.length) replicate(me, peer);\n  for (let index = me.log.length - 1;");
+    for (name, program) in [("noop", noop), ("single", single), ("empty", empty)] {
+        let file = temporary(&format!("{name}.js"));
+        std::fs::write(&file, program).expect("a writable folder");
+        let (status, text) = raft(&["own", "--timeout", "120", "--runs", "2", &file.to_string_lossy()]);
+        assert_eq!(status, 0, "{name}: {text}");
+    }
+}
