@@ -78,7 +78,9 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await page.keyboard.press('Control+Shift+K');
   await page.keyboard.press('Control+Enter');
   const pictures = page.getByRole('list', { name: 'The shortest run that breaks the rule' });
-  await expect(pictures.getByRole('button').last()).toHaveAttribute('aria-pressed', 'true');
+  await expect(pictures.getByRole('button', { name: /takes the first wrong step/ })).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByText("A server's vote stands until its term ends.")).toBeVisible();
+  await expect(page.getByText('What follows')).toBeVisible();
   expect(await pictures.getByRole('button').count()).toBeLessThanOrEqual(4);
   await expect(page.locator('.own-note.harm')).toContainText('me.');
   expect(await accessibilityProblems(page)).toEqual([]);
@@ -123,9 +125,9 @@ test('a rule about entries is told with the logs, beside the message that the fu
     .setInputFiles({ name: 'mine.js', mimeType: 'text/javascript', buffer });
   await expect(page.getByRole('heading', { name: 'Stage 7 · Who may lead' })).toBeVisible();
   await expect(page.locator('.frames .harm .logs .entry').first()).toBeVisible();
-  await page.locator('.frames .harm button').click();
+  await page.getByRole('button', { name: /takes the first wrong step/ }).click();
   await expect(page.locator('.own-note.got')).toBeInViewport();
-  await expect(page.locator('.own-note.harm')).toBeInViewport();
+  await expect(page.locator('.own-note.sent')).toContainText('voteGranted: true');
 });
 
 test('a program comes from a file in any encoding, and earlier versions come back, also on a phone', async ({

@@ -17,6 +17,7 @@ const COURSE: Course = {
     goal: 'A goal.',
     section: '§5.2',
     scenario: SCENARIO,
+    needs: [],
     solution: { program: '', added: [], parts: [] },
   })),
 };
@@ -25,6 +26,8 @@ const passed = (stage: number): StageReport => ({
   state: 'passed',
   attempts: 10,
   sentence: null,
+  wrongStep: null,
+  violation: null,
   mistake: null,
   printed: [],
   run: null,
@@ -33,6 +36,7 @@ const broken = (stage: number): StageReport => ({
   ...passed(stage),
   state: 'failed',
   sentence: 'S3 voted twice.',
+  violation: 'S3 voted twice.',
   run: { text: `${SCENARIO}program\nx`, harm: '', property: 'OneVotePerTerm', commands: 0, fewest: true },
 });
 const mistaken = (stage: number): StageReport => ({
@@ -118,6 +122,21 @@ test('after a mistake, the cluster goes on with the last program that ran', () =
   expect(second.running).toBe(COURSE.starter);
 });
 
+test('a line that is half typed keeps the stage and the ticks', () => {
+  const third = ran(typed(ran(begun, broken(1)), 'other'), passed(1), passed(2), broken(3));
+  const halfway = ran(typed(third, 'other('), mistaken(1));
+  expect([shownStage(halfway), halfway.ticks, verdictOf(halfway).type]).toEqual([3, 2, 'mistaken']);
+  expect(ran(typed(halfway, 'wrong'), passed(1), broken(2)).ticks).toBe(1);
+});
+
+test('nothing counts as passed while random runs are left to try', () => {
+  const searching = (stage: number): StageReport => ({ ...passed(stage), state: 'searching' });
+  const early = ran(begun, searching(1), searching(2), searching(3), passed(1));
+  expect([verdictOf(early).type, early.ticks]).toEqual(['searching', 1]);
+  const complete = ran(begun, passed(1), passed(2), passed(3));
+  expect(verdictOf(ran(typed(complete, 'other'), searching(1), searching(2), searching(3))).type).toBe('searching');
+});
+
 test('all stages passed', () => {
   expect(verdictOf(ran(begun, passed(1), passed(2), passed(3)))).toEqual({ type: 'complete', attempts: 30 });
 });
@@ -145,7 +164,7 @@ test('a picture leads to the call that caused it, even if another server was cal
   const panel = { seq: 9, frame: {}, text: '', aside: null, highlight: NO_HIGHLIGHT, isHarm: true } as Panel;
   const told = given(
     ran(typed(ran(begun, broken(1)), 'other'), broken(1)),
-    { type: 'storyboardMade', board: { text, panels: [panel], events: [[9, 6, 4]] } },
+    { type: 'storyboardMade', board: { text, panels: [panel], events: [[9, 6, 4]], first: 0 } },
     { type: 'called', calls: { text, list: [call(2, 1), call(4, 3), call(7, 2)] } },
   );
   expect(shownCall(told)?.server).toBe(3);

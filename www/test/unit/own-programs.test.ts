@@ -75,7 +75,7 @@ test('each stage has a solution that passes it, and the starter passes none', as
   expect(await judge(stage?.solution.program ?? '')).toMatchObject({ stage: 1, state: 'passed', run: null });
   const failure = await judge(starter);
   expect(failure).toMatchObject({ stage: 1, state: 'failed', mistake: null });
-  expect(failure.sentence).toMatch(/^No rule is broken\. .* S1 should become the leader\. But /);
+  expect(failure.sentence).toMatch(/ S1 should become the leader\. But S1 is a follower in term 0\.$/);
   expect(Session.open(failure.run?.text ?? '').text()).toContain('protocol own auto-save');
 });
 
@@ -85,7 +85,8 @@ test('a program that votes twice is told the rule, the shortest run, and the lin
   const program = COMPLETE.replace(vote, '');
   const report = await lastOf<StageReport>({ type: 'judge', program, stages: [3] });
   expect(report).toMatchObject({ state: 'failed', run: { property: 'OneVotePerTerm' } });
-  expect(report.sentence).toMatch(/voted for both S\d and S\d in term 1/);
+  expect(report.sentence).toMatch(/had voted for S\d in term \d, and changed its vote/);
+  expect(report.violation).toMatch(/voted for both S\d and S\d in term \d/);
   expect(report.run?.commands).toBeLessThanOrEqual(8);
   const calls = await lastOf<readonly Call[]>({
     type: 'calls',
@@ -95,6 +96,7 @@ test('a program that votes twice is told the rule, the shortest run, and the lin
   const changes = calls.flatMap((call) => call.changes);
   expect(changes).toContainEqual({ line: expect.any(Number), name: 'votedFor', was: 'null', now: '1' });
   const line = program.split('\n').findIndex((text) => text.includes('me.votedFor = request.from')) + 1;
+  expect(report.wrongStep).toMatchObject({ rule: 'vote-stands', line, section: '§5.2' });
   expect(changes).toContainEqual({
     line,
     name: 'votedFor',
@@ -109,8 +111,8 @@ test('the page names the same stage, sentence and run as the command line', asyn
   const { stage, sentence, run } = await lastOf<StageReport>({
     type: 'judge',
     program,
-    stages: [1, 2, 3, 4],
+    stages: [3],
   });
   const lines = run?.text.split('\nprogram\n')[0];
-  expect(`${stage}\n${run?.harm}: ${sentence}\n${lines}\n`).toBe(read('old-votes.txt'));
+  expect(`${stage}\n${sentence}\n${lines}\n`).toBe(read('old-votes.txt'));
 });
