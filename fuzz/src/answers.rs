@@ -10,7 +10,6 @@ pub(crate) fn read(bytes: &[u8]) {
     std::fs::write(&path, bytes).expect("a writable folder");
     let piped = Piped::start(&format!("cat '{}'", path.display()), TIMEOUT).expect("cat");
     let scenario = Scenario {
-        protocol: raft_trace::Protocol::Own,
         program: Some(piped.program()),
         ..Scenario::parse("raft 1;servers 2;@1ms timeout S1;@100ms end").expect("a scenario")
     };

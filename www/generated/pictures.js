@@ -4431,7 +4431,7 @@ var pictures = (function(exports) {
     <title>${`${result}${inViolation ? ": not linearizable together with the other marked operations" : ""}`}</title>
   </g>`;
 	};
-	var SIGNS = {
+	var SIGNS$1 = {
 		timeout: {
 			path: "M0 -5L5 0L0 5L-5 0Z",
 			text: "election timeout"
@@ -4534,7 +4534,7 @@ var pictures = (function(exports) {
 		const [, setting] = kind === "setting" && SERVER_SETTING.exec(text) || [];
 		return setting === void 0 ? kind : setting === "drift" ? "clockJumped" : "disk";
 	};
-	var drawSign = (mark) => drawShape(SIGNS[signOf(mark)]);
+	var drawSign = (mark) => drawShape(SIGNS$1[signOf(mark)]);
 	var drawShape = ({ path, isHollow }) => b`<path class=${classes("sign", isHollow && "hollow")} d=${path} />`;
 	var OUTAGES = {
 		paused: "paused",
@@ -5843,7 +5843,7 @@ ${lines.join("\n")}
 	// www/style/violations.css?inline
 	var violations_default = ".fall {\n  border-left: 3px solid var(--bad);\n  border-radius: var(--radius-small);\n  background: var(--bad-soft);\n  flex-wrap: wrap;\n  flex: 100%;\n  align-items: center;\n  gap: 4px 16px;\n  padding: 5px 6px 5px 12px;\n  display: flex;\n}\n\n.fall p {\n  flex: 340px;\n}\n\n.fall b {\n  color: var(--bad);\n}\n\n.fall .when {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n}\n\n.fall .row {\n  flex-wrap: wrap;\n}\n\n.narrow .fall :is(.when, .check) {\n  display: none;\n}\n\n.narrow .fall {\n  flex: none;\n}\n\n.fall .count {\n  font-size: var(--size-small);\n  white-space: nowrap;\n}\n\n.verdict-properties {\n  flex-direction: column;\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties li {\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.verdict-properties li.good > .icon {\n  color: var(--good);\n}\n\n.verdict-properties li.bad :is(.icon, .verdict-word) {\n  color: var(--bad);\n}\n\n.check {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.remedies {\n  flex-direction: column;\n  gap: 12px;\n  display: flex;\n}\n\n.remedies li {\n  flex-wrap: wrap;\n  justify-content: space-between;\n  align-items: center;\n  gap: 4px 12px;\n  display: flex;\n}\n\n.remedies span {\n  flex: 100%;\n}\n";
 	// www/pages/judge/recording.css?inline
-	var recording_default = ":host {\n  inset: var(--bar-height, 0) 0 0;\n  scrollbar-color: var(--line-strong) transparent;\n  height: auto;\n  position: fixed;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 28px;\n  margin: 4px 0 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording.narrow {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.recording .on-disk {\n  display: none;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n";
+	var recording_default = ":host {\n  inset: var(--bar-height, 0) 0 0;\n  scrollbar-color: var(--line-strong) transparent;\n  height: auto;\n  position: fixed;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 28px;\n  margin: 4px 0 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording.narrow {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall.open {\n  border-color: var(--warn);\n  background: var(--warn-soft);\n}\n\n.fall.open b {\n  color: var(--warn);\n}\n\n.recording .fall p {\n  overflow-wrap: anywhere;\n  min-width: 0;\n}\n\n.recording .fall .question {\n  flex: 100%;\n}\n\n.question .button {\n  min-width: 44px;\n}\n\n.quoted.output {\n  word-break: normal;\n  tab-size: 2;\n  margin: 0;\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.recording .on-disk {\n  display: none;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n";
 	// www/pages/judge/styles.ts
 	/** These styles, and more. */
 	function recordingSheet(more = "") {
@@ -6287,7 +6287,7 @@ ${lines.join("\n")}
 	/** A server's reaction to a message is at most so many steps after it. */
 	var REACTION = 3;
 	function deedsOf(replay, at) {
-		const { server, state, restarts } = replay.step(at);
+		const { server, state, restarts, service } = replay.step(at);
 		const earlier = replay.stateOf(server, at - 1);
 		const change = {
 			replay,
@@ -6315,6 +6315,7 @@ ${lines.join("\n")}
 			}] : [],
 			...message?.received === at ? [receipt(message)] : [],
 			...changes,
+			...service ? [{ what: service }] : [],
 			...message?.sent === at ? [sending(message)] : []
 		];
 		return deeds.length > 0 ? deeds : [{ what: "prints its state" }];
@@ -6330,6 +6331,10 @@ ${lines.join("\n")}
 		if (message?.to === server && message.received !== null && replay.messageOf(at)?.received !== at) causes.add(message.received);
 		return [...causes].filter((cause) => cause < at).sort((a, b) => b - a);
 	}
+	/** What a step rule demands. A property has no such sentence. */
+	var demandOf = ({ run }, check) => run.demands.find(([name]) => name === check)?.[1];
+	/** `Election Safety`, `The rule vote-stands` */
+	var checkName = (check) => check.includes("-") ? `The rule ${check}` : withSpaces(check);
 	/** The votes in the election of a failure that Raft forbids. They are usually the bug. */
 	function wrongVotes(replay, { election, step }) {
 		return (election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? []).filter((at) => at < step && deedsOf(replay, at).some(({ isWrong }) => isWrong)).sort((a, b) => a - b);
@@ -6685,6 +6690,10 @@ ${lines.join("\n")}
 	/** The lines of a file that could not be read, with what was expected. */
 	var brokenLines = ({ brokenLines, brokenCount }) => T`<ul class="broken-lines">${brokenLines.map(([line, expected]) => T`<li>Line ${line}: ${expected}</li>`)}
     ${brokenCount > brokenLines.length ? T`<li>… and ${brokenCount - brokenLines.length} more</li>` : A}</ul>`;
+	/** A sentence in which the names of fields stand in backticks. */
+	var withFields = (text) => text.split("`").map((part, i) => i % 2 === 0 ? part : T`<code>${part}</code>`);
+	/** What a program printed when it failed. */
+	var failedOutput = ({ test, line, output }) => T`<h2>Failed in line ${line}${test === null ? "" : `: ${test}`}</h2><pre class="quoted output">${output.join("\n")}</pre>`;
 	// www/pages/judge/comparison.ts
 	/** Without a violation, the comparison follows the trace for so many changes. */
 	var NEXT_CHANGES = 6;
@@ -6707,7 +6716,7 @@ ${lines.join("\n")}
 		return T`<div class="told"><h2>What happened${failure ? "" : " next"}</h2>
       <ol>${steps.map((step) => T`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
       ${steps.length === 0 ? T`<p class="soft">No later line changes a server.</p>` : A}
-      ${failure ? outcome(false, `${withSpaces(failure.property)} is violated.`) : A}</div>
+      ${failure ? outcome(false, `${checkName(failure.property)} is violated.`) : A}</div>
     ${replay.showsLogs(last) ? logs$1({
 			...props,
 			at: last
@@ -6742,9 +6751,11 @@ ${lines.join("\n")}
     </div>`;
 	}
 	/** Whether the built-in Raft avoids the failure. It cannot if the mistake is in the state that it takes over. */
-	function verdictOf(replay, { contradicts, step, index, servers }, { cluster, entries }) {
+	function verdictOf(replay, { property, contradicts, step, index, servers }, { cluster, entries }) {
 		const [name, leader] = [...cluster].find(([, { role }]) => role === "leader") ?? [];
 		if (leader === void 0) return [false, "These servers elect no leader."];
+		const demand = demandOf(replay, property);
+		if (demand) return [true, `The built-in Raft keeps the rule. ${demand}`];
 		const owner = [contradicts ?? step - 1, step].flatMap((at) => servers.map((server) => replay.stateOf(server, at))).find(({ commit }) => index !== null && commit >= index);
 		const entry = owner && replay.entryAt(owner, index ?? 0);
 		if (entry === void 0) return [true, `${name} is the only leader of term ${leader.term}.`];
@@ -6897,17 +6908,19 @@ ${lines.join("\n")}
 		withMessages: 100,
 		without: 20
 	};
-	/** A run opens at its first violation, otherwise at its end. */
+	/** A run opens at its first violation, otherwise where its test failed, or at its end. */
 	function initialState(replay) {
+		const { steps, testFailure } = replay.run;
+		const last = steps.findLastIndex(({ line }) => testFailure === null || line <= testFailure.line);
 		const state = {
-			atUs: replay.endUs,
+			atUs: replay.timeOf(last),
 			playing: false,
 			speed: SPEEDS[1],
-			window: windowAround(replay, replay.run.steps.length - 1),
+			window: windowAround(replay, last),
 			logFrom: null,
 			selection: null,
 			failure: null,
-			tab: "cluster",
+			tab: testFailure ? "checks" : "cluster",
 			listsMessages: false,
 			continues: false
 		};
@@ -7137,39 +7150,42 @@ ${lines.join("\n")}
 	/** The properties that a protocol guarantees, each with its sentence. */
 	var propertiesOf = (protocol) => Object.entries(protocol === "raft" ? RAFT : TWO_PHASE);
 	// www/pages/judge/checks.ts
-	/** What a trace must show for a property to be judged. */
-	var NEEDS = [
-		["OneVotePerTerm", "votes"],
-		["MonotonicCommit", "commits"],
-		["LeaderAppendOnly", "logs"],
-		["LogMatching", "logs"],
-		["LeaderCompleteness", "commits and all logs"],
-		["StateMachineSafety", "commits and all logs"]
-	];
 	function checks(props) {
 		const { file, replay: { run } } = props;
-		const open = NEEDS.filter(([property]) => !run.judged.includes(property));
 		const renamed = run.servers.filter(({ id, printed }) => id !== printed);
-		const properties = /* @__PURE__ */ new Set([...run.failures.map(({ property }) => property), ...run.judged]);
+		const judged = /* @__PURE__ */ new Set([...run.failures.map(({ property }) => property), ...run.judged]);
+		const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
+		const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
 		return T`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
-    ${file.brokenCount === 0 ? A : T`<h2>Skipped</h2>${brokenLines(file)}`}
-    <h2>Not in the trace</h2>
-    <p>A trace does not show disks, timers, clients and cut links. They are neither drawn nor judged.</p>
-    ${run.notes.map((note) => T`<p>${note}</p>`)}
-    ${open.length === 0 ? A : T`<ul>${open.map(([property, needs]) => T`<li>${withSpaces(property)} is not judged: it needs ${needs}.</li>`)}</ul>`}
-    <h2>Judged in the whole run</h2>
-    <ul class="verdict-properties">${[...properties].map((property) => result(props, property))}</ul>
+    ${run.testFailure ? failedOutput(run.testFailure) : A}
+    ${run.failures.length > 0 ? A : section("What did not happen", run.observations)}
+    ${file.otherFailures.map(failedOutput)}
+    ${file.brokenCount === 0 ? A : T`<h2>Not read in full</h2>${brokenLines(file)}`}
+    ${section("How the lines were read", [...run.notes, ...skipped])}
+    <h2>Not judged</h2>
+    ${run.gaps.map(paragraph)}${lacking(run)}
+    <p>A trace does not show disks, timers and cut links. They are neither drawn nor judged.</p>
+    <h2>Judged${isPartial ? ", as far as the lines could be read" : " in the whole run"}</h2>
+    <ul class="verdict-properties">${[...judged].map((name) => result(props, name, isPartial))}</ul>
     ${renamed.length === 0 ? A : T`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
   </div>`;
 	}
-	function result({ replay, dispatch }, property) {
-		const failure = replay.run.failures.find((one) => one.property === property);
+	var paragraph = (text) => T`<p>${withFields(text)}</p>`;
+	var section = (title, texts) => texts.length === 0 ? A : T`<h2>${title}</h2>${texts.map(paragraph)}`;
+	function lacking(run) {
+		return [...new Set(run.lacking.map(([, needs]) => needs))].map((need) => {
+			return paragraph(`Without ${need}: ${list(run.lacking.filter(([, needs]) => needs === need).map(([name]) => withSpaces(name)))}.`);
+		});
+	}
+	function result({ replay, dispatch }, name, isPartial) {
+		const failure = replay.run.failures.find(({ property }) => property === name);
 		const verdict = failure ? T`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({
 			type: "failureShown",
 			failure
 		})}>line ${replay.step(failure.step).line}</button>` : "holds";
-		return T`<li class=${failure ? "bad" : "good"}>${failure ? icons.bad : icons.good}
-    <span><b>${withSpaces(property)}</b> ${verdict}<br /><span class="soft">${new Map(propertiesOf("raft")).get(property)}</span></span></li>`;
+		const sentence = demandOf(replay, name) ?? new Map(propertiesOf("raft")).get(name);
+		return T`<li class=${failure ? "bad" : isPartial ? "" : "good"}>${failure ? icons.bad : icons.good}
+    <span><b>${withSpaces(name)}</b> ${verdict}<br /><span class="soft">${sentence}</span></span></li>`;
 	}
 	// www/panels/facts.ts
 	/** A question about the selection with its answer. Renders nothing if there is no answer. */
@@ -7290,6 +7306,92 @@ ${lines.join("\n")}
     ${causes.length === 0 ? A : T`<b>What led to it</b><ul>${causes.map((cause) => T`<li>${lineLink(props, cause)} ${sentenceOf(replay, cause)}</li>`)}</ul>`}
   </div>`;
 	}
+	// www/pages/judge/verdict.ts
+	var WARNING = lines$1("M8 3v6", [
+		8,
+		12.5,
+		1.2
+	]);
+	/** The built-in Raft continues without the clients and the disks of the trace, so it has no answer to these. */
+	var NOT_REPEATED = ["ReadFreshness", "Durability"];
+	/** The verdict of a run, with what is wrong in the rest of its file. */
+	function verdictIn({ brokenCount, otherFailures }, { verdict }) {
+		if (verdict === "broken" || verdict === "failed") return verdict;
+		if (otherFailures.length > 0) return "failed";
+		return brokenCount > 0 ? "incomplete" : verdict;
+	}
+	function verdictNote(props) {
+		const { run } = props.replay;
+		if (props.state.failure) return failureNote(props, props.state.failure);
+		if (verdictIn(props.file, run) !== "holds") return openNote(props);
+		const lacking = run.lacking.length === 0 ? "" : ` ${run.lacking.length} need more than the lines show.`;
+		const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? "note" : "notes"}`);
+		return T`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
+    ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines)}.${lacking} Another run may still show a bug.
+    ${run.notes.length === 0 ? A : T`See ${notes} on how the lines were read.`}</p></div>`;
+	}
+	function toChecks({ dispatch }, words) {
+		const show = () => {
+			dispatch({ type: "selectionCleared" });
+			dispatch({
+				type: "tabChosen",
+				tab: "checks"
+			});
+		};
+		return T`<button type="button" class="link" @click=${show}>${words}</button>`;
+	}
+	/** No rule is broken, but a test failed or not all was judged. */
+	function openNote(props) {
+		const { file, replay } = props;
+		const { testFailure, observations, gaps, question } = replay.run;
+		const [other] = file.otherFailures;
+		const [firstBroken] = file.brokenLines;
+		return T`<div class="fall open">
+    <p><b>${WARNING} No broken rule, but ${testFailure ? `the ${testFailure.test ? "test" : "program"} failed in line ${testFailure.line}` : other ? `${other.test ?? "the program"} failed in line ${other.line}` : "not all was judged"}.</b>
+      ${observations.length === 0 ? A : T`${observations[0]} This is an observation: a trace does not show cut links.`}
+      ${withFields(gaps[0] ?? "")}
+      ${firstBroken ? withFields(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : A}
+      ${toChecks(props, "All details")}</p>
+    ${question ? asked(props, question) : A}</div>`;
+	}
+	function asked({ answer }, { text, answers }) {
+		if (answer === null) return T`<p class="question">${withFields(text)} Answer with <code>raft judge --read ${answers.join(" | ")}</code>.</p>`;
+		return T`<div class="question row wrap" role="group" aria-label=${text}><span>${withFields(text)}</span>
+    ${answers.map((one) => T`<button type="button" class="button" @click=${() => answer(one)}>${one.match(/(?<==).*|\d+$/)?.[0]}</button>`)}</div>`;
+	}
+	function failureNote(props, failure) {
+		const { file, replay, state, dispatch } = props;
+		const { failures, testFailure, gaps, question } = replay.run;
+		const link = (shown) => T`<button type="button" class="link" @click=${() => dispatch({
+			type: "failureShown",
+			failure: shown
+		})}>line ${replay.step(shown.step).line}</button>`;
+		const ask = () => {
+			dispatch({
+				type: "failureShown",
+				failure
+			});
+			dispatch({ type: "continueToggled" });
+		};
+		const [vote] = wrongVotes(replay, failure);
+		const demand = demandOf(replay, failure.property);
+		const harm = demand && failures.find(({ step, property }) => step >= failure.step && !demandOf(replay, property));
+		const limits = [
+			testFailure && "The test failed.",
+			file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`,
+			(gaps.length > 0 || question) && "Not all was judged."
+		].filter(Boolean);
+		return T`<div class="fall">
+    <p><b>${icons.bad} ${checkName(failure.property)} is violated in ${link(failure)}:</b>
+      ${withFields(failure.text)} ${demand}
+      ${failure.contradicts === null ? A : T`This contradicts ${lineLink(props, failure.contradicts)}.`}
+      ${vote === void 0 ? A : T`Raft forbids the vote in ${lineLink(props, vote)}.`}
+      ${harm ? T`Later, ${checkName(harm.property)} is violated in ${link(harm)}.` : A}
+      ${limits.length === 0 ? A : toChecks(props, limits.join(" "))}</p>
+    ${NOT_REPEATED.includes(failure.property) ? A : T`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>`}
+    ${question ? asked(props, question) : A}
+  </div>`;
+	}
 	// www/pages/judge/view.ts
 	var VIEWS = {
 		cluster: ["Cluster", cluster],
@@ -7306,7 +7408,7 @@ ${lines.join("\n")}
 		return T`<div class="page recording ${isNarrow ? "narrow" : "wide"}" data-area="page">
     <section class="bar" aria-label="Trace">${bar}</section>
     ${isNarrow ? A : timeControls(props)}
-    <main>${verdict(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
+    <main>${verdictNote(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
     ${isNarrow ? timeControls(props) : A}
   </div>`;
 	}
@@ -7346,39 +7448,6 @@ ${lines.join("\n")}
     <button type="button" class="button continue" title=${state.continues ? "Esc" : "The built-in Raft takes over the logs, terms and votes"}
       @click=${() => dispatch({ type: "continueToggled" })}>${state.continues ? "Back to the trace" : "Continue from here"}</button>
   </section>`;
-	}
-	function verdict(props) {
-		const { file, replay: { run }, state: { failure }, dispatch } = props;
-		const toChecks = (words) => T`<button type="button" class="link" @click=${() => {
-			dispatch({ type: "selectionCleared" });
-			dispatch({
-				type: "tabChosen",
-				tab: "checks"
-			});
-		}}>${words}</button>`;
-		const skipped = file.brokenCount === 0 ? A : toChecks(`${lineCount(file.brokenCount)} could not be read.`);
-		if (failure) return failureNote(props, failure, skipped);
-		return T`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
-    ${toChecks(`${run.judged.length} properties`)} were judged in ${lineCount(run.lines)}${run.logsUntil ? `, the logs only before line ${run.steps[run.logsUntil]?.line}` : ""}. Another run may still show a bug. ${skipped}</p></div>`;
-	}
-	function failureNote(props, failure, skipped) {
-		const { replay, state, dispatch } = props;
-		const show = () => dispatch({
-			type: "failureShown",
-			failure
-		});
-		const ask = () => {
-			show();
-			dispatch({ type: "continueToggled" });
-		};
-		const [vote] = wrongVotes(replay, failure);
-		return T`<div class="fall">
-    <p><b>${icons.bad} ${withSpaces(failure.property)} is violated in <button type="button" class="link" @click=${show}>line ${replay.step(failure.step).line}</button>:</b>
-      ${failure.text}
-      ${failure.contradicts === null ? A : T`This contradicts ${lineLink(props, failure.contradicts)}.`}
-      ${vote === void 0 ? A : T`Raft forbids the vote in ${lineLink(props, vote)}.`} ${skipped}</p>
-    <button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>
-  </div>`;
 	}
 	function allViews(props) {
 		const card = (tab) => T`<section class="card of-${tab}" aria-label=${VIEWS[tab][0]}>
@@ -7441,6 +7510,13 @@ ${lines.join("\n")}
 	// www/pages/judge/viewer.ts
 	/** Real traces have bursts and long pauses. So for the player, each step takes one second. */
 	var STEP_US = 1e6;
+	/** The sign of each verdict in the list of runs, the worst first. */
+	var SIGNS = {
+		broken: "✗",
+		failed: "!",
+		incomplete: "?",
+		holds: "✓"
+	};
 	var Viewer = class {
 		element = document.createElement("div");
 		requestRender = oncePerFrame(() => this.#render());
@@ -7463,14 +7539,15 @@ ${lines.join("\n")}
 		#shown;
 		#continued = "";
 		#scrolledTo = null;
-		/** Opens the first run that breaks a rule. The files have at least one run. */
+		/** Opens the first run with the worst verdict. The files have at least one run. */
 		constructor(files, host) {
 			this.#host = host;
 			this.#choices = files.flatMap((file) => file.runs.map((run) => ({
 				file,
 				run
 			})));
-			this.#shown = opened(this.#choices.find(({ run }) => run.failures.length > 0) ?? this.#choices[0]);
+			const [worst] = Object.keys(SIGNS).flatMap((verdict) => this.#choices.find(({ run }) => run.verdict === verdict) ?? []);
+			this.#shown = opened(worst);
 			this.element.className = "root";
 			window.addEventListener("keydown", this.#keyPressed);
 			this.requestRender();
@@ -7504,7 +7581,8 @@ ${lines.join("\n")}
 				...this.#shown,
 				at,
 				sizes: this.#sizes,
-				dispatch: this.#dispatch
+				dispatch: this.#dispatch,
+				answer: this.#host.answer
 			};
 			const compared = state.continues ? comparison(props, this.#continued, this.#clipboard) : null;
 			const told = state.playing || at < 0 ? "" : `Line ${replay.step(at).line}: ${sentenceOf(replay, at)}`;
@@ -7520,7 +7598,7 @@ ${lines.join("\n")}
 				this.requestRender();
 			};
 			const isOneFile = this.#choices.every((choice) => choice.file === file);
-			const option = ({ file, run }, i) => T`<option .selected=${run === replay.run}>${run.failures.length > 0 ? "✗" : "✓"} ${isOneFile ? "" : `${file.file}: `}${run.name ?? `run ${i + 1}`}</option>`;
+			const option = ({ file, run }, i) => T`<option .selected=${run === replay.run}>${SIGNS[run.verdict === "holds" && file.brokenCount > 0 ? "incomplete" : run.verdict]} ${isOneFile ? "" : `${file.file}: `}${run.name ?? `run ${i + 1}`}</option>`;
 			return T`<h1>${file.file}${this.#choices.length === 1 && replay.run.name ? `: ${replay.run.name}` : ""}</h1>
       ${this.#choices.length === 1 ? A : T`<select class="picker" aria-label="Run" @change=${choose}>${this.#choices.map(option)}</select>`}
       <span class="spring"></span>${this.#host.buttons()}`;
@@ -7575,6 +7653,7 @@ ${lines.join("\n")}
 		const files = await new Response(packed.stream().pipeThrough(new DecompressionStream("deflate"))).json();
 		const viewer = new Viewer(files, {
 			buttons: () => T`<a class="brand wide-only" href=${home || A}>Raft Playground</a>`,
+			answer: null,
 			carryOn: async (_, continuation) => ({
 				continuation,
 				answer: null,
