@@ -293,6 +293,20 @@ fn the_mutex_for_the_labs_prints_a_trace() {
 }
 
 #[test]
+fn text_from_a_program_cannot_control_the_terminal() {
+    let path = std::env::temp_dir().join(format!("raft-escape-{}.js", std::process::id()));
+    let program = r"function ElectionTimeout(me) { console.log('\x1b[2J'); throw new Error('\x1b[31m'); }";
+    std::fs::write(&path, program).expect("a writable folder");
+    let output = raft(&["own", &path.to_string_lossy(), "--stage", "1"], b"");
+    let _ = std::fs::remove_file(path);
+    let all = text(&output.stdout) + &text(&output.stderr);
+    assert!(
+        !all.contains('\x1b') && all.contains(r"\u001b[2J") && all.contains(r"\u001b[31m"),
+        "{all}"
+    );
+}
+
+#[test]
 fn no_seed_of_the_fuzzer_crashes_the_reader_of_answers() {
     for entry in std::fs::read_dir(examples().join("../../fuzz/seeds/answers")).expect("a folder") {
         answers::read(&std::fs::read(entry.expect("an entry").path()).expect("a file"));

@@ -1,5 +1,6 @@
 //! What `raft own` prints about a stage.
 
+use crate::out::safe;
 use raft_own::course::{Judged, Stage};
 use raft_own::host::Refusal;
 use raft_scenario::{ConsoleLine, Scenario};
@@ -19,7 +20,12 @@ fn title(stage: &Stage) -> String {
 }
 
 pub(super) fn refusal_text(stage: &Stage, refusal: &Refusal) -> String {
-    format!("✗ {}\n  {}\n  {refusal}\n", title(stage), stage.goal)
+    format!(
+        "✗ {}\n  {}\n  {}\n",
+        title(stage),
+        stage.goal,
+        safe_lines(&refusal.to_string())
+    )
 }
 
 /// The usual fields, without anything from a run, and `refusal`.
@@ -59,7 +65,7 @@ pub(super) fn text(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>) 
     let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_mistake).collect();
     let last = &printed[printed.len().saturating_sub(LINES)..];
     for call in last.chunk_by(|one, next| (one.cause, one.server) == (next.cause, next.server)) {
-        let lines: Vec<&str> = call.iter().map(|line| line.text.as_str()).collect();
+        let lines: Vec<String> = call.iter().map(|line| safe_lines(&line.text)).collect();
         let (at, server) = (ms(call[0].at.0), call[0].server);
         let _ = writeln!(out, "  At {at}, {server} printed: {}", lines.join("\n    "));
     }
@@ -82,7 +88,14 @@ pub(crate) fn mistakes(console: &[ConsoleLine]) -> String {
     let mistakes = console.iter().filter(|line| line.is_mistake);
     let first = mistakes.filter(|line| known.insert(&line.text));
     first
-        .map(|line| format!("  At {} on {}: {}\n", ms(line.at.0), line.server, line.text))
+        .map(|line| {
+            format!(
+                "  At {} on {}: {}\n",
+                ms(line.at.0),
+                line.server,
+                safe_lines(&line.text)
+            )
+        })
         .collect()
 }
 
@@ -104,6 +117,14 @@ pub(super) fn json(stage: &Stage, judged: &Judged, shortest: Option<&Scenario>, 
         "shortestRun": shortest.map(ToString::to_string),
         "link": link,
     })
+}
+
+/// Text of a program for the terminal. Its further lines are indented, so none of them can pass for a verdict.
+fn safe_lines(text: &str) -> String {
+    let lines = text
+        .split('\n')
+        .map(|line| safe(line.strip_prefix("    ").unwrap_or(line)));
+    lines.collect::<Vec<_>>().join("\n    ")
 }
 
 fn ms(us: u64) -> String {
