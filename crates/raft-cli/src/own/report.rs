@@ -1,5 +1,6 @@
 //! What `raft own` prints about a stage.
 
+use crate::out::safe;
 use raft_own::course::{Judged, Stage, WrongStepFrame, needs};
 use raft_own::host::Refusal;
 use raft_scenario::{ConsoleLine, Scenario};
@@ -19,7 +20,12 @@ fn title(stage: &Stage) -> String {
 }
 
 pub(super) fn refusal_text(stage: &Stage, refusal: &Refusal) -> String {
-    format!("✗ {}\n  {}\n  {refusal}\n", title(stage), stage.goal)
+    format!(
+        "✗ {}\n  {}\n  {}\n",
+        title(stage),
+        stage.goal,
+        safe_lines(&refusal.to_string())
+    )
 }
 
 /// What is known about a program in a stage.
@@ -51,7 +57,7 @@ fn wrong_step(step: &WrongStepFrame, verdict: &Verdict<'_>) -> String {
     let program = verdict.stage.scenario.program.as_ref();
     let code = |line: u32| program?.text.lines().nth(line as usize - 1);
     if let Some((line, code)) = step.line.zip(step.line.and_then(code)) {
-        let _ = writeln!(out, "    line {line}: {}", code.trim());
+        let _ = writeln!(out, "    line {line}: {}", safe(code.trim()));
     }
     let _ = writeln!(out, "  The rule ({}): {}", step.section, step.demand);
     let _ = match (verdict.judged.violations.first(), step.break_raft) {
@@ -76,7 +82,7 @@ fn cause(verdict @ &Verdict { stage, judged, .. }: &Verdict<'_>) -> String {
         let _ = writeln!(out, "  At {}, {first}", ms(first.at.0));
     } else if out.is_empty() {
         for missed in &judged.missed {
-            let _ = writeln!(out, "  {missed}");
+            let _ = writeln!(out, "  {}", safe(missed));
         }
         for need in needs(stage.number).filter(|_| verdict.shortest.is_none()) {
             let _ = writeln!(out, "    {}\n      {}", need.code, need.meaning);
@@ -101,7 +107,7 @@ pub(super) fn text(
     let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_mistake).collect();
     let last = &printed[printed.len().saturating_sub(LINES)..];
     for call in last.chunk_by(|one, next| (one.cause, one.server) == (next.cause, next.server)) {
-        let lines: Vec<&str> = call.iter().map(|line| line.text.as_str()).collect();
+        let lines: Vec<String> = call.iter().map(|line| safe_lines(&line.text)).collect();
         let (at, server) = (ms(call[0].at.0), call[0].server);
         let _ = writeln!(out, "  At {at}, {server} printed: {}", lines.join("\n    "));
     }
@@ -124,7 +130,14 @@ pub(crate) fn mistakes(console: &[ConsoleLine]) -> String {
     let mistakes = console.iter().filter(|line| line.is_mistake);
     let first = mistakes.filter(|line| known.insert(&line.text));
     first
-        .map(|line| format!("  At {} on {}: {}\n", ms(line.at.0), line.server, line.text))
+        .map(|line| {
+            format!(
+                "  At {} on {}: {}\n",
+                ms(line.at.0),
+                line.server,
+                safe_lines(&line.text)
+            )
+        })
         .collect()
 }
 
@@ -160,6 +173,14 @@ pub(super) fn json(
         "shortestRun": shortest.map(ToString::to_string),
         "link": link,
     })
+}
+
+/// Text of a program for the terminal. Its further lines are indented, so none of them can pass for a verdict.
+fn safe_lines(text: &str) -> String {
+    let lines = text
+        .split('\n')
+        .map(|line| safe(line.strip_prefix("    ").unwrap_or(line)));
+    lines.collect::<Vec<_>>().join("\n    ")
 }
 
 fn ms(us: u64) -> String {
