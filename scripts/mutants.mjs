@@ -42,7 +42,9 @@ function outcomeOf({ passed, wrongStep, mistakes, violations, refusal }) {
 }
 
 const counts = {};
-const surprises = [...harmless].filter((name) => all.every((mutant) => mutant.name !== name)).map((name) => `no such mutant: ${name}`);
+const surprises = [...harmless]
+  .filter((name) => all.every((mutant) => mutant.name !== name))
+  .map((name) => `no such mutant: ${name}`);
 const queue = all.filter(({ name }) => name.includes(options.only)).entries();
 async function work() {
   for (const [number, { name, program }] of queue) {

@@ -23,7 +23,8 @@ function* nodesOf(node) {
 function* changesOf(node, text) {
   const { type, left, right, operator } = node;
   if (type === 'IfStatement') yield [node.test, 'false'];
-  if (type === 'LogicalExpression' && operator !== '??') yield* [left, right].map((side) => [node, text(side)]);
+  if (type === 'LogicalExpression' && operator !== '??')
+    yield* [left, right].map((side) => [node, text(side)]);
   if (type === 'BinaryExpression' || type === 'LogicalExpression')
     for (const other of OPERATORS[operator] ?? []) yield [node, `${text(left)} ${other} ${text(right)}`];
   if (type === 'Literal' && typeof node.value === 'number')
@@ -45,7 +46,11 @@ export function mutantsOf(program) {
       .flatMap((node) => [...changesOf(node, text)])
       .map(([{ start, end }, replacement]) => {
         const mutant = program.slice(0, start) + replacement + program.slice(end);
-        const lineOf = (whole) => whole.slice(whole.lastIndexOf('\n', start) + 1).split('\n')[0].trim();
+        const lineOf = (whole) =>
+          whole
+            .slice(whole.lastIndexOf('\n', start) + 1)
+            .split('\n')[0]
+            .trim();
         const change = replacement === ';' ? `without ${lineOf(program)}` : lineOf(mutant);
         const name = `${(top.id ?? top.declarations[0].id).name}: ${change}`;
         seen.set(name, (seen.get(name) ?? 0) + 1);

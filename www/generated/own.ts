@@ -73,6 +73,13 @@ line: number | null, };
 /** What a reader gets: a program to begin with, and the stages in which it grows. */
 export type Course = { starter: string, stages: Array<Stage>, };
 
+/** A function or a field. */
+export type Need = {
+/** As it stands in a program. */
+code: string,
+/** What it is for. */
+meaning: string, };
+
 /** What a line printed with `console.log`. What the world remarks after the function has no line. */
 export type Printed = {
 /** Where. */
@@ -120,20 +127,52 @@ goal: string,
 /** The section of the paper, such as `§5.2`. */
 section: string,
 /** The run that shows whether the program has reached the goal, without a program. */
-scenario: string, solution: Solution, };
+scenario: string,
+/** The parts of the interface that it needs for the first time. */
+needs: Array<Need>, solution: Solution, };
 
 /** What is known about a program in a stage. Later reports about the same stage replace earlier ones. */
 export type StageReport = { stage: number, state: StageState,
 /** How many runs have tried to break it. */
 attempts: number,
-/** Why it failed, in one sentence: the broken rule, the mistake, or `No rule is broken.` and what the stage waits for. */
+/** Why it failed: the wrong step, the mistake, the violation, or the goal that it has missed. */
 sentence: string | null,
+/** The first step that breaks a rule of the stage. */
+wrongStep: WrongStep | null,
+/** The first violation of a property in the run. */
+violation: string | null,
 /** The mistake that ended a server, if there was one. */
 mistake: ConsoleLine | null,
 /** What the program printed in the run that it failed, or else in the scenario of the stage. */
 printed: Array<ConsoleLine>,
-/** The shortest run in which it fails, as a scenario with the program. Without a broken rule, its property is empty. */
+/** The shortest run in which it fails, as a scenario with the program. Without a violation, its property is empty. */
 run: FoundRun | null, };
 
-/** `searching`: the program has passed the scenario of the stage, and the page still tries to break it. */
+/** `searching`: the program has passed the scenario of the stage, and random runs are left to try. */
 export type StageState = "searching" | "passed" | "failed";
+
+/** One rule about a single step of a server. */
+export type StepRule = "term-never-falls" | "later-term" | "later-term-in-reply" | "old-request" | "current-term-sent" | "vote-stands" | "vote-remembered" | "vote-up-to-date" | "vote-granted" | "candidate-says-log" | "leader-has-votes" | "candidate-gives-way" | "timer-restarts" | "timer-runs-on" | "only-leader-leads" | "leader-sends-its-log" | "log-check" | "remove-only-conflicts" | "log-as-sent" | "entries-accepted" | "snapshot-keeps" | "snapshot-replaces" | "one-change-at-a-time" | "own-term-change" | "match-index-confirmed" | "commit-never-falls" | "commit-majority" | "commit-own-term" | "commit-what-was-sent" | "vote-saved" | "entries-saved" | "own-copy-saved" | "read-confirmed" | "read-committed";
+
+/** The first step of a run that breaks a step rule. */
+export type WrongStep = {
+/** The rule that it breaks. */
+rule: StepRule,
+/** The event that led to the call. */
+seq: number,
+/** When, in µs. */
+atUs: number,
+/** Whose step it is. */
+server: number,
+/** What the server did, and why it must not. */
+sentence: string,
+/** The line of the program that did it, from 1 on, if it is known. */
+line: number | null,
+/** What the paper demands. */
+demand: string,
+/** Where it does so, such as `§5.3`. */
+section: string,
+/** What can follow from such a step. */
+risk: string,
+/** The rule of the built-in Raft without which *Break Raft* shows that. */
+breakRaft: string | null, };

@@ -92,7 +92,12 @@ export function panelsOf(
 }
 
 /** The pictures of the steps before this time that matter most. */
-export function panelsBefore(session: Session, steps: readonly Step[], untilUs: number, most: number): readonly Panel[] {
+export function panelsBefore(
+  session: Session,
+  steps: readonly Step[],
+  untilUs: number,
+  most: number,
+): readonly Panel[] {
   const before = steps.filter(({ atUs }) => atUs < untilUs).sort((a, b) => a.seq - b.seq);
   return chosen(before, session, most).map((step) => stepPanel(session, step));
 }

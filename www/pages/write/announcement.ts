@@ -1,8 +1,8 @@
 // What a screen reader says after a run. The focus stays in the program.
 
-import { mistake } from './verdict-view.ts';
 import { shownStage, stageNumbered, verdictOf } from './selectors.ts';
 import type { State } from './state.ts';
+import { mistake } from './verdict-view.ts';
 
 export function announcementAfter(state: State): string {
   const verdict = verdictOf(state);

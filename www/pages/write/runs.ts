@@ -76,7 +76,9 @@ export class Runs {
     if (broken !== null && broken.text !== state.board?.text && broken.text !== this.#drawn) {
       this.#drawn = broken.text;
       // The page shows the sentence first.
-      setTimeout(() => this.#dispatch({ type: 'storyboardMade', board: tellOwnRun(this.#engine, broken, wrongStep) }));
+      setTimeout(() =>
+        this.#dispatch({ type: 'storyboardMade', board: tellOwnRun(this.#engine, broken, wrongStep) }),
+      );
     }
     const run = shownRun(state);
     if (run !== null && run !== this.#called) {

@@ -42,7 +42,11 @@ export function tellOwnRun(engine: Pick<Engine, 'open'>, run: FoundRun, step: Wr
 }
 
 /** A violation in the same moment needs no picture of its own. */
-function withWrongStep(panels: readonly Panel[], { seq, atUs, server }: WrongStep, session: Session): readonly Panel[] {
+function withWrongStep(
+  panels: readonly Panel[],
+  { seq, atUs, server }: WrongStep,
+  session: Session,
+): readonly Panel[] {
   const same = panels.find(({ frame }) => frame.atUs === atUs);
   const highlight = same?.highlight ?? { ...NO_HIGHLIGHT, names: new Set([`S${server}`]) };
   const text = `S${server} takes the first wrong step.`;

@@ -44,7 +44,8 @@ function wordsAbout(verdict: Verdict, stage: Stage, state: State): TemplateResul
   }
 }
 
-const runs = (attempts: number): string => `${attempts.toLocaleString('en')} ${attempts === 1 ? 'run' : 'runs'}`;
+const runs = (attempts: number): string =>
+  `${attempts.toLocaleString('en')} ${attempts === 1 ? 'run' : 'runs'}`;
 
 const goal = ({ goal, section }: Stage): TemplateResult =>
   html`<p class="sub">${goal} <span class="section">${section}</span></p>`;

@@ -13,6 +13,7 @@ import '../../style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import { announcementAfter } from './announcement.ts';
 import { marksOfCall, marksOfMistake, movedMarks } from './call-marks.ts';
+import filesSheet from './files.css?inline';
 import { type FoldedPart, foldsOf } from './folds.ts';
 import { linkedRun, linkTo, readProgram } from './links.ts';
 import { NO_MARKS } from './marks.ts';
@@ -71,7 +72,7 @@ class WritePage extends Page {
   #settled = '';
 
   constructor() {
-    super([...sheets, ...[editorSheet, programSheet, ownSheet].map(sheetOf)]);
+    super([...sheets, ...[editorSheet, programSheet, filesSheet, ownSheet].map(sheetOf)]);
     this.root.addEventListener('pointerdown', this.#pressed);
   }
 

@@ -78,7 +78,10 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await page.keyboard.press('Control+Shift+K');
   await page.keyboard.press('Control+Enter');
   const pictures = page.getByRole('list', { name: 'The shortest run that breaks the rule' });
-  await expect(pictures.getByRole('button', { name: /takes the first wrong step/ })).toHaveAttribute('aria-pressed', 'true');
+  await expect(pictures.getByRole('button', { name: /takes the first wrong step/ })).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
   await expect(page.getByText("A server's vote stands until its term ends.")).toBeVisible();
   await expect(page.getByText('What follows')).toBeVisible();
   expect(await pictures.getByRole('button').count()).toBeLessThanOrEqual(4);

@@ -134,7 +134,9 @@ test('nothing counts as passed while random runs are left to try', () => {
   const early = ran(begun, searching(1), searching(2), searching(3), passed(1));
   expect([verdictOf(early).type, early.ticks]).toEqual(['searching', 1]);
   const complete = ran(begun, passed(1), passed(2), passed(3));
-  expect(verdictOf(ran(typed(complete, 'other'), searching(1), searching(2), searching(3))).type).toBe('searching');
+  expect(verdictOf(ran(typed(complete, 'other'), searching(1), searching(2), searching(3))).type).toBe(
+    'searching',
+  );
 });
 
 test('all stages passed', () => {

@@ -6,7 +6,7 @@ use super::client_phrases::{get, put, read, read_behind, write};
 use super::phrases::*;
 use crate::{Flaw, Probe, Standard, Trial};
 use raft_core::{Change, Duration, NodeId, ReadMode};
-use raft_scenario::{Command, Fault, Load, LoadKind, Program, Scenario};
+use raft_scenario::{Command, Fault, Link, Load, LoadKind, Program, Scenario};
 use raft_sim::ScenarioRng;
 use raft_trace::{ClientId, Endpoint, Handling, PacketKind, Plan};
 
@@ -51,15 +51,27 @@ impl Theme {
                 (1, isolate),
                 (3, come_back),
             ],
-            Theme::OldMessages => &[(6, hold), (2, hold_votes), (3, release), (1, slow_link)],
+            Theme::OldMessages => &[
+                (6, hold),
+                (2, hold_votes),
+                (3, release),
+                (3, hold_for_a_term),
+                (1, slow_link),
+            ],
             Theme::PowerFailures => &[(2, lose_power), (1, blackout)],
             Theme::Snapshots => &[
                 (4, snapshot),
                 (2, snapshot_twice),
                 (3, hold_snapshot),
                 (3, snapshot_behind),
+                (2, snapshot_unheard),
             ],
-            Theme::Reads => &[(6, read), (3, read_behind), (3, read_after_election)],
+            Theme::Reads => &[
+                (6, read),
+                (3, read_behind),
+                (3, read_after_election),
+                (2, read_in_two_terms),
+            ],
             Theme::Members => &[(8, change_one), (3, change_after_election)],
         }
     }
@@ -82,6 +94,10 @@ pub fn tour(program: &Program, themes: &[Theme], standard: &Standard, seed: u64)
     let rare = [Theme::PowerFailures, Theme::Snapshots, Theme::Reads];
     let mut chosen = themes.to_vec();
     chosen.retain(|theme| !rare.contains(theme) || Some(theme) == themes.last() || rng.percent(40));
+    // Some mistakes show only while the logs are empty.
+    if matches!(themes.last(), Some(Theme::OldMessages | Theme::PowerFailures)) && seed % 5 == 3 {
+        chosen.retain(|theme| *theme != Theme::Writes);
+    }
     let phrases = mix(&chosen, &mut rng);
     let mut scenario = header(&chosen, &mut rng);
     (scenario.seed, scenario.program) = (seed, Some(program.clone()));
@@ -287,6 +303,58 @@ fn come_back(world: &mut SmallWorld) {
     world.wait(10, 40);
 }
 
+/// The next messages of the leader arrive only when it leads again.
+fn hold_for_a_term(world: &mut SmallWorld) {
+    let leader = world.leader();
+    for other in world.servers() {
+        if other != leader && world.rng.percent(80) {
+            hold_next(world, PacketKind::Heartbeat, leader, other);
+        }
+    }
+    world.wait(50, 60);
+    come_back(world);
+}
+
+/// A leader serves reads in two of its terms, and messages of the first one arrive in the second.
+fn read_in_two_terms(world: &mut SmallWorld) {
+    let leader = world.leader();
+    get(world, 1, ReadMode::ReadIndex, leader);
+    world.wait(30, 60);
+    hold_for_a_term(world);
+}
+
+/// The leader does not hear that a follower has its entries, and sends it a snapshot of some of them.
+fn snapshot_unheard(world: &mut SmallWorld) {
+    let leader = world.leader();
+    let unheard = world.other(leader);
+    let cut = |from| {
+        Command::Cut(Link {
+            from: Endpoint::Server(from),
+            to: Endpoint::Server(leader),
+        })
+    };
+    heal(world);
+    world.act(cut(unheard));
+    write(world, 1, Some(leader));
+    world.wait(70, 100);
+    for other in world
+        .servers()
+        .into_iter()
+        .filter(|id| ![leader, unheard].contains(id))
+    {
+        world.act(cut(other));
+    }
+    write(world, 1, Some(leader));
+    world.wait(60, 80);
+    world.act(Command::Snapshot(leader));
+    // After a restart it no longer knows what is committed.
+    world.wait(15, 15);
+    world.act(Command::Fault(Fault::Crash, vec![unheard]));
+    world.act(Command::Fault(Fault::Restart, vec![unheard]));
+    world.wait(60, 70);
+    heal(world);
+}
+
 /// A server needs a snapshot. The snapshot or the reply stays on its way.
 fn hold_snapshot(world: &mut SmallWorld) {
     let leader = world.leader();
@@ -302,6 +370,9 @@ fn hold_snapshot(world: &mut SmallWorld) {
     hold_next(world, kind, leader, behind);
     heal(world);
     world.wait(20, 90);
+    if world.rng.percent(40) {
+        come_back(world);
+    }
 }
 
 /// A leader is cut off and writes alone. The new leader has only a snapshot for it.
