@@ -252,11 +252,7 @@ fn the_program_of_a_scenario_is_never_a_command() {
     );
     std::fs::write(&file, text).expect("a file");
     let file = file.to_string_lossy();
-    assert!(
-        raft(&["run", &file])
-            .1
-            .contains("the world finds no function to call")
-    );
+    assert!(raft(&["run", &file]).1.contains("the program, line 1: "));
     assert_eq!(own(&at_timeout("idle.sh", "exit"), &["--scenario", &file]).0, 0);
     assert!(!proof.exists());
 }

@@ -20,7 +20,7 @@ const BUGS: &[Bug] = &[
     ("request.lastLogTerm === lastLogTerm && ", "", 7, VoteGranted, "return refusal"),
     ("  const refusal = { term: me.currentTerm, voteG", "  resetElectionTimer(); // early\n  const refusal = { term: me.currentTerm, voteG", 7, TimerRunsOn, "// early"),
     ("  entries.forEach(", "  me.log.length = prevLogIndex + 1;\n  entries.forEach(", 8, RemoveOnlyConflicts, "me.log.length = prevLogIndex + 1"),
-    (OF_THIS_TERM, "false) return;\n  const peer = reply.from;\n  for", 8, MatchIndexConfirmed, "me.matchIndex[peer] = Math.max"),
+    ("request.term !== me.currentTerm) return;\n  const peer = reply.from;\n  me.matchIndex", "reply.term !== me.currentTerm) return;\n  const peer = reply.from;\n  me.matchIndex", 12, MatchIndexConfirmed, "request.lastIncludedIndex"),
     ("  me.votedFor = request.from;\n  save();\n", "  me.votedFor = request.from;\n", 9, VoteSaved, "me.votedFor = request.from"),
     ("  });\n  save();\n", "  });\n", 9, EntriesSaved, "me.log.push(entry)"),
     ("command });\n  save();\n", "command });\n", 9, OwnCopySaved, "command }"),

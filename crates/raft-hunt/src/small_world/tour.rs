@@ -72,7 +72,7 @@ impl Theme {
                 (3, read_after_election),
                 (2, read_in_two_terms),
             ],
-            Theme::Members => &[(8, change_one), (3, change_after_election)],
+            Theme::Members => &[(8, change_one), (3, change_after_election), (1, come_and_go)],
         }
     }
 }
@@ -408,11 +408,14 @@ fn read_after_election(world: &mut SmallWorld) {
     get(world, 1, ReadMode::ReadIndex, new);
 }
 
-/// The leader adds or removes one server. At least two voters stay.
 fn change_one(world: &mut SmallWorld) {
-    let (leader, any) = (world.leader(), world.server());
-    // The same server often comes and goes.
-    let server = world.rng.one_of(&[any, NodeId(4)]);
+    let server = world.server();
+    toggle(world, server);
+}
+
+/// The leader adds a server, or removes it if it is a member. At least two voters stay.
+fn toggle(world: &mut SmallWorld, server: NodeId) {
+    let leader = world.leader();
     let memory = world.trial.referee().and_then(|referee| referee.memory(leader));
     let change = match memory.map(|memory| &memory.configuration) {
         Some(members) if !members.is_voter(server) => Change::AddVoter(server),
@@ -430,4 +433,22 @@ fn change_after_election(world: &mut SmallWorld) {
         world.wait(30, 90);
     }
     change_one(world);
+}
+
+/// A server joins and leaves. The same leader adds it again in a later term.
+fn come_and_go(world: &mut SmallWorld) {
+    let (leader, server) = (world.leader(), NodeId(4));
+    heal(world);
+    for is_later_term in [false, false, true] {
+        if is_later_term {
+            world.act(Command::Fault(Fault::Restart, world.servers()));
+            elect_other(world);
+            world.wait(30, 60);
+            world.act(Command::Timeout(leader));
+            world.await_leader(leader, 40);
+        }
+        write(world, 1, Some(leader));
+        world.wait(90, 120);
+        toggle(world, server);
+    }
 }
