@@ -8,6 +8,14 @@ use raft_scenario::Scenario;
 use raft_trace::{Event, Property, Referee, StepRule, Weight, WorldTime, WrongStep};
 use std::rc::Rc;
 
+/// After so many steps of the simulation, a scenario is not shortened any further. Only runs with long logs need more.
+const SHRINK_STEPS: u64 = 80_000;
+
+/// Whether to try a shorter scenario after so much work. A program need not work with fewer than three servers.
+pub(crate) fn is_worth_a_try(shorter: &Scenario, original: &Scenario, work: u64) -> bool {
+    work < SHRINK_STEPS && shorter.servers >= original.servers.min(3)
+}
+
 /// The first thing that is wrong in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flaw {
@@ -94,14 +102,15 @@ impl Standard {
         trial.flaw().zip(trial.harmed())
     }
 
-    /// Removes everything from the scenario that this flaw does not need. `None` if the run does not have it.
+    /// Removes everything from the scenario that this flaw does not need, as far as a few seconds allow. `None` if the run does not have it.
     #[must_use]
     pub fn shrink(&self, scenario: &Scenario, flaw: Flaw) -> Option<Shrunk> {
         let mut work = 0;
         let scenario = match flaw {
             Flaw::Stuck(probe) => probe.shrink(scenario, self, &mut work)?,
             _ => shrink_while(scenario, None, &mut |shorter| {
-                let (found, at) = self.first_flaw(shorter, &mut work)?;
+                let (found, at) = is_worth_a_try(shorter, scenario, work)
+                    .then(|| self.first_flaw(shorter, &mut work))??;
                 (found == flaw).then_some(at)
             })?,
         };

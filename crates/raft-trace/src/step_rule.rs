@@ -126,7 +126,7 @@ step_rules! {
         "A server restarts its election timer when it hears from the current leader, and when it grants a vote."
         "Needless elections replace a leader that works.";
     TimerRunsOn "timer-runs-on" "§5.2" Calls CostsTime [TimerOnlyWhenHeard]
-        "A refused candidate and a leader of an earlier term do not restart the election timer."
+        "A server does not restart its election timer for a candidate that it refuses, or for a leader of an earlier term."
         "A server that cannot lead keeps the others from standing for election.";
 
     // Replication.

@@ -84,8 +84,8 @@ describe('the program', () => {
 });
 
 describe('the marks of a call', () => {
-  test('say what the function got, changed and answered, and which line did harm', () => {
-    const { ran, wrong, notes } = marksOfCall(CALL, 'OneVotePerTerm');
+  test('say what the function got, changed and answered, and which line is wrong', () => {
+    const { ran, wrong, notes } = marksOfCall(CALL, 16);
     expect(ran).toEqual([15, 16, 17]);
     expect(wrong).toEqual([16]);
     expect(notes.map(({ line, kind }) => [line, kind])).toEqual([

@@ -1,6 +1,7 @@
 //! The end of a tour: all faults end, and the cluster must serve one more client. Step rules cannot find what never happens.
 
 use super::SmallWorld;
+use crate::flaw::is_worth_a_try;
 use crate::shrink::shrink_while;
 use crate::{Standard, Trial};
 use raft_core::{Duration, ReadMode, Span};
@@ -84,7 +85,7 @@ impl Probe {
 
     /// Shortens the faults of a tour that is stuck, and adds its end.
     pub(crate) fn shrink(self, faults: &Scenario, standard: &Standard, work: &mut u64) -> Option<Scenario> {
-        let mut ended = |faults: &Scenario| {
+        let ended = |faults: &Scenario, work: &mut u64| {
             let mut scenario = faults.clone();
             scenario.script.retain(|timed| timed.command != Command::End);
             let last = scenario.script.last().map_or(WorldTime(0), |timed| timed.at);
@@ -95,8 +96,11 @@ impl Probe {
             *work += world.trial.steps;
             is_stuck.then_some((world.scenario, last))
         };
-        let shortest = shrink_while(faults, None, &mut |shorter| Some(ended(shorter)?.1))?;
-        Some(ended(&shortest)?.0)
+        let shortest = shrink_while(faults, None, &mut |shorter| {
+            let (_, last) = is_worth_a_try(shorter, faults, *work).then(|| ended(shorter, work))??;
+            Some(last)
+        })?;
+        Some(ended(&shortest, work)?.0)
     }
 }
 
