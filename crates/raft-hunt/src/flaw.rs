@@ -4,16 +4,24 @@ use crate::Harm;
 use crate::Trial;
 use crate::shrink::{Shrunk, shrink_while, with_expectation};
 use raft_lab::Run;
-use raft_scenario::Scenario;
+use raft_scenario::{Command, Scenario, Timed};
 use raft_trace::{Event, Property, Referee, StepRule, Weight, WorldTime, WrongStep};
 use std::rc::Rc;
 
 /// After so many steps of the simulation, a scenario is not shortened any further. Only runs with long logs need more.
 const SHRINK_STEPS: u64 = 80_000;
 
-/// Whether to try a shorter scenario after so much work. A program need not work with fewer than three servers.
+/// Whether to try a shorter scenario after so much work. A program need not work with fewer than three servers, and a burst of writes
+/// that does not stop makes a run longer.
 pub(crate) fn is_worth_a_try(shorter: &Scenario, original: &Scenario, work: u64) -> bool {
-    work < SHRINK_STEPS && shorter.servers >= original.servers.min(3)
+    let is_load = |timed: &&Timed| matches!(timed.command, Command::Load { .. } | Command::LoadStop(_));
+    let never_stops = |scenario: &Scenario| {
+        let last = scenario.script.iter().rfind(is_load);
+        last.is_some_and(|timed| matches!(timed.command, Command::Load { .. }))
+    };
+    work < SHRINK_STEPS
+        && shorter.servers >= original.servers.min(3)
+        && (never_stops(original) || !never_stops(shorter))
 }
 
 /// The first thing that is wrong in a run.

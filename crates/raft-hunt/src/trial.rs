@@ -2,11 +2,27 @@
 
 use crate::service::Service;
 use crate::{Flaw, Harm, Standard};
-use raft_core::Rule;
+use raft_core::{Body, Rule};
 use raft_lab::Run;
 use raft_scenario::{Command, Expected, Scenario, Setting};
 use raft_sim::World;
-use raft_trace::{Referee, Violation, WorldTime};
+use raft_trace::{Event, Packet, Referee, TraceEvent, Violation, WorldTime};
+
+/// For a program, so many entries in messages are as much work as one more step.
+const ENTRIES_PER_STEP: u64 = 2;
+
+fn entries_in(event: &TraceEvent) -> u64 {
+    match &event.event {
+        Event::Sent {
+            packet: Packet::Raft { message },
+            ..
+        } => match &message.body {
+            Body::AppendEntries { entries, .. } => entries.len() as u64,
+            _ => 0,
+        },
+        _ => 0,
+    }
+}
 
 /// A run in progress. Clones are cheap.
 #[derive(Clone, Debug)]
@@ -17,6 +33,7 @@ pub struct Trial {
     harm: Option<Harm>,
     /// When the harm was done.
     harmed: Option<WorldTime>,
+    has_program: bool,
     /// With a referee, the first flaw counts as the harm.
     refereed: Option<Box<Refereed>>,
     /// The number of steps of the simulation. Searches measure their work in this unit.
@@ -61,6 +78,7 @@ impl Trial {
             service: Service::default(),
             harm,
             harmed: None,
+            has_program: scenario.program.is_some(),
             refereed,
             steps: 0,
         };
@@ -124,6 +142,9 @@ impl Trial {
         let before = self.run.violations().len();
         let lasts = self.lasts();
         step(&mut self.run);
+        if self.has_program {
+            self.steps += self.run.moment().iter().map(entries_in).sum::<u64>() / ENTRIES_PER_STEP;
+        }
         if let Some(refereed) = self.refereed.as_deref_mut() {
             let Refereed {
                 referee,

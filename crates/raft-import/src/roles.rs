@@ -1,7 +1,7 @@
 //! Finds out which number stands for which role, by what servers with that number do.
 
 use crate::line::PrintedRole;
-use crate::row::{Row, RowState, steps};
+use crate::row::{List, Row, RowState, steps};
 use crate::style::Question;
 use raft_core::Role;
 use std::collections::{BTreeMap, BTreeSet};
@@ -63,7 +63,7 @@ impl Roles {
                 continue;
             };
             let rises = state.term > before.term;
-            let length = |state: &RowState| state.list().map(|list| list.len());
+            let length = |state: &RowState| state.list().map(List::len);
             if from != to || rises {
                 *self.moves.entry((from, to, rises)).or_default() += 1;
             } else if state.commit > before.commit || length(state) > length(before) {

@@ -295,6 +295,17 @@ impl fmt::Display for Violation {
     }
 }
 
+/// The other server can be the same one at an earlier time.
+fn logs_differ([server, other]: [NodeId; 2], index: u64, term: u64) -> String {
+    let entry = format!("entry of term {term} at index {index}");
+    match server == other {
+        true => format!("{server} still has its {entry}, but that entry or one before it has changed."),
+        false => format!(
+            "{server} has an {entry}, as {other} had, but their logs differ at that index or before it."
+        ),
+    }
+}
+
 impl fmt::Display for Evidence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -321,21 +332,7 @@ impl fmt::Display for Evidence {
                 index,
                 term,
                 other,
-            } if server == other => write!(
-                f,
-                "{server} still has its entry of term {} at index {}, but that entry or one before it has changed.",
-                term.0, index.0
-            ),
-            Evidence::LogsDiffer {
-                server,
-                index,
-                term,
-                other,
-            } => write!(
-                f,
-                "{server} has an entry of term {} at index {}, as {other} had, but their logs differ at that index or before it.",
-                term.0, index.0
-            ),
+            } => f.write_str(&logs_differ([*server, *other], index.0, term.0)),
             Evidence::LeaderLacks {
                 leader,
                 term,

@@ -65,6 +65,7 @@ impl Theme {
                 (3, hold_snapshot),
                 (3, snapshot_behind),
                 (2, snapshot_unheard),
+                (2, snapshot_overtakes),
             ],
             Theme::Reads => &[
                 (6, read),
@@ -72,7 +73,12 @@ impl Theme {
                 (3, read_after_election),
                 (2, read_in_two_terms),
             ],
-            Theme::Members => &[(8, change_one), (3, change_after_election), (1, come_and_go)],
+            Theme::Members => &[
+                (8, change_one),
+                (3, change_after_election),
+                (1, come_and_go),
+                (1, add_twice),
+            ],
         }
     }
 }
@@ -375,6 +381,25 @@ fn hold_snapshot(world: &mut SmallWorld) {
     }
 }
 
+/// A snapshot arrives just after a newer one.
+fn snapshot_overtakes(world: &mut SmallWorld) {
+    let leader = world.leader();
+    let behind = world.other(leader);
+    world.separate(&[behind]);
+    hold_next(world, PacketKind::InstallSnapshot, leader, behind);
+    for _ in 0..2 {
+        write(world, 1, Some(leader));
+        write(world, 1, Some(leader));
+        world.wait(90, 110);
+        world.act(Command::Snapshot(leader));
+    }
+    heal(world);
+    world.wait(15, 65);
+    while !world.held.is_empty() {
+        release(world);
+    }
+}
+
 /// A leader is cut off and writes alone. The new leader has only a snapshot for it.
 fn snapshot_behind(world: &mut SmallWorld) {
     let old = world.leader();
@@ -451,4 +476,23 @@ fn come_and_go(world: &mut SmallWorld) {
         world.wait(90, 120);
         toggle(world, server);
     }
+}
+
+/// A leader that is cut off adds a server, and loses that change and its last entries. It adds the server again in a later term.
+fn add_twice(world: &mut SmallWorld) {
+    let (leader, server) = (world.leader(), NodeId(4));
+    write(world, 1, Some(leader));
+    world.wait(90, 120);
+    world.separate(&[leader, server]);
+    toggle(world, server);
+    burst(world, 6);
+    world.wait(100, 150);
+    for stands in [NodeId(leader.0 % 3 + 1), leader] {
+        world.act(Command::Timeout(stands));
+        world.await_leader(stands, 40);
+        write(world, 2, Some(stands));
+        world.separate(&[server]);
+        world.wait(120, 150);
+    }
+    toggle(world, server);
 }

@@ -51,7 +51,7 @@ pub(crate) fn record(scenario: &Scenario, most: usize) -> Recorded {
             match event.event {
                 Event::Restarted { server } => lives[server.0 as usize - 1] += 1,
                 Event::PoweredOff { server, .. } => {
-                    forget_unsaved(&mut shots, &state.servers[server.0 as usize - 1])
+                    forget_unsaved(&mut shots, &state.servers[server.0 as usize - 1]);
                 }
                 _ => {}
             }
