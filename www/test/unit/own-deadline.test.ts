@@ -118,8 +118,15 @@ test('a refused run has no branches', () => {
   expect(session.frame(1, 0).limit).toBe(LATE);
 });
 
-test('in a worker each call has its own time, and a late one is an error', async () => {
+/** Lets the worker read a program while the clock stands still. With 50 ms for each look, the parser itself would be late. */
+function readInWorker(program: string): void {
+  msPerLook = 0;
+  worker.Judging.begin(program, 1).free();
   msPerLook = 50;
+}
+
+test('in a worker each call has its own time, and a late one is an error', async () => {
+  readInWorker(COMPLETE);
   const before = now;
   expect(worker.Judging.begin(COMPLETE, 1).passes).toBe(true);
   expect(now - before).toBeGreaterThan(4000);
@@ -129,12 +136,10 @@ test('in a worker each call has its own time, and a late one is an error', async
 });
 
 test('a program that is late only in a random run never passes', () => {
-  msPerLook = 50;
   const line = '  me.votes = [me.id];\n';
-  const judging = worker.Judging.begin(
-    COMPLETE.replace(line, `${line}if (me.peers.length > 3) ${ENDLESS}\n`),
-    3,
-  );
+  const program = COMPLETE.replace(line, `${line}if (me.peers.length > 3) ${ENDLESS}\n`);
+  readInWorker(program);
+  const judging = worker.Judging.begin(program, 3);
   expect(judging.passes).toBe(true);
   expect(() => judging.advance(1e9)).toThrow(LATE);
   expect(() => judging.passes).toThrow(LATE);
