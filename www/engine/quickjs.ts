@@ -102,6 +102,11 @@ class Deadline {
     port2.postMessage(null);
   }
 
+  /** A program has been read and loaded. That happens once, and is mostly the time of the parser. So it does not count for the task. */
+  skipLoading(): void {
+    if (this.#taskBegan !== null) this.#taskBegan = performance.now();
+  }
+
   #isOver(now: number): boolean {
     return now - this.#callBegan >= this.#callMs || now - (this.#taskBegan ?? now) >= this.#taskMs;
   }
@@ -286,6 +291,7 @@ class Machine {
 
   /** The program is loaded. The next QuickJS for this key begins here. */
   keep(): void {
+    this.#deadline.skipLoading();
     const memory = new Uint8Array(this.#quickjs.memory.buffer);
     this.#machines.keep(this.key, memory.slice(0, memory.findLastIndex((byte) => byte !== 0) + 1));
   }

@@ -115,9 +115,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await expect(page.getByRole('group', { name: 'Cluster' })).toBeVisible();
 });
 
-test('a rule about entries is told with the logs, beside the message that the function got', async ({
-  page,
-}) => {
+test('a rule about entries is told with the logs, beside the line that did it', async ({ page }) => {
   const solution = readFileSync('crates/raft-own/src/course/solution.js', 'utf8');
   const buffer = Buffer.from(solution.replace(/^ *(?:if \(request\.lastLogTerm|\/\/).*\n/gm, ''));
   await page.goto('./?own');
@@ -129,7 +127,8 @@ test('a rule about entries is told with the logs, beside the message that the fu
   await expect(page.getByRole('heading', { name: 'Stage 7 · Who may lead' })).toBeVisible();
   await expect(page.locator('.frames .harm .logs .entry').first()).toBeVisible();
   await page.getByRole('button', { name: /takes the first wrong step/ }).click();
-  await expect(page.locator('.own-note.got')).toBeInViewport();
+  await expect(page.locator('.own-note.got')).toContainText('lastLogTerm');
+  await expect(page.locator('.own-note.sent')).toBeInViewport();
   await expect(page.locator('.own-note.sent')).toContainText('voteGranted: true');
 });
 
