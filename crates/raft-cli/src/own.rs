@@ -117,6 +117,10 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     }
     if !arguments.json && arguments.stage.is_none() && arguments.scenario.is_none() {
         outln!("Your Raft has passed all stages.");
+        if arguments.runs < Exam::RUNS {
+            let (runs, usual) = (arguments.runs, Exam::RUNS);
+            outln!("That says less than usual: --runs is {runs} instead of {usual}.");
+        }
     }
     Ok(ExitCode::SUCCESS)
 }
