@@ -178,7 +178,7 @@ export function describeNote(
             : ifOn(
                 off,
                 ['effective-when-appended', 'roll-back-configuration', 'configuration-from-disk'],
-                'A server uses the latest configuration in its log, committed or not (§6, thesis 4.1).',
+                'In the paper, a server uses the latest configuration in its log, committed or not (§6, thesis 4.1).',
               ),
       };
     case 'ChangeRefused':

@@ -33,7 +33,7 @@ export function describeOrder({ server, order }: Of<'Ordered'>, off: RulesOff): 
     case 'Change':
       return {
         what: `${name} is told to ${changeText(order.change)}.`,
-        why: `A membership change is an entry in the log. ${ifOn(off, ['effective-when-appended'], 'A server uses it as soon as its log has the entry (§6, thesis 4.1).')}`,
+        why: `A membership change is an entry in the log. ${ifOn(off, ['effective-when-appended'], 'In the paper, a server uses it as soon as its log has the entry (§6, thesis 4.1).')}`,
       };
     case 'Transfer':
       return {

@@ -15,6 +15,7 @@ export const DEFAULTS: Readonly<Record<string, string>> = {
   "check-quorum": "off",
   "stickiness": "off",
   "promote-at": "100%",
+  "membership": "when-appended",
   "no-op": "on",
   "drift-bound": "0%",
   "reads": "log",

@@ -200,7 +200,7 @@ export type DiagnosisFrame = {
 voters: string,
 /** What went wrong: first what still does, then the longest. */
 findings: Array<FindingFrame>,
-/** What helps, each tried in a run of its own. */
+/** What helps, each tried in a run of its own. The smallest change comes first. */
 remedies: Array<RemedyFrame>,
 /** The longest time in µs from the loss of a leader until the next one committed something. */
 longestChangeUs: number | null, };
@@ -984,7 +984,9 @@ commands: string,
 /** Whether it is a setting that would have helped from the start. Otherwise it is a step that helps now. */
 isSetting: boolean,
 /** What happens with it. */
-result: string, };
+result: string,
+/** What it can destroy. */
+risk: string | null, };
 
 /** A server's answer to a client. */
 export type Reply = { "type": "Done",

@@ -4,7 +4,7 @@
 export const SETTINGS = [
   {
     name: "election-timeout",
-    scope: "",
+    scope: "[server]",
     kind: "range",
     values: ["1ms", "60s"],
     initial: "150ms..300ms",
@@ -144,6 +144,17 @@ export const SETTINGS = [
     protocol: "raft",
     label: "Learner’s share",
     description: "Which share of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).",
+  },
+  {
+    name: "membership",
+    scope: "",
+    kind: "choice",
+    values: ["when-appended", "when-applied"],
+    initial: "when-appended",
+    group: "log",
+    protocol: "raft",
+    label: "A change of members counts",
+    description: "From when a server uses a change of members. when-appended: as soon as its log has the entry (§6). when-applied: when it has applied the entry, as in etcd.",
   },
   {
     name: "no-op",

@@ -44,7 +44,7 @@ const finding = ({ effect, cause, firstUs, lasts }: FindingFrame, dispatch: Disp
 
 /** A setting opens the run again from its start. A step is taken now. */
 function remedy(
-  { commands, isSetting, result }: RemedyFrame,
+  { commands, isSetting, result, risk }: RemedyFrame,
   text: string,
   dispatch: Dispatch,
 ): TemplateResult {
@@ -58,5 +58,5 @@ function remedy(
   };
   return html`<li><code>${commands}</code>
     <button type="button" class="button" @click=${apply}>${isSetting ? 'Run again with it' : 'Do it now'}</button>
-    <span class="soft">${capitalized(result)}.</span></li>`;
+    <span class="soft">${capitalized(result)}.${risk ? html` <b>Risk:</b> ${risk}` : nothing}</span></li>`;
 }

@@ -2,6 +2,9 @@
 
 use crate::input;
 use crate::out::outln;
+use crate::progress::Progress;
+use raft_lab::Run;
+use raft_lab::experiments::check_expectations_of;
 use std::process::ExitCode;
 
 /// Run scenarios and check every `expect` in them
@@ -13,6 +16,7 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
+A folder stands for every scenario below it.
 Prints a sentence for each expectation that does not hold, and then exits with status 1.
 
 Example:
@@ -20,8 +24,11 @@ Example:
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let (mut passed, mut failed) = (0, 0);
-    for named in &arguments.files.read()? {
-        let verdicts = raft_lab::experiments::check_expectations(&named.scenario);
+    for named in &arguments.files.with_all_subfolders()?.read()? {
+        let mut progress = Progress::until(named.scenario.ends_at());
+        let mut run = Run::new(&named.scenario);
+        let verdicts = check_expectations_of(&named.scenario, &mut run, &mut |event| progress.observe(event));
+        drop(progress);
         let broken = verdicts.iter().filter(|verdict| !verdict.holds).count();
         let held = verdicts.len() - broken;
         let mark = if broken == 0 { '✓' } else { '✗' };

@@ -60,6 +60,20 @@ impl Files {
         sources.iter().map(parse).collect()
     }
 
+    /// The same arguments, in which a folder is replaced by all `.raft` files below it.
+    pub(crate) fn with_all_subfolders(&self) -> Result<Files, String> {
+        let mut names = Vec::new();
+        for name in &self.names {
+            let mut found = Vec::new();
+            if Path::new(name).is_dir() {
+                scenarios_below(Path::new(name), &mut found)?;
+            }
+            names.extend(found.is_empty().then(|| name.clone()));
+            names.extend(found.iter().map(|path| path.display().to_string()));
+        }
+        Ok(Files { names })
+    }
+
     /// Reads the only scenario.
     pub(crate) fn read_one(&self) -> Result<Named, String> {
         let mut all = self.read()?;
@@ -165,6 +179,15 @@ fn expand(path: &Path) -> Result<Vec<PathBuf>, String> {
         return Err(format!("{}: no .raft file in this folder", path.display()));
     }
     Ok(found)
+}
+
+/// Adds the `.raft` files in a folder and in all folders below it. It follows no link to a folder, which could lead in a circle.
+fn scenarios_below(folder: &Path, found: &mut Vec<PathBuf>) -> Result<(), String> {
+    found.extend(scenarios_in(folder)?.into_iter().filter(|path| !path.is_dir()));
+    let mut folders = list(folder)?
+        .into_iter()
+        .filter(|path| path.is_dir() && !path.is_symlink());
+    folders.try_for_each(|folder| scenarios_below(&folder, found))
 }
 
 /// Returns the `.raft` files in a folder.

@@ -20,6 +20,7 @@ mod out;
 mod own;
 mod packed;
 mod picture;
+mod progress;
 mod reads;
 mod rules;
 mod run;
@@ -50,7 +51,8 @@ Example:
 
 A scenario (FILE) is one of:
   scenarios/leader-crash.raft  a file
-  scenarios                    a folder: all .raft files in it, or in its subfolders if it has none
+  scenarios                    a folder: all .raft files in it, or in its subfolders if it has none;
+                               for `check`, all below it
   -                            standard input
   'raft 1;servers 3;@1s end'   a scenario on one line
   'https://…#raft+1/1s+end'    a link to a scenario

@@ -6,6 +6,7 @@ mod report;
 
 use crate::input::{self, Named};
 use crate::out::{out, outln};
+use crate::progress::Progress;
 use diagnosis::Diagnosed;
 use raft_lab::Run;
 use raft_lab::diagnosis::{Observer, remedies};
@@ -86,7 +87,9 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
     let mut history = History::default();
     let to = arguments.to.unwrap_or(WorldTime(u64::MAX));
     let mut ladder = arguments.ladder.then(|| TextDiagram::new(arguments.from, to));
+    let mut progress = (!arguments.ladder).then(|| Progress::until(named.scenario.ends_at()));
     run.observe_until(named.scenario.ends_at(), |event| {
+        progress.iter_mut().for_each(|progress| progress.observe(event));
         figures.observe(event);
         observer.observe(event);
         history.observe(event);
@@ -98,6 +101,7 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
             out!("{}", ladder.take());
         }
     });
+    drop(progress);
     if let Some(mut ladder) = ladder {
         outln!("{}", ladder.finish());
     }
@@ -114,10 +118,18 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
     } else {
         REMEDY_EVENTS
     };
-    let diagnosed = observer.until(now).map(|diagnosis| Diagnosed {
-        remedies: remedies(&named.scenario, now, &diagnosis, &so_far, budget),
-        diagnosis,
-    });
+    let diagnosed = observer
+        .until(now, run.world().settings())
+        .map(|diagnosis| Diagnosed {
+            remedies: remedies(
+                &named.scenario,
+                now,
+                &diagnosis,
+                (&so_far, run.violations()),
+                budget,
+            ),
+            diagnosis,
+        });
     if arguments.json {
         let report = report::json(&named.scenario, &run, &figures, diagnosed.as_ref())?;
         outln!("{report}");

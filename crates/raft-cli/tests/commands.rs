@@ -300,6 +300,18 @@ fn a_folder_without_scenarios_stands_for_its_subfolders() {
 }
 
 #[test]
+fn check_finds_every_scenario_below_a_folder() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("nested-scenarios");
+    std::fs::create_dir_all(folder.join("a/b")).expect("a folder");
+    for (file, term) in [("top.raft", 0), ("a/b/deep.raft", 9)] {
+        std::fs::write(folder.join(file), format!("raft 1;@1ms end;expect term {term}")).expect("a file");
+    }
+    let told = stdout(&raft(&["check", folder.to_str().expect("a plain path")], ""));
+    assert!(told.contains("deep.raft: 0 of 1 hold"), "{told}");
+    assert!(told.ends_with("1 passed, 1 failed\n"), "{told}");
+}
+
+#[test]
 fn every_committed_scenario_holds() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
     let output = raft(&["check", folder.to_str().expect("a plain path")], "");

@@ -1,6 +1,7 @@
 //! The tests of sessions, views and experiments. They are one program, because building a program for each file would take minutes.
 
 mod added_clients;
+mod applied_changes;
 mod branches;
 mod captions;
 mod check_quorum;
@@ -28,3 +29,4 @@ mod sweep;
 mod systems;
 mod text_diagram;
 mod tried_read;
+mod unexplained;

@@ -14,7 +14,7 @@ fn systems_with_check_quorum() -> Vec<(String, [u64; 3])> {
         let scenario = Scenario::parse(&format!("raft 1\nservers 3\n{settings}")).expect(&name);
         let in_force = Settings::of(&scenario);
         if in_force.check_quorum {
-            let Span { min, max } = in_force.election_timeout;
+            let Span { min, max } = in_force.election_timeouts();
             found.push((settings, [min, max, in_force.heartbeat].map(|d| d.0 / 1_000)));
         }
     }

@@ -19,8 +19,16 @@ fn examine(scenario: &Scenario) -> (Diagnosis, Vec<Remedy>) {
         observer.observe(event);
     });
     let now = run.now();
-    let diagnosis = observer.until(now).expect("the servers run Raft");
-    let remedies = remedies(scenario, now, &diagnosis, &figures.until(now), BUDGET);
+    let diagnosis = observer
+        .until(now, run.world().settings())
+        .expect("the servers run Raft");
+    let remedies = remedies(
+        scenario,
+        now,
+        &diagnosis,
+        (&figures.until(now), run.violations()),
+        BUDGET,
+    );
     (diagnosis, remedies)
 }
 
@@ -99,13 +107,13 @@ fn a_leader_whose_disk_hangs_is_named() {
 #[test]
 fn a_leader_that_hears_nobody_is_named() {
     let text = "servers 3\n@100ms timeout S1\n@400ms cut S2->S1\n@400ms cut S3->S1\n@500ms load C1 put every 50ms\n@10s end";
-    assert_eq!(answer(text), "deaf-leader S1: set check-quorum on, heal");
+    assert_eq!(answer(text), "deaf-leader S1: heal, set check-quorum on");
 }
 
 #[test]
 fn two_voters_do_not_survive_a_failure() {
     let text = "servers 2\n@300ms load C1 put every 20ms\n@3s crash S2\n@8s end";
-    assert_eq!(answer(text), "no-majority S2: restart S2");
+    assert_eq!(answer(text), "no-majority S2: restart S2, recover S1");
     let (diagnosis, _) = examine(&parse(text));
     assert_eq!(
         diagnosis.quorum.text(),
@@ -221,4 +229,96 @@ fn no_time_is_explained_twice() {
             assert!(finding.cause_text().ends_with('.'), "{}", finding.cause_text());
         }
     }
+}
+
+#[test]
+fn a_leader_that_applies_more_slowly_than_clients_write_is_named() {
+    let text =
+        "servers 3;set apply 20ms;set client-window 100;@0ms timeout S1;@500ms load C1 put every 5ms;@8s end";
+    assert_eq!(answer(text), "slow-apply S1");
+}
+
+#[test]
+fn an_election_while_the_others_were_down_is_named() {
+    let text = "set pre-vote on;@0ms crash S2 S3;@10ms timeout S1;@100ms restart S2 S3;@4s end";
+    assert_eq!(like_etcd(text), "election-without-voters S2 S3");
+}
+
+#[test]
+fn disks_that_silence_followers_are_named() {
+    let text = "set pre-vote on;set check-quorum on;set storage blocking;@0ms timeout S1;@500ms load C1 put after 20ms;@2s stall S2 6s;@2s stall S3 6s;@15s end";
+    assert_eq!(
+        like_etcd(text),
+        "followers-wait-for-disks S2 S3: set storage parallel"
+    );
+}
+
+#[test]
+fn a_slow_server_that_one_client_depends_on_is_named() {
+    let text = "servers 3;clients 2;set pre-vote on;set client-retry never;set storage blocking;@0ms timeout S1;@300ms load C1 put every 50ms;@1s stall S3 60s;@1s load C2 get every 100ms via S3;@10s end";
+    assert_eq!(answer(text), "asked-server S3");
+}
+
+#[test]
+fn a_recovery_comes_last_and_says_its_risk() {
+    let (_, remedies) = examine(&parse(
+        "servers 3;@0ms timeout S1;@1s crash S2 S3;@1s C1 put x=1 within 60s;@2s crash S1;@2s restart S1;@4s end",
+    ));
+    let told: Vec<_> = remedies
+        .iter()
+        .map(|one| (&*one.commands, one.risk.is_some()))
+        .collect();
+    assert_eq!(told, [("restart S2 S3", false), ("recover S1", true)]);
+}
+
+#[test]
+fn the_rule_that_is_off_is_the_cure_of_a_violation() {
+    let text = include_str!("../../../scenarios/broken/one-vote.raft");
+    for text in [
+        text.to_owned(),
+        text.replace("\noff one-vote", "\noff leave-joint\n@0ms off one-vote"),
+    ] {
+        let (_, remedies) = examine(&Scenario::parse(&text).expect("a scenario"));
+        assert_eq!(remedies[0].commands, "on one-vote");
+    }
+}
+
+/// Whether a write succeeds after these servers have crashed.
+fn survives(start: &str, crashed: u32) -> bool {
+    let crashes = (1..=5).filter(|n| crashed >> (n - 1) & 1 == 1);
+    let crashes: String = crashes.map(|n| format!("@4001ms crash S{n};")).collect();
+    let scenario = parse(&format!(
+        "{start};{crashes}@4002ms load C1 stop;@6s C2 put y=1 within 2500ms;@9s end;expect C2 ok"
+    ));
+    raft_lab::experiments::check_expectations(&scenario)[0].holds
+}
+
+#[test]
+fn as_many_voters_as_may_fail_can_crash_and_no_more() {
+    for (servers, fault, may_fail) in [
+        (3, "seed 1", 1),
+        (3, "set fsync S3 3s;set bandwidth S1->S3 3kB/s", 0),
+        (3, "@1s stall S3 60s", 0),
+        (3, "@1s cut S2->S3", 0),
+        (3, "@1s set loss S3->S1 100%", 0),
+        (3, "@3999ms set disk S2 full", 0),
+        (5, "@3999ms set fsync S4 10s", 1),
+        (5, "@1s cut S2->S3", 2),
+    ] {
+        let start = format!(
+            "servers {servers};clients 2;set pre-vote on;set check-quorum on;{fault};@0ms timeout S1;@500ms load C1 put every 50ms"
+        );
+        let (diagnosis, _) = examine(&parse(&format!("{start};@4s end")));
+        assert_eq!(diagnosis.quorum.may_fail, Some(may_fail as usize), "{fault}");
+        let sets = |size| (0..1u32 << servers).filter(move |set| set.count_ones() == size);
+        assert!(sets(may_fail).all(|set| survives(&start, set)), "{fault}");
+        assert!(!sets(may_fail + 1).all(|set| survives(&start, set)), "{fault}");
+    }
+}
+
+#[test]
+fn a_server_with_a_short_timeout_of_its_own_leads_first() {
+    let scenario =
+        parse("set election-timeout 5s..6s;set election-timeout S4 200ms;@1s end;expect leader S4");
+    assert!(raft_lab::experiments::check_expectations(&scenario)[0].holds);
 }

@@ -105,7 +105,7 @@ fn violations(seeds: Range<u32>) -> Vec<String> {
                 "raft 1\nservers {}\nclients 1\nseed {seed}\n{settings}",
                 3 + seed % 3
             );
-            let longest = Settings::of(&parse(&start)).election_timeout.max;
+            let longest = Settings::of(&parse(&start)).election_timeouts().max;
             let end = (15 * longest.0).max(10_000_000);
             let scenario = parse(&format!("{start}@0ms load C1 put every 1s\n@{end}us end\n"));
             let mut run = Run::new(&scenario);

@@ -39,7 +39,7 @@ fn a_cluster_like_any_system_soon_has_a_leader_and_keeps_it() {
             let scenario = parse(&format!(
                 "raft 1\nservers {servers}\nclients 0\nseed {seed}\n{settings}@3600s end\n"
             ));
-            let soon = WorldTime(3 * Settings::of(&scenario).election_timeout.max.0);
+            let soon = WorldTime(3 * Settings::of(&scenario).election_timeouts().max.0);
             let mut run = Run::new(&scenario);
             run.until(soon);
             let first = leader(&run);
@@ -76,7 +76,7 @@ fn a_crashed_leader_has_a_successor_when_the_file_says() {
             let head = format!("raft 1\nservers {servers}\nclients 0\n");
             let times = Settings::of(&parse(&format!("{head}{settings}")));
             // The leader crashes at any time between two heartbeats.
-            let from = 8 * times.election_timeout.max.0;
+            let from = 8 * times.election_timeouts().max.0;
             let to = from + times.heartbeat.0;
             let sweep = Sweep::new(&parse(&format!(
                 "{head}runs 100\nmeasure leaderless\n{settings}@{from}us..{to}us crash leader\n@{}us end\n",

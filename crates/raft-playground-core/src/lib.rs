@@ -87,6 +87,7 @@ extern crate alloc;
 #[doc = include_str!("../README.md")]
 mod readme {}
 
+mod applied_changes;
 mod command;
 mod commit;
 mod configuration;

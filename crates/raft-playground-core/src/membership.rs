@@ -72,11 +72,12 @@ impl Raft {
                 .iter()
                 .any(|p| p.server == id && !self.has_enough_to_vote(p.match_index))
         };
+        let is_under_way = *index > self.commit_index || self.change_to_apply().is_some();
         if self.role != Role::Leader {
             Some(ChangeRefusal::NotLeader)
         } else if self.is_transferring() {
             Some(ChangeRefusal::HandingOver)
-        } else if latest.is_joint() || (*index > self.commit_index && self.enforces(Rule::OneChangeAtATime)) {
+        } else if latest.is_joint() || (is_under_way && self.enforces(Rule::OneChangeAtATime)) {
             Some(ChangeRefusal::ChangeUnderWay)
         } else if !own_term && self.enforces(Rule::OwnTermChange) {
             Some(ChangeRefusal::NothingCommitted)
@@ -108,7 +109,7 @@ impl Raft {
     }
 
     /// The last configuration in the log, and its index.
-    fn latest_configuration(&self) -> &ConfigurationEntry {
+    pub(crate) fn latest_configuration(&self) -> &ConfigurationEntry {
         self.configurations
             .last()
             .expect("there is always a configuration")
@@ -163,14 +164,18 @@ impl Raft {
         self.configurations.retain(|(at, _)| *at >= kept);
     }
 
+    /// The configuration that this server must use now, and its index.
+    pub(crate) fn configuration_in_force(&self) -> &ConfigurationEntry {
+        match self.changes_count_through() {
+            Some(through) => self.configuration_entry_at(through),
+            None if self.enforces(Rule::EffectiveWhenAppended) => self.latest_configuration(),
+            None => self.configuration_entry_at(self.commit_index),
+        }
+    }
+
     /// Switches to the configuration that is now in force.
     pub(crate) fn reconfigure(&mut self, out: &mut Vec<Output>) {
-        let in_force = if self.enforces(Rule::EffectiveWhenAppended) {
-            self.latest_configuration()
-        } else {
-            self.configuration_entry_at(self.commit_index)
-        };
-        let (index, configuration) = in_force.clone();
+        let (index, configuration) = self.configuration_in_force().clone();
         if configuration == self.configuration {
             return;
         }
@@ -200,7 +205,7 @@ impl Raft {
             return None;
         }
         let (index, latest) = self.latest_configuration();
-        if *index > self.commit_index {
+        if *index > self.commit_index || self.change_to_apply().is_some() {
             return None;
         }
         if latest.is_joint() {
@@ -236,7 +241,12 @@ impl Raft {
     /// committed, because its vote may still be needed (thesis 4.2.2).
     pub(crate) fn may_campaign(&self) -> bool {
         let (committed, _) = *self.configuration_entry_at(self.commit_index);
-        let mut possible = self.configurations.iter().filter(|(at, _)| *at >= committed);
+        let waiting = self.change_to_apply();
+        if waiting == Some(committed) {
+            return false; // it must apply this change first
+        }
+        let counts = |at: Index| at >= committed && Some(at) != waiting;
+        let mut possible = self.configurations.iter().filter(|(at, _)| counts(*at));
         self.configuration.is_voter(self.id)
             || possible.any(|(_, configuration)| configuration.is_voter(self.id))
     }

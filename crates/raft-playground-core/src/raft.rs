@@ -38,6 +38,8 @@ pub struct Raft {
     pub(crate) configurations: Vec<ConfigurationEntry>,
     /// The configuration that this server uses.
     pub(crate) configuration: Arc<Configuration>,
+    /// If changes of members count when they are applied: up to which index the host has applied them.
+    pub(crate) applied: Option<Index>,
     // Volatile state on leaders: one `Progress` for every other server. Empty on other servers.
     pub(crate) progress: Vec<Progress>,
     pub(crate) rounds: Rounds,
@@ -62,6 +64,17 @@ impl Raft {
     /// The server starts as a follower. It has committed only what its snapshot contains. Its only outputs restore that snapshot and set
     /// the election timer.
     pub fn start(id: NodeId, config: Config, durable: Durable, now: Instant, out: &mut Vec<Output>) -> Raft {
+        Raft::boot(id, config, (durable, None), now, out)
+    }
+
+    /// Starts a server. `applied` says when changes of members count, as in [`Raft::count_changes_through`].
+    pub(crate) fn boot(
+        id: NodeId,
+        config: Config,
+        (durable, applied): (Durable, Option<Index>),
+        now: Instant,
+        out: &mut Vec<Output>,
+    ) -> Raft {
         let Durable {
             hard_state,
             snapshot,
@@ -74,6 +87,7 @@ impl Raft {
             id,
             configurations: configurations(initial.clone(), snapshot.as_deref(), &log),
             configuration: Arc::new(initial),
+            applied,
             config: Arc::new(config),
             term: hard_state.term,
             voted_for: hard_state.voted_for,
@@ -127,7 +141,7 @@ impl Raft {
             Input::TransferLeadership { to } => self.transfer_leadership(to, out),
             Input::Synced(through) => self.on_synced(through, out),
             Input::Compact { index, data } => self.compact(index, data, out),
-            Input::Configure(config) => self.configure(config),
+            Input::Configure(config) => self.configure(config, out),
         }
         if self.transfer.is_some() {
             self.advance_transfer(out);
@@ -255,13 +269,14 @@ impl Raft {
     }
 
     /// Changes the settings at run time.
-    fn configure(&mut self, config: Config) {
+    fn configure(&mut self, config: Config, out: &mut Vec<Output>) {
         assert_eq!(
             config.voters, self.config.voters,
             "`Configure` cannot change the voters"
         );
         self.config = Arc::new(config);
         self.rounds.no_lease_through = self.rounds.latest;
+        self.follow_applied_changes(out);
     }
 
     /// Whether this server enforces a rule. The code consults each rule in exactly one place.
@@ -393,7 +408,8 @@ impl Raft {
         self.commit_index
     }
 
-    /// The configuration that this server uses: the latest one in its log.
+    /// The configuration that this server uses: the latest one in its log, unless [changes count when they are
+    /// applied](Raft::start_with_applied_changes).
     #[must_use]
     pub fn configuration(&self) -> &Configuration {
         &self.configuration

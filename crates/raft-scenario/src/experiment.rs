@@ -214,12 +214,8 @@ pub(crate) struct Cases {
     /// The fewest servers and clients.
     pub(crate) servers: u32,
     pub(crate) clients: u32,
-    /// The most voters.
-    pub(crate) voters: u32,
     /// Whether the cases have different protocols.
     pub(crate) has_both_protocols: bool,
-    /// Whether a value is for certain servers or clients, which must exist in each case.
-    names_endpoints: bool,
 }
 
 impl Default for Cases {
@@ -227,9 +223,7 @@ impl Default for Cases {
         Cases {
             servers: u32::MAX,
             clients: u32::MAX,
-            voters: 0,
             has_both_protocols: false,
-            names_endpoints: false,
         }
     }
 }
@@ -239,9 +233,7 @@ impl Cases {
         match value {
             Varied::Servers(count) => self.servers = self.servers.min(*count),
             Varied::Clients(count) => self.clients = self.clients.min(*count),
-            Varied::Voters(count) => self.voters = self.voters.max(*count),
-            Varied::Protocol(_) => {}
-            Varied::Setting(setting) => self.names_endpoints |= setting.scope() != Scope::All,
+            Varied::Voters(_) | Varied::Protocol(_) | Varied::Setting(_) => {}
         }
     }
 }
@@ -283,20 +275,6 @@ impl<'a> Parser<'a> {
 
     fn varied_values(&mut self, start: Token<'a>) -> Result<Vec<Varied>, ParseError> {
         let chosen = self.name("what to vary:", &[&names(HEADER)[..], &names(SETTINGS)].concat())?;
-        let is_header = chosen < HEADER.len() - 1; // all but `rule`
-        if is_header {
-            let name = HEADER[chosen].0;
-            self.check_place(start, name)?;
-            if name == "protocol" && self.experiment_at.is_some() {
-                return Err(
-                    start.unexpected("protocol earlier, before the other vary, runs and measure lines")
-                );
-            }
-            if self.cases.names_endpoints {
-                let expected = format!("{name} earlier, before the vary line that names a server or client");
-                return Err(start.unexpected(expected));
-            }
-        }
         let mut values: Vec<Varied> = Vec::new();
         self.varied = VaryLine::default();
         while values.is_empty() || !self.cursor.peek().text.is_empty() {

@@ -23,6 +23,16 @@ impl Scenario {
             .map_or_else(String::new, |program| format!("{PROGRAM}\n{}", program.text));
         read(text, begin(), |mut parser| {
             let mut written = String::new();
+            let start = parser.cursor.clone();
+            // Each line of the header by the length of the text from it on, with the position behind it.
+            let mut header = Vec::new();
+            parser.first_line()?;
+            parser.header(&mut |parser| {
+                let place = parser.cursor.rest().len();
+                header.push((place, parser.spelled(0)?, parser.cursor.clone()));
+                Ok(())
+            })?;
+            parser.cursor = start;
             let mut before = parser.cursor.rest();
             while parser.cursor.next_line() {
                 let line = parser.cursor.rest();
@@ -31,7 +41,13 @@ impl Scenario {
                 if !is_first {
                     written.push_str("; ");
                 }
-                written.push_str(&parser.spelled(if is_first { width } else { 0 })?);
+                match header.iter().find(|(place, ..)| *place == line.len()) {
+                    Some((_, spelled, behind)) => {
+                        written.push_str(spelled);
+                        parser.cursor = behind.clone();
+                    }
+                    None => written.push_str(&parser.spelled(if is_first { width } else { 0 })?),
+                }
                 before = parser.cursor.rest();
             }
             keep(before, &mut written);

@@ -15,6 +15,7 @@ mod expect;
 mod experiment;
 mod fault;
 mod format;
+mod header;
 mod kind;
 mod leader;
 pub mod limits;

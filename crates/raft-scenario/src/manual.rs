@@ -76,7 +76,7 @@ fn line(row: &Row) -> String {
 /// What the grammar calls the value of a setting.
 fn symbol(row: &Row) -> &'static str {
     match (row.form.0, row.scopes) {
-        ("range", Some(_)) => "delay",
+        ("range", Some(_)) if row.group != "timing" => "delay",
         ("drift", _) => "[ \"-\" ] share",
         (kind, _) => kind,
     }

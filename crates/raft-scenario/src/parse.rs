@@ -9,9 +9,9 @@ use crate::plain::{in_original, plain};
 use crate::protocol::PROTOCOLS;
 use crate::setting::SETTINGS;
 use crate::values::{self, Participants, is_client, is_endpoint};
-use crate::{Begin, Command, Expect, Expected, Link, ParseError, Region, Scenario, Setting, Timed, limits};
+use crate::{Command, Expect, Expected, Link, ParseError, Region, Scenario, Setting, Timed, limits};
 use raft_core::{Duration, NodeId, Rule, Span};
-use raft_trace::{Endpoint, Protocol, WorldTime};
+use raft_trace::{Protocol, WorldTime};
 use std::ops::RangeInclusive;
 
 /// Keywords, each with the function that parses what follows it.
@@ -31,7 +31,7 @@ const MANY: usize = 9;
 const LAST: WorldTime = WorldTime(u64::MAX);
 
 /// The words that can start a line. Header lines and settings must come before commands and expectations, and each may
-/// occur only once.
+/// occur only once. Their order is free.
 pub(crate) const LINES: &Keywords<()> = &[
     ("title", |p| p.title()),
     ("protocol", |p| p.choose_protocol()),
@@ -62,6 +62,7 @@ impl Scenario {
     pub(crate) fn parse_from(text: &str, start: Scenario) -> Result<Scenario, ParseError> {
         read(text, start, |mut parser| {
             parser.first_line()?;
+            parser.header(&mut |parser| parser.line().map(drop))?;
             while parser.cursor.next_line() {
                 parser.line()?;
             }
@@ -185,7 +186,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses `raft 1`.
-    fn first_line(&mut self) -> Result<(), ParseError> {
+    pub(crate) fn first_line(&mut self) -> Result<(), ParseError> {
         self.cursor.next_line();
         if self.cursor.name(&["raft"]).is_none() {
             let word = self.cursor.peek_word();
@@ -212,17 +213,17 @@ impl<'a> Parser<'a> {
             let names = names(LINES);
             let name = self.cursor.name(&names).map_or("", |n| names[n]);
             match name {
-                "set" | "off" | "on" | "vary" | "runs" | "measure" if !self.is_beginning() => {
-                    let expected = format!("{name} earlier, before the first @ or expect line");
-                    return Err(word.unexpected(expected));
-                }
-                "set" | "off" | "on" | "vary" | "expect" => {}
-                "runs" | "measure" => self.only_once(word, name.to_owned())?,
                 "" if is_client(word) || start.clone().name(&commands).is_some() => {
                     return Err(word.unexpected("a time before a command, such as @100ms"));
                 }
-                "" => {}
-                _ => self.header_word(word, name)?,
+                "" | "expect" => {}
+                _ if !self.is_beginning() => {
+                    let expected = format!("{name} earlier, before the first @ or expect line");
+                    return Err(word.unexpected(expected));
+                }
+                "set" | "off" | "on" | "vary" | "region" => {} // what follows the word may occur only once
+                "begin" => self.check_only(word, Some(Protocol::Raft))?,
+                _ => self.only_once(word, name.to_owned())?,
             }
             self.cursor = start;
             self.choose("a time such as @100ms, or a keyword:", LINES)?;
@@ -249,13 +250,13 @@ impl<'a> Parser<'a> {
 
     pub(crate) fn protocol_name(&mut self) -> Result<Protocol, ParseError> {
         let token = self.cursor.peek();
-        let above = match &self.scenario {
-            Scenario { voters: Some(_), .. } => "voters are set above and only raft has them",
-            Scenario { begins, .. } if !begins.is_empty() => "begin stands above and only raft has it",
+        let reason = match &self.scenario {
+            Scenario { voters: Some(_), .. } => "only raft has voters",
+            Scenario { begins, .. } if !begins.is_empty() => "only raft has begin",
             _ => return self.choose("a protocol:", PROTOCOLS),
         };
         match self.choose("a protocol:", PROTOCOLS)? {
-            Protocol::TwoPhaseCommit => Err(token.unexpected(format!("raft, because {above}"))),
+            Protocol::TwoPhaseCommit => Err(token.unexpected(format!("raft, because {reason}"))),
             protocol => Ok(protocol),
         }
     }
@@ -266,9 +267,7 @@ impl<'a> Parser<'a> {
     }
 
     pub(crate) fn server_count(&mut self) -> Result<u32, ParseError> {
-        let voters = self.cases.voters.max(self.scenario.voters.unwrap_or(1));
-        let least = voters.max(self.highest_named().0);
-        values::small_number(self.token(), least..=limits::SERVERS)
+        values::small_number(self.token(), 1..=limits::SERVERS)
     }
 
     fn voters(&mut self) -> Result<(), ParseError> {
@@ -288,28 +287,7 @@ impl<'a> Parser<'a> {
     }
 
     pub(crate) fn client_count(&mut self) -> Result<u32, ParseError> {
-        values::small_number(self.token(), self.highest_named().1..=limits::CLIENTS)
-    }
-
-    /// The highest numbers of a server and of a client that the header names, or 0.
-    fn highest_named(&self) -> (u32, u32) {
-        let members = self
-            .scenario
-            .regions
-            .iter()
-            .flat_map(|region| region.members.clone());
-        let begun = self
-            .scenario
-            .begins
-            .iter()
-            .flat_map(Begin::names)
-            .map(Endpoint::Server);
-        members
-            .chain(begun)
-            .fold((0, 0), |(servers, clients), member| match member {
-                Endpoint::Server(id) => (servers.max(id.0), clients),
-                Endpoint::Client(id) => (servers, clients.max(id.0)),
-            })
+        values::small_number(self.token(), 0..=limits::CLIENTS)
     }
 
     fn seed(&mut self) -> Result<(), ParseError> {
@@ -345,29 +323,6 @@ impl<'a> Parser<'a> {
             return Err(token.unexpected(format!("{name} only once, but it is already set above")));
         }
         self.seen.push(name);
-        Ok(())
-    }
-
-    fn header_word(&mut self, token: Token<'_>, name: &str) -> Result<(), ParseError> {
-        self.check_place(token, name)?;
-        if self.scenario.experiment.is_some() {
-            let expected = format!("{name} earlier, before the first vary, runs or measure line");
-            return Err(token.unexpected(expected));
-        }
-        match name {
-            "region" => Ok(()), // its own name may occur only once
-            "begin" => self.check_only(token, Some(Protocol::Raft)),
-            _ => self.only_once(token, name.to_owned()),
-        }
-    }
-
-    /// Checks that no line that can depend on this header word has come before it.
-    pub(crate) fn check_place(&self, token: Token<'_>, name: &str) -> Result<(), ParseError> {
-        if !self.is_beginning() || !self.scenario.settings.is_empty() {
-            return Err(token.unexpected(format!(
-                "{name} earlier, before the first set, off, on, @ or expect line"
-            )));
-        }
         Ok(())
     }
 

@@ -100,6 +100,12 @@ impl<T> PerServer<T> {
     pub fn of(&self, server: NodeId) -> &T {
         &self.0[server.0 as usize - 1]
     }
+
+    /// The values of all servers, from S1 on.
+    #[must_use]
+    pub fn all(&self) -> &[T] {
+        &self.0
+    }
 }
 
 impl<T: Copy> Stored<T> for PerServer<T> {

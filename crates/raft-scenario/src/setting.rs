@@ -130,8 +130,9 @@ const BOTH: Option<Protocol> = None;
 // type, the default and the kind of the value with its limits; the protocol that has it; the group of controls on the page, and the label
 // there; a sentence for readers; and what else the manual says.
 settings! {
-    ElectionTimeout election_timeout "election-timeout" Span = millis(150, 300), TIMER, RAFT, timing "Election timeout"
-        "How long a server waits for a leader before it starts an election. Each wait is a new random value (§5.2).";
+    ElectionTimeout(Scope in Servers) election_timeout "election-timeout" Span = millis(150, 300), TIMER, RAFT, timing "Election timeout"
+        "How long a server waits for a leader before it starts an election. Each wait is a new random value (§5.2)."
+        "A leader takes the length of its lease from its own timeout, so a server with a shorter one can make reads stale.";
     Heartbeat heartbeat "heartbeat" Duration = Duration::millis(50), TIMER, RAFT, timing "Heartbeat"
         "The time between heartbeats of a leader. It must be much shorter than the election timeout (§5.2).";
     MaxEntries max_entries "max-entries" u32 = 64, 1..=limits::MAX_ENTRIES, RAFT, log "Entries per message"
@@ -159,6 +160,9 @@ settings! {
         "A server that hears from a leader ignores requests for its vote. Leases need this (thesis 4.2.3).";
     PromoteAt promote_at "promote-at" Ppm = Ppm::ALL, Share, RAFT, log "Learner’s share"
         "Which share of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).";
+    Membership changes_when_applied "membership" bool = false, MEMBERSHIP, RAFT, log "A change of members counts"
+        "From when a server uses a change of members. when-appended: as soon as its log has the entry (§6). when-applied: when it has applied the entry, as in etcd."
+        "With when-applied, the old voters must commit the change, so a cluster without a majority cannot remove a voter. A server that has a committed change starts no election before it has applied it. Changes that are in a log when this setting changes go on counting.";
     Noop noop "no-op" bool = true, ON_OFF, RAFT, log "No-op of a new leader"
         "A leader begins its term with an entry without a command. Without it, the leader commits nothing until a client writes (§8)."
         "Until then, it commits no entries of earlier terms, answers no linearizable reads and changes no members.";
@@ -253,6 +257,8 @@ const REPAIRS: Choice<Repair> = Choice(
     ],
 );
 
+const MEMBERSHIP: Choice<bool> = Choice("either", &[("when-appended", false), ("when-applied", true)]);
+
 const CONTACTS: Choice<Contact> = Choice(
     "the server to ask first:",
     &[("leader", Contact::Leader), ("random", Contact::Random)],
@@ -332,6 +338,14 @@ impl Settings {
             .iter()
             .for_each(|setting| settings.apply(setting));
         settings
+    }
+
+    /// From the shortest to the longest election timeout of any server.
+    #[must_use]
+    pub fn election_timeouts(&self) -> Span {
+        let widen = |a: Span, b: Span| Span::new(a.min.min(b.min), a.max.max(b.max));
+        let all = self.election_timeout.all().iter().copied();
+        all.reduce(widen).unwrap_or(Span::exactly(Duration(0)))
     }
 }
 

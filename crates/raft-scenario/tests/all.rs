@@ -7,4 +7,5 @@ mod errors;
 mod experiments;
 mod files;
 mod format;
+mod header;
 mod spelling;

@@ -98,7 +98,7 @@ fn other_mistakes_are_explained() {
     let few = Scenario::parse("raft 1\nbegin S4 term 2\nservers 3")
         .unwrap_err()
         .to_string();
-    assert!(few.contains("expected a number from 4 to 101"), "{few}");
+    assert!(few.contains("expected a server (S1 to S3)"), "{few}");
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn only_raft_has_it() {
     );
     let late = refusal("raft 1\nbegin S1 log 1\nprotocol two-phase-commit");
     assert!(
-        late.contains("expected raft, because begin stands above"),
+        late.contains("line 2, column 1: found \"begin\"") && late.contains("only in protocol raft"),
         "{late}"
     );
 }

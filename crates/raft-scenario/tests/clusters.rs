@@ -103,5 +103,5 @@ fn mistakes_about_regions_are_explained() {
     let fewer = Scenario::parse("raft 1\nregion europe S1 S2\nservers 1")
         .unwrap_err()
         .to_string();
-    assert!(fewer.contains("expected a number from 2 to 101"), "{fewer}");
+    assert!(fewer.contains("expected a server (S1)"), "{fewer}");
 }

@@ -136,8 +136,8 @@ fn the_header_stands_first_and_once() {
         "column 45: found \"loss\", expected loss S1->S2 only once, but it is already set above"
     );
     assert_eq!(
-        refusal("set loss 1%; seed 2"),
-        "column 14: found \"seed\", expected seed earlier, before the first set, off, on, @ or expect line"
+        refusal("@0ms heal; seed 2"),
+        "column 12: found \"seed\", expected seed earlier, before the first @ or expect line"
     );
     assert_eq!(
         refusal("@0ms heal; set loss 1%"),
@@ -145,7 +145,7 @@ fn the_header_stands_first_and_once() {
     );
     assert_eq!(
         refusal("expect no-leader; title x"),
-        "column 19: found \"title\", expected title earlier, before the first set, off, on, @ or expect line"
+        "column 19: found \"title\", expected title earlier, before the first @ or expect line"
     );
 }
 
@@ -197,7 +197,7 @@ fn words_of_one_protocol_are_rejected_in_the_other() {
     let error = Scenario::parse("raft 1;voters 2;protocol two-phase-commit").unwrap_err();
     assert_eq!(
         error.expected,
-        "raft, because voters are set above and only raft has them"
+        "something that exists in protocol two-phase-commit; this exists only in protocol raft"
     );
     let world = Scenario::parse("raft 1;protocol two-phase-commit").unwrap();
     assert!(world.parse_command("timeout S1").is_err() && world.parse_command("crash S1").is_ok());

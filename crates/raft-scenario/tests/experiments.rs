@@ -42,14 +42,14 @@ fn an_experiment_is_part_of_the_text_and_of_links() {
 #[test]
 fn the_scenario_that_plays_has_the_first_values() {
     let scenario = Scenario::parse(TEXT).unwrap();
-    let timeout = Settings::of(&scenario).election_timeout;
+    let timeout = Settings::of(&scenario).election_timeouts();
     assert_eq!(timeout, Span::new(Duration::millis(150), Duration::millis(155)));
 
     let other = TEXT.replace("set heartbeat 75ms", "set election-timeout 1ms");
     let scenario = Scenario::parse(&other).unwrap();
     assert_eq!(scenario.to_string(), other);
     assert_eq!(
-        Settings::of(&scenario).election_timeout,
+        Settings::of(&scenario).election_timeouts(),
         Span::exactly(Duration::millis(1))
     );
 
@@ -100,16 +100,8 @@ fn voters_protocols_and_rules_can_vary() {
 fn mistakes_about_header_words_are_explained() {
     for (lines, expected) in [
         (
-            "set loss 1%\nvary clients 1, 2",
-            "line 4, column 6: found \"clients\", expected clients earlier, before the first set, off, on, @ or expect line",
-        ),
-        (
-            "vary loss 1%\nseed 4",
-            "line 4, column 1: found \"seed\", expected seed earlier, before the first vary, runs or measure line",
-        ),
-        (
             "vary latency S3->S1 1ms\nvary servers 2, 3",
-            "line 4, column 6: found \"servers\", expected servers earlier, before the vary line that names a server or client",
+            "line 3, column 14: found \"S3\", expected a server (S1 to S2) or a client (C1)",
         ),
         (
             "vary servers 2, 3\nmeasure elections\n@1s crash S3",
@@ -121,7 +113,7 @@ fn mistakes_about_header_words_are_explained() {
         ),
         (
             "vary voters 2, 3\nvary servers 2",
-            "line 4, column 14: found \"2\", expected a number from 3 to 101",
+            "line 3, column 16: found \"3\", expected a number from 1 to 2",
         ),
         (
             "vary protocol two-phase-commit, raft\nmeasure elections",
@@ -130,7 +122,8 @@ fn mistakes_about_header_words_are_explained() {
         ),
         (
             "measure elections\nvary protocol raft, two-phase-commit",
-            "line 4, column 6: found \"protocol\", expected protocol earlier, before the other vary, runs and measure lines",
+            "line 3, column 9: found \"elections\", expected something that exists in protocol two-phase-commit; \
+             this exists only in protocol raft",
         ),
     ] {
         assert_eq!(refusal(lines), expected, "{lines}");

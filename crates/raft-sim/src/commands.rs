@@ -278,6 +278,13 @@ impl World {
         if !known {
             return;
         }
+        if *setting == Setting::Membership(true) && !self.env.settings.changes_when_applied {
+            let ends = self
+                .servers
+                .iter()
+                .map(|server| server.disk.written().log.last_index());
+            self.env.appended_changes_end = ends.max().unwrap_or_default();
+        }
         Arc::make_mut(&mut self.env.settings).apply(setting);
         let changed = self.env.record(
             None,

@@ -4,7 +4,7 @@ use crate::alarms::{Alarm, Alarms, Armed};
 use crate::network::Network;
 use crate::recorder::{Buffer, EventRecorder};
 use crate::seeded_rng::SeededRng;
-use raft_core::{Duration, Output};
+use raft_core::{Duration, Index, Output};
 use raft_scenario::{Setting, Settings};
 use raft_trace::{Event, Handling, Letter, MessageId, OpId, Packet, Protocol, Seq, Step, Text, WorldTime};
 use std::sync::Arc;
@@ -19,6 +19,8 @@ pub(crate) struct Environment {
     pub(crate) settings: Arc<Settings>,
     /// The changes of settings so far.
     pub(crate) changes: Vec<SettingChange>,
+    /// The end of the longest log when `membership` last became `when-applied`. Changes up to there go on counting when they are appended.
+    pub(crate) appended_changes_end: Index,
     pub(crate) rng: SeededRng,
     /// The protocol that the servers run.
     pub(crate) protocol: Protocol,

@@ -2,6 +2,7 @@
 //! `--force-new-cluster`, Consul's `peers.json`.
 
 use crate::World;
+use crate::server::AppliedChange;
 use raft_core::{
     Append, Configuration, Durable, Entry, HardState, Log, NodeId, Payload, Term, Write, WriteId,
 };
@@ -53,6 +54,8 @@ impl World {
             };
             let written = self.env.record(recovered, written);
             self.server(server).disk.issue(write, written);
+            let index = best.log.last_index();
+            self.server(server).applied_change = AppliedChange { index, term };
         }
         for id in ids {
             self.restart(id, Some(recovered));

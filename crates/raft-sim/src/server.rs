@@ -1,5 +1,6 @@
 //! A server of the simulation: a process with its disk, clock and state machine. [`Process`] is what it runs.
 
+mod applied_changes;
 mod faults;
 mod forwarding;
 mod halt;
@@ -19,6 +20,7 @@ use crate::disk::Disk;
 use crate::environment::Environment;
 use crate::proposals::Proposals;
 use crate::reads::PendingReads;
+pub(crate) use applied_changes::AppliedChange;
 use halt::Halted;
 use outputs::OPERATOR;
 use process::Process;
@@ -50,6 +52,7 @@ pub(crate) struct Server {
     frozen: Option<Instant>,
     machine: KeyValue,
     last_applied: Index,
+    pub(crate) applied_change: AppliedChange,
     proposals: Proposals,
     reads: PendingReads,
     /// For each request that a follower has forwarded: the follower that gets the answer.
@@ -79,6 +82,7 @@ impl Server {
             frozen: None,
             machine: KeyValue::default(),
             last_applied: Index(0),
+            applied_change: AppliedChange::default(),
             proposals: Proposals::default(),
             reads: PendingReads::default(),
             forwarders: SortedMap::default(),

@@ -80,6 +80,7 @@ impl World {
                 alarms: Alarms::new(servers, clients),
                 settings: Arc::new(settings),
                 changes: Vec::new(),
+                appended_changes_end: raft_core::Index(0),
                 rng: SeededRng::new(scenario.seed),
                 protocol: scenario.protocol,
                 servers,
@@ -113,6 +114,12 @@ impl World {
     #[must_use]
     pub fn setting_changes(&self) -> &[SettingChange] {
         &self.env.changes
+    }
+
+    /// The settings in force.
+    #[must_use]
+    pub fn settings(&self) -> &Settings {
+        &self.env.settings
     }
 
     /// What the program of `protocol own` has printed so far, and its mistakes.

@@ -300,9 +300,11 @@ fn plan(servers: u32, clients: u32) -> impl Strategy<Value = Plan> {
 fn setting(servers: u32, clients: u32) -> impl Strategy<Value = Setting> {
     let links = move || prop_oneof![Just(Scope::All), link(servers, clients).prop_map(Scope::Link)];
     let one = move || server(servers).prop_map(Scope::Server);
-    let disks = move || prop_oneof![Just(Scope::All), one()];
+    let servers_or_all = move || prop_oneof![Just(Scope::All), one()];
     prop_oneof![
-        span(&limits::TIMER).prop_map(Setting::ElectionTimeout),
+        (servers_or_all(), span(&limits::TIMER))
+            .prop_map(|(server, span)| Setting::ElectionTimeout(server, span)),
+        any::<bool>().prop_map(Setting::Membership),
         duration(&limits::TIMER).prop_map(Setting::Heartbeat),
         (1..=limits::MAX_ENTRIES).prop_map(Setting::MaxEntries),
         (1..=limits::INFLIGHT).prop_map(Setting::Inflight),
@@ -332,8 +334,8 @@ fn setting(servers: u32, clients: u32) -> impl Strategy<Value = Setting> {
         (links(), share()).prop_map(|(link, share)| Setting::Loss(link, share)),
         (links(), share()).prop_map(|(link, share)| Setting::Duplicate(link, share)),
         (links(), option::of(rate())).prop_map(|(link, rate)| Setting::Bandwidth(link, rate)),
-        (disks(), delay(&limits::DISK)).prop_map(|(server, delay)| Setting::Write(server, delay)),
-        (disks(), delay(&limits::DISK)).prop_map(|(server, delay)| Setting::Fsync(server, delay)),
+        (servers_or_all(), delay(&limits::DISK)).prop_map(|(server, delay)| Setting::Write(server, delay)),
+        (servers_or_all(), delay(&limits::DISK)).prop_map(|(server, delay)| Setting::Fsync(server, delay)),
         (
             one(),
             select(vec![DiskMode::Honest, DiskMode::Lies, DiskMode::Full])

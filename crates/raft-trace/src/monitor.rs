@@ -89,6 +89,8 @@ struct Server {
     syncs_later: bool,
     /// Writes that are not synced. They survive a crash of the process but not a loss of power.
     pending: Vec<Write>,
+    /// The configuration that the server has reported since its start. `None`: it uses the initial one.
+    uses: Option<std::sync::Arc<raft_core::Configuration>>,
 }
 
 impl Monitor {
@@ -252,6 +254,7 @@ impl Monitor {
                 through,
                 entries,
             } => self.servers[position(*server)].power_off(*through, *entries, committed),
+            Event::Restarted { server } => self.servers[position(*server)].uses = None,
             Event::Wiped { server } => self.servers[position(*server)] = Server::default(),
             Event::BackupRestored { server, write } => {
                 self.servers[position(*server)].restore_backup(write, committed);
@@ -292,6 +295,9 @@ impl Monitor {
                 server.log.truncate_from(from);
                 self.log_changed(id, Some(from));
             }
+            Note::ConfigurationChanged {
+                ref configuration, ..
+            } => self.server(id).uses = Some(configuration.clone()),
             Note::VoteGranted { candidate } => self.server(id).voted_for = Some(candidate),
             Note::VoteCounted { voter } if voter == id => {
                 let twice = self.votes.count_own(id, &self.servers[position(id)]);
@@ -346,8 +352,7 @@ impl Monitor {
         if last <= self.quorum_durability.committed() {
             return None;
         }
-        let log = &self.servers[position(id)].log;
-        let configuration = left.unwrap_or_else(|| self.membership.last(log));
+        let configuration = left.unwrap_or_else(|| self.membership.in_force(&self.servers[position(id)]));
         let committed = (last, committed_at(&self.committed, last)?);
         self.quorum_durability
             .commit(id, committed, configuration, &self.servers)

@@ -105,15 +105,13 @@ export const RAFT_KINDS: Kinds = {
   'The snapshot stores the state that the applied entries produced, so the log no longer needs these entries (§7).':
     always,
   'A membership change is an entry in the log.': always,
-  'A server uses it as soon as its log has the entry (§6, thesis 4.1).': areOn('effective-when-appended'),
+  'In the paper, a server uses it as soon as its log has the entry (§6, thesis 4.1).':
+    areOn('effective-when-appended'),
   'The new leader then takes over without waiting for an election timeout (thesis 3.10).': always,
   'Until the change is complete, every decision needs a majority of the voters and a majority of the old voters (§6, thesis 4.3).':
     areOn('both-majorities'),
-  'A server uses the latest configuration in its log, committed or not (§6, thesis 4.1).': areOn(
-    'effective-when-appended',
-    'roll-back-configuration',
-    'configuration-from-disk',
-  ),
+  'In the paper, a server uses the latest configuration in its log, committed or not (§6, thesis 4.1).':
+    areOn('effective-when-appended', 'roll-back-configuration', 'configuration-from-disk'),
   'A follower removes entries that conflict with the leader’s log (§5.3).': areOn('truncate-on-conflict'),
   'Only a leader sends entries and heartbeats (§5.2).': always,
   'It hears from no leader, and the candidate’s log is at least as up to date as its own.': areOn(

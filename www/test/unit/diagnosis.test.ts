@@ -23,7 +23,9 @@ test('a run says who votes, what goes wrong and what helps', () => {
   ]);
   expect(result?.remedies.map(({ commands, isSetting }) => [commands, isSetting])).toEqual([
     ['restart S1 S2', false],
+    ['recover S3', false],
   ]);
+  expect(result?.remedies[1]?.risk).toMatch(/^Do this only if S1 and S2 are lost for good/);
   const before = explain({ module, text, atUs: 900_000 });
   expect(before?.findings).toEqual([]);
   expect(before?.longestChangeUs).toBeNull();
@@ -45,6 +47,7 @@ test('a remedy becomes part of the header', () => {
   expect(withSettings(text, 'set storage parallel')).toBe(
     'raft 1\nservers 3\noff one-vote\nset storage parallel\n@1s end\n',
   );
+  expect(withSettings('raft 1\n@1ms off one-vote\n@1s end\n', 'on one-vote')).toBe('raft 1\n@1s end\n');
   expect(withSettings(text, 'on one-vote')).toBe('raft 1\nservers 3\nset storage blocking\n@1s end\n');
   expect(withSettings('raft 1\n@1s end\n', 'set check-quorum on; set pre-vote on')).toBe(
     'raft 1\nset check-quorum on\nset pre-vote on\n@1s end\n',

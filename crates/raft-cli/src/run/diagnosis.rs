@@ -1,6 +1,5 @@
 //! Who votes, what went wrong and what helps, as text and as JSON.
 
-use raft_core::NodeId;
 use raft_lab::diagnosis::{Away, Diagnosis, Effect, Finding, Quorum, Remedy};
 use serde::Serialize;
 use std::fmt::Write;
@@ -36,10 +35,14 @@ pub(crate) fn text(diagnosed: &Diagnosed) -> String {
         commands,
         is_setting,
         result,
+        risk,
     } in remedies
     {
         let when = if *is_setting { "from the start" } else { "now" };
         let _ = writeln!(out, "  `{commands}` {when} helps: {result}");
+        if let Some(risk) = risk {
+            let _ = writeln!(out, "    {risk}");
+        }
     }
     if let Some(longest) = diagnosis
         .longest_change
@@ -74,6 +77,8 @@ pub(crate) struct Problem {
     effect: &'static str,
     cause: &'static str,
     servers: Vec<String>,
+    clients: Vec<String>,
+    operations: u32,
     first_us: u64,
     times: u32,
     total_us: u64,
@@ -86,6 +91,7 @@ pub(crate) struct Help {
     commands: String,
     when: &'static str,
     result: String,
+    risk: Option<String>,
 }
 
 pub(crate) fn voters(quorum: &Quorum) -> Voters {
@@ -95,6 +101,9 @@ pub(crate) fn voters(quorum: &Quorum) -> Voters {
             Away::Down => "down",
             Away::Paused => "paused",
             Away::CutOff => "cut-off",
+            Away::Slow => "slow",
+            Away::Behind => "behind",
+            Away::DiskFull => "disk-full",
         },
     });
     Voters {
@@ -111,9 +120,12 @@ pub(crate) fn problem(finding: &Finding) -> Problem {
             Effect::NoLeader => "no-leader",
             Effect::NoProgress => "no-progress",
             Effect::Behind => "behind",
+            Effect::NoAnswer => "no-answer",
         },
         cause: finding.cause.name(),
         servers: names(&finding.cause.servers()),
+        clients: names(&finding.unanswered.0),
+        operations: finding.unanswered.1,
         first_us: finding.first.0,
         times: finding.times,
         total_us: finding.total.0,
@@ -127,9 +139,10 @@ pub(crate) fn help(remedy: &Remedy) -> Help {
         commands: remedy.commands.clone(),
         when: if remedy.is_setting { "start" } else { "end" },
         result: remedy.result.clone(),
+        risk: remedy.risk.clone(),
     }
 }
 
-fn names(ids: &[NodeId]) -> Vec<String> {
+fn names(ids: &[impl ToString]) -> Vec<String> {
     ids.iter().map(ToString::to_string).collect()
 }

@@ -1,7 +1,6 @@
-//! Why there was no leader or no progress, in words.
+//! The causes of a time without a leader, without progress or without answers.
 
 use super::quorum::Quorum;
-use super::words::{list, ms};
 use raft_core::{Duration, NodeId};
 
 /// Why a cluster had no leader, or a leader made no progress.
@@ -126,8 +125,102 @@ pub enum Cause {
         /// The leader.
         leader: NodeId,
     },
+    /// Followers wait for their disks and send nothing meanwhile, so the leader steps down.
+    SilentFollowers {
+        /// The leader.
+        leader: NodeId,
+        /// The followers.
+        servers: Vec<NodeId>,
+    },
+    /// A server asked for votes while voters that it needed did not take part.
+    VotersAway {
+        /// The server.
+        candidate: NodeId,
+        /// The voters.
+        away: Vec<NodeId>,
+    },
+    /// An election needs voters whose disks are much slower than the others.
+    VotersDisks {
+        /// The voters.
+        servers: Vec<NodeId>,
+    },
+    /// A server stopped during its election, or just after it.
+    CandidateStopped {
+        /// The server.
+        candidate: NodeId,
+    },
+    /// A server asks for votes, but others have a later log or term.
+    CandidateBehind {
+        /// The server.
+        candidate: NodeId,
+    },
+    /// A voter refuses its vote, because it has just heard from a leader.
+    VoterHearsLeader {
+        /// The voter.
+        voter: NodeId,
+    },
+    /// The servers wait for their first leader.
+    NoLeaderYet,
+    /// A follower that the majority needs lacks entries that are already committed.
+    CatchingUp {
+        /// The follower.
+        server: NodeId,
+    },
+    /// The network loses entries or their acknowledgements.
+    LostEntries {
+        /// The leader.
+        leader: NodeId,
+    },
+    /// Entries reach a majority later than clients need them there.
+    SlowReplication {
+        /// The leader.
+        leader: NodeId,
+    },
+    /// The leader has no entry of its own term, so it commits nothing and answers no read.
+    NoOwnEntry {
+        /// The leader.
+        leader: NodeId,
+    },
+    /// A client waits for one server, while the cluster goes on.
+    AskedServer {
+        /// The server.
+        server: NodeId,
+        /// What is wrong with it.
+        trouble: Trouble,
+    },
     /// The events do not show why.
     Unknown,
+}
+
+/// Why a server gives a client no result.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trouble {
+    /// It is down.
+    Down,
+    /// Its process is paused.
+    Paused,
+    /// Messages between it and the client do not pass.
+    CutOff,
+    /// The messages of the operation travel for too long.
+    SlowLink,
+    /// The network loses messages of the operation.
+    LossyLink,
+    /// It waits for its disk.
+    Disk,
+    /// Messages arrive faster than it handles them.
+    Busy,
+    /// It has committed more than it has applied.
+    Applies,
+    /// It lacks entries that the leader has committed.
+    Behind,
+    /// It has no contact with the leader.
+    NoLeader,
+    /// It has asked the leader and waits for the answer.
+    WaitsForLeader,
+    /// It believes that it leads, but the majority follows another server.
+    Replaced,
+    /// It does not lead, and says so.
+    Refuses,
 }
 
 /// What was measured while a cause had its effect.
@@ -195,6 +288,18 @@ impl Cause {
             Cause::Overloaded { .. } => "leader-overloaded",
             Cause::HandingOver { .. } => "handing-over",
             Cause::NotAsked { .. } => "leader-not-asked",
+            Cause::SilentFollowers { .. } => "followers-wait-for-disks",
+            Cause::VotersAway { .. } => "election-without-voters",
+            Cause::VotersDisks { .. } => "voter-disks",
+            Cause::CandidateStopped { .. } => "candidate-stopped",
+            Cause::CandidateBehind { .. } => "candidate-behind",
+            Cause::VoterHearsLeader { .. } => "voter-hears-leader",
+            Cause::NoLeaderYet => "no-leader-yet",
+            Cause::CatchingUp { .. } => "catching-up",
+            Cause::LostEntries { .. } => "lost-entries",
+            Cause::SlowReplication { .. } => "slow-replication",
+            Cause::NoOwnEntry { .. } => "no-own-entry",
+            Cause::AskedServer { .. } => "asked-server",
             Cause::Unknown => "unknown",
         }
     }
@@ -214,6 +319,9 @@ impl Cause {
             | Cause::ClientsCutOff { leader }
             | Cause::NotAsked { leader }
             | Cause::Overloaded { leader }
+            | Cause::LostEntries { leader }
+            | Cause::SlowReplication { leader }
+            | Cause::NoOwnEntry { leader }
             | Cause::SlowApply { leader } => vec![*leader],
             Cause::HandingOver { leader, to } => vec![*leader, *to],
             Cause::Removed { server }
@@ -221,160 +329,24 @@ impl Cause {
             | Cause::Deaf { server }
             | Cause::StoodStill { server }
             | Cause::Snapshot { server }
+            | Cause::CatchingUp { server }
+            | Cause::AskedServer { server, .. }
+            | Cause::CandidateStopped { candidate: server }
+            | Cause::CandidateBehind { candidate: server }
+            | Cause::VoterHearsLeader { voter: server }
             | Cause::NeverCatchesUp { server } => vec![*server],
             Cause::Apart { a, b } => vec![*a, *b],
-            Cause::SlowFollowers { servers } => servers.clone(),
+            Cause::SlowFollowers { servers }
+            | Cause::SilentFollowers { servers, .. }
+            | Cause::VotersDisks { servers }
+            | Cause::VotersAway { away: servers, .. } => servers.clone(),
             Cause::RareHeartbeats
             | Cause::LostMessages
             | Cause::SlowLinks
             | Cause::SlowDisks
             | Cause::SplitVotes
+            | Cause::NoLeaderYet
             | Cause::Unknown => Vec::new(),
         }
-    }
-
-    /// One or two sentences. `now`: it still has its effect.
-    #[must_use]
-    pub fn text(&self, measured: &Measured, now: bool) -> String {
-        self.plain_text()
-            .or_else(|| self.text_with_times(measured))
-            .or_else(|| self.text_about_leader(now))
-            .or_else(|| self.text_about_majority(now))
-            .unwrap_or_else(|| "The events do not show why.".into())
-    }
-
-    /// The causes that are told in the same way, whether they last or not.
-    fn plain_text(&self) -> Option<String> {
-        Some(match self {
-            Cause::Removed { server } => format!(
-                "{server} is not a voter of this cluster, but does not know it. It hears no leader, so it asks for votes, and its higher term deposes the leader."
-            ),
-            Cause::Returned { server } => format!(
-                "{server} had been cut off from the leader and had raised its term. When it was back, its higher term deposed the leader."
-            ),
-            Cause::Deaf { server } => format!(
-                "{server} does not hear the leader, so it asks for votes. The others hear it, and its higher term deposes the leader."
-            ),
-            Cause::Apart { a, b } => format!(
-                "{a} and {b} do not hear each other. If one of them leads, the other asks for votes and deposes it."
-            ),
-            Cause::StoodStill { server } => format!(
-                "{server} had stood still for longer than its election timeout. When it went on, it asked for votes and deposed the leader."
-            ),
-            Cause::LostMessages => "The network lost heartbeats or votes.".into(),
-            Cause::SplitVotes => {
-                "Several servers asked for votes at the same time, and none got a majority.".into()
-            }
-            Cause::NeverCatchesUp { server } => format!(
-                "{server} gets one snapshot after the other. When one has arrived, the leader has already removed the entries that follow it."
-            ),
-            Cause::NotAsked { leader } => format!(
-                "Their requests did not reach {leader}, the leader. A client that gets no reply waits for its `client-retry` before it asks another server."
-            ),
-            Cause::LateReplies { leader } => format!(
-                "{leader}, the leader, heard from no majority for an election timeout, so it stepped down."
-            ),
-            _ => return None,
-        })
-    }
-
-    /// The causes that are a matter of time.
-    fn text_with_times(&self, measured: &Measured) -> Option<String> {
-        let (disk, link, timeout) = (ms(measured.disk), ms(measured.link), ms(measured.timeout));
-        Some(match self {
-            Cause::SilentDisk { leader } => format!(
-                "{leader}, the leader, waited for its disk, up to {disk}, and sent no heartbeats meanwhile. The shortest election timeout was {timeout}."
-            ),
-            Cause::RareHeartbeats => format!(
-                "A heartbeat came later than an election timeout after the one before it. The shortest election timeout was {timeout}."
-            ),
-            Cause::SlowLinks => format!(
-                "A message took up to {link}. To get a vote takes two messages and two writes to disk, and the shortest election timeout was {timeout}."
-            ),
-            Cause::SlowDisks => format!(
-                "A disk took up to {disk}. To get a vote takes two writes to disk and two messages, and the shortest election timeout was {timeout}."
-            ),
-            _ => return None,
-        })
-    }
-
-    /// What the leader does or cannot do.
-    fn text_about_leader(&self, now: bool) -> Option<String> {
-        let verb = |present: &'static str, past: &'static str| if now { present } else { past };
-        Some(match self {
-            Cause::LeaderStopped { leader } => format!("{leader}, the leader, went down."),
-            Cause::LeaderPaused { leader } => {
-                format!("{leader}, the leader, {} still.", verb("stands", "stood"))
-            }
-            Cause::LeaderCutOff { leader } => {
-                format!(
-                    "{leader}, the leader, {} cut off from the majority.",
-                    verb("is", "was")
-                )
-            }
-            Cause::DeafLeader { leader } => format!(
-                "{leader}, the leader, {} from no majority. Its heartbeats arrive, so nobody replaces it.",
-                verb("hears", "heard")
-            ),
-            Cause::HungDisk { leader } => format!(
-                "{leader}, the leader, {} for its disk. Its heartbeats go on, so nobody replaces it.",
-                verb("waits", "waited")
-            ),
-            Cause::ClientsCutOff { leader } => format!(
-                "{} reach {leader}, the leader.",
-                verb(
-                    "The clients that wait cannot",
-                    "The clients that waited could not"
-                )
-            ),
-            Cause::SlowApply { leader } => format!(
-                "{leader}, the leader, {} slower than it commits.",
-                verb("applies entries", "applied entries")
-            ),
-            Cause::HandingOver { leader, to } => format!(
-                "{leader}, the leader, {} over to {to}, and refuses everything meanwhile.",
-                verb("hands", "handed")
-            ),
-            Cause::Overloaded { leader } => format!(
-                "{leader}, the leader, {} messages more slowly than they arrive.",
-                verb("handles", "handled")
-            ),
-            _ => return None,
-        })
-    }
-
-    /// Who is missing.
-    fn text_about_majority(&self, now: bool) -> Option<String> {
-        Some(match self {
-            Cause::NoMajority { quorum } => {
-                let missing = quorum.missing_text(now);
-                match quorum.voters.len() {
-                    1 => format!("{missing}, the only voter."),
-                    2 => format!(
-                        "{missing}, and both voters are needed. Three voters survive the failure of one."
-                    ),
-                    voters => format!(
-                        "{missing}, and {} of {voters} voters are needed.",
-                        quorum.needed()
-                    ),
-                }
-            }
-            Cause::SlowFollowers { servers } => format!(
-                "{} {} for {} disk{}, and the majority needs them.",
-                list(servers),
-                match (servers.len(), now) {
-                    (1, true) => "waits",
-                    (_, true) => "wait",
-                    (_, false) => "waited",
-                },
-                if servers.len() == 1 { "its" } else { "their" },
-                if servers.len() == 1 { "" } else { "s" },
-            ),
-            Cause::Snapshot { server } => format!(
-                "The majority {} {server}, which must receive and restore a snapshot first.",
-                if now { "needs" } else { "needed" }
-            ),
-            _ => return None,
-        })
     }
 }

@@ -21,7 +21,7 @@ pub struct DiagnosisFrame {
     pub voters: String,
     /// What went wrong: first what still does, then the longest.
     pub findings: Vec<FindingFrame>,
-    /// What helps, each tried in a run of its own.
+    /// What helps, each tried in a run of its own. The smallest change comes first.
     pub remedies: Vec<RemedyFrame>,
     /// The longest time in µs from the loss of a leader until the next one committed something.
     pub longest_change_us: Option<u64>,
@@ -53,13 +53,15 @@ pub struct RemedyFrame {
     pub is_setting: bool,
     /// What happens with it.
     pub result: String,
+    /// What it can destroy.
+    pub risk: Option<String>,
 }
 
 impl DiagnosisFrame {
     /// Runs a scenario until a time and explains what went wrong. `None`: the servers do not run Raft, or the run is too long.
     #[must_use]
     pub fn of(scenario: &Scenario, until: WorldTime) -> Option<DiagnosisFrame> {
-        let mut run = Run::unchecked(scenario).with_max_events(MOST_EVENTS);
+        let mut run = Run::new(scenario).with_max_events(MOST_EVENTS);
         let (mut figures, mut observer) = (RunFigures::default(), Observer::default());
         run.observe_until(until, |event| {
             figures.observe(event);
@@ -68,9 +70,15 @@ impl DiagnosisFrame {
         if run.limit().is_some() {
             return None;
         }
-        let diagnosis = observer.until(until)?;
+        let diagnosis = observer.until(until, run.world().settings())?;
         let left = MOST_EVENTS - run.events();
-        let remedies = remedies(scenario, until, &diagnosis, &figures.until(until), left);
+        let remedies = remedies(
+            scenario,
+            until,
+            &diagnosis,
+            (&figures.until(until), run.violations()),
+            left,
+        );
         Some(DiagnosisFrame::new(&diagnosis, remedies))
     }
 
@@ -85,6 +93,7 @@ impl DiagnosisFrame {
             commands: remedy.commands,
             is_setting: remedy.is_setting,
             result: remedy.result,
+            risk: remedy.risk,
         };
         DiagnosisFrame {
             voters: diagnosis.quorum.text(),

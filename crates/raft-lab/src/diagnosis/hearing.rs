@@ -1,7 +1,7 @@
 //! What each server has heard from its leader, as far as it explains why the server starts an election.
 
 use super::cause::Cause;
-use super::quorum::{passes, reaches_majority};
+use super::quorum::{messages_wait, needed, passes, reaches_majority, runs};
 use raft_core::{Body, Configuration, Duration, NodeId, Role, Term, Timer};
 use raft_trace::{
     ClusterState, Endpoint, Event, LostBecause, Packet, Seq, ServerState, TraceEvent, WorldTime,
@@ -33,12 +33,18 @@ struct Heard {
     fired: Option<(Seq, bool, WorldTime)>,
     /// When another server last sent it entries or a heartbeat.
     sent: Option<WorldTime>,
-    /// When the network last lost a message to it by chance.
+    /// When a message to it last got lost on a link that is not cut.
     lost: Option<WorldTime>,
     /// When its process last went on after a pause.
     resumed: Option<WorldTime>,
     /// Since when its disk has been busy.
     disk: Option<WorldTime>,
+    /// How long its disk needed for the last writes.
+    last_disk: Duration,
+    /// How much longer its disk needs for the current writes, or the next ones.
+    stall: Duration,
+    /// How long the last two messages from a leader travel.
+    delays: [Duration; 2],
     /// Why it started its last election.
     why: Option<Cause>,
 }
@@ -72,7 +78,9 @@ impl Hearing {
                 ..
             } => {
                 if let Body::AppendEntries { .. } = message.body {
-                    self.server(message.to).sent = Some(at);
+                    let heard = self.server(message.to);
+                    heard.sent = Some(at);
+                    heard.delays = [heard.delays[1], *arrives - at];
                 }
                 if !matches!(message.body, Body::InstallSnapshot { .. }) {
                     self.link = self.link.max(*arrives - at);
@@ -80,14 +88,16 @@ impl Hearing {
             }
             Event::Lost {
                 message,
-                because: LostBecause::Loss,
-            } => {
+                because: LostBecause::Loss | LostBecause::LinkFull | LostBecause::Dropped,
+            }
+            | Event::Held { message } => {
                 if let Some(Endpoint::Server(to)) = cluster.message(*message).map(|m| m.packet.to()) {
                     self.server(to).lost = Some(at);
                 }
             }
             Event::Healed | Event::LinkMended { .. } => self.mended = Some(at),
             Event::Resumed { server } => self.server(*server).resumed = Some(at),
+            Event::DiskStalled { server, by } => self.server(*server).stall.0 += by.0,
             Event::Written { server, .. } => {
                 self.server(*server).disk.get_or_insert(at);
             }
@@ -95,6 +105,8 @@ impl Hearing {
             | Event::SyncClaimed { server, .. }
             | Event::SyncPostponed { server, .. } => {
                 if let Some(since) = self.server(*server).disk.take() {
+                    let heard = self.server(*server);
+                    (heard.last_disk, heard.stall) = (at - since, Duration(0));
                     self.disk = self.disk.max(at - since);
                     self.slowest_disk = self.slowest_disk.max(self.disk);
                 }
@@ -116,10 +128,84 @@ impl Hearing {
         self.servers.get(place(id))?.disk
     }
 
-    /// Whether two votes cannot be on disk and counted before a short election timeout ends.
-    pub(super) fn is_too_slow(&self) -> bool {
-        self.timeouts
-            .is_some_and(|(shortest, _)| self.round() >= shortest)
+    /// How long this disk needs: for its current writes so far, or for the last ones if they took longer.
+    fn disk_takes(&self, id: NodeId, at: WorldTime) -> Duration {
+        let heard = &self.servers[place(id)];
+        heard
+            .last_disk
+            .max(heard.disk.map_or(Duration(0), |since| at - since))
+    }
+
+    /// The longest time that a disk has needed since [`Hearing::forget_slowest`], finished or not.
+    pub(super) fn disk_until(&self, at: WorldTime) -> Duration {
+        let busy = self.servers.iter().filter_map(|heard| heard.disk);
+        busy.map(|since| Duration(at.0.saturating_sub(since.0)))
+            .fold(self.disk, Ord::max)
+    }
+
+    /// Whether this disk is at work, and needs at least half of this time.
+    pub(super) fn disk_is_slow(&self, id: NodeId, at: WorldTime, time: Duration) -> bool {
+        self.disk_busy_since(id).is_some() && 2 * self.disk_takes(id, at).0 >= time.0
+    }
+
+    /// Whether the disk of this server or the link to it will take at least this time.
+    pub(super) fn is_held_up(&self, id: NodeId, at: WorldTime, time: Duration) -> bool {
+        let Heard {
+            disk, stall, delays, ..
+        } = &self.servers[place(id)];
+        let busy = disk.map_or(Duration(0), |since| at - since);
+        busy.max(*stall) >= time || delays[0].min(delays[1]) >= time
+    }
+
+    /// Whether a message to this server got lost at this time or later.
+    pub(super) fn has_lost(&self, id: NodeId, since: WorldTime) -> bool {
+        self.servers[place(id)].lost.is_some_and(|lost| lost >= since)
+    }
+
+    /// Why votes come too late, if that explains why an election has not succeeded in this time.
+    pub(super) fn why_late(&self, cluster: &ClusterState, at: WorldTime, time: Duration) -> Option<Cause> {
+        let known = cluster
+            .servers
+            .iter()
+            .filter(|server| server.up)
+            .max_by_key(|server| server.log.last_term())?;
+        let voters = known.configuration.all_voters().filter(|id| runs(cluster, *id));
+        let mut disks: Vec<(Duration, NodeId)> = voters.map(|id| (self.disk_takes(id, at), id)).collect();
+        disks.sort_unstable();
+        // The election waits for the slowest disk of the fastest majority.
+        let (disk, _) = *disks.get(needed(known.configuration.voters.len()) - 1)?;
+        let round = 2 * (disk.0 + self.link.0);
+        if round < self.shortest().0 || 3 * round < time.0 && 2 * round < 3 * self.timeouts?.1.0 {
+            return None;
+        }
+        let slow = disks.iter().filter(|(takes, _)| 4 * takes.0 >= disk.0);
+        let mut servers: Vec<NodeId> = slow.map(|(_, id)| *id).collect();
+        servers.sort_unstable();
+        Some(match servers.len() == disks.len() {
+            _ if self.link >= disk => Cause::SlowLinks,
+            true => Cause::SlowDisks,
+            false => Cause::VotersDisks { servers },
+        })
+    }
+
+    /// Why this leader has heard from no majority.
+    pub(super) fn why_unheard(&self, cluster: &ClusterState, leader: NodeId, at: WorldTime) -> Cause {
+        let voters = cluster
+            .server(leader)
+            .into_iter()
+            .flat_map(|state| state.configuration.all_voters());
+        // The messages of the leader wait in front of a process that waits for its disk.
+        let is_silent = |id: &NodeId| {
+            *id != leader
+                && runs(cluster, *id)
+                && self.disk_is_slow(*id, at, self.shortest())
+                && messages_wait(cluster, *id, at, self.shortest())
+        };
+        let servers: Vec<NodeId> = voters.filter(is_silent).collect();
+        match servers.is_empty() || !reaches_majority(cluster, leader) {
+            true => Cause::LateReplies { leader },
+            false => Cause::SilentFollowers { leader, servers },
+        }
     }
 
     /// How long it takes to ask for a vote and to get it: two writes and two messages.
@@ -185,7 +271,7 @@ impl Hearing {
             _ if !passes(cluster, Endpoint::Server(leader), Endpoint::Server(by)) => {
                 Cause::Deaf { server: by }
             }
-            _ if by == leader || state.role != Role::Leader => Cause::Unknown,
+            _ if by == leader || state.role != Role::Leader => return None,
             _ if since(self.mended) => Cause::Deaf { server: by },
             _ if since(heard.resumed) => Cause::StoodStill { server: by },
             _ if !since(heard.sent) && waits_for_disk(leader) => Cause::SilentDisk { leader },
@@ -195,7 +281,7 @@ impl Hearing {
                 true => Cause::SlowLinks,
                 false => Cause::RareHeartbeats,
             },
-            _ => Cause::Unknown,
+            _ => return None,
         })
     }
 

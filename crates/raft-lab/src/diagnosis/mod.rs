@@ -1,27 +1,36 @@
-//! Says why a cluster had no leader or made no progress, who votes, and what helps. It reads only the events of a run.
+//! Says why a cluster had no leader or made no progress, who votes, and what helps.
+//! Causes come from the events of a run alone.
 //!
 //! * [`Observer`] follows a run and finds the times without a leader or without progress, each with its [`Cause`].
 //! * [`remedies`] tries settings and steps that may prevent them.
 
 mod cause;
+mod clients;
+mod cure;
+mod elections;
 mod frame;
 mod hearing;
 mod observer;
 mod outage;
 mod quorum;
 mod remedy;
+mod reserve;
+mod sentences;
+mod steps;
+mod tally;
+mod trial;
 mod waiting;
 mod words;
 
-pub use cause::{Cause, Measured};
+pub use cause::{Cause, Measured, Trouble};
 pub use frame::{DiagnosisFrame, FindingFrame, RemedyFrame};
 pub use observer::Observer;
 pub use quorum::{Away, Missing, Quorum};
 pub use remedy::{Remedy, remedies};
 
 use raft_core::Duration;
-use raft_trace::WorldTime;
-use words::ms;
+use raft_trace::{ClientId, WorldTime};
+use words::{list, ms};
 
 /// What is known about a run up to some time.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,17 +44,6 @@ pub struct Diagnosis {
     pub longest_change: Option<Duration>,
 }
 
-impl Diagnosis {
-    /// Leaves only what has happened since an earlier diagnosis of the same run.
-    fn subtract(&mut self, earlier: &Diagnosis) {
-        for finding in &mut self.findings {
-            let mut known = earlier.findings.iter();
-            let same = known.find(|known| known.effect == finding.effect && known.cause == finding.cause);
-            finding.total.0 -= same.map_or(0, |known| known.total.0.min(finding.total.0));
-        }
-    }
-}
-
 /// All times that had the same effect and the same cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
@@ -55,6 +53,10 @@ pub struct Finding {
     pub cause: Cause,
     /// When it happened first.
     pub first: WorldTime,
+    /// Until when it happened last.
+    pub last: WorldTime,
+    /// With [`Effect::NoAnswer`]: the clients, and how many of their operations ended without a result.
+    pub unanswered: (Vec<ClientId>, u32),
     /// How often it happened.
     pub times: u32,
     /// How long it lasted altogether.
@@ -74,18 +76,28 @@ pub enum Effect {
     NoProgress,
     /// A follower did not reach the leader's log.
     Behind,
+    /// Clients mostly got no answer, although the cluster may have gone on.
+    NoAnswer,
 }
 
 impl Finding {
     /// What happened and when: `no leader for 208 ms from 600 ms on`.
     #[must_use]
     pub fn effect_text(&self) -> String {
+        let (total, first) = (ms(self.total), ms(Duration(self.first.0)));
         let what = match self.effect {
             Effect::NoLeader => "no working leader",
             Effect::NoProgress => "clients waited",
             Effect::Behind => "a follower stayed behind",
+            Effect::NoAnswer => {
+                let (clients, count) = &self.unanswered;
+                let plural = if *count == 1 { "" } else { "s" };
+                return format!(
+                    "{} got no result for {count} operation{plural} from {first} on",
+                    list(clients)
+                );
+            }
         };
-        let (total, first) = (ms(self.total), ms(Duration(self.first.0)));
         match (self.times, self.lasts) {
             (1, true) => format!("{what} since {first}"),
             (1, false) => format!("{what} for {total} from {first} on"),

@@ -1,12 +1,15 @@
 //! Finds the times without a leader or without progress.
 
 use super::cause::{Cause, Measured};
+use super::clients::{Clients, Scene, Unanswered};
 use super::hearing::{Hearing, effect};
 use super::outage::Outage;
 use super::quorum::{self, Quorum};
+use super::reserve::Reserve;
 use super::waiting::{self, Waiting};
 use super::{Diagnosis, Effect, Finding};
 use raft_core::{Configuration, Duration, NodeId, Note, ProgressState, Role};
+use raft_scenario::Settings;
 use raft_trace::{ClusterState, Event, Protocol, TraceEvent, WorldTime};
 
 /// A follower that got this many snapshots in a row does not catch up.
@@ -20,6 +23,10 @@ pub struct Observer {
     cluster: ClusterState,
     hearing: Hearing,
     waiting: Waiting,
+    clients: Clients,
+    reserve: Reserve,
+    /// The last time without a leader or without progress that has a finding.
+    explained: Option<(WorldTime, WorldTime)>,
     /// The server that a majority follows, or followed last, and its configuration.
     led: Option<(NodeId, Configuration)>,
     /// Since when it has been followed. `None` without a leader.
@@ -49,12 +56,16 @@ impl Observer {
         if let Event::Noted { server, note } = &event.event {
             self.note(event, *server, note);
         }
+        if let Some(outage) = &mut self.outage {
+            outage.observe(event, &self.cluster, &self.hearing);
+        }
+        let mut clients = std::mem::take(&mut self.clients);
+        let unanswered = self.with_scene(at, |scene| clients.observe(event, scene));
+        self.clients = clients;
+        unanswered.into_iter().for_each(|one| self.add_unanswered(one));
         self.cluster.apply(event);
         if let Event::Began { servers, .. } = &event.event {
             self.snapshots = vec![(0, at); *servers as usize];
-        }
-        if let Some(outage) = &mut self.outage {
-            outage.observe(&event.event);
         }
         if let Event::Partitioned { .. } | Event::LinkCut { .. } = event.event {
             self.cut_at = at;
@@ -69,6 +80,12 @@ impl Observer {
                 self.heard_nobody = None;
             }
         }
+        if let Event::Committed { through, .. } = event.event
+            && through > self.waiting.committed
+            && let Some((_, longest)) = self.hearing.timeouts
+        {
+            self.reserve.committed(at, through, longest);
+        }
         if self.waiting.observe(event, &self.cluster) {
             self.end_stall(at);
             if self.outage.is_none()
@@ -80,15 +97,33 @@ impl Observer {
         self.look_for_stall(at);
     }
 
-    /// What is known at this time, which is not before the last event. `None` with another protocol than Raft.
+    /// What is known at this time, which is not before the last event. `settings` are those in force. `None` with another protocol than Raft.
     #[must_use]
-    pub fn until(&self, now: WorldTime) -> Option<Diagnosis> {
+    pub fn until(&self, now: WorldTime, settings: &Settings) -> Option<Diagnosis> {
         if self.cluster.protocol != Protocol::Raft {
             return None;
         }
+        let mut quorum = self.quorum();
+        self.reserve
+            .count(&mut quorum, (&self.cluster, &self.hearing), settings, now);
+        let mut findings = self.findings(now);
+        // A short time without a cause says nothing beside a longer one that has a cause.
+        let named = findings.iter().filter(|finding| finding.cause != Cause::Unknown);
+        let longest = named.map(|finding| finding.total).max();
+        findings.retain(|finding| finding.cause != Cause::Unknown || Some(finding.total) > longest);
+        Some(Diagnosis {
+            quorum,
+            findings,
+            longest_change: self.longest_change,
+        })
+    }
+
+    /// What went wrong until this time: first what still does, then the longest. That includes all times without a known cause.
+    #[must_use]
+    pub fn findings(&self, now: WorldTime) -> Vec<Finding> {
         let mut all = self.clone();
         if let Some(outage) = &all.outage
-            && let Some(cause) = outage.cause(now, &all.hearing)
+            && let Some(cause) = outage.cause(now, &all.cluster, &all.hearing)
         {
             let since = outage.since;
             all.add(Effect::NoLeader, cause, since, now, true);
@@ -96,6 +131,9 @@ impl Observer {
         if let Some((since, cause)) = all.stall.take() {
             let until = all.waiting.until(now);
             all.add(Effect::NoProgress, cause, since, until, until == now);
+        }
+        for unanswered in self.with_scene(now, |scene| self.clients.clone().unanswered(scene)) {
+            all.add_unanswered(unanswered);
         }
         for place in 0..all.snapshots.len() {
             all.end_snapshots(place, now, true);
@@ -108,10 +146,30 @@ impl Observer {
         }
         all.findings
             .sort_by_key(|finding| (!finding.lasts, std::cmp::Reverse(finding.total)));
-        Some(Diagnosis {
-            quorum: self.quorum(),
-            findings: all.findings,
-            longest_change: self.longest_change,
+        all.findings
+    }
+
+    fn with_scene<T>(&self, at: WorldTime, look: impl FnOnce(Scene<'_>) -> T) -> T {
+        let is_explained = |since: WorldTime| {
+            let has_cause = |outage: &&Outage| outage.cause(at, &self.cluster, &self.hearing).is_some();
+            let outage = self
+                .outage
+                .as_ref()
+                .filter(has_cause)
+                .map(|outage| (outage.since, at));
+            let stall = self.stall.as_ref().map(|(from, _)| (*from, at));
+            let times = [outage, stall, self.explained].into_iter().flatten();
+            let shared: u64 = times
+                .map(|(from, until)| until.0.saturating_sub(from.max(since).0))
+                .sum();
+            shared > 0 && 2 * shared >= (at - since).0
+        };
+        look(Scene {
+            at,
+            cluster: &self.cluster,
+            hearing: &self.hearing,
+            leader: self.leads_since.and(self.led.as_ref()).map(|(leader, _)| *leader),
+            is_explained: &is_explained,
         })
     }
 
@@ -184,12 +242,11 @@ impl Observer {
                 self.leads_since = None;
                 let trigger = self.trigger(event);
                 let since = self.useless_since(trigger.as_ref()).unwrap_or(at).min(at);
-                self.outage = Some(Outage::new(since, trigger));
-                self.count_voters(since);
+                self.outage = Some(Outage::new(since, trigger, self.quorum()));
                 self.change = Some(self.waiting.since.map_or(at, |since| since.min(at)));
                 self.hearing.forget_slowest();
             }
-            (None, None) if self.outage.is_none() => self.outage = Some(Outage::new(at, None)),
+            (None, None) if self.outage.is_none() => self.outage = Some(Outage::new(at, None, self.quorum())),
             (None, None) if is_fault(&event.event) => self.count_voters(at),
             (None, None) => {}
         }
@@ -227,7 +284,9 @@ impl Observer {
                 note: Note::Became { role, term },
             } => match role {
                 Role::Candidate | Role::PreCandidate => self.hearing.why_by(*server)?,
-                _ if self.heard_nobody == Some(*server) => Cause::LateReplies { leader },
+                _ if self.heard_nobody == Some(*server) => {
+                    self.hearing.why_unheard(&self.cluster, leader, event.at)
+                }
                 _ => self.hearing.why_in(*term)?,
             },
             _ => return None,
@@ -249,7 +308,7 @@ impl Observer {
         let Some(outage) = self.outage.take() else {
             return;
         };
-        let cause = outage.cause(at, &self.hearing);
+        let cause = outage.cause(at, &self.cluster, &self.hearing);
         if let Some(Cause::NoMajority { .. }) = cause {
             self.change = None; // this depends on when the servers came back
         }
@@ -287,39 +346,60 @@ impl Observer {
         }
     }
 
-    fn add(&mut self, effect: Effect, cause: Cause, since: WorldTime, until: WorldTime, lasts: bool) {
-        let lasted = Duration(until.0.saturating_sub(since.0));
+    fn add_unanswered(&mut self, one: Unanswered) {
+        let finding = self.add(Effect::NoAnswer, one.cause, one.since, one.until, one.lasts);
+        let (clients, operations) = &mut finding.unanswered;
+        *operations += one.operations;
+        if let Err(place) = clients.binary_search(&one.client) {
+            clients.insert(place, one.client);
+        }
+    }
+
+    fn add(
+        &mut self,
+        effect: Effect,
+        cause: Cause,
+        since: WorldTime,
+        until: WorldTime,
+        lasts: bool,
+    ) -> &mut Finding {
+        if matches!(effect, Effect::NoLeader | Effect::NoProgress) {
+            self.explained = Some((since, until));
+        }
         let shortest = self
             .hearing
             .timeouts
             .map_or(Duration(0), |(shortest, _)| shortest);
         let measured = Measured {
-            disk: self.hearing.disk,
+            disk: self.hearing.disk_until(until),
             link: self.hearing.link,
             timeout: shortest,
         };
         let is_full = self.findings.len() >= MOST_FINDINGS;
-        let mut known = self.findings.iter_mut();
-        let same = known.find(|known| {
+        let same = self.findings.iter().position(|known| {
             known.effect == effect && (known.cause == cause || is_full && known.cause.name() == cause.name())
         });
-        match same {
-            Some(known) => {
-                known.times += 1;
-                known.total.0 += lasted.0;
-                known.lasts |= lasts;
-                known.measured = known.measured.max(measured);
-            }
-            None => self.findings.push(Finding {
+        let place = same.unwrap_or(self.findings.len());
+        if same.is_none() {
+            self.findings.push(Finding {
                 effect,
                 cause,
                 first: since,
-                times: 1,
-                total: lasted,
+                last: since,
+                unanswered: (Vec::new(), 0),
+                times: 0,
+                total: Duration(0),
                 measured,
                 lasts,
-            }),
+            });
         }
+        let known = &mut self.findings[place];
+        known.times += 1;
+        known.total.0 += until.0.saturating_sub(since.max(known.last).0); // several clients can wait at once
+        (known.first, known.last) = (known.first.min(since), known.last.max(until));
+        known.lasts |= lasts;
+        known.measured = known.measured.max(measured);
+        known
     }
 }
 

@@ -1,10 +1,11 @@
 //! A time without a leader, and what explains it.
 
 use super::cause::Cause;
+use super::elections::Elections;
 use super::hearing::Hearing;
 use super::quorum::Quorum;
-use raft_core::{Duration, Note, Refusal, Role};
-use raft_trace::{Event, LostBecause, WorldTime};
+use raft_core::Duration;
+use raft_trace::{ClusterState, TraceEvent, WorldTime};
 
 /// So many elections for one leader are no chance.
 const MANY_ELECTIONS: u32 = 4;
@@ -15,120 +16,92 @@ pub(super) struct Outage {
     pub(super) since: WorldTime,
     /// What took the leader away. `None`: an order, or there had never been a leader.
     trigger: Option<Cause>,
-    /// Since when there has been no majority of voters that run and are connected.
-    lacks: Option<(WorldTime, Quorum)>,
-    /// For how long there was none before.
+    /// The voters as they are now, and since when.
+    voters: (WorldTime, Quorum),
+    /// For how long there was no majority of voters that run and are connected, before that.
     lacked: Duration,
     /// The longest of these times, and who was missing.
     longest: Option<(Duration, Quorum)>,
-    elections: u32,
-    /// Votes that another candidate already had.
-    split: u32,
-    /// Messages that the network lost by chance.
-    lost: u32,
+    elections: Elections,
 }
 
 impl Outage {
-    pub(super) fn new(since: WorldTime, trigger: Option<Cause>) -> Outage {
+    pub(super) fn new(since: WorldTime, trigger: Option<Cause>, voters: Quorum) -> Outage {
         Outage {
             since,
             trigger,
-            lacks: None,
+            voters: (since, voters),
             lacked: Duration(0),
             longest: None,
-            elections: 0,
-            split: 0,
-            lost: 0,
+            elections: Elections::new(since),
         }
     }
 
-    /// Counts what prevents a new leader.
-    pub(super) fn observe(&mut self, event: &Event) {
-        match event {
-            Event::Noted { note, .. } => match note {
-                Note::Became {
-                    role: Role::Candidate,
-                    ..
-                } => self.elections += 1,
-                Note::VoteRefused {
-                    because: Refusal::AlreadyVoted { .. },
-                    ..
-                } => self.split += 1,
-                _ => {}
-            },
-            Event::Lost {
-                because: LostBecause::Loss,
-                ..
-            } => self.lost += 1,
-            _ => {}
-        }
+    /// Follows what prevents a new leader. `cluster` is the state before the event.
+    pub(super) fn observe(&mut self, event: &TraceEvent, cluster: &ClusterState, hearing: &Hearing) {
+        let (_, voters) = &self.voters;
+        self.elections
+            .observe((&event.event, event.at), voters, cluster, hearing);
     }
 
     /// The voters that run, or their connections, may have changed.
     pub(super) fn count_voters(&mut self, at: WorldTime, quorum: Quorum) {
-        if let Some((since, missing)) = self.lacks.take() {
-            if quorum == missing {
-                self.lacks = Some((since, missing));
-                return;
-            }
+        if quorum == self.voters.1 {
+            return;
+        }
+        let (since, before) = std::mem::replace(&mut self.voters, (at, quorum));
+        if before.may_fail.is_none() {
             let lasted = at - since;
             self.lacked.0 += lasted.0;
+            self.elections.majority_is_back(&before, since, at);
             if self.longest.as_ref().is_none_or(|(longest, _)| *longest < lasted) {
-                self.longest = Some((lasted, missing));
+                self.longest = Some((lasted, before));
             }
         }
-        self.lacks = quorum.may_fail.is_none().then_some((at, quorum));
+    }
+
+    /// The voters, if they are no majority now.
+    fn lacks(&self) -> Option<(WorldTime, &Quorum)> {
+        let (since, quorum) = &self.voters;
+        quorum.may_fail.is_none().then_some((*since, quorum))
     }
 
     /// The cause, as far as it is known at this time. `None`: the operator wanted it, or it is an ordinary start.
-    pub(super) fn cause(&self, at: WorldTime, hearing: &Hearing) -> Option<Cause> {
-        let current = self.lacks.as_ref().map(|(since, quorum)| (at - *since, quorum));
-        let before = self.longest.as_ref().map(|(lasted, quorum)| (*lasted, quorum));
-        let lacked = self.lacked.0 + current.map_or(0, |(lasted, _)| lasted.0);
-        let longest = current
-            .into_iter()
-            .chain(before)
-            .max_by_key(|(lasted, _)| *lasted);
-        if let Some((_, quorum)) = longest
-            && 2 * lacked >= (at - self.since).0
-        {
-            return Some(Cause::NoMajority {
-                quorum: quorum.clone(),
-            });
+    pub(super) fn cause(&self, at: WorldTime, cluster: &ClusterState, hearing: &Hearing) -> Option<Cause> {
+        if let Some(quorum) = self.lacked_mostly(at) {
+            let quorum = quorum.clone();
+            return Some(Cause::NoMajority { quorum });
         }
-        match &self.trigger {
-            Some(cause) if cause.is_disturbance() => Some(cause.clone()),
-            trigger => self.failed_elections(at, hearing).or_else(|| trigger.clone()),
+        let silences = |cause: &&Cause| matches!(cause, Cause::SilentFollowers { .. });
+        let trigger = self.trigger.as_ref();
+        if let Some(cause) = trigger.filter(|cause| cause.is_disturbance() || silences(cause)) {
+            return Some(cause.clone());
         }
-        .or_else(|| self.is_long(at, hearing).then_some(Cause::Unknown))
-    }
-
-    /// Whether this takes more than two elections that succeed.
-    fn is_long(&self, at: WorldTime, hearing: &Hearing) -> bool {
-        let longest = hearing.timeouts.map_or(Duration(0), |(_, longest)| longest);
-        (at - self.since).0 >= 2 * longest.0 || self.elections >= MANY_ELECTIONS
-    }
-
-    /// Why one election was not enough, or took long.
-    fn failed_elections(&self, at: WorldTime, hearing: &Hearing) -> Option<Cause> {
-        let (_, longest) = hearing.timeouts?;
         let lasted = at - self.since;
-        let is_slow = lasted > longest && 3 * hearing.round().0 >= lasted.0;
-        if is_slow || self.elections > 1 && self.is_long(at, hearing) && hearing.is_too_slow() {
-            let by_disk = hearing.disk > hearing.link;
-            return Some(if by_disk {
-                Cause::SlowDisks
-            } else {
-                Cause::SlowLinks
-            });
+        let (_, longest) = hearing.timeouts?;
+        let is_long = lasted.0 >= 2 * longest.0 || self.elections.count >= MANY_ELECTIONS;
+        let obstacle = self.elections.main_obstacle(at, cluster, hearing);
+        let is_main = |(cause, time): &(Cause, Duration)| {
+            let matters = match cause {
+                Cause::VotersAway { .. } => true, // it costs a whole timeout
+                Cause::SlowDisks | Cause::SlowLinks | Cause::VotersDisks { .. } => lasted > longest,
+                _ => false,
+            };
+            (is_long || matters) && 3 * time.0 >= lasted.0
+        };
+        match obstacle {
+            Some(main) if is_main(&main) => Some(main.0),
+            _ if trigger.is_some() => trigger.cloned(),
+            _ => is_long.then(|| obstacle.map_or(Cause::Unknown, |(cause, _)| cause)),
         }
-        if self.elections < 2 || !self.is_long(at, hearing) {
-            return None;
-        }
-        match (self.lost, self.split) {
-            (0, 0) => None,
-            (0, _) => Some(Cause::SplitVotes),
-            _ => Some(Cause::LostMessages),
-        }
+    }
+
+    /// Who was missing, if there was no majority for at least half of the time. If there is none now, those who are missing now.
+    fn lacked_mostly(&self, at: WorldTime) -> Option<&Quorum> {
+        let current = self.lacks().map(|(since, quorum)| (at - since, quorum));
+        let lacked = self.lacked.0 + current.map_or(0, |(lasted, _)| lasted.0);
+        let before = self.longest.as_ref().map(|(_, quorum)| quorum);
+        let quorum = current.map(|(_, quorum)| quorum).or(before)?;
+        (2 * lacked >= (at - self.since).0).then_some(quorum)
     }
 }

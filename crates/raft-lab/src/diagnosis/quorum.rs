@@ -1,8 +1,8 @@
 //! Who votes, how many of them are needed, and how many more may fail.
 
 use super::words::{are, list};
-use raft_core::{Configuration, NodeId};
-use raft_trace::{ClusterState, Endpoint, ServerState};
+use raft_core::{Configuration, Duration, NodeId};
+use raft_trace::{ClusterState, Endpoint, ServerState, WorldTime};
 
 /// The voters of a cluster at one moment, and whether enough of them can work together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -13,7 +13,9 @@ pub struct Quorum {
     pub outgoing: Vec<NodeId>,
     /// The voters that do not take part now.
     pub missing: Vec<Missing>,
-    /// How many more may fail. `None`: there is no majority.
+    /// Two voters that do not hear each other in time, if fewer may fail because of such pairs.
+    pub apart: Option<(NodeId, NodeId)>,
+    /// How many more may fail, whichever they are. `None`: there is no majority.
     pub may_fail: Option<usize>,
 }
 
@@ -35,6 +37,12 @@ pub enum Away {
     Paused,
     /// Messages between it and the others, or the leader, do not pass.
     CutOff,
+    /// Its disk or the link to it takes longer than an election timeout.
+    Slow,
+    /// It lacks entries that were committed an election timeout ago.
+    Behind,
+    /// Its disk is full, so it stops at its next write.
+    DiskFull,
 }
 
 impl Quorum {
@@ -77,6 +85,7 @@ impl Quorum {
                     because: away(cluster, *id),
                 })
                 .collect(),
+            apart: None,
             may_fail: may_fail(&present),
             voters: voters.clone(),
             outgoing: outgoing.clone(),
@@ -87,6 +96,18 @@ impl Quorum {
     #[must_use]
     pub fn needed(&self) -> usize {
         needed(self.voters.len())
+    }
+
+    /// Whether this server is a voter and is not missing.
+    pub(super) fn takes_part(&self, id: NodeId) -> bool {
+        let is_voter = self.voters.contains(&id) || self.outgoing.contains(&id);
+        is_voter && self.missing.iter().all(|missing| missing.server != id)
+    }
+
+    /// The voters that are missing for this reason.
+    pub(super) fn those(&self, because: Away) -> Vec<NodeId> {
+        let missing = self.missing.iter().filter(|missing| missing.because == because);
+        missing.map(|missing| missing.server).collect()
     }
 
     /// `3 voters, 2 needed; S2 is down, so no other may fail`
@@ -102,11 +123,19 @@ impl Quorum {
             if count == 1 { "" } else { "s" },
             self.needed()
         );
-        let missing = self.missing_text(true);
+        let mut missing = self.missing_text(true);
+        if let Some((a, b)) = self.apart {
+            let and = if missing.is_empty() { "" } else { ", and " };
+            missing = format!("{missing}{and}{a} and {b} do not hear each other in time");
+        }
         match (self.may_fail, missing.is_empty()) {
             (None, _) => format!("{voters}; {missing}, so nobody can lead"),
             (Some(0), true) => format!("{voters}; none may fail"),
             (Some(more), true) => format!("{voters}; {more} may fail"),
+            (Some(0), false) if self.missing.is_empty() => format!("{voters}; {missing}, so none may fail"),
+            (Some(more), false) if self.missing.is_empty() => {
+                format!("{voters}; {missing}, so only {more} may fail")
+            }
             (Some(0), false) => format!("{voters}; {missing}, so no other may fail"),
             (Some(more), false) => format!("{voters}; {missing}, and {more} more may fail"),
         }
@@ -118,12 +147,14 @@ impl Quorum {
             (Away::Down, "down"),
             (Away::Paused, "paused"),
             (Away::CutOff, "cut off"),
+            (Away::Slow, "too slow to follow"),
+            (Away::Behind, "behind"),
+            (Away::DiskFull, "out of disk space"),
         ];
         let parts: Vec<String> = kinds
             .iter()
             .filter_map(|(kind, word)| {
-                let missing = self.missing.iter().filter(|missing| missing.because == *kind);
-                let ids: Vec<NodeId> = missing.map(|missing| missing.server).collect();
+                let ids = self.those(*kind);
                 (!ids.is_empty()).then(|| format!("{} {} {word}", list(&ids), are(&ids, now)))
             })
             .collect();
@@ -132,7 +163,7 @@ impl Quorum {
 }
 
 /// How many of these many voters are a majority.
-const fn needed(voters: usize) -> usize {
+pub(super) const fn needed(voters: usize) -> usize {
     voters / 2 + 1
 }
 
@@ -168,16 +199,26 @@ pub(super) fn connected(cluster: &ClusterState, a: NodeId, b: NodeId) -> bool {
     a == b || passes(cluster, a, b) && passes(cluster, b, a)
 }
 
+/// Whether a message has been waiting in front of this server for a quarter of this time.
+pub(super) fn messages_wait(cluster: &ClusterState, id: NodeId, at: WorldTime, time: Duration) -> bool {
+    cluster.in_flight.iter().any(|message| {
+        let late = at.0.saturating_sub(message.arrives.0);
+        message.held.is_none()
+            && message.packet.to() == Endpoint::Server(id)
+            && late > 0
+            && 4 * late >= time.0
+    })
+}
+
 /// Whether this server exchanges messages with a majority of its voters, itself included.
 pub(super) fn reaches_majority(cluster: &ClusterState, id: NodeId) -> bool {
     let Some(server) = cluster.server(id) else {
         return false;
     };
-    let voters: Vec<NodeId> = server.configuration.all_voters().collect();
-    let reached = voters
-        .iter()
-        .filter(|voter| runs(cluster, **voter) && connected(cluster, id, **voter));
-    reached.count() >= needed(voters.len())
+    let is_there = |voter: &&NodeId| runs(cluster, **voter) && connected(cluster, id, **voter);
+    let Configuration { voters, outgoing, .. } = &server.configuration;
+    let has_majority = |list: &[NodeId]| list.iter().filter(is_there).count() >= needed(list.len());
+    has_majority(voters) && (outgoing.is_empty() || has_majority(outgoing))
 }
 
 /// The server that a majority follows, if there is one. Of several, the one with the highest term.

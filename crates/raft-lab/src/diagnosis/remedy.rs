@@ -1,20 +1,19 @@
 //! Settings and steps that help, each tried in a run of its own.
 
-use super::quorum::{Away, Quorum};
+use super::cure::{cure, rules_off, with_rules};
+use super::steps::{steps, try_step};
+use super::trial::Trial;
 use super::words::ms;
-use super::{Cause, Diagnosis, Finding, Measured, Observer};
-use crate::experiments::{Figures, RunFigures};
-use crate::run::Run;
-use raft_core::{Duration, NodeId, Span};
-use raft_scenario::{Command, Fault, Scenario, Setting, Settings, Storage, Timed};
-use raft_trace::WorldTime;
+use super::{Cause, Diagnosis, Effect, Finding, Measured};
+use crate::experiments::Figures;
+use raft_core::{Duration, Span};
+use raft_scenario::{Command, Fault, Scenario, Scope, Setting, Settings, Storage};
+use raft_trace::{Violation, WorldTime};
 
 /// How many findings are worth a search for remedies.
 const MOST_FINDINGS: usize = 3;
 /// A gap between writes may be longer by so many µs.
 const SHORT_GAP: u64 = 100_000;
-/// How long a step is tried at least.
-const SHORTEST_TRIAL: Duration = Duration::secs(2);
 
 /// Something that helps.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,51 +24,115 @@ pub struct Remedy {
     pub is_setting: bool,
     /// What happens with it: `1 election instead of 79`.
     pub result: String,
+    /// What it can destroy, in a few sentences.
+    pub risk: Option<String>,
 }
 
-/// One run, or what follows after one.
-struct Trial {
-    figures: Figures,
-    diagnosis: Diagnosis,
+/// How much a remedy changes, least first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Change {
+    /// It switches on a rule of Raft that the scenario has switched off.
+    Rule,
+    /// It ends a fault.
+    Repair,
+    /// It changes what servers do, but none of their times and sizes.
+    Switch,
+    /// It changes a time or a size. That has a price: longer timeouts delay every change of leader.
+    Amount,
+    /// It stops a server.
+    Stop,
+    /// It makes a new cluster.
+    Recovery,
 }
 
-/// Runs a scenario with settings and steps that may remove what the diagnosis found, and returns those that do. `figures` are those of the
-/// run until this time. All trials together have at most `budget` events.
+impl Change {
+    fn of(command: &Command) -> Change {
+        match command {
+            Command::Set(Setting::Rule(..)) => Change::Rule,
+            Command::Set(
+                Setting::PreVote(_) | Setting::CheckQuorum(_) | Setting::Storage(_) | Setting::Noop(_),
+            ) => Change::Switch,
+            Command::Set(_) => Change::Amount,
+            Command::Fault(Fault::Crash, _) => Change::Stop,
+            Command::Recover(_) => Change::Recovery,
+            _ => Change::Repair,
+        }
+    }
+
+    /// The largest change among these commands, and their number.
+    fn of_all(commands: &[Command]) -> (Option<Change>, usize) {
+        (commands.iter().map(Change::of).max(), commands.len())
+    }
+}
+
+/// Runs a scenario with settings and steps that may remove the violations and what the diagnosis found. Returns those that do, the smallest
+/// change first. `figures` and `violations` are those of the run until this time. All trials together have at most `budget` events.
 #[must_use]
 pub fn remedies(
     scenario: &Scenario,
     until: WorldTime,
     diagnosis: &Diagnosis,
-    figures: &Figures,
+    (figures, violations): (&Figures, &[Violation]),
     budget: u64,
 ) -> Vec<Remedy> {
     let mut left = budget;
-    let mut found: Vec<Remedy> = Vec::new();
+    let cure = cure(scenario, until, violations, &mut left);
+    let mut found = Vec::from_iter(cure.map(|cure| ((None, 0), cure)));
+    let is_known = |found: &[(_, Remedy)], commands: &[Command]| {
+        let commands = text(commands.iter().cloned());
+        found.iter().any(|(_, remedy)| remedy.commands == commands)
+    };
     for finding in diagnosis.findings.iter().take(MOST_FINDINGS) {
-        for settings in settings(scenario, finding) {
-            let commands = text(settings.iter().map(|setting| Command::Set(*setting)));
-            if found.iter().any(|remedy| remedy.commands == commands) {
+        for (commands, changed) in changed_scenarios(scenario, until, finding) {
+            if is_known(&found, &commands) {
                 break;
             }
-            let mut changed = scenario.clone();
-            changed.settings.extend(settings);
-            let Some(with) = trial(&changed, WorldTime(0), until, &mut left) else {
+            let Some(with) = Trial::of(&changed, WorldTime(0), until, &mut left) else {
                 continue;
             };
             let is_slower = gap_of(&with.figures) > gap_of(figures) + SHORT_GAP;
-            if helps(finding.total, diagnosis, &with.diagnosis) && !is_slower {
-                let result = comparison(&with.figures, figures);
-                found.push(Remedy {
-                    commands,
+            if helps(finding, diagnosis, &with) && !is_slower {
+                let remedy = Remedy {
+                    commands: text(commands.iter().cloned()),
                     is_setting: true,
-                    result,
-                });
+                    result: comparison(&with, figures, finding),
+                    risk: None,
+                };
+                found.push((Change::of_all(&commands), remedy));
                 break;
             }
         }
-        found.extend(step_now(scenario, until, finding, &mut left).filter(|step| !found.contains(step)));
+        for commands in steps(finding, &diagnosis.quorum) {
+            if !is_known(&found, &commands) {
+                let remedy = try_step(
+                    (scenario, until),
+                    (finding, &diagnosis.quorum),
+                    &commands,
+                    &mut left,
+                );
+                found.extend(remedy.map(|remedy| (Change::of_all(&commands), remedy)));
+            }
+        }
     }
-    found
+    found.sort_by_key(|(change, _)| *change);
+    found.into_iter().map(|(_, remedy)| remedy).collect()
+}
+
+/// The scenario with each change that may remove this cause, the smallest change first.
+fn changed_scenarios(
+    scenario: &Scenario,
+    until: WorldTime,
+    finding: &Finding,
+) -> impl Iterator<Item = (Vec<Command>, Scenario)> {
+    let rules = rules_off(scenario, until).into_iter().map(|rule| {
+        let command = Command::Set(Setting::Rule(rule, true));
+        (vec![command], with_rules(scenario, &[rule]))
+    });
+    rules.chain(settings(scenario, finding).into_iter().map(|settings| {
+        let mut changed = scenario.clone();
+        changed.settings.extend(&settings);
+        (settings.into_iter().map(Command::Set).collect(), changed)
+    }))
 }
 
 /// The longest time in µs without an acknowledged write.
@@ -78,45 +141,48 @@ fn gap_of(figures: &Figures) -> u64 {
 }
 
 /// Whether this removes at least a third of the harm that one finding did, and adds no other.
-fn helps(harm: Duration, before: &Diagnosis, after: &Diagnosis) -> bool {
-    let total =
-        |diagnosis: &Diagnosis| -> u64 { diagnosis.findings.iter().map(|finding| finding.total.0).sum() };
-    total(after) + harm.0.div_ceil(3) <= total(before)
+fn helps(finding: &Finding, before: &Diagnosis, after: &Trial) -> bool {
+    // Nothing serves clients while these disks hang. What can help is to keep the leader.
+    let keeps_leader = after.harm(|effect| effect == Effect::NoLeader).0 * 2 <= finding.total.0;
+    if matches!(finding.cause, Cause::SilentFollowers { .. }) && keeps_leader {
+        return true;
+    }
+    let total: u64 = before.findings.iter().map(|finding| finding.total.0).sum();
+    after.harm(|_| true).0 + finding.total.0.div_ceil(3).max(1) <= total
 }
 
 /// Commands as in a scenario, on one line.
-fn text(commands: impl Iterator<Item = Command>) -> String {
+pub(super) fn text(commands: impl Iterator<Item = Command>) -> String {
     commands
         .map(|command| command.to_string())
         .collect::<Vec<_>>()
         .join("; ")
 }
 
-/// The settings that may remove this cause, the most likely ones first. Some only help together.
+/// The settings that may remove this cause, the smallest change first. Some only help together.
 fn settings(scenario: &Scenario, finding: &Finding) -> Vec<Vec<Setting>> {
     let now = Settings::of(scenario);
-    let longer = longer_timeout(now.election_timeout, &finding.measured);
+    let longer = longer_timeout(now.election_timeouts(), &finding.measured);
     let (pre_vote, check_quorum) = (Setting::PreVote(true), Setting::CheckQuorum(true));
     let parallel = Setting::Storage(Storage::Parallel);
-    let off = scenario.settings.iter().filter_map(|setting| match setting {
-        Setting::Rule(rule, false) => Some(vec![Setting::Rule(*rule, true)]),
-        _ => None,
-    });
     let helpful = match &finding.cause {
         cause if cause.is_disturbance() => vec![vec![pre_vote], vec![pre_vote, check_quorum]],
         Cause::SlowLinks
         | Cause::SlowDisks
+        | Cause::VotersDisks { .. }
         | Cause::LostMessages
         | Cause::SplitVotes
         | Cause::LateReplies { .. } => vec![vec![longer]],
-        Cause::SilentDisk { .. } => vec![vec![longer], vec![parallel]],
+        Cause::SilentDisk { .. } | Cause::SilentFollowers { .. } => vec![vec![parallel], vec![longer]],
+        Cause::NoOwnEntry { .. } => vec![vec![Setting::Noop(true)]],
+        Cause::SlowReplication { .. } => vec![vec![Setting::Inflight(8)], vec![Setting::MaxEntries(1_000)]],
         Cause::RareHeartbeats => {
-            let more_often = round_down(Duration(now.election_timeout.min.0 / 3));
+            let more_often = round_down(Duration(now.election_timeouts().min.0 / 3));
             vec![vec![Setting::Heartbeat(more_often)], vec![longer]]
         }
         Cause::DeafLeader { .. } => vec![vec![check_quorum], vec![check_quorum, pre_vote]],
         Cause::HungDisk { .. } => vec![vec![parallel]],
-        Cause::NotAsked { .. } => {
+        Cause::NotAsked { .. } | Cause::AskedServer { .. } => {
             let sooner = now.client_retry.map(|retry| round_down(Duration(retry.0 / 4)));
             vec![vec![Setting::ClientRetry(sooner)]]
         }
@@ -135,15 +201,17 @@ fn settings(scenario: &Scenario, finding: &Finding) -> Vec<Vec<Setting>> {
         with.apply(setting);
         with != now
     };
-    let all = off.chain(helpful);
-    all.filter(|settings| settings.iter().all(changes)).collect()
+    helpful
+        .into_iter()
+        .filter(|settings| settings.iter().all(changes))
+        .collect()
 }
 
 /// An election timeout in which a vote can be asked for and counted twice.
 fn longer_timeout(now: Span, measured: &Measured) -> Setting {
     let round = 2 * (measured.disk.0 + measured.link.0);
     let shortest = round_up(Duration((2 * round).max(2 * now.min.0).min(30_000_000)));
-    Setting::ElectionTimeout(Span::new(shortest, Duration(2 * shortest.0)))
+    Setting::ElectionTimeout(Scope::All, Span::new(shortest, Duration(2 * shortest.0)))
 }
 
 /// The next time of 1, 2, 3 or 5 times a power of ten.
@@ -166,106 +234,9 @@ fn round_down(time: Duration) -> Duration {
     Duration(fits.unwrap_or(next.0 / 2).max(1_000) / 1_000 * 1_000)
 }
 
-/// The step that may help now, if it does.
-fn step_now(scenario: &Scenario, until: WorldTime, finding: &Finding, left: &mut u64) -> Option<Remedy> {
-    let commands = steps(finding);
-    if commands.is_empty() {
-        return None;
-    }
-    let longest = Settings::of(scenario).election_timeout.max;
-    let end = until + SHORTEST_TRIAL.max(Duration(10 * longest.0));
-    let mut without = scenario.clone();
-    without
-        .script
-        .retain(|timed| timed.at <= until && !matches!(timed.command, Command::End));
-    without.expects.clear();
-    let mut with = without.clone();
-    let at = until + Duration::micros(1);
-    with.script
-        .extend(commands.iter().cloned().map(|command| Timed::new(at, command)));
-    for scenario in [&mut without, &mut with] {
-        scenario.script.push(Timed::new(end, Command::End));
-    }
-    let (before, after) = (
-        trial(&without, until, end, left)?,
-        trial(&with, until, end, left)?,
-    );
-    let harm = |trial: &Trial| -> u64 {
-        trial
-            .diagnosis
-            .findings
-            .iter()
-            .map(|finding| finding.total.0)
-            .sum()
-    };
-    if harm(&before) == 0 || 2 * harm(&after) > harm(&before) {
-        return None;
-    }
-    Some(Remedy {
-        commands: text(commands.into_iter()),
-        is_setting: false,
-        result: format!(
-            "in the next {}, {} without service instead of {}",
-            ms(end - until),
-            ms(Duration(harm(&after))),
-            ms(Duration(harm(&before)))
-        ),
-    })
-}
-
-/// The steps that remove a cause that lasts.
-fn steps(finding: &Finding) -> Vec<Command> {
-    match &finding.cause {
-        Cause::Removed { server } => vec![Command::Fault(Fault::Crash, vec![*server])],
-        Cause::NoMajority { quorum } if finding.lasts => bring_back(quorum),
-        Cause::HungDisk { leader } if finding.lasts => vec![Command::Fault(Fault::Crash, vec![*leader])],
-        Cause::DeafLeader { .. } | Cause::ClientsCutOff { .. } if finding.lasts => vec![Command::Heal],
-        _ => Vec::new(),
-    }
-}
-
-fn bring_back(quorum: &Quorum) -> Vec<Command> {
-    let those = |because| -> Vec<NodeId> {
-        let missing = quorum.missing.iter().filter(|missing| missing.because == because);
-        missing.map(|missing| missing.server).collect()
-    };
-    let commands = [
-        Command::Fault(Fault::Restart, those(Away::Down)),
-        Command::Fault(Fault::Resume, those(Away::Paused)),
-    ];
-    let names_servers = |command: &Command| matches!(command, Command::Fault(_, ids) if !ids.is_empty());
-    let heal = (!those(Away::CutOff).is_empty()).then_some(Command::Heal);
-    commands.into_iter().filter(names_servers).chain(heal).collect()
-}
-
-/// Runs a scenario and looks at what happens from one time to another. `None`: it takes more events than are left.
-fn trial(scenario: &Scenario, from: WorldTime, until: WorldTime, left: &mut u64) -> Option<Trial> {
-    let mut run = Run::unchecked(scenario).with_max_events(*left);
-    let (mut figures, mut observer) = (RunFigures::default(), Observer::default());
-    let mut before = None;
-    run.observe_until(until, |event| {
-        if before.is_none() && event.at > from {
-            before = observer.until(from);
-        }
-        figures.observe(event);
-        observer.observe(event);
-    });
-    *left = left.saturating_sub(run.events());
-    if run.limit().is_some() {
-        return None;
-    }
-    let mut diagnosis = observer.until(until)?;
-    if from > WorldTime(0) {
-        diagnosis.subtract(&before?);
-    }
-    Some(Trial {
-        figures: figures.until(until),
-        diagnosis,
-    })
-}
-
 /// `1 election instead of 79, 190 ms without a leader instead of 4474 ms`
-fn comparison(with: &Figures, without: &Figures) -> String {
+fn comparison(trial: &Trial, without: &Figures, finding: &Finding) -> String {
+    let with = &trial.figures;
     let mut parts = Vec::new();
     if let (Some(with), Some(without)) = (&with.raft, &without.raft) {
         if 2 * with.elections <= without.elections {
@@ -298,7 +269,10 @@ fn comparison(with: &Figures, without: &Figures) -> String {
         ));
     }
     match parts.is_empty() {
-        true => "this does not happen".into(),
+        true => match trial.harm(|effect| effect == finding.effect) {
+            Duration(0) => "this does not happen".into(),
+            left => format!("this lasts {} instead of {}", ms(left), ms(finding.total)),
+        },
         false => parts.join(", "),
     }
 }

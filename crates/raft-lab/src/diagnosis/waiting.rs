@@ -2,9 +2,9 @@
 
 use super::cause::Cause;
 use super::hearing::Hearing;
-use super::quorum::{connected, passes, runs};
-use raft_core::{Configuration, Duration, Index, NodeId, ProgressState};
-use raft_trace::{ClusterState, Endpoint, Event, Outcome, TraceEvent, WorldTime};
+use super::quorum::{connected, messages_wait, needed, passes, reaches_majority, runs};
+use raft_core::{Duration, Index, NodeId, ProgressState};
+use raft_trace::{ClusterState, Endpoint, Event, Outcome, Packet, ServerState, TraceEvent, WorldTime};
 
 /// Follows what clients wait for.
 #[derive(Clone, Debug, Default)]
@@ -13,7 +13,7 @@ pub(super) struct Waiting {
     pub(super) since: Option<WorldTime>,
     /// When the last client gave up, if none has tried again.
     gave_up: Option<WorldTime>,
-    committed: Index,
+    pub(super) committed: Index,
 }
 
 impl Waiting {
@@ -69,69 +69,95 @@ fn oldest(cluster: &ClusterState) -> Option<WorldTime> {
     current.map(|invocation| invocation.at).min()
 }
 
-/// Why this leader serves nobody. It has been so for `grace_period`.
+/// Why this leader has not answered for this time.
 pub(super) fn why(
     cluster: &ClusterState,
     hearing: &Hearing,
     leader: NodeId,
     at: WorldTime,
-    grace_period: Duration,
+    waited: Duration,
 ) -> Cause {
     let Some(state) = cluster.server(leader) else {
         return Cause::Unknown;
     };
-    let Configuration { voters, .. } = &state.configuration;
-    let needed = voters.len() / 2 + 1;
-    let busy = |id: NodeId| {
-        let since = hearing.disk_busy_since(id);
-        since.is_some_and(|since| 2 * (at - since).0 >= grace_period.0)
-    };
-    let connected: Vec<NodeId> = voters
-        .iter()
-        .copied()
-        .filter(|id| runs(cluster, *id) && connected(cluster, leader, *id))
-        .collect();
     let waits = cluster.clients.iter().filter(|client| client.current.is_some());
-    let mut links = waits.map(|client| {
+    let links = waits.map(|client| {
         let (client, leader) = (Endpoint::Client(client.id), Endpoint::Server(leader));
         passes(cluster, client, leader) && passes(cluster, leader, client)
     });
-    let messages_wait = cluster.in_flight.iter().any(|message| {
-        let late = at.0.saturating_sub(message.arrives.0);
-        message.held.is_none()
-            && message.packet.to() == Endpoint::Server(leader)
-            && 4 * late >= grace_period.0
-    });
-    let snapshot = |id: &NodeId| {
-        let progress = state.progress.iter().find(|progress| progress.server == *id);
-        progress.is_some_and(|progress| progress.state == ProgressState::Snapshot)
-    };
-    let is_short_of = |missing: &[NodeId]| !missing.is_empty() && connected.len() - missing.len() < needed;
-    let behind: Vec<NodeId> = connected.iter().copied().filter(snapshot).collect();
-    let slow: Vec<NodeId> = connected
-        .iter()
-        .copied()
-        .filter(|id| *id != leader && busy(*id))
-        .collect();
-    if connected.len() < needed {
+    let backlog = state.commit_index.0.saturating_sub(state.last_applied.0);
+    let uncommitted = state.log.last_index().0.saturating_sub(state.commit_index.0);
+    if !reaches_majority(cluster, leader) {
         Cause::DeafLeader { leader }
-    } else if !links.any(|reaches| reaches) {
+    } else if links.reduce(|a, b| a || b) == Some(false) {
         Cause::ClientsCutOff { leader }
-    } else if busy(leader) {
+    } else if hearing.disk_is_slow(leader, at, waited) {
         Cause::HungDisk { leader }
-    } else if messages_wait {
+    } else if messages_wait(cluster, leader, at, waited) {
         Cause::Overloaded { leader }
-    } else if is_short_of(&behind) {
-        Cause::Snapshot { server: behind[0] }
-    } else if is_short_of(&slow) {
-        Cause::SlowFollowers { servers: slow }
-    } else if state.last_applied < state.commit_index {
+    } else if backlog > uncommitted {
         Cause::SlowApply { leader }
+    } else if let Some(cause) = why_followers(cluster, hearing, state, (at, waited)) {
+        cause
     } else if let Some(to) = state.transfer {
         Cause::HandingOver { leader, to }
-    } else if state.commit_index == state.log.last_index() {
+    } else if state.log.last_term() < state.term {
+        Cause::NoOwnEntry { leader }
+    } else if uncommitted == 0 && !travels_long(cluster, leader, at, waited) {
         Cause::NotAsked { leader }
+    } else if hearing.has_lost(leader, earlier(at, waited)) {
+        Cause::LostEntries { leader }
+    } else if travels_long(cluster, leader, at, Duration(0)) {
+        Cause::SlowReplication { leader }
     } else {
         Cause::Unknown
     }
+}
+
+/// What holds up the followers that the majority needs.
+fn why_followers(
+    cluster: &ClusterState,
+    hearing: &Hearing,
+    state: &ServerState,
+    (at, waited): (WorldTime, Duration),
+) -> Option<Cause> {
+    let leader = state.id;
+    let is_there = |id: &NodeId| runs(cluster, *id) && connected(cluster, leader, *id);
+    let progress = |id: NodeId| state.progress.iter().find(|progress| progress.server == id);
+    let snapshot = |id| progress(id).is_some_and(|known| known.state == ProgressState::Snapshot);
+    let disk = |id| hearing.disk_is_slow(id, at, waited);
+    let behind = |id| progress(id).is_some_and(|known| known.match_index < state.commit_index);
+    let has_work = state.commit_index < state.log.last_index();
+    let loses = |id| has_work && hearing.has_lost(id, earlier(at, waited));
+    let troubles: [&dyn Fn(NodeId) -> bool; 4] = [&snapshot, &disk, &loses, &behind];
+    let lists = [&state.configuration.voters, &state.configuration.outgoing];
+    // Each kind of trouble counts if it costs the majority, together with the kinds before it.
+    lists.into_iter().find_map(|voters| {
+        let mut well: Vec<NodeId> = voters.iter().copied().filter(is_there).collect();
+        troubles.iter().enumerate().find_map(|(kind, has)| {
+            let servers: Vec<NodeId> = well.extract_if(.., |id| *id != leader && has(*id)).collect();
+            let server = *servers.first().filter(|_| well.len() < needed(voters.len()))?;
+            Some(match kind {
+                0 => Cause::Snapshot { server },
+                1 => Cause::SlowFollowers { servers },
+                2 => Cause::LostEntries { leader },
+                _ => Cause::CatchingUp { server },
+            })
+        })
+    })
+}
+
+/// Whether a message between the leader and another server is under way that travels for at least a quarter of this time.
+fn travels_long(cluster: &ClusterState, leader: NodeId, at: WorldTime, time: Duration) -> bool {
+    cluster.in_flight.iter().any(|message| {
+        let ends = [message.packet.from(), message.packet.to()];
+        let travels = message.arrives.max(at) - message.sent_at;
+        matches!(message.packet, Packet::Raft { .. })
+            && ends.contains(&Endpoint::Server(leader))
+            && 4 * travels.0 >= time.0
+    })
+}
+
+fn earlier(at: WorldTime, by: Duration) -> WorldTime {
+    WorldTime(at.0.saturating_sub(by.0))
 }

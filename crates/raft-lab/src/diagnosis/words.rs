@@ -1,13 +1,14 @@
 //! Small pieces of sentences.
 
 use raft_core::{Duration, NodeId};
+use std::fmt::Display;
 
 /// More names than this are counted.
 const MOST_NAMES: usize = 6;
 
 /// `S1`, `S1 and S2`, `S1, S2 and S3`, `S1, S2 and 48 others`
-pub(super) fn list(ids: &[NodeId]) -> String {
-    let names = |ids: &[NodeId]| ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+pub(super) fn list<T: Display>(ids: &[T]) -> String {
+    let names = |ids: &[T]| ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
     match ids {
         [] => String::new(),
         [one] => one.to_string(),

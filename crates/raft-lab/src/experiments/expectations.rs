@@ -2,6 +2,7 @@
 
 use super::Run;
 use raft_scenario::{Expect, Scenario};
+use raft_trace::TraceEvent;
 
 /// The result of one `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,18 +20,22 @@ pub struct ExpectationResult {
 /// Runs a scenario to its end and checks every `expect` line, in the order of the text.
 #[must_use]
 pub fn check_expectations(scenario: &Scenario) -> Vec<ExpectationResult> {
-    check_expectations_of(scenario, &mut Run::new(scenario))
+    check_expectations_of(scenario, &mut Run::new(scenario), &mut |_| ())
 }
 
-/// Checks every `expect` line of a scenario in this run of it, which has just begun.
-pub fn check_expectations_of(scenario: &Scenario, run: &mut Run) -> Vec<ExpectationResult> {
+/// Checks every `expect` line of a scenario in this run of it, which has just begun. Calls `observe` with every event.
+pub fn check_expectations_of(
+    scenario: &Scenario,
+    run: &mut Run,
+    observe: &mut dyn FnMut(&TraceEvent),
+) -> Vec<ExpectationResult> {
     let end = scenario.ends_at();
     let mut results = vec![None; scenario.expects.len()];
     let mut by_time: Vec<usize> = (0..results.len()).collect();
     let time_of = |i: usize| scenario.expects[i].at.unwrap_or(end);
     by_time.sort_by_key(|&i| time_of(i));
     for i in by_time {
-        run.until(time_of(i));
+        run.observe_until(time_of(i), &mut *observe);
         results[i] = Some(check(run, &scenario.expects[i]));
     }
     results.into_iter().flatten().collect()
@@ -63,7 +68,11 @@ mod tests {
     fn no_expectation_holds_after_the_run_was_stopped() {
         let scenario =
             Scenario::parse("raft 1;@9s end;expect no-violation at 1s;expect no-violation").unwrap();
-        let results = check_expectations_of(&scenario, &mut Run::new(&scenario).with_max_events(1_500));
+        let results = check_expectations_of(
+            &scenario,
+            &mut Run::new(&scenario).with_max_events(1_500),
+            &mut |_| (),
+        );
         assert!(results[0].holds);
         let stopped = "expect no-violation does not hold: the run was stopped at ";
         assert!(

@@ -118,7 +118,7 @@ impl BrokenAssumption {
             BrokenAssumption::Drift | BrokenAssumption::ClockBack | BrokenAssumption::FrozenClock => vec![
                 Setting::Stickiness(true),
                 Setting::DriftBound(Ppm(20_000)),
-                Setting::ElectionTimeout(span_ms((150, 300))),
+                Setting::ElectionTimeout(Scope::All, span_ms((150, 300))),
                 Setting::Latency(Scope::All, span_ms((1, 5)).into()),
                 Setting::Contact(Contact::Random),
                 Setting::ClientRetry(Some(Duration::millis(30))),

@@ -87,7 +87,7 @@ impl ScenarioBuilder {
     fn add_recovery(&mut self) {
         let at = FAULT_TIME.0 as u32;
         let good = [
-            Setting::ElectionTimeout(span_ms((150, 300))),
+            Setting::ElectionTimeout(Scope::All, span_ms((150, 300))),
             Setting::Latency(Scope::All, span_ms((10, 15)).into()),
             Setting::Loss(Scope::All, Ppm(0)),
             Setting::Bandwidth(Scope::All, None),

@@ -106,7 +106,7 @@ fn network_and_disks(rng: &mut ScenarioRng) -> Vec<Setting> {
     // With one entry per message, entries of old terms reach a majority one by one. Figure 8 needs this.
     let max_entries = rng.one_of(&[1, 1, 2, 64]);
     let mut settings = vec![
-        Setting::ElectionTimeout(span_ms(timeout)),
+        Setting::ElectionTimeout(Scope::All, span_ms(timeout)),
         Setting::MaxEntries(max_entries),
         Setting::Latency(Scope::All, rng.latency()),
         Setting::Loss(Scope::All, rng.loss()),

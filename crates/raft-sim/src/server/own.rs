@@ -134,7 +134,7 @@ impl Server {
                 number,
             },
             id: self.id,
-            election_timeout: env.settings.election_timeout,
+            election_timeout: *env.settings.election_timeout.of(self.id),
             heartbeat: Span::exactly(env.settings.heartbeat),
             role: Role::Follower,
             term: disk.hard_state.term,
@@ -236,7 +236,7 @@ impl Server {
             ..
         }) = &mut self.process
         {
-            running.election_timeout = env.settings.election_timeout;
+            running.election_timeout = *env.settings.election_timeout.of(self.id);
             running.heartbeat = Span::exactly(env.settings.heartbeat);
         }
     }

@@ -126,6 +126,7 @@ impl Server {
     /// A process that speaks Raft handles an input.
     pub(crate) fn step(&mut self, input: raft_core::Input, cause: Seq, env: &mut Environment) {
         self.hand_over(input, cause, env);
+        self.use_applied_changes(cause, env);
         self.compact_if_due(cause, env);
     }
 

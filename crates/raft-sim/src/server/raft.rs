@@ -15,7 +15,13 @@ impl Server {
         let mut outputs = mem::take(&mut env.outputs.0);
         let now = self.clock.read(env.recorder.at);
         let durable = self.disk.written();
-        let mut raft = Raft::start(self.id, config(env), durable, now, &mut outputs);
+        let (id, config) = (self.id, config(self.id, env));
+        let mut raft = match self.changes_count_through(&durable.log, env) {
+            Some(applied) => {
+                Raft::start_with_applied_changes(id, config, (durable, applied), now, &mut outputs)
+            }
+            None => Raft::start(id, config, durable, now, &mut outputs),
+        };
         raft.promote_learners_at(env.settings.promote_at.0);
         raft.begin_terms_with_noop(env.settings.noop);
         self.process = Process::Raft(Some(raft));
@@ -65,11 +71,13 @@ impl Server {
     }
 
     pub(super) fn configure_raft(&mut self, cause: Seq, env: &mut Environment) {
+        let applied = self.log().and_then(|log| self.changes_count_through(log, env));
         if let Some(raft) = self.process.raft_mut() {
+            raft.count_changes_through(applied);
             raft.promote_learners_at(env.settings.promote_at.0);
             raft.begin_terms_with_noop(env.settings.noop);
         }
-        self.step(Input::Configure(config(env)), cause, env);
+        self.step(Input::Configure(config(self.id, env)), cause, env);
     }
 
     pub(super) fn step_raft(&mut self, input: Input, cause: Seq, env: &mut Environment) {
@@ -132,12 +140,12 @@ fn progress(known: &raft_core::Progress) -> Progress {
     }
 }
 
-/// The configuration of every Raft server.
-fn config(env: &Environment) -> Config {
+/// The configuration of a Raft server.
+fn config(id: NodeId, env: &Environment) -> Config {
     let settings = &env.settings;
     Config {
         voters: (1..=env.voters).map(NodeId).collect(),
-        election_timeout: settings.election_timeout,
+        election_timeout: *settings.election_timeout.of(id),
         heartbeat: settings.heartbeat,
         max_entries: settings.max_entries,
         inflight: settings.inflight,

@@ -147,6 +147,9 @@ impl Server {
             if is_lost || self.last_applied == through {
                 self.work.commits.pop_front();
             }
+            if self.halted.is_none() {
+                self.use_applied_changes(committed, env);
+            }
         }
     }
 }

@@ -46,9 +46,15 @@ impl Membership {
         }
     }
 
-    /// The configuration that a server with this log uses: the latest one in the log.
-    pub(super) fn last(&self, log: &HashChain) -> Arc<Configuration> {
-        self.before(log.last_index().next(), log).1
+    /// The configuration whose majority this server needs: the latest one in its log. A server on which changes count when they are
+    /// applied may still use the one before it, but no older one.
+    pub(super) fn in_force(&self, server: &Server) -> Arc<Configuration> {
+        let (index, latest) = self.before(server.log.last_index().next(), &server.log);
+        let uses = server.uses.as_ref().unwrap_or(&self.initial);
+        if *uses != latest && index > Index(0) && *uses == self.before(index, &server.log).1 {
+            return uses.clone();
+        }
+        latest
     }
 
     /// The joint configuration that applies to the current commit event, if the leader leaves one with it.

@@ -1,0 +1,254 @@
+//! Each cause in words.
+
+use super::cause::{Cause, Measured, Trouble};
+use super::words::{list, ms};
+use raft_core::NodeId;
+
+impl Cause {
+    /// One or two sentences. `now`: it still has its effect.
+    #[must_use]
+    pub fn text(&self, measured: &Measured, now: bool) -> String {
+        self.plain_text()
+            .or_else(|| self.text_with_times(measured))
+            .or_else(|| self.text_about_leader(now))
+            .or_else(|| self.text_about_majority(now))
+            .or_else(|| self.text_about_election(measured, now))
+            .unwrap_or_else(|| "The events do not show why.".into())
+    }
+
+    /// The causes that are told in the same way, whether they last or not.
+    fn plain_text(&self) -> Option<String> {
+        Some(match self {
+            Cause::Removed { server } => format!(
+                "{server} is not a voter of this cluster, but does not know it. It hears no leader, so it asks for votes, and its higher term deposes the leader."
+            ),
+            Cause::Returned { server } => format!(
+                "{server} had been cut off from the leader and had raised its term. When it was back, its higher term deposed the leader."
+            ),
+            Cause::Deaf { server } => format!(
+                "{server} does not hear the leader, so it asks for votes. The others hear it, and its higher term deposes the leader."
+            ),
+            Cause::Apart { a, b } => format!(
+                "{a} and {b} do not hear each other. If one of them leads, the other asks for votes and deposes it."
+            ),
+            Cause::StoodStill { server } => format!(
+                "{server} had stood still for longer than its election timeout. When it went on, it asked for votes and deposed the leader."
+            ),
+            Cause::LostMessages => "The network lost heartbeats or votes.".into(),
+            Cause::SplitVotes => {
+                "Several servers asked for votes at the same time, and none got a majority.".into()
+            }
+            Cause::NeverCatchesUp { server } => format!(
+                "{server} gets one snapshot after the other. When one has arrived, the leader has already removed the entries that follow it."
+            ),
+            Cause::NoLeaderYet => {
+                "No leader had been elected yet. A server waits for an election timeout before it asks for votes.".into()
+            }
+            Cause::NotAsked { leader } => format!(
+                "Their requests did not reach {leader}, the leader. A client that gets no reply waits for its `client-retry` before it asks another server."
+            ),
+            Cause::LateReplies { leader } => format!(
+                "{leader}, the leader, heard from no majority for an election timeout, so it stepped down."
+            ),
+            _ => return None,
+        })
+    }
+
+    /// The causes that are a matter of time.
+    fn text_with_times(&self, measured: &Measured) -> Option<String> {
+        let (disk, link, timeout) = (ms(measured.disk), ms(measured.link), ms(measured.timeout));
+        Some(match self {
+            Cause::SilentDisk { leader } => format!(
+                "{leader}, the leader, waited for its disk, up to {disk}, and sent no heartbeats meanwhile. The shortest election timeout was {timeout}."
+            ),
+            Cause::RareHeartbeats => format!(
+                "A heartbeat came later than an election timeout after the one before it. The shortest election timeout was {timeout}."
+            ),
+            Cause::SlowLinks => format!(
+                "A message took up to {link}. To get a vote takes two messages and two writes to disk, and the shortest election timeout was {timeout}."
+            ),
+            Cause::SlowDisks => format!(
+                "A disk took up to {disk}. To get a vote takes two writes to disk and two messages, and the shortest election timeout was {timeout}."
+            ),
+            _ => return None,
+        })
+    }
+
+    /// What the leader does or cannot do.
+    fn text_about_leader(&self, now: bool) -> Option<String> {
+        let verb = |present: &'static str, past: &'static str| if now { present } else { past };
+        Some(match self {
+            Cause::LeaderStopped { leader } => format!("{leader}, the leader, went down."),
+            Cause::LeaderPaused { leader } => {
+                format!("{leader}, the leader, {} still.", verb("stands", "stood"))
+            }
+            Cause::LeaderCutOff { leader } => {
+                format!(
+                    "{leader}, the leader, {} cut off from the majority.",
+                    verb("is", "was")
+                )
+            }
+            Cause::DeafLeader { leader } => format!(
+                "{leader}, the leader, {} from no majority. Its heartbeats arrive, so nobody replaces it.",
+                verb("hears", "heard")
+            ),
+            Cause::HungDisk { leader } => format!(
+                "{leader}, the leader, {} for its disk. Its heartbeats go on, so nobody replaces it.",
+                verb("waits", "waited")
+            ),
+            Cause::ClientsCutOff { leader } => format!(
+                "{} reach {leader}, the leader.",
+                verb(
+                    "The clients that wait cannot",
+                    "The clients that waited could not"
+                )
+            ),
+            Cause::SlowApply { leader } => format!(
+                "{leader}, the leader, {}. Each answer waits for all entries before it.",
+                verb(
+                    "applies entries more slowly than clients write",
+                    "applied entries more slowly than clients wrote"
+                )
+            ),
+            Cause::LostEntries { leader } => format!(
+                "The network {} messages between {leader}, the leader, and followers that the majority needs.",
+                verb("loses", "lost")
+            ),
+            Cause::SlowReplication { leader } => format!(
+                "Messages of {leader}, the leader, {} too long to reach a majority and to be acknowledged.",
+                verb("take", "took")
+            ),
+            Cause::NoOwnEntry { leader } => format!(
+                "{leader}, the leader, {} no entry of its own term. Without one, it commits nothing and answers no linearizable read.",
+                verb("has", "had")
+            ),
+            Cause::HandingOver { leader, to } => format!(
+                "{leader}, the leader, {} over to {to}, and refuses everything meanwhile.",
+                verb("hands", "handed")
+            ),
+            Cause::Overloaded { leader } => format!(
+                "{leader}, the leader, {} messages more slowly than they arrive.",
+                verb("handles", "handled")
+            ),
+            _ => return None,
+        })
+    }
+
+    /// Who is missing.
+    fn text_about_majority(&self, now: bool) -> Option<String> {
+        Some(match self {
+            Cause::NoMajority { quorum } => {
+                let missing = quorum.missing_text(now);
+                match quorum.voters.len() {
+                    1 => format!("{missing}, the only voter."),
+                    2 => format!(
+                        "{missing}, and both voters are needed. Three voters survive the failure of one."
+                    ),
+                    voters => format!(
+                        "{missing}, and {} of {voters} voters are needed.",
+                        quorum.needed()
+                    ),
+                }
+            }
+            Cause::SlowFollowers { servers } => format!(
+                "{}, and the majority needs {}.",
+                wait_for_disks(servers, now),
+                if servers.len() == 1 { "it" } else { "them" }
+            ),
+            Cause::SilentFollowers { leader, servers } => format!(
+                "{} and sent nothing meanwhile. So {leader}, the leader, heard from no majority and stepped down.",
+                wait_for_disks(servers, false)
+            ),
+            Cause::CatchingUp { server } => format!(
+                "The majority {} {server}, which must first get the entries that it lacks.",
+                if now { "needs" } else { "needed" }
+            ),
+            Cause::AskedServer { server, trouble } => format!(
+                "The requests {} to {server}, which {}.",
+                if now { "go" } else { "went" },
+                trouble.text(now)
+            ),
+            Cause::Snapshot { server } => format!(
+                "The majority {} {server}, which must receive and restore a snapshot first.",
+                if now { "needs" } else { "needed" }
+            ),
+            _ => return None,
+        })
+    }
+
+    /// Why an election fails.
+    fn text_about_election(&self, measured: &Measured, now: bool) -> Option<String> {
+        let timeout = ms(measured.timeout);
+        Some(match self {
+            Cause::VotersAway { candidate, away } => format!(
+                "{candidate} asked for votes while {} {} down, paused or cut off. The next election had to wait for an election timeout, at least {timeout}.",
+                list(away),
+                if away.len() == 1 { "was" } else { "were" }
+            ),
+            Cause::VotersDisks { servers } => format!(
+                "{}, up to {}. A vote must be on disk before it counts, and the others are no majority.",
+                wait_for_disks(servers, now),
+                ms(measured.disk)
+            ),
+            Cause::CandidateStopped { candidate } => format!(
+                "{candidate} asked for votes, and stopped before a majority followed it. The next election had to wait for an election timeout, at least {timeout}."
+            ),
+            Cause::CandidateBehind { candidate } => format!(
+                "{candidate} asked for votes, but others refused, because its log or its term was behind theirs."
+            ),
+            Cause::VoterHearsLeader { voter } => format!(
+                "{voter} refused its vote, because it led itself, had just heard from a leader or had just started."
+            ),
+            _ => return None,
+        })
+    }
+}
+
+impl Trouble {
+    /// What the server does.
+    fn text(self, now: bool) -> String {
+        let (present, past, rest) = match self {
+            Trouble::Down => ("is", "was", "down"),
+            Trouble::Paused => ("stands", "stood", "still"),
+            Trouble::CutOff => ("is", "was", "cut off from the client"),
+            Trouble::SlowLink => (
+                "is",
+                "was",
+                "behind a link that is too slow for the client's timeouts",
+            ),
+            Trouble::LossyLink => ("is", "was", "behind a link that loses messages"),
+            Trouble::Disk => ("waits", "waited", "for its disk"),
+            Trouble::Busy => ("handles", "handled", "messages more slowly than they arrive"),
+            Trouble::Applies => (
+                "applies",
+                "applied",
+                "entries more slowly than they are committed",
+            ),
+            Trouble::Behind => ("lacks", "lacked", "entries that the leader has committed"),
+            Trouble::NoLeader => ("has", "had", "no contact with the leader"),
+            Trouble::WaitsForLeader => (
+                "does",
+                "did",
+                "not lead, and got no answer from the leader in time",
+            ),
+            Trouble::Replaced => (
+                "does",
+                "did",
+                "not know that another server has replaced it as leader",
+            ),
+            Trouble::Refuses => ("refuses", "refused", "them as a server that does not lead"),
+        };
+        format!("{} {rest}", if now { present } else { past })
+    }
+}
+
+/// `S2 and S3 wait for their disks`
+fn wait_for_disks(servers: &[NodeId], now: bool) -> String {
+    let words = match (servers.len(), now) {
+        (1, true) => "waits for its disk",
+        (1, false) => "waited for its disk",
+        (_, true) => "wait for their disks",
+        (_, false) => "waited for their disks",
+    };
+    format!("{} {words}", list(servers))
+}
