@@ -1,6 +1,7 @@
 //! `raft check`
 
-use crate::input;
+use crate::input::{self, Named};
+use crate::library;
 use crate::out::outln;
 use crate::progress::Progress;
 use raft_lab::Run;
@@ -9,10 +10,12 @@ use std::process::ExitCode;
 
 /// Run scenarios and check every `expect` in them
 #[derive(clap::Args)]
-#[command(override_usage = "raft check <FILE>...", after_help = AFTER_HELP)]
+#[command(override_usage = "raft check [OPTIONS] <FILE>...", after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
     #[command(flatten)]
     files: input::Files,
+    #[command(flatten)]
+    program: library::Program,
 }
 
 const AFTER_HELP: &str = "\
@@ -24,17 +27,19 @@ Example:
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let (mut passed, mut failed) = (0, 0);
-    for named in &arguments.files.with_all_subfolders()?.read()? {
-        let mut progress = Progress::until(named.scenario.ends_at());
-        let mut run = Run::new(&named.scenario);
-        let verdicts = check_expectations_of(&named.scenario, &mut run, &mut |event| progress.observe(event));
-        drop(progress);
-        let broken = verdicts.iter().filter(|verdict| !verdict.holds).count();
-        let held = verdicts.len() - broken;
+    let scenarios = arguments.files.with_all_subfolders()?.read()?;
+    let mut library = arguments.program.start()?;
+    for named in &scenarios {
+        let refutations = match &mut library {
+            Some(library) => library.check(named)?,
+            None => refutations(named),
+        };
+        let broken = refutations.iter().flatten().count();
+        let held = refutations.len() - broken;
         let mark = if broken == 0 { '✓' } else { '✗' };
-        outln!("{mark} {}: {held} of {} hold", named.name, verdicts.len());
-        for verdict in verdicts.iter().filter(|verdict| !verdict.holds) {
-            outln!("    {}", verdict.sentence);
+        outln!("{mark} {}: {held} of {} hold", named.name, refutations.len());
+        for sentence in refutations.iter().flatten() {
+            outln!("    {sentence}");
         }
         passed += held;
         failed += broken;
@@ -45,4 +50,16 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     } else {
         ExitCode::FAILURE
     })
+}
+
+/// For each `expect` line: the sentence that says why it does not hold.
+fn refutations(Named { scenario, .. }: &Named) -> Vec<Option<String>> {
+    let mut progress = Progress::until(scenario.ends_at());
+    let verdicts = check_expectations_of(scenario, &mut Run::new(scenario), &mut |event| {
+        progress.observe(event)
+    });
+    verdicts
+        .into_iter()
+        .map(|verdict| (!verdict.holds).then_some(verdict.sentence))
+        .collect()
 }

@@ -3,6 +3,7 @@
 mod results;
 
 use crate::input::{self, Named};
+use crate::library::{self, Library};
 use crate::out::{out, outln};
 use crate::rules::rule;
 use crate::seeds::{on_all_items, whole_range};
@@ -15,7 +16,8 @@ use std::process::ExitCode;
 /// Search for the shortest run that violates a property
 #[derive(clap::Args)]
 #[command(
-    override_usage = "raft hunt [OPTIONS] --off <RULE>\n       raft hunt [OPTIONS] --all\n       raft hunt [OPTIONS] <FILE>...\n       raft hunt [--seeds <A..B>] --control\n       raft hunt [--json] --merge <RESULTS>...",
+    mut_arg("program", |program| program.conflicts_with_all(["off", "all", "control", "merge"])),
+    override_usage = "raft hunt [OPTIONS] --off <RULE>\n       raft hunt [OPTIONS] --all\n       raft hunt [OPTIONS] <FILE>...\n       raft hunt [OPTIONS] --program <COMMAND> [FILE]\n       raft hunt [--seeds <A..B>] --control\n       raft hunt [--json] --merge <RESULTS>...",
     after_help = AFTER_HELP
 )]
 pub(crate) struct Arguments {
@@ -39,11 +41,16 @@ pub(crate) struct Arguments {
     /// Combine files with the output of `--json`, and keep the best run of each search
     #[arg(long)]
     merge: bool,
+    #[command(flatten)]
+    program: library::Program,
+    #[command(flatten)]
+    page: library::Page,
 }
 
 const AFTER_HELP: &str = "\
 With --off, prints the run with the fewest commands that does harm without the rule and none with
-it. With a FILE, looks for seeds and faults that break this scenario.
+it. With a FILE, looks for seeds and faults that break this scenario. With --program, looks
+for a run that breaks a Raft library: in random scenarios, or in FILE with other seeds.
 
 Example:
   raft hunt --off own-term-commit";
@@ -52,10 +59,15 @@ Example:
 const SEEDS_OF_FILE: Range<u64> = 1..10_001;
 /// Each of these is tried for every rule.
 const SEEDS_OF_CONTROL: Range<u64> = 1..1_001;
+/// A library in Python needs minutes for these.
+const SEEDS_OF_LIBRARY: Range<u64> = 1..2_001;
 /// How many steps a search makes at a time.
 const SLICE: u64 = 2_000;
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
+    if let Some(library) = arguments.program.start()? {
+        return hunt_library(library, arguments);
+    }
     let modes = [
         arguments.off.is_some(),
         arguments.all,
@@ -68,7 +80,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     }
     if arguments.merge || modes.iter().filter(|chosen| **chosen).count() != 1 {
         return Err(
-            "expected one of --off RULE, --all, --control, a scenario, or --merge with results".into(),
+            "expected one of --off RULE, --all, --control, --program COMMAND, a scenario, or --merge with results".into(),
         );
     }
     let seeds = arguments.seeds.clone();
@@ -85,6 +97,26 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let rules = arguments.off.map_or(Rule::ALL.to_vec(), |rule| vec![rule]);
     let found = on_all_items(&rules, |rule| hunt_rule(*rule, seeds.clone()));
     Ok(print(&found, arguments.json))
+}
+
+fn hunt_library(library: Library, arguments: &Arguments) -> Result<ExitCode, String> {
+    let around = (!arguments.files.is_empty())
+        .then(|| arguments.files.read_one())
+        .transpose()?;
+    let (command, seeds) = (
+        library.command.clone(),
+        arguments.seeds.clone().unwrap_or(SEEDS_OF_LIBRARY),
+    );
+    let find = library.hunt(
+        around.as_ref().map(|named| &named.scenario),
+        seeds,
+        &arguments.page,
+    )?;
+    match arguments.json {
+        true => outln!("{}", Hunted::of_library(command, &find).json()),
+        false => out!("{}", find.text),
+    }
+    Ok(find.found.map_or(ExitCode::SUCCESS, |_| ExitCode::FAILURE))
 }
 
 /// Runs the random scenarios of all searches with all rules on, and prints the scenarios that violate something.

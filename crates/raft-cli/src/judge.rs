@@ -1,6 +1,6 @@
 //! `raft judge`
 
-mod html;
+pub(crate) mod html;
 mod report;
 mod text;
 
@@ -165,6 +165,7 @@ impl<'a> Judging<'a> {
                 answers: arguments.read.iter().copied().collect(),
                 quotes: arguments.html.is_some(),
                 files: names,
+                ..Options::default()
             }),
         }
     }

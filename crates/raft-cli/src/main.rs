@@ -14,6 +14,7 @@ mod histories;
 mod hunt;
 mod input;
 mod judge;
+mod library;
 mod link;
 mod markdown;
 mod out;
@@ -137,7 +138,7 @@ fn execute(command: &Command) -> Result<ExitCode, String> {
         Command::Sweep(arguments) => sweep::execute(arguments),
         Command::Hunt(arguments) => hunt::execute(arguments),
         Command::Shrink(arguments) => shrink::execute(arguments),
-        Command::Soak(arguments) => Ok(soak::execute(arguments)),
+        Command::Soak(arguments) => soak::execute(arguments),
         Command::Histories(arguments) => Ok(histories::execute(arguments)),
         Command::Explore(arguments) => explore::execute(arguments),
         Command::Determinism(arguments) => determinism::execute(arguments),

@@ -5,6 +5,7 @@ mod history;
 mod report;
 
 use crate::input::{self, Named};
+use crate::library;
 use crate::out::{out, outln};
 use crate::progress::Progress;
 use diagnosis::Diagnosed;
@@ -20,6 +21,7 @@ use std::process::ExitCode;
 
 /// Run scenarios to the end and print the result
 #[derive(clap::Args)]
+#[command(mut_arg("program", |program| program.conflicts_with_all(["trace", "history", "ladder", "from", "to"])))]
 #[command(override_usage = "raft run [OPTIONS] <FILE>...", after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
     #[command(flatten)]
@@ -42,6 +44,10 @@ pub(crate) struct Arguments {
     /// End the diagram at this time [default: the end of the run]
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
     to: Option<WorldTime>,
+    #[command(flatten)]
+    program: library::Program,
+    #[command(flatten)]
+    page: library::Page,
 }
 
 /// How many events the search for remedies may take: less than half a second. Programs that read the JSON may run many scenarios.
@@ -58,6 +64,9 @@ Example:
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let scenarios = arguments.files.read()?;
+    if let Some(library) = arguments.program.start()? {
+        return library.run(&scenarios, arguments.json, &arguments.page);
+    }
     for (file, flag) in [(&arguments.trace, "--trace"), (&arguments.history, "--history")] {
         if file.is_some() && scenarios.len() != 1 {
             let found = scenarios.len();

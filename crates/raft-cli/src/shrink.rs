@@ -1,6 +1,7 @@
 //! `raft shrink`
 
 use crate::input;
+use crate::library;
 use crate::out::out;
 use raft_hunt::{property_to_keep, shrink};
 use raft_trace::Property;
@@ -15,6 +16,8 @@ pub(crate) struct Arguments {
     /// The property whose violation must stay, such as LeaderCompleteness
     #[arg(long, value_name = "PROPERTY", value_parser = property, allow_hyphen_values = true)]
     property: Option<Property>,
+    #[command(flatten)]
+    program: library::Program,
 }
 
 const AFTER_HELP: &str = "\
@@ -26,6 +29,10 @@ Example:
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let named = arguments.files.read_one()?;
+    if let Some(library) = arguments.program.start()? {
+        out!("{}", library.shrink(&named, arguments.property)?);
+        return Ok(ExitCode::SUCCESS);
+    }
     let property = arguments
         .property
         .or_else(|| property_to_keep(&named.scenario))

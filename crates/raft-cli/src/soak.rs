@@ -1,5 +1,6 @@
 //! `raft soak`
 
+use crate::library;
 use crate::out::outln;
 use crate::rules::rule;
 use crate::seeds::{Seeds, on_all_cores};
@@ -12,6 +13,7 @@ use std::time::Instant;
 
 /// Run random scenarios with faults and check every property
 #[derive(clap::Args)]
+#[command(mut_arg("program", |program| program.conflicts_with_all(["off", "beyond"])))]
 #[command(mut_arg("count", |count| count.default_value("10000")), after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
     #[command(flatten)]
@@ -22,6 +24,8 @@ pub(crate) struct Arguments {
     /// Break Raft's assumptions, and check that only the properties that depend on them fail
     #[arg(long)]
     beyond: bool,
+    #[command(flatten)]
+    program: library::Program,
 }
 
 const AFTER_HELP: &str = "\
@@ -31,10 +35,15 @@ read. A violation is printed with its seed, and the exit status is then 1.
 Example:
   raft soak --count 1000 --off own-term-commit";
 
-pub(crate) fn execute(arguments: &Arguments) -> ExitCode {
-    if arguments.beyond {
-        return all_beyond(&arguments.seeds);
+pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
+    match arguments.program.start()? {
+        Some(library) => library.soak(arguments.seeds.range()),
+        None if arguments.beyond => Ok(all_beyond(&arguments.seeds)),
+        None => Ok(within_assumptions(arguments)),
     }
+}
+
+fn within_assumptions(arguments: &Arguments) -> ExitCode {
     let seeds = &arguments.seeds;
     let begun = Instant::now();
     let mut total = on_all_cores(seeds.range(), |seeds| soak(seeds, arguments.off), Soak::add);

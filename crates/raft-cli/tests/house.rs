@@ -59,6 +59,8 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "raft-core",
             "raft-trace",
             "raft-scenario",
+            "raft-import",
+            "raft-sim",
             "raft-lab",
             "raft-hunt",
             "serde",

@@ -24,7 +24,7 @@ pub use flaw::{Flaw, Standard};
 pub use harm::Harm;
 pub use hunt::{Found, Hunt, Progress, SEEDS};
 pub use report::{FoundRun, SearchReport};
-pub use shrink::{Shrunk, commands, first_violation, property_to_keep, shrink};
+pub use shrink::{Shrunk, Test, commands, first_violation, property_to_keep, shrink, shrink_while};
 pub use small_world::{
     Probe, Theme, Toured, Tried, rules_to_control, tour, try_around, try_program, violation_with_all_rules,
 };

@@ -92,10 +92,10 @@ pub(crate) fn shrink_with(judge: &mut Judge, scenario: &Scenario) -> Option<Scen
 }
 
 /// Says when a scenario does what a shorter one must do too.
-type Test<'a> = &'a mut dyn FnMut(&Scenario) -> Option<WorldTime>;
+pub type Test<'a> = &'a mut dyn FnMut(&Scenario) -> Option<WorldTime>;
 
 /// Removes everything from the scenario that the test does not need, except for one setting. The result expects nothing.
-pub(crate) fn shrink_while(scenario: &Scenario, kept: Option<Setting>, test: Test<'_>) -> Option<Scenario> {
+pub fn shrink_while(scenario: &Scenario, kept: Option<Setting>, test: Test<'_>) -> Option<Scenario> {
     let mut shrinker = Shrinker {
         best: as_one_run(scenario),
         test,

@@ -26,6 +26,7 @@ impl Import {
                 answers: answers.collect::<Result<_, _>>()?,
                 quotes: true,
                 files,
+                ..Options::default()
             }),
         })
     }

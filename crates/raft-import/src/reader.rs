@@ -4,12 +4,12 @@ use crate::error::LineError;
 use crate::failure::TestFailure;
 use crate::line::Line;
 use crate::object::Object;
+use crate::options::Options;
 use crate::program::Program;
 use crate::reading::Reading;
 use crate::row::Names;
 use crate::run::{BrokenLine, Run, Source};
 use crate::scan::{Item, scan};
-use crate::style::Answers;
 use crate::together;
 use crate::transcript::Transcript;
 use crate::unwrap::{Indented, Reported};
@@ -18,17 +18,6 @@ use std::mem;
 
 /// Of a longer line, a quotation has so many bytes at each end.
 const QUOTED_END: usize = 200;
-
-/// How the input is read.
-#[derive(Clone, Debug, Default)]
-pub struct Options {
-    /// What the user says about the form of the lines.
-    pub answers: Answers,
-    /// Whether runs keep the text of their lines, for a page.
-    pub quotes: bool,
-    /// The names of the files, in the order in which they are read.
-    pub files: Vec<String>,
-}
 
 /// Reads the lines of one or several files, in order.
 #[derive(Debug, Default)]
@@ -167,7 +156,7 @@ impl Reader {
             broken,
             ..
         } = &mut self.shared;
-        let mut runs = self.reading.runs(transcript, sources, names, &options.answers);
+        let mut runs = self.reading.runs(transcript, sources, names, options);
         runs.iter_mut().for_each(|run| broken.append(&mut run.broken));
         // A run whose lines are all broken or skipped has nothing to show.
         runs.retain(|run| {

@@ -7,6 +7,7 @@ use crate::error::LineError;
 use crate::finding::{Check, Finding, listed};
 use crate::line::PrintedRole;
 use crate::lists::Lists;
+use crate::options::Options;
 use crate::roles::Roles;
 use crate::row::{Fate, Names, Row};
 use crate::run::{BrokenLine, Run, Source, locate, place};
@@ -33,6 +34,19 @@ struct Test<'a> {
     shows_roles: bool,
 }
 
+/// Finds the clusters of a test, and the rows that show no whole step. Returns the positions at which a new cluster may begin.
+fn separate(transcript: &mut Transcript) -> Vec<usize> {
+    lives::mark_unread_disks(&mut transcript.rows);
+    let starts = lives::new_clusters(&transcript.rows);
+    // A test that fails after all its servers have started anew has rather lost their disks.
+    let is_one_cluster = transcript.is_one_test && transcript.failure.is_some();
+    if !is_one_cluster && !starts.is_empty() {
+        lives::split(&mut transcript.rows, &starts);
+    }
+    (transcript.rows.chunk_by_mut(|_, next| !next.begins_cluster)).for_each(moments::smooth);
+    starts
+}
+
 impl Reading {
     /// Replaces the numbers of roles in these transcripts. Returns the question if the numbers are not clear.
     pub(crate) fn name_roles(
@@ -53,8 +67,9 @@ impl Reading {
         mut transcript: Transcript,
         sources: &[Source],
         names: &Names,
-        answers: &Answers,
+        options: &Options,
     ) -> Vec<Run> {
+        let answers = &options.answers;
         // Only old processes print in this test, so it uses the cluster of the test before.
         if transcript.name.is_some() && transcript.rows.iter().all(|row| row.fate == Fate::Killed) {
             transcript.rows.iter_mut().for_each(|row| row.fate = Fate::Judged);
@@ -63,14 +78,10 @@ impl Reading {
         let mut question = self.name_roles(vec![&mut transcript], answers);
         let mut broken = refuse_stray_numbers(&mut transcript.rows, sources);
         question = question.filter(|_| broken.is_empty());
-        lives::mark_unread_disks(&mut transcript.rows);
-        let starts = lives::new_clusters(&transcript.rows);
-        // A test that fails after all its servers have started anew has rather lost their disks.
-        let is_one_cluster = transcript.is_one_test && transcript.failure.is_some();
-        if !is_one_cluster && !starts.is_empty() {
-            lives::split(&mut transcript.rows, &starts);
-        }
-        (transcript.rows.chunk_by_mut(|_, next| !next.begins_cluster)).for_each(moments::smooth);
+        let starts = match options.is_simulated {
+            true => Vec::new(),
+            false => separate(&mut transcript),
+        };
         let test = Test {
             transcript: &transcript,
             sources,

@@ -238,6 +238,15 @@ impl Run {
         })
     }
 
+    /// The name of each server, and its state at the end.
+    #[must_use]
+    pub fn last_states(&self) -> Vec<(String, Summary)> {
+        let mut state = ClusterState::default();
+        self.events.iter().for_each(|event| apply(&mut state, event));
+        let named = |server: &ServerState| (self.name_of(server.id), self.summary(server));
+        state.servers.iter().map(named).collect()
+    }
+
     fn summary(&self, server: &ServerState) -> Summary {
         let last = server.log.last_index().0;
         let first = Index(last.saturating_sub(LAST_ENTRIES) + 1);

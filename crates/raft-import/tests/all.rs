@@ -28,6 +28,7 @@ fn read_files(files: &[impl AsRef<str>], answers: &[&str]) -> Read {
             .collect(),
         quotes: false,
         files: (1..=files.len()).map(|number| format!("{number}.log")).collect(),
+        ..Options::default()
     });
     for file in files {
         file.as_ref().lines().for_each(|line| reader.line(line));

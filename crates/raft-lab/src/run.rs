@@ -171,6 +171,20 @@ impl<O: Observer> Run<O> {
     }
 }
 
+impl Run<()> {
+    /// A run of a world with a library. It checks no property, because the events of such a world say nothing about Raft.
+    #[must_use]
+    pub fn of_library(world: World) -> Run<()> {
+        Run {
+            world,
+            monitor: Monitor::default(),
+            is_checked: false,
+            observer: (),
+            moment: Vec::new(),
+        }
+    }
+}
+
 /// What a run from start to end keeps of its events: their fingerprint, their number, and perhaps all of them.
 #[derive(Debug)]
 pub struct Totals {

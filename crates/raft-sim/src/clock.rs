@@ -20,7 +20,7 @@ impl Clock {
     const SLOWEST: i64 = 100_000;
 
     /// The initial reading of every clock. It is large enough that no sequence of backward jumps reaches 0.
-    const BEGINNING: Instant = Instant(1 << 50);
+    pub(crate) const BEGINNING: Instant = Instant(1 << 50);
 
     pub(crate) fn new(drift: i32) -> Clock {
         Clock {

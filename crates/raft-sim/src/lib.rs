@@ -10,6 +10,7 @@ mod disk;
 mod drawn_times;
 mod environment;
 mod histories;
+mod library;
 mod link_state;
 mod load;
 mod memory;
@@ -28,6 +29,7 @@ mod world;
 pub use drawn_times::draw_times;
 pub use environment::SettingChange;
 pub use histories::{random_history, random_history_of};
+pub use library::{Library, Reaction, Stimulus};
 pub use packet_size::bytes_of;
 pub use random::{
     BrokenAssumption, ScenarioRng, random_scenario, random_scenario_without, scenario_breaking,

@@ -4,6 +4,7 @@ mod applied_changes;
 mod faults;
 mod forwarding;
 mod halt;
+mod hosted;
 mod letters;
 mod outputs;
 mod own;
@@ -18,10 +19,12 @@ use crate::alarms::Alarms;
 use crate::clock::Clock;
 use crate::disk::Disk;
 use crate::environment::Environment;
+use crate::library::{Library, Stimulus};
 use crate::proposals::Proposals;
 use crate::reads::PendingReads;
 pub(crate) use applied_changes::AppliedChange;
 use halt::Halted;
+use hosted::Hosted;
 use outputs::OPERATOR;
 use process::Process;
 use raft_core::{Durable, Index, Input, Instant, Log, Message, NodeId, ReadMode, SortedMap, Term, Timer};
@@ -91,6 +94,14 @@ impl Server {
             timers_set: [0; 2],
             timers_due: [Instant(0); 2],
         }
+    }
+
+    /// Lets a server that has not started yet run a library.
+    pub(crate) fn host(&mut self, library: Rc<dyn Library>) {
+        self.process = Process::Hosted(Hosted {
+            library,
+            running: None,
+        });
     }
 
     /// Starts the server from its disk. `cause` is the event that reports the start. Writes that an earlier process
@@ -199,7 +210,9 @@ impl Server {
         cause: Seq,
         env: &mut Environment,
     ) {
-        if self.is_up() {
+        if let Process::Hosted(_) = self.process {
+            self.call_library(Stimulus::Read(asker), cause, env);
+        } else if self.is_up() {
             let id = self.reads.ask(asker, key);
             self.step(Input::Read { id, mode }, cause, env);
         }
@@ -208,6 +221,9 @@ impl Server {
     /// The process carries out a command of the operator.
     fn on_order(&mut self, order: &Order, cause: Seq, env: &mut Environment) {
         match *order {
+            Order::Snapshot if matches!(self.process, Process::Hosted(_)) => {
+                self.call_library(Stimulus::Snapshot, cause, env)
+            }
             Order::Snapshot => self.compact(self.last_applied, cause, env),
             Order::Change { ref change } => {
                 let (id, change) = (OPERATOR, change.clone());

@@ -5,6 +5,7 @@ use crate::begin;
 use crate::client::Client;
 use crate::drawn_times::drawn;
 use crate::environment::{Environment, SettingChange};
+use crate::library::Library;
 use crate::network::Network;
 use crate::recorder::{Buffer, EventRecorder};
 use crate::recovery::difference;
@@ -16,6 +17,7 @@ use raft_trace::{
     ClientId, Endpoint, Event, LostBecause, OpId, Packet, Protocol, Seq, Step, TraceEvent, WorldTime,
 };
 use std::mem;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// A run ends after this many events.
@@ -97,6 +99,20 @@ impl World {
             done: 0,
             next: Some((WorldTime(0), Next::Begin)),
         }
+    }
+
+    /// The simulation of a scenario in which the servers run a library.
+    ///
+    /// # Panics
+    /// Like [`World::new`].
+    #[must_use]
+    pub fn with_library(scenario: &Scenario, library: &Rc<dyn Library>) -> World {
+        let mut world = World::new(scenario);
+        world
+            .servers
+            .iter_mut()
+            .for_each(|server| server.host(Rc::clone(library)));
+        world
     }
 
     /// Makes a world that has not begun record the steps of its servers, for a referee. The run stays the same.

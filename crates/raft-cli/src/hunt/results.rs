@@ -1,6 +1,8 @@
 //! The results of searches: as text, as a table, and as JSON Lines that can be combined.
 
 use crate::input::Source;
+use crate::library::Find;
+use crate::out::safe;
 use raft_core::Rule;
 use raft_hunt::{Around, Found, Hunt, Progress};
 use serde::{Deserialize, Serialize};
@@ -13,6 +15,9 @@ pub(super) struct Hunted {
     rule: Option<String>,
     /// The name of the scenario.
     file: Option<String>,
+    /// The command of the adapter, if the search was about a library.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    program: Option<String>,
     /// What the best run violates.
     property: Option<String>,
     /// What it does, in words.
@@ -40,6 +45,7 @@ impl Hunted {
         Hunted {
             rule: Some(rule.name().into()),
             file: None,
+            program: None,
             property: best.map(|found| found.harm.property().to_string()),
             harm: best.map(|found| found.harm.to_string()),
             commands: best.map(|found| found.commands),
@@ -57,6 +63,7 @@ impl Hunted {
         Hunted {
             rule: None,
             file: Some(name.into()),
+            program: None,
             property: best.map(|broken| broken.property.to_string()),
             harm: best.map(|broken| format!("{} is violated", broken.property)),
             commands: best.map(|broken| broken.added),
@@ -66,6 +73,24 @@ impl Hunted {
             worlds: progress.worlds,
             work: progress.work,
             first,
+        }
+    }
+
+    pub(super) fn of_library(command: String, find: &Find) -> Hunted {
+        let found = find.found.as_ref();
+        Hunted {
+            rule: None,
+            file: None,
+            program: Some(command),
+            property: found.map(|(kind, ..)| kind.name().into()),
+            harm: found.map(|(kind, sentence, _)| format!("{}: {}", kind.name(), safe(sentence))),
+            commands: found.map(|(.., scenario)| raft_hunt::commands(scenario)),
+            fewest: false,
+            scenario: found.map(|(.., scenario)| scenario.to_string()),
+            plain: None,
+            worlds: find.runs,
+            work: find.events,
+            first: None,
         }
     }
 
@@ -92,14 +117,15 @@ impl Hunted {
     }
 
     fn name(&self) -> &str {
-        self.rule.as_deref().or(self.file.as_deref()).unwrap_or_default()
+        let names = [&self.rule, &self.file, &self.program];
+        names.into_iter().flatten().next().map_or("", String::as_str)
     }
 
     fn sentence(&self) -> String {
         let (Some(harm), Some(commands)) = (&self.harm, self.commands) else {
             return format!("nothing found in {} random scenarios", self.worlds);
         };
-        let more = if self.rule.is_some() { "" } else { " more" };
+        let more = if self.file.is_some() { " more" } else { "" };
         let plural = if commands == 1 { "" } else { "s" };
         let proven = if self.fewest { ", the fewest there are" } else { "" };
         format!("{commands}{more} command{plural}{proven}: {harm}")
@@ -139,7 +165,7 @@ pub(super) fn merge(sources: &[Source]) -> Result<Vec<Hunted>, String> {
                 .map_err(|_| format!("{place}: expected a result of `raft hunt --json`"))?;
             let rule = hunted.rule.as_ref();
             let position = rule.and_then(|name| Rule::ALL.iter().position(|rule| rule.name() == name));
-            let key = (position, hunted.file.clone());
+            let key = (position, hunted.file.clone().or(hunted.program.clone()));
             match best.get_mut(&key) {
                 Some(known) => add(known, hunted),
                 None => {

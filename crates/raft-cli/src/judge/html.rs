@@ -11,7 +11,7 @@ use std::{fs, io};
 const COMPRESSION: u8 = 3;
 
 /// Refuses a name that would replace one of the traces.
-pub(super) fn check(path: &str, traces: &[String]) -> Result<(), String> {
+pub(crate) fn check(path: &str, traces: &[String]) -> Result<(), String> {
     let Ok(existing) = fs::canonicalize(path) else {
         return Ok(());
     };
@@ -34,7 +34,7 @@ pub(super) fn check(path: &str, traces: &[String]) -> Result<(), String> {
 }
 
 /// Writes the page. All text from the traces is in Base64, so none of it can become markup.
-pub(super) fn write(path: &str, files: &[Recordings]) -> io::Result<()> {
+pub(crate) fn write(path: &str, files: &[Recordings]) -> io::Result<()> {
     let runs = BASE64.encode(&compress_to_vec_zlib(&serde_json::to_vec(files)?, COMPRESSION));
     // The first would end the script, and the second could keep it from ending.
     let script = SCRIPT

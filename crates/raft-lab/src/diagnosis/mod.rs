@@ -25,6 +25,7 @@ mod words;
 pub use cause::{Cause, Measured, Trouble};
 pub use frame::{DiagnosisFrame, FindingFrame, RemedyFrame};
 pub use observer::Observer;
+pub use quorum::connected;
 pub use quorum::{Away, Missing, Quorum};
 pub use remedy::{Remedy, remedies};
 

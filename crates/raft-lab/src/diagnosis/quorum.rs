@@ -194,7 +194,8 @@ pub(super) fn passes(cluster: &ClusterState, from: Endpoint, to: Endpoint) -> bo
 }
 
 /// Whether messages pass between two servers in both directions.
-pub(super) fn connected(cluster: &ClusterState, a: NodeId, b: NodeId) -> bool {
+#[must_use]
+pub fn connected(cluster: &ClusterState, a: NodeId, b: NodeId) -> bool {
     let (a, b) = (Endpoint::Server(a), Endpoint::Server(b));
     a == b || passes(cluster, a, b) && passes(cluster, b, a)
 }

@@ -6,6 +6,7 @@
 mod answer;
 mod error;
 mod event;
+pub mod library;
 mod process;
 mod recording;
 

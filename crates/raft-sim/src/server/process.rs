@@ -1,9 +1,11 @@
 //! What the process of a server runs: one of several protocols. Each kind has a file of its own, and only this one chooses between them.
 
 use super::Server;
+use super::hosted::Hosted;
 use super::own::Own;
 use super::two_phase::Participant;
 use crate::environment::Environment;
+use crate::library::Stimulus;
 use raft_core::{Append, Command, Log, NodeId, Raft, Role, Snapshot, Term, Timer, WriteId};
 use raft_scenario::Engine;
 use raft_trace::{ClientId, Event, Memory, OpId, Protocol, Seq, ServerState};
@@ -11,12 +13,15 @@ use std::rc::Rc;
 
 /// What a process runs.
 #[derive(Clone, Debug)]
+#[allow(clippy::large_enum_variant, reason = "nearly all servers run the largest one")]
 pub(crate) enum Process {
     /// The Raft of `raft-core`. `None` while the server is down.
     Raft(Option<Raft>),
     TwoPhase(Participant),
     /// A Raft of the user.
     Own(Own),
+    /// A library with its own timers and messages.
+    Hosted(Hosted),
 }
 
 impl Process {
@@ -34,6 +39,7 @@ impl Process {
             Process::Raft(raft) => raft.is_some(),
             Process::TwoPhase(participant) => participant.is_up(),
             Process::Own(own) => own.running.is_some(),
+            Process::Hosted(hosted) => hosted.running.is_some(),
         }
     }
 
@@ -42,6 +48,7 @@ impl Process {
             Process::Raft(raft) => *raft = None,
             Process::TwoPhase(participant) => participant.crash(),
             Process::Own(own) => own.running = None,
+            Process::Hosted(hosted) => hosted.running = None,
         }
     }
 
@@ -49,14 +56,14 @@ impl Process {
     pub(super) fn raft(&self) -> Option<&Raft> {
         match self {
             Process::Raft(raft) => raft.as_ref(),
-            Process::TwoPhase(_) | Process::Own(_) => None,
+            Process::TwoPhase(_) | Process::Own(_) | Process::Hosted(_) => None,
         }
     }
 
     pub(super) fn raft_mut(&mut self) -> Option<&mut Raft> {
         match self {
             Process::Raft(raft) => raft.as_mut(),
-            Process::TwoPhase(_) | Process::Own(_) => None,
+            Process::TwoPhase(_) | Process::Own(_) | Process::Hosted(_) => None,
         }
     }
 
@@ -104,6 +111,7 @@ impl Process {
     pub(super) fn led_term(&self) -> Option<Term> {
         match self {
             Process::Own(own) => own.led_term(),
+            Process::Hosted(hosted) => hosted.running.as_ref()?.led_term(),
             _ => {
                 let leader = self.raft().filter(|raft| raft.role() == Role::Leader)?;
                 Some(leader.current_term())
@@ -120,6 +128,7 @@ impl Server {
             Process::Raft(_) => self.start_raft(cause, env),
             Process::TwoPhase(_) => self.start_participant(cause, env),
             Process::Own(_) => self.start_own(cause, env),
+            Process::Hosted(_) => self.start_hosted(cause, env),
         }
     }
 
@@ -135,6 +144,7 @@ impl Server {
         match self.process {
             Process::Raft(_) => self.step_raft(input, cause, env),
             Process::Own(_) => self.step_own(&input, cause, env),
+            Process::Hosted(_) => self.step_hosted(&input, cause, env),
             Process::TwoPhase(_) => {} // it has inputs of its own
         }
     }
@@ -160,6 +170,7 @@ impl Server {
     ) {
         match self.process {
             Process::Raft(_) | Process::Own(_) => self.on_proposal((client, op), command, cause, env),
+            Process::Hosted(_) => self.call_library(Stimulus::Command((client, op), &command), cause, env),
             Process::TwoPhase(_) => self.on_transaction((client, op), &command, cause, env),
         }
     }
@@ -167,7 +178,7 @@ impl Server {
     /// The process learns that its disk has synced all writes up to this one.
     pub(super) fn on_durable(&mut self, through: WriteId, synced: Seq, env: &mut Environment) {
         match self.process {
-            Process::Raft(_) | Process::Own(_) => {
+            Process::Raft(_) | Process::Own(_) | Process::Hosted(_) => {
                 self.step(raft_core::Input::Synced(through), synced, env);
             }
             Process::TwoPhase(_) => {
@@ -182,6 +193,7 @@ impl Server {
             Process::Raft(_) => self.configure_raft(cause, env),
             Process::TwoPhase(_) => self.configure_participant(cause, env),
             Process::Own(_) => self.configure_own(env),
+            Process::Hosted(_) => {} // it has its own settings
         }
     }
 
@@ -194,6 +206,7 @@ impl Server {
                 running: Some(running),
                 ..
             }) => running.show(state),
+            Process::Hosted(hosted) => hosted.running.iter().for_each(|running| running.show(state)),
             Process::Raft(None) | Process::Own(_) => self.show_disk(state),
             Process::TwoPhase(participant) => {
                 self.show_disk(state);

@@ -1,0 +1,165 @@
+//! Tries scenarios with a library on all cores. Each core has a process of its own, and the result does not depend on their number.
+
+use crate::progress::StatusLine;
+use raft_import::Check;
+use raft_own::pipe::library::{Adapter, Kind, Outcome};
+use raft_scenario::Scenario;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::sync::Mutex;
+use std::sync::mpsc::channel;
+
+/// After an alarm that clients cannot notice, a hunt tries so many more seeds for a graver one.
+const FOR_GRAVER: u64 = 200;
+
+/// What the runs have shown.
+#[derive(Default)]
+pub(super) struct Search {
+    pub(super) runs: u64,
+    pub(super) events: u64,
+    /// In so many runs, all servers committed something new after the last fault.
+    pub(super) recovered: u64,
+    /// For each kind of alarm: its first seed, its sentence there, and the number of runs that raised it.
+    pub(super) alarms: BTreeMap<Kind, (u64, String, u64)>,
+    pub(super) coverage: Coverage,
+}
+
+/// What was judged in any run, and what was not.
+#[derive(Default)]
+pub(super) struct Coverage {
+    pub(super) checked: BTreeSet<Check>,
+    /// The checks that a run did not allow, each with what it lacked.
+    pub(super) lacking: BTreeMap<Check, &'static str>,
+    /// The first sentence about a part of a run that was not judged, and the number of such runs.
+    pub(super) gaps: Option<(String, u64)>,
+}
+
+/// The random scenario of a seed, or the user's scenario with this seed.
+pub(super) fn scenario(adapter: &Adapter, around: Option<&Scenario>, seed: u64) -> Scenario {
+    around.map_or_else(
+        || adapter.random_scenario(seed),
+        |around| Scenario {
+            seed,
+            ..around.clone()
+        },
+    )
+}
+
+impl Search {
+    /// Tries all seeds.
+    pub(super) fn through(adapter: &mut Adapter, seeds: Range<u64>) -> Result<Search, String> {
+        Search::run(adapter, None, seeds, |_, _| false)
+    }
+
+    /// Tries seeds until there is an alarm that is worth shortening.
+    pub(super) fn until_found(
+        adapter: &mut Adapter,
+        around: Option<&Scenario>,
+        seeds: Range<u64>,
+    ) -> Result<Search, String> {
+        Search::run(adapter, around, seeds, |search, seed| {
+            (search.alarms.iter()).any(|(kind, (first, ..))| kind.rank() == 0 || seed - first >= FOR_GRAVER)
+        })
+    }
+
+    /// The gravest kind of alarm, and its first seed.
+    pub(super) fn gravest(&self) -> Option<(Kind, u64)> {
+        let all = self.alarms.iter().map(|(kind, (seed, ..))| (*kind, *seed));
+        all.min_by_key(|(kind, seed)| (kind.rank(), *seed))
+    }
+
+    /// Counts the runs in the order of their seeds, until `is_done` says so.
+    fn run(
+        adapter: &mut Adapter,
+        around: Option<&Scenario>,
+        seeds: Range<u64>,
+        is_done: impl Fn(&Search, u64) -> bool,
+    ) -> Result<Search, String> {
+        let first = scenario(adapter, around, seeds.start);
+        adapter
+            .run_twice(&first)
+            .map_err(|trouble| format!("seed {}: {trouble}", seeds.start))?;
+        let (untried, (tell, told)) = (Mutex::new(seeds.clone()), channel());
+        let next = || untried.lock().ok()?.next();
+        std::thread::scope(|scope| {
+            for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {
+                let (mut adapter, tell) = (adapter.clone(), tell.clone());
+                scope.spawn(move || {
+                    while let Some(seed) = next() {
+                        let tried = adapter
+                            .try_out(&scenario(&adapter, around, seed))
+                            .map(|run| Search::of(seed, &run));
+                        let is_trouble = tried.is_err();
+                        if tell.send((seed, tried)).is_err() || is_trouble {
+                            return;
+                        }
+                    }
+                });
+            }
+            // When the receiver is gone too, the workers stop.
+            drop(tell);
+            let (mut told, mut early) = (told.into_iter(), BTreeMap::new());
+            let (mut search, mut line) = (Search::default(), StatusLine::new());
+            for seed in seeds.clone() {
+                while !early.contains_key(&seed) {
+                    early.extend([told.next().expect("a worker does not panic")]);
+                }
+                let tried = early.remove(&seed).expect("it has arrived");
+                search.add(tried.map_err(|trouble| format!("seed {seed}: {trouble}"))?);
+                line.show(&format!(
+                    "{} of {} runs, {} kinds of alarms",
+                    search.runs,
+                    seeds.end - seeds.start,
+                    search.alarms.len()
+                ));
+                if is_done(&search, seed) {
+                    break;
+                }
+            }
+            Ok(search)
+        })
+    }
+
+    fn of(seed: u64, outcome: &Outcome) -> Search {
+        let alarms = outcome
+            .alarms
+            .iter()
+            .map(|alarm| (alarm.kind, (seed, alarm.sentence.clone(), 1)));
+        Search {
+            runs: 1,
+            events: outcome.exchanges.len() as u64,
+            recovered: outcome.has_recovered.into(),
+            alarms: alarms.collect(),
+            coverage: Coverage::of(outcome),
+        }
+    }
+
+    fn add(&mut self, later: Search) {
+        self.runs += later.runs;
+        self.events += later.events;
+        self.recovered += later.recovered;
+        for (kind, (seed, sentence, runs)) in later.alarms {
+            self.alarms.entry(kind).or_insert((seed, sentence, 0)).2 += runs;
+        }
+        let Coverage {
+            checked,
+            lacking,
+            gaps,
+        } = later.coverage;
+        self.coverage.checked.extend(checked);
+        self.coverage.lacking.extend(lacking);
+        if let Some((sentence, runs)) = gaps {
+            self.coverage.gaps.get_or_insert((sentence, 0)).1 += runs;
+        }
+    }
+}
+
+impl Coverage {
+    pub(super) fn of(Outcome { trace, .. }: &Outcome) -> Coverage {
+        Coverage {
+            checked: trace.coverage.checked.iter().copied().collect(),
+            lacking: trace.coverage.lacking.iter().copied().collect(),
+            gaps: trace.gaps.first().map(|gap| (gap.clone(), 1)),
+        }
+    }
+}

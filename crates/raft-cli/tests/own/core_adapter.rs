@@ -1,0 +1,154 @@
+//! Our own core as a library behind a pipe. The arguments name the rules to switch off.
+//!
+//! The core cannot read messages and disks from text. All servers are in this process, so it keeps them in lists, and the world gets their positions.
+
+use raft_core::*;
+use raft_trace::Packet;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+#[derive(Default)]
+struct Kept {
+    messages: Vec<Message>,
+    disks: Vec<Durable>,
+}
+
+struct Server {
+    raft: Raft,
+    disk: Durable,
+    /// When each timer fires, in ms.
+    timers: BTreeMap<Timer, u64>,
+    seed: u64,
+    state: Value,
+}
+
+fn main() {
+    let off = std::env::args()
+        .skip(1)
+        .map(|name| Rule::named(&name).expect("a rule"));
+    let rules = off.fold(Rules::ALL, Rules::without);
+    let (mut servers, mut kept) = (BTreeMap::new(), Kept::default());
+    for line in std::io::stdin().lines() {
+        let event: Value = serde_json::from_str(&line.expect("a line")).expect("JSON");
+        let (id, now) = (number(&event["server"]), number(&event["now"]));
+        let mut outputs = Vec::new();
+        if event["event"] == "Start" {
+            if (id, now) == (1, 0) {
+                kept = Kept::default();
+            }
+            servers.insert(id, Server::start(&event, rules, &kept, &mut outputs));
+        }
+        let server = servers.get_mut(&id).expect("a server that has started");
+        if let Some(input) = server.input(&event, &kept) {
+            server.raft.step(Instant(now * 1_000), input, &mut outputs);
+        }
+        println!("{}", server.answer(outputs, now, &mut kept));
+    }
+}
+
+fn number(value: &Value) -> u64 {
+    value.as_u64().expect("a number")
+}
+
+impl Server {
+    fn start(event: &Value, rules: Rules, kept: &Kept, outputs: &mut Vec<Output>) -> Server {
+        let id = |value| NodeId(number(value) as u32);
+        let voters = event["servers"].as_array().expect("a list").iter().map(id);
+        let config = Config {
+            rules,
+            ..Config::paper(voters.collect())
+        };
+        let disk = event["disk"]["all"]
+            .as_u64()
+            .map(|place| kept.disks[place as usize].clone())
+            .unwrap_or_default();
+        let now = Instant(number(&event["now"]) * 1_000);
+        Server {
+            raft: Raft::start(id(&event["server"]), config, disk.clone(), now, outputs),
+            disk,
+            timers: BTreeMap::new(),
+            seed: number(&event["seed"]),
+            state: Value::Null,
+        }
+    }
+
+    fn input(&mut self, event: &Value, kept: &Kept) -> Option<Input> {
+        Some(match event["event"].as_str()? {
+            "Tick" => {
+                let (&timer, _) = self.timers.iter().find(|(_, at)| **at <= number(&event["now"]))?;
+                self.timers.remove(&timer);
+                Input::TimerFired(timer)
+            }
+            "Message" => Input::Message(kept.messages[number(&event["body"]) as usize].clone()),
+            "Command" => Input::Propose {
+                id: ProposalId(0),
+                command: Command::new(event["command"].as_str()?.as_bytes()),
+            },
+            "Read" => Input::Read {
+                id: ReadId(number(&event["read"])),
+                mode: ReadMode::ReadIndex,
+            },
+            "Snapshot" => Input::Compact {
+                index: self.raft.commit_index(),
+                data: [].into(),
+            },
+            _ => return None,
+        })
+    }
+
+    /// The world lets all messages wait for the write, so the core may take it for durable at once.
+    fn answer(&mut self, mut outputs: Vec<Output>, now: u64, kept: &mut Kept) -> Value {
+        let (mut send, mut reads, mut write) = (Vec::new(), Vec::new(), Value::Null);
+        while !outputs.is_empty() {
+            for output in std::mem::take(&mut outputs) {
+                match output {
+                    Output::Send(message) | Output::SendWhenDurable(message) => {
+                        let label = Packet::Raft {
+                            message: message.clone(),
+                        }
+                        .kind()
+                        .name();
+                        send.push(json!({"to": message.to.0, "label": label, "body": kept.messages.len()}));
+                        kept.messages.push(message);
+                    }
+                    Output::Write(written) => {
+                        self.disk.apply(&written);
+                        write = json!({"all": kept.disks.len()});
+                        kept.disks.push(self.disk.clone());
+                        self.raft
+                            .step(Instant(now * 1_000), Input::Synced(written.id), &mut outputs);
+                    }
+                    Output::SetTimer(timer, span) => {
+                        self.seed = self.seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+                        let wait = span.min.0 + (self.seed >> 33) % (span.max.0 - span.min.0 + 1);
+                        self.timers.insert(timer, now + wait / 1_000);
+                    }
+                    Output::StopTimer(timer) => drop(self.timers.remove(&timer)),
+                    Output::ReadReady { id, index } => reads.push([id.0, index.0]),
+                    _ => {}
+                }
+            }
+        }
+        let wake = self.timers.values().min().map(|at| (now + 1).max(*at));
+        let state = self.state();
+        let news = (state != self.state).then(|| state.clone());
+        self.state = state;
+        json!({"electionTimeout": 225, "send": send, "write": write, "wake": wake, "state": news, "reads": reads})
+    }
+
+    fn state(&self) -> Value {
+        let (raft, (base, base_term)) = (&self.raft, self.raft.log().base());
+        let entry = |entry: &Entry| match &entry.payload {
+            Payload::Command(command) => json!([entry.term.0, String::from_utf8_lossy(command.as_bytes())]),
+            _ => json!([entry.term.0, "no-op"]),
+        };
+        json!({
+            "term": raft.current_term().0,
+            "role": format!("{:?}", raft.role()),
+            "vote": raft.voted_for().map(|id| id.0),
+            "commit": raft.commit_index().0,
+            "base": [base.0, base_term.0],
+            "log": raft.log().iter_from(Index(base.0 + 1)).map(entry).collect::<Value>(),
+        })
+    }
+}

@@ -1,0 +1,16 @@
+//! What the caller knows about the input.
+
+use crate::style::Answers;
+
+/// How the input is read.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// What the user says about the form of the lines.
+    pub answers: Answers,
+    /// Whether runs keep the text of their lines, for a page.
+    pub quotes: bool,
+    /// The names of the files, in the order in which they are read.
+    pub files: Vec<String>,
+    /// Whether a simulated world has written the lines. Then they are about one cluster, and each shows a whole step.
+    pub is_simulated: bool,
+}

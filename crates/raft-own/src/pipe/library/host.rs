@@ -1,0 +1,399 @@
+//! Stands between one world and an adapter. It turns what happens into events, and what the adapter answers into the lines of a trace.
+
+use super::answer::{Answer, Disk, Sending, State};
+use super::connections::{Connections, Place};
+use super::{Adapter, Trouble};
+use raft_core::{Command, Instant, NodeId, Role};
+use raft_sim::{Library, Reaction, Stimulus};
+use raft_trace::{ClientId, OpId, WorldTime};
+use serde_json::value::RawValue;
+use serde_json::{Value, json};
+use std::cell::RefCell;
+use std::collections::{BTreeMap, VecDeque};
+use std::mem;
+
+/// More events than this for each server within one election timeout are a flood.
+const FLOOD: u64 = 2_000;
+
+type Asker = (ClientId, OpId);
+
+#[derive(Debug)]
+pub(super) struct Host {
+    pub(super) adapter: Adapter,
+    seed: u64,
+    servers: Vec<Server>,
+    messages: Vec<Message>,
+    pub(super) connections: Connections,
+    /// The trace so far.
+    pub(super) lines: Vec<String>,
+    /// Each event with its answer.
+    pub(super) exchanges: Vec<(String, String)>,
+    /// An election timeout of the run, and how many events it has had.
+    window: (u64, u64),
+    /// When a write of a client last reached a server that could take it: the leader, or anybody while nobody leads.
+    pub(super) last_write: Option<WorldTime>,
+    /// When a write last took longer than half an election timeout to reach the disk.
+    pub(super) last_slow_disk: WorldTime,
+    /// What has ended the run.
+    pub(super) trouble: Option<Trouble>,
+}
+
+#[derive(Debug, Default)]
+struct Server {
+    starts: u64,
+    /// Whether its next state is the first one since its start.
+    is_new: bool,
+    /// What its reactions will make known when their writes are on disk, each with its time. The oldest is first.
+    waiting: VecDeque<(WorldTime, Vec<News>)>,
+    /// The writes that it has not acknowledged, by their command, each with the index of its entry if it has one.
+    writes: BTreeMap<String, (Asker, Option<u64>)>,
+    /// All reads that it has got. One that it has answered has no client any more.
+    reads: BTreeMap<u32, Option<Asker>>,
+    commit: u64,
+    leads: bool,
+}
+
+#[derive(Debug)]
+enum News {
+    State(Box<RawValue>),
+    Sent(u64),
+    Read(u32, u64),
+}
+
+#[derive(Debug)]
+struct Message {
+    link: (NodeId, NodeId),
+    /// As JSON.
+    label: String,
+    body: Box<RawValue>,
+    place: Place,
+}
+
+/// One call of the world. It can be several events for the adapter.
+struct Call {
+    server: NodeId,
+    at: WorldTime,
+    now_ms: u64,
+    reaction: Reaction,
+    write: Disk,
+    news: Vec<News>,
+}
+
+/// The host as the world sees it.
+#[derive(Debug)]
+pub(super) struct Shared(pub(super) RefCell<Host>);
+
+impl Library for Shared {
+    fn call(&self, server: NodeId, at: WorldTime, now: Instant, stimulus: Stimulus<'_>) -> Reaction {
+        let mut host = self.0.borrow_mut();
+        let mut call = Call {
+            server,
+            at,
+            now_ms: now.0 / 1_000,
+            reaction: Reaction::default(),
+            write: Disk::new(),
+            news: Vec::new(),
+        };
+        if host.trouble.is_none() {
+            host.trouble = host.call(&mut call, stimulus).err();
+        }
+        host.server(server).waiting.push_back((at, call.news));
+        let write = (!call.write.is_empty()).then(|| serde_json::to_vec(&call.write).unwrap_or_default());
+        Reaction {
+            write: write.map(|json| Command::new(&json)),
+            ..call.reaction
+        }
+    }
+
+    fn confirm(&self, server: NodeId, at: WorldTime) -> Vec<Asker> {
+        let mut host = self.0.borrow_mut();
+        let (since, all) = host.server(server).waiting.pop_front().unwrap_or_default();
+        if (at - since).0 > host.adapter.election_timeout.0 / 2 {
+            host.last_slow_disk = at;
+        }
+        all.into_iter()
+            .flat_map(|news| host.make_known(server, at, news))
+            .collect()
+    }
+}
+
+impl Host {
+    pub(super) fn new(adapter: Adapter, servers: u32, seed: u64) -> Host {
+        Host {
+            adapter,
+            seed,
+            servers: (0..servers).map(|_| Server::default()).collect(),
+            messages: Vec::new(),
+            connections: Connections::default(),
+            lines: Vec::new(),
+            exchanges: Vec::new(),
+            window: (0, 0),
+            last_write: None,
+            last_slow_disk: WorldTime(0),
+            trouble: None,
+        }
+    }
+
+    fn server(&mut self, id: NodeId) -> &mut Server {
+        &mut self.servers[id.0 as usize - 1]
+    }
+
+    /// The commit index of each server, as far as it is known.
+    pub(super) fn commits(&self) -> impl Iterator<Item = u64> {
+        self.servers.iter().map(|server| server.commit)
+    }
+
+    /// The network has lost the message with this number.
+    pub(super) fn lose(&mut self, message: u64) {
+        let Message { link, place, .. } = self.messages[message as usize];
+        self.connections.lose(link, place);
+    }
+
+    fn peers(&self, of: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+        (1..=self.servers.len() as u32)
+            .map(NodeId)
+            .filter(move |id| *id != of)
+    }
+
+    fn call(&mut self, call: &mut Call, stimulus: Stimulus<'_>) -> Result<(), Trouble> {
+        let me = call.server;
+        if self.adapter.is_ordered && !matches!(stimulus, Stimulus::Start(_)) {
+            for peer in self.peers(me) {
+                while let Some(up) = self.connections.news(me, peer) {
+                    self.tell(call, "Link", &format!(r#","peer":{},"up":{up}"#, peer.0))?;
+                }
+            }
+        }
+        match stimulus {
+            Stimulus::Start(writes) => self.start(call, writes),
+            Stimulus::Tick => self.tell(call, "Tick", ""),
+            Stimulus::Snapshot => self.tell(call, "Snapshot", ""),
+            Stimulus::Message(number) => self.deliver(call, number),
+            Stimulus::Command(asker, command) => {
+                let command = String::from_utf8_lossy(command.as_bytes()).into_owned();
+                let fields = format!(r#","command":{}"#, json!(command));
+                self.server(me).writes.entry(command).or_insert((asker, None));
+                if self.server(me).leads || self.servers.iter().all(|server| !server.leads) {
+                    self.last_write = Some(call.at);
+                }
+                self.tell(call, "Command", &fields)
+            }
+            Stimulus::Read(asker @ (_, OpId(read))) => {
+                // A read that is tried again must see only what its first try had to.
+                if !self.server(me).reads.contains_key(&read) {
+                    self.server(me).reads.insert(read, Some(asker));
+                    self.note(me, call.at, format_args!(r#""read":{read}}}"#));
+                }
+                self.tell(call, "Read", &format!(r#","read":{read}"#))
+            }
+        }
+    }
+
+    fn start(&mut self, call: &mut Call, writes: &[Command]) -> Result<(), Trouble> {
+        let (me, seed) = (call.server, self.seed);
+        self.peers(me).for_each(|peer| self.connections.start(me, peer));
+        let server = self.server(me);
+        (server.is_new, server.starts) = (true, server.starts + 1);
+        server.waiting.clear();
+        server.writes.clear();
+        // Each start has its own seed. It fits the integers of every language.
+        let mixed = (seed ^ u64::from(me.0) << 40 ^ server.starts << 48).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        let parsed = |write: &Command| serde_json::from_slice::<Disk>(write.as_bytes()).unwrap_or_default();
+        let mut disk: Disk = writes.iter().flat_map(parsed).collect();
+        disk.retain(|_, value| value.get() != "null");
+        let fields = start_fields(self.servers.len() as u32, mixed >> 33, &disk);
+        self.tell(call, "Start", &fields)
+    }
+
+    fn deliver(&mut self, call: &mut Call, number: u64) -> Result<(), Trouble> {
+        let Message { link, place, .. } = self.messages[number as usize];
+        let due = match self.adapter.is_ordered {
+            true => self.connections.arrive(link, place, number),
+            false => vec![number],
+        };
+        for number in due {
+            let Message { label, body, .. } = &self.messages[number as usize];
+            let fields = format!(r#","from":{},"body":{}"#, link.0.0, body.get());
+            let arrow = format!(r#""by":{},"msg":{label},"id":{number}}}"#, link.0.0);
+            self.note(call.server, call.at, format_args!("{arrow}"));
+            self.tell(call, "Message", &fields)?;
+        }
+        Ok(())
+    }
+
+    /// Tells the adapter one event, and adds its answer to the call.
+    fn tell(&mut self, call: &mut Call, kind: &str, fields: &str) -> Result<(), Trouble> {
+        let event = event_line(call.server, kind, call.now_ms, fields);
+        let window = call.at.0 / self.adapter.election_timeout.0;
+        self.window = (
+            window,
+            if self.window.0 == window {
+                self.window.1 + 1
+            } else {
+                1
+            },
+        );
+        if self.window.1 > FLOOD * self.servers.len() as u64 {
+            return Err(Trouble::Flood {
+                event,
+                events: self.window.1 - 1,
+            });
+        }
+        let (line, answer) = self.adapter.ask(call.server, &event)?;
+        let taken = match (kind, &answer.state) {
+            ("Start", None) => Err("the answer to Start needs a state".into()),
+            _ => self.take(call, answer),
+        };
+        let taken = taken.map_err(|why| Trouble::nonsense(why, &event, &line));
+        self.exchanges.push((event, line));
+        taken
+    }
+
+    fn take(&mut self, call: &mut Call, answer: Answer) -> Result<(), String> {
+        let me = call.server;
+        call.write.extend(answer.write.unwrap_or_default());
+        if let Some(wake) = answer.wake.map(u64::from) {
+            if wake <= call.now_ms {
+                return Err("wake must be later than now".into());
+            }
+            call.reaction.wake = Some(Instant(wake * 1_000));
+        }
+        if let Some(state) = answer.state {
+            if !state.get().starts_with('{') {
+                return Err("state must be an object with term, role, commit and log".into());
+            }
+            let read: State<'_> =
+                serde_json::from_str(state.get()).map_err(|error| format!("state: {error}"))?;
+            call.reaction.standing = Some(read.standing());
+            self.server(me).leads = read.standing().0 == Role::Leader;
+            call.news.push(News::State(state));
+        }
+        let mut send = answer.send.unwrap_or_default();
+        send.sort_by_key(|message| message.to);
+        for Sending { to, label, body } in send {
+            let to = self
+                .peers(me)
+                .find(|peer| peer.0 == to)
+                .ok_or(format!("send: there is no other server {to}"))?;
+            let place = if self.adapter.is_ordered {
+                self.connections.send(me, to)
+            } else {
+                Some(Place::default())
+            };
+            let (Some(place), number) = (place, self.messages.len() as u64) else {
+                continue;
+            };
+            let label = Value::String(label).to_string();
+            self.messages.push(Message {
+                link: (me, to),
+                label,
+                body,
+                place,
+            });
+            call.reaction.send.push((to, number));
+            call.news.push(News::Sent(number));
+        }
+        for (read, index) in answer.reads.unwrap_or_default() {
+            let number = read.as_u64().or_else(|| read.as_str()?.parse().ok());
+            let known = number
+                .and_then(|number| number.try_into().ok())
+                .filter(|number| self.server(me).reads.contains_key(number));
+            call.news.push(News::Read(
+                known.ok_or(format!("reads: {me} has got no read {read}"))?,
+                index,
+            ));
+        }
+        Ok(())
+    }
+
+    /// Adds a line to the trace. `rest` has its other fields and its closing brace.
+    fn note(&mut self, server: NodeId, WorldTime(us): WorldTime, rest: std::fmt::Arguments<'_>) {
+        self.lines.push(format!(
+            r#"{{"t":{}.{:03},"s":{},{rest}"#,
+            us / 1_000,
+            us % 1_000,
+            server.0
+        ));
+    }
+
+    /// Returns the clients that get an answer.
+    fn make_known(&mut self, me: NodeId, at: WorldTime, news: News) -> Vec<Asker> {
+        match news {
+            News::Sent(number) => {
+                let Message {
+                    link: (_, to), label, ..
+                } = &self.messages[number as usize];
+                let arrow = format!(r#""to":{},"msg":{label},"id":{number}}}"#, to.0);
+                self.note(me, at, format_args!("{arrow}"));
+                Vec::new()
+            }
+            News::Read(read, index) => {
+                let asker = self.server(me).reads.get_mut(&read).and_then(Option::take);
+                asker
+                    .inspect(|_| self.note(me, at, format_args!(r#""read":{read},"answered":{index}}}"#)))
+                    .into_iter()
+                    .collect()
+            }
+            News::State(state) => {
+                let started = if mem::take(&mut self.server(me).is_new) {
+                    r#""started":true,"#
+                } else {
+                    ""
+                };
+                self.note(me, at, format_args!("{started}{}", &state.get()[1..]));
+                let done = serde_json::from_str(state.get()).map(|state| self.server(me).follow(&state));
+                let done = done.unwrap_or_default();
+                if let Some(last) = done.iter().map(|(_, index)| *index).max() {
+                    self.note(me, at, format_args!(r#""acked":{last}}}"#));
+                }
+                done.into_iter().map(|(asker, _)| asker).collect()
+            }
+        }
+    }
+}
+
+impl Server {
+    /// Returns the writes that this state shows to be committed, each with its index.
+    fn follow(&mut self, state: &State<'_>) -> Vec<(Asker, u64)> {
+        self.commit = state.commit;
+        if !self.writes.is_empty()
+            && let Some((first, commands)) = state.commands()
+        {
+            // Only `from` says that earlier entries stay. A snapshot may have replaced them by others.
+            let stays = |index: &u64| {
+                state.from.is_some_and(|from| *index < from)
+                    && state.base.is_none_or(|(base, _)| *index > base)
+            };
+            self.writes
+                .values_mut()
+                .for_each(|(_, index)| *index = index.filter(stays));
+            for (index, command) in (first..).zip(&commands) {
+                if let Some((_, known)) = command.as_str().and_then(|command| self.writes.get_mut(command)) {
+                    known.get_or_insert(index);
+                }
+            }
+        }
+        let mut done = Vec::new();
+        self.writes.retain(|_, (asker, index)| {
+            let committed = index.filter(|index| *index <= state.commit);
+            done.extend(committed.map(|index| (*asker, index)));
+            committed.is_none()
+        });
+        done
+    }
+}
+
+pub(super) fn event_line(server: NodeId, kind: &str, now_ms: u64, fields: &str) -> String {
+    format!(
+        r#"{{"server":{},"event":"{kind}","now":{now_ms}{fields}}}"#,
+        server.0
+    )
+}
+
+pub(super) fn start_fields(servers: u32, seed: u64, disk: &Disk) -> String {
+    let (servers, disk) = (
+        json!((1..=servers).collect::<Vec<_>>()),
+        serde_json::to_string(disk).unwrap_or_default(),
+    );
+    format!(r#","servers":{servers},"seed":{seed},"disk":{disk}"#)
+}

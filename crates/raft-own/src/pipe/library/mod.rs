@@ -1,0 +1,157 @@
+//! Runs a library that was not written for the stages. An *adapter* puts it behind the lines of `docs/LIBRARIES.md`.
+//!
+//! The world is the usual one, but it reads no message. The states that the adapter reports form a trace, and the judge of traces checks it.
+
+mod answer;
+mod connections;
+mod driver;
+mod faults;
+mod host;
+mod outcome;
+mod trouble;
+mod unfit;
+
+use super::error::{Error, SpawnError, StartError};
+use super::process::{NoAnswer, Process};
+use answer::{Answer, Disk};
+pub use outcome::{Alarm, Kind, Outcome};
+use raft_core::{Duration, NodeId};
+use raft_scenario::Scenario;
+use std::fmt;
+pub use trouble::Trouble;
+
+/// The election timeouts that a library may have, in ms.
+const TIMEOUTS: std::ops::RangeInclusive<u32> = 10..=10_000;
+
+/// The process of an adapter. A clone starts its own when it first needs one.
+pub struct Adapter {
+    /// The program and its arguments.
+    words: Vec<String>,
+    timeout: std::time::Duration,
+    process: Option<Process>,
+    election_timeout: Duration,
+    is_ordered: bool,
+}
+
+impl fmt::Debug for Adapter {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.words.fmt(f)
+    }
+}
+
+impl Clone for Adapter {
+    fn clone(&self) -> Adapter {
+        Adapter {
+            words: self.words.clone(),
+            process: None,
+            ..*self
+        }
+    }
+}
+
+impl Adapter {
+    /// Starts a command, and asks it for its election timeout and its network.
+    pub fn start(command: &str, timeout: std::time::Duration) -> Result<Adapter, Trouble> {
+        let words = shlex::split(command).ok_or(Trouble::Start(StartError::OpenQuote))?;
+        let mut adapter = Adapter {
+            words,
+            timeout,
+            process: None,
+            election_timeout: Duration(0),
+            is_ordered: false,
+        };
+        // A program for the stages finds its fields too, so it is recognised by its answer.
+        let fields = host::start_fields(3, 0, &Disk::new());
+        let fields = fields + r#","peers":[2,3],"currentTerm":0,"votedFor":null,"log":[],"snapshot":null"#;
+        let event = host::event_line(NodeId(1), "Start", 0, &fields);
+        let line = adapter.exchange(&event)?;
+        if super::answer::parse(&line, NodeId(1)).is_ok_and(|answer| answer.contains_key("currentTerm")) {
+            return Err(Trouble::ForStages);
+        }
+        let answer = read(NodeId(1), &event, &line)?;
+        let Some(ms) = answer.election_timeout.filter(|ms| TIMEOUTS.contains(ms)) else {
+            let why = format!(
+                "the answer to Start needs electionTimeout, from {} to {} ms",
+                TIMEOUTS.start(),
+                TIMEOUTS.end()
+            );
+            return Err(Trouble::nonsense(why, &event, &line));
+        };
+        adapter.election_timeout = Duration::millis(ms.into());
+        adapter.is_ordered = answer.ordered.unwrap_or_default();
+        Ok(adapter)
+    }
+
+    /// The random scenario of this seed, with the faults and the times that fit this library.
+    #[must_use]
+    pub fn random_scenario(&self, seed: u64) -> Scenario {
+        faults::random_scenario(seed, self.election_timeout, self.is_ordered)
+    }
+
+    /// Returns the line that answers an event, and what it says.
+    fn ask(&mut self, server: NodeId, event: &str) -> Result<(String, Answer), Trouble> {
+        let line = self.exchange(event)?;
+        read(server, event, &line).map(|answer| (line, answer))
+    }
+
+    /// Forgets what the process has printed. That matters only if it ends.
+    fn forget_printed(&mut self) {
+        self.process
+            .iter_mut()
+            .for_each(|process| drop(process.printed()));
+    }
+
+    fn exchange(&mut self, event: &str) -> Result<String, Trouble> {
+        let (is_new, timeout) = (self.process.is_none(), self.timeout);
+        let mut process = match self.process.take() {
+            Some(process) => process,
+            None => self.spawn().map_err(Trouble::Start)?,
+        };
+        let error = match process.ask(event, timeout) {
+            Ok(line) => {
+                self.process = Some(process);
+                return Ok(line);
+            }
+            Err(NoAnswer::Ended(Some(status))) => {
+                let printed = process.printed().unwrap_or_default();
+                return Err(Trouble::Ended {
+                    event: event.into(),
+                    status,
+                    printed,
+                });
+            }
+            Err(NoAnswer::Ended(None)) => Error::ClosedOutput,
+            Err(NoAnswer::EndlessLine) => Error::EndlessLine,
+            Err(NoAnswer::Late) if is_new => Error::LateStart(timeout),
+            Err(NoAnswer::Late) => Error::Late(timeout),
+        };
+        Err(Trouble::nonsense(error.to_string(), event, ""))
+    }
+
+    fn spawn(&self) -> Result<Process, StartError> {
+        let (program, arguments) = self.words.split_first().ok_or(StartError::Empty)?;
+        Process::start(program, arguments).map_err(|error| {
+            let (program, error) = (program.clone(), error.into());
+            StartError::Spawn(SpawnError { program, error })
+        })
+    }
+}
+
+fn read(server: NodeId, event: &str, line: &str) -> Result<Answer, Trouble> {
+    let nonsense = |error: Error| Trouble::nonsense(error.to_string(), event, line);
+    if !line.starts_with('{') {
+        return Err(nonsense(Error::NoObject));
+    }
+    match serde_json::from_str(line).map_err(|error| nonsense(Error::BrokenObject(error.into())))? {
+        Answer {
+            panic: Some(text), ..
+        } => Err(Trouble::Panic {
+            event: event.into(),
+            text,
+        }),
+        Answer {
+            server: Some(other), ..
+        } if other != server.0 => Err(nonsense(Error::OtherServer(other.into()))),
+        answer => Ok(answer),
+    }
+}

@@ -1,0 +1,241 @@
+//! Runs one scenario with a library, and judges the run.
+
+use super::answer::are_alike;
+use super::driver::Driver;
+use super::host::{Host, Shared};
+use super::unfit::unfit;
+use super::{Adapter, Trouble};
+use raft_import::{Check, Options, Reader, TestFailure};
+use raft_scenario::{Expect, Expected, Scenario};
+use raft_trace::{Property, WorldTime};
+use std::cell::RefCell;
+use std::mem;
+use std::rc::Rc;
+
+/// How an adapter counts. The judge of traces need not guess it.
+const COUNTING: [&str; 4] = [
+    "index-from-1",
+    "log-after-base",
+    "commit-from-start",
+    "from-is-index",
+];
+
+/// What came of a scenario.
+#[derive(Debug)]
+pub struct Outcome {
+    /// What is wrong, the earliest first.
+    pub alarms: Vec<Alarm>,
+    /// The run as the judge of traces has read it.
+    pub trace: raft_import::Run,
+    /// Whether all servers committed something new after the last fault.
+    pub has_recovered: bool,
+    /// For each `expect` line: why it does not hold.
+    pub refutations: Vec<Option<String>>,
+    /// Each event with its answer.
+    pub exchanges: Vec<(String, String)>,
+}
+
+/// Something that is wrong with a library.
+#[derive(Clone, Debug)]
+pub struct Alarm {
+    /// What kind of thing.
+    pub kind: Kind,
+    /// When.
+    pub at: WorldTime,
+    /// What happened.
+    pub sentence: String,
+}
+
+/// The kinds of alarms.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    /// A property or a step rule is broken.
+    Broken(Check),
+    /// The library has panicked, or its process has ended.
+    Panic,
+    /// Its messages multiply.
+    Flood,
+}
+
+impl Kind {
+    /// `StateMachineSafety`, `vote-stands`, `Panic` or `Flood`.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Kind::Broken(check) => check.name(),
+            Kind::Panic => "Panic",
+            Kind::Flood => "Flood",
+        }
+    }
+
+    /// The lower, the graver: first what clients can notice, then other properties, then what keeps a cluster from working, then wrong steps.
+    #[must_use]
+    pub fn rank(self) -> u8 {
+        use Property::*;
+        match self {
+            Kind::Broken(Check::Property(StateMachineSafety | ReadFreshness | Durability)) => 0,
+            Kind::Broken(Check::Property(ElectionSafety | LeaderCompleteness | LogMatching)) => 1,
+            Kind::Broken(Check::Property(Progress)) | Kind::Panic | Kind::Flood => 2,
+            Kind::Broken(Check::Property(_)) => 3,
+            Kind::Broken(Check::Step(_)) => 4,
+        }
+    }
+}
+
+impl Outcome {
+    /// The gravest alarm.
+    #[must_use]
+    pub fn worst(&self) -> Option<&Alarm> {
+        self.alarms.iter().min_by_key(|alarm| alarm.kind.rank())
+    }
+}
+
+/// What a run is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    /// It may end as soon as the cluster has recovered from its faults.
+    Search,
+    Test,
+    /// Its trace keeps the text of the lines.
+    Show,
+}
+
+impl Adapter {
+    /// Runs a scenario until the cluster has recovered from the last fault.
+    pub fn try_out(&mut self, scenario: &Scenario) -> Result<Outcome, Trouble> {
+        self.run_for(Purpose::Search, scenario)
+    }
+
+    /// Runs a scenario to its end, and once more in a new process. Fails if the library does not answer alike.
+    pub fn run_twice(&mut self, scenario: &Scenario) -> Result<Outcome, Trouble> {
+        let first = self.run_for(Purpose::Show, scenario)?;
+        let second = self.clone().run_for(Purpose::Test, scenario)?;
+        let mut both = first.exchanges.iter().zip(second.exchanges);
+        match both.find(|((_, one), (_, other))| !are_alike(one, other)) {
+            Some(((event, one), (_, other))) => Err(Trouble::Changed {
+                event: event.clone(),
+                answers: [one.clone(), other],
+            }),
+            None => Ok(first),
+        }
+    }
+
+    /// Removes everything from a scenario that an alarm of this kind does not need, and tells `shorter` of each step. The result expects no
+    /// violation, so it is a test that fails until the library is repaired. `None` if the run has no such alarm.
+    pub fn shrink(
+        &mut self,
+        scenario: &Scenario,
+        kind: Kind,
+        mut shorter: impl FnMut(&Scenario),
+    ) -> Result<Option<Scenario>, Trouble> {
+        let mut trouble = None;
+        let shortest = raft_hunt::shrink_while(scenario, None, &mut |candidate| {
+            let outcome = trouble
+                .is_none()
+                .then(|| self.run_for(Purpose::Test, candidate))?;
+            let alarms = outcome.map_err(|error| trouble = Some(error)).ok()?.alarms;
+            let at = alarms.iter().find(|alarm| alarm.kind == kind)?.at;
+            shorter(candidate);
+            Some(at)
+        });
+        let expects = vec![Expect {
+            what: Expected::NoViolation,
+            at: None,
+        }];
+        trouble.map_or(Ok(shortest.map(|shortest| Scenario { expects, ..shortest })), Err)
+    }
+
+    fn run_for(&mut self, purpose: Purpose, scenario: &Scenario) -> Result<Outcome, Trouble> {
+        unfit(scenario).map_or(Ok(()), |what| Err(Trouble::Unfit(what)))?;
+        self.forget_printed();
+        // The world owns its library, so the process goes there for the time of the run.
+        let lent = mem::replace(self, self.clone());
+        let host = Host::new(lent, scenario.servers, scenario.seed);
+        let mut driver = Driver::new(scenario, Rc::new(Shared(RefCell::new(host))));
+        let refutations = driver.drive(scenario, purpose == Purpose::Search);
+        let (at, has_recovered) = (driver.run.now(), driver.has_recovered());
+        let kind = Kind::Broken(Check::Property(Property::Progress));
+        let stuck = driver.stuck().map(|sentence| Alarm { kind, at, sentence });
+        let mut host = driver.host.0.borrow_mut();
+        mem::swap(self, &mut host.adapter);
+        let last = host
+            .trouble
+            .take()
+            .map(|trouble| alarm_of(trouble, at))
+            .transpose()?
+            .or(stuck);
+        let mut trace = judge(&host.lines, purpose == Purpose::Show)?;
+        trace.failure = last.as_ref().map(|alarm| TestFailure {
+            test: Some(alarm.kind.name().into()),
+            file: 0,
+            line: host.lines.len() as u32,
+            output: alarm.sentence.lines().map(str::to_owned).collect(),
+        });
+        let found = trace.findings.iter().map(|finding| Alarm {
+            kind: Kind::Broken(finding.check),
+            at: trace.events[finding.seq.0 as usize].at,
+            sentence: trace.with_names(&finding.why),
+        });
+        let alarms: Vec<Alarm> = found.chain(last).collect();
+        let refute = |(expect, of_world): (&Expect, Option<String>)| refuted_by(&alarms, expect).or(of_world);
+        Ok(Outcome {
+            refutations: scenario.expects.iter().zip(refutations).map(refute).collect(),
+            exchanges: mem::take(&mut host.exchanges),
+            alarms,
+            trace,
+            has_recovered,
+        })
+    }
+}
+
+/// A panic or a flood is a fault of the library. All other trouble is one of its adapter.
+fn alarm_of(trouble: Trouble, at: WorldTime) -> Result<Alarm, Trouble> {
+    let kind = match trouble {
+        Trouble::Panic { .. } | Trouble::Ended { .. } => Kind::Panic,
+        Trouble::Flood { .. } => Kind::Flood,
+        _ => return Err(trouble),
+    };
+    Ok(Alarm {
+        kind,
+        at,
+        sentence: trouble.to_string(),
+    })
+}
+
+fn judge(lines: &[String], quotes: bool) -> Result<raft_import::Run, Trouble> {
+    let mut reader = Reader::new(Options {
+        answers: COUNTING.iter().filter_map(|answer| answer.parse().ok()).collect(),
+        quotes,
+        files: vec![String::new()],
+        is_simulated: true,
+    });
+    lines.iter().for_each(|line| reader.line(line));
+    reader.finish();
+    if let Some(broken) = reader.broken_lines().first() {
+        let line = lines[broken.number as usize - 1].clone();
+        return Err(Trouble::State {
+            why: broken.why.to_string(),
+            line,
+        });
+    }
+    Ok(reader.ended().into_iter().next().unwrap_or_default())
+}
+
+fn refuted_by(alarms: &[Alarm], expect: &Expect) -> Option<String> {
+    let mut so_far = alarms
+        .iter()
+        .filter(|alarm| expect.at.is_none_or(|at| alarm.at <= at));
+    match expect.what {
+        Expected::Violation(property) => {
+            let is_violated = so_far.any(|alarm| alarm.kind == Kind::Broken(Check::Property(property)));
+            (!is_violated).then(|| format!("{property} was not violated"))
+        }
+        Expected::NoViolation => so_far
+            .next()
+            .map(|alarm| format!("{}: {}", alarm.kind.name(), alarm.sentence)),
+        // The run has ended early.
+        _ => so_far
+            .find(|alarm| !matches!(alarm.kind, Kind::Broken(_)))
+            .map(|alarm| alarm.sentence.clone()),
+    }
+}

@@ -1,0 +1,166 @@
+//! A server that runs a [`Library`].
+//!
+//! The network and the disk know only the types of Raft. So a message travels as an empty one, with its number in the place of the term. A write
+//! becomes one more entry of the log on disk.
+
+use super::Server;
+use super::process::Process;
+use crate::clock::Clock;
+use crate::environment::Environment;
+use crate::library::{Library, Stimulus};
+use raft_core::{
+    Append, Body, Command, Entry, Index, Input, Instant, Message, Output, Payload, Role, Span, Term, Timer,
+    Write, WriteId,
+};
+use raft_trace::{Reply, Seq, ServerState};
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// The library, and the server while it is up.
+#[derive(Clone, Debug)]
+pub(crate) struct Hosted {
+    pub(super) library: Rc<dyn Library>,
+    pub(super) running: Option<Running>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Running {
+    role: Role,
+    term: Term,
+    /// How many writes the disk has or will have, with those before the start.
+    writes: u64,
+    last_write: WriteId,
+    synced: WriteId,
+    /// For each reaction that has not taken effect: the write for which it waits.
+    waiting: VecDeque<WriteId>,
+}
+
+impl Running {
+    pub(super) fn led_term(&self) -> Option<Term> {
+        (self.role == Role::Leader).then_some(self.term)
+    }
+
+    pub(super) fn show(&self, state: &mut ServerState) {
+        (state.up, state.role, state.term) = (true, self.role, self.term);
+    }
+
+    fn write(&mut self, content: Command) -> Write {
+        self.writes += 1;
+        self.last_write.0 += 1;
+        let entry = Entry {
+            term: Term(0),
+            payload: Payload::Command(content),
+        };
+        let append = Append {
+            first: Index(self.writes),
+            entries: vec![entry].into(),
+        };
+        Write {
+            id: self.last_write,
+            hard_state: None,
+            snapshot: None,
+            append: Some(append),
+        }
+    }
+}
+
+impl Server {
+    fn hosted(&mut self) -> Option<(Rc<dyn Library>, &mut Running)> {
+        match &mut self.process {
+            Process::Hosted(Hosted { library, running }) => Some((Rc::clone(library), running.as_mut()?)),
+            _ => None,
+        }
+    }
+
+    pub(super) fn start_hosted(&mut self, cause: Seq, env: &mut Environment) {
+        let disk = self.disk.written();
+        let content = |entry: &Entry| match &entry.payload {
+            Payload::Command(content) => Some(content.clone()),
+            _ => None,
+        };
+        let writes: Vec<Command> = disk.log.iter_from(Index(1)).filter_map(content).collect();
+        if let Process::Hosted(hosted) = &mut self.process {
+            let writes = disk.log.last_index().0;
+            hosted.running = Some(Running {
+                writes,
+                ..Running::default()
+            });
+        }
+        self.call_library(Stimulus::Start(&writes), cause, env);
+    }
+
+    /// A library knows no other inputs, such as changes of the members.
+    pub(super) fn step_hosted(&mut self, input: &Input, cause: Seq, env: &mut Environment) {
+        match input {
+            Input::TimerFired(_) => self.call_library(Stimulus::Tick, cause, env),
+            Input::Message(message) => self.call_library(Stimulus::Message(message.term.0), cause, env),
+            Input::Synced(through) => {
+                self.hosted()
+                    .into_iter()
+                    .for_each(|(_, running)| running.synced = *through);
+                self.confirm(cause, env);
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn call_library(&mut self, stimulus: Stimulus<'_>, cause: Seq, env: &mut Environment) {
+        let (from, at) = (self.id, env.recorder.at);
+        let now = Instant(self.clock.read(at).0.saturating_sub(Clock::BEGINNING.0));
+        let Some((library, running)) = self.hosted() else {
+            return;
+        };
+        let reaction = library.call(from, at, now, stimulus);
+        (running.role, running.term) = reaction.standing.unwrap_or((running.role, running.term));
+        let mut outputs = std::mem::take(&mut env.outputs.0);
+        outputs.extend(
+            reaction
+                .write
+                .map(|content| Output::Write(running.write(content))),
+        );
+        running.waiting.push_back(running.last_write);
+        let envelope = |(to, number)| Message {
+            from,
+            to,
+            term: Term(number),
+            body: Body::TimeoutNow,
+        };
+        outputs.extend(
+            reaction
+                .send
+                .into_iter()
+                .map(envelope)
+                .map(Output::SendWhenDurable),
+        );
+        outputs.extend(
+            reaction
+                .wake
+                .map(|wake| Output::SetTimer(Timer::Heartbeat, Span::exactly(wake.since(now)))),
+        );
+        self.execute_all(outputs, cause, env);
+        self.confirm(cause, env);
+    }
+
+    /// The reactions whose writes are on disk take effect.
+    fn confirm(&mut self, cause: Seq, env: &mut Environment) {
+        while let Some((library, running)) = self.hosted()
+            && running
+                .waiting
+                .front()
+                .is_some_and(|write| *write <= running.synced)
+        {
+            running.waiting.pop_front();
+            for asker in library.confirm(self.id, env.recorder.at) {
+                self.respond(
+                    asker,
+                    Reply::Done {
+                        value: None,
+                        tag: None,
+                    },
+                    cause,
+                    env,
+                );
+            }
+        }
+    }
+}
