@@ -1,6 +1,7 @@
 //! `raft bench`: measures the speeds and sizes that the docs quote. Speeds are per second of CPU time, so that other processes disturb them
 //! less. Compare only figures of the same run.
 
+mod library;
 mod programs;
 
 use crate::out::outln;
@@ -23,6 +24,8 @@ pub(crate) struct Arguments {
     /// Measure only how fast a Raft in JavaScript runs
     #[arg(long)]
     programs: bool,
+    #[command(flatten)]
+    program: crate::library::Program,
 }
 
 const AFTER_HELP: &str = "\
@@ -45,6 +48,9 @@ const TRIES: usize = 8;
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let quick = arguments.quick;
+    if let Some(library) = arguments.program.start()? {
+        return library::measure(library, quick).map(|()| ExitCode::SUCCESS);
+    }
     if arguments.programs {
         return programs::measure(quick).map(|()| ExitCode::SUCCESS);
     }

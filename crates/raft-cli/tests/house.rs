@@ -66,6 +66,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "serde",
             "rquickjs",
             "serde_json",
+            "rustix",
             "shlex",
             "tempfile",
             "wasm-bindgen",

@@ -2,6 +2,8 @@
 
 mod deadline;
 mod learner;
+mod libraries;
+mod library;
 mod piped;
 mod referee;
 mod slow;

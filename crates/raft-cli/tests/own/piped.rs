@@ -7,7 +7,7 @@ use std::process::Command;
 
 const PYTHON: &str = include_str!("../../../../examples/own/raft.py");
 
-fn quoted(file: &Path) -> String {
+pub(super) fn quoted(file: &Path) -> String {
     shlex::try_quote(&file.to_string_lossy())
         .expect("a path")
         .into_owned()
@@ -20,7 +20,7 @@ fn script(interpreter: &str, name: &str, text: &str) -> String {
     format!("{interpreter} {}", quoted(&file))
 }
 
-fn python(name: &str, text: &str) -> Option<String> {
+pub(super) fn python(name: &str, text: &str) -> Option<String> {
     let is_there = Command::new("python3").arg("--version").output().is_ok();
     if !is_there {
         eprintln!("skipped: python3 is not installed");

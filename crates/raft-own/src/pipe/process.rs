@@ -1,15 +1,14 @@
 //! A process that answers each line on its standard input with a line on its standard output.
-#![allow(clippy::disallowed_methods, reason = "a thread talks to the process")]
+#![allow(clippy::disallowed_methods, reason = "it waits for a process")]
 
-use crate::stopwatch::{Stopwatch, TICK};
+use crate::stopwatch::Stopwatch;
 use std::fs::File;
-use std::io::{self, BufRead, BufReader, Read, Seek, SeekFrom, Write};
-use std::process::{Child, Command, ExitStatus, Stdio};
-use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
+use std::io::{self, BufRead, BufReader, ErrorKind, Read, Seek, SeekFrom, Write};
+use std::process::{Child, ChildStdout, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 /// The bytes of one answer.
-const LONGEST: u64 = 4 << 20;
+const LONGEST: usize = 4 << 20;
 /// Of what the process prints to standard error for one line, so many bytes at the end are kept.
 const MOST_PRINTED: u64 = 16 << 10;
 /// How long a process has to end by itself when its input is closed.
@@ -17,9 +16,7 @@ const TIME_TO_END: Duration = Duration::from_millis(500);
 
 pub(super) struct Process {
     child: Child,
-    /// A thread writes and reads, because both can block for ever. Without this sender, it closes the input of the process.
-    questions: Option<Sender<String>>,
-    answers: Receiver<Vec<u8>>,
+    output: BufReader<ChildStdout>,
     /// Standard error. Unlike a pipe, a file never blocks, and when an answer arrives it has all that was printed before.
     errors: File,
 }
@@ -41,48 +38,74 @@ impl Process {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped());
         let mut child = command.stderr(errors.try_clone()?).spawn()?;
-        let mut input = child.stdin.take().expect("a pipe");
-        let mut output = BufReader::new(child.stdout.take().expect("a pipe"));
-        let ((questions, asked), (answered, answers)) = (channel::<String>(), channel());
-        std::thread::spawn(move || {
-            for question in asked {
-                // A process that has ended may still have printed a line.
-                let _ = input.write_all(question.as_bytes());
-                let (mut line, mut output) = (Vec::new(), output.by_ref().take(LONGEST));
-                while line.trim_ascii().is_empty() {
-                    line.clear();
-                    if !matches!(output.read_until(b'\n', &mut line), Ok(1..)) {
-                        return;
-                    }
-                }
-                let _ = answered.send(line);
-            }
-        });
-        let questions = Some(questions);
+        let output = BufReader::new(child.stdout.take().expect("a pipe"));
+        child.stdin.iter().try_for_each(pipes::never_block)?;
         Ok(Process {
             child,
-            questions,
-            answers,
+            output,
             errors,
         })
     }
 
     pub(super) fn ask(&mut self, line: &str, timeout: Duration) -> Result<String, NoAnswer> {
-        if let Some(questions) = &self.questions {
-            let _ = questions.send(format!("{line}\n"));
-        }
         let mut stopwatch = Stopwatch::start();
-        let line = loop {
-            match self.answers.recv_timeout(TICK) {
-                Ok(line) if line.len() as u64 >= LONGEST => return Err(NoAnswer::EndlessLine),
-                Ok(line) => break line,
-                Err(RecvTimeoutError::Timeout) if stopwatch.elapsed() < timeout => {}
-                Err(RecvTimeoutError::Timeout) => return Err(NoAnswer::Late),
-                Err(RecvTimeoutError::Disconnected) => return Err(NoAnswer::Ended(self.end(timeout))),
+        let mut go_on = || {
+            if stopwatch.elapsed() < timeout {
+                Ok(())
+            } else {
+                Err(NoAnswer::Late)
             }
         };
-        let line = String::from_utf8_lossy(line.trim_ascii());
+        self.write([line, "\n"].concat().as_bytes(), &mut go_on)?;
+        let Some(line) = self.read(&mut go_on)? else {
+            return Err(NoAnswer::Ended(self.end(timeout)));
+        };
+        let line = line.trim_ascii();
+        let line = str::from_utf8(line).map_or_else(|_| String::from_utf8_lossy(line), Into::into);
         Ok(line.trim_start_matches('\u{feff}').to_owned())
+    }
+
+    fn write(
+        &mut self,
+        mut rest: &[u8],
+        go_on: &mut impl FnMut() -> Result<(), NoAnswer>,
+    ) -> Result<(), NoAnswer> {
+        while let Some(input) = self.child.stdin.as_mut().filter(|_| !rest.is_empty()) {
+            match input.write(rest) {
+                Ok(written) => rest = &rest[written..],
+                Err(error) if matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::Interrupted) => {
+                    go_on()?;
+                    pipes::wait_for_room(input);
+                }
+                // A process that has ended may still have printed a line.
+                Err(_) => break,
+            }
+        }
+        Ok(())
+    }
+
+    /// The next line that is not empty. `None` at the end of the output.
+    fn read(
+        &mut self,
+        go_on: &mut impl FnMut() -> Result<(), NoAnswer>,
+    ) -> Result<Option<Vec<u8>>, NoAnswer> {
+        let (mut line, mut bytes) = (Vec::new(), 0);
+        while line.last() != Some(&b'\n') || line.trim_ascii().is_empty() {
+            go_on()?;
+            if self.output.buffer().is_empty() && !pipes::wait_for_bytes(self.output.get_ref()) {
+                continue;
+            }
+            let Ok(mut come @ [_, ..]) = self.output.fill_buf() else {
+                return Ok(Some(line).filter(|line| !line.trim_ascii().is_empty()));
+            };
+            let taken = come.read_until(b'\n', &mut line).unwrap_or_default();
+            self.output.consume(taken);
+            bytes += taken;
+            if bytes >= LONGEST {
+                return Err(NoAnswer::EndlessLine);
+            }
+        }
+        Ok(Some(line))
     }
 
     /// The lines that it has printed to standard error since the last call.
@@ -104,7 +127,7 @@ impl Process {
 
     /// Closes its input, and waits for its end.
     fn end(&mut self, timeout: Duration) -> Option<ExitStatus> {
-        self.questions = None;
+        self.child.stdin = None;
         let mut stopwatch = Stopwatch::start();
         loop {
             match self.child.try_wait() {
@@ -120,5 +143,47 @@ impl Drop for Process {
         if self.end(TIME_TO_END).is_none() {
             let _ = self.child.kill().and_then(|()| self.child.wait());
         }
+    }
+}
+
+/// Each wait ends after a tick, so that a process cannot keep us waiting for ever.
+#[cfg(unix)]
+mod pipes {
+    use crate::stopwatch::TICK;
+    use rustix::event::{PollFd, PollFlags, Timespec, poll};
+    use std::os::fd::AsFd;
+
+    pub(super) fn never_block(pipe: &impl AsFd) -> std::io::Result<()> {
+        Ok(rustix::io::ioctl_fionbio(pipe, true)?)
+    }
+
+    pub(super) fn wait_for_room(pipe: &impl AsFd) {
+        wait(pipe, PollFlags::OUT);
+    }
+
+    /// Whether a read would return at once.
+    pub(super) fn wait_for_bytes(pipe: &impl AsFd) -> bool {
+        wait(pipe, PollFlags::IN)
+    }
+
+    fn wait(pipe: &impl AsFd, wanted: PollFlags) -> bool {
+        poll(
+            &mut [PollFd::new(pipe, wanted)],
+            Timespec::try_from(TICK).ok().as_ref(),
+        ) == Ok(1)
+    }
+}
+
+/// Other systems wait in the read or the write itself, without a limit.
+#[cfg(not(unix))]
+mod pipes {
+    pub(super) fn never_block<T>(_: &T) -> std::io::Result<()> {
+        Ok(())
+    }
+
+    pub(super) fn wait_for_room<T>(_: &T) {}
+
+    pub(super) fn wait_for_bytes<T>(_: &T) -> bool {
+        true
     }
 }

@@ -57,15 +57,19 @@ struct Server {
     seed: u64,
     /// How many reads it has begun, if each try gets a new context.
     tries: Option<u64>,
-    /// What it last reported: its hard state, its role, its first and its last index, and its last term.
-    reported: Option<(HardState, StateRole, [u64; 3])>,
+    /// The hard state and the role that it has last reported.
+    reported: Option<(HardState, StateRole)>,
+    /// Since then, the log has changed from this index on.
+    changed_from: Option<u64>,
 }
 
 impl Server {
     fn start(event: &Event, options: &[String]) -> Outcome<Server> {
         let has = |option: &str| options.iter().any(|given| given == option);
         let read = |key: &str| event.disk.get(key).map_or("", String::as_str);
-        let (snapshot, log): (Snapshot, Message) = (unpack(read("snapshot"))?, unpack(read("log"))?);
+        let snapshot: Snapshot = unpack(read("snapshot"))?;
+        let indices = snapshot.get_metadata().index + 1..=read("last").parse().unwrap_or(0);
+        let entries: Outcome<Vec<Entry>> = indices.map(|index| unpack(read(&index.to_string()))).collect();
         let mut disk = Disk {
             log: MemStorage::new_with_conf_state((event.servers.clone(), [])),
             snapshot: Snapshot::default(),
@@ -80,12 +84,13 @@ impl Server {
             check_quorum: has("check-quorum"),
             ..Config::default()
         };
-        disk.store(&snapshot, &log.entries, Some(unpack(read("hard"))?))?;
+        disk.store(&snapshot, &entries?, Some(unpack(read("hard"))?))?;
         Ok(Server {
             node: RawNode::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!()))?,
             seed: event.seed,
             tries: has("new-contexts").then_some(0),
             reported: None,
+            changed_from: Some(0),
         })
     }
 
@@ -123,6 +128,9 @@ impl Server {
         let (mut messages, mut send, mut reads) = (Vec::new(), Vec::new(), Vec::new());
         while self.node.has_ready() {
             let mut ready = self.node.ready();
+            let first = ready.entries().first().map(|entry| entry.index);
+            let all = (!ready.snapshot().is_empty()).then_some(0);
+            self.changed_from = [self.changed_from, first, all].into_iter().flatten().min();
             self.node
                 .mut_store()
                 .store(ready.snapshot(), ready.entries(), ready.hs().cloned())?;
@@ -158,22 +166,22 @@ impl Server {
         about.set_conf_state(raft.prs().conf().to_conf_state());
         let rest = log.entries(log.applied + 1, None, GetEntriesContext::empty(false))?;
         let hard = raft.hard_state();
+        self.changed_from = Some(0);
         self.node.mut_store().store(&snapshot, &rest, Some(hard))
     }
 
     /// Adds the state and the write to the answer, if anything has changed.
     fn report(&mut self, answer: &mut Value) -> Outcome<()> {
         let (raft, log) = (&self.node.raft, &self.node.raft.raft_log);
-        let now = Some((
-            raft.hard_state(),
-            raft.state,
-            [log.first_index(), log.last_index(), log.last_term()],
-        ));
-        if self.reported == now {
+        let now = Some((raft.hard_state(), raft.state));
+        if self.reported == now && self.changed_from.is_none() {
             return Ok(());
         }
         self.reported = now;
-        let (entries, snapshot) = (log.all_entries(), &self.node.store().snapshot);
+        let changed_from = self.changed_from.take().unwrap_or(log.last_index() + 1);
+        let from = changed_from.max(log.first_index());
+        let entries = log.entries(from, None, GetEntriesContext::empty(false))?;
+        let snapshot = &self.node.store().snapshot;
         let entry = |entry: &Entry| json!([entry.term, String::from_utf8_lossy(&entry.data)]);
         answer["state"] = json!({
             "term": raft.term,
@@ -181,14 +189,16 @@ impl Server {
             "vote": (raft.vote > 0).then_some(raft.vote),
             "commit": log.committed,
             "base": [snapshot.get_metadata().index, snapshot.get_metadata().term],
+            "from": from,
+            "log": entries.iter().map(entry).collect::<Value>(),
         });
-        answer["state"]["log"] = entries.iter().map(entry).collect();
-        let log = Message {
-            entries: entries.into(),
-            ..Message::default()
-        };
-        answer["write"] =
-            json!({"hard": pack(&raft.hard_state())?, "snapshot": pack(snapshot)?, "log": pack(&log)?});
+        answer["write"] = json!({"hard": pack(&raft.hard_state())?, "last": log.last_index().to_string()});
+        for entry in &entries {
+            answer["write"][entry.index.to_string()] = pack(entry)?.into();
+        }
+        if changed_from == 0 {
+            answer["write"]["snapshot"] = pack(snapshot)?.into();
+        }
         Ok(())
     }
 }

@@ -8,6 +8,7 @@ use raft_scenario::{Command, Expected, Scenario};
 use raft_sim::{Library, World};
 use raft_trace::{ClusterState, Event, LostBecause, MessageId, Packet, WorldTime};
 use std::collections::BTreeMap;
+use std::mem;
 use std::rc::Rc;
 
 /// So many election timeouts after the last fault, all servers must have committed something new.
@@ -104,7 +105,7 @@ impl Driver {
     /// Follows the faults of the last step.
     fn follow(&mut self) {
         let (mut host, now) = (self.host.0.borrow_mut(), self.run.now());
-        let (mut is_fault, mut moves_links) = (host.last_slow_disk == now, false);
+        let (mut is_fault, mut moves_links) = (host.last_slow_disk == now, mem::take(&mut host.has_start));
         for event in self.run.moment() {
             match &event.event {
                 Event::Sent {
@@ -125,10 +126,8 @@ impl Driver {
                         .for_each(|number| host.lose(number));
                     is_fault |= *because != LostBecause::LinkFull;
                 }
-                Event::Began { .. }
-                | Event::Crashed { .. }
+                Event::Crashed { .. }
                 | Event::PoweredOff { .. }
-                | Event::Restarted { .. }
                 | Event::Partitioned { .. }
                 | Event::Healed
                 | Event::LinkCut { .. }

@@ -22,10 +22,11 @@ struct Script {
 /// Adds a fault, and its end.
 type Fault = fn(&mut Script);
 
-const ALL: [Fault; 9] = [
+const ALL: [Fault; 10] = [
     isolate,
     cut,
     delay,
+    lag,
     hold,
     pause,
     crash,
@@ -198,13 +199,27 @@ fn delay(script: &mut Script) {
     );
 }
 
+/// The leader hears all others late, and then it pauses. It goes on with old messages, while they have elected another one.
+fn lag(script: &mut Script) {
+    let (least, most) = (script.time(100), script.time(400));
+    let slow =
+        (1..=script.servers).map(|id| (script.from, format!("set latency S{id}->leader {least}..{most}")));
+    script.commands.extend(slow.collect::<Vec<_>>());
+    script.from = FAULTS.1.min(script.from + script.rng.number(0, 300));
+    script.until = FAULTS.1.min(script.from + script.rng.number(150, 300));
+    script.fault("pause leader".into(), format!("resume S1..S{}", script.servers));
+    script
+        .commands
+        .push((script.until, format!("set latency {}", script.time(3))));
+}
+
 /// One message arrives late.
 fn hold(script: &mut Script) {
     let (from, to) = script.link();
-    script.fault(
-        format!("hold message S{from}->S{to}"),
-        format!("deliver message S{from}->S{to}"),
-    );
+    let deliver = format!("deliver message S{from}->S{to}");
+    script.fault(format!("hold message S{from}->S{to}"), deliver.clone());
+    // A link that is down holds its next message only after the faults.
+    script.commands.push((FAULTS.1 + 200, deliver));
 }
 
 fn pause(script: &mut Script) {

@@ -26,6 +26,8 @@ pub(super) struct Host {
     pub(super) connections: Connections,
     /// The trace so far.
     pub(super) lines: Vec<String>,
+    /// The time of each of these lines, and the position of the exchange behind it if it is a state.
+    origins: Vec<(WorldTime, Option<usize>)>,
     /// Each event with its answer.
     pub(super) exchanges: Vec<(String, String)>,
     /// An election timeout of the run, and how many events it has had.
@@ -34,6 +36,8 @@ pub(super) struct Host {
     pub(super) last_write: Option<WorldTime>,
     /// When a write last took longer than half an election timeout to reach the disk.
     pub(super) last_slow_disk: WorldTime,
+    /// Whether a server has started since the driver last looked.
+    pub(super) has_start: bool,
     /// What has ended the run.
     pub(super) trouble: Option<Trouble>,
 }
@@ -55,7 +59,8 @@ struct Server {
 
 #[derive(Debug)]
 enum News {
-    State(Box<RawValue>),
+    /// With the position of its exchange.
+    State(Box<RawValue>, usize),
     Sent(u64),
     Read(u32, u64),
 }
@@ -126,10 +131,12 @@ impl Host {
             messages: Vec::new(),
             connections: Connections::default(),
             lines: Vec::new(),
+            origins: Vec::new(),
             exchanges: Vec::new(),
             window: (0, 0),
             last_write: None,
             last_slow_disk: WorldTime(0),
+            has_start: false,
             trouble: None,
         }
     }
@@ -141,6 +148,19 @@ impl Host {
     /// The commit index of each server, as far as it is known.
     pub(super) fn commits(&self) -> impl Iterator<Item = u64> {
         self.servers.iter().map(|server| server.commit)
+    }
+
+    /// The time of a line of the trace. The first line has number 1.
+    pub(super) fn time_of(&self, line: u32) -> WorldTime {
+        self.origins[line as usize - 1].0
+    }
+
+    /// The event and the answer behind a line of the trace, if it is a state.
+    pub(super) fn origin_of(&self, line: u32) -> (&str, &str) {
+        let exchange = self.origins[line as usize - 1]
+            .1
+            .and_then(|place| self.exchanges.get(place));
+        exchange.map_or(("", ""), |(event, answer)| (event, answer))
     }
 
     /// The network has lost the message with this number.
@@ -192,6 +212,7 @@ impl Host {
     fn start(&mut self, call: &mut Call, writes: &[Command]) -> Result<(), Trouble> {
         let (me, seed) = (call.server, self.seed);
         self.peers(me).for_each(|peer| self.connections.start(me, peer));
+        self.has_start = true;
         let server = self.server(me);
         (server.is_new, server.starts) = (true, server.starts + 1);
         server.waiting.clear();
@@ -266,7 +287,7 @@ impl Host {
                 serde_json::from_str(state.get()).map_err(|error| format!("state: {error}"))?;
             call.reaction.standing = Some(read.standing());
             self.server(me).leads = read.standing().0 == Role::Leader;
-            call.news.push(News::State(state));
+            call.news.push(News::State(state, self.exchanges.len()));
         }
         let mut send = answer.send.unwrap_or_default();
         send.sort_by_key(|message| message.to);
@@ -308,6 +329,7 @@ impl Host {
 
     /// Adds a line to the trace. `rest` has its other fields and its closing brace.
     fn note(&mut self, server: NodeId, WorldTime(us): WorldTime, rest: std::fmt::Arguments<'_>) {
+        self.origins.push((WorldTime(us), None));
         self.lines.push(format!(
             r#"{{"t":{}.{:03},"s":{},{rest}"#,
             us / 1_000,
@@ -334,13 +356,14 @@ impl Host {
                     .into_iter()
                     .collect()
             }
-            News::State(state) => {
+            News::State(state, exchange) => {
                 let started = if mem::take(&mut self.server(me).is_new) {
                     r#""started":true,"#
                 } else {
                     ""
                 };
                 self.note(me, at, format_args!("{started}{}", &state.get()[1..]));
+                self.origins[self.lines.len() - 1].1 = Some(exchange);
                 let done = serde_json::from_str(state.get()).map(|state| self.server(me).follow(&state));
                 let done = done.unwrap_or_default();
                 if let Some(last) = done.iter().map(|(_, index)| *index).max() {

@@ -164,7 +164,7 @@ impl Adapter {
             .map(|trouble| alarm_of(trouble, at))
             .transpose()?
             .or(stuck);
-        let mut trace = judge(&host.lines, purpose == Purpose::Show)?;
+        let mut trace = judge(&host, purpose == Purpose::Show)?;
         trace.failure = last.as_ref().map(|alarm| TestFailure {
             test: Some(alarm.kind.name().into()),
             file: 0,
@@ -173,7 +173,7 @@ impl Adapter {
         });
         let found = trace.findings.iter().map(|finding| Alarm {
             kind: Kind::Broken(finding.check),
-            at: trace.events[finding.seq.0 as usize].at,
+            at: host.time_of(trace.line_of(finding.seq)),
             sentence: trace.with_names(&finding.why),
         });
         let alarms: Vec<Alarm> = found.chain(last).collect();
@@ -202,21 +202,18 @@ fn alarm_of(trouble: Trouble, at: WorldTime) -> Result<Alarm, Trouble> {
     })
 }
 
-fn judge(lines: &[String], quotes: bool) -> Result<raft_import::Run, Trouble> {
+fn judge(host: &Host, quotes: bool) -> Result<raft_import::Run, Trouble> {
     let mut reader = Reader::new(Options {
         answers: COUNTING.iter().filter_map(|answer| answer.parse().ok()).collect(),
         quotes,
         files: vec![String::new()],
         is_simulated: true,
     });
-    lines.iter().for_each(|line| reader.line(line));
+    host.lines.iter().for_each(|line| reader.line(line));
     reader.finish();
     if let Some(broken) = reader.broken_lines().first() {
-        let line = lines[broken.number as usize - 1].clone();
-        return Err(Trouble::State {
-            why: broken.why.to_string(),
-            line,
-        });
+        let (event, answer) = host.origin_of(broken.number);
+        return Err(Trouble::nonsense(format!("state: {}", broken.why), event, answer));
     }
     Ok(reader.ended().into_iter().next().unwrap_or_default())
 }

@@ -21,7 +21,7 @@ pub enum Trouble {
     /// The program was written for the stages.
     ForStages,
     /// The scenario needs something that libraries do not offer.
-    Unfit(&'static str),
+    Unfit(String),
     /// The run has made so many steps by this time, and may make no more.
     TooLong(u64, WorldTime),
     /// The library has given up at this event, with this text.
@@ -42,8 +42,6 @@ pub enum Trouble {
     },
     /// Two runs of one scenario differ first in the answer to this event.
     Changed { event: String, answers: [String; 2] },
-    /// The judge cannot read this state.
-    State { why: String, line: String },
 }
 
 impl Trouble {
@@ -96,10 +94,6 @@ impl Display for Trouble {
             } => (
                 Error::Changed.to_string(),
                 vec![("event:  ", event), ("answer: ", second), ("before: ", first)],
-            ),
-            Trouble::State { why, line } => (
-                format!("a state cannot be judged: {}", shown(why)),
-                vec![("state:  ", line)],
             ),
         };
         f.write_str(&sentence)?;

@@ -1,10 +1,24 @@
 //! What a scenario cannot have if its servers run a library.
 
-use raft_scenario::{Command, Ending, Expect, Expected, Fact, Scenario};
+use raft_scenario::{Command, Ending, Expect, Expected, Fact, Scenario, Setting};
 use raft_trace::Endpoint;
 
 /// The first thing in a scenario that a library would ignore, or that nobody could check.
-pub(super) fn unfit(scenario: &Scenario) -> Option<&'static str> {
+pub(super) fn unfit(scenario: &Scenario) -> Option<String> {
+    let at_start = scenario.settings.iter().map(|setting| Command::Set(*setting));
+    let is_of_raft = |command: &Command| match command {
+        Command::Set(Setting::Reads(_)) => false,
+        Command::Set(setting) => setting.protocol().is_some() || matches!(setting, Setting::Rule(..)),
+        _ => false,
+    };
+    let mut commands = at_start.chain(scenario.script.iter().map(|timed| timed.command.clone()));
+    let of_setting = commands
+        .find(is_of_raft)
+        .map(|set| format!("`{set}`: a library has its own settings"));
+    of_setting.or_else(|| beyond_settings(scenario).map(str::to_owned))
+}
+
+fn beyond_settings(scenario: &Scenario) -> Option<&'static str> {
     let of_command = scenario.script.iter().find_map(|timed| match timed.command {
         Command::Timeout(_) => Some("`timeout`: a library keeps its own timers"),
         Command::Change { .. } | Command::Recover(_) => Some("changes of the members"),

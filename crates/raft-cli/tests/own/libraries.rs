@@ -1,0 +1,95 @@
+//! The adapters of `examples/libraries`, with the real libraries. These tests download and build them, so they are slow.
+
+use super::library::{core, with};
+use super::piped::quoted;
+use super::temporary;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+fn example(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("../../examples/libraries")
+        .join(name)
+}
+
+fn succeed(command: &mut Command) {
+    assert!(
+        command.status().is_ok_and(|status| status.success()),
+        "{command:?}"
+    );
+}
+
+/// Builds the adapter of a crate, and returns its command.
+fn built(library: &str) -> String {
+    let target = temporary("adapters");
+    let mut cargo = Command::new(env!("CARGO"));
+    succeed(
+        cargo
+            .args(["build", "--release", "--locked", "--target-dir"])
+            .arg(&target)
+            .current_dir(example(library)),
+    );
+    quoted(&target.join(format!("release/{library}-adapter")))
+}
+
+/// The hunt finds this, in at most 15 commands. So does the scenario that the manual names.
+fn assert_finds(adapter: &str, property: &str, kept: &str) {
+    let (status, found) = with(adapter, &["hunt"]);
+    assert!(
+        status == 1 && found.contains(&format!("# {property} at ")),
+        "{found}"
+    );
+    assert!(
+        found.lines().filter(|line| line.starts_with('@')).count() <= 15,
+        "{found}"
+    );
+    let (_, run) = with(adapter, &["run", &example(kept).to_string_lossy()]);
+    assert!(run.contains(&format!("{property} at ")), "{run}");
+}
+
+fn assert_calm(adapter: &str) {
+    let (status, text) = with(adapter, &["hunt"]);
+    assert!(status == 0 && text.starts_with("No alarm in 2000 runs"), "{text}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn raft_rs_answers_a_stale_read_only_if_a_context_is_used_again() {
+    let adapter = built("raft-rs");
+    assert_finds(&adapter, "ReadFreshness", "raft-rs/stale-read.raft");
+    assert_calm(&format!("{adapter} new-contexts"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn noraft_raises_no_alarm() {
+    assert_calm(&built("noraft"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn pysyncobj_commits_a_wrong_entry() {
+    let folder = temporary("pysyncobj");
+    let pip = [
+        "-m",
+        "pip",
+        "install",
+        "--quiet",
+        "--upgrade",
+        "pysyncobj==0.3.17",
+        "--target",
+    ];
+    succeed(Command::new("python3").args(pip).arg(&folder));
+    let adapter = format!(
+        "env PYTHONPATH={} python3 {}",
+        quoted(&folder),
+        quoted(&example("pysyncobj_adapter.py"))
+    );
+    assert_finds(&adapter, "StateMachineSafety", "pysyncobj-wrong-commit.raft");
+}
+
+#[test]
+#[ignore = "slow"]
+fn our_core_raises_no_alarm() {
+    assert_calm(&core(""));
+}

@@ -1,0 +1,261 @@
+//! `--program` with a library: our own core behind a pipe, and a toy that checks the world or breaks the protocol.
+
+use super::piped::{python, quoted};
+use super::{raft, temporary};
+use serde_json::Value;
+use std::path::Path;
+
+/// The command of the core's adapter, without this rule.
+pub(super) fn core(off: &str) -> String {
+    let adapter = Path::new(env!("CARGO_BIN_EXE_raft")).with_file_name("examples/core-adapter");
+    assert!(
+        adapter.exists(),
+        "{adapter:?} is missing: cargo build --example core-adapter"
+    );
+    format!("{} {off}", quoted(&adapter))
+}
+
+/// Runs a command with an adapter that may take its time, because the machine may be busy.
+pub(super) fn with(adapter: &str, arguments: &[&str]) -> (i32, String) {
+    raft(
+        &[
+            &arguments[..1],
+            &["--timeout", "120", "--program", adapter],
+            &arguments[1..],
+        ]
+        .concat(),
+    )
+}
+
+/// Runs a command with the toy in this mode. `None` without Python.
+fn toy(test: &str, mode: &str, arguments: &[&str]) -> Option<(i32, String)> {
+    let script = python(&format!("toy-{test}.py"), include_str!("toy_adapter.py"))?;
+    Some(with(&format!("{script} '{mode}'"), arguments))
+}
+
+#[track_caller]
+fn assert_says(result: Option<(i32, String)>, expected: i32, parts: &[&str]) {
+    let Some((status, text)) = result else { return };
+    assert_eq!(status, expected, "{text}");
+    for part in parts {
+        assert!(text.contains(part), "{part:?} is not in:\n{text}");
+    }
+}
+
+const SNAPSHOT: &str = "raft 1;servers 3;@120ms snapshot S2;@200ms end;expect no-violation";
+const AT_SNAPSHOT: &str = r#"{"server":2,"event":"Snapshot","now":120}"#;
+
+#[test]
+fn the_core_raises_no_alarm_and_the_verdict_says_what_was_checked() {
+    let parts = [
+        "No alarm in 6 runs",
+        "In 6 of 6 runs",
+        "ReadFreshness",
+        "commit-own-term",
+        "Not checked: changes",
+    ];
+    assert_says(Some(with(&core(""), &["hunt", "--seeds", "1..6"])), 0, &parts);
+}
+
+#[test]
+fn a_find_is_short_and_becomes_a_test_of_the_repair() {
+    let (broken, page) = (core("up-to-date-vote"), temporary("find.html"));
+    let (status, found) = with(&broken, &["hunt", "--html", &page.to_string_lossy()]);
+    assert_eq!(status, 1, "{found}");
+    assert!(
+        found.starts_with("# ") && found.contains("StateMachineSafety at "),
+        "{found}"
+    );
+    assert!(
+        found.lines().filter(|line| line.starts_with('@')).count() <= 8,
+        "{found}"
+    );
+    assert!(
+        std::fs::read_to_string(page)
+            .expect("a page")
+            .contains("data-runs")
+    );
+
+    assert_says(
+        Some(with(&broken, &["check", &found])),
+        1,
+        &["expect no-violation does not hold: "],
+    );
+    assert_says(Some(with(&core(""), &["check", &found])), 0, &["1 of 1 hold"]);
+    let (_, run) = with(&broken, &["run", "--json", &found]);
+    let run: Value = serde_json::from_str(&run).expect("JSON");
+    let alarms = run["alarms"].as_array().expect("a list");
+    assert!(
+        alarms.iter().any(|alarm| alarm["kind"] == "StateMachineSafety"),
+        "{run}"
+    );
+    let longer = found.replace("expect no-violation", "@1ms snapshot S1");
+    let (status, shrunk) = with(&broken, &["shrink", &longer]);
+    assert!(status == 0 && found.ends_with(&shrunk), "{shrunk}");
+}
+
+#[test]
+fn searches_split_by_seeds_and_merge() {
+    let files = [("1..1", "a"), ("2..3", "b")].map(|(seeds, name)| {
+        let file = temporary(&format!("split-{name}.json"));
+        std::fs::write(&file, with(&core(""), &["hunt", "--json", "--seeds", seeds]).1)
+            .expect("a writable folder");
+        file.to_string_lossy().into_owned()
+    });
+    assert_says(
+        Some(raft(&["hunt", "--merge", &files[0], &files[1]])),
+        0,
+        &["nothing found in 3 random scenarios"],
+    );
+}
+
+#[test]
+fn clients_get_answers_and_the_world_knows_the_leader() {
+    let scenario = "raft 1;servers 3;clients 2;@1s C1 put x=1;@1s crash leader;@3s C2 get x read-index;@5s end;\
+        expect C1 ok;expect C2 ok;expect term 1 at 900ms;expect no-leader at 1001ms;expect no-violation";
+    assert_says(Some(with(&core(""), &["check", scenario])), 0, &["5 of 5 hold"]);
+}
+
+#[test]
+fn a_cluster_that_commits_nothing_after_the_last_fault_is_an_alarm() {
+    let parts = [
+        "In 0 of 1 runs",
+        "Progress in 1 runs",
+        "S1 has committed nothing new",
+        "Not checked without an answered read",
+    ];
+    assert_says(toy("stuck", "calm", &["soak", "--count", "1"]), 1, &parts);
+}
+
+#[test]
+fn progress_is_not_demanded_while_a_fault_lasts_or_nobody_writes() {
+    let check = |lines: &str| {
+        let scenario = format!("raft 1;servers 2;set client-retry 100ms;{lines};@6s end;expect no-violation");
+        toy("fair", "calm", &["check", &scenario])
+    };
+    let load = "@0ms load C1 put every 100ms";
+    assert_says(check(load), 1, &["Progress"]);
+    assert_says(check("seed 1"), 0, &[]);
+    for fault in [
+        "crash S1",
+        "pause S1",
+        "cut S1->S2",
+        "set latency 80ms",
+        "set fsync 60ms",
+        "set loss 50%",
+    ] {
+        assert_says(check(&format!("{load};@1s {fault}")), 0, &[]);
+    }
+}
+
+#[test]
+fn a_power_failure_loses_a_write_that_is_not_on_disk_and_a_crash_does_not() {
+    for (fault, term) in [("power-off", 1), ("crash", 2)] {
+        let scenario = format!(
+            "raft 1;servers 2;set fsync 20ms;@110ms {fault} S1;@115ms restart S1;@150ms end;expect term {term} on S1;expect no-violation"
+        );
+        assert_says(toy("power", "calm", &["check", &scenario]), 0, &["2 of 2 hold"]);
+    }
+}
+
+#[test]
+fn a_library_gets_ordered_connections_only_if_it_asks() {
+    // The toy never commits, so there is always an alarm.
+    let soak = |mode| toy("order", mode, &["soak", "--count", "6"]).map(|(_, text)| text);
+    let Some((ordered, unordered)) = soak("ordered").zip(soak("needs-order")) else {
+        return;
+    };
+    assert!(
+        ordered.contains("Progress in 6 runs") && !ordered.contains("Panic"),
+        "{ordered}"
+    );
+    assert!(unordered.contains("a message out of order"), "{unordered}");
+}
+
+#[test]
+fn a_panic_an_exit_and_a_flood_are_alarms_that_name_the_event() {
+    let check = |mode| toy("alarms", mode, &["check", SNAPSHOT]);
+    assert_says(
+        check("panic"),
+        1,
+        &["Panic: the library panicked: no snapshots [2J", AT_SNAPSHOT],
+    );
+    assert_says(
+        check("exit"),
+        1,
+        &["ended without an answer", AT_SNAPSHOT, "out of luck"],
+    );
+    let flood = "raft 1;servers 3;set latency 1ms;@200ms end;expect no-violation";
+    assert_says(
+        toy("alarms", "flood", &["check", flood]),
+        1,
+        &["floods the network", r#""event":"Message""#],
+    );
+}
+
+#[test]
+fn an_adapter_that_breaks_the_protocol_gets_a_sentence_that_names_the_event() {
+    for (mode, sentence) in [
+        ("chance", "A run must repeat"),
+        ("[1]", "expected a JSON object"),
+        (r#"{"sned":[]}"#, "unknown field `sned`, expected one of"),
+        (r#"{"wake":120}"#, "wake must be later than now"),
+        (
+            r#"{"send":[{"to":4,"label":"x","body":0}]}"#,
+            "there is no other server 4",
+        ),
+        (r#"{"reads":[[7,0]]}"#, "S2 has got no read 7"),
+        (r#"{"state":{"term":1}}"#, "missing field `role`"),
+        (r#"{"state":{"term":1,"role":"boss","commit":0}}"#, "boss"),
+        (
+            r#"{"state":{"term":1,"role":"leader","commit":0,"log":[7,"x"]}}"#,
+            "log",
+        ),
+    ] {
+        assert_says(
+            toy("nonsense", mode, &["check", SNAPSHOT]),
+            2,
+            &[sentence, AT_SNAPSHOT],
+        );
+    }
+}
+
+#[test]
+fn an_adapter_that_hangs_is_stopped() {
+    // Unlike Python, it starts within the time on a busy machine.
+    let start = r#"{"electionTimeout":100,"state":{"term":0,"role":"follower","commit":0}}"#;
+    let file = temporary("hangs.sh");
+    let script = format!(
+        "while read line; do case $line in *Snapshot*) exec sleep 600;; *) echo '{start}';; esac; done"
+    );
+    std::fs::write(&file, script).expect("a writable folder");
+    let result = raft(&[
+        "check",
+        "--timeout",
+        "2",
+        "--program",
+        &format!("sh {}", quoted(&file)),
+        SNAPSHOT,
+    ]);
+    assert_says(Some(result), 2, &["no answer within 2 s", AT_SNAPSHOT]);
+}
+
+#[test]
+fn what_a_library_would_ignore_is_refused() {
+    for (line, word) in [
+        ("@1s timeout S1", "`timeout`"),
+        ("@1s remove S1", "members"),
+        ("expect state x=1", "`expect`"),
+        ("off one-vote", "`off one-vote`"),
+        ("@1s set heartbeat 10ms", "`set heartbeat 10ms`"),
+    ] {
+        let result = with(&core(""), &["check", &format!("raft 1;{line}")]);
+        assert_says(Some(result), 2, &["a run with a library cannot have", word]);
+    }
+    let stages = python("for-stages.py", include_str!("../../../../examples/own/raft.py"));
+    assert_says(
+        stages.map(|program| with(&program, &["hunt"])),
+        2,
+        &["raft own --program"],
+    );
+}
