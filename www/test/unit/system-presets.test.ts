@@ -33,6 +33,8 @@ test('every file is a scenario with a title and notes, and has a source beside e
     FILES.map(([, text]) => ENGINE.open(text).frame(1, 0).title).sort(),
   );
   for (const { name, notes } of SYSTEM_PRESETS) expect(notes, name).toMatch(/^[A-Z].{20,}\.$/);
+  for (const { name, notes } of SYSTEM_PRESETS)
+    expect(notes, name).toMatch(/Its protocol differs from the simulated one\. .*\bhere\b/i);
   const settings = FILES.flatMap(([name, text]) =>
     text.split('\n').flatMap((line) => (line.startsWith('set ') ? [`${name}: ${line}`] : [])),
   );
