@@ -24,14 +24,8 @@ impl Scenario {
         read(text, begin(), |mut parser| {
             let mut written = String::new();
             let start = parser.cursor.clone();
-            // Each line of the header by the length of the text from it on, with the position behind it.
-            let mut header = Vec::new();
             parser.first_line()?;
-            parser.header(&mut |parser| {
-                let place = parser.cursor.rest().len();
-                header.push((place, parser.spelled(0)?, parser.cursor.clone()));
-                Ok(())
-            })?;
+            let header = parser.header(|parser| parser.spelled(0))?;
             parser.cursor = start;
             let mut before = parser.cursor.rest();
             while parser.cursor.next_line() {
@@ -41,11 +35,8 @@ impl Scenario {
                 if !is_first {
                     written.push_str("; ");
                 }
-                match header.iter().find(|(place, ..)| *place == line.len()) {
-                    Some((_, spelled, behind)) => {
-                        written.push_str(spelled);
-                        parser.cursor = behind.clone();
-                    }
+                match parser.skip_header_line(&header) {
+                    Some(spelled) => written.push_str(spelled),
                     None => written.push_str(&parser.spelled(if is_first { width } else { 0 })?),
                 }
                 before = parser.cursor.rest();

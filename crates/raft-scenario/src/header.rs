@@ -1,9 +1,9 @@
-//! The header: the lines before the first command or expectation. They can stand in any order. The parser reads each after those that it
-//! depends on.
+//! The header: the lines that are neither commands nor expectations. They can stand in any order, also below commands. The parser reads each
+//! after those that it depends on, and all of them before the first command.
 
 use crate::ParseError;
 use crate::cursor::Cursor;
-use crate::parse::{LINES, Parser, names};
+use crate::parse::{LINES, Parser, is_time, names};
 
 /// The lines that others depend on, in the order of reading: each with its first word, and for `vary` with its second one. All other lines
 /// follow in the order of the text.
@@ -20,49 +20,88 @@ const READ_FIRST: &[(&str, &str)] = &[
     ("vary", "voters"),
 ];
 
+/// A line of the header that has been read.
+pub(crate) struct HeaderLine<'a, T> {
+    /// The length of the text from this line on.
+    place: usize,
+    behind: Cursor<'a>,
+    read: T,
+}
+
 impl<'a> Parser<'a> {
-    /// Calls `read` at the start of each line of the header. Afterwards the cursor is behind the header.
-    pub(crate) fn header(
+    /// Calls `read` at the start of each line of the header. Afterwards the cursor is where it was.
+    pub(crate) fn header<T>(
         &mut self,
-        read: &mut dyn FnMut(&mut Parser<'a>) -> Result<(), ParseError>,
-    ) -> Result<(), ParseError> {
-        let (mut lines, mut varied) = (Vec::new(), Vec::new());
-        let mut ahead = self.cursor.clone();
-        while ahead.next_line()
-            && let Some((word, rank)) = kind(ahead.clone())
-        {
-            lines.push((rank, ahead.clone()));
-            if word == "vary" {
-                varied.push(rank);
-            }
-            ahead.rest_of_line();
-            self.cursor = ahead.clone();
-        }
-        let behind = self.cursor.clone();
+        read: fn(&mut Parser<'a>) -> Result<T, ParseError>,
+    ) -> Result<Vec<HeaderLine<'a, T>>, ParseError> {
+        let start = self.cursor.clone();
+        let found = header_lines(start.clone());
+        let mut lines = Vec::new();
         for rank in 0..=READ_FIRST.len() {
-            for (_, line) in lines.iter().filter(|(own, _)| *own == rank) {
+            for (_, _, line) in found.iter().filter(|(_, own, _)| *own == rank) {
                 self.cursor = line.clone();
-                read(self)?;
+                lines.push(HeaderLine {
+                    place: line.rest().len(),
+                    read: read(self)?,
+                    behind: self.cursor.clone(),
+                });
             }
         }
-        self.cursor = behind;
+        self.cursor = start;
         // The results of an experiment follow the order in which its author wrote the two `vary` lines.
+        let varied = found.iter().filter(|(word, ..)| *word == "vary");
         if let Some(experiment) = &mut self.scenario.experiment
-            && !varied.is_sorted()
+            && !varied.map(|(_, rank, _)| rank).is_sorted()
         {
             experiment.vary.reverse();
         }
-        Ok(())
+        Ok(lines)
+    }
+
+    /// Skips the line at the cursor if it is one of these. Returns what was read from it.
+    pub(crate) fn skip_header_line<'h, T>(&mut self, lines: &'h [HeaderLine<'a, T>]) -> Option<&'h T> {
+        let line = lines.iter().find(|line| line.place == self.cursor.rest().len())?;
+        self.cursor = line.behind.clone();
+        Some(&line.read)
     }
 }
 
-/// The first word of a line of the header, and its place in the order of reading. `None` for any other line.
-fn kind(mut line: Cursor<'_>) -> Option<(&'static str, usize)> {
+/// The lines of the header, each with its first word and its place in the order of reading. They end before a line of an unknown kind, so
+/// that this mistake is reported and not what follows from it.
+fn header_lines(mut ahead: Cursor<'_>) -> Vec<(&'static str, usize, Cursor<'_>)> {
     let words = names(LINES);
-    let word = words[line.name(&words)?];
+    let (mut lines, mut has_begun) = (Vec::new(), false);
+    while ahead.next_line() {
+        let start = ahead.clone();
+        let is_command = ahead.name(&["at"]).is_some() || is_time(ahead.peek_word());
+        match ahead.name(&words).filter(|_| !is_command).map(|n| words[n]) {
+            None if !is_command => break,
+            None | Some("expect") => has_begun = true,
+            // Its author may have meant it for the time of the command above, so it is refused.
+            Some("set" | "off" | "on") if has_begun => {}
+            Some(word) => lines.push((word, rank(word, &ahead), start)),
+        }
+        if is_command {
+            skip_quotation(&mut ahead);
+        }
+        ahead.rest_of_line();
+    }
+    lines
+}
+
+/// The place of a line in the order of reading. `rest` is behind its first word.
+fn rank(word: &str, rest: &Cursor<'_>) -> usize {
     let is_it = |(first, second): &(&str, &str)| {
-        *first == word && (second.is_empty() || line.clone().name(&[second]).is_some())
+        *first == word && (second.is_empty() || rest.clone().name(&[second]).is_some())
     };
-    let rank = READ_FIRST.iter().position(is_it).unwrap_or(READ_FIRST.len());
-    (word != "expect").then_some((word, rank))
+    READ_FIRST.iter().position(is_it).unwrap_or(READ_FIRST.len())
+}
+
+/// Skips a command up to the end of its quoted text, in which `;` and `#` do not end the line.
+fn skip_quotation(command: &mut Cursor<'_>) {
+    while !command.token().text.is_empty() {
+        if command.name(&["say"]).is_some() {
+            return drop(command.quoted()); // a mistake shows when the command is read
+        }
+    }
 }

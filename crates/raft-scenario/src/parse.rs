@@ -6,7 +6,7 @@ use crate::cursor::{Cursor, Token};
 use crate::expect::EXPECTS;
 use crate::experiment::{Cases, VaryLine};
 use crate::plain::{in_original, plain};
-use crate::protocol::PROTOCOLS;
+use crate::protocol::{OWN, PROGRAM, PROTOCOLS};
 use crate::setting::SETTINGS;
 use crate::values::{self, Participants, is_client, is_endpoint};
 use crate::{Command, Expect, Expected, Link, ParseError, Region, Scenario, Setting, Timed, limits};
@@ -30,8 +30,8 @@ const MANY: usize = 9;
 /// The time of a line that has none.
 const LAST: WorldTime = WorldTime(u64::MAX);
 
-/// The words that can start a line. Header lines and settings must come before commands and expectations, and each may
-/// occur only once. Their order is free.
+/// The words that can start a line. Each line of the header may occur only once. Their order is free, but `set`, `off` and `on` must come
+/// before commands and expectations.
 pub(crate) const LINES: &Keywords<()> = &[
     ("title", |p| p.title()),
     ("protocol", |p| p.choose_protocol()),
@@ -62,9 +62,11 @@ impl Scenario {
     pub(crate) fn parse_from(text: &str, start: Scenario) -> Result<Scenario, ParseError> {
         read(text, start, |mut parser| {
             parser.first_line()?;
-            parser.header(&mut |parser| parser.line().map(drop))?;
+            let header = parser.header(Parser::line)?;
             while parser.cursor.next_line() {
-                parser.line()?;
+                if parser.skip_header_line(&header).is_none() {
+                    parser.line()?;
+                }
             }
             parser.finish()
         })
@@ -139,6 +141,11 @@ pub(crate) fn read<T>(
     parse(Parser::new(&plain(text), world)).map_err(|error| in_original(text, error))
 }
 
+/// Whether a line that begins with this word is a command.
+pub(crate) fn is_time(word: Token<'_>) -> bool {
+    word.text.starts_with(|c: char| c == '@' || c.is_ascii_digit())
+}
+
 /// The text that is being parsed, and the scenario so far.
 pub(crate) struct Parser<'a> {
     pub(crate) cursor: Cursor<'a>,
@@ -202,7 +209,6 @@ impl<'a> Parser<'a> {
     /// Parses a line. Returns its first word, or `@` for a command.
     fn line(&mut self) -> Result<&'static str, ParseError> {
         let word = self.cursor.peek_word();
-        let is_time = |word: Token<'_>| word.text.starts_with(|c: char| c == '@' || c.is_ascii_digit());
         let name = if self.cursor.name(&["at"]).is_some() || is_time(word) {
             let token = self.token();
             self.timed(token.strip_prefix('@').unwrap_or(token))?;
@@ -216,9 +222,17 @@ impl<'a> Parser<'a> {
                 "" if is_client(word) || start.clone().name(&commands).is_some() => {
                     return Err(word.unexpected("a time before a command, such as @100ms"));
                 }
-                "" | "expect" => {}
-                _ if !self.is_beginning() => {
-                    let expected = format!("{name} earlier, before the first @ or expect line");
+                "" => {
+                    self.name(
+                        "a time such as @100ms, or a keyword:",
+                        &[&names[..], &[PROGRAM]].concat(),
+                    )?;
+                    return Err(word.unexpected("program on a line of its own, with the program below it"));
+                }
+                "expect" => {}
+                "set" | "off" | "on" if !self.is_beginning() => {
+                    let expected =
+                        format!("{name} earlier, before the first @ or expect line, or a time before it");
                     return Err(word.unexpected(expected));
                 }
                 "set" | "off" | "on" | "vary" | "region" => {} // what follows the word may occur only once
@@ -226,7 +240,7 @@ impl<'a> Parser<'a> {
                 _ => self.only_once(word, name.to_owned())?,
             }
             self.cursor = start;
-            self.choose("a time such as @100ms, or a keyword:", LINES)?;
+            self.choose("a keyword:", LINES)?;
             name
         };
         self.cursor.end_of_line()?;
@@ -242,8 +256,13 @@ impl<'a> Parser<'a> {
     }
 
     fn choose_protocol(&mut self) -> Result<(), ParseError> {
+        let word = self.cursor.peek();
         if !self.own_protocol()? {
-            self.scenario.protocol = self.protocol_name()?;
+            let chosen = self.name("a protocol:", &[&names(PROTOCOLS)[..], &[OWN]].concat())?;
+            self.scenario.protocol = match PROTOCOLS.get(chosen) {
+                Some((_, protocol)) => protocol(self)?,
+                None => return Err(word.unexpected("raft, two-phase-commit or own")),
+            };
         }
         Ok(())
     }

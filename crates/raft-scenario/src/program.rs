@@ -98,7 +98,7 @@ impl Parser<'_> {
             Some(_) => Err(word.unexpected("own, because a program follows the last line")),
             None if is_own => {
                 Err(word
-                    .unexpected("raft or two-phase-commit, because own needs a program below the last line"))
+                    .unexpected("raft or two-phase-commit, because own and own auto-save need a last line program, with the program below it"))
             }
             None => Ok(false),
         }

@@ -93,7 +93,7 @@ fn other_mistakes_are_explained() {
     assert!(refusal("begin S1 term 0").contains("a number from 1 to 1000000000"));
     assert!(refusal("begin S1 log 1 x").contains("found \"x\", expected a number"));
     assert!(refusal("begin S1 log").contains("found nothing, expected a number"));
-    assert!(refusal("@1s heal\nbegin S1 log 1").contains("expected begin earlier"));
+    assert!(refusal("begin S1 log 1\n@1s heal\nbegin S1 log 1").contains("each name only once"));
     assert!(refusal("begin S1 term 1 log 1 at 1s").contains("found \"at\""));
     let few = Scenario::parse("raft 1\nbegin S4 term 2\nservers 3")
         .unwrap_err()

@@ -60,7 +60,7 @@ fn an_error_names_the_position_the_text_and_the_nearest_word() {
     assert_eq!(
         refusal("dance"),
         "column 1: found \"dance\", expected a time such as @100ms, or a keyword: title, protocol, servers, voters, \
-         clients, seed, region, begin, vary, runs, measure, set, off, on or expect"
+         clients, seed, region, begin, vary, runs, measure, set, off, on, expect or program"
     );
     assert_eq!(
         refusal("set hartbeat 5ms"),
@@ -122,7 +122,7 @@ fn columns_count_characters() {
 }
 
 #[test]
-fn the_header_stands_first_and_once() {
+fn each_line_of_the_header_stands_once_and_settings_before_commands() {
     assert_eq!(
         refusal("seed 1\nseed 2"),
         "line 5, column 1: found \"seed\", expected seed only once, but it is already set above"
@@ -136,16 +136,16 @@ fn the_header_stands_first_and_once() {
         "column 45: found \"loss\", expected loss S1->S2 only once, but it is already set above"
     );
     assert_eq!(
-        refusal("@0ms heal; seed 2"),
-        "column 12: found \"seed\", expected seed earlier, before the first @ or expect line"
+        refusal("seed 1; @0ms heal; seed 2"),
+        "column 20: found \"seed\", expected seed only once, but it is already set above"
     );
     assert_eq!(
         refusal("@0ms heal; set loss 1%"),
-        "column 12: found \"set\", expected set earlier, before the first @ or expect line"
+        "column 12: found \"set\", expected set earlier, before the first @ or expect line, or a time before it"
     );
     assert_eq!(
-        refusal("expect no-leader; title x"),
-        "column 19: found \"title\", expected title earlier, before the first @ or expect line"
+        refusal("expect no-leader; off one-vote"),
+        "column 19: found \"off\", expected off earlier, before the first @ or expect line, or a time before it"
     );
 }
 

@@ -166,10 +166,6 @@ fn mistakes_are_explained() {
             "line 5, column 6: found \"inflight\", expected at most 2 vary lines",
         ),
         (
-            "@1s heal\nmeasure elections",
-            "line 4, column 1: found \"measure\", expected measure earlier, before the first @ or expect line",
-        ),
-        (
             "vary rule leader-complete on, off",
             "line 3, column 11: found \"leader-complete\", expected a rule such as own-term-commit",
         ),

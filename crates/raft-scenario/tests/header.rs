@@ -72,6 +72,43 @@ fn two_vary_lines_keep_their_order() {
 }
 
 #[test]
+fn all_but_settings_can_stand_below_commands() {
+    let mut lines = [
+        "servers 7",
+        "vary loss S7->S1 1%, 2%",
+        "measure elections",
+        "@1000ms say \"One; seed 2 # and more\"",
+        "expect leader S7",
+    ];
+    let usual = parse(&lines);
+    assert_eq!(usual.seed, 1);
+    each_order(&mut lines, 0, &mut |lines| {
+        assert_eq!(parse(lines), usual, "{lines:?}");
+        let formatted = Scenario::format(&text(lines)).unwrap();
+        assert_eq!(formatted, text(lines).replace("@1s", "@1000ms"));
+    });
+}
+
+#[test]
+fn a_misspelled_line_is_reported_and_not_what_follows_from_it() {
+    let error = Scenario::parse("raft 1\nserverz 7\nregion far S7").unwrap_err();
+    assert_eq!((error.line, error.nearest.as_deref()), (2, Some("servers")));
+}
+
+#[test]
+fn messages_know_the_words_for_programs() {
+    for (lines, expected) in [
+        ("protocol mine", "raft, two-phase-commit or own"),
+        ("protocol own", "own auto-save need a last line program"),
+        ("progam", "expect or program"),
+        ("program x", "program on a line of its own"),
+    ] {
+        let error = Scenario::parse(&format!("raft 1\n{lines}")).unwrap_err();
+        assert!(error.expected.contains(expected), "{error}");
+    }
+}
+
+#[test]
 fn a_mistake_is_reported_in_its_own_line() {
     let error = Scenario::parse("raft 1\nset fsync S4 1ms\nservers 3").unwrap_err();
     assert_eq!(
