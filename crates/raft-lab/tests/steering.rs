@@ -39,7 +39,9 @@ fn random_command(session: &Session, numbers: &mut Numbers) -> String {
         14 | 15 => {
             // This is usually a message in flight.
             let in_flight = &session.state().in_flight;
-            let one = in_flight.get(numbers.below(in_flight.len() as u64 + 1) as usize);
+            let one = in_flight
+                .iter()
+                .nth(numbers.below(in_flight.len() as u64 + 1) as usize);
             let verb = ["drop", "hold", "deliver", "duplicate"][numbers.below(4) as usize];
             format!("{verb} m{}", one.map_or(7, |message| message.id.0))
         }

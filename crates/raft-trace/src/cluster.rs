@@ -1,11 +1,10 @@
 //! The state of the whole cluster at one point of a run, computed only from the events before that point.
 
 use crate::{
-    ClientId, Endpoint, Event, MessageId, OpId, Operation, Outcome, Packet, Plan, Protocol, Seq, ServerState,
-    Text, TimerState, TraceEvent, WorldTime,
+    ClientId, Endpoint, Event, Flights, MessageId, OpId, Operation, Outcome, Packet, Plan, Protocol, Seq,
+    ServerState, Text, TimerState, TraceEvent, WorldTime,
 };
 use raft_core::{NodeId, SortedSet};
-use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// The state of the whole cluster at one point of a run. It starts empty and is updated event by event. All fields are
@@ -21,9 +20,8 @@ pub struct ClusterState {
     pub voters: u32,
     /// C1…Cn.
     pub clients: Vec<ClientState>,
-    /// Messages on their way, sorted by id. New messages are added at the back; delivered ones mostly leave near the
-    /// front.
-    pub in_flight: VecDeque<InFlight>,
+    /// Messages on their way, sorted by id.
+    pub in_flight: Flights,
     /// The groups of a partitioned network. Empty if there is no partition.
     pub groups: Arc<[Vec<Endpoint>]>,
     /// Cut directions of links, as (from, to).
@@ -110,8 +108,7 @@ impl ClusterState {
     /// The message with this id, if it is on its way.
     #[must_use]
     pub fn message(&self, id: MessageId) -> Option<&InFlight> {
-        self.in_flight
-            .get(self.in_flight.binary_search_by_key(&id, |m| m.id).ok()?)
+        self.in_flight.find(id)
     }
 
     /// Updates the state with one event.
@@ -242,11 +239,7 @@ impl ClusterState {
                     self.send(event, *message, Some(*original), packet, *arrives);
                 }
             }
-            Event::Delivered { message } | Event::Lost { message, .. } => {
-                if let Ok(i) = self.in_flight.binary_search_by_key(message, |m| m.id) {
-                    self.in_flight.remove(i);
-                }
-            }
+            Event::Delivered { message } | Event::Lost { message, .. } => self.in_flight.remove(*message),
             Event::Planned {
                 handling,
                 kind,
@@ -332,7 +325,7 @@ impl ClusterState {
         packet: Packet,
         arrives: WorldTime,
     ) {
-        self.in_flight.push_back(InFlight {
+        self.in_flight.push(InFlight {
             id,
             original,
             seq: event.seq,
@@ -344,8 +337,8 @@ impl ClusterState {
     }
 
     fn reschedule(&mut self, id: MessageId, change: impl FnOnce(&mut InFlight)) {
-        if let Ok(i) = self.in_flight.binary_search_by_key(&id, |m| m.id) {
-            change(&mut self.in_flight[i]);
+        if let Some(message) = self.in_flight.find_mut(id) {
+            change(message);
         }
     }
 

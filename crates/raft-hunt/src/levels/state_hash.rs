@@ -42,7 +42,7 @@ pub(super) fn state_hash(world: &World, history: &History) -> u64 {
     for client in &state.clients {
         hash_client(client, &mut hasher);
     }
-    for message in &state.in_flight {
+    for message in state.in_flight.iter() {
         hash_message(message, now, &mut hasher);
     }
     state.groups.hash(&mut hasher);

@@ -111,7 +111,7 @@ impl<'a> View<'a> {
             frame
         };
         let mut servers: Vec<ServerFrame> = self.cluster.servers.iter().map(frame).collect();
-        for InFlight { packet, .. } in &self.cluster.in_flight {
+        for InFlight { packet, .. } in self.cluster.in_flight.iter() {
             let replicates = labels::entries(packet) > 0 || packet.is_snapshot();
             if let Endpoint::Server(from) = packet.from()
                 && replicates

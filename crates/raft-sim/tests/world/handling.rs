@@ -111,7 +111,10 @@ fn a_message_on_its_way_can_be_handled_by_its_id() {
     let voyages = run.voyages();
     assert_eq!(voyages[0].end, Some((ms(15), Err(LostBecause::Dropped))));
     assert_eq!((held(&run), voyages[1].end), (vec![(ms(15), MessageId(1))], None));
-    assert_eq!(run.state.in_flight[0].held, Some(ms(15)));
+    assert_eq!(
+        run.state.in_flight.iter().next().and_then(|m| m.held),
+        Some(ms(15))
+    );
     assert_eq!(voyages[2].end, Some((ms(15), Ok(()))));
     let copy = voyages
         .iter()
