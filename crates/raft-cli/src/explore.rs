@@ -32,7 +32,7 @@ pub(crate) struct Arguments {
 
 const AFTER_HELP: &str = "\
 Presets (3 servers, 1 entry, 3 messages in flight; tens of millions of states each, which take
-about a minute and at most 2 GB of memory):
+minutes and at most 2 GB of memory):
   lossy  messages get lost
   rough  messages also overtake one another and are duplicated, and a crash loses every write
          that is not yet durable

@@ -64,7 +64,8 @@ raft own [OPTIONS] <FILE>
 
 const AFTER_HELP: &str = "\
 Runs the program on all servers of a simulated cluster, from the first election to changes of the
-members, each time also with random faults. A referee judges each call. Stops at the first stage that it does not pass.
+members. From stage 3 on, there are also runs with random faults. A referee judges each call.
+Stops at the first stage that the program does not pass.
 
 docs/OWN.md has the lines that a command gets and prints. examples/own has a Raft in Python and in Rust.
 

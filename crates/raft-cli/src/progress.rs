@@ -1,48 +1,71 @@
-//! Shows how far a long run has come, on standard error if that is a terminal.
+//! Shows how far long work has come, on standard error if that is a terminal.
 
 use raft_trace::{TraceEvent, WorldTime};
 use std::io::{IsTerminal, stderr};
 use std::time::{Duration, Instant};
 
 /// The line appears after this time, and changes this often.
-const INTERVAL: Duration = Duration::from_millis(500);
+pub(crate) const INTERVAL: Duration = Duration::from_millis(500);
 /// The clock is read once in so many events.
-const EVENTS_PER_LOOK: u32 = 4_096;
+const EVENTS_PER_LOOK: u32 = 1_024;
 
-/// The line that shows the progress of one run. Dropping it clears the line.
+/// A line that replaces itself, and begins with the seconds since it was made. Dropping it clears it.
+pub(crate) struct StatusLine {
+    /// When the work began. `None` without a terminal.
+    began: Option<Instant>,
+    /// The length of the longest text so far.
+    width: usize,
+}
+
+impl StatusLine {
+    pub(crate) fn new() -> StatusLine {
+        StatusLine {
+            began: stderr().is_terminal().then(Instant::now),
+            width: 0,
+        }
+    }
+
+    pub(crate) fn show(&mut self, text: &str) {
+        if let Some(began) = self.began {
+            let line = format!("{} s: {text}", began.elapsed().as_secs());
+            self.width = self.width.max(line.len());
+            eprint!("\r{line:0$}", self.width);
+        }
+    }
+}
+
+impl Drop for StatusLine {
+    fn drop(&mut self) {
+        if self.width > 0 {
+            eprint!("\r{:1$}\r", "", self.width);
+        }
+    }
+}
+
+/// The line that shows the progress of one run.
 pub(crate) struct Progress {
     end: WorldTime,
-    /// When the line last changed. `None` without a terminal.
-    changed: Option<Instant>,
-    /// The length of the line.
-    width: usize,
+    line: StatusLine,
+    /// When the line last changed.
+    changed: Instant,
 }
 
 impl Progress {
     pub(crate) fn until(end: WorldTime) -> Progress {
         Progress {
             end,
-            changed: stderr().is_terminal().then(Instant::now),
-            width: 0,
+            line: StatusLine::new(),
+            changed: Instant::now(),
         }
     }
 
     pub(crate) fn observe(&mut self, event: &TraceEvent) {
-        let is_due = |changed: Instant| changed.elapsed() >= INTERVAL;
-        if event.seq.0.is_multiple_of(EVENTS_PER_LOOK) && self.changed.is_some_and(is_due) {
-            let (now, end) = (event.at.0 / 1_000_000, self.end.0.div_ceil(1_000_000));
+        if event.seq.0.is_multiple_of(EVENTS_PER_LOOK) && self.changed.elapsed() >= INTERVAL {
+            let share = 100 * event.at.0 / self.end.0.max(1);
             let (events, most) = (event.seq.0, raft_lab::MAX_EVENTS);
-            let line = format!("{now} of {end} s simulated, {events} of at most {most} events");
-            eprint!("\r{line}");
-            (self.changed, self.width) = (Some(Instant::now()), line.len());
-        }
-    }
-}
-
-impl Drop for Progress {
-    fn drop(&mut self) {
-        if self.width > 0 {
-            eprint!("\r{:1$}\r", "", self.width);
+            self.line
+                .show(&format!("{share} % simulated, {events} of at most {most} events"));
+            self.changed = Instant::now();
         }
     }
 }

@@ -51,7 +51,7 @@ const REMEDY_EVENTS_JSON: u64 = 100_000;
 const AFTER_HELP: &str = "\
 The result has the role, term, log and state of each server, who votes, figures such as the time
 without a leader, why there was none and what helps, every violated property, whether the clients'
-operations are linearizable, and the fingerprint of the run.
+operations are linearizable, and the fingerprint of the run. A run stops after 20,000,000 events.
 
 Example:
   raft run --ladder --from 780ms --to 1s scenarios/leader-crash.raft";

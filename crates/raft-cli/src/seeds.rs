@@ -1,10 +1,11 @@
 //! Ranges of random seeds, and how to work through them on all cores.
 
+use crate::progress::{INTERVAL, StatusLine};
 use std::fmt::Display;
-use std::io::{IsTerminal, stderr};
 use std::ops::{Range, RangeInclusive};
 use std::str::FromStr;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::mpsc::{RecvTimeoutError, channel};
 
 /// How many seeds a thread takes at a time.
 const BATCH: u64 = 50;
@@ -65,8 +66,7 @@ pub(crate) fn in_batches<T: Default + Send>(
     add: impl Fn(&mut T, T) + Sync,
 ) -> T {
     let count = seeds.end - seeds.start;
-    let next = AtomicU64::new(0);
-    let shows_progress = stderr().is_terminal();
+    let (next, done) = (AtomicU64::new(0), AtomicU64::new(0));
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let mut total = T::default();
     std::thread::scope(|scope| {
@@ -79,19 +79,21 @@ pub(crate) fn in_batches<T: Default + Send>(
                 }
                 let to = (from + batch).min(count);
                 add(&mut sum, work(seeds.start + from..seeds.start + to));
-                if shows_progress && from.is_multiple_of(batch * 20) {
-                    eprint!("\r{from} of {count} ");
-                }
+                done.fetch_add(to - from, Ordering::Relaxed);
             }
         };
-        let workers: Vec<_> = (0..threads).map(|_| scope.spawn(worker)).collect();
+        // Nothing is sent. The channel closes when the last worker has ended.
+        let (working, ended) = channel::<()>();
+        let start = |working| scope.spawn(move || (worker(), working).0);
+        let workers: Vec<_> = std::iter::repeat_n(working, threads).map(start).collect();
+        let mut line = StatusLine::new();
+        while ended.recv_timeout(INTERVAL) == Err(RecvTimeoutError::Timeout) {
+            line.show(&format!("{} of {count} done", done.load(Ordering::Relaxed)));
+        }
         for worker in workers {
             add(&mut total, worker.join().expect("a worker does not panic"));
         }
     });
-    if shows_progress {
-        eprint!("\r");
-    }
     total
 }
 

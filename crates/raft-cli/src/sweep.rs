@@ -5,10 +5,11 @@ mod results;
 use crate::input;
 use crate::out::{out, outln};
 use crate::seeds::{in_batches, whole_range};
-use raft_lab::experiments::sweep::{Record, Sweep};
+use raft_lab::experiments::sweep::{Record, Sweep, TooLong};
 use results::{Measured, Results};
 use std::ops::Range;
 use std::process::ExitCode;
+use std::sync::OnceLock;
 
 /// Run an experiment: a scenario many times, with other values and seeds
 #[derive(clap::Args)]
@@ -34,13 +35,11 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-The scenario says what to vary and what to measure.
+The scenario says what to vary and what to measure. An experiment is refused if one of its runs
+has more than 20,000,000 events.
 
 Example:
   raft sweep scenarios/experiments/election-timeouts.raft";
-
-/// How many runs a thread takes at a time.
-const BATCH: u64 = 16;
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     if arguments.merge {
@@ -67,7 +66,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         let last = sweep.runs() - 1;
         return Err(format!("{}: expected runs from 0 to {last}", named.name));
     }
-    let measured = run(&sweep, &runs);
+    let measured = run(&sweep, &runs).map_err(|error| format!("{}: {error}", named.name))?;
     if arguments.json {
         measured.iter().for_each(|one| outln!("{}", one.json()));
     } else {
@@ -77,15 +76,25 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 }
 
 /// Runs every case on all cores. The results have the order of the cases and runs.
-fn run(sweep: &Sweep, runs: &Range<u64>) -> Vec<Measured> {
+fn run(sweep: &Sweep, runs: &Range<u64>) -> Result<Vec<Measured>, TooLong> {
     let of_each = runs.end - runs.start;
     let all = 0..of_each * sweep.cases().len() as u64;
-    let one = |n: u64| sweep.run((n / of_each) as u32, (runs.start + n % of_each) as u32);
-    let some = |places: Range<u64>| places.map(one).collect::<Vec<Record>>();
-    let mut records = in_batches(BATCH, all, some, Vec::extend);
+    let refusal = OnceLock::new();
+    let one = |n: u64| {
+        let record = sweep.run((n / of_each) as u32, (runs.start + n % of_each) as u32);
+        record.map_err(|error| refusal.set(error)).ok()
+    };
+    let some = |places: Range<u64>| {
+        let wanted = places.filter(|_| refusal.get().is_none());
+        wanted.filter_map(one).collect::<Vec<Record>>()
+    };
+    let mut records = in_batches(1, all, some, Vec::extend);
+    if let Some(refusal) = refusal.into_inner() {
+        return Err(refusal);
+    }
     records.sort_by_key(|record| (record.case, record.run));
     let measured = records.into_iter().map(|record| Measured::new(sweep, record));
-    measured.collect()
+    Ok(measured.collect())
 }
 
 fn runs(text: &str) -> Result<Range<u64>, String> {

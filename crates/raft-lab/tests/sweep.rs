@@ -12,13 +12,13 @@ fn sweep(text: &str) -> Sweep {
 
 /// The values of run 0 of the only case.
 fn values(text: &str) -> Vec<Option<u64>> {
-    let samples = sweep(text).run(0, 0).samples;
+    let samples = sweep(text).run(0, 0).expect("a short run").samples;
     samples.iter().map(|sample| sample.value).collect()
 }
 
 /// The summary of these runs of a case.
 pub(crate) fn summary_of(sweep: &Sweep, case: u32, runs: impl Iterator<Item = u32>) -> CaseSummary {
-    let samples = runs.flat_map(|run| sweep.run(case, run).samples);
+    let samples = runs.flat_map(|run| sweep.run(case, run).expect("a short run").samples);
     CaseSummary::of(samples.map(|sample| sample.value).collect())
 }
 
@@ -57,7 +57,7 @@ fn the_summary_does_not_depend_on_the_order_of_the_runs() {
 fn the_scenario_of_a_run_gives_the_same_value() {
     let sweep = sweep(FAILOVER);
     for run in 0..5 {
-        let record = sweep.run(3, run);
+        let record = sweep.run(3, run).expect("a short run");
         let text = sweep.scenario_of(3, run).to_string();
         assert!(!text.contains("vary") && !text.contains("measure"), "{text}");
         let scenario = Scenario::parse(&text).expect("a scenario");

@@ -75,7 +75,7 @@ impl Experiment {
         let (divisor, _) = scale(unit_of(self.sweep.measure()));
         let mut numbers = Vec::new();
         for run in from..to {
-            for sample in self.sweep.run(case, run).samples {
+            for sample in self.sweep.run(case, run)?.samples {
                 let value = sample.value.map_or(f64::INFINITY, |value| value as f64 / divisor);
                 numbers.extend([f64::from(run), sample.at.0 as f64, value]);
             }

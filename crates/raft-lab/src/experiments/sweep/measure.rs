@@ -3,31 +3,32 @@
 use super::Sample;
 use super::leaderless::Leaderless;
 use crate::experiments::{Figures, OperationStats, RunFigures};
-use crate::run::MAX_EVENTS;
 use raft_core::{NodeId, Payload};
 use raft_scenario::{Measure, Scenario};
 use raft_sim::World;
 use raft_trace::{ClientId, Event, OpId, Outcome, Packet, Request, ServerState, TraceEvent, WorldTime};
 
-/// What this measure gives for one run of the scenario.
-pub(super) fn measure(measure: Measure, scenario: &Scenario) -> Vec<Sample> {
-    match measure {
+/// What this measure gives for one run of the scenario. `None`: the run has more events than `most`.
+pub(super) fn measure(measure: Measure, scenario: &Scenario, most: u64) -> Option<Vec<Sample>> {
+    Some(match measure {
         Measure::Leaderless => {
             let mut leaderless = Leaderless::default();
-            run(scenario, |event| leaderless.observe(event));
+            run(scenario, most, |event| leaderless.observe(event))?;
             leaderless.samples()
         }
-        Measure::WriteLatency | Measure::ReadLatency => latencies(scenario, measure == Measure::ReadLatency),
-        Measure::LostWrites => vec![whole_run(Some(lost_writes(scenario)))],
+        Measure::WriteLatency | Measure::ReadLatency => {
+            latencies(scenario, most, measure == Measure::ReadLatency)?
+        }
+        Measure::LostWrites => vec![whole_run(Some(lost_writes(scenario, most)?))],
         _ => {
             let mut figures = RunFigures::default();
-            run(scenario, |event| {
+            run(scenario, most, |event| {
                 figures.observe(event);
                 false
-            });
+            })?;
             vec![whole_run(figure(measure, &figures, scenario.ends_at()))]
         }
-    }
+    })
 }
 
 fn whole_run(value: Option<u64>) -> Sample {
@@ -37,19 +38,22 @@ fn whole_run(value: Option<u64>) -> Sample {
     }
 }
 
-/// Runs the scenario until its end, or until `observe` returns true. Returns the world at that time.
-fn run(scenario: &Scenario, mut observe: impl FnMut(&TraceEvent) -> bool) -> World {
+/// Runs the scenario until its end, or until `observe` returns true. Returns the world at that time, or `None` after `most` events.
+fn run(scenario: &Scenario, most: u64, mut observe: impl FnMut(&TraceEvent) -> bool) -> Option<World> {
     let mut world = World::new(scenario);
     let end = scenario.ends_at();
     let mut events = Vec::new();
-    while world.next_at().is_some_and(|at| at <= end) && u64::from(world.seq().0) < MAX_EVENTS {
+    while world.next_at().is_some_and(|at| at <= end) {
+        if u64::from(world.seq().0) >= most {
+            return None;
+        }
         events.clear();
         world.step(&mut events);
         if events.iter().any(&mut observe) {
             break;
         }
     }
-    world
+    Some(world)
 }
 
 /// A figure of the whole run. `None` if nothing was committed that it could be divided by.
@@ -83,10 +87,10 @@ fn figure(measure: Measure, figures: &RunFigures, end: WorldTime) -> Option<u64>
 }
 
 /// The latency of each read or each write that has ended.
-fn latencies(scenario: &Scenario, of_reads: bool) -> Vec<Sample> {
+fn latencies(scenario: &Scenario, most: u64, of_reads: bool) -> Option<Vec<Sample>> {
     let mut pending: Vec<(OpId, WorldTime)> = Vec::new();
     let mut samples = Vec::new();
-    run(scenario, |event| {
+    run(scenario, most, |event| {
         match &event.event {
             Event::Invoked { op, operation, .. } if operation.reads() == of_reads => {
                 pending.push((*op, event.at));
@@ -102,16 +106,16 @@ fn latencies(scenario: &Scenario, of_reads: bool) -> Vec<Sample> {
             _ => {}
         }
         false
-    });
-    samples
+    })?;
+    Some(samples)
 }
 
 /// How many acknowledged writes the last leader does not have. Without a leader, the server with the most up-to-date log counts.
-fn lost_writes(scenario: &Scenario) -> u64 {
+fn lost_writes(scenario: &Scenario, most: u64) -> Option<u64> {
     // Writes under way and acknowledged ones, with the session of their client.
     let mut writes: Vec<(ClientId, OpId)> = Vec::new();
     let mut acknowledged = Vec::new();
-    let world = run(scenario, |event| {
+    let world = run(scenario, most, |event| {
         match &event.event {
             Event::Sent {
                 packet: Packet::Request { op, command, .. },
@@ -129,7 +133,7 @@ fn lost_writes(scenario: &Scenario) -> u64 {
             _ => {}
         }
         false
-    });
+    })?;
     let state = world.view();
     let leads = |server: &&ServerState| Some(server.id) == world.leader();
     let log_of = |server: &&ServerState| {
@@ -141,7 +145,7 @@ fn lost_writes(scenario: &Scenario) -> u64 {
     };
     let servers = || state.servers.iter();
     let Some(last) = servers().find(leads).or_else(|| servers().max_by_key(log_of)) else {
-        return 0;
+        return Some(0);
     };
     let (base, _) = last.log.base();
     let requests = last
@@ -162,5 +166,24 @@ fn lost_writes(scenario: &Scenario) -> u64 {
                 .is_some_and(|last| last >= *op);
         !in_snapshot && kept.binary_search(op).is_err()
     };
-    acknowledged.iter().filter(is_lost).count() as u64
+    Some(acknowledged.iter().filter(is_lost).count() as u64)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_run_that_is_stopped_measures_nothing() {
+        let scenario = Scenario::parse("raft 1;@0ms load C1 put every 10ms;@1s end").unwrap();
+        for one in [
+            Measure::Leaderless,
+            Measure::WriteLatency,
+            Measure::LostWrites,
+            Measure::Throughput,
+        ] {
+            assert_eq!(measure(one, &scenario, 500), None, "{one:?}");
+            assert!(measure(one, &scenario, 500_000).is_some(), "{one:?}");
+        }
+    }
 }

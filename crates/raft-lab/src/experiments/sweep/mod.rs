@@ -6,6 +6,7 @@ mod summary;
 
 pub use summary::{CaseSummary, Unit, unit_of};
 
+use crate::run::MAX_EVENTS;
 use raft_scenario::{Experiment, Measure, Scenario, Varied};
 use raft_trace::WorldTime;
 use std::fmt::{self, Display, Formatter};
@@ -71,6 +72,21 @@ impl Display for NoExperiment {
 
 impl std::error::Error for NoExperiment {}
 
+/// A run was stopped before its end, so its figures would be wrong.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TooLong;
+
+impl Display for TooLong {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "a run has more than {MAX_EVENTS} events, which is the limit: let it end earlier, or give it fewer servers, a lighter load or longer timers"
+        )
+    }
+}
+
+impl std::error::Error for TooLong {}
+
 impl Sweep {
     /// Prepares the runs of the scenario's experiment.
     ///
@@ -125,16 +141,15 @@ impl Sweep {
 
     /// Runs one case once, and measures it.
     ///
+    /// # Errors
+    /// If the run has more than [`MAX_EVENTS`] events.
+    ///
     /// # Panics
     /// If there is no such case.
-    #[must_use]
-    pub fn run(&self, case: u32, run: u32) -> Record {
-        let scenario = self.scenario_of(case, run);
-        Record {
-            case,
-            run,
-            samples: measure::measure(self.measure, &scenario),
-        }
+    pub fn run(&self, case: u32, run: u32) -> Result<Record, TooLong> {
+        let samples = measure::measure(self.measure, &self.scenario_of(case, run), MAX_EVENTS);
+        let samples = samples.ok_or(TooLong)?;
+        Ok(Record { case, run, samples })
     }
 
     /// The scenario of one run. It plays like any other, and gives what was measured.
