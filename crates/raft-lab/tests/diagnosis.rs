@@ -242,6 +242,43 @@ fn a_leader_that_applies_more_slowly_than_clients_write_is_named() {
 fn an_election_while_the_others_were_down_is_named() {
     let text = "set pre-vote on;@0ms crash S2 S3;@10ms timeout S1;@100ms restart S2 S3;@4s end";
     assert_eq!(like_etcd(text), "election-without-voters S2 S3");
+    let (diagnosis, _) = examine(&parse(&format!("servers 3;set election-timeout 1s..2s;{text}")));
+    let told = diagnosis.findings[0].cause_text();
+    assert!(
+        told.starts_with("S1 asked for votes while S2 and S3 were down."),
+        "{told}"
+    );
+}
+
+#[test]
+fn a_second_voter_that_never_starts_is_named() {
+    for counts in ["when-appended", "when-applied"] {
+        let text = format!("servers 2;voters 1;set membership {counts};@0ms crash S2;@1s add S2;@4s end");
+        assert_eq!(
+            answer(&text),
+            "no-majority S2: restart S2, recover S1",
+            "{counts}"
+        );
+    }
+}
+
+#[test]
+fn a_voter_that_does_not_know_of_a_removal_still_needs_the_removed_one() {
+    let text = "servers 2;set membership when-applied;set latency 10ms;@0ms timeout S1;@1s remove S1;@1015ms cut S1->S2;@2s crash S1;@2s heal;@6s end";
+    assert!(answer(text).starts_with("no-majority S1"), "{}", answer(text));
+    assert!(answer(text).ends_with("recover S2"), "{}", answer(text));
+}
+
+#[test]
+fn after_a_recovery_only_its_voters_count() {
+    let (diagnosis, _) = examine(&parse("servers 3;@1s crash S2 S3;@2s recover S1;@2001ms end"));
+    assert_eq!(diagnosis.quorum.text(), "1 voter, 1 needed; none may fail");
+}
+
+#[test]
+fn a_leader_without_a_majority_that_keeps_others_from_an_election_is_named() {
+    let text = "servers 4;voters 3;@0ms timeout S1;@0ms cut S1->S4;@300ms add S4;@400ms crash S3;@3s end";
+    assert_eq!(answer(text), "leader-cut-off S1");
 }
 
 #[test]
@@ -301,6 +338,7 @@ fn as_many_voters_as_may_fail_can_crash_and_no_more() {
         (3, "@1s stall S3 60s", 0),
         (3, "@1s cut S2->S3", 0),
         (3, "@1s set loss S3->S1 100%", 0),
+        (3, "@1s set bandwidth S3->S2 100B/s", 0),
         (3, "@3999ms set disk S2 full", 0),
         (5, "@3999ms set fsync S4 10s", 1),
         (5, "@1s cut S2->S3", 2),

@@ -2,7 +2,7 @@
 
 use raft_core::Role;
 use raft_lab::Run;
-use raft_lab::diagnosis::{Cause, Observer};
+use raft_lab::diagnosis::{Cause, Effect, Observer};
 use raft_scenario::Settings;
 use raft_sim::random_scenario;
 use raft_trace::{ClusterState, Event, Outcome, WorldTime};
@@ -29,17 +29,17 @@ fn count(seeds: std::ops::Range<u64>) -> (u32, u32) {
             }
             observer.observe(event);
             cluster.apply(event);
-            let mut look = |since: WorldTime| {
+            let mut look = |since: WorldTime, effects: &[Effect]| {
                 let findings = observer.findings(event.at);
                 all += 1;
-                let is_named = findings
-                    .iter()
-                    .any(|one| one.cause != Cause::Unknown && one.last > since);
+                let is_named = findings.iter().any(|one| {
+                    one.cause != Cause::Unknown && effects.contains(&one.effect) && one.last > since
+                });
                 unexplained += u32::from(!is_named);
             };
             if !is_counted && (event.at - led_at).0 >= long {
                 is_counted = true;
-                look(WorldTime(led_at.0 + long / 2));
+                look(WorldTime(led_at.0 + long / 2), &[Effect::NoLeader]);
             }
             if let Event::Returned { client, outcome, .. } = &event.event {
                 let (count, since) = failures.entry(*client).or_insert((0, event.at));
@@ -47,7 +47,7 @@ fn count(seeds: std::ops::Range<u64>) -> (u32, u32) {
                 if matches!(outcome, Outcome::Ok { .. }) {
                     failures.remove(client);
                 } else if *count == 3 {
-                    look(*since);
+                    look(*since, &[Effect::NoLeader, Effect::NoProgress, Effect::NoAnswer]);
                 }
             }
         });

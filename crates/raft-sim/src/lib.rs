@@ -28,7 +28,7 @@ mod world;
 pub use drawn_times::draw_times;
 pub use environment::SettingChange;
 pub use histories::{random_history, random_history_of};
-pub use packet_size::bytes_of;
+pub use packet_size::{HEADER, bytes_of};
 pub use random::{
     BrokenAssumption, ScenarioRng, random_scenario, random_scenario_without, scenario_breaking,
 };

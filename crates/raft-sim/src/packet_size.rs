@@ -5,7 +5,7 @@ use raft_trace::{Packet, Reply};
 
 /// The overhead of a message: 66 bytes for Ethernet, IP and TCP, and the rest for sender, receiver, term and a few
 /// numbers.
-const HEADER: u64 = 100;
+pub const HEADER: u64 = 100;
 /// The overhead of an entry: its term, kind and length.
 const ENTRY: u64 = 16;
 /// The id of a server.

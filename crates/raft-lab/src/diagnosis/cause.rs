@@ -1,6 +1,6 @@
 //! The causes of a time without a leader, without progress or without answers.
 
-use super::quorum::Quorum;
+use super::quorum::{Missing, Quorum};
 use raft_core::{Duration, NodeId};
 
 /// Why a cluster had no leader, or a leader made no progress.
@@ -137,7 +137,7 @@ pub enum Cause {
         /// The server.
         candidate: NodeId,
         /// The voters.
-        away: Vec<NodeId>,
+        away: Vec<Missing>,
     },
     /// An election needs voters whose disks are much slower than the others.
     VotersDisks {
@@ -338,8 +338,8 @@ impl Cause {
             Cause::Apart { a, b } => vec![*a, *b],
             Cause::SlowFollowers { servers }
             | Cause::SilentFollowers { servers, .. }
-            | Cause::VotersDisks { servers }
-            | Cause::VotersAway { away: servers, .. } => servers.clone(),
+            | Cause::VotersDisks { servers } => servers.clone(),
+            Cause::VotersAway { away, .. } => away.iter().map(|missing| missing.server).collect(),
             Cause::RareHeartbeats
             | Cause::LostMessages
             | Cause::SlowLinks

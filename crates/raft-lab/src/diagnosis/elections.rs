@@ -2,7 +2,7 @@
 
 use super::cause::Cause;
 use super::hearing::Hearing;
-use super::quorum::{Quorum, connected, reaches_majority, runs};
+use super::quorum::{Away, Missing, Quorum, absence, connected, reaches_majority, runs};
 use super::tally::Tally;
 use raft_core::{Duration, NodeId, Note, Refusal, Role};
 use raft_trace::{ClusterState, Event, LostBecause, MessageId, Packet, WorldTime};
@@ -54,9 +54,10 @@ impl Elections {
             } if self.is_by(*candidate) => refused(*candidate, *server, because),
             Event::Lost { message, because } => self.lost(*message, *because, cluster),
             Event::Held { message } => self.lost(*message, LostBecause::Dropped, cluster),
-            Event::Crashed { server } | Event::PoweredOff { server, .. } | Event::Paused { server } => {
-                self.lost_voter(*server)
+            Event::Crashed { server } | Event::PoweredOff { server, .. } => {
+                self.lost_voter(*server, Away::Down)
             }
+            Event::Paused { server } => self.lost_voter(*server, Away::Paused),
             _ => None,
         };
         if self.obstacle.is_none() {
@@ -111,6 +112,7 @@ impl Elections {
         if has_majority {
             self.count_time(at, cluster, hearing);
         }
+        let away = away.into_iter().map(|id| absence(cluster, id)).collect();
         self.obstacle = (!can_win).then_some(Cause::VotersAway { candidate, away });
         self.latest = Some((candidate, reached));
     }
@@ -143,18 +145,19 @@ impl Elections {
         };
         match because {
             LostBecause::Loss | LostBecause::LinkFull | LostBecause::Dropped => Some(Cause::LostMessages),
-            LostBecause::Cut | LostBecause::ReceiverDown => self.lost_voter(other),
+            LostBecause::Cut => self.lost_voter(other, Away::CutOff),
+            LostBecause::ReceiverDown => self.lost_voter(message.to, Away::Down),
         }
     }
 
     /// A server stops taking part in the latest election.
-    fn lost_voter(&self, id: NodeId) -> Option<Cause> {
+    fn lost_voter(&self, id: NodeId, because: Away) -> Option<Cause> {
         let (candidate, reached) = self.latest.as_ref()?;
         let candidate = *candidate;
         if id == candidate {
             return Some(Cause::CandidateStopped { candidate });
         }
-        let away = vec![id];
+        let away = vec![Missing { server: id, because }];
         reached
             .contains(&id)
             .then_some(Cause::VotersAway { candidate, away })

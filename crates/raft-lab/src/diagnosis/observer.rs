@@ -220,6 +220,7 @@ impl Observer {
     /// Looks who leads after an event that can change it.
     fn look_for_leader(&mut self, event: &TraceEvent) {
         let at = event.at;
+        self.follow_voters(&event.event);
         match (quorum::leader(&self.cluster), self.leads_since) {
             (Some(leader), since) => {
                 let configuration = self.cluster.server(leader).map(|server| &server.configuration);
@@ -247,8 +248,23 @@ impl Observer {
                 self.hearing.forget_slowest();
             }
             (None, None) if self.outage.is_none() => self.outage = Some(Outage::new(at, None, self.quorum())),
-            (None, None) if is_fault(&event.event) => self.count_voters(at),
+            (None, None) if is_fault(&event.event) || changes_voters(&event.event) => self.count_voters(at),
             (None, None) => {}
+        }
+    }
+
+    /// Notes the changes of the voters after which no majority may follow a leader: those of the leader itself, and a recovery.
+    fn follow_voters(&mut self, event: &Event) {
+        match (event, &mut self.led) {
+            (
+                Event::Noted {
+                    server,
+                    note: Note::ConfigurationChanged { configuration, .. },
+                },
+                Some((leader, known)),
+            ) if server == leader && self.leads_since.is_some() => known.clone_from(configuration),
+            (Event::Recovered { voters, .. }, Some((_, known))) => *known = Configuration::of(voters),
+            _ => {}
         }
     }
 
@@ -261,12 +277,16 @@ impl Observer {
 
     fn quorum(&self) -> Quorum {
         let leader = quorum::leader(&self.cluster);
-        match &self.led {
+        let quorum = match &self.led {
             Some((_, configuration)) => Quorum::of(&self.cluster, configuration, leader),
             None => {
                 let voters: Vec<NodeId> = (1..=self.cluster.voters).map(NodeId).collect();
                 Quorum::of(&self.cluster, &Configuration::of(&voters), leader)
             }
+        };
+        match leader {
+            Some(_) => quorum,
+            None => quorum.or_known_to_voters(&self.cluster),
         }
     }
 
@@ -405,15 +425,22 @@ impl Observer {
 
 /// Whether an event can change who leads, or who follows.
 fn can_change_leader(event: &Event) -> bool {
-    let changes = |note: &Note| {
-        matches!(
-            note,
-            Note::Became { .. } | Note::LeaderKnown { .. } | Note::ConfigurationChanged { .. }
-        )
-    };
+    let changes = |note: &Note| matches!(note, Note::Became { .. } | Note::LeaderKnown { .. });
     is_fault(event)
+        || changes_voters(event)
         || matches!(event, Event::Noted { note, .. } if changes(note))
         || matches!(event, Event::Began { .. })
+}
+
+fn changes_voters(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Recovered { .. }
+            | Event::Noted {
+                note: Note::ConfigurationChanged { .. },
+                ..
+            }
+    )
 }
 
 /// Whether an event can change which voters run or are connected.

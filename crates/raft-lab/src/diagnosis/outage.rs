@@ -3,8 +3,8 @@
 use super::cause::Cause;
 use super::elections::Elections;
 use super::hearing::Hearing;
-use super::quorum::Quorum;
-use raft_core::Duration;
+use super::quorum::{Quorum, reaches_majority, runs};
+use raft_core::{Duration, Role};
 use raft_trace::{ClusterState, TraceEvent, WorldTime};
 
 /// So many elections for one leader are no chance.
@@ -92,7 +92,7 @@ impl Outage {
         match obstacle {
             Some(main) if is_main(&main) => Some(main.0),
             _ if trigger.is_some() => trigger.cloned(),
-            _ => is_long.then(|| obstacle.map_or(Cause::Unknown, |(cause, _)| cause)),
+            _ => is_long.then(|| obstacle.map_or_else(|| why_nobody_asks(cluster), |(cause, _)| cause)),
         }
     }
 
@@ -104,4 +104,15 @@ impl Outage {
         let quorum = current.map(|(_, quorum)| quorum).or(before)?;
         (2 * lacked >= (at - self.since).0).then_some(quorum)
     }
+}
+
+/// Why there is no election. A leader that reaches no majority can still keep the servers that it does reach from starting one.
+fn why_nobody_asks(cluster: &ClusterState) -> Cause {
+    let leaders = cluster
+        .servers
+        .iter()
+        .filter(|server| server.role == Role::Leader);
+    let mut ids = leaders.map(|server| server.id);
+    let stranded = ids.find(|id| runs(cluster, *id) && !reaches_majority(cluster, *id));
+    stranded.map_or(Cause::Unknown, |leader| Cause::LeaderCutOff { leader })
 }

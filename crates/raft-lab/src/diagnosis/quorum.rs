@@ -79,16 +79,24 @@ impl Quorum {
         let present = best.unwrap_or_default();
         let absent = all.iter().filter(|id| !present.contains(id));
         Quorum {
-            missing: absent
-                .map(|id| Missing {
-                    server: *id,
-                    because: away(cluster, *id),
-                })
-                .collect(),
+            missing: absent.map(|id| absence(cluster, *id)).collect(),
             apart: None,
             may_fail: may_fail(&present),
             voters: voters.clone(),
             outgoing: outgoing.clone(),
+        }
+    }
+
+    /// These voters may have a majority, although none of them knows it: each counts with other voters and reaches too few of those. Then
+    /// this gives the voters of the one with the most up-to-date log.
+    pub(super) fn or_known_to_voters(self, cluster: &ClusterState) -> Quorum {
+        let there = || cluster.servers.iter().filter(|server| self.takes_part(server.id));
+        if self.may_fail.is_none() || there().any(|server| reaches_majority(cluster, server.id)) {
+            return self;
+        }
+        match there().max_by_key(|server| (server.log.last_term(), server.log.last_index())) {
+            Some(best) => Quorum::of(cluster, &best.configuration, None),
+            None => self,
         }
     }
 
@@ -106,8 +114,7 @@ impl Quorum {
 
     /// The voters that are missing for this reason.
     pub(super) fn those(&self, because: Away) -> Vec<NodeId> {
-        let missing = self.missing.iter().filter(|missing| missing.because == because);
-        missing.map(|missing| missing.server).collect()
+        those(&self.missing, because)
     }
 
     /// `3 voters, 2 needed; S2 is down, so no other may fail`
@@ -123,7 +130,7 @@ impl Quorum {
             if count == 1 { "" } else { "s" },
             self.needed()
         );
-        let mut missing = self.missing_text(true);
+        let mut missing = missing_text(&self.missing, true);
         if let Some((a, b)) = self.apart {
             let and = if missing.is_empty() { "" } else { ", and " };
             missing = format!("{missing}{and}{a} and {b} do not hear each other in time");
@@ -140,26 +147,31 @@ impl Quorum {
             (Some(more), false) => format!("{voters}; {missing}, and {more} more may fail"),
         }
     }
+}
 
-    /// `S2 and S3 are down, and S4 is cut off`
-    pub(super) fn missing_text(&self, now: bool) -> String {
-        let kinds = [
-            (Away::Down, "down"),
-            (Away::Paused, "paused"),
-            (Away::CutOff, "cut off"),
-            (Away::Slow, "too slow to follow"),
-            (Away::Behind, "behind"),
-            (Away::DiskFull, "out of disk space"),
-        ];
-        let parts: Vec<String> = kinds
-            .iter()
-            .filter_map(|(kind, word)| {
-                let ids = self.those(*kind);
-                (!ids.is_empty()).then(|| format!("{} {} {word}", list(&ids), are(&ids, now)))
-            })
-            .collect();
-        parts.join(", and ")
-    }
+/// `S2 and S3 are down, and S4 is cut off`
+pub(super) fn missing_text(missing: &[Missing], now: bool) -> String {
+    let kinds = [
+        (Away::Down, "down"),
+        (Away::Paused, "paused"),
+        (Away::CutOff, "cut off"),
+        (Away::Slow, "too slow to follow"),
+        (Away::Behind, "behind"),
+        (Away::DiskFull, "out of disk space"),
+    ];
+    let parts: Vec<String> = kinds
+        .iter()
+        .filter_map(|(kind, word)| {
+            let ids = those(missing, *kind);
+            (!ids.is_empty()).then(|| format!("{} {} {word}", list(&ids), are(&ids, now)))
+        })
+        .collect();
+    parts.join(", and ")
+}
+
+fn those(missing: &[Missing], because: Away) -> Vec<NodeId> {
+    let missing = missing.iter().filter(|missing| missing.because == because);
+    missing.map(|missing| missing.server).collect()
 }
 
 /// How many of these many voters are a majority.
@@ -174,8 +186,9 @@ pub(super) fn runs(cluster: &ClusterState, id: NodeId) -> bool {
         .is_some_and(|server| server.up && !server.paused)
 }
 
-fn away(cluster: &ClusterState, id: NodeId) -> Away {
-    match cluster.server(id) {
+/// Why a voter that does not answer is missing.
+pub(super) fn absence(cluster: &ClusterState, server: NodeId) -> Missing {
+    let because = match cluster.server(server) {
         Some(ServerState {
             up: true,
             paused: true,
@@ -183,7 +196,8 @@ fn away(cluster: &ClusterState, id: NodeId) -> Away {
         }) => Away::Paused,
         Some(ServerState { up: true, .. }) => Away::CutOff,
         _ => Away::Down,
-    }
+    };
+    Missing { server, because }
 }
 
 /// Whether the network lets messages pass in this direction.

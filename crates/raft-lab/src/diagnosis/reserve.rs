@@ -80,7 +80,7 @@ impl Reserve {
     }
 }
 
-/// Whether a request and its reply can pass between two servers within an election timeout.
+/// Whether a request and its reply can pass between two servers within an election timeout, and the links keep up with heartbeats.
 fn carries_votes(settings: &Settings, (a, b): (NodeId, NodeId), timeout: Duration) -> bool {
     let (a, b) = (Endpoint::Server(a), Endpoint::Server(b));
     let links = [(a, b), (b, a)];
@@ -88,7 +88,12 @@ fn carries_votes(settings: &Settings, (a, b): (NodeId, NodeId), timeout: Duratio
     let loses = links
         .iter()
         .any(|(from, to)| settings.loss.of(*from, *to).0 >= HOPELESS_LOSS.0);
-    a == b || !loses && latency[0] + latency[1] < timeout.0
+    let sending = links.map(|(from, to)| {
+        let rate = settings.bandwidth.of(from, to);
+        rate.map_or(0, |rate| raft_sim::HEADER * 1_000_000 / u64::from(rate.0))
+    });
+    let keeps_up = sending.iter().all(|time| *time <= settings.heartbeat.0);
+    a == b || !loses && keeps_up && latency.iter().chain(&sending).sum::<u64>() < timeout.0
 }
 
 /// The largest number of these voters that can fail, such that one of the others still talks with a majority.

@@ -1,6 +1,7 @@
 //! Each cause in words.
 
 use super::cause::{Cause, Measured, Trouble};
+use super::quorum::{missing_text, needed};
 use super::words::{list, ms};
 use raft_core::NodeId;
 
@@ -138,9 +139,15 @@ impl Cause {
     fn text_about_majority(&self, now: bool) -> Option<String> {
         Some(match self {
             Cause::NoMajority { quorum } => {
-                let missing = quorum.missing_text(now);
+                let missing = missing_text(&quorum.missing, now);
+                let old = quorum.outgoing.len();
                 match quorum.voters.len() {
-                    1 => format!("{missing}, the only voter."),
+                    voters if old > 0 => format!(
+                        "{missing}. A change of members needs {} of the {voters} new voters and {} of the {old} old ones.",
+                        quorum.needed(),
+                        needed(old)
+                    ),
+                    1 => format!("{missing}, and there is no other voter."),
                     2 => format!(
                         "{missing}, and both voters are needed. Three voters survive the failure of one."
                     ),
@@ -181,9 +188,8 @@ impl Cause {
         let timeout = ms(measured.timeout);
         Some(match self {
             Cause::VotersAway { candidate, away } => format!(
-                "{candidate} asked for votes while {} {} down, paused or cut off. The next election had to wait for an election timeout, at least {timeout}.",
-                list(away),
-                if away.len() == 1 { "was" } else { "were" }
+                "{candidate} asked for votes while {}. The next election had to wait for an election timeout, at least {timeout}.",
+                missing_text(away, false)
             ),
             Cause::VotersDisks { servers } => format!(
                 "{}, up to {}. A vote must be on disk before it counts, and the others are no majority.",
