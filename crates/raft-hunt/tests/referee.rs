@@ -2,7 +2,7 @@
 
 use raft_core::Rule;
 use raft_lab::Run;
-use raft_scenario::Scenario;
+use raft_scenario::{Scenario, Setting};
 use raft_trace::{Referee, StepRule, WrongStep};
 use std::ops::RangeInclusive;
 
@@ -15,25 +15,31 @@ fn wrong_steps(scenario: &Scenario) -> Vec<WrongStep> {
     referee.wrong_steps().to_vec()
 }
 
-fn control(seeds: RangeInclusive<u64>) {
+fn control(seeds: RangeInclusive<u64>, settings: &[Setting]) {
     let wrong = |seed| {
-        Some(format!(
-            "seed {seed}: {:?}",
-            wrong_steps(&raft_sim::random_scenario(seed)).first()?
-        ))
+        let mut scenario = raft_sim::random_scenario(seed);
+        scenario.settings.extend(settings);
+        Some(format!("seed {seed}: {:?}", wrong_steps(&scenario).first()?))
     };
     assert_eq!(seeds.filter_map(wrong).take(8).collect::<Vec<_>>().join("\n"), "");
 }
 
 #[test]
 fn the_built_in_raft_takes_no_wrong_step() {
-    control(1..=40);
+    control(1..=40, &[]);
+    control(280..=300, &[Setting::Membership(true)]); // in 293, a single voter is left when joint consensus ends
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn the_built_in_raft_takes_no_wrong_step_in_ten_thousand_scenarios() {
-    control(1..=10_000);
+    control(1..=10_000, &[]);
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn it_takes_none_either_if_changes_of_members_count_when_applied() {
+    control(1..=1_000, &[Setting::Membership(true)]);
 }
 
 #[test]

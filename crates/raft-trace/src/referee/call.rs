@@ -3,7 +3,7 @@
 use super::told::{Told, is_majority};
 use crate::{Got, Memory, Step};
 use raft_core::{
-    Body, Durable, Entry, Index, Log, Message, NodeId, Note, Output, Role, Snapshot, Term, Timer,
+    Body, Durable, Entry, Index, Log, Message, NodeId, Note, Output, Payload, Role, Snapshot, Term, Timer,
 };
 
 pub(super) struct Call<'a> {
@@ -149,7 +149,23 @@ impl<'a> Call<'a> {
     /// by a decision of both of its majorities.
     pub(super) fn is_majority(&self, counts: impl Fn(NodeId) -> bool + Copy) -> bool {
         let (before, after) = (&self.before.configuration, &self.after.configuration);
-        is_majority(before, counts) || (!before.is_joint() && is_majority(after, counts))
+        is_majority(before, counts)
+            || ((!before.is_joint() || self.had_decided_members()) && is_majority(after, counts))
+    }
+
+    /// Whether the members after the step were committed before it. A server that counts a change when it has applied it switches only then.
+    fn had_decided_members(&self) -> bool {
+        let Memory {
+            log, commit_index, ..
+        } = self.before;
+        let committed = (log.base().0.0 + 1..=commit_index.0).rev();
+        let last = committed
+            .filter_map(|index| log.get(Index(index)))
+            .find_map(|entry| match &entry.payload {
+                Payload::Configuration(members) => Some(members),
+                _ => None,
+            });
+        last == Some(&self.after.configuration)
     }
 
     /// Says which voters `counts` accepts: `S1 and S2, 2 of 5 servers`.
