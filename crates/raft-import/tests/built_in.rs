@@ -118,9 +118,14 @@ fn same_verdicts(seeds: Range<u64>, steps: usize, skip: usize) -> BTreeSet<Check
                 true => checks(&run).first() == clean.first(),
                 // Without a common order, another violation can come first, and other wrong steps show.
                 false if of_world.is_some() => run.verdict() != Verdict::Holds,
-                false => {
-                    !clean.is_empty() || checks(&run).iter().all(|check| matches!(check, Check::Step(_)))
+                // In order, only a follower's next state can show that it lacks a committed entry, and not if it has restarted. Without
+                // order, its first state of a later term does. So this can be found here alone, but the world must have seen it too.
+                false if clean.is_empty() && recorded.violated.contains(&Property::QuorumDurability) => {
+                    checks(&run)
+                        .iter()
+                        .all(|check| *check == Check::Step(StepRule::CommitMajority))
                 }
+                false => !clean.is_empty() || run.findings.is_empty(),
             };
             assert!(
                 is_right,
