@@ -128,6 +128,7 @@ var pictures = (function(exports) {
 		"check-quorum": "off",
 		"stickiness": "off",
 		"promote-at": "100%",
+		"membership": "when-appended",
 		"no-op": "on",
 		"drift-bound": "0%",
 		"reads": "log",

@@ -12,7 +12,7 @@ import type { ViewModel } from '../state/view-model.ts';
 const MOST_FINDINGS = 4;
 
 export function diagnosisOf(
-  { text }: ViewModel,
+  { text, frame }: ViewModel,
   state: State,
   dispatch: Dispatch,
 ): TemplateResult | typeof nothing {
@@ -21,7 +21,10 @@ export function diagnosisOf(
   const { result } = diagnosis;
   if (result === undefined || diagnosis.moves !== state.moves)
     return html`<h3>Leaders and voters</h3><p class="soft" role="status">${state.playing ? 'Pause to see what goes wrong and what helps.' : 'Looking for causes …'}</p>`;
-  if (result === null) return nothing;
+  if (result === null)
+    return frame.protocol !== 'raft' || /^protocol own/m.test(text)
+      ? nothing
+      : html`<h3>Leaders and voters</h3><p class="soft">No causes were looked for. Either the run has more than 2 million events until here, or this part of the page could not be loaded.</p>`;
   const { voters, findings, remedies, longestChangeUs } = result;
   return html`<h3>Leaders and voters</h3>
     <p>${voters}.</p>

@@ -123,8 +123,8 @@ get  x read-index
     The client reads a value: stale, leader-local, read-index or lease. Without a mode, the setting "reads" decides.`;
 
 /** Whether a disk or link with this setting can sometimes be slower: `set fsync 1ms..3ms sometimes 2s..5s 0.1%`. */
-export const canBeRare = ({ kind, scope }: Pick<Setting, 'kind' | 'scope'>): boolean =>
-  kind === 'range' && scope !== '';
+export const canBeRare = ({ kind, scope, group }: Pick<Setting, 'kind' | 'scope' | 'group'>): boolean =>
+  kind === 'range' && scope !== '' && group !== 'timing';
 
 export const SETTINGS: readonly Setting[] = SETTING_ROWS;
 

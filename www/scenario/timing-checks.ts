@@ -37,7 +37,8 @@ export function checkTiming(
   leader: string | null = null,
 ): TimingReport {
   const network = new Network(settings, voters);
-  const timeout = rangeOf(settings, 'election-timeout');
+  const timeouts = voters.map((id) => rangeOf(settings, `election-timeout ${id}`));
+  const timeout = voters.length > 0 ? span(timeouts) : rangeOf(settings, 'election-timeout');
   const heartbeatUs = parseQuantity('time', settingValue(settings, 'heartbeat'));
   const leaders = leader !== null && voters.includes(leader) ? [leader] : voters;
   const roundTrip = span(leaders.map((id) => network.commitTime(id)));
@@ -236,6 +237,11 @@ function* leaseWarnings({
   yield leaseUs <= slowest + heartbeatUs && {
     group: 'reads',
     text: `A lease lasts at most ${duration(Math.max(0, Math.round(leaseUs)))}, but its renewal can take longer. Leases will often expire. Lower the maximum clock drift, or shorten the heartbeat interval.`,
+  };
+  const leases = network.voters.map((id) => rangeOf(settings, `election-timeout ${id}`)[0]);
+  yield Math.max(...leases) > timeout[0] && {
+    group: 'reads',
+    text: 'The servers have different election timeouts. A leader takes its lease from its own, so the others can elect a new leader before it ends, and reads can be stale.',
   };
   const drifts = exceptions(settings, 'drift').map(({ value }) => Math.abs(parseQuantity('drift', value)));
   yield Math.max(0, ...drifts) > boundPpm && {

@@ -7,6 +7,7 @@ import { outcome } from '../explain/outcome.ts';
 import { usOf } from '../explain/steps/settings.ts';
 import { type Step, StoryTeller } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
+import { exceptions } from '../scenario/setting-values.ts';
 import type { Action } from './actions.ts';
 import { type Pace, paceOf } from './pace.ts';
 import type { State } from './state.ts';
@@ -121,9 +122,13 @@ function readAhead(teller: StoryTeller, session: Session, frame: Frame, events: 
   }
 }
 
-/** The value of a setting in µs. Of a range, the end. */
+/** The value of a setting in µs. Of a range, the end; of several servers, the longest. */
 export const longest = ({ settings }: Frame, name: string): number =>
-  usOf(settingValue(settings, name).split('..').at(-1) ?? '');
+  Math.max(
+    ...[settingValue(settings, name), ...exceptions(settings, name).map(({ value }) => value)].map((value) =>
+      usOf(value.split('..').at(-1) ?? ''),
+    ),
+  );
 
 /** Nobody waits for a client that tries longer than this. */
 const LONGEST_WAIT_US = 10_000_000;

@@ -128,6 +128,7 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
                 (&so_far, run.violations()),
                 budget,
             ),
+            exceeded_budget: (run.events() > budget).then_some(budget),
             diagnosis,
         });
     if arguments.json {

@@ -142,6 +142,17 @@ fn a_leader_that_crashes_is_named_with_the_length_of_the_change() {
 }
 
 #[test]
+fn a_change_of_leader_begins_with_the_partition_and_not_when_it_is_noticed() {
+    let (diagnosis, _) = examine(&parse(
+        "servers 3;@0ms timeout S1;@1s partition S1 | S2 S3;@3s end",
+    ));
+    assert!(
+        diagnosis.longest_change > Some(diagnosis.findings[0].total),
+        "{diagnosis:?}"
+    );
+}
+
+#[test]
 fn disks_and_links_that_are_too_slow_for_the_timeouts_are_named() {
     let slow = |setting| answer(&format!("servers 3\n{setting}\n@20s end"));
     assert_eq!(
@@ -359,4 +370,16 @@ fn a_server_with_a_short_timeout_of_its_own_leads_first() {
     let scenario =
         parse("set election-timeout 5s..6s;set election-timeout S4 200ms;@1s end;expect leader S4");
     assert!(raft_lab::experiments::check_expectations(&scenario)[0].holds);
+}
+
+#[test]
+fn a_leader_with_a_longer_timeout_than_the_others_reads_stale_values_under_its_lease() {
+    let holds = |own: &str, expected: &str| {
+        let scenario = parse(&format!(
+            "servers 3;clients 2;set reads lease;set stickiness on;set check-quorum on;{own};@0ms timeout S1;@1s partition S1 C1 | S2 S3 C2;@2s C2 put x=2 via S2;@3s C1 get x via S1;@4s end;expect {expected}"
+        ));
+        raft_lab::experiments::check_expectations(&scenario)[0].holds
+    };
+    assert!(holds("set election-timeout S1 5s..6s", "violation ReadFreshness"));
+    assert!(holds("", "no-violation"));
 }

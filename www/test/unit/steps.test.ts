@@ -396,7 +396,7 @@ test('a distance between two groups and the settings of a system are told in one
   expect(
     story.steps.filter(({ kind }) => kind === 'incident').map(({ text, aside }) => [text, aside]),
   ).toEqual([
-    ['10 settings changed.', 'Servers now wait 1 s to 1.9 s for a leader.'],
+    ['11 settings changed.', 'Servers now wait 1 s to 1.9 s for a leader.'],
     ['S4 and S5 are now 80 ms from S1, S2 and S3.', 'Round trip: 160 ms.'],
   ]);
 });

@@ -149,3 +149,12 @@ test('a warning names the servers that it is about', () => {
   expect(texts('S1')).toEqual([expect.stringContaining('Heartbeats can arrive 160 ms apart at S5')]);
   expect(texts('S2')).toEqual([]);
 });
+
+test('the election timeout of a single server counts', () => {
+  const report = (lines: string) =>
+    checkTiming(settingsOf(`raft 1\nset reads lease\nset stickiness on\n${lines}`), FIVE);
+  expect(report('').warnings).toEqual([]);
+  const { timeout, warnings } = report('set election-timeout S2 500ms..600ms');
+  expect(timeout).toEqual([150_000, 600_000]);
+  expect(warnings.map(({ text }) => text)).toEqual([expect.stringMatching(/different election timeouts/)]);
+});

@@ -11,11 +11,17 @@ const MOST_LINES: usize = 4;
 pub(crate) struct Diagnosed {
     pub(crate) diagnosis: Diagnosis,
     pub(crate) remedies: Vec<Remedy>,
+    /// How many events the trials of remedies may have, if the run alone has more.
+    pub(crate) exceeded_budget: Option<u64>,
 }
 
 /// A line about the voters, and one for each thing that went wrong and that helps.
 pub(crate) fn text(diagnosed: &Diagnosed) -> String {
-    let Diagnosed { diagnosis, remedies } = diagnosed;
+    let Diagnosed {
+        diagnosis,
+        remedies,
+        exceeded_budget,
+    } = diagnosed;
     let mut out = format!("  {}\n", diagnosis.quorum.text());
     for finding in diagnosis.findings.iter().take(MOST_LINES) {
         let _ = writeln!(out, "  {}: {}", finding.effect_text(), finding.cause_text());
@@ -43,6 +49,12 @@ pub(crate) fn text(diagnosed: &Diagnosed) -> String {
         if let Some(risk) = risk {
             let _ = writeln!(out, "    {risk}");
         }
+    }
+    if let Some(most) = exceeded_budget.filter(|_| remedies.is_empty() && !diagnosis.findings.is_empty()) {
+        let _ = writeln!(
+            out,
+            "  no remedy was tried, because the run has more than {most} events: let it end earlier"
+        );
     }
     if let Some(longest) = diagnosis
         .longest_change

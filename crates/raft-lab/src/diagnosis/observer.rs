@@ -244,7 +244,7 @@ impl Observer {
                 let trigger = self.trigger(event);
                 let since = self.useless_since(trigger.as_ref()).unwrap_or(at).min(at);
                 self.outage = Some(Outage::new(since, trigger, self.quorum()));
-                self.change = Some(self.waiting.since.map_or(at, |since| since.min(at)));
+                self.change = Some(self.waiting.since.map_or(since, |waits| waits.min(since)));
                 self.hearing.forget_slowest();
             }
             (None, None) if self.outage.is_none() => self.outage = Some(Outage::new(at, None, self.quorum())),
