@@ -1,4 +1,4 @@
-// A link to the causes and remedies, while something keeps the cluster from having a leader that lasts.
+// A link to the causes and remedies, while something keeps the cluster from having a leader that lasts, or clients from getting answers.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { leaderOf } from '../explain/quorum.ts';
@@ -11,10 +11,11 @@ export const helpLink = (frame: Frame, state: State, dispatch: Dispatch): Templa
     ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>Why, and what helps</button>`
     : nothing;
 
-/** Whether nobody leads although somebody did, or a server asks for votes although somebody leads. */
+/** Whether nobody leads although somebody did. With a leader: whether a server asks for votes, or a client waits again after it got no result. */
 function hasTrouble(frame: Frame): boolean {
-  const { protocol, servers } = frame;
+  const { protocol, servers, clients } = frame;
   const isCandidate = servers.some(({ up, role }) => up && role === 'candidate');
   const hadLeader = servers.some(({ commitIndex, lastIndex }) => commitIndex + lastIndex > 0);
-  return protocol === 'raft' && (leaderOf(frame) ? isCandidate : hadLeader);
+  const isUnserved = clients.some(({ current, last }) => current !== null && last?.outcome === 'unknown');
+  return protocol === 'raft' && (leaderOf(frame) ? isCandidate || isUnserved : hadLeader);
 }

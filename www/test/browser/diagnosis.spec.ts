@@ -24,6 +24,19 @@ test('a cluster without a majority gets its servers back', async ({ page }) => {
   await page.getByRole('button', { name: 'Why, and what helps' }).click();
   const dialog = page.getByRole('dialog', { name: 'Properties of Raft' });
   await expect(dialog).toContainText('S1 and S2 are down, and 2 of 3 voters are needed.');
-  await dialog.getByRole('button', { name: 'Do it now' }).click();
+  await expect(dialog.getByRole('listitem').filter({ hasText: 'recover S3' })).toContainText(
+    'Risk: Do this only if',
+  );
+  await dialog.getByRole('button', { name: 'Do it now' }).first().click();
   await expect.poll(() => page.url()).toContain('restart+S1+S2');
+});
+
+test('a client that gets no answers from a working leader is offered the cause', async ({ page }) => {
+  await page.goto(
+    '/#raft+1/servers+3/set+apply+900ms/set+client-timeout+300ms/0ms+timeout+S1/100ms+load+C1+put+every+100ms/3000ms+end/at=2050ms',
+  );
+  await page.getByRole('button', { name: 'Why, and what helps' }).click();
+  await expect(page.getByRole('dialog', { name: 'Properties of Raft' })).toContainText(
+    'entries more slowly than clients',
+  );
 });
