@@ -142,6 +142,17 @@ fn a_leader_that_crashes_is_named_with_the_length_of_the_change() {
 }
 
 #[test]
+fn a_change_of_leader_begins_with_the_partition_and_not_when_it_is_noticed() {
+    let (diagnosis, _) = examine(&parse(
+        "servers 3;@0ms timeout S1;@1s partition S1 | S2 S3;@3s end",
+    ));
+    assert!(
+        diagnosis.longest_change > Some(diagnosis.findings[0].total),
+        "{diagnosis:?}"
+    );
+}
+
+#[test]
 fn disks_and_links_that_are_too_slow_for_the_timeouts_are_named() {
     let slow = |setting| answer(&format!("servers 3\n{setting}\n@20s end"));
     assert_eq!(
@@ -242,6 +253,43 @@ fn a_leader_that_applies_more_slowly_than_clients_write_is_named() {
 fn an_election_while_the_others_were_down_is_named() {
     let text = "set pre-vote on;@0ms crash S2 S3;@10ms timeout S1;@100ms restart S2 S3;@4s end";
     assert_eq!(like_etcd(text), "election-without-voters S2 S3");
+    let (diagnosis, _) = examine(&parse(&format!("servers 3;set election-timeout 1s..2s;{text}")));
+    let told = diagnosis.findings[0].cause_text();
+    assert!(
+        told.starts_with("S1 asked for votes while S2 and S3 were down."),
+        "{told}"
+    );
+}
+
+#[test]
+fn a_second_voter_that_never_starts_is_named() {
+    for counts in ["when-appended", "when-applied"] {
+        let text = format!("servers 2;voters 1;set membership {counts};@0ms crash S2;@1s add S2;@4s end");
+        assert_eq!(
+            answer(&text),
+            "no-majority S2: restart S2, recover S1",
+            "{counts}"
+        );
+    }
+}
+
+#[test]
+fn a_voter_that_does_not_know_of_a_removal_still_needs_the_removed_one() {
+    let text = "servers 2;set membership when-applied;set latency 10ms;@0ms timeout S1;@1s remove S1;@1015ms cut S1->S2;@2s crash S1;@2s heal;@6s end";
+    assert!(answer(text).starts_with("no-majority S1"), "{}", answer(text));
+    assert!(answer(text).ends_with("recover S2"), "{}", answer(text));
+}
+
+#[test]
+fn after_a_recovery_only_its_voters_count() {
+    let (diagnosis, _) = examine(&parse("servers 3;@1s crash S2 S3;@2s recover S1;@2001ms end"));
+    assert_eq!(diagnosis.quorum.text(), "1 voter, 1 needed; none may fail");
+}
+
+#[test]
+fn a_leader_without_a_majority_that_keeps_others_from_an_election_is_named() {
+    let text = "servers 4;voters 3;@0ms timeout S1;@0ms cut S1->S4;@300ms add S4;@400ms crash S3;@3s end";
+    assert_eq!(answer(text), "leader-cut-off S1");
 }
 
 #[test]
@@ -301,6 +349,7 @@ fn as_many_voters_as_may_fail_can_crash_and_no_more() {
         (3, "@1s stall S3 60s", 0),
         (3, "@1s cut S2->S3", 0),
         (3, "@1s set loss S3->S1 100%", 0),
+        (3, "@1s set bandwidth S3->S2 100B/s", 0),
         (3, "@3999ms set disk S2 full", 0),
         (5, "@3999ms set fsync S4 10s", 1),
         (5, "@1s cut S2->S3", 2),
@@ -321,4 +370,16 @@ fn a_server_with_a_short_timeout_of_its_own_leads_first() {
     let scenario =
         parse("set election-timeout 5s..6s;set election-timeout S4 200ms;@1s end;expect leader S4");
     assert!(raft_lab::experiments::check_expectations(&scenario)[0].holds);
+}
+
+#[test]
+fn a_leader_with_a_longer_timeout_than_the_others_reads_stale_values_under_its_lease() {
+    let holds = |own: &str, expected: &str| {
+        let scenario = parse(&format!(
+            "servers 3;clients 2;set reads lease;set stickiness on;set check-quorum on;{own};@0ms timeout S1;@1s partition S1 C1 | S2 S3 C2;@2s C2 put x=2 via S2;@3s C1 get x via S1;@4s end;expect {expected}"
+        ));
+        raft_lab::experiments::check_expectations(&scenario)[0].holds
+    };
+    assert!(holds("set election-timeout S1 5s..6s", "violation ReadFreshness"));
+    assert!(holds("", "no-violation"));
 }
