@@ -28,6 +28,7 @@ const otherRelease = (theirs: string, ours: string): string =>
   `This link was made with release ${theirs}. This page is release ${ours}, and runs the same scenario differently.`;
 const CHANGED = 'This link was cut off or changed, so you may not see what its author saw.';
 const TOO_LONG = 'This link is longer than a link can be. The page keeps the current run.';
+const TOO_FAR = 'It takes long to reach the moment of this link, so the page has stopped earlier. You can play on.';
 const NO_LINK = 'This address links to no scenario: after the #, a link begins with “raft+1”.';
 
 /** The functions of the page that the permalink uses. */
@@ -137,7 +138,9 @@ export class LinkOpener {
     const on = () => {
       if (this.#host.state().moves === moves) this.#goTo(session, atUs, until);
     };
-    if (reached < atUs && reached > before && performance.now() < until) setTimeout(on);
+    if (reached >= atUs || reached <= before) return;
+    if (performance.now() < until) setTimeout(on);
+    else this.#host.dispatch({ type: 'commandRefused', message: TOO_FAR });
   }
 
   /** Compares the run's fingerprint with the link's. If they differ, says so and offers the build in which they do not. */
