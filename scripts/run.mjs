@@ -10,6 +10,7 @@ import { releases } from './lib/releases.mjs';
 import { openInBrowser, serve } from './lib/server.mjs';
 import { Stop } from './lib/shell.mjs';
 import { sizeTable } from './lib/size.mjs';
+import { slowTests } from './lib/slow-tests.mjs';
 import { test } from './lib/test.mjs';
 
 const commands = {
@@ -41,8 +42,10 @@ const commands = {
     await build();
     console.log(`\n${sizeTable('dist')}`);
   },
-  /** Runs all tests and checks. */
+  /** Runs the tests and checks. */
   test,
+  /** Runs the tests that take too long for `test`. */
+  'test:slow': slowTests,
   /** Compares random scenarios natively and in WebAssembly. */
   determinism,
   /** Runs the fuzzer. */

@@ -35,8 +35,15 @@ export async function installAndCompile() {
   await buildQuickjs();
 }
 
-/** Installs `node_modules/` from the lock file. */
-export async function installNpmPackages() {
+let installing;
+
+/** Installs `node_modules/` from the lock file. Steps that run at the same time share one installation. */
+export function installNpmPackages() {
+  installing ??= installFromLockFile();
+  return installing;
+}
+
+async function installFromLockFile() {
   await ifChanged('node_modules', ['package-lock.json'], async () => {
     if (!which('npm')) throw new Stop('npm is missing: install Node together with npm.');
     const args = ['ci', '--no-audit', '--no-fund'];
@@ -84,8 +91,16 @@ export async function buildQuickjs() {
   });
 }
 
+/** It has its own target folder, because a second Cargo in the same folder would wait for the first. */
 function xtask(...args) {
-  const options = ['--quiet', '--locked', '--manifest-path', 'xtask/Cargo.toml', '--target-dir', 'target'];
+  const options = [
+    '--quiet',
+    '--locked',
+    '--manifest-path',
+    'xtask/Cargo.toml',
+    '--target-dir',
+    'target/xtask',
+  ];
   return run('cargo', ['run', ...options, '--', ...args]);
 }
 

@@ -4,7 +4,7 @@ import { buildEngine, installNpmPackages } from './build.mjs';
 import { LINTING, requireRust } from './rust.mjs';
 import { ask, npmBin, run, runQuietly, Stop, say, which } from './shell.mjs';
 
-const XTASK = ['--manifest-path', 'xtask/Cargo.toml', '--target-dir', 'target'];
+const XTASK = ['--manifest-path', 'xtask/Cargo.toml', '--target-dir', 'target/xtask'];
 const DENY = ['bans', 'licenses', 'sources'];
 const DOC = ['doc', '--no-deps', '--locked'];
 const NO_WARNINGS = { RUSTDOCFLAGS: '-D warnings' };
@@ -21,11 +21,15 @@ const CHECKS = [
   ['Rust documentation of the published crate', 'cargo', [...DOC, '-p', 'raft-playground-core'], NO_WARNINGS],
 ];
 
-/** Checks that read all Rust code. The tests lint it while they compile it. */
-const ALL_RUST = [
-  ['Rust lints', 'cargo', ['clippy', '--workspace', '--all-targets', '--locked', '--', '-D', 'warnings']],
-  ['Rust documentation', 'cargo', [...DOC, '--workspace'], NO_WARNINGS],
+/** Lints all Rust code. The tests lint what they compile, which is all but the WebAssembly bindings. */
+export const RUST_LINTS = [
+  'Rust lints',
+  'cargo',
+  ['clippy', '--workspace', '--all-targets', '--locked', '--', '-D', 'warnings'],
 ];
+
+/** Checks that read all Rust code. */
+const ALL_RUST = [RUST_LINTS, ['Rust documentation', 'cargo', [...DOC, '--workspace'], NO_WARNINGS]];
 
 /** Checks that need cargo-deny. */
 const DENIALS = [
@@ -55,7 +59,8 @@ export async function countChecks(more = []) {
   return count;
 }
 
-async function requireComponents() {
+/** Adds Clippy and rustfmt if they are missing. */
+export async function requireComponents() {
   const missing = ['clippy', 'fmt'].some((name) => ask('cargo', [name, '--version']) === undefined);
   if (!missing) return;
   const add = ['component', 'add', 'clippy', 'rustfmt'];

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { debianInstall, isDebianRoot } from './debian.mjs';
-import { ask, runQuietly, Stop, which } from './shell.mjs';
+import { ask, root, runQuietly, Stop, which } from './shell.mjs';
 
 /** The browser's target. */
 export const WASM = 'wasm32-unknown-unknown';
@@ -19,6 +19,9 @@ export const LINTING = {
   RUSTC_WORKSPACE_WRAPPER: 'clippy-driver',
   CLIPPY_ARGS: '-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__',
 };
+
+/** Like LINTING, and the code of tests is not optimised. */
+export const TESTING = { ...LINTING, RUSTC_WORKSPACE_WRAPPER: join(root, 'scripts/lib/compile-test.sh') };
 
 /** Stops with one sentence if Rust or a linker is missing, or if Rust is too old. */
 export function requireRust() {

@@ -1,25 +1,44 @@
-// Runs all tests, the quick ones first, and prints one line with the total.
+// Runs the tests and prints one line with the total. slow-tests.mjs runs those that take too long.
 
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { requireBrowser, tryFirefox } from './browser.mjs';
-import { build, installAndCompile } from './build.mjs';
-import { countChecks } from './check.mjs';
+import { build, installNpmPackages } from './build.mjs';
+import { countChecks, requireComponents } from './check.mjs';
 import { compare } from './determinism.mjs';
-import { BARE, cargoFor, LINTING, requireRust } from './rust.mjs';
+import { BARE, cargoFor, requireRust, TESTING, WASM } from './rust.mjs';
 import { npmBin, run, runAndRead, Stop, say } from './shell.mjs';
 
-/** Installs what the tests need, runs all of them, prints the total, and fails if a test failed. */
+/** Installs what the tests need, runs them, prints the total, and fails if a test failed. */
 export async function test() {
   requireRust();
   const bare = await cargoFor(BARE);
-  await installAndCompile();
-  const counts = [await countChecks(), await withoutStd(bare)];
-  const [{ browser, firefox }] = await Promise.all([installBrowsers(), build(), compileRustTests()]);
+  await cargoFor(WASM); // it may install something, and so may the next step
+  await requireComponents();
+  // Each build leaves a core idle at times, and installing waits for the network. So they all run at once.
+  const [{ browser, firefox }] = await allSettled([
+    installNpmPackages().then(installBrowsers),
+    build(),
+    compileRustTests(),
+  ]);
   // No suite keeps all cores busy, so two run at a time. One shows its progress, and the other prints its output when it ends.
-  counts.push(...(await Promise.all([unitTests(), cargoTests()])));
-  counts.push(await sameEverywhere());
+  const [shown, rust] = await Promise.all([checksAndUnitTests(), cargoTests(['--workspace'], TESTING)]);
+  const counts = [...shown, rust, await withoutStd(bare)];
   counts.push(...(await Promise.all([browserTests(browser), firefoxTests(browser, firefox)])));
+  printTotal(counts);
+}
 
+/** Like `Promise.all`, but lets all steps end before it throws. So the message of a failure is the last thing that is printed. */
+async function allSettled(steps) {
+  await Promise.allSettled(steps);
+  return Promise.all(steps);
+}
+
+async function checksAndUnitTests() {
+  return [await countChecks(), await unitTests(), await sameEverywhere()];
+}
+
+/** Prints one line with the sum of these counts, and fails if a test failed. */
+export function printTotal(counts) {
   const total = (key) => counts.reduce((sum, count) => sum + count[key], 0);
   const skipped = total('skipped') > 0 ? `, ${total('skipped')} skipped` : '';
   console.log(`\n${total('passed')} passed, ${total('failed')} failed${skipped}`);
@@ -27,7 +46,7 @@ export async function test() {
 }
 
 /** One after the other, because a system installs only one package at a time. */
-async function installBrowsers() {
+export async function installBrowsers() {
   return { browser: await requireBrowser(), firefox: await tryFirefox() };
 }
 
@@ -39,17 +58,19 @@ async function withoutStd({ program, args, env }) {
   return honest(ok, { passed: Number(ok), failed: 0, skipped: 0 });
 }
 
-const CARGO_TEST = ['test', '--workspace', '--no-fail-fast', '--locked'];
+const CARGO_TEST = ['test', '--no-fail-fast', '--locked'];
 
-async function compileRustTests() {
+/** Also builds `target/debug/raft`. */
+export async function compileRustTests() {
   say('Compiling and linting the Rust tests');
-  if (!(await run('cargo', [...CARGO_TEST, '--no-run'], LINTING))) {
+  if (!(await run('cargo', [...CARGO_TEST, '--workspace', '--no-run'], TESTING))) {
     throw new Stop('The Rust code has errors or warnings: see above.');
   }
 }
 
-async function cargoTests() {
-  const { ok, output } = await runAndRead('cargo', [...CARGO_TEST, '--quiet'], LINTING);
+/** Runs `cargo test` with these arguments and this environment. */
+export async function cargoTests(args, env) {
+  const { ok, output } = await runAndRead('cargo', [...CARGO_TEST, '--quiet', ...args], env);
   say(`Rust tests\n${output}`);
   const count = { passed: 0, failed: 0, skipped: 0 };
   for (const [, passed, failed, ignored] of output.matchAll(/ (\d+) passed; (\d+) failed; (\d+) ignored/g)) {
@@ -61,7 +82,7 @@ async function cargoTests() {
 }
 
 /** Unit tests of the page and of the compiled engine, in Node. */
-async function unitTests() {
+export async function unitTests() {
   say("Tests of the page's parts");
   const report = freshReport('vitest');
   const ok = await run(npmBin('vitest'), [
@@ -82,7 +103,7 @@ async function sameEverywhere() {
 }
 
 /** Tests of the built page in Chromium. */
-async function browserTests(browser) {
+export async function browserTests(browser) {
   say('Tests in a browser');
   const report = freshReport('playwright');
   const env = { BROWSER_PATH: browser, PLAYWRIGHT_JSON_OUTPUT_FILE: report };
@@ -92,7 +113,7 @@ async function browserTests(browser) {
 }
 
 /** What differs between browsers, in Firefox. */
-async function firefoxTests(browser, firefox) {
+export async function firefoxTests(browser, firefox) {
   const env = { BROWSER_PATH: browser, ...(firefox && { FIREFOX_PATH: firefox }) };
   const tests = ['--test', '--test-reporter=spec', 'www/test/firefox/firefox.test.mjs'];
   const { ok, output } = await runAndRead(process.execPath, tests, env);
