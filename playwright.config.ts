@@ -14,6 +14,8 @@ export default defineConfig({
     // No test: `npm run gallery` takes screenshots.
     { name: 'gallery', testDir: 'www/test/gallery', testMatch: 'screens.ts' },
   ],
+  // A test with the tag @slow repeats what a quicker test checks. Only `npm run test:slow` runs it.
+  ...(!process.env.SWEEP && { grepInvert: /@slow/ }),
   outputDir: 'test-results',
   forbidOnly: Boolean(process.env.CI),
   fullyParallel: true,

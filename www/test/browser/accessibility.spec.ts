@@ -1,5 +1,5 @@
-// Checks the accessibility of each view, group of controls and dialog once in each theme. Sizes take turns. `npm run test:slow` checks all of
-// them at each size, and so does fit.spec.ts with the whole page. lessons.spec.ts checks the lessons.
+// Checks the accessibility of each view, group of controls and dialog once. Sizes take turns, and some parts are checked in the dark theme too.
+// `npm run test:slow` checks each at all sizes in both themes, and so does fit.spec.ts with the whole page. lessons.spec.ts checks the lessons.
 
 import type { Page } from '@playwright/test';
 import { GROUPS } from '../../scenario/vocabulary.ts';
@@ -12,6 +12,7 @@ import {
   leader,
   open,
   playUntil,
+  sample,
   test,
 } from './page.ts';
 
@@ -158,7 +159,9 @@ for (const [what, looks] of Object.entries(LOOKS))
     await page.setViewportSize({ width: 1440, height: 900 });
     await open(page);
     await playUntil(page, leader(page));
-    for (const [at, { size, name, part, show }] of looks.entries()) {
+    const inDark = sample(looks, 5);
+    for (const [at, look] of looks.entries()) {
+      const { size, name, part, show } = look;
       const sizes = size ? [size] : inTurn(SIZES, at);
       if (size) await resize(page, size);
       await show(page);
@@ -166,7 +169,9 @@ for (const [what, looks] of Object.entries(LOOKS))
       await expect(page.getByText(/^(Loading|Creating) ?.*…$/)).toHaveCount(0);
       for (const each of sizes) {
         await resize(page, each);
-        for (const colorScheme of ['dark', 'light'] as const) {
+        for (const colorScheme of inDark.includes(look)
+          ? (['dark', 'light'] as const)
+          : (['light'] as const)) {
           await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
           expect
             .soft(await accessibilityProblems(page, part), `${name}, ${colorScheme}, ${each}`)

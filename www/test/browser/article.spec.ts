@@ -20,7 +20,7 @@ test('an article has one button and one link, which opens the same moment', asyn
   await expect(link).toHaveAttribute('href', /\/at=460ms$/);
 });
 
-test('the share dialog offers the stage for other pages, also from the workbench', async ({ page }) => {
+test('the share dialog offers the stage for other pages, also from the workbench @slow', async ({ page }) => {
   await open(page);
   await page.keyboard.press('s');
   const text = page.getByRole('textbox', { name: 'Text to copy' });

@@ -54,7 +54,7 @@ test('a branch is renamed, compared with another one and deleted', async ({ page
   await expect(server(page, /crashed/)).toHaveCount(0);
 });
 
-test('the keyboard can switch to another branch', async ({ page }) => {
+test('the keyboard can switch to another branch @slow', async ({ page }) => {
   const first = await withoutLeader(page);
   await page.keyboard.press('b');
   const main = page.getByRole('dialog').getByRole('button', { name: /^main/ });

@@ -33,7 +33,7 @@ test('the page is accessible, also with the keyboard and on a phone', async ({ p
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
-test('the page searches without workers where they are not allowed', async ({ page }) => {
+test('the page searches without workers where they are not allowed @slow', async ({ page }) => {
   await page.addInitScript(() => {
     window.Worker = class {
       constructor() {

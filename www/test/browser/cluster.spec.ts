@@ -16,7 +16,7 @@ test('after the leader crashes, the others elect a new one', async ({ page }) =>
   await expect(page.getByRole('button', { name: /^\d+ properties hold$/ })).toBeVisible();
 });
 
-test('a partition isolates the leader, the others elect a new one, and healing reunites the cluster', async ({
+test('a partition isolates the leader, the others elect a new one, and healing reunites the cluster @slow', async ({
   page,
 }) => {
   await open(page);
@@ -66,7 +66,7 @@ test('a written value is committed on every server', async ({ page }) => {
   await playUntil(page, page.getByRole('button', { name: /^Client C1, put colour=blue ✓/ }));
 });
 
-test('a command in the past starts a branch, and the old branch stays', async ({ page }) => {
+test('a command in the past starts a branch, and the old branch stays @slow', async ({ page }) => {
   await open(page);
   await playUntil(page, leader(page));
   const first = (await leader(page).getAttribute('aria-label'))?.slice(0, 2) ?? '';
@@ -214,7 +214,7 @@ test('gestures in the cluster cut links, create partitions and expire timers; th
   await expect(page.getByRole('button', { name: 'Link S2 to S4, cut in this direction' })).toHaveCount(1);
 });
 
-test('the space-time diagram zooms from an hour to microseconds and shows the causes of an event', async ({
+test('the space-time diagram zooms from an hour to microseconds and shows the causes of an event @slow', async ({
   page,
 }) => {
   await open(page);
@@ -233,7 +233,7 @@ test('the space-time diagram zooms from an hour to microseconds and shows the ca
   await expect(axis.last()).toHaveText(/ms$/);
 });
 
-test('copies of a message and held messages are labelled', async ({ page }) => {
+test('copies of a message and held messages are labelled @slow', async ({ page }) => {
   await open(page);
   await runText(page, 'raft 1\nservers 3\nset latency 40ms\n@10ms timeout S1\n');
   const asks = (marks: string) => server(page, new RegExp(`^S1 to S2, requests a vote, term 1${marks}$`));

@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
-import { expect, open, test } from './page.ts';
+import { expect, open, sample, test } from './page.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -37,11 +37,14 @@ function isSame(a = '', b = ''): boolean {
   );
 }
 
-for (const [title, name] of [
-  ['A stale read from a deposed leader', 'leader-local-read'],
-  ['Two leaders: servers vote twice', 'broken/one-vote'],
-  ['Two-phase commit: one server tells the others', 'one-was-told'],
-] as const)
+for (const [title, name] of sample(
+  [
+    ['A stale read from a deposed leader', 'leader-local-read'],
+    ['Two leaders: servers vote twice', 'broken/one-vote'],
+    ['Two-phase commit: one server tells the others', 'one-was-told'],
+  ] as const,
+  3,
+))
   test(`raft picture ${name} draws what the page exports`, async ({ page }) => {
     await open(page, title);
     await page.keyboard.press('End');

@@ -50,7 +50,7 @@ test('a setting can be typed, changed with a slider, reset and undone, and expla
   await expect(page.getByRole('button', { name: 'Nothing to undo' })).toBeVisible();
 });
 
-test('one end of a range moves the other end only if they would cross', async ({ page }) => {
+test('one end of a range moves the other end only if they would cross @slow', async ({ page }) => {
   await open(page);
   await chooseControls(page, 'Timing');
   const [least, most] = [
@@ -102,7 +102,7 @@ test('faults apply to the leader, to one server, or to several servers at once',
   for (const id of others) await expect(server(page, new RegExp(`^${id}, .*no power`))).toHaveCount(0);
 });
 
-test('a partition of many cut links takes one click, and one undo', async ({ page }) => {
+test('a partition of many cut links takes one click, and one undo @slow', async ({ page }) => {
   await open(page);
   await playUntil(page, leader(page));
   await chooseControls(page, 'Network');
@@ -171,7 +171,7 @@ test('a disabled rule is marked, and a scenario shows a violation without it', a
   await expect(page.getByText('Election Safety is violated:')).toBeVisible();
 });
 
-test('a setting at time 0 becomes a line without a time, also after undo', async ({ page }) => {
+test('a setting at time 0 becomes a line without a time, also after undo @slow', async ({ page }) => {
   await open(page);
   await runText(page, 'raft 1\nservers 3\n@300ms C1 put x=1\n');
   await page.keyboard.press('Home');
@@ -198,7 +198,7 @@ test('a setting at time 0 becomes a line without a time, also after undo', async
   await expect(heartbeat).toHaveValue('50ms');
 });
 
-test('the settings of a real system are applied together, at the start or later', async ({ page }) => {
+test('the settings of a real system are applied together, at the start or later @slow', async ({ page }) => {
   await open(page);
   await chooseControls(page, 'Start');
   await page.getByLabel('System', { exact: true }).selectOption('etcd');

@@ -19,7 +19,7 @@ test('the page names the server that disturbs the others, and runs again with th
   await expect.poll(() => page.url()).toContain('set+pre-vote+on/100ms+timeout+S1');
 });
 
-test('a cluster without a majority gets its servers back', async ({ page }) => {
+test('a cluster without a majority gets its servers back @slow', async ({ page }) => {
   await page.goto('/#raft+1/servers+3/100ms+timeout+S1/1000ms+crash+S1+S2/5000ms+end/at=3000ms');
   await page.getByRole('button', { name: 'Why, and what helps' }).click();
   const dialog = page.getByRole('dialog', { name: 'Properties of Raft' });

@@ -69,7 +69,9 @@ test.describe('on the stage', () => {
     await expect(page.getByTitle(/^Undo set election-timeout /)).toBeVisible();
   });
 
-  test('after a loop and Split off, H heals the network and Z takes the partition back', async ({ page }) => {
+  test('after a loop and Split off, H heals the network and Z takes the partition back @slow', async ({
+    page,
+  }) => {
     await visit(page);
     const place = () => server(page, /^S4, /).locator('.name').boundingBox();
     const usual = await place();
@@ -84,7 +86,7 @@ test.describe('on the stage', () => {
     }
   });
 
-  test('the distance of a group is set by keyboard', async ({ page }) => {
+  test('the distance of a group is set by keyboard @slow', async ({ page }) => {
     await visit(page);
     await page.keyboard.press('End');
     await page.keyboard.press('4');
@@ -126,7 +128,7 @@ test.describe('on the stage', () => {
   });
 });
 
-test('in the workbench, a distance replaces the partition of a loop and is part of the scenario', async ({
+test('in the workbench, a distance replaces the partition of a loop and is part of the scenario @slow', async ({
   page,
 }) => {
   await open(page);

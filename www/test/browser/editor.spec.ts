@@ -74,7 +74,7 @@ test('an error is underlined and explained while the last valid text keeps runni
   expect(await timeMs(page)).toBeCloseTo(before, 0);
 });
 
-test('all errors are listed, and the changes can be discarded', async ({ page }) => {
+test('all errors are listed, and the changes can be discarded @slow', async ({ page }) => {
   await open(page);
   const editor = await openEditor(page);
   await expect(editor).toContainText('# Five servers start');
@@ -208,7 +208,7 @@ test('a click or a key on the time of a line moves the playhead there, and past 
   await expect.poll(() => timeMs(page)).toBe(2500);
 });
 
-test('the controls and the text show the same values', async ({ page }) => {
+test('the controls and the text show the same values @slow', async ({ page }) => {
   await open(page);
   await runText(page, 'raft 1 # mine\nservers 3\n');
   await chooseControls(page, 'Start');

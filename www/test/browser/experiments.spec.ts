@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Download, Page } from '@playwright/test';
-import { accessibilityProblems, expect, test } from './page.ts';
+import { accessibilityProblems, expect, inTurn, test } from './page.ts';
 
 /** Small enough for a slow machine. */
 const SMALL = `vary election-timeout 150ms..160ms, 150ms..300ms
@@ -97,7 +97,7 @@ test('results can be saved', async ({ page }) => {
   expect((await save('PNG')).suggestedFilename()).toMatch(/\.png$/);
 });
 
-for (const colorScheme of ['light', 'dark'] as const)
+for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
   test(`the page is accessible, also on a phone (${colorScheme})`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await page.goto('./?experiments');
@@ -113,7 +113,7 @@ for (const colorScheme of ['light', 'dark'] as const)
 test.describe('on a first visit', () => {
   test.use({ isFirstVisit: true });
 
-  test('the playground leads to the experiments, and each has its own address', async ({ page }) => {
+  test('the playground leads to the experiments, and each has its own address @slow', async ({ page }) => {
     await page.goto('./');
     await page.getByRole('link', { name: 'Experiments' }).click();
     await page.getByRole('link', { name: 'Batching' }).click();

@@ -135,7 +135,7 @@ test('a PNG has twice the resolution of the page', async ({ page }) => {
   expect((await colours(page, bytes)).size).toBeGreaterThan(20);
 });
 
-test('a picture can have fixed light or dark colours', async ({ page, browser }) => {
+test('a picture can have fixed light or dark colours @slow', async ({ page, browser }) => {
   await open(page);
   await openDialog(page);
   await dialog(page).getByRole('combobox', { name: 'for pages' }).selectOption('dark');
@@ -223,7 +223,7 @@ test('the trace and the history can be saved as JSON Lines with the keyboard', a
   await expect(dialog(page)).toHaveCount(0);
 });
 
-test('the comparison of the read modes can be saved as a picture', async ({ page, browser }) => {
+test('the comparison of the read modes can be saved as a picture @slow', async ({ page, browser }) => {
   await open(page);
   await chooseScenario(page, 'Five ways to read');
   await expect(page.getByRole('table', { name: 'Comparison of the read modes' })).toBeVisible();

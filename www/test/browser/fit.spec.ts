@@ -7,11 +7,13 @@ import {
   chooseControls,
   chooseScenario,
   expect,
+  inTurn,
   leader,
   open,
   openEditor,
   playUntil,
   runText,
+  sample,
   scenarioTitle,
   test,
 } from './page.ts';
@@ -160,7 +162,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   yield 'the name of a branch';
 }
 
-for (const [width, height] of SIZES) {
+for (const [width, height] of sample(SIZES, 4)) {
   test(`everything fits at ${width}×${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page);
@@ -191,7 +193,7 @@ test('the toolbar has room for all buttons at every width, and none moves when a
     await page.goto('about:blank');
     await page.goto(address);
     await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
-    for (const width of [1700, 1560, 1440, 1260, 1100, 800, 700, 640, 390, 320]) {
+    for (const width of sample([1700, 1560, 1440, 1260, 1100, 800, 700, 640, 390, 320], 3)) {
       await page.setViewportSize({ width, height: 800 });
       await page.keyboard.press('Home');
       await settled(page);
@@ -210,7 +212,7 @@ test('the toolbar has room for all buttons at every width, and none moves when a
 });
 
 test('nine servers and nine clients fit as well', async ({ page }) => {
-  for (const [width, height] of SIZES) {
+  for (const [width, height] of inTurn(SIZES, 1)) {
     await page.setViewportSize({ width, height });
     await open(page, 'Nine servers tolerate four failures');
     await page.keyboard.press('End');
@@ -225,7 +227,7 @@ test('nine servers and nine clients fit as well', async ({ page }) => {
 });
 
 test('every view can be shown alone at every size', async ({ page }) => {
-  for (const [width, height] of SIZES) {
+  for (const [width, height] of inTurn(SIZES, 3)) {
     await page.setViewportSize({ width, height });
     await open(page);
     await playUntil(page, leader(page));
@@ -267,7 +269,7 @@ test('the attribute view shows one view alone', async ({ page }) => {
 test('dividers move with the pointer and with the keyboard, and nothing overlaps afterwards', async ({
   page,
 }) => {
-  for (const [width, height] of SIZES.slice(1)) {
+  for (const [width, height] of inTurn(SIZES.slice(1), 1)) {
     await page.setViewportSize({ width, height });
     await open(page);
     await playUntil(page, leader(page));

@@ -8,7 +8,7 @@ import { expect, expectProblems, test } from './page.ts';
 test.use({ bypassCSP: true }); // a policy would hide that a script could run
 
 /** The number of elements and of messages to try. `HOSTILE=20000` runs for a whole night. */
-const COUNT = Number(process.env.HOSTILE ?? 250);
+const COUNT = Number(process.env.HOSTILE ?? (process.env.SWEEP ? 250 : 40));
 
 const ATTRIBUTES = [
   'scenario',

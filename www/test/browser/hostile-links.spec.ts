@@ -8,7 +8,7 @@ import { expect, test } from './page.ts';
 test.use({ bypassCSP: true }); // a policy would hide that a script could run
 
 /** How many links to test. Set `HOSTILE=20000` for a long run. */
-const COUNT = Number(process.env.HOSTILE ?? 300);
+const COUNT = Number(process.env.HOSTILE ?? (process.env.SWEEP ? 300 : 40));
 
 const PIECES = [
   ...MARKUP.map((markup) => markup.replace(/\s/g, '+')),

@@ -44,7 +44,7 @@ test('a paused page requests no frames and no timers', async ({ page }) => {
   await expect.poll(() => withinASecond(page)).toEqual({ frames: 0, timers: 0 });
 });
 
-test('an open editor requests no frames and no timers either', async ({ page }) => {
+test('an open editor requests no frames and no timers either @slow', async ({ page }) => {
   await counting(page);
   await open(page);
   const editor = await openEditor(page);

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { accessibilityProblems, expect, goToPage, inTurn, open, sample, server, test } from './page.ts';
+import { accessibilityProblems, expect, goToPage, inTurn, open, server, test } from './page.ts';
 import { smallTexts } from './small-text.ts';
 
 const LESSONS = readFileSync('lessons/order', 'utf8').match(/^\S+/gm) ?? [];
@@ -50,8 +50,7 @@ async function expectAccessible(page: Page, part: string): Promise<void> {
   }
 }
 
-// These have all kinds of picture between them.
-for (const name of process.env.SWEEP ? LESSONS : ['19-figure-7', '11-reading', '13-transfer'])
+for (const name of process.env.SWEEP ? LESSONS : ['19-figure-7'])
   test(`${name}: the keyboard alone leads to the end, and no text is smaller than 16 px`, async ({
     page,
   }) => {
@@ -74,7 +73,7 @@ const SMALL_SIZES = [
 
 test.describe('by touch', () => {
   test.use({ hasTouch: true });
-  for (const [n, name] of sample(LESSONS, 12).entries())
+  for (const [n, name] of inTurn(LESSONS, 11).entries())
     for (const viewport of inTurn(SMALL_SIZES, n))
       test(`${name} can be completed at ${viewport.width}×${viewport.height}`, async ({ page }) => {
         await page.setViewportSize(viewport);
@@ -114,7 +113,7 @@ test('a double click and a held key skip no text, and Space plays and pauses', a
   await expect(server(page, /crashed/)).toHaveCount(0);
 });
 
-test('the reader’s own run and the workbench lead back to the same screen', async ({ page }) => {
+test('the reader’s own run and the workbench lead back to the same screen @slow', async ({ page }) => {
   await openLesson(page, '06-figure-8');
   await goToStep(page, '(c) S1 leads term 4');
   await expect(page.locator('.marked .content')).toHaveText(['x=1', 'x=1', 'x=1']);
@@ -160,7 +159,7 @@ test('a reader chooses a lesson in the list, and completes a task on the workben
   await expect(server(page, /^S1, /)).toBeFocused(); // the focus stays where the reader works
 });
 
-test('the menu of a server hands over in the task about it', async ({ page }) => {
+test('the menu of a server hands over in the task about it @slow', async ({ page }) => {
   await openLesson(page, '13-transfer');
   await goToStep(page, 'Can you hand over the leadership?');
   await server(page, /^S1, /).click();

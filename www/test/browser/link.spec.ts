@@ -53,12 +53,19 @@ test('a program that never ends is refused with its function, as a link and on W
 }) => {
   const program = 'function ElectionTimeout(me) { Array.prototype.reverse.call({ length: 2 ** 53 - 1 }); }';
   const link = encodeURIComponent(`raft 1\nprotocol own\nservers 3\n@0ms timeout S1\nprogram\n${program}`);
+  // In the page and its workers, the clock advances only when it is read. With the real one, the sentence would depend on the machine's load.
+  const clock = 'globalThis.testTime ??= ((performance.now = () => (globalThis.testTime += 2)), 0);';
+  await context.route('**/assets/*.js', async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: clock + (await response.text()) });
+  });
   const editor = await context.newPage();
   await Promise.all([page.goto(`./#${link}`), editor.goto(`./?own#${link}`)]);
   for (const one of [page, editor])
     await expect(one.getByRole('alert').first()).toContainText('ElectionTimeout did not end');
   await chooseScenario(page, 'The leader crashes');
   await expect(page.getByRole('alert')).toHaveCount(0);
+  await context.unrouteAll({ behavior: 'ignoreErrors' }); // the page may still load parts
 });
 
 test('the address contains the reader’s commands, and Back returns to the previous scenario', async ({

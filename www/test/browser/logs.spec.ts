@@ -89,7 +89,7 @@ test('the inspector shows which servers have an entry and since when it is commi
   await expect(inspector.getByRole('row', { name: /^S3 on disk –/ })).toBeVisible();
 });
 
-test('the inspector names the majorities that an uncommitted entry needs', async ({ page }) => {
+test('the inspector names the majorities that an uncommitted entry needs @slow', async ({ page }) => {
   await open(page);
   await runText(
     page,

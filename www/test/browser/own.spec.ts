@@ -115,7 +115,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await expect(page.getByRole('group', { name: 'Cluster' })).toBeVisible();
 });
 
-test('a rule about entries is told with the logs, beside the line that did it', async ({ page }) => {
+test('a rule about entries is told with the logs, beside the line that did it @slow', async ({ page }) => {
   const solution = readFileSync('crates/raft-own/src/course/solution.js', 'utf8');
   const buffer = Buffer.from(solution.replace(/^ *(?:if \(request\.lastLogTerm|\/\/).*\n/gm, ''));
   await page.goto('./?own');

@@ -4,15 +4,8 @@ import { readFileSync } from 'node:fs';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
 import { GROUPS } from '../../scenario/vocabulary.ts';
 
+export { inTurn, sample } from '../sample.ts';
 export { expect };
-
-/** Every `n`th of these cases. `npm run test:slow` tries all of them, which takes minutes. */
-export const sample = <T>(all: readonly T[], n: number): T[] =>
-  process.env.SWEEP ? [...all] : all.filter((_, at) => at % n === 0);
-
-/** One of these cases, another one for each `n`. `npm run test:slow` tries all of them. */
-export const inTurn = <T>(all: readonly T[], n: number): T[] =>
-  process.env.SWEEP ? [...all] : all.filter((_, at) => at === n % all.length);
 
 /** Runs in the page, before its scripts. A visitor who used the workbench last gets it again. */
 export function usedWorkbench(): void {

@@ -106,7 +106,7 @@ test('a returning visitor gets the whole new release, also offline', async ({ pa
   expect(await releases(back)).toEqual([2]);
 });
 
-test('the first release works offline', async ({ page }) => {
+test('the first release works offline @slow', async ({ page }) => {
   await visit(page);
   await reloadOffline(page);
   await openEditor(page);
@@ -140,7 +140,7 @@ test('a reader who saves data gets no file unasked', async ({ page }) => {
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
 });
 
-test('a visitor with the service worker from before Workbox gets the new release', async ({
+test('a visitor with the service worker from before Workbox gets the new release @slow', async ({
   page,
   context,
 }) => {

@@ -62,7 +62,9 @@ test('a trace that is pasted on the playground leads to the bug, the right outco
   await expect(page.getByText(VERDICT)).toBeVisible();
 });
 
-test('on a dark phone without workers, a trace of etcd/raft is read, kept and removed', async ({ page }) => {
+test('on a dark phone without workers, a trace of etcd/raft is read, kept and removed @slow', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 760 });
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));

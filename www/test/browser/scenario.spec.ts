@@ -43,7 +43,7 @@ test('changing the number of servers or the seed restarts the scenario', async (
   await expect(server(page, /^S\d, /)).toHaveCount(6);
 });
 
-test('preset scenarios have the recorded fingerprint', async ({ page }) => {
+test('preset scenarios have the recorded fingerprint @slow', async ({ page }) => {
   const known = readFileSync('crates/raft-lab/tests/fingerprints.txt', 'utf8').trim().split('\n');
   await open(page);
   const order = readFileSync('scenarios/order', 'utf8');
@@ -93,7 +93,7 @@ test('the page reports a failure of the engine and restarts the scenario', async
   expectProblems(page);
 });
 
-test('three hints guide a new visitor from an election to a stale read, and never return', async ({
+test('three hints guide a new visitor from an election to a stale read, and never return @slow', async ({
   page,
 }) => {
   await open(page);

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, open, rendered, scenarioTitle, server, test } from './page.ts';
+import { expect, inTurn, open, rendered, scenarioTitle, server, test } from './page.ts';
 
 const TEXT = 'raft 1\ntitle A <b>small</b> one\nservers 3\nseed 7\n@100ms timeout S1\n@2s end\n';
 
@@ -73,7 +73,7 @@ test('a shortcut works right after a dialog closes', async ({ page }) => {
   await expect(page.getByRole('dialog', { name: 'Pictures and data' })).toBeVisible();
 });
 
-for (const how of ['refused', 'missing'])
+for (const how of inTurn(['refused', 'missing'], 0))
   test(`if the clipboard is ${how}, the text is selected and the page explains how to copy it`, async ({
     page,
   }) => {

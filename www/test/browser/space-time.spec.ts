@@ -56,7 +56,7 @@ test('faults, configurations and partitions are marked, can be selected, and are
   await expect.poll(() => timeMs(page), 'the next notable event is close').toBeLessThanOrEqual(450);
 });
 
-test('a server that waits for a decision is hatched until the decision arrives', async ({ page }) => {
+test('a server that waits for a decision is hatched until the decision arrives @slow', async ({ page }) => {
   await open(page, 'Two-phase commit blocks');
   await page.getByRole('button', { name: 'To the end' }).click();
   await page.keyboard.press('0');

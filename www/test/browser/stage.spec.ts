@@ -110,7 +110,7 @@ test('a follower that is cut off says why its entry is not committed', async ({ 
 test.describe('by touch', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('the first story can be completed, and a server crashed from its menu', async ({ page }) => {
+  test('the first story can be completed, and a server crashed from its menu @slow', async ({ page }) => {
     await visit(page);
     const goOn = button(page, /^Continue/);
     await expect(async () => {

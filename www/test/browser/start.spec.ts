@@ -1,7 +1,7 @@
 // The front page.
 
 import { readFileSync } from 'node:fs';
-import { accessibilityProblems, expect, scenarioTitle, server, test } from './page.ts';
+import { accessibilityProblems, expect, inTurn, sample, scenarioTitle, server, test } from './page.ts';
 
 test('the front page shows a running cluster and links to every scenario', async ({ page }) => {
   await page.goto('./start/');
@@ -22,7 +22,7 @@ test('the front page shows a running cluster and links to every scenario', async
   await expect(scenarioTitle(page)).toHaveText('The leader crashes');
 });
 
-for (const colorScheme of ['light', 'dark'] as const)
+for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
   test(`the front page is accessible, ${colorScheme}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await page.goto('./start/');
@@ -34,17 +34,20 @@ for (const colorScheme of ['light', 'dark'] as const)
     expect(await accessibilityProblems(page)).toEqual([]);
   });
 
-for (const colorScheme of ['light', 'dark'] as const)
+for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
   test(`the documentation and the pages for links are accessible, ${colorScheme}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
-    for (const path of [
-      'docs/',
-      'docs/scenario.html',
-      'docs/verification.html',
-      'start/break.html',
-      'start/lessons/02-elections.html',
-      'start/scenarios/broken/one-vote.html',
-    ]) {
+    for (const path of sample(
+      [
+        'docs/',
+        'docs/scenario.html',
+        'docs/verification.html',
+        'start/break.html',
+        'start/lessons/02-elections.html',
+        'start/scenarios/broken/one-vote.html',
+      ],
+      2,
+    )) {
       await page.goto(`./${path}`);
       for (const width of [1280, 390]) {
         await page.setViewportSize({ width, height: 844 });

@@ -10,15 +10,15 @@ import { describe, test } from 'node:test';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { initSync, linkOf } from '../../pkg/raft_wasm.js';
 import { strict } from '../browser/policy.mjs';
-import { browserSuite, CHROMIUM, FIREFOX, launch, Playground, resize, until } from './playground.mjs';
+import { browserSuite, CHROMIUM, FIREFOX, launch, Playground, resize, SLOW, until } from './playground.mjs';
 
 const LEADER = /^S\d, .*leader/;
 const SPACE_TIME = '[data-picture=space-time] > svg';
 
 describe('Firefox', { skip: FIREFOX.skip }, () => {
-  const { running, pageTest } = browserSuite(FIREFOX);
+  const { running, pageTest, slowPageTest } = browserSuite(FIREFOX);
 
-  pageTest(
+  slowPageTest(
     'a trace is read in a worker, kept and continued, and the file of raft judge opens',
     async ({ page }) => {
       const trace = join(process.cwd(), 'www/pages/judge/example.ndjson');
@@ -41,7 +41,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     },
   );
 
-  pageTest('each of the five controls of the stage takes one click, tap or key', async (app) => {
+  slowPageTest('each of the five controls of the stage takes one click, tap or key', async (app) => {
     const { page } = app;
     await page.goto(`${running.server.address}?stage#raft+1/0ms+timeout+S1/view=stage/at=100ms`);
     const tap = async (name) => {
@@ -70,7 +70,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     }
   });
 
-  pageTest('a run plays to its end, and on to a new leader after a crash', async (app) => {
+  slowPageTest('a run plays to its end, and on to a new leader after a crash', async (app) => {
     for (let n = 0; n < 3; n += 1) await app.press('+');
     await app.click('button', /^Play$/);
     await app.find('button', /^Play again$/);
@@ -80,7 +80,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     await app.find('text', /^S\d is the leader in term \d\. S3 is down\.$/);
   });
 
-  pageTest(
+  slowPageTest(
     'a loop around a server offers to split it off, and a line between two servers cuts their link',
     async (app) => {
       await app.pressUntil('button', LEADER);
@@ -101,7 +101,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     },
   );
 
-  pageTest(
+  slowPageTest(
     'an election timer can be dragged to zero, and messages dropped, held, duplicated and delivered at once',
     async (app) => {
       const { centre, width } = await app.box('.server .body');
@@ -247,6 +247,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   });
 
   test('the element works on a page of another origin with a strict policy, and sends it events', {
+    skip: SLOW,
     timeout: 180_000,
   }, async () => {
     const ownServer = await serve('dist', '0', { 'Access-Control-Allow-Origin': '*' });
@@ -278,6 +279,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   });
 
   test('the page requests nothing from other hosts, and works offline after the first visit', {
+    skip: SLOW,
     timeout: 180_000,
   }, async () => {
     const ownServer = await serve('dist', '0', strict);
@@ -307,7 +309,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
 });
 
 test('a link made in one browser gives the same run in the other and on the command line', {
-  skip: FIREFOX.skip || CHROMIUM.skip,
+  skip: FIREFOX.skip || CHROMIUM.skip || SLOW,
   timeout: 360_000,
 }, async () => {
   const server = await serve('dist', '0', strict);

@@ -17,6 +17,9 @@ const browser = (name, path) => ({
 export const CHROMIUM = browser('chrome', await findBrowser());
 export const FIREFOX = browser('firefox', findFirefox());
 
+/** Skips a test whose journey `npm test` has in Chromium. `npm run test:slow` runs it. */
+export const SLOW = !process.env.SWEEP && 'only in npm run test:slow';
+
 const CHROMIUM_ARGS = [
   '--disable-gpu',
   '--force-prefers-reduced-motion',
@@ -47,14 +50,14 @@ export function browserSuite(kind) {
     await running.browser?.close();
     running.server?.close();
   });
-  const pageTest = (title, steps) =>
-    test(title, { timeout: 240_000 }, async () => {
+  const pageTest = (title, steps, skip = false) =>
+    test(title, { timeout: 240_000, skip }, async () => {
       const app = await Playground.open(running.browser, running.server.address);
       await steps(app);
       assert.deepEqual(app.problems, [], 'errors in the console');
       await app.page.close();
     });
-  return { running, pageTest };
+  return { running, pageTest, slowPageTest: (title, steps) => pageTest(title, steps, SLOW) };
 }
 
 /**

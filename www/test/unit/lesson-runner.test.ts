@@ -16,6 +16,7 @@ import {
   resetBrowser,
   startLessons,
 } from '../lessons.ts';
+import { sample } from '../sample.ts';
 
 beforeAll(startLessons);
 beforeEach(resetBrowser);
@@ -156,7 +157,7 @@ test('says that the reader has changed the run, and returns to the lesson’s ow
   expect(frame().seq).toBe(seq);
 });
 
-test.each(LESSONS)(
+test.each(sample(LESSONS, 8))(
   '$name tells only of its own run, whatever the reader does',
   { timeout: 0 },
   async ({ name }) => {

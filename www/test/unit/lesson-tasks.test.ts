@@ -13,6 +13,7 @@ import {
   resetBrowser,
   startLessons,
 } from '../lessons.ts';
+import { sample } from '../sample.ts';
 
 beforeAll(startLessons);
 beforeEach(resetBrowser);
@@ -103,7 +104,9 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
       }
     }
   });
+});
 
+describe.each(sample(LESSONS, 8))('$name', ({ name, steps }) => {
   test('the large button alone leads to the end', { timeout: 0 }, async () => {
     const page = await openLesson(name);
     const { act, phase, progress, state } = page;
@@ -187,7 +190,7 @@ function solve({ dispatch, state }: LessonPage, solution: string): void {
 }
 
 describe('a task is complete when its goal is reached, no matter how', () => {
-  test.each(OTHER_SOLUTIONS)('%s, step %i: %s', { timeout: 0 }, async (name, step, solution) => {
+  test.each(sample(OTHER_SOLUTIONS, 4))('%s, step %i: %s', { timeout: 0 }, async (name, step, solution) => {
     const page = await openLesson(name);
     goToStep(page, step - 1);
     expect(page.progress().lesson?.steps[step - 1]?.goal?.isTask, 'is a task').toBe(true);

@@ -10,6 +10,7 @@ import { runLike } from '../../scenario/system-presets.ts';
 import { choiceLines, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { ENGINE, startEngine } from '../engine.ts';
+import { sample } from '../sample.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
 beforeAll(startEngine);
@@ -132,7 +133,7 @@ const STATES: readonly (readonly [name: string, text: string, atUs: number])[] =
   ['a long run with a load', 'raft 1;@0ms load C1 put every 200ms', 30e6],
 ];
 
-test.each(STATES)(
+test.each(sample(STATES, 2))(
   'with %s, each click is answered at once, comes to rest, and is one Undo',
   (_, text, atUs) => {
     const page = stage(text, atUs);

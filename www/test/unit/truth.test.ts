@@ -1,6 +1,6 @@
-// Plays every scenario and lesson, steers each run at random, and checks every sentence that the page shows against the state.
+// Plays scenarios and lessons, steers each run at random, and checks every sentence that the page shows against the state.
 //
-// SWEEP=20 plays each of them with 20 seeds instead of one, and prints how often each kind of sentence occurred.
+// `npm test` plays a sample of them once. SWEEP=20 plays all of them with 20 seeds, and prints how often each kind of sentence occurred.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -13,6 +13,7 @@ import { whyNotCommitted, whyNotDone, whyRefused } from '../../explain/why-not.t
 import type { Frame } from '../../generated/engine.ts';
 import { captionOf } from '../../scenario/captions.ts';
 import { ENGINE, startEngine } from '../engine.ts';
+import { sample } from '../sample.ts';
 import { ELECTION_KINDS, MESSAGE_KINDS, NETWORK_KINDS, SERVER_KINDS } from '../truth/event-kinds.ts';
 import { RAFT_KINDS, TWO_PHASE_KINDS } from '../truth/general-kinds.ts';
 import { randomCommand, randomOf } from '../truth/interventions.ts';
@@ -165,7 +166,7 @@ function play(text: string, seed: number): void {
   run.free();
 }
 
-test.each(TEXTS)('every sentence is true in %s, whatever the reader does', (name, text) => {
+test.each(sample(TEXTS, 5))('every sentence is true in %s, whatever the reader does', (name, text) => {
   for (let seed = 0; seed < SWEEP; seed += 1) play(text, seed + name.length);
 });
 

@@ -1,0 +1,9 @@
+// `npm test` tries a sample of the cases of long tests. `npm run test:slow` sets SWEEP, and tries all of them.
+
+/** Every `n`th of these cases, or all with SWEEP. */
+export const sample = <T>(all: readonly T[], n: number): T[] =>
+  process.env.SWEEP ? [...all] : all.filter((_, at) => at % n === 0);
+
+/** One of these cases, another one for each `n`, or all with SWEEP. */
+export const inTurn = <T>(all: readonly T[], n: number): T[] =>
+  process.env.SWEEP ? [...all] : all.filter((_, at) => at === n % all.length);
