@@ -17,8 +17,8 @@ import {
 /** The slow tests of these crates run programs and searches. They need a release build. The others keep the assertions of a debug build. */
 const IN_RELEASE = ['raft-cli', 'raft-hunt', 'raft-own'];
 
-/** `record_this_release` is ignored too, but it is no test: it writes files. */
-const IGNORED = ['--', '--ignored', '--skip', 'record_this_release'];
+/** Also the other tests run again, because SWEEP gives some of them more seeds. `record_this_release` is ignored too, but it is no test: it writes files. */
+const IGNORED = ['--', '--include-ignored', '--skip', 'record_this_release'];
 
 /** Some tests use these programs, and pass without them. */
 const OPTIONAL = { go: 'Go', javac: 'Java', python3: 'Python' };

@@ -44,6 +44,12 @@ fn check(rules: &[Rule], steps: u64) {
 }
 
 #[test]
+fn some_rules_are_broken() {
+    check(&[Rule::OneVote, Rule::LogCheck, Rule::UpToDateVote], 30_000_000);
+}
+
+#[test]
+#[ignore = "takes a minute"]
 fn every_rule_is_broken() {
     check(Rule::ALL, 30_000_000);
 }

@@ -59,6 +59,9 @@ fn keeps_leading_after(fault: impl Fn(u64, u64) -> String) {
                 ALL_FOLLOW_S1,
                 "seed {seed}\n{settings}{script}"
             );
+            if patient == 3 && option_env!("SWEEP").is_none() {
+                break;
+            }
         }
         assert!(patient > 0, "everyone gives up\n{settings}");
     }

@@ -234,11 +234,16 @@ fn prefix(records: &[Record], until: Seq) -> Vec<Record> {
 
 #[test]
 fn the_verdict_is_correct_after_every_event() {
+    let seeds = if option_env!("SWEEP").is_some() {
+        20_000
+    } else {
+        2_000
+    };
     let by_search = |records: &[Record]| {
         let all: Vec<&Record> = records.iter().collect();
         wgl::is_linearizable(&all, By::Tags, 1_000_000).expect("a small history")
     };
-    for seed in 0..20_000 {
+    for seed in 0..seeds {
         let records = random_history(seed);
         check_after_every_event(&records, by_search);
         check_after_every_event(&without_deletions(records), by_pairs);

@@ -81,7 +81,8 @@ fn replay(session: &Session) -> Session {
 
 #[test]
 fn the_text_of_every_branch_gives_the_same_run() {
-    for seed in 0..60 {
+    let seeds = if option_env!("SWEEP").is_some() { 60 } else { 10 };
+    for seed in 0..seeds {
         let mut numbers = Numbers(seed);
         let mut session = Session::open(random_scenario(seed));
         session.play_to(WorldTime(500_000));

@@ -284,6 +284,8 @@ mod tests {
     }
 
     proptest! {
+        #![proptest_config(ProptestConfig::with_cases(if option_env!("SWEEP").is_some() { 256 } else { 16 }))]
+
         #[test]
         fn does_what_a_btree_map_does(
             steps in proptest::collection::vec((0u8..6, 0u16..400, any::<u8>()), 0..3000),

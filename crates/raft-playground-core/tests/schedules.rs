@@ -188,6 +188,11 @@ fn commits_everywhere(cluster: &mut Cluster, leader: u32) -> bool {
 }
 
 fn run(servers: usize, cases: u32, compactions: u32, change: impl Fn(&mut raft_core::Config)) {
+    let cases = if option_env!("SWEEP").is_some() {
+        cases
+    } else {
+        cases / 6
+    };
     let (leaders, committed, answers) = (Cell::new(0), Cell::new(0), Cell::new(0));
     let (changes, changing) = (Cell::new(0), Cell::new(false));
     let mut runner = TestRunner::new(Config {

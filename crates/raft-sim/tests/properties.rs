@@ -27,7 +27,8 @@ fn fingerprint(trace: &[TraceEvent]) -> String {
 
 #[test]
 fn the_state_from_the_trace_equals_the_simulations_own_state() {
-    for seed in 0..40 {
+    let seeds = if option_env!("SWEEP").is_some() { 40 } else { 6 };
+    for seed in 0..seeds {
         let mut world = World::new(&random_scenario(seed));
         let (mut trace, mut fold) = (Vec::new(), ClusterState::default());
         while world.step(&mut trace) {

@@ -79,10 +79,18 @@ fn run(seed: u64) -> (usize, usize) {
 #[test]
 fn all_servers_agree_and_none_waits_forever() {
     let (mut committed, mut aborted) = (0, 0);
-    for seed in 0..3_000 {
+    let seeds = if option_env!("SWEEP").is_some() {
+        3_000
+    } else {
+        300
+    };
+    for seed in 0..seeds {
         let (done, not_done) = run(seed);
         committed += done;
         aborted += not_done;
     }
-    assert!(committed > 3_000 && aborted > 3_000, "{committed} {aborted}");
+    assert!(
+        committed as u64 > seeds && aborted as u64 > seeds,
+        "{committed} {aborted}"
+    );
 }

@@ -1,11 +1,17 @@
 //! The long checks: `cargo test -p raft-cli --test own -- --ignored`
 
-use super::{LAST, raft, temporary};
+use super::{LAST, ask_for_something_new, raft, temporary};
 use raft_core::Change;
 use raft_lab::Run;
 use raft_own::course::solution;
 use raft_scenario::{Command, Program};
 use raft_trace::Property;
+
+#[test]
+#[ignore = "takes half a minute"]
+fn each_stage_asks_for_something_new() {
+    ask_for_something_new(&Vec::from_iter(1..=LAST));
+}
 
 #[test]
 #[ignore = "takes minutes"]

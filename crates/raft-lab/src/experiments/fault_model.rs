@@ -159,6 +159,15 @@ mod tests {
     use super::*;
 
     #[test]
+    fn broken_assumptions_lead_to_no_unexpected_violation_with_some_seeds() {
+        for assumption in BrokenAssumption::ALL {
+            let found = soak_breaking(*assumption, 0..20);
+            assert!(found.unexpected.is_empty(), "{}", assumption.name());
+        }
+    }
+
+    #[test]
+    #[ignore = "takes half a minute"]
     fn broken_assumptions_lead_to_the_expected_violations_only() {
         for assumption in BrokenAssumption::ALL {
             let found = soak_breaking(*assumption, 0..300);

@@ -262,8 +262,9 @@ mod tests {
 
     #[test]
     fn random_scenarios_can_be_parsed() {
+        let seeds = if option_env!("SWEEP").is_some() { 30 } else { 5 };
         for beyond in BrokenAssumption::ALL {
-            for seed in 0..30 {
+            for seed in 0..seeds {
                 let scenario = scenario_breaking(*beyond, seed);
                 let text = scenario.to_string();
                 assert_eq!(Scenario::parse(&text).as_ref(), Ok(&scenario), "{text}");

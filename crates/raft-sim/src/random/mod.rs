@@ -159,7 +159,8 @@ mod tests {
 
     #[test]
     fn a_random_scenario_can_be_parsed() {
-        for seed in 0..200 {
+        let seeds = if option_env!("SWEEP").is_some() { 200 } else { 40 };
+        for seed in 0..seeds {
             let scenario = random_scenario(seed);
             let text = scenario.to_string();
             assert_eq!(Scenario::parse(&text).as_ref(), Ok(&scenario), "{text}");

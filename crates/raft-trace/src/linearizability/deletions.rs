@@ -330,12 +330,17 @@ mod tests {
             (state >> 33) as usize % n
         };
         let mut counts = [0, 0];
-        for _ in 0..200_000 {
+        let histories = if option_env!("SWEEP").is_some() {
+            200_000
+        } else {
+            20_000
+        };
+        for _ in 0..histories {
             let whole = Whole::of(random(&mut below).iter());
             let expected = by_trying_all(&whole.operations, &mut vec![false; whole.operations.len()], None);
             assert_eq!(whole.is_linearizable(&|_| true), expected, "{whole:#?}");
             counts[usize::from(expected)] += 1;
         }
-        assert!(counts.iter().all(|n| *n > 20_000), "{counts:?}");
+        assert!(counts.iter().all(|n| *n > histories / 10), "{counts:?}");
     }
 }

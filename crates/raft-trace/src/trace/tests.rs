@@ -120,7 +120,7 @@ fn plain(seed: u64, len: usize) -> Plain {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(24))]
+    #![proptest_config(ProptestConfig::with_cases(if option_env!("SWEEP").is_some() { 24 } else { 3 }))]
 
     #[test]
     fn returns_the_events_that_were_added(seed: u64, len in 0usize..1_100) {
