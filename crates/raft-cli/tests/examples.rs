@@ -1,6 +1,7 @@
 //! The examples of the documentation: each command after a `$` prints what the documentation shows below it. `…` stands for text that is
 //! left out.
 
+use std::collections::BTreeMap;
 use std::fs::{copy, create_dir_all, read_dir, read_to_string, remove_dir_all, write};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
@@ -12,7 +13,7 @@ const MEASURED: &[&str] = &["s", "s:", "states/s"];
 const BENCHMARK: &str = "raft bench";
 
 /// Commands without shown output that end quickly. The others search or measure for minutes.
-const QUICK: &[&str] = &["printf ", "raft picture "];
+const QUICK: &[&str] = &["printf ", "raft picture ", "raft markdown ", "raft own --new "];
 
 #[test]
 fn examples_print_what_the_documentation_shows() {
@@ -63,7 +64,39 @@ fn commands_without_shown_output_succeed() {
             ran += 1;
         }
     }
-    assert!(ran >= 2, "only {ran} commands found");
+    assert!(ran >= 5, "only {ran} commands found");
+}
+
+/// This covers the commands that are too slow to run, and those within sentences.
+#[test]
+fn every_named_command_and_flag_exists() {
+    let folder = Folder::new("named");
+    let package = read_to_string(root().join("package.json")).expect("a readable file");
+    let mut helps = BTreeMap::new();
+    let mut unknown = Vec::new();
+    for (page, text) in pages() {
+        for command in code(&text).flat_map(|line| line.split(" | ")) {
+            let words: Vec<&str> = command.split_whitespace().collect();
+            let exists = match words[..] {
+                ["raft", name, ref rest @ ..] if name.chars().all(|c| c.is_ascii_lowercase()) => {
+                    let help = helps
+                        .entry(name.to_owned())
+                        .or_insert_with(|| folder.shell(&format!("raft {name} --help")));
+                    let text = String::from_utf8_lossy(&help.stdout);
+                    let mut flags = rest.iter().filter(|word| word.starts_with("--"));
+                    help.status.success()
+                        && flags.all(|flag| text.split_whitespace().any(|word| word == *flag))
+                }
+                ["npm", "run", script, ..] => package.contains(&format!("\"{script}\": ")),
+                _ => true,
+            };
+            if !exists {
+                unknown.push(format!("{}: {command}", page.display()));
+            }
+        }
+    }
+    assert!(helps.len() >= 12, "only {} commands found", helps.len());
+    assert!(unknown.is_empty(), "{}", unknown.join("\n"));
 }
 
 #[test]
@@ -84,11 +117,16 @@ fn an_abbreviated_example_differs_only_if_its_visible_text_does() {
     assert!(!same("3 worlds in 0.1 s\n"));
 }
 
-/// The README and all pages in `docs/`.
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
+
+/// The README, CONTRIBUTING and all pages in `docs/`.
 fn pages() -> impl Iterator<Item = (PathBuf, String)> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let root = root();
     let in_docs = read_dir(root.join("docs")).expect("a readable folder").flatten();
-    let pages = in_docs.map(|entry| entry.path()).chain([root.join("README.md")]);
+    let beside = ["README.md", "CONTRIBUTING.md"].map(|name| root.join(name));
+    let pages = in_docs.map(|entry| entry.path()).chain(beside);
     pages
         .filter(|path| path.extension().is_some_and(|extension| extension == "md"))
         .map(|path| (path.clone(), read_to_string(path).expect("a readable file")))
@@ -97,6 +135,14 @@ fn pages() -> impl Iterator<Item = (PathBuf, String)> {
 /// The blocks of code on a page, each beginning with its language.
 fn blocks(page: &str) -> impl Iterator<Item = &str> {
     page.split("\n```").skip(1).step_by(2)
+}
+
+/// The lines of the blocks for a shell, and the code within sentences.
+fn code(page: &str) -> impl Iterator<Item = &str> {
+    let for_shell = blocks(page).filter(|block| block.starts_with("sh\n"));
+    let prose = page.split("\n```").step_by(2);
+    let inline = prose.flat_map(|text| text.split('`').skip(1).step_by(2));
+    for_shell.flat_map(str::lines).chain(inline)
 }
 
 /// The commands in a block, and the output below each.
@@ -163,7 +209,7 @@ struct Folder(PathBuf);
 impl Folder {
     fn new(name: &str) -> Folder {
         let folder = std::env::temp_dir().join(format!("raft-examples-{name}-{}", std::process::id()));
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let root = root();
         copy_all(&root.join("scenarios"), &folder.join("scenarios"));
         copy(root.join("README.md"), folder.join("README.md")).expect("a readable file");
         write(folder.join("my-run.raft"), "Raft 1\n@1 s  end\n").expect("a writable folder");

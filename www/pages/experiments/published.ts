@@ -10,7 +10,7 @@ export interface Publication {
   /** The name of that experiment. */
   readonly experiment: string;
   readonly source: string;
-  /** Why our values differ. docs/VERIFICATION.md has the details. */
+  /** Why our values differ. docs/BENCHMARKS.md has the details. */
   readonly difference: string;
   /** The published values as a table. */
   readonly csv: string;
