@@ -1,6 +1,6 @@
 // Small pictures of a run that breaks a rule: at most four, with the events that they show.
 
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { lastIndexOf } from '../../diagrams/logs/layout.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size } from '../../diagrams/types.ts';
@@ -64,25 +64,34 @@ function withCauses(session: Session, seq: number): readonly number[] {
   return found;
 }
 
-/** The pictures as buttons. The chosen one decides which call the program shows. */
-export const frames = (
+/** The pictures as buttons. The chosen one decides which call the program shows. Four logs would be too small, so only the chosen one is drawn. */
+export function frames(
   panels: readonly Panel[],
   chosen: number,
   choose: (at: number) => void,
-): TemplateResult =>
-  html`<ol class="frames of-${panels.length}" aria-label="The shortest run that breaks the rule">${panels.map(
+): TemplateResult {
+  const columns = logColumns(panels);
+  const picture = (panel: Panel, at: number) => {
+    if (columns === null) return drawing(clusterPicture(panel));
+    return at === chosen ? drawing(logsPicture(panel, columns)) : nothing;
+  };
+  return html`<ol class="frames ${columns === null ? `of-${panels.length}` : 'of-logs'}" aria-label="The shortest run that breaks the rule">${panels.map(
     (panel, at) => html`<li class=${panel.isHarm ? 'harm' : ''}>
       <button type="button" aria-pressed=${at === chosen} @click=${() => choose(at)}>
-        <span class="drawing" inert aria-hidden="true">${picture(panel, panels)}</span>
+        ${picture(panel, at)}
         <span class="told"><b>${at + 1}</b> ${panel.text}</span>
       </button></li>`,
   )}</ol>`;
+}
 
-/** If the broken rule is about entries, and the whole logs fit, all pictures show them. Otherwise they show the cluster. */
-function picture(panel: Panel, all: readonly Panel[]): TemplateResult {
-  const isAboutEntries = all.some(({ highlight }) => highlight.entries.size > 0);
-  const columns = Math.max(FEWEST_COLUMNS, ...all.map(({ frame }) => lastIndexOf(frame)));
-  return isAboutEntries && columns <= LOG_ENTRIES ? logsPicture(panel, columns) : clusterPicture(panel);
+const drawing = (picture: TemplateResult): TemplateResult =>
+  html`<span class="drawing" inert aria-hidden="true">${picture}</span>`;
+
+/** If the broken rule is about entries, and the whole logs fit, the pictures show so many places of them. Otherwise they show the cluster. */
+function logColumns(panels: readonly Panel[]): number | null {
+  const isAboutEntries = panels.some(({ highlight }) => highlight.entries.size > 0);
+  const columns = Math.max(FEWEST_COLUMNS, ...panels.map(({ frame }) => lastIndexOf(frame)));
+  return isAboutEntries && columns <= LOG_ENTRIES ? columns : null;
 }
 
 function logsPicture(panel: Panel, columns: number): TemplateResult {

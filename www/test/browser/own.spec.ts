@@ -125,7 +125,9 @@ test('a rule about entries is told with the logs, beside the line that did it', 
     .locator('input[type=file]')
     .setInputFiles({ name: 'mine.js', mimeType: 'text/javascript', buffer });
   await expect(page.getByRole('heading', { name: 'Stage 7 · Who may lead' })).toBeVisible();
-  await expect(page.locator('.frames .harm .logs .entry').first()).toBeVisible();
+  const entry = page.locator('.frames .harm .logs .entry').first();
+  await expect(entry).toBeVisible();
+  expect((await entry.boundingBox())?.width).toBeGreaterThan(35);
   await page.getByRole('button', { name: /takes the first wrong step/ }).click();
   await expect(page.locator('.own-note.got')).toContainText('lastLogTerm');
   await expect(page.locator('.own-note.sent')).toBeInViewport();
