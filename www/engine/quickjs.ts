@@ -63,12 +63,19 @@ export interface Limits {
 /** For so long, a refused program fails at once in all of its worlds. The page has several, and must not wait for each of them. */
 const REFUSED_MS = 10_000;
 
+/** The key of the QuickJS that parses programs, as in `engine.rs`. */
+const READER = 'reader';
+/** How long it may take. That is our work, and a slow device needs seconds for a long program. */
+const READER_MS = 30_000;
+
 /** The clock of the calls on one thread. It never changes a run: a program that is late is refused. */
 class Deadline {
   readonly #callMs: number;
   readonly #taskMs: number;
   readonly #onRefusal: Limits['onRefusal'];
   #callBegan = 0;
+  /** Whether the call that runs is one of the parser. */
+  #isReading = false;
   /** When the first call began since the thread was last in its event loop. */
   #taskBegan: number | null = null;
   /** The programs that were refused lately, by their keys. */
@@ -87,6 +94,7 @@ class Deadline {
   begin(key: string): boolean {
     const isRefused = this.hasRefused(key);
     this.#callBegan = performance.now();
+    this.#isReading = key === READER;
     if (this.#taskBegan === null) this.#beginTask();
     return !isRefused && !this.#isOver(this.#callBegan);
   }
@@ -102,12 +110,18 @@ class Deadline {
     port2.postMessage(null);
   }
 
-  /** A program has been read and loaded. That happens once, and is mostly the time of the parser. So it does not count for the task. */
+  /** A program has been loaded. That happens once, so it does not count for the task. */
   skipLoading(): void {
     if (this.#taskBegan !== null) this.#taskBegan = performance.now();
   }
 
+  /** A call has ended. The time of the parser is not that of the program. */
+  end(): void {
+    if (this.#isReading && this.#taskBegan !== null) this.#taskBegan += performance.now() - this.#callBegan;
+  }
+
   #isOver(now: number): boolean {
+    if (this.#isReading) return now - this.#callBegan >= READER_MS;
     return now - this.#callBegan >= this.#callMs || now - (this.#taskBegan ?? now) >= this.#taskMs;
   }
 
@@ -126,11 +140,13 @@ class Deadline {
   /** Refuses a program, and returns the sentence. `subject` names the function that was stopped. */
   refuse(key: string, subject: string): string {
     const seconds = (ms: number) => `${Math.round(ms) / 1000} s`;
-    const sentence =
-      this.#refused.get(key) ??
-      (performance.now() - this.#callBegan >= this.#callMs
+    const whyLate = () => {
+      if (this.#isReading) return `The program could not be read within ${seconds(READER_MS)}.`;
+      return performance.now() - this.#callBegan >= this.#callMs
         ? `${subject} did not end within ${seconds(this.#callMs)}.`
-        : `The program is too slow: it kept the page busy for ${seconds(this.#taskMs)}.`);
+        : `The program is too slow: it kept the page busy for ${seconds(this.#taskMs)}.`;
+    };
+    const sentence = this.#refused.get(key) ?? whyLate();
     if (!this.#refused.has(key)) this.#refusedAt = performance.now();
     this.#refused.set(key, sentence);
     this.#onRefusal?.(sentence);
@@ -341,6 +357,7 @@ class Machine {
       throw this.#broken;
     } finally {
       this.#isInCall = false;
+      this.#deadline.end();
     }
   }
 

@@ -118,15 +118,18 @@ test('a refused run has no branches', () => {
   expect(session.frame(1, 0).limit).toBe(LATE);
 });
 
-/** Lets the worker read a program while the clock stands still. With 50 ms for each look, the parser itself would be late. */
-function readInWorker(program: string): void {
+test('the time of the parser counts neither for a call nor for the page', () => {
   msPerLook = 0;
-  worker.Judging.begin(program, 1).free();
-  msPerLook = 50;
-}
+  played(inElection(''));
+  msPerLook = 100;
+  const before = now;
+  page.Session.open(scenario(`${inElection('')}${'void 0;'.repeat(500)}`));
+  expect(now - before).toBeGreaterThan(4000);
+  expect(refusals).toEqual([]);
+});
 
 test('in a worker each call has its own time, and a late one is an error', async () => {
-  readInWorker(COMPLETE);
+  msPerLook = 50;
   const before = now;
   expect(worker.Judging.begin(COMPLETE, 1).passes).toBe(true);
   expect(now - before).toBeGreaterThan(4000);
@@ -138,7 +141,7 @@ test('in a worker each call has its own time, and a late one is an error', async
 test('a program that is late only in a random run never passes', () => {
   const line = '  me.votes = [me.id];\n';
   const program = COMPLETE.replace(line, `${line}if (me.peers.length > 3) ${ENDLESS}\n`);
-  readInWorker(program);
+  msPerLook = 50;
   const judging = worker.Judging.begin(program, 3);
   expect(judging.passes).toBe(true);
   expect(() => judging.advance(1e9)).toThrow(LATE);

@@ -11,6 +11,8 @@ use std::rc::Rc;
 /// The scripts that Vite makes of the folders `reader/` and `host/`.
 const READER: &str = script!("program-reader.js");
 const HOST: &str = script!("program-host.js");
+/// Stands for the reader among the programs. `www/engine/quickjs.ts` gives it more time.
+const READER_KEY: &str = "reader";
 /// What QuickJS calls the program in the stack of an error. `common/bridge.js` finds the line there.
 const FILE: &str = "own-raft.js";
 
@@ -27,6 +29,25 @@ pub(super) struct Script {
     unusable: Option<Error>,
 }
 
+/// A program that is read. Reading is our work, so it does not count towards the deadline of the program.
+pub(super) struct Unloaded {
+    script: Script,
+    /// `None` if its QuickJS has loaded the program for an earlier world.
+    read: Option<Result<String, Error>>,
+    is_watched: bool,
+}
+
+impl Unloaded {
+    /// Runs what stands outside the functions.
+    pub(super) fn loaded(mut self) -> Script {
+        if let Some(read) = self.read {
+            let loaded = read.and_then(|text| self.script.load(&text, self.is_watched));
+            self.script.unusable = loaded.err();
+        }
+        self.script
+    }
+}
+
 /// Makes the engine for a world. Natively it has no deadline: [`with_deadline`](super::with_deadline) adds one.
 #[must_use]
 pub fn engine(program: &Program) -> Rc<dyn Engine> {
@@ -41,40 +62,49 @@ pub fn watched_engine(program: &Program) -> Rc<dyn Engine> {
 }
 
 impl Script {
-    pub(super) fn new(program: &Program, is_watched: bool) -> Script {
+    fn new(program: &Program, is_watched: bool) -> Script {
+        Script::unloaded(program, is_watched).loaded()
+    }
+
+    /// Reads a program, and runs nothing of it yet.
+    pub(super) fn unloaded(program: &Program, is_watched: bool) -> Unloaded {
         let key = format!("{is_watched} {}", program.text);
         let mut script = Script {
             machine: Machine::new(&key, STEP_LIMIT),
             words: Box::new([0; WORDS]),
             unusable: None,
         };
-        if !script.machine.is_loaded() {
-            match script.load(&key, &program.text, is_watched) {
-                Ok(()) => script.machine.loaded(),
-                Err(error) => script.unusable = Some(error),
-            }
+        let read = (!script.machine.is_loaded()).then(|| script.read_once(key, &program.text, is_watched));
+        Unloaded {
+            script,
+            read,
+            is_watched,
         }
-        script
     }
 
-    fn load(&mut self, key: &str, text: &str, is_watched: bool) -> Result<(), Error> {
-        let known = READ.take().filter(|(known, _)| known == key);
+    fn read_once(&mut self, key: String, text: &str, is_watched: bool) -> Result<String, Error> {
+        let known = READ.take().filter(|(known, _)| *known == key);
         let read = known.map_or_else(|| self.read(text, is_watched), |(_, read)| read);
         // A refusal depends on the moment.
         if !matches!(&read, Err(error) if error.is_refusal()) {
-            READ.set(Some((key.to_owned(), read.clone())));
+            READ.set(Some((key, read.clone())));
         }
-        let script = read?;
+        read
+    }
+
+    fn load(&mut self, script: &str, is_watched: bool) -> Result<(), Error> {
         self.machine.include(HOST)?;
         if is_watched {
             self.machine.evaluate(OURS, "raftBridge.watch()")?;
         }
-        self.machine.evaluate(FILE, &script)
+        self.machine.evaluate(FILE, script)?;
+        self.machine.loaded();
+        Ok(())
     }
 
     /// The script that runs instead of a program. Another QuickJS has the parser, so that worlds do without it.
     fn read(&mut self, text: &str, is_watched: bool) -> Result<String, Error> {
-        let mut reader = Machine::new("reader", READER_STEP_LIMIT);
+        let mut reader = Machine::new(READER_KEY, READER_STEP_LIMIT);
         if !reader.is_loaded() {
             reader.include(READER)?;
             reader.loaded();

@@ -28,7 +28,8 @@ pub fn with_deadline(
     let deadline = Arc::new(Deadline { limit, refuse });
     let engine = move |program: &Program| {
         let watch = Watch::begin(Arc::clone(&deadline));
-        let script = watch.during(Function::Start, || Script::new(program, false));
+        let unloaded = Script::unloaded(program, false);
+        let script = watch.during(Function::Start, || unloaded.loaded());
         Host::engine(program, Guarded { script, watch })
     };
     Program {
