@@ -10,7 +10,7 @@ use raft_own::course::{Exam, STARTER, Stage, WrongStepFrame, stages};
 use raft_own::host::Refusal;
 use raft_own::js;
 use raft_own::pipe::{Piped, TIMEOUT};
-use raft_scenario::{Expected, Program, Scenario, decode, limits};
+use raft_scenario::{Program, Scenario, decode, limits};
 use raft_trace::WorldTime;
 pub(crate) use report::mistakes;
 use std::fs::File;
@@ -104,7 +104,9 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
             return Ok(ExitCode::SUCCESS);
         }
     };
+    let mut last_remark = None;
     for mut stage in chosen(arguments, &program)? {
+        last_remark = remark(&stage, arguments.runs);
         if piped.is_none() {
             set_deadline(&mut stage, timeout.unwrap_or(js::DEADLINE), arguments.json);
         }
@@ -117,12 +119,22 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     }
     if !arguments.json && arguments.stage.is_none() && arguments.scenario.is_none() {
         outln!("Your Raft has passed all stages.");
-        if arguments.runs < Exam::RUNS {
-            let (runs, usual) = (arguments.runs, Exam::RUNS);
-            outln!("That says less than usual: --runs is {runs} instead of {usual}.");
-        }
+    }
+    if let Some(remark) = last_remark.filter(|_| !arguments.json) {
+        outln!("{remark}");
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// Why passing this stage says less than usual, if it does.
+fn remark(stage: &Stage, runs: u64) -> Option<String> {
+    let usual = Exam::RUNS;
+    let why = match stage.saved_by() {
+        Some(saved) => format!("stage {saved} has saved this run, so the rules of later stages do not count"),
+        None if stage.runs(runs) < stage.runs(usual) => format!("--runs is {runs} instead of {usual}"),
+        None => return None,
+    };
+    Some(format!("That says less than usual: {why}."))
 }
 
 /// Prints the result of an exam. If the program has failed, saves and links the run as the user has asked.
@@ -158,6 +170,7 @@ fn tell(exam: &Exam, piped: Option<&Piped>, arguments: &Arguments, home: Option<
         judged: &judged,
         wrong_step,
         shortest,
+        remark: remark(stage, arguments.runs).filter(|_| !has_failed),
     };
     if arguments.json {
         outln!("{}", report::json(&verdict, made));
@@ -188,25 +201,11 @@ fn set_deadline(stage: &mut Stage, limit: Duration, as_json: bool) {
 /// The stages that the user asks for. A scenario of the user is stage 0.
 fn chosen(arguments: &Arguments, program: &Program) -> Result<Vec<Stage>, String> {
     if let Some(name) = &arguments.scenario {
-        let mut scenario = Files::one(name).read_one()?.scenario;
+        let scenario = Files::one(name).read_one()?.scenario;
         if scenario.protocol != Scenario::default().protocol {
             return Err(format!("{name}: expected a scenario for Raft"));
         }
-        // A saved run expects the violation that the program should now avoid.
-        scenario
-            .expects
-            .retain(|expect| !matches!(expect.what, Expected::Violation(_)));
-        let auto_save = scenario.program.is_some_and(|old| old.auto_save);
-        scenario.program = Some(Program {
-            auto_save,
-            ..program.clone()
-        });
-        let goal = "The run should break no rule, and do what the scenario expects.";
-        return Ok(vec![Stage {
-            number: 0,
-            goal,
-            scenario,
-        }]);
+        return Ok(vec![Stage::of_user(scenario, program)]);
     }
     let mut stages = stages(program);
     let last = stages.len();

@@ -194,6 +194,8 @@ pub struct ConsoleLine {
     pub cause: Seq,
     /// The server whose function ran.
     pub server: NodeId,
+    /// The name of that function, such as `AppendEntriesReply`.
+    pub function: String,
     /// What it printed, or what is wrong.
     pub text: String,
     /// Whether it is a mistake. It has ended the server's process.

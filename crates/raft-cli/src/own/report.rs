@@ -35,6 +35,8 @@ pub(super) struct Verdict<'a> {
     pub(super) wrong_step: Option<WrongStepFrame>,
     /// A short run that shows what is wrong.
     pub(super) shortest: Option<&'a Scenario>,
+    /// If it has passed: why that says less than usual.
+    pub(super) remark: Option<String>,
 }
 
 /// The usual fields, without anything from a run, and `refusal`.
@@ -44,6 +46,7 @@ pub(super) fn refusal_json(stage: &Stage, refusal: &Refusal) -> Value {
         judged: &Judged::default(),
         wrong_step: None,
         shortest: None,
+        remark: None,
     };
     let mut object = json(&nothing, None);
     object["passed"] = false.into();
@@ -172,6 +175,7 @@ pub(super) fn json(
         "printed": printed.into_iter().map(shown).collect::<Vec<_>>(),
         "shortestRun": shortest.map(ToString::to_string),
         "link": link,
+        "remark": verdict.remark,
     })
 }
 

@@ -91,7 +91,7 @@ fn a_bug_gives_a_short_run_that_repeats_without_the_program_and_tests_the_repair
     }
     assert_eq!(
         own(&right, &["--scenario", &file]),
-        (0, "✓ Who may lead\n".into())
+        (0, "✓ Who may lead\nThat says less than usual: stage 7 has saved this run, so the rules of later stages do not count.\n".into())
     );
 }
 

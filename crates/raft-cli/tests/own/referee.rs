@@ -4,6 +4,9 @@ use super::{LAST, own, raft, temporary, with};
 use raft_own::course::{Exam, WrongStepFrame, solution, stages};
 use raft_scenario::Program;
 use raft_trace::StepRule::{self, *};
+use serde_json::{Value, json};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
 
 /// A mistake that people make: how the complete program changes, the stage that finds it, the rule, and a part of the marked line.
 type Bug = (&'static str, &'static str, usize, StepRule, &'static str);
@@ -139,4 +142,71 @@ fn a_no_op_single_entries_and_empty_heartbeats_pass() {
         let (status, text) = raft(&["own", "--timeout", "120", "--runs", "2", &file.to_string_lossy()]);
         assert_eq!(status, 0, "{name}: {text}");
     }
+}
+
+#[test]
+fn a_flaw_counts_even_if_its_run_does_not_show_it_again() {
+    let right = Program::new(&solution(LAST).program, false, raft_own::js::engine);
+    let wrong = with(
+        "function ElectionTimeout(me) {",
+        "function ElectionTimeout(me) { me.no.field;",
+    );
+    let wrong = Program::new(&wrong, true, raft_own::js::engine);
+    // Only the world of the first random run gets the wrong program.
+    let worlds = AtomicU32::new(0);
+    let engine = move |program: &Program| match worlds.fetch_add(1, Ordering::Relaxed) {
+        1 => raft_own::js::engine(&wrong),
+        _ => raft_own::js::engine(program),
+    };
+    let fickle = Program {
+        engine: Arc::new(engine),
+        ..right
+    };
+    let mut exam = Exam::begin(stages(&fickle).swap_remove(2), 10);
+    exam.finish();
+    let missed = exam.judged().missed.join(" ");
+    assert!(
+        missed.contains("the first time a mistake ended a server") && exam.found().is_some(),
+        "{missed}"
+    );
+}
+
+#[test]
+fn fewer_runs_than_usual_are_remarked_in_every_form() {
+    let remark = "That says less than usual: --runs is 10 instead of 100.";
+    let (status, text) = own("fewer", &solution(LAST).program, "5");
+    assert_eq!((status, text), (0, format!("✓ 5 Replicate\n{remark}\n")));
+    let file = temporary("fewer.js").to_string_lossy().into_owned();
+    for (runs, expected) in [("10", json!(remark)), ("100", Value::Null)] {
+        let (_, text) = raft(&["own", &file, "--stage", "5", "--json", "--runs", runs]);
+        let object: Value = serde_json::from_str(&text).expect("one JSON object");
+        assert_eq!(object["remark"], expected);
+    }
+}
+
+#[test]
+fn the_title_of_a_stage_does_not_spare_a_scenario_of_the_user_any_rule() {
+    let (program, scenario) = (temporary("titled.js"), temporary("titled.raft"));
+    let forgets = with(
+        "  me.votedFor = request.from;\n  save();\n",
+        "  me.votedFor = request.from;\n",
+    );
+    std::fs::write(&program, forgets).expect("a writable folder");
+    let text = "raft 1\ntitle Elect a leader\nservers 3\n@100ms timeout S1\n@200ms end\n";
+    std::fs::write(&scenario, text).expect("a writable folder");
+    let (status, text) = raft(&[
+        "own",
+        &program.to_string_lossy(),
+        "--scenario",
+        &scenario.to_string_lossy(),
+    ]);
+    assert!(status == 1 && text.contains("First wrong step"), "{text}");
+}
+
+#[test]
+fn a_leader_that_sends_its_snapshot_for_ever_fails_a_read() {
+    let next = "request.lastIncludedIndex);\n  me.nextIndex[peer] = me.matchIndex[peer] + ";
+    let exam = examined(&with(&format!("{next}1"), &format!("{next}2")), 13, 0);
+    let missed = exam.judged().missed.join(" ");
+    assert!(missed.starts_with("S2 has got a snapshot"), "{missed}");
 }

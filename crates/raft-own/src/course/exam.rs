@@ -49,13 +49,17 @@ impl Exam {
         }
         if let Some((flaw, mut scenario)) = found {
             scenario.title.clone_from(&self.stage.scenario.title);
+            self.judged = self.stage.judge_other(&scenario);
+            let repeats = !self.judged.passed();
+            if !repeats {
+                self.judged.missed.push(does_not_repeat(flaw));
+            }
             self.search = match flaw {
-                Flaw::Step(rule) if rule.weight() == Weight::Unsafe => {
+                Flaw::Step(rule) if repeats && rule.weight() == Weight::Unsafe => {
                     Some(Search::for_harm(&self.stage, rule, &scenario))
                 }
                 _ => None,
             };
-            self.judged = self.stage.judge_other(&scenario);
             self.found = Some(scenario);
         } else if search.is_exhausted() {
             self.search = None;
@@ -103,4 +107,17 @@ impl Exam {
     pub fn attempts(&self) -> u64 {
         self.attempts
     }
+}
+
+/// What to say about a run that had this flaw only the first time.
+fn does_not_repeat(flaw: Flaw) -> String {
+    let first_time = match flaw {
+        Flaw::Step(rule) => format!("a step broke the rule {rule:?}"),
+        Flaw::Mistake => "a mistake ended a server".into(),
+        Flaw::Violation(property) => format!("it violated {}", property.name()),
+        Flaw::Stuck(_) => "the cluster stayed stuck".into(),
+    };
+    format!(
+        "A run should go the same way each time. But the first time {first_time}, and the second time nothing went wrong."
+    )
 }

@@ -74,14 +74,19 @@ impl Search {
         }
     }
 
-    /// Continues for about this many steps of the simulation, or until it has found and shortened a run.
+    /// Continues for about this many steps of the simulation, or until it has found and shortened a run. A flaw counts even if its run does not
+    /// show it a second time. That run stays as long as it is.
     pub(super) fn advance(&mut self, steps: u64) -> Option<(Flaw, Scenario)> {
         let until = self.steps.saturating_add(steps);
         while self.steps < until && !self.is_exhausted() {
-            if let Some((flaw, scenario)) = self.try_next()
-                && let Some(shrunk) = self.standard.shrink(&scenario, flaw)
-            {
-                return Some((flaw, shrunk.scenario));
+            let Some((flaw, scenario)) = self.try_next() else {
+                continue;
+            };
+            match (self.standard.shrink(&scenario, flaw), &self.aim) {
+                (Some(shrunk), _) => return Some((flaw, shrunk.scenario)),
+                (None, Aim::Flaw { .. }) => return Some((flaw, scenario)),
+                // The wrong step is known already.
+                (None, Aim::Harm(..)) => {}
             }
         }
         None
@@ -137,7 +142,7 @@ impl Search {
                 let mut run = Run::new(scenario);
                 run.until(scenario.ends_at());
                 let is_about_replies =
-                    |line: &ConsoleLine| line.is_mistake && line.text.starts_with("AppendEntriesReply");
+                    |line: &ConsoleLine| line.is_mistake && line.function == "AppendEntriesReply";
                 !run.console().iter().any(is_about_replies)
             }
             _ => true,

@@ -2,7 +2,7 @@
 //! in plain words.
 
 use raft_hunt::{Standard, Theme};
-use raft_scenario::{Expect, Program, Scenario};
+use raft_scenario::{Expect, Expected, Program, Scenario};
 use raft_trace::StepRule;
 
 const SCENARIOS: [&str; 14] = [
@@ -46,30 +46,28 @@ pub const fn stage_of(rule: StepRule) -> usize {
     }
 }
 
-/// What happens in the random runs of a stage. The last theme is in each of its runs.
-fn themes(stage: usize) -> &'static [Theme] {
+/// The random runs of each stage: how many, in percent of the number that is asked for, and what happens in them. The stages that bring new faults
+/// have all runs. The last theme of a stage is in each of its runs.
+#[rustfmt::skip] // a table: one row, one stage
+const RANDOM_RUNS: [(u64, &[Theme]); 14] = {
     use Theme::*;
-    const ALL: [Theme; 8] = [
-        Writes,
-        Losses,
-        Elections,
-        OldMessages,
-        PowerFailures,
-        Snapshots,
-        Reads,
-        Members,
-    ];
-    match stage {
-        ..=2 => &[],
-        3 | 4 => &[Losses, Elections, OldMessages],
-        5..=9 => &ALL[..stage - 4],
-        10 | 11 => &ALL[..5],
-        _ => &ALL[..stage - 6],
-    }
-}
-
-/// How many random runs each stage has, in percent of the number that is asked for. The stages that bring new faults have all of them.
-const SHARES: [u64; 14] = [0, 0, 40, 20, 5, 15, 40, 100, 40, 30, 10, 100, 100, 100];
+    [
+        (0, &[]),
+        (0, &[]),
+        (40, &[Losses, Elections, OldMessages]),
+        (20, &[Losses, Elections, OldMessages]),
+        (5, &[Writes]),
+        (15, &[Writes, Losses]),
+        (40, &[Writes, Losses, Elections]),
+        (100, &[Writes, Losses, Elections, OldMessages]),
+        (40, &[Writes, Losses, Elections, OldMessages, PowerFailures]),
+        (30, &[Writes, Losses, Elections, OldMessages, PowerFailures]),
+        (10, &[Writes, Losses, Elections, OldMessages, PowerFailures]),
+        (100, &[Writes, Losses, Elections, OldMessages, PowerFailures, Snapshots]),
+        (100, &[Writes, Losses, Elections, OldMessages, PowerFailures, Snapshots, Reads]),
+        (100, &[Writes, Losses, Elections, OldMessages, PowerFailures, Snapshots, Reads, Members]),
+    ]
+};
 
 /// A stage with the program that it judges.
 #[derive(Clone, Debug)]
@@ -80,6 +78,8 @@ pub struct Stage {
     pub goal: &'static str,
     /// The run that shows whether the program has reached it.
     pub scenario: Scenario,
+    /// The last stage whose step rules count.
+    taught: usize,
 }
 
 /// All stages for this program.
@@ -100,28 +100,63 @@ pub fn stages(program: &Program) -> Vec<Stage> {
                 program: Some(program),
                 ..Scenario::parse(text).expect("the scenario of a stage")
             },
+            taught: number,
         }
     };
     (1..).zip(SCENARIOS).map(stage).collect()
 }
 
 impl Stage {
-    /// The step rules that the stages up to this one have taught. A scenario of the user has all of them, unless a stage has saved it.
+    /// Stage 0: this program in a scenario of the user, with all step rules.
+    ///
+    /// A run that a stage has saved has only the rules of that stage. It has the title of the stage, and the program that failed.
+    #[must_use]
+    pub fn of_user(mut scenario: Scenario, program: &Program) -> Stage {
+        let title = format!("\ntitle {}\n", scenario.title);
+        let titled = (1..).zip(SCENARIOS).find(|(_, text)| text.contains(&title));
+        let failed = scenario.program.take();
+        let saved_by = titled.filter(|_| failed.is_some()).map(|(number, _)| number);
+        // A saved run expects the violation that the program should now avoid.
+        scenario
+            .expects
+            .retain(|expect| !matches!(expect.what, Expected::Violation(_)));
+        scenario.program = Some(Program {
+            auto_save: failed.is_some_and(|failed| failed.auto_save),
+            ..program.clone()
+        });
+        Stage {
+            number: 0,
+            goal: "The run should break no rule, and do what the scenario expects.",
+            scenario,
+            taught: saved_by.unwrap_or(SCENARIOS.len()),
+        }
+    }
+
+    /// For a run of the user that has fewer step rules than usual: the stage that has saved it.
+    #[must_use]
+    pub fn saved_by(&self) -> Option<usize> {
+        (self.number == 0 && self.taught < SCENARIOS.len()).then_some(self.taught)
+    }
+
+    /// The step rules that the stages up to this one have taught.
     pub(super) fn standard(&self) -> Standard {
-        let title = format!("\ntitle {}\n", self.scenario.title);
-        let last = SCENARIOS.iter().position(|text| text.contains(&title));
-        let is_taught = |rule: &StepRule| last.is_none_or(|place| stage_of(*rule) <= place + 1);
+        let is_taught = |rule: &StepRule| stage_of(*rule) <= self.taught;
         Standard::of(StepRule::ALL.iter().copied().filter(is_taught))
     }
 
+    fn random_runs(&self) -> (u64, &'static [Theme]) {
+        let place = self.number.checked_sub(1);
+        place.map_or((0, &[]), |place| RANDOM_RUNS[place])
+    }
+
     pub(super) fn themes(&self) -> &'static [Theme] {
-        themes(self.number)
+        self.random_runs().1
     }
 
     /// How many random runs this stage has, if the largest stages have this many.
-    pub(super) fn runs(&self, most: u64) -> u64 {
-        let share = self.number.checked_sub(1).map_or(0, |place| SHARES[place]);
-        (most * share).div_ceil(100)
+    #[must_use]
+    pub fn runs(&self, most: u64) -> u64 {
+        (most * self.random_runs().0).div_ceil(100)
     }
 
     /// What an `expect` line of the stage's scenario waits for, in plain words.

@@ -112,6 +112,7 @@ impl<R: Runner> Host<R> {
             at: now.at,
             cause: now.cause,
             server: call.server,
+            function: format!("{:?}", call.function),
             text,
             is_mistake: false,
             line: None,
