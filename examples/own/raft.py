@@ -75,10 +75,13 @@ class Server:
             return self.snapshot["lastIncludedTerm"] if self.snapshot else 0
         return self.log[index - self.base() - 1]["term"] if self.base() < index <= self.last_index() else None
 
+    def members_after(self, entries: list[Json]) -> list[int]:
+        named = (entry["servers"] for entry in reversed(entries) if "servers" in entry)
+        return next(named, self.members_before_log)
+
     def peers(self) -> list[int]:
         """The latest entry that names the members holds, committed or not (§6)."""
-        named = (entry["servers"] for entry in reversed(self.log) if "servers" in entry)
-        return [server for server in next(named, self.members_before_log) if server != self.id]
+        return [server for server in self.members_after(self.log) if server != self.id]
 
     def is_current(self, reply: Json) -> bool:
         """A reply has the term of its sender. So only its request tells whether it is about this term."""
@@ -204,8 +207,8 @@ class Server:
     # ---- Snapshots (§7) ----
 
     def Snapshot(self, event: Json) -> None:
-        self.members_before_log = event.get("servers", self.peers())
         index = event["lastIncludedIndex"]
+        self.members_before_log = event.get("servers", self.members_after(self.log[: index - self.base()]))
         self.log = self.log[index - self.base() :] if self.term_at(index) == event["lastIncludedTerm"] else []
         self.snapshot = {name: event[name] for name in ("lastIncludedIndex", "lastIncludedTerm", "data")}
         self.commit_index = max(self.commit_index, index)

@@ -156,7 +156,7 @@ impl Server {
             "Command" if leads => self.append(Some(event.command), None),
             "AppendEntries" => self.wants.reply = Some(self.append_entries(event)),
             "AppendEntriesReply" if leads && is_current => self.append_entries_reply(&event),
-            "Snapshot" => self.keep_snapshot(self.peers(), event),
+            "Snapshot" => self.keep_snapshot(self.members_at(event.last_included_index).to_vec(), event),
             "InstallSnapshot" => self.wants.reply = Some(self.install_snapshot(event)),
             "InstallSnapshotReply" if leads && is_current => {
                 self.acknowledged(event.from, event.request.last_included_index);
@@ -189,10 +189,15 @@ impl Server {
         }
     }
 
+    fn members_at(&self, index: usize) -> &[Id] {
+        let entries = self.log.iter().take(index.saturating_sub(self.base()));
+        let named = entries.rev().find_map(|entry| entry.servers.as_ref());
+        named.unwrap_or(&self.members_before_log)
+    }
+
     /// The latest entry that names the members holds, committed or not (§6).
     fn peers(&self) -> Vec<Id> {
-        let named = self.log.iter().rev().find_map(|entry| entry.servers.as_ref());
-        let members = named.unwrap_or(&self.members_before_log);
+        let members = self.members_at(usize::MAX);
         members.iter().copied().filter(|id| *id != self.id).collect()
     }
 

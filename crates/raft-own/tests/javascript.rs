@@ -14,7 +14,12 @@ fn scenario(program: &str) -> Scenario {
 
 /// The fingerprint of the run, and what the program has printed or done wrong.
 fn run(program: &str) -> (String, Vec<String>) {
-    let scenario = scenario(program);
+    run_of(LINES, program)
+}
+
+fn run_of(lines: &str, program: &str) -> (String, Vec<String>) {
+    let scenario =
+        Scenario::parse_with(&format!("{lines}{program}"), engine).expect("a scenario with a program");
     let mut run = Run::new(&scenario);
     run.until(scenario.ends_at());
     let console = run.console().into_iter().map(|line| line.text).collect();
@@ -51,6 +56,38 @@ fn the_style_of_a_program_does_not_change_its_run() {
             ("votes.push", "votes.add"),
             ("votes.length", "votes.size"),
         ]),
+        with(&[
+            ("me.matchIndex[peer] = 0", "me.matchIndex.set(peer, 0)"),
+            (
+                "me.nextIndex[peer] = me.log.length",
+                "me.nextIndex.set(peer, me.log.length)",
+            ),
+            (
+                "me.nextIndex[peer] = request.prevLogIndex",
+                "me.nextIndex.set(peer, request.prevLogIndex)",
+            ),
+            (
+                "me.nextIndex[peer] = reply.conflictIndex",
+                "me.nextIndex.set(peer, reply.conflictIndex)",
+            ),
+            (
+                "me.nextIndex[peer] = me.matchIndex[peer] + 1",
+                "me.nextIndex.set(peer, me.matchIndex[peer] + 1)",
+            ),
+            (
+                "me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.prevLogIndex + request.entries.length)",
+                "me.matchIndex.set(peer, Math.max(me.matchIndex[peer], request.prevLogIndex + request.entries.length))",
+            ),
+            (
+                "me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.lastIncludedIndex)",
+                "me.matchIndex.set(peer, Math.max(me.matchIndex[peer], request.lastIncludedIndex))",
+            ),
+            ("Index[peer]", "Index.get(peer)"),
+            ("Index[other]", "Index.get(other)"),
+        ]),
+        before(
+            "async function later() { await later() } const helper = { async wait() {} }; const idle = () => later();",
+        ),
         with(&[(
             "me.log.slice(prevLogIndex + 1)",
             "structuredClone(me.log.slice(prevLogIndex + 1))",
@@ -83,6 +120,18 @@ fn what_cannot_work_is_named() {
         (
             "async function ElectionTimeout(me) {}".into(),
             "line 1: async cannot work",
+        ),
+        (
+            election("async function later() {}", "later()"),
+            "line 1: async cannot work",
+        ),
+        (
+            election("", "me.peers.forEach(async () => {})"),
+            "line 2: async cannot work",
+        ),
+        (
+            election("function Heartbeet(me) {}", ""),
+            "line 1: the world never calls Heartbeet",
         ),
         (
             "function onElectionTimeout(me) {}".into(),
@@ -149,6 +198,128 @@ fn own_fields_travel_and_outlive_a_restart_and_a_reply_sees_its_request() {
             "{line}: {console:?}"
         );
     }
+}
+
+#[test]
+fn an_unused_helper_with_a_name_of_the_interface_gets_a_remark_when_the_world_misses_the_function() {
+    let without = with(&[("function Command(", "function unused(")]);
+    let misnamed = format!("function onCommand() {{}} function snapshot() {{}}\n{without}");
+    let (fingerprint, console) = run(&misnamed.replace("function Snapshot(", "function idle("));
+    assert_eq!(fingerprint, run(&without).0);
+    assert_eq!(
+        console,
+        ["The world never calls onCommand in line 1. Did you mean Command?"]
+    );
+}
+
+#[test]
+fn a_message_that_a_program_keeps_or_changes_is_its_own() {
+    let append = "function AppendEntries(me, request) {";
+    let reply = "function AppendEntriesReply(me, reply, request) {";
+    let is_same = "if (me.old && me.old().prevLogIndex !== me.index) console.log('changed'); me.index = request.prevLogIndex;";
+    for code in [
+        "const kept = request; me.old = () => kept",
+        "me.old = () => ({ prevLogIndex: request.prevLogIndex })",
+        "keep(me, request)",
+        "keep(me, arguments[arguments.length - 1])",
+        "keep(me, request.valueOf())",
+        "if (request.seen) console.log('seen'); request.seen = true",
+    ] {
+        for begin in [append, reply] {
+            let program = with(&[(begin, &format!("{begin} {is_same} {code};"))])
+                + "function keep(me, message) { me.old = () => message }";
+            assert_eq!(run(&program).1, [""; 0], "{begin} {code}");
+        }
+    }
+}
+
+#[test]
+fn an_own_field_travels_however_it_gets_into_a_message() {
+    let (send, answer) = (
+        "send(peer, \"AppendEntries\", request)",
+        "return { term: me.currentTerm, success: true }",
+    );
+    let prints =
+        |function: &str, code: &str| format!("function {function} {{ if ({code}) console.log('arrived');");
+    for code in [
+        "m.mark = 1",
+        "m['ma' + 'rk'] = 1",
+        "mark(m)",
+        "const other = m; other.mark = 1",
+        "(() => m)().mark = 1",
+        "var m = { ...m, mark: 1 }",
+        "m = { term: m.term, ...m, mark: 1 }",
+    ] {
+        let request = "{ term: me.currentTerm, prevLogIndex, prevLogTerm, entries, leaderCommit: 0 }";
+        let sends = format!("var m = {request}; {code}; send(peer, 'AppendEntries', m)");
+        let answers = format!("var m = {{ term: me.currentTerm, success: true }}; {code}; return m");
+        for (old, new, function, mark) in [
+            (send, sends, "AppendEntries(me, request)", "request.mark"),
+            (
+                answer,
+                answers,
+                "AppendEntriesReply(me, reply, request)",
+                "reply.mark",
+            ),
+        ] {
+            let begin = format!("function {function} {{");
+            let program = with(&[
+                (old, &new),
+                (&begin, &prints(function, &format!("{mark} ?? false"))),
+            ]) + "function mark(message) { message.mark = 1 }";
+            assert_eq!(
+                run(&program).1.first().map(String::as_str),
+                Some("arrived"),
+                "{new}"
+            );
+        }
+    }
+}
+
+#[test]
+fn own_fields_of_entries_outlive_a_snapshot_and_a_copy_has_its_own() {
+    let lines = "raft 1;protocol own;servers 3;clients 1;@100ms timeout S1;@200ms C1 put x=1;@400ms crash S2 S3;\
+        @410ms C1 put x=2 via S1;@700ms snapshot S1;@800ms crash S1;@810ms restart S1;@820ms timeout S1;\
+        @830ms timeout S1;@840ms end\nprogram\n";
+    let program = with(&[
+        (
+            "{ term: me.currentTerm, command }",
+            "{ term: me.currentTerm, command, seen: [me.log.length] }",
+        ),
+        (
+            "function ElectionTimeout(me) {",
+            "function ElectionTimeout(me) { if (me.snapshot) { me.log[2].seen.push(0); console.log(me.log[0], me.log[2].seen) }",
+        ),
+    ]);
+    let scenario = Scenario::parse_with(&format!("{lines}{program}"), engine).expect("a scenario");
+    let mut run = Run::with_observer(&scenario, ());
+    while run.console().is_empty() && run.step() {}
+    let mut copy = run.clone();
+    while run.step() {}
+    while copy.step() {}
+    // Both have the same console.
+    let printed: Vec<_> = run.console().into_iter().map(|line| line.text).collect();
+    assert_eq!(printed, ["null [2,0]", "null [2,0,0]", "null [2,0,0]"]);
+}
+
+#[test]
+fn a_snapshot_has_the_members_of_its_last_entry() {
+    // S1 adds S4 while it is cut off, makes a snapshot before that entry, and loses the entry.
+    let lines = "raft 1;protocol own;servers 4;voters 3;clients 1;set election-timeout 5s..6s;@100ms timeout S1;\
+        @200ms C1 put x=1 via S1;@400ms partition S1 | S2 S3 S4 C1;@410ms add S4 via S1;@450ms snapshot S1;@500ms timeout S2;\
+        @600ms C1 put x=2 via S2;@800ms heal;@1100ms timeout S1;@1200ms crash S1;@1210ms restart S1;@1300ms timeout S1;\
+        @1400ms end\nprogram\n";
+    let program = with(&[
+        (
+            "function ElectionTimeout(me) {",
+            "function ElectionTimeout(me) { if (me.snapshot) console.log(me.peers);",
+        ),
+        (
+            "function Snapshot(me, snapshot) {",
+            "function Snapshot(me, snapshot) { console.log(me.peers);",
+        ),
+    ]);
+    assert_eq!(run_of(lines, &program).1, ["[2,3,4]", "[2,3]", "[2,3]"]);
 }
 
 #[test]

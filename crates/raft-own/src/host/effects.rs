@@ -100,7 +100,12 @@ impl State {
     }
 
     fn members(&self) -> &[NodeId] {
-        self.members.last().map_or(&[], |(_, members)| members)
+        self.members_at(Index(u64::MAX))
+    }
+
+    fn members_at(&self, at: Index) -> &[NodeId] {
+        let latest = self.members.iter().rfind(|(index, _)| *index <= at);
+        latest.map_or(&[], |(_, members)| members)
     }
 
     /// The log has changed from this index on.
@@ -359,7 +364,7 @@ impl<'a> Effects<'a> {
             }
             _ => {
                 self.state.check_snapshot(&snapshot)?;
-                self.state.members().to_vec()
+                self.state.members_at(index).to_vec()
             }
         };
         self.log_changes(index.next());

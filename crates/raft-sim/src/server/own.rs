@@ -316,6 +316,13 @@ impl Running {
             None => new.log.clone(),
         };
         if let Some(snapshot) = new.save.as_ref().and_then(|save| save.snapshot.as_ref()) {
+            self.initial = match input {
+                Some(Input::Message(Message {
+                    body: Body::InstallSnapshot { snapshot: sent },
+                    ..
+                })) => Arc::clone(&sent.configuration),
+                _ => self.members_at(snapshot.last_index).1,
+            };
             self.log.compact(snapshot.last_index, snapshot.last_term);
         }
         if let Some(Append { first, entries }) = &new.log {
@@ -331,7 +338,7 @@ impl Running {
         }
         self.answer(input, new.accepted, out);
         if let Some(save) = new.save {
-            self.save(save, input, out);
+            self.save(save, out);
         }
         self.own_commit_index = new.commit_index;
         if new.commit_index > self.commit_index {
@@ -379,15 +386,20 @@ impl Running {
         message
     }
 
-    /// The latest configuration in the log holds, committed or not (§6).
-    fn follow_members(&mut self, out: &mut Vec<Output>) {
+    /// The configuration that holds at an index of the log, and the index from which it does.
+    fn members_at(&self, at: Index) -> (Index, Arc<Configuration>) {
         let (base, _) = self.log.base();
-        let mut indexes = (base.0 + 1..=self.log.last_index().0).rev().map(Index);
+        let mut indexes = (base.0 + 1..=at.0).rev().map(Index);
         let latest = indexes.find_map(|index| match &self.log.get(index)?.payload {
             Payload::Configuration(configuration) => Some((index, Arc::clone(configuration))),
             _ => None,
         });
-        let (index, configuration) = latest.unwrap_or_else(|| (base, Arc::clone(&self.initial)));
+        latest.unwrap_or_else(|| (base, Arc::clone(&self.initial)))
+    }
+
+    /// The latest configuration in the log holds, committed or not (§6).
+    fn follow_members(&mut self, out: &mut Vec<Output>) {
+        let (index, configuration) = self.members_at(self.log.last_index());
         if configuration == self.configuration {
             return;
         }
@@ -467,11 +479,14 @@ impl Running {
         }
     }
 
-    fn save(&mut self, new: Save, input: Option<&Input>, out: &mut Vec<Output>) {
+    fn save(&mut self, new: Save, out: &mut Vec<Output>) {
         let changed = new.hard_state != self.saved;
-        let snapshot = new
-            .snapshot
-            .map(|snapshot| self.complete_snapshot(snapshot, input));
+        let snapshot = new.snapshot.map(|snapshot| {
+            Arc::new(Snapshot {
+                configuration: Arc::clone(&self.initial),
+                ..snapshot
+            })
+        });
         if !changed && new.append.is_none() && snapshot.is_none() {
             return;
         }
@@ -491,21 +506,6 @@ impl Running {
             self.snapshot = Some(snapshot);
             self.follow_members(out);
         }
-    }
-
-    /// Adds the configuration: that of the leader, or else that of this server.
-    fn complete_snapshot(&mut self, snapshot: Snapshot, input: Option<&Input>) -> Arc<Snapshot> {
-        self.initial = match input {
-            Some(Input::Message(Message {
-                body: Body::InstallSnapshot { snapshot },
-                ..
-            })) => Arc::clone(&snapshot.configuration),
-            _ => Arc::clone(&self.configuration),
-        };
-        Arc::new(Snapshot {
-            configuration: Arc::clone(&self.initial),
-            ..snapshot
-        })
     }
 
     fn start_timer(&self, timer: Option<Timer>, out: &mut Vec<Output>) {

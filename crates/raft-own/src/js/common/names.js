@@ -31,6 +31,25 @@ export const FIELDS = [
   'snapshot',
 ];
 
+/** The fields of each message that the world carries or sets itself. */
+export const FIELDS_OF = {
+  AppendEntries: [
+    'from',
+    'term',
+    'prevLogIndex',
+    'prevLogTerm',
+    'entries',
+    'leaderCommit',
+    'round',
+    'leaderId',
+  ],
+  AppendEntriesReply: ['from', 'term', 'success', 'conflictIndex'],
+  RequestVote: ['from', 'term', 'lastLogIndex', 'lastLogTerm', 'candidateId'],
+  RequestVoteReply: ['from', 'term', 'voteGranted'],
+  InstallSnapshot: ['from', 'term', 'lastIncludedIndex', 'lastIncludedTerm', 'data', 'leaderId'],
+  InstallSnapshotReply: ['from', 'term'],
+};
+
 /** What other implementations call these fields. A program may also use such a name for something else. */
 export const OTHER_NAMES = { __proto__: null, state: 'role', status: 'role', term: 'currentTerm' };
 

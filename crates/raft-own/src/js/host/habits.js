@@ -12,10 +12,18 @@ export const habits = {
   namesRole: true,
   /** Whether the program can change an object in a way that the reader does not see. */
   writesIndirectly: false,
+  /** Whether its functions for AppendEntries and for the reply neither keep nor change their messages (`reader/messages.js`). */
+  onlyReadsRequests: false,
+  onlyReadsReplies: false,
+  /** Whether it surely puts no own fields into AppendEntries, and into the reply. */
+  sendsPlain: false,
+  repliesPlain: false,
   /** Whether it repeats the answers of a program in another language (`pipe/recording.js`). */
   isRecording: false,
   /** For each line that changes something outside the functions, its name. */
   touched: {},
+  /** For each missing function of the interface that an unused one seems to mean, what to say when the world needs it. */
+  misnamed: {},
   /** What to say if the program has no function to call. */
   hint: '',
   /** How the program says that there is no vote, and no snapshot. */

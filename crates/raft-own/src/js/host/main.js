@@ -15,13 +15,16 @@ import {
   InstallSnapshotReply,
   RequestVote,
   RequestVoteReply,
+  refilledReply,
+  refilledRequest,
 } from './receiving.js';
 import { replyToAppendEntries, replyToInstallSnapshot, replyToRequestVote, send } from './sending.js';
-import { enter, findPeers, finishLog, forgetLog, isLogTouched, now, writeLog } from './server.js';
+import { enter, finishLog, forgetLog, isLogTouched, now, writeLog } from './server.js';
 import {
   checkOtherRole,
   during,
   guardUnsetFields,
+  raftEnd,
   raftField,
   raftInto,
   start,
@@ -43,15 +46,17 @@ const servers = [];
 /** The functions of the program, by their operations. */
 let program = [];
 let isWatched = false;
-/** The functions that have returned no reply. */
-const silent = new Set();
+const remarked = new Set();
+
+function remarkOnce(sentence) {
+  if (!remarked.has(sentence)) output.print(sentence);
+  remarked.add(sentence);
+}
 
 /** Whether a function has returned a reply. */
 function replies(name, reply) {
   if (reply === undefined || reply === null) {
-    if (reply === undefined && !silent.has(name))
-      output.print(`${name} returned nothing, so the world sends no reply`);
-    silent.add(name);
+    if (reply === undefined) remarkOnce(`${name} returned nothing, so the world sends no reply`);
     return false;
   }
   if (isLogTouched) finishLog();
@@ -61,10 +66,12 @@ function replies(name, reply) {
 /** A message with the own fields that its sender has given it. */
 const withOwn = (message, own) => (own === undefined ? message : Object.assign(message, own));
 
-function appendEntries(args, isAnswered) {
+function appendEntries(args, isAnswered, isOnlyRead) {
+  const entries = words[8] === EMPTY ? [] : entriesOfRequest(args.entries, isAnswered);
+  if (isOnlyRead && args.own === undefined) return refilledRequest(entries);
   const request = new AppendEntries();
-  if (words[8] !== EMPTY) request.entries = entriesOfRequest(args.entries, isAnswered);
-  return args.own === undefined ? request : Object.assign(request, args.own);
+  request.entries = entries;
+  return withOwn(request, args.own);
 }
 
 /** How each function of the program is called. `args` has the arguments that are no numbers. */
@@ -86,7 +93,7 @@ const CALLS = {
   },
   AppendEntries(run, me, args) {
     now.sender = words[4];
-    const reply = run(me, appendEntries(args, false));
+    const reply = run(me, appendEntries(args, false, habits.onlyReadsRequests));
     if ((reply && !isLogTouched) || replies('AppendEntries', reply)) replyToAppendEntries(reply);
   },
   InstallSnapshot(run, me, args) {
@@ -102,7 +109,10 @@ const CALLS = {
   },
   AppendEntriesReply(run, me, args) {
     now.sender = words[12];
-    run(me, withOwn(new AppendEntriesReply(), args.ownOfReply), appendEntries(args, true));
+    const isOnlyRead = habits.onlyReadsReplies;
+    const own = args.ownOfReply;
+    const reply = isOnlyRead && own === undefined ? refilledReply() : withOwn(new AppendEntriesReply(), own);
+    run(me, reply, appendEntries(args, true, isOnlyRead));
   },
   InstallSnapshotReply(run, me, args) {
     now.sender = words[12];
@@ -125,31 +135,34 @@ function call(json) {
   enter(server);
   out.at = 2;
   if (run !== undefined) {
-    const { fields } = server;
-    const led = fields.role === 'leader';
-    during.peersBefore = server.peers ?? findPeers();
+    const led = server.leads;
     server.sender = 0;
     calls[operation](run, server.me, args);
     if (isLogTouched) finishLog();
     if (during.otherRole !== undefined) checkOtherRole();
-    const { role } = fields;
-    if (role !== 'follower') {
+    if (server.leads) {
       // Votes can still come in when the election is won.
-      if (!led || operation === VOTE_ARRIVES || role !== 'leader') writeVotes();
-      if (role === 'leader') writeProgress(fields);
-    }
+      if (!led || operation === VOTE_ARRIVES) writeVotes();
+      writeProgress();
+    } else if (server.fields.role === 'candidate') writeVotes();
     if (isWatched) endRecord();
   } else if (operation === START) servers[words[2]] = start(args);
   else if (operation === COPY) {
     servers[words[3]] = undefined; // so that its memory is free first
     servers[words[3]] = twin();
-  } else word(IGNORE);
+  } else ignore(FUNCTIONS[operation]);
   if (output.lines.length > 0) word(PRINT);
   words[0] = out.at;
   const { text } = out;
-  if (text === '') return undefined;
+  if (!text) return undefined;
   out.text = '';
   return text;
+}
+
+/** The program has no function with this name. */
+function ignore(name) {
+  word(IGNORE);
+  if (name in habits.misnamed) remarkOnce(habits.misnamed[name]);
 }
 
 /** What Rust asks after a call: what the program has printed, what it did until it was stopped, or the lines that have set the progress. */
@@ -216,6 +229,7 @@ Object.assign(globalThis, {
   },
   // The reader writes calls of these into the program.
   raftField,
+  raftEnd,
   raftInto,
   raftOutside,
   raftShared,

@@ -20,7 +20,7 @@ export class AppendEntries {
   term = words[5];
   prevLogIndex = words[6];
   prevLogTerm = words[7];
-  entries = [];
+  entries;
   leaderCommit = words[9];
   round = words[10];
   leaderId = words[4];
@@ -60,15 +60,44 @@ export class InstallSnapshotReply {
   term = words[13];
 }
 
-/** An entry of the log as a message has it: a new object without own fields. */
-const bare = ({ term, command }) => ({ term, command });
-
-/** The entries of the request. The log has the first ones already, so Rust tells only their number, and the `rest`. */
+/**
+ * The entries of the request. The log has the first ones already, so Rust tells only their number, and the `rest`. A request that arrives has
+ * new objects without own fields.
+ */
 export function entriesOfRequest(rest, isAnswered) {
+  const count = words[11];
+  if (count === 0) return rest ?? [];
+  const { log } = now;
   const first = words[6] + 1;
-  const known = now.log.slice(first, first + words[11]);
-  const entries = isAnswered ? known : known.map(bare);
+  const entries = [];
+  for (let i = 0; i < count; i++) {
+    const entry = log[first + i];
+    entries[i] = isAnswered ? entry : { term: entry.term, command: entry.command };
+  }
   return rest === undefined ? entries : entries.concat(rest);
+}
+
+// Making an object takes four times as long as filling one. A program that only reads these messages gets the same two objects each time.
+const usedRequest = new AppendEntries();
+const usedReply = new AppendEntriesReply();
+
+export function refilledRequest(entries) {
+  usedRequest.from = usedRequest.leaderId = words[4];
+  usedRequest.term = words[5];
+  usedRequest.prevLogIndex = words[6];
+  usedRequest.prevLogTerm = words[7];
+  usedRequest.entries = entries;
+  usedRequest.leaderCommit = words[9];
+  usedRequest.round = words[10];
+  return usedRequest;
+}
+
+export function refilledReply() {
+  usedReply.from = words[12];
+  usedReply.term = words[13];
+  usedReply.success = words[14] === TRUE;
+  usedReply.conflictIndex = words[15] === MISSING ? undefined : words[15];
+  return usedReply;
 }
 
 /** Whoever asks a message for a field that it cannot have is told its fields. */
@@ -86,17 +115,22 @@ function guard(kind, Message) {
  * QuickJS describes the fields of an object with a shape, and makes a shape again whenever no object has it. These objects keep the shapes through
  * which a message goes while its fields are added.
  */
-function shapesOf(Message) {
-  const names = Object.keys(new Message({}));
+function shapesOf(names, prototype = Object.prototype) {
   const field = { value: 0, writable: true, enumerable: true, configurable: true };
   const withFields = (count) =>
     names
       .slice(0, count)
-      .reduce((one, name) => Object.defineProperty(one, name, field), Object.create(Message.prototype));
+      .reduce((one, name) => Object.defineProperty(one, name, field), Object.create(prototype));
   return [...names.keys(), names.length].map(withFields);
 }
 
 for (const Message of [RequestVote, AppendEntries, InstallSnapshot]) guard('request', Message);
 for (const Message of [RequestVoteReply, AppendEntriesReply, InstallSnapshotReply]) guard('reply', Message);
 for (const Message of [RequestVote, AppendEntries, RequestVoteReply, AppendEntriesReply])
-  Message.shapes = shapesOf(Message);
+  Message.shapes = shapesOf(Object.keys(new Message()), Message.prototype);
+// Most programs write the fields in the order of the paper.
+AppendEntries.shapesOfPrograms = [
+  shapesOf(['term', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit', 'round']),
+  shapesOf(['term', 'success']),
+  shapesOf(['term', 'command']),
+];

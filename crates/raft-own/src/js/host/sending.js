@@ -1,6 +1,7 @@
 // Writes the requests that a program sends, and the replies that it returns. Fields that the world does not know go along as JSON.
 
 import { words } from '../common/bridge.js';
+import { FIELDS_OF } from '../common/names.js';
 import {
   EMPTY,
   FALSE,
@@ -20,15 +21,6 @@ import { writeEntries, writeSnapshot } from './entries.js';
 import { habits, isNone } from './habits.js';
 import { areInLog, findPeers, now, writeLog } from './server.js';
 import { pack, show } from './values.js';
-
-/** The fields of each message that the world carries or sets itself. */
-const known = (...names) => ['from', 'term', ...names];
-const OF_APPEND = known('prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit', 'round', 'leaderId');
-const OF_VOTE = known('lastLogIndex', 'lastLogTerm', 'candidateId');
-const OF_SNAPSHOT = known('lastIncludedIndex', 'lastIncludedTerm', 'data', 'leaderId');
-const OF_APPEND_REPLY = known('success', 'conflictIndex');
-const OF_VOTE_REPLY = known('voteGranted');
-const OF_SNAPSHOT_REPLY = known();
 
 /** Adds the own fields to the last message. `own` has those of the world that arrive otherwise than it carries them. */
 function writeOwnFields(fields, names, own = undefined) {
@@ -59,19 +51,20 @@ function sendUsual(peer, fields) {
     Array.isArray(entries) &&
     (entries.length === 0 || (!now.hasOwnEntries && areInLog(entries, prevLogIndex)));
   if (!isUsual) return false;
-  let { at } = out;
-  words[at++] = SEND;
-  words[at++] = peer;
-  words[at++] = 0;
-  words[at++] = term;
-  words[at++] = prevLogIndex;
-  words[at++] = prevLogTerm;
-  words[at++] = IN_LOG;
-  words[at++] = entries.length;
-  words[at++] = leaderCommit;
-  words[at++] = round;
-  out.at = at;
-  if (Object.keys(fields).length > ('round' in fields ? 6 : 5)) writeOwnFields(fields, OF_APPEND);
+  const { at } = out;
+  words[at] = SEND;
+  words[at + 1] = peer;
+  words[at + 2] = 0;
+  words[at + 3] = term;
+  words[at + 4] = prevLogIndex;
+  words[at + 5] = prevLogTerm;
+  words[at + 6] = IN_LOG;
+  words[at + 7] = entries.length;
+  words[at + 8] = leaderCommit;
+  words[at + 9] = round;
+  out.at = at + 10;
+  if (!habits.sendsPlain && Object.keys(fields).length > ('round' in fields ? 6 : 5))
+    writeOwnFields(fields, FIELDS_OF.AppendEntries);
   return true;
 }
 
@@ -87,7 +80,7 @@ function sendAppendEntries(fields) {
   else if (writeEntries(entries, 0)) own = { ...own, entries };
   number(fields.leaderCommit);
   number(isNone(round) ? 0 : round);
-  writeOwnFields(fields, OF_APPEND, own);
+  writeOwnFields(fields, FIELDS_OF.AppendEntries, own);
 }
 
 function sendRequestVote(fields) {
@@ -97,14 +90,14 @@ function sendRequestVote(fields) {
   const own = isNoTerm(lastLogIndex, lastLogTerm) ? { lastLogTerm } : undefined;
   number(lastLogIndex);
   number(own ? 0 : lastLogTerm);
-  if (own || Object.keys(fields).length > 3) writeOwnFields(fields, OF_VOTE, own);
+  if (own || Object.keys(fields).length > 3) writeOwnFields(fields, FIELDS_OF.RequestVote, own);
 }
 
 function sendInstallSnapshot(fields) {
   word(2);
   number(fields?.term);
   writeSnapshot(fields);
-  writeOwnFields(fields, OF_SNAPSHOT);
+  writeOwnFields(fields, FIELDS_OF.InstallSnapshot);
 }
 
 export function send(peer, kind, fields) {
@@ -128,23 +121,28 @@ function beginReply(term, flag) {
     number(term);
     refuse(flag);
   }
-  let { at } = out;
-  words[at++] = REPLY;
-  words[at++] = term;
-  words[at++] = flag ? TRUE : FALSE;
-  out.at = at;
+  const { at } = out;
+  words[at] = REPLY;
+  words[at + 1] = term;
+  words[at + 2] = flag ? TRUE : FALSE;
+  out.at = at + 3;
 }
 
 export function replyToRequestVote(reply) {
   beginReply(reply.term, reply.voteGranted);
-  if (Object.keys(reply).length > 2) writeOwnFields(reply, OF_VOTE_REPLY);
+  if (Object.keys(reply).length > 2) writeOwnFields(reply, FIELDS_OF.RequestVoteReply);
 }
 
 export function replyToAppendEntries(reply) {
   beginReply(reply.term, reply.success);
-  if (Object.keys(reply).length <= 2) {
-    words[out.at++] = MISSING;
-    words[out.at++] = MISSING;
+  const isUsual = habits.repliesPlain
+    ? reply.conflictIndex === undefined && reply.conflictTerm === undefined
+    : Object.keys(reply).length <= 2;
+  if (isUsual) {
+    const { at } = out;
+    words[at] = MISSING;
+    words[at + 1] = MISSING;
+    out.at = at + 2;
     return;
   }
   const { conflictIndex, conflictTerm } = reply;
@@ -154,13 +152,14 @@ export function replyToAppendEntries(reply) {
   }
   // The world carries only an index from 1 on. Behind a pipe 0 is no term, so a recording must not get it either.
   if (habits.isRecording)
-    writeOwnFields({ ...reply, conflictTerm: conflictTerm || undefined }, OF_APPEND_REPLY);
-  else if (conflictIndex > 0 || conflictIndex === undefined) writeOwnFields(reply, OF_APPEND_REPLY);
-  else writeOwnFields(reply, OF_APPEND_REPLY, { conflictIndex });
+    writeOwnFields({ ...reply, conflictTerm: conflictTerm || undefined }, FIELDS_OF.AppendEntriesReply);
+  else if (conflictIndex > 0 || conflictIndex === undefined)
+    writeOwnFields(reply, FIELDS_OF.AppendEntriesReply);
+  else writeOwnFields(reply, FIELDS_OF.AppendEntriesReply, { conflictIndex });
 }
 
 export function replyToInstallSnapshot(reply) {
   word(REPLY);
   number(reply.term);
-  writeOwnFields(reply, OF_SNAPSHOT_REPLY);
+  writeOwnFields(reply, FIELDS_OF.InstallSnapshotReply);
 }

@@ -6,13 +6,14 @@ import { fail } from '../common/bridge.js';
 import { LOG, word } from './answer.js';
 import { serversIn, writeEntries } from './entries.js';
 import { habits } from './habits.js';
+import { asInteger } from './values.js';
 
 export const PLACE_0 = 'me.log must be a list whose place 0 holds { term: 0 }: the first entry has index 1';
 const UNCHANGED = 0x7fffffff;
 
 /**
  * `fields` is the state, and `log` the list that the host watches. `watchedFields` and `watchedLog` are their proxies. The program sees them as
- * `me` and `shownLog`. While the program loads, there is no server.
+ * `me` and `shownLog`. `memberChanges` lists the entries that name members, as far as Rust knows them. While the program loads, there is no server.
  */
 export let now = { fields: {} };
 /** Whether the call has changed the log. */
@@ -57,6 +58,19 @@ const WATCH_LOG = {
   },
 };
 
+/** Stands for the log where the program appends an entry or sets the length. That is faster than the proxy. */
+export const END_OF_LOG = {
+  push(entry) {
+    const { log } = now;
+    if (entry?.servers) now.namesServers = true;
+    changed(log.length);
+    return log.push(entry);
+  },
+  set length(value) {
+    if (value !== now.log.length) now.watchedLog.length = value;
+  },
+};
+
 export function keepLog(server, log) {
   server.log = log;
   server.watchedLog = new Proxy(log, WATCH_LOG);
@@ -65,9 +79,12 @@ export function keepLog(server, log) {
 
 /** Entries never change once they are in a log, so copies of a server share them. */
 export function seal(log, from) {
+  if (now.namesServers) now.memberChanges = now.memberChanges.filter(({ index }) => index < from);
   for (let i = from; i < log.length; i++) {
     if (!Object.freeze(log[i]).servers) continue;
     Object.freeze(log[i].servers);
+    const servers = serversIn(log[i]);
+    if (servers) now.memberChanges = [...now.memberChanges, { index: i, servers }];
     now.namesServers = true;
     now.peers = undefined;
   }
@@ -115,7 +132,16 @@ export function areInLog(entries, before) {
   return true;
 }
 
-export const others = (members) => Object.freeze(members.filter((id) => id !== now.fields.id));
+const others = (members) => Object.freeze(members.filter((id) => id !== now.fields.id).map(asInteger));
+
+/** A snapshot replaces the entries up to an index. `installed` has its members if it comes from a leader. */
+export function keepMembers(index, installed) {
+  // The program may have removed these entries from its log already.
+  const servers = installed ?? now.memberChanges.findLast((change) => change.index <= index)?.servers;
+  if (servers !== undefined) now.peersBeforeLog = others(servers);
+  now.memberChanges = now.memberChanges.filter((change) => change.index > index);
+  now.peers = undefined;
+}
 
 /** The members of the cluster are those of the latest entry that names some, committed or not (§6). */
 export function findPeers() {

@@ -1,7 +1,7 @@
 // The state `me`: makes and copies it, and notices what a program changes in it.
 //
-// A proxy would make every look at `me` slow. So the program gets the plain objects, and the reader sends only its changes through `raftField`
-// and `raftInto`. If the reader cannot see them all, the program gets the proxies.
+// A proxy would make every look at `me` slow. So the program gets the plain objects, and the reader sends only its changes through `raftField`,
+// `raftEnd` and `raftInto`. If the reader cannot see them all, the program gets the proxies.
 
 import { fail, lineOfError, words } from '../common/bridge.js';
 import { misspeltField, OTHER_NAMES } from '../common/names.js';
@@ -24,14 +24,13 @@ import {
 } from './answer.js';
 import { writeSnapshot } from './entries.js';
 import { habits, isNone, isNoVote } from './habits.js';
-import { changed, enter, findPeers, keepLog, now, others, PLACE_0, seal } from './server.js';
-import { copy, pack, show } from './values.js';
+import { changed, END_OF_LOG, enter, findPeers, keepLog, keepMembers, now, PLACE_0, seal } from './server.js';
+import { asInteger, copy, pack, show } from './values.js';
 
 const ROLES = ['follower', 'candidate', 'leader'];
 
 /** What the call that runs must remember. */
 export const during = {
-  peersBefore: [],
   /** The members in the snapshot that it got. */
   installed: undefined,
   /** A field that it has set as if that were `role`, and the line. */
@@ -58,6 +57,7 @@ const SET = {
     word(ROLE);
     write(value);
     if (!ROLES.includes(value)) stop();
+    now.leads = value === 'leader';
   },
   currentTerm(value) {
     word(TERM);
@@ -90,8 +90,7 @@ const SET = {
     writeSnapshot(value);
     write(Object.keys(value).length > 3 ? pack(value) : undefined);
     Object.freeze(value);
-    now.peersBeforeLog = during.installed ? others(during.installed) : during.peersBefore;
-    now.peers = undefined;
+    keepMembers(value.lastIncludedIndex, during.installed);
     changed(0);
   },
 };
@@ -151,6 +150,9 @@ export function raftInto(object, line) {
   return object;
 }
 
+/** The program is about to push one value onto this object, or to set its length. */
+export const raftEnd = (object, line) => (object === now.log ? END_OF_LOG : raftInto(object, line));
+
 /** The prototype of all states. */
 const STATE = {};
 
@@ -168,12 +170,22 @@ export function guardUnsetFields() {
 
 const PEERS = { get: () => now.peers ?? findPeers(), enumerable: true };
 
-function serverOf(values, { peersBeforeLog, namesServers, hasOwnEntries }) {
+function serverOf(values, { peersBeforeLog, memberChanges, namesServers, hasOwnEntries }) {
   const fields = Object.defineProperty(Object.assign(Object.create(STATE), values), 'peers', PEERS);
   const watchedFields = new Proxy(fields, WATCH_FIELDS);
   const me = habits.writesIndirectly ? watchedFields : fields;
   const peers = namesServers ? undefined : peersBeforeLog;
-  const server = { fields, peers, me, watchedFields, peersBeforeLog, namesServers, hasOwnEntries };
+  const server = {
+    fields,
+    peers,
+    me,
+    watchedFields,
+    peersBeforeLog,
+    memberChanges,
+    namesServers,
+    hasOwnEntries,
+  };
+  server.leads = fields.role === 'leader';
   keepLog(server, fields.log);
   fields.log = server.shownLog;
   return server;
@@ -203,7 +215,14 @@ export function start({ peers, own, ...disk }) {
     snapshot: snapshot ?? habits.noSnapshot,
   };
   const hasOwnEntries = own?.log !== undefined || habits.indexField !== undefined;
-  enter(serverOf(values, { peersBeforeLog: Object.freeze(peers), namesServers: false, hasOwnEntries }));
+  enter(
+    serverOf(values, {
+      peersBeforeLog: Object.freeze(peers.map(asInteger)),
+      memberChanges: [],
+      namesServers: false,
+      hasOwnEntries,
+    }),
+  );
   seal(log, first);
   return now;
 }
@@ -241,25 +260,31 @@ export function writeVotes() {
   for (let i = 0; i < voters.length; i++) number(voters[i]);
 }
 
-export function writeProgress({ nextIndex, matchIndex }) {
+/** Writes `nextIndex` and `matchIndex` of each peer for which Rust knows other values. */
+export function writeProgress() {
+  const { nextIndex, matchIndex } = now.fields;
   const peers = now.peers ?? findPeers();
-  let { at } = out;
-  words[at++] = PROGRESS;
-  words[at++] = peers.length;
+  if (now.told?.peers !== peers) now.told = { peers, nexts: [], matches: [] };
+  const { nexts, matches } = now.told;
   for (let i = 0; i < peers.length; i++) {
     const peer = peers[i];
     const next = nextIndex?.[peer] ?? nextIndex?.get?.(peer) ?? 1;
     const match = matchIndex?.[peer] ?? matchIndex?.get?.(peer) ?? 0;
-    words[at++] = peer;
+    if (next === nexts[i] && match === matches[i]) continue;
+    nexts[i] = next;
+    matches[i] = match;
+    const { at } = out;
+    words[at] = PROGRESS;
+    words[at + 1] = 1;
+    words[at + 2] = peer;
     if ((next & 0x7fffffff) === next && (match & 0x7fffffff) === match) {
-      words[at++] = next;
-      words[at++] = match;
+      words[at + 3] = next;
+      words[at + 4] = match;
+      out.at = at + 5;
     } else {
-      out.at = at;
+      out.at = at + 3;
       write(next);
       write(isNone(match) ? 0 : match);
-      at = out.at;
     }
   }
-  out.at = at;
 }

@@ -22,6 +22,9 @@ export const pack = (value) => JSON.stringify(value, tagged);
 
 export const unpack = (json) => (json.includes('{"raft') ? JSON.parse(json, untagged) : JSON.parse(json));
 
+/** QuickJS reads each number of JSON as a fraction. With such a key, `nextIndex[peer]` takes three times as long. Other values stay. */
+export const asInteger = (value) => (typeof value === 'number' && (value | 0) === value ? value | 0 : value);
+
 const listed = (_, value) => (value instanceof Set || value instanceof Map ? [...value] : value);
 
 /** A value in a sentence. */

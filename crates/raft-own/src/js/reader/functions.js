@@ -2,10 +2,11 @@
 
 import { fail } from '../common/bridge.js';
 import { FUNCTIONS, similar } from '../common/names.js';
-import { FUNCTION_TYPES, isFunction, keyOf, nameOf } from './nodes.js';
+import { above, FUNCTION_TYPES, isFunction, keyOf, nameOf } from './nodes.js';
 import { NO_WAITING } from './parse.js';
 
-export function refuseWhatCannotWork({ all, lineOf }) {
+export function refuseWhatCannotWork(tree) {
+  const { all, lineOf } = tree;
   const exports = all('ExportNamedDeclaration', 'ExportAllDeclaration').filter((node) => node.source);
   for (const node of [...all('ImportDeclaration', 'ImportExpression'), ...exports])
     fail(
@@ -13,9 +14,24 @@ export function refuseWhatCannotWork({ all, lineOf }) {
       lineOf(node),
     );
   for (const node of all(...FUNCTION_TYPES)) {
-    if (node.async) fail(`async ${NO_WAITING}`, lineOf(node));
+    if (node.async && canRun(node, tree)) fail(`async ${NO_WAITING}`, lineOf(node));
     if (node.generator && FUNCTIONS.includes(nameOf(node))) fail(`function* ${NO_WAITING}`, lineOf(node));
   }
+}
+
+/** Whether a function can run: it has no name, the world calls it, or code that can run mentions its name. */
+function canRun(node, tree, asked = new Set()) {
+  if (node === null) return true;
+  if (asked.has(node)) return false;
+  asked.add(node);
+  const name = nameOf(node);
+  const isReached = (part) => canRun(above(part, isFunction), tree, asked);
+  if (name === undefined) return isReached(node);
+  const mentions = (one) => (one.name ?? one.value) === name && !one.declares && one.parent.key !== one;
+  return (
+    FUNCTIONS.includes(name) ||
+    tree.all('Identifier', 'PrivateIdentifier', 'Literal').filter(mentions).some(isReached)
+  );
 }
 
 const isModuleExports = (node) =>
@@ -64,15 +80,28 @@ function means(name, known) {
   return similar(bare, known) || (/^(?!Send|Broadcast)[A-Z]/.test(name) && name.includes(known.slice(0, -1)));
 }
 
-/** The code of an object with the functions that are variables, and what to add if the world finds none at all. */
-export function functionsOf(tree) {
-  const names = offered(tree);
+/** Whether a name is written like a function of the interface. Any other one can be a helper that the program does not need yet. */
+const isMisspelt = (name, known) => /^[A-Z]/.test(name) && (similar(name, known) || name.includes(known));
+
+/** For each missing function of the interface that an unused one seems to mean, a sentence. A misspelt function is refused. */
+function misnamedFunctions(names, { lineOf }) {
+  const misnamed = {};
   for (const [name, { node, isIdle }] of names) {
     if (!isIdle || FUNCTIONS.includes(name)) continue;
     const meant = FUNCTIONS.findLast((known) => means(name, known));
-    if (meant !== undefined && !names.has(meant))
-      fail(`the world never calls ${name}. Did you mean ${meant}?`, tree.lineOf(node));
+    if (meant === undefined || names.has(meant)) continue;
+    const line = lineOf(node);
+    if (FUNCTIONS.some((known) => isMisspelt(name, known)))
+      fail(`the world never calls ${name}. Did you mean ${meant}?`, line);
+    misnamed[meant] = `The world never calls ${name} in line ${line}. Did you mean ${meant}?`;
   }
+  return misnamed;
+}
+
+/** The code of an object with the functions that are variables, what to add if the world finds none at all, and what to say if it misses one. */
+export function functionsOf(tree) {
+  const names = offered(tree);
+  const misnamed = misnamedFunctions(names, tree);
   const variables = FUNCTIONS.map((name) => {
     const { node } = names.get(name) ?? {};
     const local = node?.type === 'ExportSpecifier' ? node.local.name : name;
@@ -81,6 +110,6 @@ export function functionsOf(tree) {
   const hidden = tree.all(...FUNCTION_TYPES).find((node) => FUNCTIONS.includes(nameOf(node)));
   const hint = hidden
     ? `${nameOf(hidden)} in line ${tree.lineOf(hidden)} is inside a class, an object or a function. Write it outside: function ${nameOf(hidden)}(me) { … }`
-    : `It calls ${FUNCTIONS.join(', ')}`;
-  return { functions: `{ ${variables.join(', ')} }`, hint };
+    : (Object.values(misnamed)[0] ?? `It calls ${FUNCTIONS.join(', ')}`);
+  return { functions: `{ ${variables.join(', ')} }`, hint, misnamed };
 }

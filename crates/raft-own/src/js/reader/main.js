@@ -4,6 +4,7 @@
 import { offerToRust, words } from '../common/bridge.js';
 import { functionsOf, refuseWhatCannotWork } from './functions.js';
 import { habitsOf } from './habits.js';
+import { messagesOf } from './messages.js';
 import { outsideOf } from './outside.js';
 import { parse } from './parse.js';
 import { rewrite } from './rewrite.js';
@@ -14,11 +15,17 @@ function call(text = '') {
   const tree = parse(text);
   resolve(tree);
   refuseWhatCannotWork(tree);
-  const { functions, hint } = functionsOf(tree);
+  const { functions, hint, misnamed } = functionsOf(tree);
   const outside = outsideOf(tree);
   const habits = habitsOf(tree);
   const script = rewrite(tree, outside, isWatched);
-  const known = JSON.stringify({ ...habits.facts, hint, touched: outside.touched });
+  const known = JSON.stringify({
+    ...habits.facts,
+    ...messagesOf(tree),
+    hint,
+    misnamed,
+    touched: outside.touched,
+  });
   return `${script}\n;raftBridge.begin(${functions}, ${habits.nones}, ${known});`;
 }
 

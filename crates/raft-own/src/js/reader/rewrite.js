@@ -1,7 +1,7 @@
 // Writes the script that runs instead of a program. All lines keep their numbers.
 //
 // * `export` goes away, and `#private` fields become ordinary ones, which the host can copy and freeze.
-// * Whatever may change `me` or its log goes through `raftField` or `raftInto` (`host/state.js`). So reading them costs nothing.
+// * Whatever may change `me` or its log goes through `raftField`, `raftEnd` or `raftInto` (`host/state.js`). So reading them costs nothing.
 // * Functions begin with the checks of `outside.js`, and count their depth if they may call themselves.
 // * A watched program tells which line runs (`host/watch.js`).
 
@@ -11,10 +11,18 @@ import { recursiveFunctions } from './recursion.js';
 
 const lineBreaks = (text) => text.replace(/[^\n]+/g, '');
 
+/** Whether this is `a.push(b)` or `a.length = b`. */
+function isAtEnd(node, key) {
+  const { operator, left, arguments: given } = node.parent;
+  if (key === 'length') return operator === '=' && left === node;
+  return key === 'push' && isCalled(node) && given.length === 1 && given[0].type !== 'SpreadElement';
+}
+
 /** The function of the host that must see the object of `a.b` or `a[b]`, if there is one. */
 function gateOf(node) {
   if (node.object.type === 'Super') return undefined;
   const key = keyOf(node);
+  if (isAtEnd(node, key)) return 'raftEnd';
   if (isCalled(node))
     return node.computed || key === 'set' || CHANGE_LISTS.includes(key) ? 'raftInto' : undefined;
   if (key === undefined && !node.computed) return undefined;
@@ -115,7 +123,7 @@ class Writer {
     const gate = gateOf(node);
     if (gate === undefined) return this.inside(node);
     const { object, property } = node;
-    const seen = ` ${gate}(${this.write(object)}${gate === 'raftInto' ? `, ${this.lineOf(node)}` : ''})`;
+    const seen = ` ${gate}(${this.write(object)}${gate === 'raftField' ? '' : `, ${this.lineOf(node)}`})`;
     if (node.optional || !canBeSkipped(object))
       return this.inside(node, (child) => (child === object ? seen : undefined));
     const between = lineBreaks(this.text.slice(object.end, property.start));

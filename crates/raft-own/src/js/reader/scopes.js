@@ -25,7 +25,9 @@ function declare(pattern, scope, value) {
     scope.variables ??= new Map();
     const home = isFunction(scope) ? scope : above(scope, runsLater);
     // `value` is what it begins with. `home` is the function that has it, or `null`.
-    scope.variables.set(pattern.name, { name: pattern.name, id: pattern, value, home, uses: [] });
+    const { name } = pattern;
+    const isRedeclared = scope.variables.has(name);
+    scope.variables.set(name, { name, id: pattern, value, home, isRedeclared, uses: [] });
     return;
   }
   const parts = pattern.properties ?? pattern.elements ?? [pattern.left ?? pattern.argument ?? pattern.value];
