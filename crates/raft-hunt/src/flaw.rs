@@ -9,7 +9,7 @@ use raft_trace::{Event, Property, Referee, StepRule, Weight, WorldTime, WrongSte
 use std::rc::Rc;
 
 /// After so many steps of the simulation, a scenario is not shortened any further. Only runs with long logs need more.
-const SHRINK_STEPS: u64 = 80_000;
+const SHRINK_STEPS: u64 = 40_000;
 
 /// Whether to try a shorter scenario after so much work. A program need not work with fewer than three servers, and a burst of writes
 /// that does not stop makes a run longer.
