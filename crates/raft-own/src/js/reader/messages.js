@@ -13,8 +13,10 @@ const DEEPEST = 4;
 
 /** The value of a variable that never gets another one. */
 function onlyValueOf(variable) {
-  const isFixed = variable?.id.parent.id === variable?.id && !variable?.isRedeclared;
-  return isFixed && !variable?.uses.some(isWritten) ? variable?.value : undefined;
+  if (variable === undefined) return undefined;
+  const { id, value, isRedeclared, uses } = variable;
+  const isWhole = id.parent.id === id; // not a part of a pattern, and no parameter
+  return isWhole && !isRedeclared && !uses.some(isWritten) ? value : undefined;
 }
 
 function functionOf(variable) {
