@@ -33,6 +33,39 @@ fn with(changes: &[(&str, &str)]) -> String {
     })
 }
 
+/// The complete program with a `Map` for `nextIndex` and one for `matchIndex`.
+fn with_maps() -> String {
+    with(&[
+        ("me.matchIndex[peer] = 0", "me.matchIndex.set(peer, 0)"),
+        (
+            "me.nextIndex[peer] = me.log.length",
+            "me.nextIndex.set(peer, me.log.length)",
+        ),
+        (
+            "me.nextIndex[peer] = request.prevLogIndex",
+            "me.nextIndex.set(peer, request.prevLogIndex)",
+        ),
+        (
+            "me.nextIndex[peer] = reply.conflictIndex",
+            "me.nextIndex.set(peer, reply.conflictIndex)",
+        ),
+        (
+            "me.nextIndex[peer] = me.matchIndex[peer] + 1",
+            "me.nextIndex.set(peer, me.matchIndex[peer] + 1)",
+        ),
+        (
+            "me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.prevLogIndex + request.entries.length)",
+            "me.matchIndex.set(peer, Math.max(me.matchIndex[peer], request.prevLogIndex + request.entries.length))",
+        ),
+        (
+            "me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.lastIncludedIndex)",
+            "me.matchIndex.set(peer, Math.max(me.matchIndex[peer], request.lastIncludedIndex))",
+        ),
+        ("Index[peer]", "Index.get(peer)"),
+        ("Index[other]", "Index.get(other)"),
+    ])
+}
+
 #[test]
 fn the_style_of_a_program_does_not_change_its_run() {
     let before = |text: &str| format!("{text}\n{COMPLETE}");
@@ -56,35 +89,7 @@ fn the_style_of_a_program_does_not_change_its_run() {
             ("votes.push", "votes.add"),
             ("votes.length", "votes.size"),
         ]),
-        with(&[
-            ("me.matchIndex[peer] = 0", "me.matchIndex.set(peer, 0)"),
-            (
-                "me.nextIndex[peer] = me.log.length",
-                "me.nextIndex.set(peer, me.log.length)",
-            ),
-            (
-                "me.nextIndex[peer] = request.prevLogIndex",
-                "me.nextIndex.set(peer, request.prevLogIndex)",
-            ),
-            (
-                "me.nextIndex[peer] = reply.conflictIndex",
-                "me.nextIndex.set(peer, reply.conflictIndex)",
-            ),
-            (
-                "me.nextIndex[peer] = me.matchIndex[peer] + 1",
-                "me.nextIndex.set(peer, me.matchIndex[peer] + 1)",
-            ),
-            (
-                "me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.prevLogIndex + request.entries.length)",
-                "me.matchIndex.set(peer, Math.max(me.matchIndex[peer], request.prevLogIndex + request.entries.length))",
-            ),
-            (
-                "me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.lastIncludedIndex)",
-                "me.matchIndex.set(peer, Math.max(me.matchIndex[peer], request.lastIncludedIndex))",
-            ),
-            ("Index[peer]", "Index.get(peer)"),
-            ("Index[other]", "Index.get(other)"),
-        ]),
+        with_maps(),
         before(
             "async function later() { await later() } const helper = { async wait() {} }; const idle = () => later();",
         ),
@@ -320,6 +325,18 @@ fn a_snapshot_has_the_members_of_its_last_entry() {
         ),
     ]);
     assert_eq!(run_of(lines, &program).1, ["[2,3,4]", "[2,3]", "[2,3]"]);
+}
+
+#[test]
+fn a_server_that_restarts_counts_the_members_of_its_snapshot() {
+    let lines = "raft 1;protocol own;servers 4;clients 1;set election-timeout 5s..6s;@0ms timeout S1;@100ms C1 put x=1 via S1;\
+        @300ms remove S4 via S1;@600ms snapshot S3;@700ms crash S1 S3 S4;@710ms restart S3;@720ms timeout S3;\
+        @850ms C1 put x=2 via S3;@1000ms end\nprogram\n";
+    let scenario = Scenario::parse_with(&format!("{lines}{COMPLETE}"), engine).expect("a scenario");
+    let mut run = Run::new(&scenario);
+    run.until(scenario.ends_at());
+    assert_eq!(run.state().servers[2].commit_index.0, 3);
+    assert!(run.violations().is_empty(), "{:?}", run.violations());
 }
 
 #[test]

@@ -111,12 +111,15 @@ impl Server {
             return;
         };
         let disk = self.disk.written();
-        let initial = match &disk.snapshot {
-            Some(snapshot) => Arc::clone(&snapshot.configuration),
-            None => Arc::new(Configuration::of(
-                &(1..=env.voters).map(NodeId).collect::<Vec<_>>(),
-            )),
-        };
+        // The trace assumes these members until a server reports others.
+        let first = Arc::new(Configuration::of(
+            &(1..=env.voters).map(NodeId).collect::<Vec<_>>(),
+        ));
+        let initial = Arc::clone(
+            disk.snapshot
+                .as_ref()
+                .map_or(&first, |snapshot| &snapshot.configuration),
+        );
         let voters = initial.voters.iter().copied();
         let peers: Vec<NodeId> = voters.filter(|peer| *peer != self.id).collect();
         let at = env.recorder.at;
@@ -145,7 +148,7 @@ impl Server {
             own_commit_index: disk.log.base().0,
             log: disk.log,
             progress: Vec::new(),
-            configuration: Arc::clone(&initial),
+            configuration: first,
             initial,
             snapshot: disk.snapshot,
             saved: disk.hard_state,
