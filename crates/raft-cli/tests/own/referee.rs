@@ -210,3 +210,13 @@ fn a_leader_that_sends_its_snapshot_for_ever_fails_a_read() {
     let missed = exam.judged().missed.join(" ");
     assert!(missed.starts_with("S2 has got a snapshot"), "{missed}");
 }
+
+#[test]
+fn a_leader_without_a_no_op_that_is_elected_after_the_last_write_is_not_stuck() {
+    use raft_hunt::Theme::*;
+    let themes = [Writes, Losses, Elections, OldMessages, PowerFailures, Snapshots];
+    let program = Program::new(&solution(LAST).program, false, raft_own::js::engine);
+    let standard = raft_hunt::Standard::of(StepRule::ALL.iter().copied());
+    let found = raft_hunt::tour(&program, &themes, &standard, 12_001_645).found;
+    assert_eq!(found.map(|(flaw, _)| flaw), None);
+}

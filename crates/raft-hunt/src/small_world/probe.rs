@@ -4,7 +4,7 @@ use super::SmallWorld;
 use crate::flaw::is_worth_a_try;
 use crate::shrink::shrink_while;
 use crate::{Standard, Trial};
-use raft_core::{Duration, ReadMode, Span};
+use raft_core::{Duration, ReadMode, Span, Term};
 use raft_scenario::{Command, Ending, Expect, Expected, Fact, Fault, Scenario, Scope, Setting, Timed};
 use raft_sim::ScenarioRng;
 use raft_trace::{ClientId, Operation, WorldTime};
@@ -39,6 +39,7 @@ impl Probe {
             .unwrap_or_default();
         let time = Duration(PATIENCE.0 + longest * FOR_EACH_ENTRY.0);
         let (what, end) = (self.ask(world, time), world.at + time);
+        let mut asked_in = led_term(world);
         while world.at < end {
             world.run_until(world.at + LOOKS_EVERY);
             let is_excused = world
@@ -47,6 +48,13 @@ impl Probe {
                 .is_some_and(|referee| standard.excuses(referee));
             if world.trial.harmed().is_some() || is_excused || world.trial.holds(&what) {
                 return false;
+            }
+            // A new leader without a no-op commits the write only with one of its own term (§5.4.2).
+            let client = ClientId(world.scenario.clients + 1);
+            let is_answered = || world.trial.holds(&Expected::Client(client, Ending::Ok));
+            if self == Probe::Write && led_term(world) > asked_in && is_answered() {
+                asked_in = led_term(world);
+                self.ask(world, time);
             }
         }
         Timed::new(world.at, Command::End).add_to(&mut world.scenario.script);
@@ -102,6 +110,11 @@ impl Probe {
         })?;
         Some(ended(&shortest, work)?.0)
     }
+}
+
+fn led_term(world: &SmallWorld) -> Option<Term> {
+    let leader = world.trial.world().leader()?;
+    Some(world.trial.referee()?.memory(leader)?.term)
 }
 
 /// Ends the faults that the script of a world has.
