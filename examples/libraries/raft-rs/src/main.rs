@@ -5,7 +5,8 @@
 //! raft hunt --program target/release/raft-rs-adapter
 //! ```
 //!
-//! Arguments: `pre-vote`, `check-quorum`, and `new-contexts`, which gives each try of a read a context of its own.
+//! Arguments: `pre-vote`, `check-quorum`, and `new-contexts`. With the last one, the library sees no context of a read twice: each try gets
+//! its own, and a forwarded read that the network has duplicated is dropped.
 
 use data_encoding::BASE64;
 use raft::prelude::*;
@@ -13,7 +14,7 @@ use raft::storage::MemStorage;
 use raft::{GetEntriesContext, SnapshotStatus, StateRole};
 use serde::Deserialize;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
@@ -57,6 +58,8 @@ struct Server {
     seed: u64,
     /// How many reads it has begun, if each try gets a new context.
     tries: Option<u64>,
+    /// The contexts of the reads that others have forwarded to it.
+    forwarded: BTreeSet<Vec<u8>>,
     /// The hard state and the role that it has last reported.
     reported: Option<(HardState, StateRole)>,
     /// Since then, the log has changed from this index on.
@@ -89,6 +92,7 @@ impl Server {
             node: RawNode::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!()))?,
             seed: event.seed,
             tries: has("new-contexts").then_some(0),
+            forwarded: BTreeSet::new(),
             reported: None,
             changed_from: Some(0),
         })
@@ -107,8 +111,8 @@ impl Server {
                 self.node.tick();
                 answer["wake"] = json!(event.now + TICK_MS);
             }
-            // An error says that the library drops the message or the command. Senders try again.
-            "Message" => drop(self.node.step(unpack(&event.body)?)),
+            "Message" => self.receive(unpack(&event.body)?),
+            // An error says that the library drops the command. The client tries again.
             "Command" => drop(self.node.propose(Vec::new(), event.command.into())),
             "Read" => {
                 self.tries = self.tries.map(|tries| tries + 1);
@@ -121,6 +125,13 @@ impl Server {
         self.work(&mut answer)?;
         self.report(&mut answer)?;
         Ok(answer)
+    }
+
+    fn receive(&mut self, message: Message) {
+        let is_read = self.tries.is_some() && message.msg_type == MessageType::MsgReadIndex;
+        if !is_read || self.forwarded.insert(message.entries[0].data.to_vec()) {
+            let _ = self.node.step(message); // it may drop any message
+        }
     }
 
     /// The usual loop of an application. The world keeps all messages back until the write is on disk.
