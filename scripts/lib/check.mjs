@@ -15,6 +15,11 @@ const CHECKS = [
   ['Rust format of xtask', 'cargo', ['fmt', '--all', '--manifest-path', 'xtask/Cargo.toml', '--check']],
   ['Rust format of bench', 'cargo', ['fmt', '--manifest-path', 'bench/Cargo.toml', '--check']],
   ['Rust format of fuzz', 'cargo', ['fmt', '--manifest-path', 'fuzz/Cargo.toml', '--check']],
+  ...['raft-rs', 'noraft'].map((name) => [
+    `Rust format of the adapter for ${name}`,
+    'cargo',
+    ['fmt', '--manifest-path', `examples/libraries/${name}/Cargo.toml`, '--check'],
+  ]),
   ['Format and lints of the page', npmBin('biome'), ['ci', '--error-on-warnings']],
   ['Types of the page', npmBin('tsc'), []],
   ['Rust lints of xtask', 'cargo', ['build', '--quiet', '--locked', ...XTASK], LINTING],

@@ -28,7 +28,8 @@ const otherRelease = (theirs: string, ours: string): string =>
   `This link was made with release ${theirs}. This page is release ${ours}, and runs the same scenario differently.`;
 const CHANGED = 'This link was cut off or changed, so you may not see what its author saw.';
 const TOO_LONG = 'This link is longer than a link can be. The page keeps the current run.';
-const TOO_FAR = 'It takes long to reach the moment of this link, so the page has stopped earlier. You can play on.';
+const TOO_FAR =
+  'It takes long to reach the moment of this link, so the page has stopped earlier. You can play on.';
 const NO_LINK = 'This address links to no scenario: after the #, a link begins with “raft+1”.';
 
 /** The functions of the page that the permalink uses. */
