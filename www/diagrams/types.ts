@@ -17,7 +17,7 @@ import {
   type MessageFrame,
   type ServerFrame,
 } from '../generated/engine.ts';
-import type { Point } from './geometry.ts';
+import type { Point, SpaceTimeLayout } from './geometry.ts';
 
 /** The name of a server, `S1` to `S101`, or of a client, `C1` to `C9`. */
 export type Name = string;
@@ -87,6 +87,14 @@ export interface Ui {
   readonly isRecorded?: boolean;
   /** For a trace without times: each line takes 1 ms, and this is the number of the line at time 0. */
   readonly lineAtStart?: number | null;
+  /** For a trace whose messages have names of their own. */
+  readonly labels?: Labels;
+}
+
+/** Writes the names of messages over the diagrams. */
+export interface Labels {
+  cluster(frame: Frame, ui: Ui): TemplateResult;
+  spaceTime(data: SpaceTimeData, layout: SpaceTimeLayout): TemplateResult;
 }
 
 /** The actions that diagrams dispatch. The page has more actions (see state/actions.ts). */

@@ -128,6 +128,7 @@ var pictures = (function(exports) {
 		"check-quorum": "off",
 		"stickiness": "off",
 		"promote-at": "100%",
+		"membership": "when-appended",
 		"no-op": "on",
 		"drift-bound": "0%",
 		"reads": "log",
@@ -1632,13 +1633,14 @@ var pictures = (function(exports) {
 			seq: m.seq
 		});
 		const [tailLength, halfWidth] = m.kind === "Heartbeat" ? [16, 2] : [26, 3.2];
+		const description = describe(m, ui);
 		return b`<g class=${classes("message", messageColour(m), m.heldUs !== null && "held", isSelected && "selected")} role="button" tabindex="0"
-      aria-label=${describe(m)} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
+      aria-label=${description} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <path class="tail" d=${tail$1(Math.min(covered, tailLength), halfWidth)} transform="rotate(${round(at.turn)})" />
     <circle class="hit" r=${HIT_RADIUS} />
     <circle class="focus" r="11" />
     ${ui.isOnStage ? labelled(m) : glyph(m)}
-    <title>${describe(m)}</title>
+    <title>${description}</title>
   </g>`;
 	};
 	/** A message with its content in words, for the stage. Small messages such as heartbeats have none. */
@@ -1702,10 +1704,12 @@ var pictures = (function(exports) {
 		}, glyphOf(m), 0, 0);
 		return drawParts(parts).filter((_, i) => parts[i]);
 	};
-	var describe = (m) => {
+	/** In a trace, the text of a message is its own name. Then its kind is unknown. */
+	var describe = (m, { isRecorded }) => {
 		const verdict = m.success === null ? "" : m.success ? ", yes" : ", no";
 		const term = m.term === null ? "" : `, term ${m.term}`;
 		const marks = `${m.copy ? ", a copy" : ""}${m.heldUs === null ? "" : ", held"}`;
+		if (isRecorded && m.text) return `${m.from} to ${m.to}, ${m.text}${marks}`;
 		return `${m.from} to ${m.to}, ${MESSAGES[m.kind].does}${term}${verdict}${marks}${m.text && ": "}${m.text}`;
 	};
 	// www/diagrams/cluster/partition-sides.ts
@@ -3596,7 +3600,7 @@ var pictures = (function(exports) {
 		const { frame, layout, ui, dispatch } = scene;
 		return b`${violationMarks(frame, layout, ui, (m) => mapIfPresent(pathOf(layout, m), (path) => pointOnPath(path, progressOf(m, frame.atUs))))}
     ${caption(frame, layout, ui, (ui.gesture && effectOf(ui.gesture, scene)?.hint) ?? null)}
-    ${ui.isEnlarged ? A : healButton(frame, layout, dispatch)}`;
+    ${ui.isRecorded ? ui.labels?.cluster(scene.whole, ui) : ui.isEnlarged ? A : healButton(frame, layout, dispatch)}`;
 	}
 	var mapIfPresent = (value, draw) => value === null ? void 0 : draw(value);
 	/**
@@ -4225,8 +4229,8 @@ var pictures = (function(exports) {
 	var formatLatency = (us) => us === null ? "–" : us >= 99950 ? String(Math.round(us / 1e3)) : (us / 1e3).toFixed(1);
 	// www/diagrams/space-time/arrows.ts
 	var LOST$1 = 2;
-	var LOST_ON_ARRIVAL = 3;
-	var IN_FLIGHT = 0;
+	var LOST_ON_ARRIVAL$1 = 3;
+	var IN_FLIGHT$1 = 0;
 	/** The largest number of arrows that a browser draws smoothly. */
 	var MAX_ARROWS = 1500;
 	var [HEARTBEAT, APPEND_REPLY] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
@@ -4271,7 +4275,7 @@ var pictures = (function(exports) {
 			x((a.sentUs + a.endUs) / 2),
 			(y1 + y2) / 2
 		];
-		if (a.fate !== IN_FLIGHT) return [
+		if (a.fate !== IN_FLIGHT$1) return [
 			x(a.sentUs),
 			y1,
 			x(a.endUs),
@@ -4303,7 +4307,7 @@ var pictures = (function(exports) {
 			strokes.lines += arrow.fate === 5 ? wave(ends) : line(ends);
 			if (isLost(arrow)) crosses += cross$1(ends[2], ends[3]);
 			else if (arrow.fate === 4) bars += bar(ends[2], ends[3]);
-			else if (arrow.fate !== IN_FLIGHT) strokes.heads += head(ends);
+			else if (arrow.fate !== IN_FLIGHT$1) strokes.heads += head(ends);
 		}
 		return b`<g clip-path="url(#space-time-window)">
       ${sortedByLook(looks).map(([classNames, { lines, heads }]) => b`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
@@ -4311,7 +4315,7 @@ var pictures = (function(exports) {
     </g>
     ${hint === null ? A : b`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${hint}</text>`}`;
 	};
-	var isLost = ({ fate }) => fate === LOST$1 || fate === LOST_ON_ARRIVAL;
+	var isLost = ({ fate }) => fate === LOST$1 || fate === LOST_ON_ARRIVAL$1;
 	var [ROUTINE_FLAG, REFUSED_FLAG, LOST_FLAG] = [
 		1,
 		2,
@@ -4358,7 +4362,7 @@ var pictures = (function(exports) {
 	// www/diagrams/space-time/client-lanes.ts
 	/** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
 	var MIN_BAR_WIDTH = 7;
-	var LETTER_WIDTH$2 = 6.4;
+	var LETTER_WIDTH$3 = 6.4;
 	/** How far bars extend beyond the visible window, in pixels. */
 	var OVERHANG = 12;
 	var drawOperations = (data, layout, ui, dispatch) => {
@@ -4412,7 +4416,7 @@ var pictures = (function(exports) {
 	var drawBar = ({ op, inViolation, from, to, y, height }, layout, ui, dispatch) => {
 		const { scale } = layout;
 		const start = Math.max(scale.left, from);
-		const maxLetters = Math.floor((Math.min(scale.right, to) - start - 10) / LETTER_WIDTH$2);
+		const maxLetters = Math.floor((Math.min(scale.right, to) - start - 10) / LETTER_WIDTH$3);
 		const isStale = op.stale || ui.highlight.stale === op.op;
 		const result = isStale ? `${operationResult(op).replace(/^(get \S+) \S+ →/, "$1 →")} ✗ stale` : operationResult(op);
 		const fits = result.length <= maxLetters && height >= MIN_TEXT_HEIGHT;
@@ -4757,7 +4761,7 @@ var pictures = (function(exports) {
 	// www/diagrams/space-time/outages.ts
 	/** Half the height of a band, so that neighbouring bands never touch. */
 	var halfBandHeight = ({ pitch }) => Math.min(7, pitch / 2 - 1);
-	var LETTER_WIDTH$1 = 5.9;
+	var LETTER_WIDTH$2 = 5.9;
 	/** The least distance between lanes that leaves room for text below them. */
 	var MIN_TEXT_PITCH = 44;
 	/** A hatching for each kind of outage. */
@@ -4782,7 +4786,7 @@ var pictures = (function(exports) {
 		if (layout.pitch < MIN_TEXT_PITCH) return [];
 		return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
 			const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? "" : outageLabel(outage)];
-			if (outage === null || xWithinWindow(layout, toUs) - from < text.length * LETTER_WIDTH$1 + 8) return [];
+			if (outage === null || xWithinWindow(layout, toUs) - from < text.length * LETTER_WIDTH$2 + 8) return [];
 			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)] + halfBandHeight(layout) + 11;
 			return b`<text class="outage-label ${outage}" x=${from + 5} y=${y}>${text}</text>`;
 		});
@@ -4859,7 +4863,7 @@ var pictures = (function(exports) {
     <path class="commits" clip-path="url(#space-time-window)" d=${commits.join("")} />`;
 	};
 	/** The approximate width of a letter. */
-	var LETTER_WIDTH = 5.9;
+	var LETTER_WIDTH$1 = 5.9;
 	/** The least distance between signs that do not touch. */
 	var MIN_SIGN_DISTANCE = 15;
 	/**
@@ -4893,7 +4897,7 @@ var pictures = (function(exports) {
 		const covered = /* @__PURE__ */ new Map();
 		return signs.map((sign, i) => {
 			const { mark, lane, x } = sign;
-			const width = mark.text.length * LETTER_WIDTH + 14;
+			const width = mark.text.length * LETTER_WIDTH$1 + 14;
 			const from = covered.get(lane) ?? scale.left;
 			const right = x >= from - 8 && x + width <= ends[i];
 			const left = x - width >= from;
@@ -4917,7 +4921,7 @@ var pictures = (function(exports) {
 			});
 			const y = lane < 0 ? layout.notesY : layout.lanes[lane];
 			const span = data.lanes.spans.findLast((s) => s.server === mark.server && s.fromUs <= mark.atUs);
-			const width = textSide === "right" ? mark.text.length * LETTER_WIDTH + 20 : 16;
+			const width = textSide === "right" ? mark.text.length * LETTER_WIDTH$1 + 20 : 16;
 			return b`<g class=${classes("mark", mark.kind, termClass(span?.term ?? 0), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
         aria-label="${laneOf(mark) ?? "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
       ${lane < 0 ? b`<path class="across" d="M${-offset} -14V${round(layout.lanes[0] - layout.notesY - 12)}" />` : A}
@@ -4968,7 +4972,7 @@ var pictures = (function(exports) {
 			return b`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
         <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
 		})}
-    ${selectedArrows(data, layout, ui.selection)}
+    ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
     ${knownFuture(atUs, endUs, layout)}
     ${i$2([
 			frame.servers.map(shownName).join(),
@@ -5843,7 +5847,7 @@ ${lines.join("\n")}
 	// www/style/violations.css?inline
 	var violations_default = ".fall {\n  border-left: 3px solid var(--bad);\n  border-radius: var(--radius-small);\n  background: var(--bad-soft);\n  flex-wrap: wrap;\n  flex: 100%;\n  align-items: center;\n  gap: 4px 16px;\n  padding: 5px 6px 5px 12px;\n  display: flex;\n}\n\n.fall p {\n  flex: 340px;\n}\n\n.fall b {\n  color: var(--bad);\n}\n\n.fall .when {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n}\n\n.fall .row {\n  flex-wrap: wrap;\n}\n\n.narrow .fall :is(.when, .check) {\n  display: none;\n}\n\n.narrow .fall {\n  flex: none;\n}\n\n.fall .count {\n  font-size: var(--size-small);\n  white-space: nowrap;\n}\n\n.verdict-properties {\n  flex-direction: column;\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties li {\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.verdict-properties li.good > .icon {\n  color: var(--good);\n}\n\n.verdict-properties li.bad :is(.icon, .verdict-word) {\n  color: var(--bad);\n}\n\n.check {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.remedies {\n  flex-direction: column;\n  gap: 12px;\n  display: flex;\n}\n\n.remedies li {\n  flex-wrap: wrap;\n  justify-content: space-between;\n  align-items: center;\n  gap: 4px 12px;\n  display: flex;\n}\n\n.remedies span {\n  flex: 100%;\n}\n";
 	// www/pages/judge/recording.css?inline
-	var recording_default = ":host {\n  inset: var(--bar-height, 0) 0 0;\n  scrollbar-color: var(--line-strong) transparent;\n  height: auto;\n  position: fixed;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 28px;\n  margin: 4px 0 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording.narrow {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall.open {\n  border-color: var(--warn);\n  background: var(--warn-soft);\n}\n\n.fall.open b {\n  color: var(--warn);\n}\n\n.recording .fall p {\n  overflow-wrap: anywhere;\n  min-width: 0;\n}\n\n.recording .fall .question {\n  flex: 100%;\n}\n\n.question .button {\n  min-width: 44px;\n}\n\n.quoted.output {\n  word-break: normal;\n  tab-size: 2;\n  margin: 0;\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.recording .on-disk {\n  display: none;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n";
+	var recording_default = ":host {\n  inset: var(--bar-height, 0) 0 0;\n  scrollbar-color: var(--line-strong) transparent;\n  height: auto;\n  position: fixed;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 28px;\n  margin: 4px 0 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording.narrow {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall.open {\n  border-color: var(--warn);\n  background: var(--warn-soft);\n}\n\n.fall.open b {\n  color: var(--warn);\n}\n\n.recording .fall p {\n  overflow-wrap: anywhere;\n  min-width: 0;\n}\n\n.recording .fall .question {\n  flex: 100%;\n}\n\n.question .button {\n  min-width: 44px;\n}\n\n.quoted.output {\n  word-break: normal;\n  tab-size: 2;\n  margin: 0;\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.recording .on-disk {\n  display: none;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.message-label {\n  pointer-events: none;\n}\n\n.message-label rect {\n  fill: var(--card);\n  opacity: .9;\n}\n\n.message-label circle {\n  fill: var(--term);\n}\n\n.message-label text {\n  font: 10px var(--mono);\n  text-anchor: middle;\n  fill: var(--term-text);\n}\n\n.message-label.chosen :is(circle, text) {\n  fill: var(--accent);\n  font-weight: 700;\n}\n";
 	// www/pages/judge/styles.ts
 	/** These styles, and more. */
 	function recordingSheet(more = "") {
@@ -6032,257 +6036,22 @@ ${lines.join("\n")}
 		good: lines$1("m3 8.5 3.2 3.2L13 4.8"),
 		bad: cross
 	};
-	// www/pages/judge/replay.ts
-	/** A server before its first step. */
-	var NEW_SERVER = {
-		role: "follower",
-		term: 0,
-		vote: null,
-		commit: 0,
-		log: null,
-		base: null,
-		voters: null
-	};
-	/** What an empty log ends with. */
-	var NO_ENTRY = {
-		before: null,
-		index: 0,
-		term: 0,
-		text: ""
-	};
-	/** The last entry of a log. */
-	var lastOf = (entries, log) => entries[log ?? -1] ?? NO_ENTRY;
-	/** A log without its entries after this index. */
-	function logUpTo(entries, log, index) {
-		let at = log;
-		while (lastOf(entries, at).index > index) at = lastOf(entries, at).before;
-		return at;
-	}
-	/** The entries of a log from one index up to another. */
-	function entriesOf(entries, log, from = 1, to = Infinity) {
-		const found = [];
-		for (let entry = lastOf(entries, logUpTo(entries, log, to)); entry.index >= Math.max(1, from); entry = lastOf(entries, entry.before)) found.push(entry);
-		return found.reverse();
-	}
-	/** How many items at the beginning of a sorted list meet a condition. */
-	function countWhile(sorted, meets) {
-		let [low, high] = [0, sorted.length];
-		while (low < high) {
-			const middle = low + high >>> 1;
-			if (meets(sorted[middle])) low = middle + 1;
-			else high = middle;
-		}
-		return low;
-	}
-	var Replay = class {
-		run;
-		names;
-		endUs;
-		/** The steps that change a server. */
-		changes = [];
-		#changesOf;
-		/** By term and server: the first step in which it has each role, and in which it gives each vote. */
-		#firsts = /* @__PURE__ */ new Map();
-		constructor(run) {
-			this.run = run;
-			this.names = run.servers.map(({ id }) => id);
-			this.endUs = run.steps.at(-1)?.atUs ?? 0;
-			this.#changesOf = new Map(this.names.map((name) => [name, []]));
-			run.steps.forEach(({ server, state }, at) => {
-				if (state === null) return;
-				this.changes.push(at);
-				this.#changesOf.get(server)?.push(at);
-				for (const what of [
-					"",
-					state.role,
-					`for ${state.vote}`
-				]) {
-					const key = `${state.term} ${server} ${what}`;
-					if (!this.#firsts.has(key)) this.#firsts.set(key, at);
-				}
-			});
-		}
-		/** A step that exists. */
-		step(at) {
-			return this.run.steps[at];
-		}
-		messageOf(at) {
-			return this.run.messages[this.run.steps[at]?.message ?? -1];
-		}
-		/** The last step up to a time. */
-		stepAt(atUs) {
-			return countWhile(this.run.steps, (step) => step.atUs <= atUs) - 1;
-		}
-		/** The time of a step, or of the nearest end of the run. */
-		timeOf(at) {
-			return at < 0 ? 0 : this.run.steps[at]?.atUs ?? this.endUs;
-		}
-		/** How many steps are done at a time. The fraction is the way to the next one. */
-		progressAt(atUs) {
-			const at = this.stepAt(atUs);
-			return at + 1 + (atUs - this.timeOf(at)) / Math.max(1, this.timeOf(at + 1) - this.timeOf(at));
-		}
-		/** The inverse of {@link progressAt}. */
-		timeAfter(progress) {
-			const at = Math.floor(progress) - 1;
-			return this.timeOf(at) + progress % 1 * (this.timeOf(at + 1) - this.timeOf(at));
-		}
-		/** The steps that change this server. */
-		changesOf(server) {
-			return this.#changesOf.get(server) ?? [];
-		}
-		/** The last step up to this one that changed the server. */
-		lastChange(server, at) {
-			const changes = this.changesOf(server);
-			return changes[countWhile(changes, (change) => change <= at) - 1];
-		}
-		/** The first step of a server in a term: any, the first as leader, or the first with a vote for somebody. */
-		first(server, term, what = "") {
-			return this.#firsts.get(`${term} ${server} ${what}`);
-		}
-		/** The steps up to this one in which servers voted for a candidate. */
-		votesFor(candidate, term, at) {
-			return this.names.flatMap((voter) => this.first(voter, term, `for ${candidate}`) ?? []).filter((vote) => vote <= at);
-		}
-		showsLogs(at) {
-			return this.run.logsUntil === null || at < this.run.logsUntil;
-		}
-		/** A server after a step. Where the trace does not show logs, it has none. */
-		stateOf(server, at) {
-			const state = this.run.steps[this.lastChange(server, at) ?? -1]?.state ?? NEW_SERVER;
-			return this.showsLogs(at) ? state : {
-				...state,
-				log: null,
-				base: null
-			};
-		}
-		clusterAt(at) {
-			return new Map(this.names.map((name) => [name, this.stateOf(name, at)]));
-		}
-		/** Whether the step makes its server the leader. */
-		elects(at) {
-			const { server, state } = this.step(at);
-			return state?.role === "leader" && this.first(server, state.term, "leader") === at;
-		}
-		lastEntry({ log }) {
-			return lastOf(this.run.entries, log);
-		}
-		entryAt({ log }, index) {
-			return entriesOf(this.run.entries, log, index, index)[0];
-		}
-		/** How many entries two logs have in common. */
-		commonLength(one, other) {
-			let [a, b] = [this.lastEntry(one), this.lastEntry(other)];
-			while (a !== b) if (a.index > b.index) a = lastOf(this.run.entries, a.before);
-			else b = lastOf(this.run.entries, b.before);
-			return a.index;
-		}
-		/** The servers that have an entry after a step. */
-		holders(entry, at) {
-			return this.names.filter((name) => this.entryAt(this.stateOf(name, at), entry.index) === entry);
-		}
-	};
-	// www/pages/judge/continuation.ts
-	/** The longest log that a `begin` line can have. */
-	var LONGEST_LOG = 64;
-	/** Of longer logs, so many entries are kept. */
-	var SHORTENED_LOG = 12;
-	var failureAt = ({ run }, at) => run.failures.find(({ step }) => step === at);
-	/** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before the mistake. */
-	function continuationOf(replay, at) {
-		const failure = failureAt(replay, at);
-		const { start, cluster, candidates } = failure?.election ? beforeElection(replay, at, failure.election) : after(replay, failure ? at - 1 : at);
-		const stateOf = (name) => cluster.get(name) ?? NEW_SERVER;
-		const voters = stateOf(candidates[0] ?? replay.names[0] ?? "").voters ?? replay.names;
-		const order = replay.names.toSorted((a, b) => Number(voters.includes(b)) - Number(voters.includes(a)));
-		const logs = order.map((name) => entriesOf(replay.run.entries, stateOf(name).log));
-		if (!arePossible(logs)) return "A correct Raft cannot have written these logs, so it cannot take them over. Choose an earlier line.";
-		const indices = keptIndices(logs, failure?.index ?? 0);
-		const latest = Math.max(...logs.map((log) => log.at(-1)?.term ?? 0));
-		const id = (name) => `S${order.indexOf(name) + 1}`;
-		const begins = order.flatMap((name, i) => {
-			const { term, vote } = stateOf(name);
-			const terms = indices.flatMap((index) => logs[i]?.[index - 1]?.term ?? []);
-			const disk = (term < Math.max(1, latest) ? "" : ` term ${term}${vote === null ? "" : ` voted-for ${id(vote)}`}`) + (terms.length === 0 ? "" : ` log ${terms.join(" ")}`);
-			return disk === "" ? [] : `begin ${id(name)}${disk}`;
-		});
-		const lines = [
-			"raft 1",
-			`title ${at < 0 ? "The start" : `Line ${replay.step(at).line}`} of a trace`,
-			`servers ${order.length}`,
-			...voters.length > 0 && voters.length < order.length ? [`voters ${voters.length}`] : [],
-			...begins,
-			...candidates.map((name) => `@0ms timeout ${id(name)}`)
-		];
-		const logless = replay.showsLogs(at) ? "" : " The trace does not show the logs, so they begin empty.";
-		return {
-			text: `${lines.join("\n")}\n`,
-			start: start + logless,
-			cluster,
-			order,
-			indices
-		};
-	}
-	/** Each server as it was before it learned of an election. No message of that term had reached any of them, so these states fit together. */
-	function beforeElection(replay, at, { term, candidates }) {
-		const before = (name) => {
-			const entered = replay.changesOf(name).find((step) => replay.stateOf(name, step).term >= term) ?? Infinity;
-			const state = replay.stateOf(name, Math.min(entered - 1, at));
-			const skipsTerms = candidates.includes(name) && state.term < term - 1;
-			return {
-				...state,
-				...skipsTerms && {
-					term: term - 1,
-					vote: null
-				},
-				...!replay.showsLogs(at) && { log: null }
-			};
-		};
-		return {
-			start: `It repeats the election of term ${term} from the same state, with ${list(candidates)} as candidate${candidates.length > 1 ? "s" : ""}.`,
-			cluster: new Map(replay.names.map((name) => [name, before(name)])),
-			candidates
-		};
-	}
-	/** Servers of a scenario begin as followers. So the one that leads or wants to lead asks for votes again. */
-	function after(replay, at) {
-		const cluster = replay.clusterAt(at);
-		const active = [...cluster].filter(([, { role }]) => role !== "follower");
-		active.sort(([, a], [, b]) => b.term - a.term || Number(b.role === "leader") - Number(a.role === "leader"));
-		return {
-			start: at < 0 ? "It starts with empty logs." : `It restarts all servers with their logs, terms and votes after line ${replay.step(at).line}.`,
-			cluster,
-			candidates: active.slice(0, 1).map(([name]) => name)
-		};
-	}
-	/** Whether terms never fall in a log, and the entries of each term come from one leader. */
-	function arePossible(logs) {
-		const known = /* @__PURE__ */ new Map();
-		return logs.every((log) => log.every((entry, i) => {
-			const before = log[i - 1]?.term ?? 0;
-			const key = `${entry.term} ${before === entry.term ? entry.index : "first"}`;
-			if (!known.has(key)) known.set(key, entry);
-			return before <= entry.term && known.get(key) === entry;
-		}));
-	}
+	// node_modules/lit-html/node/directives/keyed.js
 	/**
-	* All indices, if a scenario can hold them. Otherwise the last index of each log, the one that the failure is about, and the newest ones.
-	* Which log is more up to date, and which one is the beginning of another, depends only on the last indices.
-	*/
-	function keptIndices(logs, about) {
-		const ends = logs.map(({ length }) => length);
-		const longest = Math.max(...ends);
-		const kept = new Set([...ends, about].filter((index) => index > 0 && index <= longest));
-		const wanted = longest <= LONGEST_LOG ? longest : SHORTENED_LOG;
-		for (let index = longest; kept.size < wanted; index--) kept.add(index);
-		return [...kept].sort((a, b) => a - b);
-	}
-	/** How the scenario differs from the trace in names and numbers. */
-	function differences({ order, indices }) {
-		const renamed = order.flatMap((name, i) => name === `S${i + 1}` ? [] : `${name} is S${i + 1}`);
-		const longest = indices.at(-1) ?? 0;
-		return [renamed.length === 0 ? "" : `In the scenario, ${list(renamed)}.`, longest === indices.length ? "" : `The scenario keeps ${indices.length} of the ${longest} log indices, among them the end of each log.`].join(" ").trim();
-	}
+	* @license
+	* Copyright 2021 Google LLC
+	* SPDX-License-Identifier: BSD-3-Clause
+	*/ var i = e$2(class extends i$3 {
+		constructor() {
+			super(...arguments), this.key = A;
+		}
+		render(r, t) {
+			return this.key = r, t;
+		}
+		update(r, [t, e]) {
+			return t !== this.key && (p(r), this.key = t), e;
+		}
+	});
 	// www/pages/judge/explain.ts
 	/** A server's reaction to a message is at most so many steps after it. */
 	var REACTION = 3;
@@ -6318,7 +6087,7 @@ ${lines.join("\n")}
 			...service ? [{ what: service }] : [],
 			...message?.sent === at ? [sending(message)] : []
 		];
-		return deeds.length > 0 ? deeds : [{ what: "prints its state" }];
+		return deeds.length > 0 ? deeds : [{ what: `${replay.run.simulation ? "reports" : "prints"} its state` }];
 	}
 	/** `S1 enters term 4 and votes for S0.` */
 	var sentenceOf = (replay, at) => `${replay.step(at).server} ${list(deedsOf(replay, at).map(({ what }) => what))}.`;
@@ -6328,7 +6097,7 @@ ${lines.join("\n")}
 		const { server } = replay.step(at);
 		const last = replay.run.steps.slice(Math.max(0, at - REACTION), at).findLast((step) => step.server === server);
 		const message = replay.run.messages[last?.message ?? -1];
-		if (message?.to === server && message.received !== null && replay.messageOf(at)?.received !== at) causes.add(message.received);
+		if (!(replay.run.simulation && last && replay.timeOf(at) - last.atUs > REACTION) && message?.to === server && message.received !== null && replay.messageOf(at)?.received !== at) causes.add(message.received);
 		return [...causes].filter((cause) => cause < at).sort((a, b) => b - a);
 	}
 	/** What a step rule demands. A property has no such sentence. */
@@ -6347,13 +6116,25 @@ ${lines.join("\n")}
 	])].sort((a, b) => a - b);
 	/** `ends with entry 3 of term 2` */
 	var logEnd = ({ index, term }) => index === 0 ? "is empty" : `ends with entry ${index} of term ${term}`;
-	var nameOf = ({ kind, success }) => kind === "Heartbeat" ? "a heartbeat" : `${kind}${success === null ? "" : success ? " (yes)" : " (no)"}`;
+	/** What the program calls a message, or else its kind. */
+	var titleOf = ({ label, kind }) => label || kind || "a message";
+	var FATES$1 = {
+		underway: "It is still on its way when the run ends.",
+		held: "The scenario holds it back.",
+		lost: "The network loses it.",
+		cut: "A partition or a cut link stops it.",
+		receiverDown: "Its receiver is down when it arrives.",
+		unread: "It crosses the network, but the library does not get it. Its connection has ended, an earlier message is missing, or its receiver is paused."
+	};
+	/** Why a message of a simulated run does not arrive. */
+	var fateOf = ({ fate }) => fate ? FATES$1[fate.kind] : null;
+	var nameOf = (message, { kind, success } = message) => kind === "Heartbeat" ? "a heartbeat" : `${titleOf(message)}${success === null ? "" : success ? " (yes)" : " (no)"}`;
 	var sending = (message) => ({
 		what: `sends ${nameOf(message)} to ${message.to}`,
-		...message.received === null && !message.isGuessed && { why: "No line shows that it arrives." }
+		...message.received === null && !message.isGuessed && { why: fateOf(message) ?? "No line shows that it arrives." }
 	});
 	var receipt = (message) => ({
-		what: `receives ${nameOf(message)} from ${message.from}`,
+		what: `receives ${message.original === void 0 ? "" : "a copy of "}${nameOf(message)} from ${message.from}`,
 		causes: [message.sent],
 		...message.isGuessed && { why: "Several messages fit this line. The newest one is a guess." }
 	});
@@ -6484,8 +6265,226 @@ ${lines.join("\n")}
 		if (2 * holders.filter((name) => voters.includes(name)).length <= voters.length) return `It is only on ${list(holders)}. A commit needs ${majority(voters)} (§5.3).`;
 		return [...replay.clusterAt(at).values()].some(({ role, term }) => role === "leader" && term === entry.term) ? "A majority has it. The leader may commit it once it has their replies (§5.3)." : `A majority has it, but nobody leads its term ${entry.term}. A later leader may commit it only with an entry of its own term (§5.4.2).`;
 	}
+	// www/pages/judge/replay.ts
+	/** A server before its first step. */
+	var NEW_SERVER = {
+		role: "follower",
+		term: 0,
+		vote: null,
+		commit: 0,
+		log: null,
+		base: null,
+		voters: null
+	};
+	/** What an empty log ends with. */
+	var NO_ENTRY = {
+		before: null,
+		index: 0,
+		term: 0,
+		text: ""
+	};
+	/** The last entry of a log. */
+	var lastOf = (entries, log) => entries[log ?? -1] ?? NO_ENTRY;
+	/** A log without its entries after this index. */
+	function logUpTo(entries, log, index) {
+		let at = log;
+		while (lastOf(entries, at).index > index) at = lastOf(entries, at).before;
+		return at;
+	}
+	/** The entries of a log from one index up to another. */
+	function entriesOf(entries, log, from = 1, to = Infinity) {
+		const found = [];
+		for (let entry = lastOf(entries, logUpTo(entries, log, to)); entry.index >= Math.max(1, from); entry = lastOf(entries, entry.before)) found.push(entry);
+		return found.reverse();
+	}
+	/** How many items at the beginning of a sorted list meet a condition. */
+	function countWhile(sorted, meets) {
+		let [low, high] = [0, sorted.length];
+		while (low < high) {
+			const middle = low + high >>> 1;
+			if (meets(sorted[middle])) low = middle + 1;
+			else high = middle;
+		}
+		return low;
+	}
+	var Replay = class {
+		run;
+		names;
+		endUs;
+		/** What the page calls a step. A simulated run has no file with lines. */
+		unit;
+		faults;
+		/** The steps that change a server. */
+		changes = [];
+		#changesOf;
+		/** By term and server: the first step in which it has each role, and in which it gives each vote. */
+		#firsts = /* @__PURE__ */ new Map();
+		constructor(run) {
+			this.run = run;
+			this.names = run.servers.map(({ id }) => id);
+			this.endUs = run.simulation?.endUs ?? run.steps.at(-1)?.atUs ?? 0;
+			this.unit = run.simulation ? "step" : "line";
+			this.faults = run.simulation?.faults ?? [];
+			this.#changesOf = new Map(this.names.map((name) => [name, []]));
+			run.steps.forEach(({ server, state }, at) => {
+				if (state === null) return;
+				this.changes.push(at);
+				this.#changesOf.get(server)?.push(at);
+				for (const what of [
+					"",
+					state.role,
+					`for ${state.vote}`
+				]) {
+					const key = `${state.term} ${server} ${what}`;
+					if (!this.#firsts.has(key)) this.#firsts.set(key, at);
+				}
+			});
+		}
+		/** A step that exists. */
+		step(at) {
+			return this.run.steps[at];
+		}
+		/** `line 79`, or `step 79` in a simulated run. */
+		place(at) {
+			return `${this.unit} ${this.step(at).line}`;
+		}
+		messageOf(at) {
+			return this.run.messages[this.run.steps[at]?.message ?? -1];
+		}
+		/** The last step up to a time. */
+		stepAt(atUs) {
+			return countWhile(this.run.steps, (step) => step.atUs <= atUs) - 1;
+		}
+		/** The time of a step, or of the nearest end of the run. */
+		timeOf(at) {
+			return at < 0 ? 0 : this.run.steps[at]?.atUs ?? this.endUs;
+		}
+		/** How many steps are done at a time. The fraction is the way to the next one. */
+		progressAt(atUs) {
+			const at = this.stepAt(atUs);
+			return at + 1 + (atUs - this.timeOf(at)) / Math.max(1, this.timeOf(at + 1) - this.timeOf(at));
+		}
+		/** The inverse of {@link progressAt}. */
+		timeAfter(progress) {
+			const at = Math.floor(progress) - 1;
+			return this.timeOf(at) + progress % 1 * (this.timeOf(at + 1) - this.timeOf(at));
+		}
+		/** The steps that change this server. */
+		changesOf(server) {
+			return this.#changesOf.get(server) ?? [];
+		}
+		/** The last step up to this one that changed the server. */
+		lastChange(server, at) {
+			const changes = this.changesOf(server);
+			return changes[countWhile(changes, (change) => change <= at) - 1];
+		}
+		/** The first step of a server in a term: any, the first as leader, or the first with a vote for somebody. */
+		first(server, term, what = "") {
+			return this.#firsts.get(`${term} ${server} ${what}`);
+		}
+		/** The steps up to this one in which servers voted for a candidate. */
+		votesFor(candidate, term, at) {
+			return this.names.flatMap((voter) => this.first(voter, term, `for ${candidate}`) ?? []).filter((vote) => vote <= at);
+		}
+		showsLogs(at) {
+			return this.run.logsUntil === null || at < this.run.logsUntil;
+		}
+		/** A server after a step. Where the trace does not show logs, it has none. */
+		stateOf(server, at) {
+			const state = this.run.steps[this.lastChange(server, at) ?? -1]?.state ?? NEW_SERVER;
+			return this.showsLogs(at) ? state : {
+				...state,
+				log: null,
+				base: null
+			};
+		}
+		clusterAt(at) {
+			return new Map(this.names.map((name) => [name, this.stateOf(name, at)]));
+		}
+		/** Whether the step makes its server the leader. */
+		elects(at) {
+			const { server, state } = this.step(at);
+			return state?.role === "leader" && this.first(server, state.term, "leader") === at;
+		}
+		lastEntry({ log }) {
+			return lastOf(this.run.entries, log);
+		}
+		entryAt({ log }, index) {
+			return entriesOf(this.run.entries, log, index, index)[0];
+		}
+		/** How many entries two logs have in common. */
+		commonLength(one, other) {
+			let [a, b] = [this.lastEntry(one), this.lastEntry(other)];
+			while (a !== b) if (a.index > b.index) a = lastOf(this.run.entries, a.before);
+			else b = lastOf(this.run.entries, b.before);
+			return a.index;
+		}
+		/** The servers that have an entry after a step. */
+		holders(entry, at) {
+			return this.names.filter((name) => this.entryAt(this.stateOf(name, at), entry.index) === entry);
+		}
+	};
+	// www/pages/judge/world.ts
+	/** Where a fault stands among steps, it is named by a number below −1. The function is its own inverse. */
+	var faultSeq = (position) => -2 - position;
+	/** The last fault up to a time. */
+	var faultAt = ({ faults }, atUs) => faults[countWhile(faults, (fault) => fault.atUs <= atUs) - 1];
+	/** `S1 crashes.`, `Network: cut S1→S2.` */
+	var faultSentence = ({ server, kind, text }) => `${server ?? (kind === "setting" ? "Setting:" : "Network:")} ${text}.`;
+	/** How a server is at a time. After a crash it has no role until it reports one. */
+	function conditionOf(replay, server, atUs) {
+		const at = replay.stepAt(atUs);
+		const [fault, reportedUs] = [faultAt(replay, atUs), replay.timeOf(replay.lastChange(server, at) ?? -1)];
+		const wasDown = replay.faults.some((one) => one.atUs > reportedUs && one.atUs <= atUs && one.down.includes(server));
+		return {
+			up: !fault?.down.includes(server),
+			unpowered: fault?.unpowered.includes(server) ?? false,
+			paused: fault?.paused.includes(server) ?? false,
+			role: wasDown ? "follower" : replay.stateOf(server, at).role
+		};
+	}
+	/** The partition and the cuts after a fault. The page has no clients. */
+	function networkOf({ names }, fault) {
+		const isServer = (name) => names.includes(name);
+		const sides = fault?.groups.map((group) => group.filter(isServer)).filter(({ length }) => length > 0) ?? [];
+		return {
+			groups: sides.length > 1 ? sides : null,
+			cuts: fault?.cuts.filter((cut) => cut.every(isServer)).map(([from, to]) => ({
+				from,
+				to
+			})) ?? []
+		};
+	}
+	function wallsOf(replay) {
+		const { faults, endUs } = replay;
+		const walls = [];
+		faults.forEach((fault, i) => {
+			const { groups, cuts } = networkOf(replay, fault);
+			if (groups || cuts.length > 0) walls.push({
+				fromUs: fault.atUs,
+				toUs: faults[i + 1]?.atUs ?? endUs,
+				groups: groups ?? [],
+				cuts
+			});
+		});
+		return walls.length === 0 ? [] : [...walls, {
+			fromUs: endUs + 1,
+			toUs: endUs,
+			groups: [],
+			cuts: []
+		}];
+	}
+	var faultMarks = ({ faults }) => faults.map(({ atUs, server, kind, text }, i) => ({
+		atUs,
+		seq: faultSeq(i),
+		server,
+		kind,
+		text
+	}));
 	// www/pages/judge/frames.ts
-	/** What only a simulation knows about a server. */
+	/** The kind that a message without one is drawn as. It has a plain arrow and a plain dot. */
+	var PLAIN_KIND = "AppendEntries";
+	/** What no line says about a server. */
 	var UNTOLD = {
 		up: true,
 		unpowered: false,
@@ -6550,12 +6549,18 @@ ${lines.join("\n")}
 	});
 	function frameAt(replay, atUs, part) {
 		const at = replay.stepAt(atUs);
+		const still = stillFrame(momentAt(replay, at), part);
 		return {
-			...stillFrame(momentAt(replay, at), part),
+			...still,
+			...networkOf(replay, faultAt(replay, atUs)),
+			servers: still.servers.map((server) => ({
+				...server,
+				...conditionOf(replay, server.id, atUs)
+			})),
 			atUs,
 			seq: at + 1,
 			endUs: replay.endUs,
-			messages: inFlight(replay, at)
+			messages: inFlight(replay, atUs)
 		};
 	}
 	function serverFrame(id, state, { cluster, entries }, { logFrom, logCount }) {
@@ -6590,41 +6595,138 @@ ${lines.join("\n")}
 			}))
 		};
 	}
-	/** The messages that have been sent and will arrive. Nobody knows how far the others get. */
-	function inFlight(replay, at) {
+	/** The messages that have been sent and will arrive. Only a simulated world knows how far the others get. */
+	function inFlight(replay, atUs) {
 		const found = [];
 		replay.run.messages.forEach((message, id) => {
-			const { sent, received } = message;
-			if (sent > at || received === null || received <= at) return;
+			const { sent, received, fate, kind = PLAIN_KIND, label = "", original } = message;
+			const [sentUs, endUs] = [replay.timeOf(sent), received === null ? fate?.atUs : replay.timeOf(received)];
+			const isHeld = fate?.kind === "held";
+			if (sentUs > atUs || endUs === void 0 || endUs <= atUs && !isHeld) return;
+			const endsHalfWay = isHeld || fate?.kind === "lost" || fate?.kind === "cut";
 			found.push({
 				...message,
 				id,
 				seq: sent,
-				sentUs: replay.timeOf(sent),
-				arrivesUs: replay.timeOf(received),
-				heldUs: null,
-				copy: false,
-				text: ""
+				kind,
+				sentUs,
+				arrivesUs: endsHalfWay ? 2 * endUs - sentUs : endUs,
+				heldUs: isHeld && endUs <= atUs ? endUs : null,
+				copy: original !== void 0,
+				text: label
 			});
 		});
 		return found.slice(-100);
 	}
-	// node_modules/lit-html/node/directives/keyed.js
-	/**
-	* @license
-	* Copyright 2021 Google LLC
-	* SPDX-License-Identifier: BSD-3-Clause
-	*/ var i = e$2(class extends i$3 {
-		constructor() {
-			super(...arguments), this.key = A;
-		}
-		render(r, t) {
-			return this.key = r, t;
-		}
-		update(r, [t, e]) {
-			return t !== this.key && (p(r), this.key = t), e;
-		}
-	});
+	// www/pages/judge/labels.ts
+	var [LETTER_WIDTH, HEIGHT, LONGEST] = [
+		6.1,
+		13,
+		24
+	];
+	/** So many messages around the playhead may get a label in the space-time diagram. */
+	var MOST_TRIED = 60;
+	/** The marks of a server have their text in so many pixels above its lane. */
+	var MARK_HEIGHT = 16;
+	function labelsOf({ run }, { selection, atUs }) {
+		const labelOf = (id, points) => {
+			const { label, term = 0 } = run.messages[id] ?? {};
+			const isSelected = selection?.type === "message" && selection.id === id;
+			return label ? [{
+				text: shortened(label, LONGEST),
+				term,
+				isSelected,
+				points
+			}] : [];
+		};
+		return {
+			cluster(frame, ui) {
+				const layout = layoutOf(frame, ui);
+				const flying = frame.messages.flatMap((message) => {
+					const path = pathOf(layout, message);
+					return path ? {
+						id: message.id,
+						at: pointOnPath(path, progressOf(message, frame.atUs))
+					} : [];
+				});
+				const taken = [...layout.servers.flatMap((at) => boxesOf(at, layout)), ...flying.map(({ at }) => ({
+					x: at.x - 7,
+					y: at.y - 7,
+					width: 14,
+					height: 14
+				}))];
+				return draw$1(flying.flatMap(({ id, at }) => labelOf(id, [at])), {
+					left: 0,
+					right: layout.size.width,
+					taken,
+					distance: 11,
+					margin: 0
+				}, false);
+			},
+			spaceTime({ arrows, frame, lanes: { marks } }, layout) {
+				const { lanes, scale, pitch } = layout;
+				const distance = ({ sentUs, endUs }) => sentUs > atUs ? 4 * (sentUs - atUs) : Math.max(0, atUs - endUs);
+				const isSelected = ({ id }) => selection?.type === "message" && selection.id === id;
+				const near = visibleArrows(arrows, layout).arrows.toSorted((a, b) => Number(isSelected(b)) - Number(isSelected(a)) || distance(a) - distance(b)).slice(0, MOST_TRIED);
+				const rows = lanes.slice(1).map((y) => y - pitch * .6);
+				const labels = near.flatMap((arrow) => {
+					const [x1, y1, x2, y2] = arrowEnds(arrow, layout, frame.endUs);
+					const shares = rows.map((y) => (y - y1) / (y2 - y1)).filter((share) => share > 0 && share < 1);
+					const points = (shares.length > 0 ? shares : [.6]).sort((a, b) => b - a).map((share) => ({
+						x: x1 + (x2 - x1) * share,
+						y: y1 + (y2 - y1) * share
+					}));
+					return labelOf(arrow.id, points);
+				});
+				const taken = marks.flatMap(({ server, atUs, text }) => {
+					const y = lanes[frame.servers.findIndex(({ id }) => id === server)];
+					const reach = text.length * LETTER_WIDTH + 8;
+					return y ? {
+						x: xOf(scale, atUs) - reach,
+						y: y - MARK_HEIGHT,
+						width: 2 * reach,
+						height: HEIGHT
+					} : [];
+				});
+				return draw$1(labels, {
+					...scale,
+					taken,
+					distance: 5,
+					margin: 22
+				}, true);
+			}
+		};
+	}
+	/** A dot says which of several arrows a label belongs to. The label of the selected message may cover other things. */
+	function draw$1(labels, room, hasDots) {
+		const { left, right, taken, distance, margin } = room;
+		return b`<g aria-hidden="true">${labels.toSorted((a, b) => Number(b.isSelected) - Number(a.isSelected)).flatMap(({ text, term, isSelected, points }) => {
+			const width = text.length * LETTER_WIDTH;
+			const places = points.flatMap((at) => [at.x + distance, at.x - distance - width].map((x) => ({
+				at,
+				x
+			}))).map(({ at, x }) => ({
+				at,
+				box: {
+					x,
+					y: at.y - HEIGHT / 2,
+					width,
+					height: HEIGHT
+				}
+			})).filter(({ at, box }) => Math.min(at.x, box.x) >= left && Math.max(at.x, box.x + width) <= right);
+			const { at, box } = places.find(({ box }) => !taken.some((other) => overlap(other, box))) ?? (isSelected ? places[0] : void 0) ?? {};
+			if (!at || !box) return [];
+			taken.push({
+				...box,
+				x: box.x - margin,
+				width: width + 2 * margin
+			});
+			return b`<g class=${classes("message-label", termClass(term), isSelected && "chosen")}>
+      <rect x=${round(box.x - 2)} y=${round(box.y)} width=${round(width + 4)} height=${HEIGHT} rx="3" />
+      <circle cx=${round(at.x)} cy=${round(at.y)} r=${hasDots ? 2.6 : 0} />
+      <text x=${round(box.x + width / 2)} y=${round(at.y + 3.5)}>${text}</text></g>`;
+		})}</g>`;
+	}
 	// www/pages/judge/parts.ts
 	/** While the layout changes, an area can be narrower than any diagram. */
 	var NARROWEST = 100;
@@ -6661,7 +6763,8 @@ ${lines.join("\n")}
 			gesture: null,
 			isOnStage: false,
 			isRecorded: true,
-			lineAtStart: replay.run.lineAtStart
+			lineAtStart: replay.run.lineAtStart,
+			labels: labelsOf(replay, state)
 		};
 	}
 	/** The evidence is always marked. Servers and entries are marked at the line that breaks the rule. */
@@ -6684,9 +6787,11 @@ ${lines.join("\n")}
 	var lineLink = ({ replay, dispatch }, at) => T`<button type="button" class="link" @click=${() => dispatch({
 		type: "lineShown",
 		at
-	})}>line ${replay.step(at).line}</button>`;
+	})}>${replay.place(at)}</button>`;
+	/** A word as it begins a sentence. */
+	var capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 	/** `11,842 lines` */
-	var lineCount = (lines) => `${lines.toLocaleString("en")} line${lines === 1 ? "" : "s"}`;
+	var lineCount = (lines, unit = "line") => `${lines.toLocaleString("en")} ${unit}${lines === 1 ? "" : "s"}`;
 	/** The lines of a file that could not be read, with what was expected. */
 	var brokenLines = ({ brokenLines, brokenCount }) => T`<ul class="broken-lines">${brokenLines.map(([line, expected]) => T`<li>Line ${line}: ${expected}</li>`)}
     ${brokenCount > brokenLines.length ? T`<li>… and ${brokenCount - brokenLines.length} more</li>` : A}</ul>`;
@@ -6694,6 +6799,107 @@ ${lines.join("\n")}
 	var withFields = (text) => text.split("`").map((part, i) => i % 2 === 0 ? part : T`<code>${part}</code>`);
 	/** What a program printed when it failed. */
 	var failedOutput = ({ test, line, output }) => T`<h2>Failed in line ${line}${test === null ? "" : `: ${test}`}</h2><pre class="quoted output">${output.join("\n")}</pre>`;
+	// www/pages/judge/continuation.ts
+	/** The longest log that a `begin` line can have. */
+	var LONGEST_LOG = 64;
+	/** Of longer logs, so many entries are kept. */
+	var SHORTENED_LOG = 12;
+	var failureAt = ({ run }, at) => run.failures.find(({ step }) => step === at);
+	/** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before the mistake. */
+	function continuationOf(replay, at) {
+		const failure = failureAt(replay, at);
+		const { start, cluster, candidates } = failure?.election ? beforeElection(replay, at, failure.election) : after(replay, failure ? at - 1 : at);
+		const stateOf = (name) => cluster.get(name) ?? NEW_SERVER;
+		const voters = stateOf(candidates[0] ?? replay.names[0] ?? "").voters ?? replay.names;
+		const order = replay.names.toSorted((a, b) => Number(voters.includes(b)) - Number(voters.includes(a)));
+		const logs = order.map((name) => entriesOf(replay.run.entries, stateOf(name).log));
+		if (!arePossible(logs)) return `A correct Raft cannot have written these logs, so it cannot take them over. Choose an earlier ${replay.unit}.`;
+		const indices = keptIndices(logs, failure?.index ?? 0);
+		const latest = Math.max(...logs.map((log) => log.at(-1)?.term ?? 0));
+		const id = (name) => `S${order.indexOf(name) + 1}`;
+		const begins = order.flatMap((name, i) => {
+			const { term, vote } = stateOf(name);
+			const terms = indices.flatMap((index) => logs[i]?.[index - 1]?.term ?? []);
+			const disk = (term < Math.max(1, latest) ? "" : ` term ${term}${vote === null ? "" : ` voted-for ${id(vote)}`}`) + (terms.length === 0 ? "" : ` log ${terms.join(" ")}`);
+			return disk === "" ? [] : `begin ${id(name)}${disk}`;
+		});
+		const lines = [
+			"raft 1",
+			`title ${at < 0 ? "The start" : capital(replay.place(at))} of a trace`,
+			`servers ${order.length}`,
+			...voters.length > 0 && voters.length < order.length ? [`voters ${voters.length}`] : [],
+			...begins,
+			...candidates.map((name) => `@0ms timeout ${id(name)}`)
+		];
+		const logless = replay.showsLogs(at) ? "" : " The trace does not show the logs, so they begin empty.";
+		return {
+			text: `${lines.join("\n")}\n`,
+			start: start + logless,
+			cluster,
+			order,
+			indices
+		};
+	}
+	/** Each server as it was before it learned of an election. No message of that term had reached any of them, so these states fit together. */
+	function beforeElection(replay, at, { term, candidates }) {
+		const before = (name) => {
+			const entered = replay.changesOf(name).find((step) => replay.stateOf(name, step).term >= term) ?? Infinity;
+			const state = replay.stateOf(name, Math.min(entered - 1, at));
+			const skipsTerms = candidates.includes(name) && state.term < term - 1;
+			return {
+				...state,
+				...skipsTerms && {
+					term: term - 1,
+					vote: null
+				},
+				...!replay.showsLogs(at) && { log: null }
+			};
+		};
+		return {
+			start: `It repeats the election of term ${term} from the same state, with ${list(candidates)} as candidate${candidates.length > 1 ? "s" : ""}.`,
+			cluster: new Map(replay.names.map((name) => [name, before(name)])),
+			candidates
+		};
+	}
+	/** Servers of a scenario begin as followers. So the one that leads or wants to lead asks for votes again. */
+	function after(replay, at) {
+		const cluster = replay.clusterAt(at);
+		const active = [...cluster].filter(([, { role }]) => role !== "follower");
+		active.sort(([, a], [, b]) => b.term - a.term || Number(b.role === "leader") - Number(a.role === "leader"));
+		return {
+			start: at < 0 ? "It starts with empty logs." : `It restarts all servers with their logs, terms and votes after ${replay.place(at)}.`,
+			cluster,
+			candidates: active.slice(0, 1).map(([name]) => name)
+		};
+	}
+	/** Whether terms never fall in a log, and the entries of each term come from one leader. */
+	function arePossible(logs) {
+		const known = /* @__PURE__ */ new Map();
+		return logs.every((log) => log.every((entry, i) => {
+			const before = log[i - 1]?.term ?? 0;
+			const key = `${entry.term} ${before === entry.term ? entry.index : "first"}`;
+			if (!known.has(key)) known.set(key, entry);
+			return before <= entry.term && known.get(key) === entry;
+		}));
+	}
+	/**
+	* All indices, if a scenario can hold them. Otherwise the last index of each log, the one that the failure is about, and the newest ones.
+	* Which log is more up to date, and which one is the beginning of another, depends only on the last indices.
+	*/
+	function keptIndices(logs, about) {
+		const ends = logs.map(({ length }) => length);
+		const longest = Math.max(...ends);
+		const kept = new Set([...ends, about].filter((index) => index > 0 && index <= longest));
+		const wanted = longest <= LONGEST_LOG ? longest : SHORTENED_LOG;
+		for (let index = longest; kept.size < wanted; index--) kept.add(index);
+		return [...kept].sort((a, b) => a - b);
+	}
+	/** How the scenario differs from the trace in names and numbers. */
+	function differences({ order, indices }) {
+		const renamed = order.flatMap((name, i) => name === `S${i + 1}` ? [] : `${name} is S${i + 1}`);
+		const longest = indices.at(-1) ?? 0;
+		return [renamed.length === 0 ? "" : `In the scenario, ${list(renamed)}.`, longest === indices.length ? "" : `The scenario keeps ${indices.length} of the ${longest} log indices, among them the end of each log.`].join(" ").trim();
+	}
 	// www/pages/judge/comparison.ts
 	/** Without a violation, the comparison follows the trace for so many changes. */
 	var NEXT_CHANGES = 6;
@@ -6715,7 +6921,7 @@ ${lines.join("\n")}
 		const last = steps.at(-1) ?? at;
 		return T`<div class="told"><h2>What happened${failure ? "" : " next"}</h2>
       <ol>${steps.map((step) => T`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
-      ${steps.length === 0 ? T`<p class="soft">No later line changes a server.</p>` : A}
+      ${steps.length === 0 ? T`<p class="soft">No later ${replay.unit} changes a server.</p>` : A}
       ${failure ? outcome(false, `${checkName(failure.property)} is violated.`) : A}</div>
     ${replay.showsLogs(last) ? logs$1({
 			...props,
@@ -6764,7 +6970,7 @@ ${lines.join("\n")}
 	/** Where to look for the mistake if the built-in Raft loses a committed entry too. */
 	function whyLost(replay, at, index) {
 		const earlier = replay.run.failures.find(({ step }) => step < at);
-		if (earlier) return `Line ${replay.step(earlier.step).line} has already broken a rule. Continue from there.`;
+		if (earlier) return `${capital(replay.place(earlier.step))} has already broken a rule. Continue from there.`;
 		return `So ${replay.names.some((name) => replay.stateOf(name, at - 1).commit >= index) ? "the mistake is earlier: " : ""}the entry was committed too soon, or a server lost it.`;
 	}
 	var outcome = (isGood, text) => T`<p class="outcome ${isGood ? "good" : "bad"}" role="status">${isGood ? icons.good : icons.bad}${text}</p>`;
@@ -6776,7 +6982,20 @@ ${lines.join("\n")}
 		return logsDiagram(stillFrame(moment, ui), ui, (action) => action.type === "logScrolled" && props.dispatch(action));
 	});
 	// www/pages/judge/lanes.ts
-	var [DELIVERED, LOST] = [1, 2];
+	var [IN_FLIGHT, DELIVERED, LOST, LOST_ON_ARRIVAL] = [
+		0,
+		1,
+		2,
+		3
+	];
+	var FATES = {
+		underway: IN_FLIGHT,
+		held: 4,
+		lost: LOST,
+		cut: LOST,
+		receiverDown: LOST_ON_ARRIVAL,
+		unread: LOST_ON_ARRIVAL
+	};
 	/** A window shows at most so many spans of a server, marks, and commits. */
 	var MOST = 400;
 	var RunLanes = class {
@@ -6786,7 +7005,7 @@ ${lines.join("\n")}
 		#spans;
 		#marks = [];
 		#commits = [];
-		/** How long a message usually takes. `undefined` if no line shows an arrival; then there are no arrows. */
+		/** How long a message usually takes. `undefined` if no line shows an arrival and no world knows the rest; then there are no arrows. */
 		#usualUs;
 		#last = null;
 		constructor(replay) {
@@ -6794,7 +7013,7 @@ ${lines.join("\n")}
 			this.#spans = replay.names.map((name) => spansOf(replay, name));
 			for (const at of replay.changes) this.#mark(at);
 			const flights = replay.run.messages.flatMap(({ sent, received }) => received === null ? [] : replay.timeOf(received) - replay.timeOf(sent));
-			this.#usualUs = Float64Array.from(flights).sort()[flights.length >> 1];
+			this.#usualUs = Float64Array.from(flights).sort()[flights.length >> 1] ?? (replay.run.simulation && 0);
 			this.outline = this.#lanes({
 				fromUs: 0,
 				toUs: replay.endUs
@@ -6821,6 +7040,7 @@ ${lines.join("\n")}
 				text
 			});
 			const removes = replay.showsLogs(at) && replay.commonLength(before, after) < replay.lastEntry(before).index;
+			if (restarts && replay.run.simulation) return;
 			if (restarts) mark("restarted", "restart");
 			else if (replay.elects(at)) mark("elected", `leader, term ${after.term}`);
 			else if (after.role === "candidate" && after.term !== before.term) mark("timeout", "candidate");
@@ -6844,10 +7064,10 @@ ${lines.join("\n")}
 			}));
 			return {
 				spans,
-				marks: [...thinned(this.#marks.filter(({ atUs }) => isShown(atUs))), ...violations],
+				marks: [...[this.#marks, faultMarks(replay)].flatMap((all) => thinned(all.filter(({ atUs }) => isShown(atUs)))), ...violations].sort((a, b) => a.atUs - b.atUs),
 				commits: thinned(this.#commits.filter(([, atUs]) => isShown(atUs))),
 				ops: [],
-				walls: [],
+				walls: wallsOf(replay),
 				writes: [],
 				thinned: false
 			};
@@ -6857,17 +7077,23 @@ ${lines.join("\n")}
 			if (usualUs === void 0) return /* @__PURE__ */ new Float64Array();
 			const lane = (name) => replay.names.indexOf(name);
 			const rows = [];
-			replay.run.messages.forEach(({ from, to, kind, success, term, entries, sent, received, isGuessed }, id) => {
-				const sentUs = replay.timeOf(sent);
-				const endUs = received === null ? sentUs + usualUs / 2 : replay.timeOf(received);
-				if (sentUs > toUs || endUs < fromUs) return;
-				const fate = received === null ? LOST : isGuessed ? 5 : DELIVERED;
+			replay.run.messages.forEach((message, id) => {
+				const { from, to, kind = PLAIN_KIND, success, term, entries, sent } = message;
+				const [sentUs, [endUs, fate]] = [replay.timeOf(sent), endOf(replay, message, usualUs)];
+				if (sentUs > toUs || endUs < fromUs || lane(to) < 0) return;
 				const look = KINDS.indexOf(kind) + (success === false ? REFUSED : 0);
 				rows.push(sent, id, lane(from), lane(to), look, term, sentUs, endUs, fate, entries);
 			});
 			return new Float64Array(rows);
 		}
 	};
+	/** When the arrow of a message ends, and how. */
+	function endOf(replay, { sent, received, isGuessed, fate }, usualUs) {
+		if (received !== null) return [replay.timeOf(received), isGuessed ? 5 : DELIVERED];
+		const look = FATES[fate?.kind ?? "lost"];
+		const leastUs = look === LOST || look === 4 ? usualUs / 2 : 0;
+		return [Math.max(fate?.atUs ?? 0, replay.timeOf(sent) + leastUs), look];
+	}
 	function spansOf(replay, server) {
 		let last = {
 			server,
@@ -6879,14 +7105,19 @@ ${lines.join("\n")}
 			outage: null
 		};
 		const spans = [last];
-		for (const at of replay.changesOf(server)) {
-			const { role, term } = replay.stateOf(server, at);
-			if (role === last.role && term === last.term) continue;
-			last.toUs = replay.timeOf(at);
+		const times = [...replay.changesOf(server).map((at) => replay.timeOf(at)), ...replay.faults.map(({ atUs }) => atUs)];
+		for (const atUs of times.sort((a, b) => a - b)) {
+			const { role, up, unpowered, paused } = conditionOf(replay, server, atUs);
+			const { term } = replay.stateOf(server, replay.stepAt(atUs));
+			const outage = unpowered ? "unpowered" : paused ? "paused" : null;
+			if (role === last.role && term === last.term && up === last.up && outage === last.outage) continue;
+			last.toUs = atUs;
 			last = {
 				...last,
 				role,
 				term,
+				up,
+				outage,
 				fromUs: last.toUs,
 				toUs: replay.endUs
 			};
@@ -6906,17 +7137,19 @@ ${lines.join("\n")}
 	/** How many steps before the playhead the space-time diagram shows at first. */
 	var STEPS_SHOWN = {
 		withMessages: 100,
+		simulated: 60,
 		without: 20
 	};
 	/** A run opens at its first violation, otherwise where its test failed, or at its end. */
 	function initialState(replay) {
 		const { steps, testFailure } = replay.run;
 		const last = steps.findLastIndex(({ line }) => testFailure === null || line <= testFailure.line);
+		const atUs = replay.run.simulation ? replay.endUs : replay.timeOf(last);
 		const state = {
-			atUs: replay.timeOf(last),
+			atUs,
 			playing: false,
 			speed: SPEEDS[1],
-			window: windowAround(replay, last),
+			window: windowAround(replay, last, atUs),
 			logFrom: null,
 			selection: null,
 			failure: null,
@@ -6939,7 +7172,7 @@ ${lines.join("\n")}
 				logFrom: null
 			};
 			case "stepped": return goTo(at + action.by);
-			case "eventSelected": return goTo(action.seq);
+			case "eventSelected": return moveTo(replay, state, replay.faults[faultSeq(action.seq)]?.atUs ?? replay.timeOf(action.seq));
 			case "lineShown": return {
 				...goTo(action.at),
 				tab: "lines",
@@ -7041,9 +7274,9 @@ ${lines.join("\n")}
 		window: windowAround(replay, failure.step),
 		logFrom: failure.index === null ? null : Math.max(1, failure.index - 2)
 	});
-	function windowAround(replay, at) {
-		const steps = replay.run.messages.length > 0 ? STEPS_SHOWN.withMessages : STEPS_SHOWN.without;
-		const [fromUs, atUs] = [replay.timeOf(at - steps), replay.timeOf(at)];
+	function windowAround(replay, at, atUs = replay.timeOf(at)) {
+		const { simulation, messages } = replay.run;
+		const fromUs = replay.timeOf(at - STEPS_SHOWN[simulation ? "simulated" : messages.length > 0 ? "withMessages" : "without"]);
 		const leastUs = replay.run.lineAtStart === null ? 0 : STEPS_SHOWN.without * 1e3;
 		return clampWindow(fromUs, fromUs + Math.max(leastUs, 1.25 * (atUs - fromUs)));
 	}
@@ -7157,18 +7390,28 @@ ${lines.join("\n")}
 		const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
 		const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
 		return T`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
-    ${run.testFailure ? failedOutput(run.testFailure) : A}
+    ${run.simulation ? simulated(props, run.simulation) : run.testFailure ? failedOutput(run.testFailure) : A}
     ${run.failures.length > 0 ? A : section("What did not happen", run.observations)}
     ${file.otherFailures.map(failedOutput)}
     ${file.brokenCount === 0 ? A : T`<h2>Not read in full</h2>${brokenLines(file)}`}
-    ${section("How the lines were read", [...run.notes, ...skipped])}
+    ${section(run.simulation ? "Notes" : "How the lines were read", [...run.notes, ...skipped])}
     <h2>Not judged</h2>
     ${run.gaps.map(paragraph)}${lacking(run)}
-    <p>A trace does not show disks, timers and cut links. They are neither drawn nor judged.</p>
-    <h2>Judged${isPartial ? ", as far as the lines could be read" : " in the whole run"}</h2>
+    <p>${run.simulation ? NOT_DRAWN : "A trace does not show disks, timers and cut links. They are neither drawn nor judged."}</p>
+    <h2>Judged${isPartial ? `, as far as the ${props.replay.unit}s could be read` : " in the whole run"}</h2>
     <ul class="verdict-properties">${[...judged].map((name) => result(props, name, isPartial))}</ul>
     ${renamed.length === 0 ? A : T`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
   </div>`;
+	}
+	var NOT_DRAWN = "The world does not read the messages, so the page shows only their labels. It draws no disks, timers and clients. It shows a new state of a server once its writes are on disk.";
+	/** What has ended a simulated run, and how to repeat it. The name of its file is the command of the adapter. */
+	function simulated({ file, replay }, { scenario }) {
+		const { testFailure } = replay.run;
+		return T`${testFailure ? T`<h2>${testFailure.test}</h2><pre class="quoted output">${testFailure.output.join("\n")}</pre>` : A}
+    <h2>Repeat this run</h2>
+    <p>Save this scenario as <code>run.raft</code>, and run the command below it.</p>
+    <pre class="quoted output">${scenario.trimEnd()}</pre>
+    <code class="quoted">raft run run.raft --program '${file.file.replaceAll("'", "'\\''")}'</code>`;
 	}
 	var paragraph = (text) => T`<p>${withFields(text)}</p>`;
 	var section = (title, texts) => texts.length === 0 ? A : T`<h2>${title}</h2>${texts.map(paragraph)}`;
@@ -7182,7 +7425,7 @@ ${lines.join("\n")}
 		const verdict = failure ? T`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({
 			type: "failureShown",
 			failure
-		})}>line ${replay.step(failure.step).line}</button>` : "holds";
+		})}>${replay.place(failure.step)}</button>` : "holds";
 		const sentence = demandOf(replay, name) ?? new Map(propertiesOf("raft")).get(name);
 		return T`<li class=${failure ? "bad" : isPartial ? "" : "good"}>${failure ? icons.bad : icons.good}
     <span><b>${withSpaces(name)}</b> ${verdict}<br /><span class="soft">${sentence}</span></span></li>`;
@@ -7220,7 +7463,7 @@ ${lines.join("\n")}
 			case "entry": return [`Entry ${selection.index} of ${selection.server}`, aboutEntry(props, selection.server, selection.index)];
 			case "message": {
 				const message = messages[selection.id];
-				return [`${message.kind} from ${message.from} to ${message.to}`, aboutMessage(props, message)];
+				return [`${titleOf(message)} from ${message.from} to ${message.to}`, aboutMessage(props, message)];
 			}
 			default: return null;
 		}
@@ -7230,9 +7473,11 @@ ${lines.join("\n")}
 	function aboutServer(props, name) {
 		const { replay, at } = props;
 		const [state, changed] = [replay.stateOf(name, at), replay.lastChange(name, at)];
-		if (changed === void 0) return T`<p class="soft">No line has changed this server yet.</p>`;
+		if (changed === void 0) return T`<p class="soft">No ${replay.unit} has changed this server yet.</p>`;
+		const { role, up, unpowered, paused } = conditionOf(replay, name, props.state.atUs);
 		return T`${known([
-			["role", state.role === "preCandidate" ? "pre-candidate" : state.role],
+			["condition", unpowered ? "no power" : up ? paused && "paused" : "crashed"],
+			["role", up && (role === "preCandidate" ? "pre-candidate" : role)],
 			["currentTerm", state.term],
 			["votedFor", state.vote],
 			["log", replay.showsLogs(at) && logEnd(replay.lastEntry(state))],
@@ -7256,14 +7501,16 @@ ${lines.join("\n")}
 			["committed in", why === null && committed !== void 0 && lineLink(props, committed)]
 		])}${answer("Why is this not known to be committed?", why)}`;
 	}
-	function aboutMessage(props, { term, entries, success, sent, received, isGuessed }) {
+	function aboutMessage(props, message) {
+		const { kind, term, entries, success, sent, received, isGuessed, original } = message;
 		return T`${known([
-			["term", term],
+			[kind ? "term" : "sender’s term", term],
+			["copy", original !== void 0 && "made by the network"],
 			["entries", entries > 0 && entries],
 			["answer", success !== null && (success ? "yes" : "no")],
 			["sent in", lineLink(props, sent)],
-			["received in", received === null ? "no line" : lineLink(props, received)]
-		])}${answer("Why is this a guess?", isGuessed ? "Several equal messages were sent, and no id tells them apart. Each arrival is paired with the newest one." : null)}
+			["received in", received === null ? `no ${props.replay.unit}` : lineLink(props, received)]
+		])}${answer("Why does it not arrive?", fateOf(message))}${answer("Why is this a guess?", isGuessed ? "Several equal messages were sent, and no id tells them apart. Each arrival is paired with the newest one." : null)}
     <code class="quoted">${props.replay.step(sent).text}</code>`;
 	}
 	// www/pages/judge/lines.ts
@@ -7273,15 +7520,35 @@ ${lines.join("\n")}
 	function lines(props) {
 		const { replay, state } = props;
 		const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
-		const rows = rowsOf(props);
-		return T`<div class="events" tabindex="0" role="region" aria-label="Lines around the playhead">
-    ${rows.length === 0 ? T`<p class="soft pad">No line changes a server.</p>` : A}
-    <ol>${c(rows, Number, (at) => row(props, at, evidence.includes(at)))}</ol></div>`;
+		const rows = withFaults(props, rowsOf(props));
+		return T`<div class="events" tabindex="0" role="region" aria-label="${capital(replay.unit)}s around the playhead">
+    ${rows.length === 0 ? T`<p class="soft pad">No ${replay.unit} changes a server.</p>` : A}
+    <ol>${c(rows, Number, (at) => at < 0 ? faultRow(props, at) : row(props, at, evidence.includes(at)))}</ol></div>`;
 	}
 	function rowsOf({ replay: { changes, run }, state, at }) {
 		const place = countWhile(changes, (change) => change < at);
 		const near = state.listsMessages ? Array.from({ length: 60 }, (_, i) => at - AROUND + i) : changes.slice(Math.max(0, place - AROUND), place + AROUND);
 		return [.../* @__PURE__ */ new Set([...near, at])].filter((one) => one >= 0 && one < run.steps.length).sort((a, b) => a - b);
+	}
+	/** Adds the faults between these steps, and those next to them. */
+	function withFaults({ replay }, steps) {
+		const [first = 0, last = 0] = [steps[0], steps.at(-1)];
+		const fromUs = replay.timeOf(replay.changes.findLast((at) => at < first) ?? -1);
+		const toUs = replay.timeOf(replay.changes.find((at) => at > last) ?? Infinity);
+		const timeOf = (at) => replay.faults[faultSeq(at)]?.atUs ?? replay.timeOf(at);
+		const faults = replay.faults.flatMap(({ atUs }, i) => atUs >= fromUs && atUs <= toUs ? faultSeq(i) : []);
+		return [...steps, ...faults].sort((a, b) => timeOf(a) - timeOf(b));
+	}
+	function faultRow({ replay, state, dispatch }, seq) {
+		const fault = replay.faults[faultSeq(seq)];
+		return T`<li class=${classes("event", fault.atUs > state.atUs && "future")}>
+    <button type="button" tabindex="-1" @click=${() => dispatch({
+			type: "eventSelected",
+			seq
+		})}>
+      <span class="when"></span><b class="what">${faultSentence(fault)}</b>
+    </button>
+  </li>`;
 	}
 	function row(props, at, isEvidence) {
 		const { replay, state, dispatch } = props;
@@ -7307,6 +7574,8 @@ ${lines.join("\n")}
   </div>`;
 	}
 	// www/pages/judge/verdict.ts
+	/** The note quotes so many letters of a library. */
+	var LONGEST_REASON = 200;
 	var WARNING = lines$1("M8 3v6", [
 		8,
 		12.5,
@@ -7320,15 +7589,25 @@ ${lines.join("\n")}
 		if (otherFailures.length > 0) return "failed";
 		return brokenCount > 0 ? "incomplete" : verdict;
 	}
+	/** How a simulated run can fail without a step that breaks a rule. */
+	var ENDINGS = {
+		Progress: "Progress is violated",
+		Panic: "The library panics",
+		Flood: "The library floods the network"
+	};
+	var endingOf = ({ run, endUs }) => `${ENDINGS[run.testFailure?.test ?? ""] ?? "The library fails"} at ${time(endUs)}`;
+	var toScenario = (props) => props.replay.run.simulation ? toChecks(props, "Repeat this run") : A;
 	function verdictNote(props) {
-		const { run } = props.replay;
+		const { run, unit } = props.replay;
 		if (props.state.failure) return failureNote(props, props.state.failure);
+		if (run.simulation && run.testFailure) return T`<div class="fall"><p><b>${icons.bad} ${endingOf(props.replay)}:</b>
+      ${shortened(run.testFailure.output[0] ?? "", LONGEST_REASON)} ${toChecks(props, "All details")}</p></div>`;
 		if (verdictIn(props.file, run) !== "holds") return openNote(props);
-		const lacking = run.lacking.length === 0 ? "" : ` ${run.lacking.length} need more than the lines show.`;
+		const lacking = run.lacking.length === 0 ? "" : ` ${run.lacking.length} need more than the ${unit}s show.`;
 		const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? "note" : "notes"}`);
 		return T`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
-    ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines)}.${lacking} Another run may still show a bug.
-    ${run.notes.length === 0 ? A : T`See ${notes} on how the lines were read.`}</p></div>`;
+    ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines, unit)}.${lacking} Another run may still show a bug.
+    ${run.notes.length === 0 ? A : T`See ${notes} on how the ${unit}s were read.`} ${toScenario(props)}</p></div>`;
 	}
 	function toChecks({ dispatch }, words) {
 		const show = () => {
@@ -7361,11 +7640,11 @@ ${lines.join("\n")}
 	}
 	function failureNote(props, failure) {
 		const { file, replay, state, dispatch } = props;
-		const { failures, testFailure, gaps, question } = replay.run;
+		const { failures, testFailure, gaps, question, simulation } = replay.run;
 		const link = (shown) => T`<button type="button" class="link" @click=${() => dispatch({
 			type: "failureShown",
 			failure: shown
-		})}>line ${replay.step(shown.step).line}</button>`;
+		})}>${replay.place(shown.step)}</button>`;
 		const ask = () => {
 			dispatch({
 				type: "failureShown",
@@ -7377,17 +7656,17 @@ ${lines.join("\n")}
 		const demand = demandOf(replay, failure.property);
 		const harm = demand && failures.find(({ step, property }) => step >= failure.step && !demandOf(replay, property));
 		const limits = [
-			testFailure && "The test failed.",
+			testFailure && (simulation ? `${endingOf(replay)}.` : "The test failed."),
 			file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`,
 			(gaps.length > 0 || question) && "Not all was judged."
 		].filter(Boolean);
 		return T`<div class="fall">
-    <p><b>${icons.bad} ${checkName(failure.property)} is violated in ${link(failure)}:</b>
+    <p><b>${icons.bad} ${checkName(failure.property)} is violated in ${link(failure)}${simulation ? `, at ${time(replay.timeOf(failure.step))}` : ""}:</b>
       ${withFields(failure.text)} ${demand}
       ${failure.contradicts === null ? A : T`This contradicts ${lineLink(props, failure.contradicts)}.`}
       ${vote === void 0 ? A : T`Raft forbids the vote in ${lineLink(props, vote)}.`}
       ${harm ? T`Later, ${checkName(harm.property)} is violated in ${link(harm)}.` : A}
-      ${limits.length === 0 ? A : toChecks(props, limits.join(" "))}</p>
+      ${limits.length === 0 ? A : toChecks(props, limits.join(" "))} ${toScenario(props)}</p>
     ${NOT_REPEATED.includes(failure.property) ? A : T`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>`}
     ${question ? asked(props, question) : A}
   </div>`;
@@ -7439,12 +7718,12 @@ ${lines.join("\n")}
 			atUs: replay.endUs
 		}, "wide-only")}
     </div>
-    <select class="speed-list wide-only" aria-label="Speed" @change=${chooseSpeed}>${SPEEDS.map((speed) => T`<option value=${speed} .selected=${speed === state.speed}>${speed} lines/s</option>`)}</select>
+    <select class="speed-list wide-only" aria-label="Speed" @change=${chooseSpeed}>${SPEEDS.map((speed) => T`<option value=${speed} .selected=${speed === state.speed}>${speed} ${replay.unit}s/s</option>`)}</select>
     ${diagram(props, "timeline", (frame, ui) => timeline({
 			frame,
 			lanes: lanes.outline
 		}, ui, dispatch))}
-    <span class="position mono">${at < 0 ? "start" : `line ${replay.step(at).line}`}</span>
+    <span class="position mono">${at < 0 ? "start" : replay.place(at)}</span>
     <button type="button" class="button continue" title=${state.continues ? "Esc" : "The built-in Raft takes over the logs, terms and votes"}
       @click=${() => dispatch({ type: "continueToggled" })}>${state.continues ? "Back to the trace" : "Continue from here"}</button>
   </section>`;
@@ -7461,7 +7740,7 @@ ${lines.join("\n")}
 		return T`<div class="card">
     <div class="head">${tabs("Views", shown.map((id) => ({
 			id,
-			label: VIEWS[id][0]
+			label: id === "lines" ? `${capital(props.replay.unit)}s` : VIEWS[id][0]
 		})), chosen, "view", (tab) => props.dispatch({
 			type: "tabChosen",
 			tab
@@ -7470,11 +7749,11 @@ ${lines.join("\n")}
   </div>`;
 	}
 	/** What stands beside the name of a view. */
-	function tools({ replay: { run: { messages } }, state, dispatch }, tab) {
+	function tools({ replay: { run: { messages, simulation } }, state, dispatch }, tab) {
 		if (tab === "lines" && messages.length > 0) return T`<label class="check aside"><input type="checkbox" .checked=${state.listsMessages} @change=${() => dispatch({ type: "messagesToggled" })} /> Messages</label>`;
 		if (tab !== "space-time") return A;
 		const sign = (path, words) => T`<span class="key"><svg width="26" height="12" aria-hidden="true"><path d=${path} /></svg>${words}</span>`;
-		const hasArrows = messages.some(({ received }) => received !== null);
+		const hasArrows = messages.some(({ received, fate }) => received !== null || fate);
 		return T`<div class="row soft aside">
     ${hasArrows ? A : `The trace shows no ${messages.length > 0 ? "arrivals of " : ""}messages`}
     ${messages.some(({ isGuessed }) => isGuessed) ? sign(wave([
@@ -7483,7 +7762,7 @@ ${lines.join("\n")}
 			25,
 			6
 		]), "guessed") : A}
-    ${hasArrows && messages.some(({ received }) => received === null) ? sign("M17 2l8 8m0 -8l-8 8", "no line shows its arrival") : A}
+    ${hasArrows && messages.some(({ received, fate }) => received === null && fate?.kind !== "underway") ? sign("M17 2l8 8m0 -8l-8 8", simulation ? "never received" : "no line shows its arrival") : A}
     <button type="button" class="tool small" aria-label="Show the whole run" title="Show the whole run (0)" @click=${() => dispatch({ type: "wholeRunShown" })}>${icons.whole}</button>
   </div>`;
 	}
@@ -7495,7 +7774,7 @@ ${lines.join("\n")}
 		return diagram(props, "cluster", (frame, ui) => clusterDiagram(frame, ui, props.dispatch));
 	}
 	function logs(props) {
-		if (!props.replay.showsLogs(props.at)) return T`<p class="soft pad">The trace does not show all logs at this line.</p>`;
+		if (!props.replay.showsLogs(props.at)) return T`<p class="soft pad">The trace does not show all logs at this ${props.replay.unit}.</p>`;
 		return diagram(props, "logs", (frame, ui) => logsDiagram(frame, ui, props.dispatch));
 	}
 	function spaceTime(props) {
@@ -7585,7 +7864,7 @@ ${lines.join("\n")}
 				answer: this.#host.answer
 			};
 			const compared = state.continues ? comparison(props, this.#continued, this.#clipboard) : null;
-			const told = state.playing || at < 0 ? "" : `Line ${replay.step(at).line}: ${sentenceOf(replay, at)}`;
+			const told = state.playing ? "" : toldAt(replay, state.atUs);
 			B(T`${recordingPage(props, this.#bar(), compared)}<p class="visually-hidden" role="status">${told}</p>`, this.element);
 			for (const area of this.element.querySelectorAll("[data-area]")) this.#measurer.observe(area);
 			this.#scrollLines();
@@ -7636,6 +7915,12 @@ ${lines.join("\n")}
 			this.#dispatch(action);
 		};
 	};
+	/** The last thing that has happened, for a screen reader. */
+	function toldAt(replay, atUs) {
+		const [at, fault] = [replay.stepAt(atUs), faultAt(replay, atUs)];
+		if (fault && fault.atUs > replay.timeOf(at)) return faultSentence(fault);
+		return at < 0 ? "" : `${capital(replay.place(at))}: ${sentenceOf(replay, at)}`;
+	}
 	function opened({ file, run }) {
 		const replay = new Replay(run);
 		return {

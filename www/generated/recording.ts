@@ -19,10 +19,20 @@ index: number | null,
 /** The election that it is about. */
 election: Election | null, };
 
+/** Why a server does not get a message. */
+export type FateKind = "underway" | "held" | "lost" | "cut" | "receiverDown" | "unread";
+
 /** An entry, which also stands for the log that ends with it. Equal logs end with the same entry. */
 export type LinkedEntry = { before: number | null, index: number, term: number,
 /** The command; empty if the trace shows none. */
 text: string, };
+
+/** What becomes of a message, unless a line shows its arrival. */
+export type MessageFate = {
+/** What happens to it. */
+kind: FateKind,
+/** When that happens. For a message on its way: when it would arrive. */
+atUs: number, };
 
 /** What the lines leave open. */
 export type Question = {
@@ -31,14 +41,43 @@ text: string,
 /** The text of each possible [`Answer`]. */
 answers: Array<string>, };
 
+/** A fault or its end, and the condition of the cluster after it. */
+export type RecordedFault = {
+/** When it happens. */
+atUs: number,
+/** Its sign in the diagrams. */
+kind: import('./engine.ts').MarkKind,
+/** The server that it strikes, if it is a single one. */
+server: string | null,
+/** What that server does, or what happens to the cluster: `crashes`, `cut S1→S2`. */
+text: string,
+/** The servers that do not run. */
+down: Array<string>,
+/** Those of them that have no power. */
+unpowered: Array<string>,
+/** The servers that are paused. */
+paused: Array<string>,
+/** The sides of a partition. A server on no side reaches all others. */
+groups: Array<Array<string>>,
+/** The sender and the receiver of each cut link. */
+cuts: Array<[string, string]>, };
+
 /** A message in a trace. */
-export type RecordedMessage = { from: string, to: string, kind: PacketKind, term: number,
+export type RecordedMessage = { from: string, to: string,
+/** Missing if only its label is known. */
+kind?: PacketKind,
+/** What the program calls a message without a kind. */
+label?: string, term: number,
 /** 0 if it has none, or the trace does not say. */
 entries: number,
 /** Whether a reply agrees, if the trace says so. */
 success: boolean | null, sent: number, received: number | null,
 /** Whether the line about its arrival fits another message too. */
-isGuessed: boolean, };
+isGuessed: boolean,
+/** The message that the network has duplicated to make this one. */
+original?: MessageId,
+/** Why it does not arrive, if a simulated world knows that. */
+fate?: MessageFate, };
 
 /** A server of a trace. */
 export type RecordedServer = {
@@ -79,7 +118,9 @@ observations: Array<string>,
 /** From this step on, the trace does not show all logs. */
 logsUntil: number | null, entries: Array<LinkedEntry>, steps: Array<Step>, messages: Array<RecordedMessage>,
 /** The first violation of each property, in order. */
-failures: Array<Failure>, };
+failures: Array<Failure>,
+/** The world around the servers, if it was simulated. */
+simulation?: Simulation, };
 
 /** All runs in one file, or in the files of one cluster. Steps, messages and entries are named by their positions. */
 export type Recordings = { file: string, runs: Array<Recording>,
@@ -87,6 +128,15 @@ export type Recordings = { file: string, runs: Array<Recording>,
 brokenLines: Array<[number, string]>, brokenCount: number,
 /** The failures of tests that printed no trace. */
 otherFailures: Array<TestFailure>, };
+
+/** The world around a run. It is drawn, but not judged. */
+export type Simulation = {
+/** The text that repeats the run. */
+scenario: string,
+/** When the run ended. */
+endUs: number,
+/** The faults and their ends, in order. */
+faults: Array<RecordedFault>, };
 
 /** A line that changes a server or tells of a message. */
 export type Step = { line: number,

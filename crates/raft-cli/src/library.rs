@@ -69,7 +69,7 @@ impl Page {
         self.html.iter().try_for_each(|path| html::check(path, &[]))
     }
 
-    /// Writes the runs that have begun. Each has its scenario as a note, because the page draws only what the servers report.
+    /// Writes the runs that have begun.
     fn write(&self, command: &str, runs: Vec<(&Scenario, Outcome)>) -> Result<(), String> {
         let Some(path) = &self.html else { return Ok(()) };
         let mut recorder = Recorder::new(&[command.into()]);

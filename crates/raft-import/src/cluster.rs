@@ -45,6 +45,7 @@ pub(crate) struct Context<'a> {
     shows_roles: bool,
     has_reads: bool,
     has_acks: bool,
+    is_simulated: bool,
 }
 
 impl<'a> Context<'a> {
@@ -54,6 +55,7 @@ impl<'a> Context<'a> {
         sources: &'a [Source],
         style: Style,
         shows_roles: bool,
+        is_simulated: bool,
     ) -> Context<'a> {
         let mut printers = BTreeSet::new();
         printers.extend(rows.iter().map(|row| row.server));
@@ -65,6 +67,7 @@ impl<'a> Context<'a> {
             printers,
             is_ordered: sources.len() == 1 && order::is_ordered(rows),
             shows_roles,
+            is_simulated,
             has_reads: services().next().is_some(),
             has_acks: services().any(|service| matches!(service, Service::Acked(_))),
         }
@@ -125,7 +128,7 @@ impl<'a> Cluster<'a> {
             steps: 0,
             skipped: 0,
             now: WorldTime(0),
-            began: None,
+            began: context.is_simulated.then_some(0),
             led: 0,
             committed: None,
             saved: None,
@@ -242,7 +245,10 @@ impl<'a> Cluster<'a> {
 
     /// The current line, in words.
     fn place(&self) -> String {
-        place(self.context.sources, self.line)
+        match self.context.is_simulated {
+            true => format!("step {}", self.line),
+            false => place(self.context.sources, self.line),
+        }
     }
 
     /// Compares the state of a server with the one before. Without a list, its log and its commit index do not count.

@@ -29,7 +29,7 @@ impl Run {
             ..Votes::default()
         };
         let mut found = Vec::new();
-        for event in &self.events {
+        for event in self.events.iter().filter(|event| self.is_judged(&event.event)) {
             monitor.observe(event);
             found.extend(votes.observe(event));
         }
@@ -41,6 +41,16 @@ impl Run {
         found.extend(of_states.cloned());
         found.sort_by_key(|violation| violation.seq);
         found
+    }
+
+    /// A message of an unknown kind is only drawn, because its term may mean anything. In a simulated run it has the term of its sender.
+    fn is_judged(&self, event: &Event) -> bool {
+        match event {
+            Event::Sent { message, .. } => {
+                self.is_simulated || self.messages[message.0 as usize].label.is_none()
+            }
+            _ => true,
+        }
     }
 
     /// A violation, with the servers, the entry and the election that it is about.

@@ -14,13 +14,19 @@ type Key = (NodeId, NodeId, String, Option<Content>);
 pub(crate) struct Messages {
     /// For each key: the messages that nobody has received yet, by their id and the position of their event.
     sent: BTreeMap<Key, Vec<(MessageId, usize)>>,
+    /// The messages that have arrived, if the network can duplicate them.
+    arrived: BTreeMap<Key, (MessageId, usize)>,
     /// All messages, by their id.
     pub(crate) details: Vec<Detail>,
 }
 
 /// How much a trace says about a message.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Detail {
+    /// The name in its lines, if that stands for no known kind. Then the body of its event means nothing.
+    pub(crate) label: Option<Box<str>>,
+    /// The id in its lines, if that is a number.
+    pub(crate) number: Option<u64>,
     /// Whether it shows more than the kind of the message.
     pub(crate) has_content: bool,
     /// Whether the line about its arrival fits another message too.
@@ -33,11 +39,14 @@ impl Messages {
         &mut self,
         packet: Message,
         traced: &TracedMessage,
+        is_known: bool,
         at: WorldTime,
         place: usize,
     ) -> Event {
         let message = MessageId(self.details.len() as u32); // there are fewer messages than events
         self.details.push(Detail {
+            label: (!is_known).then(|| traced.kind.as_ref().into()),
+            number: traced.id.as_ref().and_then(|id| id.parse().ok()),
             has_content: traced.content.is_some(),
             is_guessed: false,
         });
@@ -64,6 +73,20 @@ impl Messages {
             self.details[message.0 as usize].is_guessed = true;
         }
         equal.pop()
+    }
+
+    /// The same in a simulated world. Each message has its own id there, and a duplicate arrives with that id again.
+    pub(crate) fn receive_any_copy(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        traced: &TracedMessage,
+    ) -> Option<(MessageId, usize)> {
+        let key = key(from, to, traced);
+        match self.sent.remove(&key).and_then(|mut equal| equal.pop()) {
+            Some(first) => Some(*self.arrived.entry(key).or_insert(first)),
+            None => self.arrived.get(&key).copied(),
+        }
     }
 
     /// The messages that nobody has received: the positions of their events and their ids, in order.

@@ -11,6 +11,7 @@ pub struct Options {
     pub quotes: bool,
     /// The names of the files, in the order in which they are read.
     pub files: Vec<String>,
-    /// Whether a simulated world has written the lines. Then they are about one cluster, and each shows a whole step.
+    /// Whether a simulated world has written the lines. Then they are about one cluster, and each shows a whole step. Their times count from
+    /// the start of the scenario, and the names of their messages are only labels.
     pub is_simulated: bool,
 }

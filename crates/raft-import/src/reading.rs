@@ -32,6 +32,7 @@ struct Test<'a> {
     sources: &'a [Source],
     names: &'a Names,
     shows_roles: bool,
+    is_simulated: bool,
 }
 
 /// Finds the clusters of a test, and the rows that show no whole step. Returns the positions at which a new cluster may begin.
@@ -87,6 +88,7 @@ impl Reading {
             sources,
             names,
             shows_roles: question.is_none(),
+            is_simulated: options.is_simulated,
         };
         let (style, mut runs) = test.best_reading(answers, &mut question);
         test.try_killed_lines(style, &mut runs);
@@ -176,7 +178,14 @@ impl Test<'_> {
             let next = clusters.peek().map(|next| next[0].line);
             let failure = failure.take_if(|failure| next.is_none_or(|next| next > failure.line));
             let fails_at = failure.map(|failure| self.rows_before(rows, failure.line));
-            let context = Context::of(rows, self.names, self.sources, style, self.shows_roles);
+            let context = Context::of(
+                rows,
+                self.names,
+                self.sources,
+                style,
+                self.shows_roles,
+                self.is_simulated,
+            );
             let mut cluster = Cluster::new(&context);
             let mut ending = None;
             for (place, row) in rows.iter().enumerate() {

@@ -9,6 +9,7 @@ use crate::failure::TestFailure;
 use crate::finding::Check;
 use crate::reader::Reader;
 use crate::run::{BrokenLine, Run};
+use crate::simulation::Simulation;
 use crate::style::Question;
 use crate::verdict::Verdict;
 use failure::Failure;
@@ -156,6 +157,10 @@ struct Recording {
     messages: Vec<Message>,
     /// The first violation of each property, in order.
     failures: Vec<Failure>,
+    /// The world around the servers, if it was simulated.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    simulation: Option<Simulation>,
 }
 
 impl Recording {
@@ -165,7 +170,11 @@ impl Recording {
         // A round number, because the axis of the space-time diagram counts from it.
         let counts_lines = !run.has_times && run.sources.len() == 1;
         let line_at_start = counts_lines.then(|| run.lines[0].saturating_sub(1) / 10 * 10);
-        found.set_times(line_at_start);
+        let mut simulation = run.simulation.clone();
+        match &mut simulation {
+            Some(simulation) => found.keep_times(simulation),
+            None => found.set_times(line_at_start),
+        }
         let failures = run.findings.iter().map(|one| Failure::of(one, &names, &found));
         let checked = || run.coverage.checked.iter().copied();
         let all = checked().chain(run.coverage.lacking.iter().map(|(check, _)| *check));
@@ -202,6 +211,7 @@ impl Recording {
             entries: found.logs.entries,
             steps: found.steps,
             messages: found.messages,
+            simulation,
         }
     }
 }

@@ -7,6 +7,7 @@ use crate::failure::TestFailure;
 use crate::finding::Finding;
 use crate::messages::Detail;
 use crate::server::label;
+use crate::simulation::Simulation;
 use crate::style::Question;
 use crate::summary::{LAST_ENTRIES, Summary, term_and_command};
 use crate::verdict::Verdict;
@@ -47,6 +48,8 @@ pub struct Run {
     pub skipped: u32,
     /// The file of the run, or one for each server.
     pub sources: Vec<Source>,
+    /// What the world knows, if the run is simulated. The reader leaves it to the caller.
+    pub simulation: Option<Simulation>,
     /// The fields that no line has.
     pub(crate) missing: Vec<Shown>,
     /// The lines that do not fit those before them.
@@ -57,6 +60,8 @@ pub struct Run {
     pub(crate) services: BTreeMap<u32, String>,
     /// Whether the program is known to store only real votes as its vote.
     pub(crate) has_real_votes: bool,
+    /// Whether a simulated world has written the lines.
+    pub(crate) is_simulated: bool,
     /// Whether the lines say when they were printed.
     pub(crate) has_times: bool,
     /// How much the trace says about each message, by its id.

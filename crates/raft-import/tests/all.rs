@@ -8,6 +8,7 @@ mod format;
 mod fuzz;
 mod habits;
 mod rules;
+mod simulated;
 mod tests_apart;
 
 use raft_import::{BrokenLine, Options, Reader, Run, TestFailure, Verdict};

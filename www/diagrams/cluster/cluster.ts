@@ -88,7 +88,7 @@ function aboveMessages(scene: Scene): TemplateResult {
   const { frame, layout, ui, dispatch } = scene;
   return svg`${violationMarks(frame, layout, ui, (m) => mapIfPresent(pathOf(layout, m), (path) => pointOnPath(path, progressOf(m, frame.atUs))))}
     ${caption(frame, layout, ui, (ui.gesture && effectOf(ui.gesture, scene)?.hint) ?? null)}
-    ${ui.isEnlarged ? nothing : healButton(frame, layout, dispatch)}`;
+    ${ui.isRecorded ? ui.labels?.cluster(scene.whole, ui) : ui.isEnlarged ? nothing : healButton(frame, layout, dispatch)}`;
 }
 
 const mapIfPresent = <T, R>(value: T | null, draw: (value: T) => R): R | undefined =>

@@ -39,13 +39,14 @@ export const message = (
   const isSelected = ui.selection?.type === 'message' && ui.selection.id === m.id;
   const select = dispatching(dispatch, { type: 'messageSelected', id: m.id, seq: m.seq });
   const [tailLength, halfWidth] = m.kind === 'Heartbeat' ? [16, 2] : [26, 3.2];
+  const description = describe(m, ui);
   return svg`<g class=${classes('message', messageColour(m), m.heldUs !== null && 'held', isSelected && 'selected')} role="button" tabindex="0"
-      aria-label=${describe(m)} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
+      aria-label=${description} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <path class="tail" d=${tail(Math.min(covered, tailLength), halfWidth)} transform="rotate(${round(at.turn)})" />
     <circle class="hit" r=${HIT_RADIUS} />
     <circle class="focus" r="11" />
     ${ui.isOnStage ? labelled(m) : glyph(m)}
-    <title>${describe(m)}</title>
+    <title>${description}</title>
   </g>`;
 };
 
@@ -122,9 +123,11 @@ export const glyph = (m: DrawnFields): readonly TemplateResult[] => {
   return drawParts(parts).filter((_, i) => parts[i]);
 };
 
-const describe = (m: MessageFrame): string => {
+/** In a trace, the text of a message is its own name. Then its kind is unknown. */
+const describe = (m: MessageFrame, { isRecorded }: Ui): string => {
   const verdict = m.success === null ? '' : m.success ? ', yes' : ', no';
   const term = m.term === null ? '' : `, term ${m.term}`;
   const marks = `${m.copy ? ', a copy' : ''}${m.heldUs === null ? '' : ', held'}`;
+  if (isRecorded && m.text) return `${m.from} to ${m.to}, ${m.text}${marks}`;
   return `${m.from} to ${m.to}, ${MESSAGES[m.kind].does}${term}${verdict}${marks}${m.text && ': '}${m.text}`;
 };

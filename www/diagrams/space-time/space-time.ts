@@ -52,7 +52,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
       return svg`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
         <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
     })}
-    ${selectedArrows(data, layout, ui.selection)}
+    ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
     ${knownFuture(atUs, endUs, layout)}
     ${guard([frame.servers.map(shownName).join(), frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
     ${guard(inputs, () => zoomButtons(layout, ui, dispatch))}

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { list } from '../../explain/format.ts';
 import { propertiesOf } from '../../explain/properties.ts';
 import { withSpaces } from '../../explain/violations.ts';
-import type { Recording } from '../../generated/recording.ts';
+import type { Recording, Simulation } from '../../generated/recording.ts';
 import { icons } from '../../panels/icons.ts';
 import { demandOf } from './explain.ts';
 import { brokenLines, failedOutput, lineCount, type Props, withFields } from './parts.ts';
@@ -19,18 +19,31 @@ export function checks(props: Props): TemplateResult {
   const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
   const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
   return html`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
-    ${run.testFailure ? failedOutput(run.testFailure) : nothing}
+    ${run.simulation ? simulated(props, run.simulation) : run.testFailure ? failedOutput(run.testFailure) : nothing}
     ${run.failures.length > 0 ? nothing : section('What did not happen', run.observations)}
     ${file.otherFailures.map(failedOutput)}
     ${file.brokenCount === 0 ? nothing : html`<h2>Not read in full</h2>${brokenLines(file)}`}
-    ${section('How the lines were read', [...run.notes, ...skipped])}
+    ${section(run.simulation ? 'Notes' : 'How the lines were read', [...run.notes, ...skipped])}
     <h2>Not judged</h2>
     ${run.gaps.map(paragraph)}${lacking(run)}
-    <p>A trace does not show disks, timers and cut links. They are neither drawn nor judged.</p>
-    <h2>Judged${isPartial ? ', as far as the lines could be read' : ' in the whole run'}</h2>
+    <p>${run.simulation ? NOT_DRAWN : 'A trace does not show disks, timers and cut links. They are neither drawn nor judged.'}</p>
+    <h2>Judged${isPartial ? `, as far as the ${props.replay.unit}s could be read` : ' in the whole run'}</h2>
     <ul class="verdict-properties">${[...judged].map((name) => result(props, name, isPartial))}</ul>
     ${renamed.length === 0 ? nothing : html`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
   </div>`;
+}
+
+const NOT_DRAWN =
+  'The world does not read the messages, so the page shows only their labels. It draws no disks, timers and clients. It shows a new state of a server once its writes are on disk.';
+
+/** What has ended a simulated run, and how to repeat it. The name of its file is the command of the adapter. */
+function simulated({ file, replay }: Props, { scenario }: Simulation): TemplateResult {
+  const { testFailure } = replay.run;
+  return html`${testFailure ? html`<h2>${testFailure.test}</h2><pre class="quoted output">${testFailure.output.join('\n')}</pre>` : nothing}
+    <h2>Repeat this run</h2>
+    <p>Save this scenario as <code>run.raft</code>, and run the command below it.</p>
+    <pre class="quoted output">${scenario.trimEnd()}</pre>
+    <code class="quoted">raft run run.raft --program '${file.file.replaceAll("'", "'\\''")}'</code>`;
 }
 
 const paragraph = (text: string): TemplateResult => html`<p>${withFields(text)}</p>`;
@@ -48,7 +61,7 @@ function lacking(run: Recording): TemplateResult[] {
 function result({ replay, dispatch }: Props, name: string, isPartial: boolean): TemplateResult {
   const failure = replay.run.failures.find(({ property }) => property === name);
   const verdict = failure
-    ? html`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({ type: 'failureShown', failure })}>line ${replay.step(failure.step).line}</button>`
+    ? html`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({ type: 'failureShown', failure })}>${replay.place(failure.step)}</button>`
     : 'holds';
   const sentence = demandOf(replay, name) ?? new Map<string, string>(propertiesOf('raft')).get(name);
   return html`<li class=${failure ? 'bad' : isPartial ? '' : 'good'}>${failure ? icons.bad : icons.good}

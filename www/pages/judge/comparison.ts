@@ -9,7 +9,7 @@ import type { Answer } from './answer.ts';
 import { type Continuation, differences, failureAt } from './continuation.ts';
 import { checkName, demandOf, evidenceOf, sentenceOf } from './explain.ts';
 import { type Moment, momentAt, stillFrame } from './frames.ts';
-import { area, lineLink, type Props, uiFor } from './parts.ts';
+import { area, capital, lineLink, type Props, uiFor } from './parts.ts';
 import { entriesOf, type Replay } from './replay.ts';
 
 /** What has become of a continuation. */
@@ -49,7 +49,7 @@ function happened(props: Props, failure: Failure | undefined): TemplateResult {
   const last = steps.at(-1) ?? at;
   return html`<div class="told"><h2>What happened${failure ? '' : ' next'}</h2>
       <ol>${steps.map((step) => html`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
-      ${steps.length === 0 ? html`<p class="soft">No later line changes a server.</p>` : nothing}
+      ${steps.length === 0 ? html`<p class="soft">No later ${replay.unit} changes a server.</p>` : nothing}
       ${failure ? outcome(false, `${checkName(failure.property)} is violated.`) : nothing}</div>
     ${replay.showsLogs(last) ? logs({ ...props, at: last }, 'happened', momentAt(replay, last)) : nothing}`;
 }
@@ -117,7 +117,7 @@ export function verdictOf(
 function whyLost(replay: Replay, at: number, index: number): string {
   const earlier = replay.run.failures.find(({ step }) => step < at);
   if (earlier)
-    return `Line ${replay.step(earlier.step).line} has already broken a rule. Continue from there.`;
+    return `${capital(replay.place(earlier.step))} has already broken a rule. Continue from there.`;
   const wasCommitted = replay.names.some((name) => replay.stateOf(name, at - 1).commit >= index);
   return `So ${wasCommitted ? 'the mistake is earlier: ' : ''}the entry was committed too soon, or a server lost it.`;
 }

@@ -3,6 +3,7 @@
 import type { Name } from '../../diagrams/types.ts';
 import { list } from '../../explain/format.ts';
 import type { Failure, LinkedEntry } from '../../generated/recording.ts';
+import { capital } from './parts.ts';
 import { type Cluster, entriesOf, NEW_SERVER, type Replay } from './replay.ts';
 
 export interface Continuation {
@@ -42,7 +43,7 @@ export function continuationOf(replay: Replay, at: number): Continuation | strin
   const order = replay.names.toSorted((a, b) => Number(voters.includes(b)) - Number(voters.includes(a)));
   const logs = order.map((name) => entriesOf(replay.run.entries, stateOf(name).log));
   if (!arePossible(logs))
-    return 'A correct Raft cannot have written these logs, so it cannot take them over. Choose an earlier line.';
+    return `A correct Raft cannot have written these logs, so it cannot take them over. Choose an earlier ${replay.unit}.`;
   const indices = keptIndices(logs, failure?.index ?? 0);
   const latest = Math.max(...logs.map((log) => log.at(-1)?.term ?? 0));
   const id = (name: Name) => `S${order.indexOf(name) + 1}`;
@@ -57,7 +58,7 @@ export function continuationOf(replay: Replay, at: number): Continuation | strin
   });
   const lines = [
     'raft 1',
-    `title ${at < 0 ? 'The start' : `Line ${replay.step(at).line}`} of a trace`,
+    `title ${at < 0 ? 'The start' : capital(replay.place(at))} of a trace`,
     `servers ${order.length}`,
     ...(voters.length > 0 && voters.length < order.length ? [`voters ${voters.length}`] : []),
     ...begins,
@@ -100,7 +101,7 @@ function after(replay: Replay, at: number): Start {
     start:
       at < 0
         ? 'It starts with empty logs.'
-        : `It restarts all servers with their logs, terms and votes after line ${replay.step(at).line}.`,
+        : `It restarts all servers with their logs, terms and votes after ${replay.place(at)}.`,
     cluster,
     candidates: active.slice(0, 1).map(([name]) => name),
   };

@@ -3,7 +3,13 @@
 import type { Name } from '../../diagrams/types.ts';
 import { entries, list } from '../../explain/format.ts';
 import { withSpaces } from '../../explain/violations.ts';
-import type { Failure, LinkedEntry, RecordedMessage, RecordedState } from '../../generated/recording.ts';
+import type {
+  Failure,
+  FateKind,
+  LinkedEntry,
+  RecordedMessage,
+  RecordedState,
+} from '../../generated/recording.ts';
 import type { Replay } from './replay.ts';
 
 /** One thing that a step does. */
@@ -44,7 +50,7 @@ export function deedsOf(replay: Replay, at: number): Deed[] {
     ...(service ? [{ what: service }] : []),
     ...(message?.sent === at ? [sending(message)] : []),
   ];
-  return deeds.length > 0 ? deeds : [{ what: 'prints its state' }];
+  return deeds.length > 0 ? deeds : [{ what: `${replay.run.simulation ? 'reports' : 'prints'} its state` }];
 }
 
 /** `S1 enters term 4 and votes for S0.` */
@@ -59,7 +65,14 @@ export function causesOf(replay: Replay, at: number): number[] {
     .slice(Math.max(0, at - REACTION), at)
     .findLast((step) => step.server === server);
   const message = replay.run.messages[last?.message ?? -1];
-  if (message?.to === server && message.received !== null && replay.messageOf(at)?.received !== at)
+  // In a simulated run, a later step may as well come from a timer.
+  const isLater = replay.run.simulation && last && replay.timeOf(at) - last.atUs > REACTION;
+  if (
+    !isLater &&
+    message?.to === server &&
+    message.received !== null &&
+    replay.messageOf(at)?.received !== at
+  )
     causes.add(message.received);
   return [...causes].filter((cause) => cause < at).sort((a, b) => b - a);
 }
@@ -90,16 +103,35 @@ export const evidenceOf = (replay: Replay, failure: Failure): number[] =>
 export const logEnd = ({ index, term }: LinkedEntry): string =>
   index === 0 ? 'is empty' : `ends with entry ${index} of term ${term}`;
 
-const nameOf = ({ kind, success }: RecordedMessage): string =>
-  kind === 'Heartbeat' ? 'a heartbeat' : `${kind}${success === null ? '' : success ? ' (yes)' : ' (no)'}`;
+/** What the program calls a message, or else its kind. */
+export const titleOf = ({ label, kind }: RecordedMessage): string => label || kind || 'a message';
+
+const FATES: Readonly<Record<FateKind, string>> = {
+  underway: 'It is still on its way when the run ends.',
+  held: 'The scenario holds it back.',
+  lost: 'The network loses it.',
+  cut: 'A partition or a cut link stops it.',
+  receiverDown: 'Its receiver is down when it arrives.',
+  unread:
+    'It crosses the network, but the library does not get it. Its connection has ended, an earlier message is missing, or its receiver is paused.',
+};
+
+/** Why a message of a simulated run does not arrive. */
+export const fateOf = ({ fate }: RecordedMessage): string | null => (fate ? FATES[fate.kind] : null);
+
+const nameOf = (message: RecordedMessage, { kind, success } = message): string =>
+  kind === 'Heartbeat'
+    ? 'a heartbeat'
+    : `${titleOf(message)}${success === null ? '' : success ? ' (yes)' : ' (no)'}`;
 
 const sending = (message: RecordedMessage): Deed => ({
   what: `sends ${nameOf(message)} to ${message.to}`,
-  ...(message.received === null && !message.isGuessed && { why: 'No line shows that it arrives.' }),
+  ...(message.received === null &&
+    !message.isGuessed && { why: fateOf(message) ?? 'No line shows that it arrives.' }),
 });
 
 const receipt = (message: RecordedMessage): Deed => ({
-  what: `receives ${nameOf(message)} from ${message.from}`,
+  what: `receives ${message.original === undefined ? '' : 'a copy of '}${nameOf(message)} from ${message.from}`,
   causes: [message.sent],
   ...(message.isGuessed && { why: 'Several messages fit this line. The newest one is a guess.' }),
 });

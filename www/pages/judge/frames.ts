@@ -4,6 +4,7 @@ import type { Name } from '../../diagrams/types.ts';
 import type { Frame, MessageFrame, ServerFrame } from '../../generated/engine.ts';
 import type { LinkedEntry, RecordedState } from '../../generated/recording.ts';
 import { type Cluster, entriesOf, lastOf, type Replay } from './replay.ts';
+import { conditionOf, faultAt, networkOf } from './world.ts';
 
 /** Servers, and the entries of their logs. */
 export interface Moment {
@@ -20,7 +21,10 @@ export interface LogPart {
 /** More messages than this would hide the cluster. */
 const MOST_IN_FLIGHT = 100;
 
-/** What only a simulation knows about a server. */
+/** The kind that a message without one is drawn as. It has a plain arrow and a plain dot. */
+export const PLAIN_KIND = 'AppendEntries';
+
+/** What no line says about a server. */
 const UNTOLD = {
   up: true,
   unpowered: false,
@@ -86,12 +90,15 @@ export const stillFrame = (moment: Moment, part: LogPart): Frame => ({
 
 export function frameAt(replay: Replay, atUs: number, part: LogPart): Frame {
   const at = replay.stepAt(atUs);
+  const still = stillFrame(momentAt(replay, at), part);
   return {
-    ...stillFrame(momentAt(replay, at), part),
+    ...still,
+    ...networkOf(replay, faultAt(replay, atUs)),
+    servers: still.servers.map((server) => ({ ...server, ...conditionOf(replay, server.id, atUs) })),
     atUs,
     seq: at + 1,
     endUs: replay.endUs,
-    messages: inFlight(replay, at),
+    messages: inFlight(replay, atUs),
   };
 }
 
@@ -123,21 +130,25 @@ function serverFrame(
   };
 }
 
-/** The messages that have been sent and will arrive. Nobody knows how far the others get. */
-function inFlight(replay: Replay, at: number): MessageFrame[] {
+/** The messages that have been sent and will arrive. Only a simulated world knows how far the others get. */
+function inFlight(replay: Replay, atUs: number): MessageFrame[] {
   const found: MessageFrame[] = [];
   replay.run.messages.forEach((message, id) => {
-    const { sent, received } = message;
-    if (sent > at || received === null || received <= at) return;
+    const { sent, received, fate, kind = PLAIN_KIND, label = '', original } = message;
+    const [sentUs, endUs] = [replay.timeOf(sent), received === null ? fate?.atUs : replay.timeOf(received)];
+    const isHeld = fate?.kind === 'held';
+    if (sentUs > atUs || endUs === undefined || (endUs <= atUs && !isHeld)) return;
+    const endsHalfWay = isHeld || fate?.kind === 'lost' || fate?.kind === 'cut';
     found.push({
       ...message,
       id,
       seq: sent,
-      sentUs: replay.timeOf(sent),
-      arrivesUs: replay.timeOf(received),
-      heldUs: null,
-      copy: false,
-      text: '',
+      kind,
+      sentUs,
+      arrivesUs: endsHalfWay ? 2 * endUs - sentUs : endUs,
+      heldUs: isHeld && endUs <= atUs ? endUs : null,
+      copy: original !== undefined,
+      text: label,
     });
   });
   return found.slice(-MOST_IN_FLIGHT);

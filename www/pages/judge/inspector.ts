@@ -6,8 +6,9 @@ import { list } from '../../explain/format.ts';
 import type { RecordedMessage } from '../../generated/recording.ts';
 import { answer, type Fact, facts, notAvailable } from '../../panels/facts.ts';
 import { icons } from '../../panels/icons.ts';
-import { logEnd, whyNotCommitted } from './explain.ts';
+import { fateOf, logEnd, titleOf, whyNotCommitted } from './explain.ts';
 import { lineLink, type Props } from './parts.ts';
+import { conditionOf } from './world.ts';
 
 export function inspector(props: Props): TemplateResult | typeof nothing {
   const [title, body] = about(props, props.state.selection) ?? [];
@@ -33,7 +34,7 @@ function about(props: Props, selection: Selection | null): [title: string, body:
       ];
     case 'message': {
       const message = messages[selection.id] as RecordedMessage;
-      return [`${message.kind} from ${message.from} to ${message.to}`, aboutMessage(props, message)];
+      return [`${titleOf(message)} from ${message.from} to ${message.to}`, aboutMessage(props, message)];
     }
     default:
       return null;
@@ -47,9 +48,11 @@ const known = (rows: readonly (readonly [string, Fact[1] | false | null])[]): Te
 function aboutServer(props: Props, name: Name): TemplateResult {
   const { replay, at } = props;
   const [state, changed] = [replay.stateOf(name, at), replay.lastChange(name, at)];
-  if (changed === undefined) return html`<p class="soft">No line has changed this server yet.</p>`;
+  if (changed === undefined) return html`<p class="soft">No ${replay.unit} has changed this server yet.</p>`;
+  const { role, up, unpowered, paused } = conditionOf(replay, name, props.state.atUs);
   return html`${known([
-    ['role', state.role === 'preCandidate' ? 'pre-candidate' : state.role],
+    ['condition', unpowered ? 'no power' : up ? paused && 'paused' : 'crashed'],
+    ['role', up && (role === 'preCandidate' ? 'pre-candidate' : role)],
     ['currentTerm', state.term],
     ['votedFor', state.vote],
     ['log', replay.showsLogs(at) && logEnd(replay.lastEntry(state))],
@@ -77,16 +80,15 @@ function aboutEntry(props: Props, name: Name, index: number): TemplateResult {
   ])}${answer('Why is this not known to be committed?', why)}`;
 }
 
-function aboutMessage(
-  props: Props,
-  { term, entries, success, sent, received, isGuessed }: RecordedMessage,
-): TemplateResult {
+function aboutMessage(props: Props, message: RecordedMessage): TemplateResult {
+  const { kind, term, entries, success, sent, received, isGuessed, original } = message;
   return html`${known([
-    ['term', term],
+    [kind ? 'term' : 'sender’s term', term],
+    ['copy', original !== undefined && 'made by the network'],
     ['entries', entries > 0 && entries],
     ['answer', success !== null && (success ? 'yes' : 'no')],
     ['sent in', lineLink(props, sent)],
-    ['received in', received === null ? 'no line' : lineLink(props, received)],
-  ])}${answer('Why is this a guess?', isGuessed ? 'Several equal messages were sent, and no id tells them apart. Each arrival is paired with the newest one.' : null)}
+    ['received in', received === null ? `no ${props.replay.unit}` : lineLink(props, received)],
+  ])}${answer('Why does it not arrive?', fateOf(message))}${answer('Why is this a guess?', isGuessed ? 'Several equal messages were sent, and no id tells them apart. Each arrival is paired with the newest one.' : null)}
     <code class="quoted">${props.replay.step(sent).text}</code>`;
 }

@@ -1,11 +1,22 @@
 // The lanes and arrows of a recording, in the form that the space-time diagram and the timeline draw.
 
-import { GUESSED_FATE, REFUSED } from '../../diagrams/message-rows.ts';
+import { GUESSED_FATE, HELD_FATE, REFUSED } from '../../diagrams/message-rows.ts';
 import type { Name, Ui } from '../../diagrams/types.ts';
 import { KINDS, type LaneMark, type LaneSpan, type Lanes } from '../../generated/engine.ts';
+import type { FateKind, RecordedMessage } from '../../generated/recording.ts';
+import { PLAIN_KIND } from './frames.ts';
 import type { Replay } from './replay.ts';
+import { conditionOf, faultMarks, wallsOf } from './world.ts';
 
-const [DELIVERED, LOST] = [1, 2];
+const [IN_FLIGHT, DELIVERED, LOST, LOST_ON_ARRIVAL] = [0, 1, 2, 3];
+const FATES: Readonly<Record<FateKind, number>> = {
+  underway: IN_FLIGHT,
+  held: HELD_FATE,
+  lost: LOST,
+  cut: LOST,
+  receiverDown: LOST_ON_ARRIVAL,
+  unread: LOST_ON_ARRIVAL,
+};
 /** A window shows at most so many spans of a server, marks, and commits. */
 const MOST = 400;
 
@@ -16,7 +27,7 @@ export class RunLanes {
   readonly #spans: readonly LaneSpan[][];
   readonly #marks: LaneMark[] = [];
   readonly #commits: [lane: number, atUs: number][] = [];
-  /** How long a message usually takes. `undefined` if no line shows an arrival; then there are no arrows. */
+  /** How long a message usually takes. `undefined` if no line shows an arrival and no world knows the rest; then there are no arrows. */
   readonly #usualUs: number | undefined;
   #last: { readonly window: Ui['window']; readonly lanes: Lanes; readonly arrows: Float64Array } | null =
     null;
@@ -28,7 +39,7 @@ export class RunLanes {
     const flights = replay.run.messages.flatMap(({ sent, received }) =>
       received === null ? [] : replay.timeOf(received) - replay.timeOf(sent),
     );
-    this.#usualUs = Float64Array.from(flights).sort()[flights.length >> 1];
+    this.#usualUs = Float64Array.from(flights).sort()[flights.length >> 1] ?? (replay.run.simulation && 0);
     this.outline = this.#lanes({ fromUs: 0, toUs: replay.endUs });
   }
 
@@ -47,6 +58,8 @@ export class RunLanes {
       this.#marks.push({ atUs, seq: at, server, kind, text });
     const removes =
       replay.showsLogs(at) && replay.commonLength(before, after) < replay.lastEntry(before).index;
+    // In a simulated run, the restart is among the faults.
+    if (restarts && replay.run.simulation) return;
     if (restarts) mark('restarted', 'restart');
     else if (replay.elects(at)) mark('elected', `leader, term ${after.term}`);
     else if (after.role === 'candidate' && after.term !== before.term) mark('timeout', 'candidate');
@@ -73,12 +86,15 @@ export class RunLanes {
         text: property,
       }),
     );
+    const marks = [this.#marks, faultMarks(replay)].flatMap((all) =>
+      thinned(all.filter(({ atUs }) => isShown(atUs))),
+    );
     return {
       spans,
-      marks: [...thinned(this.#marks.filter(({ atUs }) => isShown(atUs))), ...violations],
+      marks: [...marks, ...violations].sort((a, b) => a.atUs - b.atUs),
       commits: thinned(this.#commits.filter(([, atUs]) => isShown(atUs))),
       ops: [],
-      walls: [],
+      walls: wallsOf(replay),
       writes: [],
       thinned: false,
     };
@@ -89,18 +105,27 @@ export class RunLanes {
     if (usualUs === undefined) return new Float64Array();
     const lane = (name: Name) => replay.names.indexOf(name);
     const rows: number[] = [];
-    replay.run.messages.forEach(
-      ({ from, to, kind, success, term, entries, sent, received, isGuessed }, id) => {
-        const sentUs = replay.timeOf(sent);
-        const endUs = received === null ? sentUs + usualUs / 2 : replay.timeOf(received);
-        if (sentUs > toUs || endUs < fromUs) return;
-        const fate = received === null ? LOST : isGuessed ? GUESSED_FATE : DELIVERED;
-        const look = KINDS.indexOf(kind) + (success === false ? REFUSED : 0);
-        rows.push(sent, id, lane(from), lane(to), look, term, sentUs, endUs, fate, entries);
-      },
-    );
+    replay.run.messages.forEach((message, id) => {
+      const { from, to, kind = PLAIN_KIND, success, term, entries, sent } = message;
+      const [sentUs, [endUs, fate]] = [replay.timeOf(sent), endOf(replay, message, usualUs)];
+      if (sentUs > toUs || endUs < fromUs || lane(to) < 0) return;
+      const look = KINDS.indexOf(kind) + (success === false ? REFUSED : 0);
+      rows.push(sent, id, lane(from), lane(to), look, term, sentUs, endUs, fate, entries);
+    });
     return new Float64Array(rows);
   }
+}
+
+/** When the arrow of a message ends, and how. */
+function endOf(
+  replay: Replay,
+  { sent, received, isGuessed, fate }: RecordedMessage,
+  usualUs: number,
+): [endUs: number, fate: number] {
+  if (received !== null) return [replay.timeOf(received), isGuessed ? GUESSED_FATE : DELIVERED];
+  const look = FATES[fate?.kind ?? 'lost'];
+  const leastUs = look === LOST || look === HELD_FATE ? usualUs / 2 : 0;
+  return [Math.max(fate?.atUs ?? 0, replay.timeOf(sent) + leastUs), look];
 }
 
 function spansOf(replay: Replay, server: Name): LaneSpan[] {
@@ -114,11 +139,17 @@ function spansOf(replay: Replay, server: Name): LaneSpan[] {
     outage: null,
   };
   const spans = [last];
-  for (const at of replay.changesOf(server)) {
-    const { role, term } = replay.stateOf(server, at);
-    if (role === last.role && term === last.term) continue;
-    last.toUs = replay.timeOf(at);
-    last = { ...last, role, term, fromUs: last.toUs, toUs: replay.endUs };
+  const times = [
+    ...replay.changesOf(server).map((at) => replay.timeOf(at)),
+    ...replay.faults.map(({ atUs }) => atUs),
+  ];
+  for (const atUs of times.sort((a, b) => a - b)) {
+    const { role, up, unpowered, paused } = conditionOf(replay, server, atUs);
+    const { term } = replay.stateOf(server, replay.stepAt(atUs));
+    const outage = unpowered ? 'unpowered' : paused ? 'paused' : null;
+    if (role === last.role && term === last.term && up === last.up && outage === last.outage) continue;
+    last.toUs = atUs;
+    last = { ...last, role, term, up, outage, fromUs: last.toUs, toUs: replay.endUs };
     spans.push(last);
   }
   return spans;

@@ -3,10 +3,12 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { classes } from '../../diagrams/selectable.ts';
+import type { RecordedFault } from '../../generated/recording.ts';
 import { icons } from '../../panels/icons.ts';
 import { causesOf, deedsOf, evidenceOf, sentenceOf } from './explain.ts';
-import { lineLink, type Props } from './parts.ts';
+import { capital, lineLink, type Props } from './parts.ts';
 import { countWhile } from './replay.ts';
+import { faultSentence, faultSeq } from './world.ts';
 
 /** So many rows are before the current one, and after it. */
 const AROUND = 30;
@@ -15,10 +17,10 @@ const MOST_CAUSES = 5;
 export function lines(props: Props): TemplateResult {
   const { replay, state } = props;
   const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
-  const rows = rowsOf(props);
-  return html`<div class="events" tabindex="0" role="region" aria-label="Lines around the playhead">
-    ${rows.length === 0 ? html`<p class="soft pad">No line changes a server.</p>` : nothing}
-    <ol>${repeat(rows, Number, (at) => row(props, at, evidence.includes(at)))}</ol></div>`;
+  const rows = withFaults(props, rowsOf(props));
+  return html`<div class="events" tabindex="0" role="region" aria-label="${capital(replay.unit)}s around the playhead">
+    ${rows.length === 0 ? html`<p class="soft pad">No ${replay.unit} changes a server.</p>` : nothing}
+    <ol>${repeat(rows, Number, (at) => (at < 0 ? faultRow(props, at) : row(props, at, evidence.includes(at))))}</ol></div>`;
 }
 
 function rowsOf({ replay: { changes, run }, state, at }: Props): number[] {
@@ -29,6 +31,25 @@ function rowsOf({ replay: { changes, run }, state, at }: Props): number[] {
   return [...new Set([...near, at])]
     .filter((one) => one >= 0 && one < run.steps.length)
     .sort((a, b) => a - b);
+}
+
+/** Adds the faults between these steps, and those next to them. */
+function withFaults({ replay }: Props, steps: readonly number[]): number[] {
+  const [first = 0, last = 0] = [steps[0], steps.at(-1)];
+  const fromUs = replay.timeOf(replay.changes.findLast((at) => at < first) ?? -1);
+  const toUs = replay.timeOf(replay.changes.find((at) => at > last) ?? Infinity);
+  const timeOf = (at: number) => replay.faults[faultSeq(at)]?.atUs ?? replay.timeOf(at);
+  const faults = replay.faults.flatMap(({ atUs }, i) => (atUs >= fromUs && atUs <= toUs ? faultSeq(i) : []));
+  return [...steps, ...faults].sort((a, b) => timeOf(a) - timeOf(b));
+}
+
+function faultRow({ replay, state, dispatch }: Props, seq: number): TemplateResult {
+  const fault = replay.faults[faultSeq(seq)] as RecordedFault;
+  return html`<li class=${classes('event', fault.atUs > state.atUs && 'future')}>
+    <button type="button" tabindex="-1" @click=${() => dispatch({ type: 'eventSelected', seq })}>
+      <span class="when"></span><b class="what">${faultSentence(fault)}</b>
+    </button>
+  </li>`;
 }
 
 function row(props: Props, at: number, isEvidence: boolean): TemplateResult {

@@ -10,6 +10,7 @@ import { ONE_BY_ONE } from '../../generated/engine.ts';
 import type { Failure, Recordings, TestFailure } from '../../generated/recording.ts';
 import { evidenceOf } from './explain.ts';
 import { firstIndex, type Moment } from './frames.ts';
+import { labelsOf } from './labels.ts';
 import type { RunLanes } from './lanes.ts';
 import type { Replay } from './replay.ts';
 import type { Dispatch, State } from './state.ts';
@@ -64,6 +65,7 @@ export function uiFor({ replay, state, at }: Props, moment: Moment, size: Size):
     isOnStage: false,
     isRecorded: true,
     lineAtStart: replay.run.lineAtStart,
+    labels: labelsOf(replay, state),
   };
 }
 
@@ -82,11 +84,14 @@ function highlightOf(replay: Replay, failure: Failure, at: number): Highlight {
 
 /** `line 79`, as a link to that step. */
 export const lineLink = ({ replay, dispatch }: Props, at: number): TemplateResult =>
-  html`<button type="button" class="link" @click=${() => dispatch({ type: 'lineShown', at })}>line ${replay.step(at).line}</button>`;
+  html`<button type="button" class="link" @click=${() => dispatch({ type: 'lineShown', at })}>${replay.place(at)}</button>`;
+
+/** A word as it begins a sentence. */
+export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** `11,842 lines` */
-export const lineCount = (lines: number): string =>
-  `${lines.toLocaleString('en')} line${lines === 1 ? '' : 's'}`;
+export const lineCount = (lines: number, unit = 'line'): string =>
+  `${lines.toLocaleString('en')} ${unit}${lines === 1 ? '' : 's'}`;
 
 /** The lines of a file that could not be read, with what was expected. */
 export const brokenLines = ({ brokenLines, brokenCount }: Recordings): TemplateResult =>

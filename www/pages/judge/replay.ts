@@ -3,6 +3,7 @@
 import type { Name } from '../../diagrams/types.ts';
 import type {
   LinkedEntry,
+  RecordedFault,
   RecordedMessage,
   RecordedState,
   Recording,
@@ -69,6 +70,9 @@ export class Replay {
   readonly run: Recording;
   readonly names: readonly Name[];
   readonly endUs: number;
+  /** What the page calls a step. A simulated run has no file with lines. */
+  readonly unit: 'line' | 'step';
+  readonly faults: readonly RecordedFault[];
   /** The steps that change a server. */
   readonly changes: number[] = [];
   readonly #changesOf: ReadonlyMap<Name, number[]>;
@@ -78,7 +82,9 @@ export class Replay {
   constructor(run: Recording) {
     this.run = run;
     this.names = run.servers.map(({ id }) => id);
-    this.endUs = run.steps.at(-1)?.atUs ?? 0;
+    this.endUs = run.simulation?.endUs ?? run.steps.at(-1)?.atUs ?? 0;
+    this.unit = run.simulation ? 'step' : 'line';
+    this.faults = run.simulation?.faults ?? [];
     this.#changesOf = new Map(this.names.map((name) => [name, []]));
     run.steps.forEach(({ server, state }, at) => {
       if (state === null) return;
@@ -94,6 +100,11 @@ export class Replay {
   /** A step that exists. */
   step(at: number): Step {
     return this.run.steps[at] as Step;
+  }
+
+  /** `line 79`, or `step 79` in a simulated run. */
+  place(at: number): string {
+    return `${this.unit} ${this.step(at).line}`;
   }
 
   messageOf(at: number): RecordedMessage | undefined {

@@ -5,6 +5,7 @@ import type { DiagramAction, Selection, Ui } from '../../diagrams/types.ts';
 import type { Failure } from '../../generated/recording.ts';
 import { evidenceOf } from './explain.ts';
 import type { Replay } from './replay.ts';
+import { faultSeq } from './world.ts';
 
 export type Tab = 'cluster' | 'logs' | 'space-time' | 'lines' | 'checks';
 
@@ -42,17 +43,18 @@ export type Dispatch = (action: Action) => void;
 export const SPEEDS = [2, 10, 50, 500] as const;
 
 /** How many steps before the playhead the space-time diagram shows at first. */
-const STEPS_SHOWN = { withMessages: 100, without: 20 };
+const STEPS_SHOWN = { withMessages: 100, simulated: 60, without: 20 };
 
 /** A run opens at its first violation, otherwise where its test failed, or at its end. */
 export function initialState(replay: Replay): State {
   const { steps, testFailure } = replay.run;
   const last = steps.findLastIndex(({ line }) => testFailure === null || line <= testFailure.line);
+  const atUs = replay.run.simulation ? replay.endUs : replay.timeOf(last);
   const state: State = {
-    atUs: replay.timeOf(last),
+    atUs,
     playing: false,
     speed: SPEEDS[1],
-    window: windowAround(replay, last),
+    window: windowAround(replay, last, atUs),
     logFrom: null,
     selection: null,
     failure: null,
@@ -76,7 +78,7 @@ export function update(replay: Replay, state: State, action: Action): State {
     case 'stepped':
       return goTo(at + action.by);
     case 'eventSelected':
-      return goTo(action.seq);
+      return moveTo(replay, state, replay.faults[faultSeq(action.seq)]?.atUs ?? replay.timeOf(action.seq));
     case 'lineShown':
       return { ...goTo(action.at), tab: 'lines', selection: null };
     case 'changeFound':
@@ -147,9 +149,11 @@ const showFailure = (replay: Replay, state: State, failure: Failure): State => (
   logFrom: failure.index === null ? null : Math.max(1, failure.index - 2),
 });
 
-function windowAround(replay: Replay, at: number): Ui['window'] {
-  const steps = replay.run.messages.length > 0 ? STEPS_SHOWN.withMessages : STEPS_SHOWN.without;
-  const [fromUs, atUs] = [replay.timeOf(at - steps), replay.timeOf(at)];
+function windowAround(replay: Replay, at: number, atUs = replay.timeOf(at)): Ui['window'] {
+  const { simulation, messages } = replay.run;
+  const fromUs = replay.timeOf(
+    at - STEPS_SHOWN[simulation ? 'simulated' : messages.length > 0 ? 'withMessages' : 'without'],
+  );
   const leastUs = replay.run.lineAtStart === null ? 0 : STEPS_SHOWN.without * 1000; // the axis counts whole lines
   return clampWindow(fromUs, fromUs + Math.max(leastUs, 1.25 * (atUs - fromUs)));
 }

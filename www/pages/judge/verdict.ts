@@ -1,10 +1,16 @@
 // The note at the top of a recording: the broken rule, or what stands between the run and a green verdict.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { time } from '../../explain/format.ts';
+import { shortened } from '../../explain/operation-result.ts';
 import type { Failure, Question, Recording, Recordings, TraceVerdict } from '../../generated/recording.ts';
 import { icons, lines } from '../../panels/icons.ts';
 import { checkName, demandOf, wrongVotes } from './explain.ts';
 import { lineCount, lineLink, type Props, withFields } from './parts.ts';
+import type { Replay } from './replay.ts';
+
+/** The note quotes so many letters of a library. */
+const LONGEST_REASON = 200;
 
 const WARNING = lines('M8 3v6', [8, 12.5, 1.2]);
 
@@ -18,15 +24,31 @@ export function verdictIn({ brokenCount, otherFailures }: Recordings, { verdict 
   return brokenCount > 0 ? 'incomplete' : verdict;
 }
 
+/** How a simulated run can fail without a step that breaks a rule. */
+const ENDINGS: Readonly<Record<string, string>> = {
+  Progress: 'Progress is violated',
+  Panic: 'The library panics',
+  Flood: 'The library floods the network',
+};
+
+const endingOf = ({ run, endUs }: Replay): string =>
+  `${ENDINGS[run.testFailure?.test ?? ''] ?? 'The library fails'} at ${time(endUs)}`;
+
+const toScenario = (props: Props) =>
+  props.replay.run.simulation ? toChecks(props, 'Repeat this run') : nothing;
+
 export function verdictNote(props: Props): TemplateResult {
-  const { run } = props.replay;
+  const { run, unit } = props.replay;
   if (props.state.failure) return failureNote(props, props.state.failure);
+  if (run.simulation && run.testFailure)
+    return html`<div class="fall"><p><b>${icons.bad} ${endingOf(props.replay)}:</b>
+      ${shortened(run.testFailure.output[0] ?? '', LONGEST_REASON)} ${toChecks(props, 'All details')}</p></div>`;
   if (verdictIn(props.file, run) !== 'holds') return openNote(props);
-  const lacking = run.lacking.length === 0 ? '' : ` ${run.lacking.length} need more than the lines show.`;
+  const lacking = run.lacking.length === 0 ? '' : ` ${run.lacking.length} need more than the ${unit}s show.`;
   const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? 'note' : 'notes'}`);
   return html`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
-    ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines)}.${lacking} Another run may still show a bug.
-    ${run.notes.length === 0 ? nothing : html`See ${notes} on how the lines were read.`}</p></div>`;
+    ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines, unit)}.${lacking} Another run may still show a bug.
+    ${run.notes.length === 0 ? nothing : html`See ${notes} on how the ${unit}s were read.`} ${toScenario(props)}</p></div>`;
 }
 
 function toChecks({ dispatch }: Props, words: string): TemplateResult {
@@ -66,9 +88,9 @@ function asked({ answer }: Props, { text, answers }: Question): TemplateResult {
 
 function failureNote(props: Props, failure: Failure): TemplateResult {
   const { file, replay, state, dispatch } = props;
-  const { failures, testFailure, gaps, question } = replay.run;
+  const { failures, testFailure, gaps, question, simulation } = replay.run;
   const link = (shown: Failure) =>
-    html`<button type="button" class="link" @click=${() => dispatch({ type: 'failureShown', failure: shown })}>line ${replay.step(shown.step).line}</button>`;
+    html`<button type="button" class="link" @click=${() => dispatch({ type: 'failureShown', failure: shown })}>${replay.place(shown.step)}</button>`;
   const ask = () => {
     dispatch({ type: 'failureShown', failure });
     dispatch({ type: 'continueToggled' });
@@ -78,17 +100,17 @@ function failureNote(props: Props, failure: Failure): TemplateResult {
   const harm =
     demand && failures.find(({ step, property }) => step >= failure.step && !demandOf(replay, property));
   const limits = [
-    testFailure && 'The test failed.',
+    testFailure && (simulation ? `${endingOf(replay)}.` : 'The test failed.'),
     file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`,
     (gaps.length > 0 || question) && 'Not all was judged.',
   ].filter(Boolean);
   return html`<div class="fall">
-    <p><b>${icons.bad} ${checkName(failure.property)} is violated in ${link(failure)}:</b>
+    <p><b>${icons.bad} ${checkName(failure.property)} is violated in ${link(failure)}${simulation ? `, at ${time(replay.timeOf(failure.step))}` : ''}:</b>
       ${withFields(failure.text)} ${demand}
       ${failure.contradicts === null ? nothing : html`This contradicts ${lineLink(props, failure.contradicts)}.`}
       ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`}
       ${harm ? html`Later, ${checkName(harm.property)} is violated in ${link(harm)}.` : nothing}
-      ${limits.length === 0 ? nothing : toChecks(props, limits.join(' '))}</p>
+      ${limits.length === 0 ? nothing : toChecks(props, limits.join(' '))} ${toScenario(props)}</p>
     ${NOT_REPEATED.includes(failure.property) ? nothing : html`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>`}
     ${question ? asked(props, question) : nothing}
   </div>`;

@@ -14,7 +14,7 @@ import { checks } from './checks.ts';
 import { frameAt, momentAt } from './frames.ts';
 import { inspector } from './inspector.ts';
 import { lines } from './lines.ts';
-import { area, type Props, uiFor } from './parts.ts';
+import { area, capital, type Props, uiFor } from './parts.ts';
 import { type Action, SPEEDS, type Tab } from './state.ts';
 import { verdictNote } from './verdict.ts';
 
@@ -58,9 +58,9 @@ function timeControls(props: Props): TemplateResult {
       ${button('Step forward', '→', icons.forward, { type: 'stepped', by: 1 })}
       ${button('To the end', 'End', icons.end, { type: 'scrubbed', atUs: replay.endUs }, 'wide-only')}
     </div>
-    <select class="speed-list wide-only" aria-label="Speed" @change=${chooseSpeed}>${SPEEDS.map((speed) => html`<option value=${speed} .selected=${speed === state.speed}>${speed} lines/s</option>`)}</select>
+    <select class="speed-list wide-only" aria-label="Speed" @change=${chooseSpeed}>${SPEEDS.map((speed) => html`<option value=${speed} .selected=${speed === state.speed}>${speed} ${replay.unit}s/s</option>`)}</select>
     ${diagram(props, 'timeline', (frame, ui) => timeline({ frame, lanes: lanes.outline }, ui, dispatch))}
-    <span class="position mono">${at < 0 ? 'start' : `line ${replay.step(at).line}`}</span>
+    <span class="position mono">${at < 0 ? 'start' : replay.place(at)}</span>
     <button type="button" class="button continue" title=${state.continues ? 'Esc' : 'The built-in Raft takes over the logs, terms and votes'}
       @click=${() => dispatch({ type: 'continueToggled' })}>${state.continues ? 'Back to the trace' : 'Continue from here'}</button>
   </section>`;
@@ -78,7 +78,10 @@ const oneView = (props: Props): TemplateResult =>
 
 function tabbed(props: Props, shown: readonly Tab[]): TemplateResult {
   const chosen = shown.includes(props.state.tab) ? props.state.tab : 'lines';
-  const items = shown.map((id) => ({ id, label: VIEWS[id][0] }));
+  const items = shown.map((id) => ({
+    id,
+    label: id === 'lines' ? `${capital(props.replay.unit)}s` : VIEWS[id][0],
+  }));
   return html`<div class="card">
     <div class="head">${tabs('Views', items, chosen, 'view', (tab) => props.dispatch({ type: 'tabChosen', tab }))}${tools(props, chosen)}</div>
     <div id="view" role="tabpanel" aria-labelledby="view-${chosen}">${VIEWS[chosen][1](props)}</div>
@@ -89,7 +92,7 @@ function tabbed(props: Props, shown: readonly Tab[]): TemplateResult {
 function tools(
   {
     replay: {
-      run: { messages },
+      run: { messages, simulation },
     },
     state,
     dispatch,
@@ -101,11 +104,11 @@ function tools(
   if (tab !== 'space-time') return nothing;
   const sign = (path: string, words: string) =>
     html`<span class="key"><svg width="26" height="12" aria-hidden="true"><path d=${path} /></svg>${words}</span>`;
-  const hasArrows = messages.some(({ received }) => received !== null);
+  const hasArrows = messages.some(({ received, fate }) => received !== null || fate);
   return html`<div class="row soft aside">
     ${hasArrows ? nothing : `The trace shows no ${messages.length > 0 ? 'arrivals of ' : ''}messages`}
     ${messages.some(({ isGuessed }) => isGuessed) ? sign(wave([1, 6, 25, 6]), 'guessed') : nothing}
-    ${hasArrows && messages.some(({ received }) => received === null) ? sign('M17 2l8 8m0 -8l-8 8', 'no line shows its arrival') : nothing}
+    ${hasArrows && messages.some(({ received, fate }) => received === null && fate?.kind !== 'underway') ? sign('M17 2l8 8m0 -8l-8 8', simulation ? 'never received' : 'no line shows its arrival') : nothing}
     <button type="button" class="tool small" aria-label="Show the whole run" title="Show the whole run (0)" @click=${() => dispatch({ type: 'wholeRunShown' })}>${icons.whole}</button>
   </div>`;
 }
@@ -126,7 +129,7 @@ function cluster(props: Props): TemplateResult {
 
 function logs(props: Props): TemplateResult {
   if (!props.replay.showsLogs(props.at))
-    return html`<p class="soft pad">The trace does not show all logs at this line.</p>`;
+    return html`<p class="soft pad">The trace does not show all logs at this ${props.replay.unit}.</p>`;
   return diagram(props, 'logs', (frame, ui) => logsDiagram(frame, ui, props.dispatch));
 }
 

@@ -11,9 +11,11 @@ import { type Continued, comparison } from './comparison.ts';
 import { type Continuation, continuationOf } from './continuation.ts';
 import { sentenceOf } from './explain.ts';
 import { RunLanes } from './lanes.ts';
+import { capital } from './parts.ts';
 import { Replay } from './replay.ts';
 import { type Action, initialState, KEYS, type State, update } from './state.ts';
 import { recordingPage } from './view.ts';
+import { faultAt, faultSentence } from './world.ts';
 
 /** What differs between the page and the file. */
 export interface ViewerHost {
@@ -120,7 +122,7 @@ export class Viewer {
       answer: this.#host.answer,
     };
     const compared = state.continues ? comparison(props, this.#continued, this.#clipboard) : null;
-    const told = state.playing || at < 0 ? '' : `Line ${replay.step(at).line}: ${sentenceOf(replay, at)}`;
+    const told = state.playing ? '' : toldAt(replay, state.atUs);
     render(
       html`${recordingPage(props, this.#bar(), compared)}<p class="visually-hidden" role="status">${told}</p>`,
       this.element,
@@ -176,6 +178,13 @@ export class Viewer {
     event.preventDefault();
     this.#dispatch(action);
   };
+}
+
+/** The last thing that has happened, for a screen reader. */
+function toldAt(replay: Replay, atUs: number): string {
+  const [at, fault] = [replay.stepAt(atUs), faultAt(replay, atUs)];
+  if (fault && fault.atUs > replay.timeOf(at)) return faultSentence(fault);
+  return at < 0 ? '' : `${capital(replay.place(at))}: ${sentenceOf(replay, at)}`;
 }
 
 function opened({ file, run }: Choice): Shown {

@@ -67,6 +67,7 @@ impl Cluster<'_> {
             broken: mem::take(&mut self.broken),
             services: mem::take(&mut self.services),
             has_real_votes: self.is_etcd,
+            is_simulated: self.context.is_simulated,
             has_times: self.began.is_some(),
             messages: mem::take(&mut self.messages.details),
             ..run

@@ -72,8 +72,13 @@ impl Cluster<'_> {
         }
         self.push(Event::Restarted { server });
         if wiped {
+            let who = if self.context.is_simulated {
+                "scenario"
+            } else {
+                "test"
+            };
             self.remark(Remark::EmptyDisk, at, |name| {
-                format!("{name} starts again with term 0. Unless the test has replaced its disk, it has not saved its state (Figure 2).")
+                format!("{name} starts again with term 0. Unless the {who} has replaced its disk, it has not saved its state (Figure 2).")
             });
         } else if silently {
             self.remark(Remark::SilentRestart, at, |name| {

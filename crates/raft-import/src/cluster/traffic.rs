@@ -7,7 +7,7 @@ use crate::lengths::correction;
 use crate::line::{Service, TracedMessage};
 use crate::messages::body;
 use crate::object::shown;
-use raft_core::{Entries, Message, Term, WriteId};
+use raft_core::{Body, Entries, Message, Term, WriteId};
 use raft_trace::Event;
 
 impl Cluster<'_> {
@@ -34,9 +34,17 @@ impl Cluster<'_> {
             .content
             .map(|content| self.lengths.carried(&content))
             .unwrap_or_default();
-        if let Some(body) = body(traced, granted, Entries::from(&carried[..])).filter(|_| from != to) {
+        // The world reads no message of a library, so its name proves nothing.
+        let known = match self.context.is_simulated {
+            true => None,
+            false => body(traced, granted, Entries::from(&carried[..])),
+        };
+        if from != to {
+            let (is_known, body) = (known.is_some(), known.unwrap_or(Body::TimeoutNow));
             let message = Message { from, to, term, body };
-            let event = self.messages.send(message, traced, self.now, self.events.len());
+            let event = self
+                .messages
+                .send(message, traced, is_known, self.now, self.events.len());
             self.push(event);
         }
         Ok(())
@@ -44,7 +52,11 @@ impl Cluster<'_> {
 
     pub(super) fn receive(&mut self, at: usize, traced: &TracedMessage) -> Result<(), LineError> {
         let from = id(self.server(&traced.peer)?);
-        if let Some((message, place)) = self.messages.receive(from, id(at), traced) {
+        let found = match self.context.is_simulated {
+            true => self.messages.receive_any_copy(from, id(at), traced),
+            false => self.messages.receive(from, id(at), traced),
+        };
+        if let Some((message, place)) = found {
             if let Event::Sent { arrives, .. } = &mut self.events[place].2 {
                 *arrives = self.now;
             }

@@ -3,6 +3,7 @@
 use super::logs::Logs;
 use super::names::{Name, Names};
 use crate::run::{Run, server_of};
+use crate::simulation::{MessageFate, Simulation};
 use raft_core::{Body, NodeId, Note, Role};
 use raft_trace::{Event, MessageId, Packet, PacketKind, Seq, TraceEvent};
 use serde::Serialize;
@@ -52,13 +53,20 @@ struct State {
 }
 
 /// A message in a trace.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RecordedMessage"))]
 pub(super) struct Message {
     from: Name,
     to: Name,
-    kind: PacketKind,
+    /// Missing if only its label is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    kind: Option<PacketKind>,
+    /// What the program calls a message without a kind.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    label: Option<Box<str>>,
     term: u64,
     /// 0 if it has none, or the trace does not say.
     entries: usize,
@@ -68,12 +76,22 @@ pub(super) struct Message {
     received: Option<usize>,
     /// Whether the line about its arrival fits another message too.
     is_guessed: bool,
+    /// The message that the network has duplicated to make this one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    original: Option<MessageId>,
+    /// Why it does not arrive, if a simulated world knows that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    fate: Option<MessageFate>,
 }
 
 pub(super) struct Steps<'a> {
     pub(super) steps: Vec<Step>,
     pub(super) messages: Vec<Message>,
     pub(super) logs: Logs,
+    /// Duplicates. They get the positions after all other messages.
+    copies: Vec<Message>,
     states: Vec<State>,
     run: &'a Run,
     names: &'a Names,
@@ -84,12 +102,14 @@ impl<'a> Steps<'a> {
         let mut steps = Steps {
             steps: Vec::new(),
             messages: Vec::new(),
+            copies: Vec::new(),
             logs: Logs::new(run.servers.len()),
             states: vec![State::default(); run.servers.len()],
             run,
             names,
         };
         run.events.iter().for_each(|event| steps.add(event));
+        steps.messages.append(&mut steps.copies);
         steps
     }
 
@@ -121,14 +141,28 @@ impl<'a> Steps<'a> {
         }
     }
 
+    /// The same for a simulated run, whose faults lie between the steps. Only things of the same time move, by 1 µs each.
+    pub(super) fn keep_times(&mut self, simulation: &mut Simulation) {
+        let mut last = 0;
+        let mut settle = |at_us: &mut u64| {
+            last = (last + 1).max(*at_us);
+            *at_us = last;
+        };
+        let mut faults = simulation.faults.iter_mut().peekable();
+        for step in &mut self.steps {
+            while let Some(fault) = faults.next_if(|fault| fault.lines < step.line) {
+                settle(&mut fault.at_us);
+            }
+            settle(&mut step.at_us);
+        }
+        faults.for_each(|fault| settle(&mut fault.at_us));
+        simulation.end_us = simulation.end_us.max(last);
+    }
+
     fn add(&mut self, event: &TraceEvent) {
         match &event.event {
             Event::Sent { message, packet, .. } => self.send(event, *message, packet),
-            Event::Delivered { message } => {
-                let place = message.0 as usize;
-                self.step(event, self.messages[place].to.clone()).message = Some(*message);
-                self.messages[place].received = Some(self.steps.len() - 1);
-            }
+            Event::Delivered { message } => self.receive(event, *message),
             other => {
                 let Some(server) = server_of(other) else { return };
                 let state = self.change(server, other);
@@ -166,14 +200,17 @@ impl<'a> Steps<'a> {
         let Packet::Raft { message } = packet else { return };
         let from = self.names.get(message.from);
         self.step(event, from.clone()).message = Some(id);
-        let known = self.run.messages[id.0 as usize];
+        let known = &self.run.messages[id.0 as usize];
+        let world = self.run.simulation.as_ref().zip(known.number);
         self.messages.push(Message {
             from,
             to: self.names.get(message.to),
             kind: match packet.kind() {
-                PacketKind::Heartbeat if !known.has_content => PacketKind::AppendEntries,
-                kind => kind,
+                _ if known.label.is_some() => None,
+                PacketKind::Heartbeat if !known.has_content => Some(PacketKind::AppendEntries),
+                kind => Some(kind),
             },
+            label: known.label.clone(),
             term: message.term.0,
             entries: match &message.body {
                 Body::AppendEntries { entries, .. } => entries.len(),
@@ -183,7 +220,27 @@ impl<'a> Steps<'a> {
             sent: self.steps.len() - 1,
             received: None,
             is_guessed: known.is_guessed,
+            original: None,
+            fate: world.and_then(|(world, number)| world.fates.get(&number).copied()),
         });
+    }
+
+    fn receive(&mut self, event: &TraceEvent, id: MessageId) {
+        let place = id.0 as usize;
+        self.step(event, self.messages[place].to.clone());
+        let (at, message) = (self.steps.len() - 1, &mut self.messages[place]);
+        if message.received.is_none() {
+            (message.received, message.fate) = (Some(at), None);
+            self.steps[at].message = Some(id);
+        } else {
+            let copy = self.run.messages.len() + self.copies.len();
+            self.steps[at].message = Some(MessageId(copy as u32)); // there are fewer messages than events
+            self.copies.push(Message {
+                received: Some(at),
+                original: Some(id),
+                ..message.clone()
+            });
+        }
     }
 
     /// The state of a server after one of its events.

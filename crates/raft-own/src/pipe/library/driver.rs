@@ -2,6 +2,7 @@
 
 use super::Trouble;
 use super::host::Shared;
+use super::witness::Witness;
 use raft_core::{Duration, NodeId};
 use raft_lab::Run;
 use raft_scenario::{Command, Expected, Scenario};
@@ -24,6 +25,8 @@ const MOST_STEPS: u64 = 1_000_000;
 pub(super) struct Driver {
     pub(super) run: Run<()>,
     pub(super) host: Rc<Shared>,
+    /// Only a run that is shown has one.
+    pub(super) witness: Option<Witness>,
     timeout: Duration,
     /// The library's number of each message on its way, if a loss ends a connection.
     numbers: BTreeMap<MessageId, u64>,
@@ -48,6 +51,7 @@ impl Driver {
         Driver {
             run: Run::of_library(world),
             host,
+            witness: None,
             timeout,
             numbers: BTreeMap::new(),
             calm: Calm::default(),
@@ -104,6 +108,9 @@ impl Driver {
     /// Follows the faults of the last step.
     fn follow(&mut self) {
         let (mut host, now) = (self.host.0.borrow_mut(), self.run.now());
+        if let Some(witness) = &mut self.witness {
+            witness.follow(&self.run, host.lines.len());
+        }
         let (mut is_fault, mut moves_links) = (host.last_slow_disk == now, false);
         for event in self.run.moment() {
             match &event.event {

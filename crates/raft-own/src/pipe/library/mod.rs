@@ -10,6 +10,7 @@ mod host;
 mod outcome;
 mod trouble;
 mod unfit;
+mod witness;
 
 use super::error::{Error, SpawnError, StartError};
 use super::process::{NoAnswer, Process};

@@ -152,6 +152,7 @@ impl Adapter {
         let lent = mem::replace(self, self.clone());
         let host = Host::new(lent, scenario.servers, scenario.seed);
         let mut driver = Driver::new(scenario, Rc::new(Shared(RefCell::new(host))));
+        driver.witness = (purpose == Purpose::Show).then(Default::default);
         let refutations = driver.drive(scenario, purpose == Purpose::Search);
         let (at, has_recovered) = (driver.run.now(), driver.has_recovered());
         let kind = Kind::Broken(Check::Property(Property::Progress));
@@ -165,6 +166,7 @@ impl Adapter {
             .transpose()?
             .or(stuck);
         let mut trace = judge(&host.lines, purpose == Purpose::Show)?;
+        trace.simulation = driver.witness.map(|witness| witness.finish(scenario, at));
         trace.failure = last.as_ref().map(|alarm| TestFailure {
             test: Some(alarm.kind.name().into()),
             file: 0,

@@ -1,0 +1,111 @@
+//! Notes the faults of a world and the fates of its messages, for the page that shows the run.
+
+use raft_import::{FateKind, Fault, MessageFate, Simulation};
+use raft_lab::Run;
+use raft_scenario::Scenario;
+use raft_trace::{Endpoint, Event, LostBecause, MessageId, Packet, ServerState, WorldTime};
+use std::collections::BTreeMap;
+
+#[derive(Default)]
+pub(super) struct Witness {
+    simulation: Simulation,
+    /// The library's number of each message between servers.
+    numbers: BTreeMap<MessageId, u64>,
+    /// How many lines the trace had before the last step.
+    lines: u32,
+}
+
+impl Witness {
+    /// Follows the last step of the world. After it, the trace has so many lines.
+    pub(super) fn follow(&mut self, run: &Run<()>, lines: usize) {
+        for event in run.moment() {
+            self.follow_message(&event.event, event.at);
+            let fault = fault_of(&event.event, run, self.lines);
+            self.simulation.faults.extend(fault);
+        }
+        self.lines = lines as u32; // a run has at most a million steps
+    }
+
+    pub(super) fn finish(self, scenario: &Scenario, end: WorldTime) -> Simulation {
+        Simulation {
+            scenario: scenario.to_string(),
+            end_us: end.0,
+            ..self.simulation
+        }
+    }
+
+    fn follow_message(&mut self, event: &Event, now: WorldTime) {
+        let (message, kind, at) = match event {
+            Event::Sent {
+                message,
+                packet: Packet::Raft { message: envelope },
+                arrives,
+            } => {
+                self.numbers.insert(*message, envelope.term.0);
+                (message, FateKind::Underway, *arrives)
+            }
+            Event::Duplicated {
+                message, original, ..
+            } => {
+                let number = self.numbers.get(original).copied();
+                return self.numbers.extend(number.map(|number| (*message, number)));
+            }
+            Event::Held { message } => (message, FateKind::Held, now),
+            Event::Delivered { message } => (message, FateKind::Unread, now),
+            Event::Lost { message, because } => match because {
+                LostBecause::Cut => (message, FateKind::Cut, now),
+                LostBecause::ReceiverDown => (message, FateKind::ReceiverDown, now),
+                _ => (message, FateKind::Lost, now),
+            },
+            _ => return,
+        };
+        if let Some(number) = self.numbers.get(message) {
+            let fate = MessageFate { kind, at_us: at.0 };
+            self.simulation.fates.insert(*number, fate);
+        }
+    }
+}
+
+fn fault_of(event: &Event, run: &Run<()>, lines: u32) -> Option<Fault> {
+    let names = |group: &[Endpoint]| group.iter().map(ToString::to_string).collect::<Vec<_>>();
+    let (kind, server, text) = match event {
+        Event::Crashed { server } => ("crashed", Some(server), "crashes".into()),
+        Event::PoweredOff { server, .. } => ("poweredOff", Some(server), "loses power".into()),
+        Event::Restarted { server } => ("restarted", Some(server), "starts".into()),
+        Event::Paused { server } => ("paused", Some(server), "pauses".into()),
+        Event::Resumed { server } => ("resumed", Some(server), "resumes".into()),
+        Event::Wiped { server } => ("disk", Some(server), "loses its disk".into()),
+        Event::BackupRestored { server, .. } => ("disk", Some(server), "gets an old disk".into()),
+        Event::DiskStalled { server, .. } => ("disk", Some(server), "has a stalled disk".into()),
+        Event::ClockJumped { server, .. } => ("clockJumped", Some(server), "has a clock jump".into()),
+        Event::Partitioned { groups } => {
+            let sides: Vec<String> = groups.iter().map(|group| names(group).join(" ")).collect();
+            ("cut", None, format!("partition {}", sides.join(" | ")))
+        }
+        Event::Healed => ("healed", None, "heal".into()),
+        Event::LinkCut { from, to } => ("cut", None, format!("cut {from}→{to}")),
+        Event::LinkMended { from, to } => ("healed", None, format!("mend {from}→{to}")),
+        Event::SettingChanged { setting } if run.now().0 > 0 => ("setting", None, setting.to_string()),
+        _ => return None,
+    };
+    let cluster = run.state();
+    let those = |is_meant: fn(&ServerState) -> bool| {
+        let meant = cluster.servers.iter().filter(|server| is_meant(server));
+        meant.map(|server| server.id.to_string()).collect()
+    };
+    let cuts = cluster.cuts.iter();
+    Some(Fault {
+        lines,
+        at_us: run.now().0,
+        kind,
+        server: server.map(ToString::to_string),
+        text,
+        down: those(|server| !server.up),
+        unpowered: those(|server| server.unpowered),
+        paused: those(|server| server.paused),
+        groups: cluster.groups.iter().map(|group| names(group)).collect(),
+        cuts: cuts
+            .map(|((from, to), ())| (from.to_string(), to.to_string()))
+            .collect(),
+    })
+}

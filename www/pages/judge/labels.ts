@@ -1,0 +1,109 @@
+// Writes the labels of messages into the diagrams. A label appears only where it covers no other one.
+
+import { svg, type TemplateResult } from 'lit-html';
+import { layoutOf } from '../../diagrams/cluster/cluster.ts';
+import { progressOf } from '../../diagrams/cluster/message.ts';
+import { pathOf } from '../../diagrams/cluster/message-paths.ts';
+import { boxesOf } from '../../diagrams/cluster/server-room.ts';
+import { type Box, overlap, type Point, pointOnPath, round, xOf } from '../../diagrams/geometry.ts';
+import type { Arrow } from '../../diagrams/message-rows.ts';
+import { classes } from '../../diagrams/selectable.ts';
+import { arrowEnds, visibleArrows } from '../../diagrams/space-time/arrows.ts';
+import { type Labels, termClass } from '../../diagrams/types.ts';
+import { shortened } from '../../explain/operation-result.ts';
+import type { Replay } from './replay.ts';
+import type { State } from './state.ts';
+
+const [LETTER_WIDTH, HEIGHT, LONGEST] = [6.1, 13, 24];
+/** So many messages around the playhead may get a label in the space-time diagram. */
+const MOST_TRIED = 60;
+/** The marks of a server have their text in so many pixels above its lane. */
+const MARK_HEIGHT = 16;
+
+interface Label {
+  readonly text: string;
+  readonly term: number;
+  readonly isSelected: boolean;
+  /** The points beside which it may stand, the best first. */
+  readonly points: readonly Point[];
+}
+
+interface Room {
+  readonly left: number;
+  readonly right: number;
+  readonly taken: Box[];
+  /** Between a point and its text. */
+  readonly distance: number;
+  /** Between two labels in a row. */
+  readonly margin: number;
+}
+
+export function labelsOf({ run }: Replay, { selection, atUs }: State): Labels {
+  const labelOf = (id: number, points: readonly Point[]): Label[] => {
+    const { label, term = 0 } = run.messages[id] ?? {};
+    const isSelected = selection?.type === 'message' && selection.id === id;
+    return label ? [{ text: shortened(label, LONGEST), term, isSelected, points }] : [];
+  };
+  return {
+    cluster(frame, ui) {
+      const layout = layoutOf(frame, ui);
+      const flying = frame.messages.flatMap((message) => {
+        const path = pathOf(layout, message);
+        return path ? { id: message.id, at: pointOnPath(path, progressOf(message, frame.atUs)) } : [];
+      });
+      const taken = [
+        ...layout.servers.flatMap((at) => boxesOf(at, layout)),
+        ...flying.map(({ at }) => ({ x: at.x - 7, y: at.y - 7, width: 14, height: 14 })),
+      ];
+      const labels = flying.flatMap(({ id, at }) => labelOf(id, [at]));
+      return draw(labels, { left: 0, right: layout.size.width, taken, distance: 11, margin: 0 }, false);
+    },
+    spaceTime({ arrows, frame, lanes: { marks } }, layout) {
+      const { lanes, scale, pitch } = layout;
+      // What has happened comes before what will happen.
+      const distance = ({ sentUs, endUs }: Arrow) =>
+        sentUs > atUs ? 4 * (sentUs - atUs) : Math.max(0, atUs - endUs);
+      const isSelected = ({ id }: Arrow) => selection?.type === 'message' && selection.id === id;
+      const near = visibleArrows(arrows, layout)
+        .arrows.toSorted((a, b) => Number(isSelected(b)) - Number(isSelected(a)) || distance(a) - distance(b))
+        .slice(0, MOST_TRIED);
+      const rows = lanes.slice(1).map((y) => y - pitch * 0.6);
+      const labels = near.flatMap((arrow) => {
+        const [x1, y1, x2, y2] = arrowEnds(arrow, layout, frame.endUs);
+        const shares = rows.map((y) => (y - y1) / (y2 - y1)).filter((share) => share > 0 && share < 1);
+        const points = (shares.length > 0 ? shares : [0.6])
+          .sort((a, b) => b - a)
+          .map((share) => ({ x: x1 + (x2 - x1) * share, y: y1 + (y2 - y1) * share }));
+        return labelOf(arrow.id, points);
+      });
+      const taken = marks.flatMap(({ server, atUs, text }) => {
+        const y = lanes[frame.servers.findIndex(({ id }) => id === server)];
+        const reach = text.length * LETTER_WIDTH + 8;
+        return y ? { x: xOf(scale, atUs) - reach, y: y - MARK_HEIGHT, width: 2 * reach, height: HEIGHT } : [];
+      });
+      return draw(labels, { ...scale, taken, distance: 5, margin: 22 }, true);
+    },
+  };
+}
+
+/** A dot says which of several arrows a label belongs to. The label of the selected message may cover other things. */
+function draw(labels: readonly Label[], room: Room, hasDots: boolean): TemplateResult {
+  const { left, right, taken, distance, margin } = room;
+  const sorted = labels.toSorted((a, b) => Number(b.isSelected) - Number(a.isSelected));
+  const drawn = sorted.flatMap(({ text, term, isSelected, points }) => {
+    const width = text.length * LETTER_WIDTH;
+    const places = points
+      .flatMap((at) => [at.x + distance, at.x - distance - width].map((x) => ({ at, x })))
+      .map(({ at, x }) => ({ at, box: { x, y: at.y - HEIGHT / 2, width, height: HEIGHT } }))
+      .filter(({ at, box }) => Math.min(at.x, box.x) >= left && Math.max(at.x, box.x + width) <= right);
+    const place = places.find(({ box }) => !taken.some((other) => overlap(other, box)));
+    const { at, box } = place ?? (isSelected ? places[0] : undefined) ?? {};
+    if (!at || !box) return [];
+    taken.push({ ...box, x: box.x - margin, width: width + 2 * margin });
+    return svg`<g class=${classes('message-label', termClass(term), isSelected && 'chosen')}>
+      <rect x=${round(box.x - 2)} y=${round(box.y)} width=${round(width + 4)} height=${HEIGHT} rx="3" />
+      <circle cx=${round(at.x)} cy=${round(at.y)} r=${hasDots ? 2.6 : 0} />
+      <text x=${round(box.x + width / 2)} y=${round(at.y + 3.5)}>${text}</text></g>`;
+  });
+  return svg`<g aria-hidden="true">${drawn}</g>`;
+}
