@@ -6628,14 +6628,22 @@ ${lines.join("\n")}
 	var MOST_TRIED = 60;
 	/** The marks of a server have their text in so many pixels above its lane. */
 	var MARK_HEIGHT = 16;
-	function labelsOf({ run }, { selection, atUs }) {
+	/** The selected message, or else the one that the step before the playhead sends, receives or reacts to. */
+	function messageInFocus(replay, { selection, atUs }) {
+		if (selection?.type === "message") return selection.id;
+		const at = replay.stepAt(atUs);
+		return (at < 0 ? [] : [at, ...causesOf(replay, at)]).flatMap((step) => replay.step(step).message ?? [])[0];
+	}
+	function labelsOf(replay, state) {
+		const { atUs } = state;
+		const focus = replay.run.messages.length > 0 ? messageInFocus(replay, state) : void 0;
 		const labelOf = (id, points) => {
-			const { label, term = 0 } = run.messages[id] ?? {};
-			const isSelected = selection?.type === "message" && selection.id === id;
+			const { label, term = 0 } = replay.run.messages[id] ?? {};
+			const isInFocus = id === focus;
 			return label ? [{
 				text: shortened(label, LONGEST),
 				term,
-				isSelected,
+				isInFocus,
 				points
 			}] : [];
 		};
@@ -6665,9 +6673,9 @@ ${lines.join("\n")}
 			},
 			spaceTime({ arrows, frame, lanes: { marks } }, layout) {
 				const { lanes, scale, pitch } = layout;
-				const distance = ({ sentUs, endUs }) => sentUs > atUs ? 4 * (sentUs - atUs) : Math.max(0, atUs - endUs);
-				const isSelected = ({ id }) => selection?.type === "message" && selection.id === id;
-				const near = visibleArrows(arrows, layout).arrows.toSorted((a, b) => Number(isSelected(b)) - Number(isSelected(a)) || distance(a) - distance(b)).slice(0, MOST_TRIED);
+				const distance = ({ sentUs, endUs }) => endUs <= atUs ? atUs - endUs : 4 * Math.min(Math.abs(sentUs - atUs), endUs - atUs);
+				const isInFocus = ({ id }) => id === focus;
+				const near = visibleArrows(arrows, layout).arrows.toSorted((a, b) => Number(isInFocus(b)) - Number(isInFocus(a)) || distance(a) - distance(b)).slice(0, MOST_TRIED);
 				const rows = lanes.slice(1).map((y) => y - pitch * .6);
 				const labels = near.flatMap((arrow) => {
 					const [x1, y1, x2, y2] = arrowEnds(arrow, layout, frame.endUs);
@@ -6688,6 +6696,12 @@ ${lines.join("\n")}
 						height: HEIGHT
 					} : [];
 				});
+				taken.push({
+					x: xOf(scale, atUs) - 1,
+					y: 0,
+					width: 2,
+					height: layout.bottom
+				});
 				return draw$1(labels, {
 					...scale,
 					taken,
@@ -6697,34 +6711,33 @@ ${lines.join("\n")}
 			}
 		};
 	}
-	/** A dot says which of several arrows a label belongs to. The label of the selected message may cover other things. */
+	/** A dot says which of several arrows a label belongs to. The label of the message in focus may cover other things. */
 	function draw$1(labels, room, hasDots) {
 		const { left, right, taken, distance, margin } = room;
-		return b`<g aria-hidden="true">${labels.toSorted((a, b) => Number(b.isSelected) - Number(a.isSelected)).flatMap(({ text, term, isSelected, points }) => {
+		return b`<g aria-hidden="true">${labels.toSorted((a, b) => Number(b.isInFocus) - Number(a.isInFocus)).flatMap(({ text, term, isInFocus, points }) => {
 			const width = text.length * LETTER_WIDTH;
-			const places = points.flatMap((at) => [at.x + distance, at.x - distance - width].map((x) => ({
-				at,
-				x
-			}))).map(({ at, x }) => ({
+			const offsets = [[-distance - width, 0], [distance, 0]];
+			if (!hasDots) offsets.push([-width / 2, -distance - 5], [-width / 2, distance + 5]);
+			const places = points.flatMap((at) => offsets.map(([x, y]) => ({
 				at,
 				box: {
-					x,
-					y: at.y - HEIGHT / 2,
+					x: at.x + x,
+					y: at.y + y - HEIGHT / 2,
 					width,
 					height: HEIGHT
 				}
-			})).filter(({ at, box }) => Math.min(at.x, box.x) >= left && Math.max(at.x, box.x + width) <= right);
-			const { at, box } = places.find(({ box }) => !taken.some((other) => overlap(other, box))) ?? (isSelected ? places[0] : void 0) ?? {};
+			}))).filter(({ at, box }) => Math.min(at.x, box.x) >= left && Math.max(at.x, box.x + width) <= right);
+			const { at, box } = places.find(({ box }) => !taken.some((other) => overlap(other, box))) ?? (isInFocus ? places[0] : void 0) ?? {};
 			if (!at || !box) return [];
 			taken.push({
 				...box,
 				x: box.x - margin,
 				width: width + 2 * margin
 			});
-			return b`<g class=${classes("message-label", termClass(term), isSelected && "chosen")}>
+			return b`<g class=${classes("message-label", termClass(term), isInFocus && "chosen")}>
       <rect x=${round(box.x - 2)} y=${round(box.y)} width=${round(width + 4)} height=${HEIGHT} rx="3" />
       <circle cx=${round(at.x)} cy=${round(at.y)} r=${hasDots ? 2.6 : 0} />
-      <text x=${round(box.x + width / 2)} y=${round(at.y + 3.5)}>${text}</text></g>`;
+      <text x=${round(box.x + width / 2)} y=${round(box.y + 10)}>${text}</text></g>`;
 		})}</g>`;
 	}
 	// www/pages/judge/parts.ts
@@ -7140,6 +7153,8 @@ ${lines.join("\n")}
 		simulated: 60,
 		without: 20
 	};
+	/** A simulated run shows at least so much time, because a burst of steps can be shorter than the way of one message. */
+	var LEAST_SIMULATED_US = 1e5;
 	/** A run opens at its first violation, otherwise where its test failed, or at its end. */
 	function initialState(replay) {
 		const { steps, testFailure } = replay.run;
@@ -7277,8 +7292,9 @@ ${lines.join("\n")}
 	function windowAround(replay, at, atUs = replay.timeOf(at)) {
 		const { simulation, messages } = replay.run;
 		const fromUs = replay.timeOf(at - STEPS_SHOWN[simulation ? "simulated" : messages.length > 0 ? "withMessages" : "without"]);
+		const startUs = simulation ? Math.max(0, Math.min(fromUs, atUs - LEAST_SIMULATED_US)) : fromUs;
 		const leastUs = replay.run.lineAtStart === null ? 0 : STEPS_SHOWN.without * 1e3;
-		return clampWindow(fromUs, fromUs + Math.max(leastUs, 1.25 * (atUs - fromUs)));
+		return clampWindow(startUs, startUs + Math.max(leastUs, 1.25 * (atUs - startUs)));
 	}
 	/** The keys of the playground that have a meaning in a recording. */
 	var KEYS = {
@@ -7589,13 +7605,8 @@ ${lines.join("\n")}
 		if (otherFailures.length > 0) return "failed";
 		return brokenCount > 0 ? "incomplete" : verdict;
 	}
-	/** How a simulated run can fail without a step that breaks a rule. */
-	var ENDINGS = {
-		Progress: "Progress is violated",
-		Panic: "The library panics",
-		Flood: "The library floods the network"
-	};
-	var endingOf = ({ run, endUs }) => `${ENDINGS[run.testFailure?.test ?? ""] ?? "The library fails"} at ${time(endUs)}`;
+	/** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
+	var endingOf = ({ run, endUs }) => `${run.testFailure?.test === "Progress" ? "Progress is violated" : "The run breaks off"} at ${time(endUs)}`;
 	var toScenario = (props) => props.replay.run.simulation ? toChecks(props, "Repeat this run") : A;
 	function verdictNote(props) {
 		const { run, unit } = props.replay;

@@ -11,6 +11,7 @@ import { classes } from '../../diagrams/selectable.ts';
 import { arrowEnds, visibleArrows } from '../../diagrams/space-time/arrows.ts';
 import { type Labels, termClass } from '../../diagrams/types.ts';
 import { shortened } from '../../explain/operation-result.ts';
+import { causesOf } from './explain.ts';
 import type { Replay } from './replay.ts';
 import type { State } from './state.ts';
 
@@ -23,7 +24,7 @@ const MARK_HEIGHT = 16;
 interface Label {
   readonly text: string;
   readonly term: number;
-  readonly isSelected: boolean;
+  readonly isInFocus: boolean;
   /** The points beside which it may stand, the best first. */
   readonly points: readonly Point[];
 }
@@ -38,11 +39,21 @@ interface Room {
   readonly margin: number;
 }
 
-export function labelsOf({ run }: Replay, { selection, atUs }: State): Labels {
+/** The selected message, or else the one that the step before the playhead sends, receives or reacts to. */
+function messageInFocus(replay: Replay, { selection, atUs }: State): number | undefined {
+  if (selection?.type === 'message') return selection.id;
+  const at = replay.stepAt(atUs);
+  const steps = at < 0 ? [] : [at, ...causesOf(replay, at)];
+  return steps.flatMap((step) => replay.step(step).message ?? [])[0];
+}
+
+export function labelsOf(replay: Replay, state: State): Labels {
+  const { atUs } = state;
+  const focus = replay.run.messages.length > 0 ? messageInFocus(replay, state) : undefined;
   const labelOf = (id: number, points: readonly Point[]): Label[] => {
-    const { label, term = 0 } = run.messages[id] ?? {};
-    const isSelected = selection?.type === 'message' && selection.id === id;
-    return label ? [{ text: shortened(label, LONGEST), term, isSelected, points }] : [];
+    const { label, term = 0 } = replay.run.messages[id] ?? {};
+    const isInFocus = id === focus;
+    return label ? [{ text: shortened(label, LONGEST), term, isInFocus, points }] : [];
   };
   return {
     cluster(frame, ui) {
@@ -60,12 +71,12 @@ export function labelsOf({ run }: Replay, { selection, atUs }: State): Labels {
     },
     spaceTime({ arrows, frame, lanes: { marks } }, layout) {
       const { lanes, scale, pitch } = layout;
-      // What has happened comes before what will happen.
+      // Messages that have just arrived come first.
       const distance = ({ sentUs, endUs }: Arrow) =>
-        sentUs > atUs ? 4 * (sentUs - atUs) : Math.max(0, atUs - endUs);
-      const isSelected = ({ id }: Arrow) => selection?.type === 'message' && selection.id === id;
+        endUs <= atUs ? atUs - endUs : 4 * Math.min(Math.abs(sentUs - atUs), endUs - atUs);
+      const isInFocus = ({ id }: Arrow) => id === focus;
       const near = visibleArrows(arrows, layout)
-        .arrows.toSorted((a, b) => Number(isSelected(b)) - Number(isSelected(a)) || distance(a) - distance(b))
+        .arrows.toSorted((a, b) => Number(isInFocus(b)) - Number(isInFocus(a)) || distance(a) - distance(b))
         .slice(0, MOST_TRIED);
       const rows = lanes.slice(1).map((y) => y - pitch * 0.6);
       const labels = near.flatMap((arrow) => {
@@ -81,29 +92,39 @@ export function labelsOf({ run }: Replay, { selection, atUs }: State): Labels {
         const reach = text.length * LETTER_WIDTH + 8;
         return y ? { x: xOf(scale, atUs) - reach, y: y - MARK_HEIGHT, width: 2 * reach, height: HEIGHT } : [];
       });
+      taken.push({ x: xOf(scale, atUs) - 1, y: 0, width: 2, height: layout.bottom });
       return draw(labels, { ...scale, taken, distance: 5, margin: 22 }, true);
     },
   };
 }
 
-/** A dot says which of several arrows a label belongs to. The label of the selected message may cover other things. */
+/** A dot says which of several arrows a label belongs to. The label of the message in focus may cover other things. */
 function draw(labels: readonly Label[], room: Room, hasDots: boolean): TemplateResult {
   const { left, right, taken, distance, margin } = room;
-  const sorted = labels.toSorted((a, b) => Number(b.isSelected) - Number(a.isSelected));
-  const drawn = sorted.flatMap(({ text, term, isSelected, points }) => {
+  const sorted = labels.toSorted((a, b) => Number(b.isInFocus) - Number(a.isInFocus));
+  const drawn = sorted.flatMap(({ text, term, isInFocus, points }) => {
     const width = text.length * LETTER_WIDTH;
+    const offsets: [number, number][] = [
+      [-distance - width, 0],
+      [distance, 0],
+    ];
+    if (!hasDots) offsets.push([-width / 2, -distance - 5], [-width / 2, distance + 5]);
     const places = points
-      .flatMap((at) => [at.x + distance, at.x - distance - width].map((x) => ({ at, x })))
-      .map(({ at, x }) => ({ at, box: { x, y: at.y - HEIGHT / 2, width, height: HEIGHT } }))
+      .flatMap((at) =>
+        offsets.map(([x, y]) => ({
+          at,
+          box: { x: at.x + x, y: at.y + y - HEIGHT / 2, width, height: HEIGHT },
+        })),
+      )
       .filter(({ at, box }) => Math.min(at.x, box.x) >= left && Math.max(at.x, box.x + width) <= right);
     const place = places.find(({ box }) => !taken.some((other) => overlap(other, box)));
-    const { at, box } = place ?? (isSelected ? places[0] : undefined) ?? {};
+    const { at, box } = place ?? (isInFocus ? places[0] : undefined) ?? {};
     if (!at || !box) return [];
     taken.push({ ...box, x: box.x - margin, width: width + 2 * margin });
-    return svg`<g class=${classes('message-label', termClass(term), isSelected && 'chosen')}>
+    return svg`<g class=${classes('message-label', termClass(term), isInFocus && 'chosen')}>
       <rect x=${round(box.x - 2)} y=${round(box.y)} width=${round(width + 4)} height=${HEIGHT} rx="3" />
       <circle cx=${round(at.x)} cy=${round(at.y)} r=${hasDots ? 2.6 : 0} />
-      <text x=${round(box.x + width / 2)} y=${round(at.y + 3.5)}>${text}</text></g>`;
+      <text x=${round(box.x + width / 2)} y=${round(box.y + 10)}>${text}</text></g>`;
   });
   return svg`<g aria-hidden="true">${drawn}</g>`;
 }

@@ -44,6 +44,8 @@ export const SPEEDS = [2, 10, 50, 500] as const;
 
 /** How many steps before the playhead the space-time diagram shows at first. */
 const STEPS_SHOWN = { withMessages: 100, simulated: 60, without: 20 };
+/** A simulated run shows at least so much time, because a burst of steps can be shorter than the way of one message. */
+const LEAST_SIMULATED_US = 100_000;
 
 /** A run opens at its first violation, otherwise where its test failed, or at its end. */
 export function initialState(replay: Replay): State {
@@ -154,8 +156,9 @@ function windowAround(replay: Replay, at: number, atUs = replay.timeOf(at)): Ui[
   const fromUs = replay.timeOf(
     at - STEPS_SHOWN[simulation ? 'simulated' : messages.length > 0 ? 'withMessages' : 'without'],
   );
+  const startUs = simulation ? Math.max(0, Math.min(fromUs, atUs - LEAST_SIMULATED_US)) : fromUs;
   const leastUs = replay.run.lineAtStart === null ? 0 : STEPS_SHOWN.without * 1000; // the axis counts whole lines
-  return clampWindow(fromUs, fromUs + Math.max(leastUs, 1.25 * (atUs - fromUs)));
+  return clampWindow(startUs, startUs + Math.max(leastUs, 1.25 * (atUs - startUs)));
 }
 
 /** The keys of the playground that have a meaning in a recording. */

@@ -24,15 +24,9 @@ export function verdictIn({ brokenCount, otherFailures }: Recordings, { verdict 
   return brokenCount > 0 ? 'incomplete' : verdict;
 }
 
-/** How a simulated run can fail without a step that breaks a rule. */
-const ENDINGS: Readonly<Record<string, string>> = {
-  Progress: 'Progress is violated',
-  Panic: 'The library panics',
-  Flood: 'The library floods the network',
-};
-
+/** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
 const endingOf = ({ run, endUs }: Replay): string =>
-  `${ENDINGS[run.testFailure?.test ?? ''] ?? 'The library fails'} at ${time(endUs)}`;
+  `${run.testFailure?.test === 'Progress' ? 'Progress is violated' : 'The run breaks off'} at ${time(endUs)}`;
 
 const toScenario = (props: Props) =>
   props.replay.run.simulation ? toChecks(props, 'Repeat this run') : nothing;
