@@ -3,6 +3,7 @@
 use crate::packed;
 use raft_own::js;
 use raft_scenario::{Permalink, Program, Scenario, decode, nearest};
+use raft_trace::WorldTime;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
@@ -247,6 +248,14 @@ fn printable(release: &str) -> String {
         .filter(|c| c.is_ascii_alphanumeric() || *c == '.')
         .take(20)
         .collect()
+}
+
+/// Parses a time as the scenario language writes it.
+pub(crate) fn time(text: &str) -> Result<WorldTime, String> {
+    match Scenario::parse(&format!("raft 1;@{text} end")) {
+        Ok(scenario) if !text.contains([' ', ';', '#']) => Ok(scenario.ends_at()),
+        _ => Err("expected a time such as 1500ms or 1.5s".into()),
+    }
 }
 
 /// What is wrong with arguments, on one line: the first paragraph of clap's message. The usage follows it.

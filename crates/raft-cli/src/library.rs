@@ -69,13 +69,16 @@ impl Page {
         self.html.iter().try_for_each(|path| html::check(path, &[]))
     }
 
-    /// Writes the runs that have begun. Each has its scenario as a note, because the page draws only what the servers report.
-    fn write(&self, command: &str, runs: Vec<(&Scenario, Outcome)>) -> Result<(), String> {
+    /// Writes the runs that have begun.
+    fn write(&self, command: &str, mut runs: Vec<(&Scenario, Outcome)>) -> Result<(), String> {
         let Some(path) = &self.html else { return Ok(()) };
+        runs.retain(|(_, run)| !run.trace.events.is_empty());
+        if runs.is_empty() {
+            eprintln!("raft: {path} is not written, because no server has reported a state");
+            return Ok(());
+        }
         let mut recorder = Recorder::new(&[command.into()]);
-        for (scenario, Outcome { mut trace, .. }) in
-            runs.into_iter().filter(|(_, run)| !run.trace.events.is_empty())
-        {
+        for (scenario, Outcome { mut trace, .. }) in runs {
             trace.name = Some(scenario.title.clone()).filter(|title| !title.is_empty());
             recorder.add(&trace);
         }

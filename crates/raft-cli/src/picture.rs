@@ -4,9 +4,9 @@ mod script;
 
 pub(crate) use script::SCRIPT;
 
+use crate::input::time;
 use crate::input::{Files, Named};
 use crate::out::out;
-use crate::run::time;
 use clap::ValueEnum;
 use raft_lab::experiments::ReadComparison;
 use raft_lab::session::Session;

@@ -4,7 +4,7 @@ mod diagnosis;
 mod history;
 mod report;
 
-use crate::input::{self, Named};
+use crate::input::{self, Named, time};
 use crate::library;
 use crate::out::{out, outln};
 use crate::progress::Progress;
@@ -13,7 +13,6 @@ use raft_lab::Run;
 use raft_lab::diagnosis::{Observer, remedies};
 use raft_lab::experiments::RunFigures;
 use raft_lab::view::TextDiagram;
-use raft_scenario::Scenario;
 use raft_trace::WorldTime;
 use raft_trace::linearizability::History;
 use std::io::{BufWriter, Write};
@@ -147,14 +146,6 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
         out!("{}", report::text(named, &run, &so_far, diagnosed.as_ref()));
     }
     Ok(())
-}
-
-/// Parses a time as the scenario language writes it.
-pub(crate) fn time(text: &str) -> Result<WorldTime, String> {
-    match Scenario::parse(&format!("raft 1;@{text} end")) {
-        Ok(scenario) if !text.contains([' ', ';', '#']) => Ok(scenario.ends_at()),
-        _ => Err("expected a time such as 1500ms or 1.5s".into()),
-    }
 }
 
 /// A file of JSON Lines. Events are written as they happen, so a long run needs no more memory than a short one.

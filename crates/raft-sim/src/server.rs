@@ -222,7 +222,7 @@ impl Server {
     fn on_order(&mut self, order: &Order, cause: Seq, env: &mut Environment) {
         match *order {
             Order::Snapshot if matches!(self.process, Process::Hosted(_)) => {
-                self.call_library(Stimulus::Snapshot, cause, env)
+                self.call_library(Stimulus::Snapshot, cause, env);
             }
             Order::Snapshot => self.compact(self.last_applied, cause, env),
             Order::Change { ref change } => {

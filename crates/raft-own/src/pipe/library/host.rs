@@ -9,6 +9,7 @@ use raft_trace::{ClientId, OpId, WorldTime};
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 use std::cell::RefCell;
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
 
@@ -190,7 +191,7 @@ impl Host {
             Stimulus::Snapshot => self.tell(call, "Snapshot", ""),
             Stimulus::Message(number) => self.deliver(call, number),
             Stimulus::Command(asker, command) => {
-                let command = String::from_utf8_lossy(command.as_bytes()).into_owned();
+                let command = text_of(command);
                 let fields = format!(r#","command":{}"#, json!(command));
                 self.server(me).writes.entry(command).or_insert((asker, None));
                 if self.server(me).leads || self.servers.iter().all(|server| !server.leads) {
@@ -200,8 +201,8 @@ impl Host {
             }
             Stimulus::Read(asker @ (_, OpId(read))) => {
                 // A read that is tried again must see only what its first try had to.
-                if !self.server(me).reads.contains_key(&read) {
-                    self.server(me).reads.insert(read, Some(asker));
+                if let Entry::Vacant(new) = self.server(me).reads.entry(read) {
+                    new.insert(Some(asker));
                     self.note(me, call.at, format_args!(r#""read":{read}}}"#));
                 }
                 self.tell(call, "Read", &format!(r#","read":{read}"#))
@@ -404,6 +405,13 @@ impl Server {
         });
         done
     }
+}
+
+/// `put x=1 (C1.7)`. The operation comes first, because a log shows only the beginning.
+fn text_of(command: &Command) -> String {
+    let text = String::from_utf8_lossy(command.as_bytes());
+    let (session, operation) = text.split_once(' ').unwrap_or(("", &text));
+    format!("{operation} ({session})")
 }
 
 pub(super) fn event_line(server: NodeId, kind: &str, now_ms: u64, fields: &str) -> String {
