@@ -57,7 +57,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 fn refutations(Named { scenario, .. }: &Named) -> Vec<Option<String>> {
     let mut progress = Progress::until(scenario.ends_at());
     let verdicts = check_expectations_of(scenario, &mut Run::new(scenario), &mut |event| {
-        progress.observe(event)
+        progress.observe(event);
     });
     verdicts
         .into_iter()

@@ -151,7 +151,7 @@ impl Library {
                 "{}: shortened to {} commands",
                 kind.name(),
                 raft_hunt::commands(shorter)
-            ))
+            ));
         };
         self.adapter
             .shrink(scenario, kind, tell)

@@ -4,8 +4,7 @@ mod script;
 
 pub(crate) use script::SCRIPT;
 
-use crate::input::time;
-use crate::input::{Files, Named};
+use crate::input::{Files, Named, time};
 use crate::out::out;
 use clap::ValueEnum;
 use raft_lab::experiments::ReadComparison;
