@@ -12,7 +12,7 @@ import type { Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip, keymap, showPanel, tooltips } from '@codemirror/view';
 import { completionsAt, helpAt, nextWords, type ScenarioContext, type WordHelp } from './grammar.ts';
 
-/** Options with a higher boost come first. The library allows values from -99 to 99, which keeps up to 199 options in the tables' order. */
+/** Options with a higher boost come first. The library allows values from -99 to 99, which keeps up to 198 options in the tables' order. */
 const MAX_BOOST = 99;
 
 /** Finds the completions. The list opens by itself only within an unfinished word, or where another word must follow. */
@@ -33,7 +33,8 @@ const completionSource =
         label,
         detail,
         apply: hasNextWord(label) ? `${label} ` : label,
-        boost: Math.max(-MAX_BOOST, MAX_BOOST - n),
+        // A setting is mostly for all servers and links, so its value comes before their names.
+        boost: detail === 'default' ? MAX_BOOST : Math.max(-MAX_BOOST, MAX_BOOST - 1 - n),
         description,
       })),
     };

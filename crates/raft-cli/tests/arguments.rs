@@ -163,7 +163,7 @@ const REJECTED: &[(&str, &str)] = &[
     ),
     (
         "hunt --off one-vote --all",
-        "expected one of --off RULE, --all, --control, a scenario, or --merge with results",
+        "expected one of --off RULE, --all, --control, --program COMMAND, a scenario, or --merge with results",
     ),
     (
         "shrink --property Safety -",

@@ -125,6 +125,10 @@ fn same_verdicts(seeds: Range<u64>, steps: usize, skip: usize) -> BTreeSet<Check
                         .iter()
                         .all(|check| *check == Check::Step(StepRule::CommitMajority))
                 }
+                // In order, a leader is excused if a majority happens to have an entry of its own term. Here it has counted all the same.
+                false if rule == OwnTermCommit && checks(&run) == [Check::Step(StepRule::CommitOwnTerm)] => {
+                    true
+                }
                 false => !clean.is_empty() || run.findings.is_empty(),
             };
             assert!(

@@ -100,8 +100,8 @@ test('the editor completes words where they are allowed, with an explanation', a
   await seen();
   await page.keyboard.press('Tab');
   await expect(editor).toContainText('set election-timeout');
-  // The editor then suggests values.
-  await expect(offered).toContainText('150ms..300ms');
+  // The editor then suggests the value, and single servers.
+  await expect(offered).toHaveText([/^150ms\.\.300ms/, 'S1', 'S2', 'S3', 'S4', 'S5']);
   await seen();
   await page.keyboard.press('Enter');
   await page.keyboard.type('\n@1s crash ');
