@@ -26,7 +26,7 @@ const CHECKS = [
   ['Rust documentation of the published crate', 'cargo', [...DOC, '-p', 'raft-playground-core'], NO_WARNINGS],
 ];
 
-/** Lints all Rust code. The tests lint what they compile, which is all but the WebAssembly bindings. */
+/** Lints all Rust code. The tests lint it while they compile it. */
 export const RUST_LINTS = [
   'Rust lints',
   'cargo',
