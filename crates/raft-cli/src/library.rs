@@ -109,8 +109,9 @@ impl Library {
 
     /// `raft check`. Returns for each `expect` line the sentence that says why it does not hold.
     pub(crate) fn check(&mut self, named: &Named) -> Result<Vec<Option<String>>, String> {
-        let refutations = self.run_twice(named)?.refutations;
-        let lines = named.scenario.expects.iter().zip(refutations);
+        let outcome = self.run_twice(named)?;
+        eprint!("{}", report::not_checked(&named.name, &outcome));
+        let lines = named.scenario.expects.iter().zip(outcome.refutations);
         Ok(lines
             .map(|(expect, why)| {
                 Some(format!(
@@ -201,6 +202,9 @@ impl Library {
 
     /// `raft soak`
     pub(crate) fn soak(mut self, seeds: Range<u64>) -> Result<ExitCode, String> {
+        if seeds.is_empty() {
+            return Err("with --program, --count must be at least 1".into());
+        }
         let begun = Instant::now();
         let search = Search::through(&mut self.adapter, seeds.clone())?;
         out!("{}", report::soaked(&search, &seeds, begun.elapsed()));

@@ -48,7 +48,13 @@ pub(super) fn text(name: &str, outcome: &Outcome) -> String {
     )
 }
 
-/// The same as one object.
+/// What `expect no-violation` does not cover in this run.
+pub(super) fn not_checked(name: &str, outcome: &Outcome) -> String {
+    let all_but_the_checked = coverage(&Coverage::of(outcome)).into_iter().skip(1);
+    with_margin(&format!("{name}: "), all_but_the_checked)
+}
+
+/// The result of `raft run` as one object.
 pub(super) fn json(name: &str, outcome: &Outcome) -> String {
     let alarm = |alarm: &Alarm| json!({"kind": alarm.kind.name(), "atUs": alarm.at.0, "why": alarm.sentence});
     let coverage = &outcome.trace.coverage;

@@ -149,6 +149,17 @@ fn progress_is_not_demanded_while_a_fault_lasts_or_nobody_writes() {
 }
 
 #[test]
+fn a_check_says_what_it_has_not_judged_and_a_soak_needs_a_run() {
+    let parts = ["1 of 1 hold", "Not checked without `vote`: OneVotePerTerm"];
+    assert_says(toy("unjudged", "calm", &["check", SNAPSHOT]), 0, &parts);
+    assert_says(
+        toy("unjudged", "calm", &["soak", "--count", "0"]),
+        2,
+        &["at least 1"],
+    );
+}
+
+#[test]
 fn a_power_failure_loses_a_write_that_is_not_on_disk_and_a_crash_does_not() {
     for (fault, term) in [("power-off", 1), ("crash", 2)] {
         let scenario = format!(
