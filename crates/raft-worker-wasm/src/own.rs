@@ -75,5 +75,5 @@ impl Judging {
 #[wasm_bindgen(js_name = callsIn, unchecked_return_type = "Call[]")]
 pub fn calls_in(text: &str, until_us: f64) -> Result<JsValue, JsError> {
     let (scenario, until) = (parse(text)?, WorldTime(until_us.max(0.0) as u64));
-    to_object(&unless_refused(|| js::calls(&scenario, until))?)
+    to_object(&unless_refused(|| js::calls(&scenario, WorldTime(0)..=until))?)
 }

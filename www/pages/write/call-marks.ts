@@ -6,10 +6,13 @@ import type { CodeMarks, Note, Piece } from './marks.ts';
 
 /** A call with more notes than this shows the first ones. */
 const MOST_NOTES = 12;
+/** A line in a loop can change hundreds of places. Its note shows the first ones. */
+const MOST_CHANGES = 6;
 
 /** The marks of a call in the program that ran. If it is a wrong step, `wrongLine` is the line that did it. */
-export function marksOfCall(call: Call, wrongLine: number | null = null): CodeMarks {
+export function marksOfCall(call: Call | null, wrongLine: number | null = null): CodeMarks {
   const wrong = wrongLine === null ? [] : [wrongLine];
+  if (call === null) return { ran: [], wrong, notes: [] };
   const notes = [
     ...(call.firstLine === null
       ? []
@@ -47,26 +50,28 @@ function grouped<Item, Key>(
   return groups;
 }
 
-/** One note for each line, with everything that it changed. */
+/** One note for each line, with what it changed. */
 function changeNotes(changes: readonly Change[], wrong: readonly number[]): readonly Note[] {
   const byLine = grouped(changes, ({ line }) => line);
   return [...byLine].flatMap(([line, changed]) =>
     line === null
       ? []
-      : [
-          {
-            line,
-            kind: wrong.includes(line) ? 'harm' : 'changed',
-            pieces: changed.flatMap(({ name, was, now }, at) => [
-              at === 0 ? '' : ' · ',
-              { code: `me.${name}` },
-              ...(was === 'undefined' ? [] : [' was ', { strong: was }, ',']),
-              was === 'undefined' ? ' is now ' : ' now ',
-              { strong: now },
-            ]),
-          } as const,
-        ],
+      : [{ line, kind: wrong.includes(line) ? 'harm' : 'changed', pieces: changePieces(changed) } as const],
   );
+}
+
+function changePieces(changes: readonly Change[]): readonly Piece[] {
+  const shown = changes
+    .slice(0, MOST_CHANGES)
+    .flatMap(({ name, was, now }, at) => [
+      at === 0 ? '' : ' · ',
+      { code: `me.${name}` },
+      ...(was === 'undefined' ? [] : [' was ', { strong: was }, ',']),
+      was === 'undefined' ? ' is now ' : ' now ',
+      { strong: now },
+    ]);
+  const more = changes.length - MOST_CHANGES;
+  return more > 0 ? [...shown, ` · and ${more} more`] : shown;
 }
 
 /** What a line sent, and the reply below the last line. Equal messages share a note. */

@@ -32,7 +32,7 @@ export async function judge(
   onReport: (report: StageReport) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const report = (output: WriteOutput) => onReport(output as StageReport);
+  const report = (output: WriteOutput) => output && onReport(output as StageReport);
   await runTask(PROGRAMS, await inputFor({ type: 'judge', program, stages }), { signal, report });
 }
 

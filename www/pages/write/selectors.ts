@@ -65,11 +65,14 @@ export function verdictOf(state: State): Verdict {
   return searched === undefined ? { type: 'begun' } : { type: 'searching', report: searched, attempts };
 }
 
-/** The wrong step, if the reader looks at its call. */
+/** The wrong step, if the reader looks at its call. The calls of a long run take seconds to arrive, and until then its picture counts. */
 export function shownWrongStep(state: State): WrongStep | null {
   const [verdict, call] = [verdictOf(state), shownCall(state)];
   if (verdict.type !== 'broken' || shownRun(state) !== verdict.report.run?.text) return null;
   const step = verdict.report.wrongStep;
+  const { calls, watched, board, picture } = state;
+  if (step !== null && watched === null && calls?.text !== shownRun(state))
+    return board?.text === shownRun(state) && picture === board.first ? step : null;
   return step !== null && call?.seq === step.seq && call.server === step.server ? step : null;
 }
 

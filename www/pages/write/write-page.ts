@@ -253,13 +253,13 @@ class WritePage extends Page {
     if (by.every((part, at) => part === this.#markedBy[at])) return;
     this.#markedBy = by;
     const program = programOf(call === null ? '' : (shownRun(state) ?? '')) ?? state.judged;
-    const marks = mistake !== null ? marksOfMistake(mistake) : call && marksOfCall(call, wrong);
+    const marks = mistake !== null ? marksOfMistake(mistake) : marksOfCall(call, wrong);
     clearTimeout(this.#marking);
     // A run that plays passes some steps too quickly to be read.
     this.#marking = setTimeout(
       () => {
         if (this.#editor === null) return;
-        this.#marks = movedMarks(marks ?? NO_MARKS, program.trimEnd(), this.#editor.text.trimEnd());
+        this.#marks = movedMarks(marks, program.trimEnd(), this.#editor.text.trimEnd());
         this.#editor.mark(this.#marks);
         // After a pause in typing, the text stays where it is.
         if (state.isByHand || state.watched !== null || !this.#editor.hasFocus) this.#showMarks();

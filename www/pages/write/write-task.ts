@@ -32,9 +32,10 @@ export interface WriteInput {
   readonly task: OwnTask;
 }
 
-export type WriteOutput = Course | StageReport | readonly Call[];
+/** `null` says that a search goes on without news. A worker that says nothing for long is ended. */
+export type WriteOutput = Course | StageReport | readonly Call[] | null;
 
-/** Does a task piece by piece. The last value that it yields is the answer. */
+/** Does a task piece by piece. The last value that it yields is the answer, apart from `null`. */
 export async function* writeTask({ modules, task }: WriteInput): AsyncGenerator<WriteOutput> {
   load(modules);
   if (task.type === 'course') yield course();
@@ -46,7 +47,7 @@ export async function* writeTask({ modules, task }: WriteInput): AsyncGenerator<
  * As on the command line, the result is the first stage that fails. But the scenarios of all stages come before any search, because they take
  * no time. The search of a stage that has failed comes next, because the reader works on that one.
  */
-function* judged(program: string, stages: readonly number[]): Generator<StageReport> {
+function* judged(program: string, stages: readonly number[]): Generator<StageReport | null> {
   const begun: Judging[] = [];
   try {
     for (const stage of stages) {
@@ -72,11 +73,11 @@ function* judged(program: string, stages: readonly number[]): Generator<StageRep
 }
 
 /** The reports of one stage, until nothing is left to try. A failure is told again only if another run shows it. */
-function* searched(judging: Judging): Generator<StageReport> {
+function* searched(judging: Judging): Generator<StageReport | null> {
   let told = judging.found;
   for (let goesOn = true; goesOn; ) {
     goesOn = judging.advance(SLICE);
-    if (judging.passes || judging.found !== told) yield judging.report();
+    yield judging.passes || judging.found !== told ? judging.report() : null;
     told = judging.found;
   }
 }

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
-import type { Call, Course, StageReport } from '../../pages/write/exam.ts';
-import { openStage, shownCall, shownStage, verdictOf } from '../../pages/write/selectors.ts';
+import type { Call, Course, StageReport, WrongStep } from '../../pages/write/exam.ts';
+import { openStage, shownCall, shownStage, shownWrongStep, verdictOf } from '../../pages/write/selectors.ts';
 import { type Action, INITIAL_STATE, type State } from '../../pages/write/state.ts';
 import { update } from '../../pages/write/update.ts';
 import type { Panel } from '../../shell/storyboard.ts';
@@ -170,4 +170,13 @@ test('a picture leads to the call that caused it, even if another server was cal
     { type: 'called', calls: { text, list: [call(2, 1), call(4, 3), call(7, 2)] } },
   );
   expect(shownCall(told)?.server).toBe(3);
+});
+
+test('the line of a wrong step is known before the calls of its run have arrived', () => {
+  const report = { ...broken(1), wrongStep: { seq: 9, server: 3, line: 7 } as WrongStep };
+  const panel = { seq: 9, frame: {}, text: '', aside: null, highlight: NO_HIGHLIGHT, isHarm: true } as Panel;
+  const board = { text: report.run?.text ?? '', panels: [panel, panel], events: [[4], [9]], first: 1 };
+  const told = given(ran(typed(ran(begun, report), 'other'), report), { type: 'storyboardMade', board });
+  expect(shownWrongStep(told)?.line).toBe(7);
+  expect(shownWrongStep(given(told, { type: 'pictureChosen', at: 0 }))).toBeNull();
 });

@@ -99,6 +99,14 @@ describe('the marks of a call', () => {
     expect(text?.join('')).toBe('me.heard is now 2 · me.votedFor was 3, now 1');
   });
 
+  test('of a line that changes many places tell the first ones, and count the others', () => {
+    const change = (at: number) => ({ line: 3, name: `log[${at}]`, was: 'undefined', now: '{ term: 1 }' });
+    const { notes } = marksOfCall({ ...CALL, changes: Array.from({ length: 64 }, (_, at) => change(at)) });
+    const pieces = notes.find(({ kind }) => kind === 'changed')?.pieces ?? [];
+    expect(pieces).toContainEqual({ code: 'me.log[5]' });
+    expect(pieces.at(-1)).toBe(' · and 58 more');
+  });
+
   test('move with their lines', () => {
     const marks = marksOfCall(CALL);
     const longer = `// New\n${PROGRAM.replace('  me.votedFor = request.from;\n', '')}`;

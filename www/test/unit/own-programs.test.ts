@@ -32,7 +32,7 @@ beforeAll(() => {
 
 async function lastOf<T>(task: OwnTask): Promise<T> {
   let last: unknown;
-  for await (const found of writeTask({ modules, task })) last = found;
+  for await (const found of writeTask({ modules, task })) last = found ?? last;
   return last as T;
 }
 
@@ -115,4 +115,14 @@ test('the page names the same stage, sentence and run as the command line', asyn
   });
   const lines = run?.text.split('\nprogram\n')[0];
   expect(`${stage}\n${sentence}\n${lines}\n`).toBe(read('old-votes.txt'));
+});
+
+test('a search for harm says between its pieces that it goes on', async () => {
+  const program = COMPLETE.replace(/^.*me\.matchIndex\[peer\] = 0;\n/m, 'me.matchIndex[peer] ??= 0;\n');
+  const outputs = [];
+  for await (const output of writeTask({ modules, task: { type: 'judge', program, stages: [7] } })) {
+    outputs.push(output && (output as StageReport).state);
+    if (output === null) break;
+  }
+  expect(outputs.slice(-2)).toEqual(['failed', null]);
 });

@@ -2,7 +2,7 @@
 
 use crate::js::{self, Ask, Call, Change};
 use raft_scenario::Scenario;
-use raft_trace::{Effect, StepRule, WrongStep};
+use raft_trace::{Effect, StepRule, WorldTime, WrongStep};
 use serde::Serialize;
 
 /// The first step of a run that breaks a step rule.
@@ -54,18 +54,24 @@ impl WrongStepFrame {
     /// The step with its line. `run` is the scenario in which a program in JavaScript takes it.
     #[must_use]
     pub fn with_line(step: &WrongStep, run: &Scenario) -> WrongStepFrame {
-        let mut calls = js::calls(run, step.at);
-        calls.retain(|call| call.server == step.server.0 && call.seq <= step.cause.0);
-        let text = run.program.as_ref().map_or("", |program| &program.text);
         WrongStepFrame {
-            line: line_of(step, &calls, text),
+            line: line_of(step, run),
             ..step.into()
         }
     }
 }
 
-/// The line with the wrong effect. `calls` are those of the server up to the wrong step.
-fn line_of(step: &WrongStep, calls: &[Call], program: &str) -> Option<u32> {
+/// The calls of the server from this time up to the wrong step.
+fn calls_since(from: WorldTime, step: &WrongStep, run: &Scenario) -> Vec<Call> {
+    let mut calls = js::calls(run, from..=step.at);
+    calls.retain(|call| call.server == step.server.0 && call.seq <= step.cause.0);
+    calls
+}
+
+/// The line with the wrong effect.
+fn line_of(step: &WrongStep, run: &Scenario) -> Option<u32> {
+    let program = &run.program.as_ref()?.text;
+    let calls = calls_since(step.at, step, run);
     let call = &calls.iter().find(|call| call.seq == step.cause.0)?.record;
     let asked = |name| call.asked.iter().find(|asked| asked.name == name)?.line;
     let changed = |names: &[&str]| {
@@ -76,7 +82,7 @@ fn line_of(step: &WrongStep, calls: &[Call], program: &str) -> Option<u32> {
             matches!(step.effect, Effect::MatchIndex(_)) && line.contains("matchIndex")
         };
         let earlier = || {
-            calls
+            calls_since(WorldTime(0), step, run)
                 .iter()
                 .flat_map(|call| &call.record.changes)
                 .rfind(is_meant)?

@@ -1,21 +1,30 @@
 //! What a program has done in each call of a run, line by line. `host/watch.js` records it.
 
-use super::engine::watched_engine;
+use super::engine::watched_from;
 use raft_lab::Run;
 use raft_scenario::Scenario;
 use raft_trace::WorldTime;
 use serde::{Deserialize, Serialize};
+use std::ops::RangeInclusive;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Runs a scenario with a program in JavaScript until a time, and returns the first 10,000 calls of its functions. The run is the usual one, but
-/// much slower.
+/// Runs a scenario with a program in JavaScript, and returns the first 10,000 calls of its functions in a period. The run is the usual one, but
+/// much slower in that period.
 #[must_use]
-pub fn calls(scenario: &Scenario, until: WorldTime) -> Vec<Call> {
+pub fn calls(scenario: &Scenario, period: RangeInclusive<WorldTime>) -> Vec<Call> {
+    let (from, until) = period.into_inner();
+    let begun = Arc::new(AtomicBool::new(from.0 == 0));
     let mut scenario = scenario.clone();
     if let Some(program) = &mut scenario.program {
-        program.engine = Arc::new(watched_engine);
+        let begun = begun.clone();
+        program.engine = Arc::new(move |program| watched_from(program, begun.clone()));
     }
     let mut run = Run::new(&scenario);
+    if let Some(before) = from.0.checked_sub(1) {
+        run.until(WorldTime(before).min(scenario.ends_at()));
+        begun.store(true, Ordering::Relaxed);
+    }
     run.until(until.min(scenario.ends_at()));
     let mut calls: Vec<Call> = Vec::new();
     for line in run.console() {

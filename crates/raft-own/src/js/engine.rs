@@ -7,6 +7,8 @@ use crate::host::{Call, Effects, Failure, Function, Host, Mistake, Runner};
 use raft_scenario::{Engine, Program};
 use std::cell::RefCell;
 use std::rc::Rc;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The scripts that Vite makes of the folders `reader/` and `host/`.
 const READER: &str = script!("program-reader.js");
@@ -27,6 +29,8 @@ pub(super) struct Script {
     words: Box<[i32; WORDS]>,
     /// Why the program cannot even start, or was refused.
     unusable: Option<Error>,
+    /// A watched program waits for this before it says what it does.
+    waits_for: Option<Arc<AtomicBool>>,
 }
 
 /// A program that is read. Reading is our work, so it does not count towards the deadline of the program.
@@ -58,7 +62,14 @@ pub fn engine(program: &Program) -> Rc<dyn Engine> {
 /// [`calls`](super::calls) reads these lines.
 #[must_use]
 pub fn watched_engine(program: &Program) -> Rc<dyn Engine> {
-    Host::engine(program, Script::new(program, true))
+    watched_from(program, Arc::new(true.into()))
+}
+
+/// Like [`watched_engine`], but the program says nothing until `begun` is true. Until then it runs many times faster.
+pub(super) fn watched_from(program: &Program, begun: Arc<AtomicBool>) -> Rc<dyn Engine> {
+    let mut script = Script::new(program, true);
+    script.waits_for = Some(begun);
+    Host::engine(program, script)
 }
 
 impl Script {
@@ -73,6 +84,7 @@ impl Script {
             machine: Machine::new(&key, STEP_LIMIT),
             words: Box::new([0; WORDS]),
             unusable: None,
+            waits_for: None,
         };
         let read = (!script.machine.is_loaded()).then(|| script.read_once(key, &program.text, is_watched));
         Unloaded {
@@ -159,6 +171,13 @@ impl Runner for Script {
         printed: &mut Vec<String>,
     ) -> Result<(), Error> {
         self.usable()?;
+        if self
+            .waits_for
+            .take_if(|begun| begun.load(Ordering::Relaxed))
+            .is_some()
+        {
+            self.ask(call.function, &[wire::RECORD]);
+        }
         let json = wire::write(&mut self.words, state, call);
         let has_printed = match self.send(call.function, json.as_deref()) {
             Ok(text) => {

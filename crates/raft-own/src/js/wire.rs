@@ -29,6 +29,7 @@ pub(super) const COPY: i32 = 13;
 pub(super) const PRINTED: i32 = 14;
 pub(super) const STOPPED: i32 = 15;
 pub(super) const PROGRESS_LINES: i32 = 16;
+pub(super) const RECORD: i32 = 17;
 
 // The places of words in a call.
 const ARGUMENTS: usize = 4;

@@ -33,7 +33,7 @@ import {
   writeVotes,
 } from './state.js';
 import { unpack } from './values.js';
-import { endRecord, startWatching, watched } from './watch.js';
+import { endRecord, startRecording, startWatching, watched } from './watch.js';
 
 // The same operations as in `wire.rs`.
 const VOTE_ARRIVES = 4;
@@ -41,6 +41,7 @@ const START = 12;
 const COPY = 13;
 const PRINTED = 14;
 const STOPPED = 15;
+const RECORD = 17;
 
 const servers = [];
 /** The functions of the program, by their operations. */
@@ -128,7 +129,7 @@ const NO_ARGUMENTS = { entries: undefined, own: undefined, ownOfReply: undefined
 
 function call(json) {
   const operation = words[1];
-  if (operation > COPY) return afterwards(operation);
+  if (operation > COPY) return operation === RECORD ? startRecording() : afterwards(operation);
   const server = servers[words[2]];
   const args = json === undefined ? NO_ARGUMENTS : unpack(json);
   const run = program[operation];

@@ -9,22 +9,36 @@ import { logChanges, now } from './server.js';
 // Watching takes steps, and a call has only so many. Beyond these limits, the rest of a call is one change without a line.
 const MOST_LINES = 2000;
 const MOST_EFFORT = 200_000;
+/** Deeper parts of a value are not shown. */
+const MOST_DEPTH = 3;
+/** Of more entries in a message, only the first two and the last one are shown. */
+const MOST_ENTRIES = 5;
 
+/** Recording is slow, so it begins only when Rust asks for it. */
+let isRecording = false;
 /** What is recorded at the moment. */
 let call;
 /** The line that runs. */
 let line = null;
 /** How many values the host has looked at in this call. */
 let effort = 0;
-/** The state as it was last looked at: its fields as JavaScript, the places of its lists, and its log. */
+/** The state as it was last looked at: its `parts` as JavaScript, its `shape`, and its log. */
 let seen;
+
+/** Stands for entries that are not shown. */
+class Gap {
+  constructor(count) {
+    this.count = count;
+  }
+}
 
 function literal(value, depth = 0) {
   effort++;
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'function') return 'a function';
   if (typeof value !== 'object' || value === null) return String(value);
-  if (depth > 3) return '…';
+  if (value instanceof Gap) return `… ${value.count} more`;
+  if (depth > MOST_DEPTH) return '…';
   const inner = (item) => literal(item, depth + 1);
   if (value instanceof Set) return `new Set([${[...value].map(inner).join(', ')}])`;
   if (value instanceof Map) return `new Map([${[...value].map(inner).join(', ')}])`;
@@ -32,6 +46,37 @@ function literal(value, depth = 0) {
   const defined = Object.keys(value).filter((name) => value[name] !== undefined);
   const fields = defined.map((name) => `${name}: ${inner(value[name])}`);
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
+}
+
+/** A message as JavaScript, with a long list of entries shortened. */
+function message(fields) {
+  const entries = fields?.entries;
+  if (!Array.isArray(entries) || entries.length <= MOST_ENTRIES) return literal(fields);
+  const shown = [entries[0], entries[1], new Gap(entries.length - 3), entries.at(-1)];
+  return literal({ ...fields, entries: shown });
+}
+
+/** The values in an object. The log has its own comparison. */
+function contents(object, depth) {
+  if (object === now.fields.log || depth > MOST_DEPTH + 1) return [];
+  if (object instanceof Map) return [...object.keys(), ...object.values()];
+  return object instanceof Set ? [...object] : Object.values(object);
+}
+
+/** What an object holds now, and the shapes of the objects among that. Most lines change nothing, and a shape shows that without any text. */
+function shapeOf(object, depth = 0) {
+  const values = contents(object, depth);
+  effort += values.length;
+  const inner = values.filter((value) => typeof value === 'object' && value !== null);
+  return { object, depth, values, inner: inner.map((value) => shapeOf(value, depth + 1)) };
+}
+
+function isUnchanged({ object, depth, values, inner }) {
+  const present = contents(object, depth);
+  effort += present.length / 4;
+  if (present.length !== values.length) return false;
+  for (let i = 0; i < values.length; i++) if (present[i] !== values[i]) return false;
+  return inner.every(isUnchanged);
 }
 
 /** The parts of the state but the log, by their names. A reader wants to know which place of a list has changed. */
@@ -60,13 +105,18 @@ function lookAtLog() {
   [seen.log, seen.logChanges] = [log.slice(), logChanges];
 }
 
-function look() {
+function lookAtFields() {
+  if (isUnchanged(seen.shape)) return;
   const parts = partsOfState();
   for (const name in { ...seen.parts, ...parts }) {
     const [was = 'undefined', now = 'undefined'] = [seen.parts[name], parts[name]];
     if (was !== now) call.changes.push({ line, name, was, now });
   }
-  seen.parts = parts;
+  [seen.parts, seen.shape] = [parts, shapeOf(now.fields)];
+}
+
+function look() {
+  lookAtFields();
   lookAtLog();
 }
 
@@ -101,7 +151,7 @@ function begin(name, got) {
   call = {
     name,
     from: isMessage ? got.from : null,
-    argument: got === undefined ? '' : literal(isMessage ? Object.fromEntries(fields) : got),
+    argument: got === undefined ? '' : isMessage ? message(Object.fromEntries(fields)) : literal(got),
     returned: '',
     firstLine: null,
     lastLine: null,
@@ -112,7 +162,7 @@ function begin(name, got) {
     printed: [],
   };
   [line, effort] = [null, 0];
-  seen = { parts: partsOfState(), log: now.log.slice(), logChanges };
+  seen = { parts: partsOfState(), shape: shapeOf(now.fields), log: now.log.slice(), logChanges };
 }
 
 /** Prints the call that is recorded, if there is one. */
@@ -125,10 +175,16 @@ export function endRecord() {
   output.lines.push(JSON.stringify({ ...done, firstLine: done.lines[0] ?? null }));
 }
 
+/** All later calls are recorded. */
+export function startRecording() {
+  isRecording = true;
+}
+
 /** The function of the program with this name, recorded. */
 export const watched =
   (name, run) =>
   (me, ...args) => {
+    if (!isRecording) return run(me, ...args);
     begin(name, args[0]);
     const returned = run(me, ...args);
     if (returned !== undefined) call.returned = literal(returned);
@@ -148,7 +204,7 @@ export function startWatching() {
     raftLeave,
     send(to, kind, fields) {
       send(to, kind, fields);
-      call?.sent.push({ line, to, kind, fields: literal(fields) });
+      call?.sent.push({ line, to, kind, fields: message(fields) });
     },
     save: recorded('save', save),
     resetElectionTimer: recorded('resetElectionTimer', resetElectionTimer),
