@@ -1,4 +1,4 @@
-// Small pictures of a run that breaks a rule: at most four, with the events that they show.
+// The pictures of a run that breaks a rule: at most four, with the events that they show.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { lastIndexOf } from '../../diagrams/logs/layout.ts';
@@ -13,9 +13,9 @@ import type { WrongStep } from './exam.ts';
 import type { Storyboard } from './state.ts';
 
 const MOST_PICTURES = 4;
-/** The size for which a picture is drawn, and the part of it above the legend. The page scales it. */
-const PICTURE: Size = { width: 352, height: 290 };
-const VISIBLE = '0 0 352 268';
+/** The size for which the cluster is drawn. The page scales it, and leaves out the legend. */
+const PICTURE: Size = { width: 480, height: 270 };
+const LEGEND_HEIGHT = 22;
 /** The room for one log entry. The names take one more column, and indexes and legend one more row. */
 const CELL: Size = { width: 60, height: 40 };
 const FEWEST_COLUMNS = 4;
@@ -64,21 +64,19 @@ function withCauses(session: Session, seq: number): readonly number[] {
   return found;
 }
 
-/** The pictures as buttons. The chosen one decides which call the program shows. Four logs would be too small, so only the chosen one is drawn. */
+/** A button for each picture. Only the chosen one is drawn, because four would be too small. It also decides which call the program shows. */
 export function frames(
   panels: readonly Panel[],
   chosen: number,
   choose: (at: number) => void,
 ): TemplateResult {
   const columns = logColumns(panels);
-  const picture = (panel: Panel, at: number) => {
-    if (columns === null) return drawing(clusterPicture(panel));
-    return at === chosen ? drawing(logsPicture(panel, columns)) : nothing;
-  };
-  return html`<ol class="frames ${columns === null ? `of-${panels.length}` : 'of-logs'}" aria-label="The shortest run that breaks the rule">${panels.map(
+  const picture = (panel: Panel) =>
+    drawing(columns === null ? clusterPicture(panel) : logsPicture(panel, columns));
+  return html`<ol class="frames" aria-label="The shortest run that breaks the rule">${panels.map(
     (panel, at) => html`<li class=${panel.isHarm ? 'harm' : ''}>
       <button type="button" aria-pressed=${at === chosen} @click=${() => choose(at)}>
-        ${picture(panel, at)}
+        ${at === chosen ? picture(panel) : nothing}
         <span class="told"><b>${at + 1}</b> ${panel.text}</span>
       </button></li>`,
   )}</ol>`;
@@ -102,5 +100,5 @@ function logsPicture(panel: Panel, columns: number): TemplateResult {
 
 function clusterPicture({ frame, highlight }: Panel): TemplateResult {
   const cluster = stillCluster({ frame: { ...frame, clients: [], lost: [] }, highlight }, PICTURE);
-  return html`<svg class="visible" viewBox=${VISIBLE}>${cluster}</svg>`;
+  return html`<svg class="visible" viewBox="0 0 ${PICTURE.width} ${PICTURE.height - LEGEND_HEIGHT}">${cluster}</svg>`;
 }
