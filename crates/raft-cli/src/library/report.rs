@@ -2,8 +2,10 @@
 
 use super::search::{Coverage, Search};
 use crate::out::safe;
+use raft_import::Check;
 use raft_own::pipe::library::{Alarm, Kind, Outcome};
 use raft_scenario::Scenario;
+use raft_trace::Property;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -161,26 +163,32 @@ fn coverage(
         gaps,
     }: &Coverage,
 ) -> Vec<String> {
-    let names: Vec<&str> = checked.iter().map(|check| check.name()).collect();
-    let mut never: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    for (check, needs) in lacking.iter().filter(|(check, _)| !checked.contains(check)) {
-        let needs = if *needs == "`read`" {
-            "an answered read"
-        } else {
-            needs
+    let always = checked.keys().filter(|check| !lacking.contains_key(check));
+    let names: Vec<&str> = always.map(|check| check.name()).collect();
+    let mut lacks: BTreeMap<(u64, &str), Vec<&str>> = BTreeMap::new();
+    for (check, needs) in lacking {
+        // The reads of a library are no field that an adapter could add.
+        let needs = match check {
+            Check::Property(Property::ReadFreshness) => "an answered read",
+            _ => needs,
         };
-        never.entry(needs).or_default().push(check.name());
+        let runs = checked.get(check).copied().unwrap_or_default();
+        lacks.entry((runs, needs)).or_default().push(check.name());
     }
-    let never = never
-        .iter()
-        .map(|(needs, names)| format!("Not checked without {needs}: {}", names.join(", ")));
+    let lacks = lacks.iter().map(|((runs, needs), names)| match runs {
+        0 => format!("Not checked without {needs}: {}", names.join(", ")),
+        _ => format!(
+            "Checked in only {runs} of the runs, because the others lack {needs}: {}",
+            names.join(", ")
+        ),
+    });
     let gaps = gaps
         .iter()
         .map(|(sentence, runs)| format!("Not all was judged in {runs} of the runs. {sentence}"));
     let never_at_all = "Not checked: changes of the members, and the values that clients get".into();
     [format!("Checked: {}", names.join(", "))]
         .into_iter()
-        .chain(never)
+        .chain(lacks)
         .chain(gaps)
         .chain([never_at_all])
         .collect()

@@ -4,7 +4,7 @@ use crate::progress::StatusLine;
 use raft_import::Check;
 use raft_own::pipe::library::{Adapter, Kind, Outcome};
 use raft_scenario::Scenario;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::mpsc::channel;
@@ -24,10 +24,11 @@ pub(super) struct Search {
     pub(super) coverage: Coverage,
 }
 
-/// What was judged in any run, and what was not.
+/// What the runs have judged, and what not.
 #[derive(Default)]
 pub(super) struct Coverage {
-    pub(super) checked: BTreeSet<Check>,
+    /// The checks that were made, each with its number of runs.
+    pub(super) checked: BTreeMap<Check, u64>,
     /// The checks that a run did not allow, each with what it lacked.
     pub(super) lacking: BTreeMap<Check, &'static str>,
     /// The first sentence about a part of a run that was not judged, and the number of such runs.
@@ -146,7 +147,9 @@ impl Search {
             lacking,
             gaps,
         } = later.coverage;
-        self.coverage.checked.extend(checked);
+        for (check, runs) in checked {
+            *self.coverage.checked.entry(check).or_default() += runs;
+        }
         self.coverage.lacking.extend(lacking);
         if let Some((sentence, runs)) = gaps {
             self.coverage.gaps.get_or_insert((sentence, 0)).1 += runs;
@@ -157,7 +160,7 @@ impl Search {
 impl Coverage {
     pub(super) fn of(Outcome { trace, .. }: &Outcome) -> Coverage {
         Coverage {
-            checked: trace.coverage.checked.iter().copied().collect(),
+            checked: trace.coverage.checked.iter().map(|check| (*check, 1)).collect(),
             lacking: trace.coverage.lacking.iter().copied().collect(),
             gaps: trace.gaps.first().map(|gap| (gap.clone(), 1)),
         }

@@ -58,6 +58,18 @@ fn the_core_raises_no_alarm_and_the_verdict_says_what_was_checked() {
 }
 
 #[test]
+fn a_check_that_only_some_runs_allow_is_told_with_their_number() {
+    let late_read = "raft 1;servers 3;set client-retry 100ms;@150ms C1 get x read-index;@330ms end";
+    let (_, text) = with(&core(""), &["hunt", late_read, "--seeds", "1..8"]);
+    let lines: Vec<&str> = text
+        .lines()
+        .filter(|line| line.contains("ReadFreshness"))
+        .collect();
+    let only = "Checked in only 4 of the runs, because the others lack an answered read: ReadFreshness";
+    assert_eq!(lines, [only]);
+}
+
+#[test]
 fn a_find_is_short_and_becomes_a_test_of_the_repair() {
     let (broken, page) = (core("up-to-date-vote"), temporary("find.html"));
     let (status, found) = with(&broken, &["hunt", "--html", &page.to_string_lossy()]);
