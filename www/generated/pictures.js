@@ -7175,8 +7175,13 @@ ${lines.join("\n")}
 		const [failure] = replay.run.failures;
 		return failure ? {
 			...showFailure(replay, state, failure),
-			tab: failure.index === null ? "cluster" : "logs"
+			tab: tabFor(failure)
 		} : state;
+	}
+	/** The view that shows a failure. No diagram has a read, so its lines do. */
+	function tabFor({ property, index }) {
+		if (property === "ReadFreshness") return "lines";
+		return index === null ? "cluster" : "logs";
 	}
 	function update(replay, state, action) {
 		const at = replay.stepAt(state.atUs);

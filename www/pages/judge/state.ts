@@ -65,9 +65,13 @@ export function initialState(replay: Replay): State {
     continues: false,
   };
   const [failure] = replay.run.failures;
-  return failure
-    ? { ...showFailure(replay, state, failure), tab: failure.index === null ? 'cluster' : 'logs' }
-    : state;
+  return failure ? { ...showFailure(replay, state, failure), tab: tabFor(failure) } : state;
+}
+
+/** The view that shows a failure. No diagram has a read, so its lines do. */
+function tabFor({ property, index }: Failure): Tab {
+  if (property === 'ReadFreshness') return 'lines';
+  return index === null ? 'cluster' : 'logs';
 }
 
 export function update(replay: Replay, state: State, action: Action): State {

@@ -316,6 +316,7 @@ test('a stale read is a step, and a failed test opens at its failure', async () 
     { s: 1, read: 7, answered: 1 },
   );
   expect(sentenceOf(replay, failureOf(replay).step)).toBe('S1 answers read 7 from its state at index 1.');
+  expect(initialState(replay).tab).toBe('lines');
   const line = (term: number) => JSON.stringify({ s: 1, term, role: 'candidate' });
   const failed = await read(`${line(1)}\npanic: now\n${line(2)}`);
   expect(failed.stepAt(initialState(failed).atUs)).toBe(0);
