@@ -70,6 +70,14 @@ test.each(PUBLISHED_LINKS.map((line) => line.split(' ')))(
   },
 );
 
+test('a link to a moment that takes too long to reach says that the page has stopped earlier', async () => {
+  let now = 0;
+  const slowClock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 1000));
+  const { refusals } = await openLink('raft+1/0ms+load+C1+put+every+10ms/at=3000000ms');
+  slowClock.mockRestore();
+  expect(refusals).toEqual([expect.stringContaining('the page has stopped earlier')]);
+});
+
 test('a link for five servers and twenty commands is at most 700 characters long', async () => {
   const commands = Array.from(
     { length: 20 },
