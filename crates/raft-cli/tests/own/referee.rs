@@ -145,6 +145,44 @@ fn a_no_op_single_entries_and_empty_heartbeats_pass() {
 }
 
 #[test]
+fn other_correct_designs_pass_the_stage_that_could_take_them_for_wrong() {
+    let noop = |command| {
+        format!("  me.reads = [];\n  me.log.push({{ term: me.currentTerm, command: {command} }});\n")
+    };
+    let designs = [
+        ("5", with("  me.reads = [];\n", &noop("'no-op'"))),
+        ("5", with("  me.reads = [];\n", &noop("''"))),
+        // A refusal sends the leader back to the last committed entry.
+        (
+            "8",
+            with(
+                "Math.max(committed, Math.min(prevLogIndex, me.log.length))",
+                "committed",
+            ),
+        ),
+        (
+            "12",
+            with(
+                "me.log = Array(lastIncludedIndex).fill(null);",
+                "me.log = [];\n    while (me.log.length < lastIncludedIndex) me.log.push(null);",
+            ),
+        ),
+    ];
+    for (stage, program) in designs {
+        let (status, text) = own("design", &program, stage);
+        assert_eq!(status, 0, "{text}");
+    }
+}
+
+#[test]
+fn a_leader_that_always_sends_its_whole_log_misses_a_goal() {
+    let program = with("(me.nextIndex[peer] ?? 1) - 1", "0");
+    let (status, text) = own("whole-log", &program, "8");
+    let says = "the whole log again and again. But S1 has all 64 entries, and the last message to it has 64.";
+    assert!(status == 1 && text.contains(says), "{text}");
+}
+
+#[test]
 fn a_flaw_counts_even_if_its_run_does_not_show_it_again() {
     let right = Program::new(&solution(LAST).program, false, raft_own::js::engine);
     let wrong = with(

@@ -5,7 +5,7 @@ use raft_core::{Body, Index, NodeId, Output, Payload, Role};
 use raft_lab::Run;
 use raft_scenario::{ConsoleLine, Expect, Expected, Fact, Scenario};
 use raft_trace::{ClusterState, Outcome, Referee, ServerState, Step, Violation, WorldTime, WrongStep};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What became of a program in a run.
 #[derive(Clone, Debug, Default)]
@@ -46,12 +46,23 @@ struct Goal {
     refute: fn(&Watched) -> Option<String>,
 }
 
-const GOALS: [Goal; 3] = [
+const GOALS: [Goal; 4] = [
     Goal {
         stage: 5,
         at: WorldTime(1_000_000),
         wish: "Every log should have the three commands that the leader got, each once, and not the one that a follower got.",
         refute: |watched| watched.run.state().servers.iter().find_map(other_commands),
+    },
+    Goal {
+        stage: 8,
+        at: WorldTime(2_400_000),
+        wish: "When a follower has all entries, the leader should not send the whole log again and again.",
+        refute: |watched| {
+            [1, 3]
+                .map(NodeId)
+                .into_iter()
+                .find_map(|id| sent_in_vain(watched, id))
+        },
     },
     Goal {
         stage: 11,
@@ -88,16 +99,24 @@ fn other_commands(server: &ServerState) -> Option<String> {
             Payload::Command(command) => Some(String::from_utf8_lossy(command.as_bytes())),
             _ => None,
         });
-    // `C1.7 put x=1`
+    // A client sends `C1.7 put x=1`. Any other text is a no-op.
     let writes: Vec<String> = commands
-        .map(|text| text.rsplit(' ').next().unwrap_or_default().into())
+        .filter_map(|text| Some(text.split_once(" put ")?.1.into()))
         .collect();
     let found = if writes.is_empty() {
-        "no command".into()
+        "no command of a client".into()
     } else {
         writes.join(", ")
     };
     (writes != ["x=1", "x=2", "x=3"]).then(|| format!("the log of {} has {found}", server.id))
+}
+
+/// S2 leads at the end of stage 8.
+fn sent_in_vain(watched: &Watched, follower: NodeId) -> Option<String> {
+    let end_of = |id| Some(watched.referee.memory(id)?.log.last_index().0);
+    let (end, sent) = (end_of(follower)?, *watched.last_sent.get(&follower)?);
+    (end == end_of(NodeId(2))? && sent > end / 2)
+        .then(|| format!("{follower} has all {end} entries, and the last message to it has {sent}"))
 }
 
 /// A run with a referee.
@@ -106,6 +125,8 @@ struct Watched {
     referee: Referee,
     /// Each follower with each `prevLogIndex` that it has refused.
     refusals: BTreeSet<(NodeId, Index)>,
+    /// The number of entries in the last AppendEntries to each server.
+    last_sent: BTreeMap<NodeId, u64>,
 }
 
 impl Watched {
@@ -116,6 +137,7 @@ impl Watched {
             for step in self.run.take_steps() {
                 self.refusals
                     .extend(refused(&step).map(|index| (step.server, index)));
+                self.last_sent.extend(step.outputs.iter().filter_map(appended));
                 self.referee.judge(step);
             }
         }
@@ -136,6 +158,17 @@ fn refused(step: &Step) -> Option<Index> {
     })
 }
 
+/// The receiver of an AppendEntries, and its number of entries.
+fn appended(output: &Output) -> Option<(NodeId, u64)> {
+    let (Output::Send(message) | Output::SendWhenDurable(message)) = output else {
+        return None;
+    };
+    match &message.body {
+        Body::AppendEntries { entries, .. } => Some((message.to, entries.len() as u64)),
+        _ => None,
+    }
+}
+
 impl Stage {
     /// Runs the program through the scenario of the stage.
     #[must_use]
@@ -154,6 +187,7 @@ impl Stage {
             run: Run::new(scenario),
             referee: Referee::default(),
             refusals: BTreeSet::new(),
+            last_sent: BTreeMap::new(),
         };
         watched.run.record_steps();
         let end = scenario.ends_at();

@@ -70,8 +70,9 @@ const SET = {
     else number(value);
   },
   log(value) {
-    if (!Array.isArray(value) || ((value[0] ?? null) !== null && value[0].term !== 0) || value.length === 0)
-      fail(PLACE_0);
+    if (!Array.isArray(value) || ((value[0] ?? null) !== null && value[0].term !== 0)) fail(PLACE_0);
+    // For a snapshot, a program may begin with an empty list. `finishLog` checks what it has made of that.
+    if (value.length === 0 && during.installed === undefined) fail(PLACE_0);
     changed(now.log.length);
   },
   commitIndex(value) {
