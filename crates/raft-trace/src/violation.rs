@@ -360,7 +360,7 @@ impl fmt::Display for Evidence {
                 match term {
                     Some(term) if term != other_term => write!(f, "one of term {} there.", term.0),
                     Some(_) => f.write_str("a different one there."),
-                    None => f.write_str("that index without having an entry there."),
+                    None => f.write_str("that index without having written an entry there."),
                 }
             }
             other => other.of_promises(f),

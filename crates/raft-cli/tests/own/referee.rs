@@ -167,10 +167,57 @@ fn other_correct_designs_pass_the_stage_that_could_take_them_for_wrong() {
                 "me.log = [];\n    while (me.log.length < lastIncludedIndex) me.log.push(null);",
             ),
         ),
+        // The leader tells a server that it has been removed.
+        (
+            "14",
+            with(
+                "  const old = me.peers;\n  me.log.push({ term: me.currentTerm, servers });\n  save();\n",
+                "  const old = me.peers;\n  me.log.push({ term: me.currentTerm, servers });\n  save();\n  for (const peer of old) replicate(me, peer);\n",
+            ),
+        ),
     ];
     for (stage, program) in designs {
         let (status, text) = own("design", &program, stage);
         assert_eq!(status, 0, "{text}");
+    }
+}
+
+#[test]
+fn rare_mistakes_are_found_without_a_random_run() {
+    let late_snapshot = with(
+        "lastIncludedIndex <= me.commitIndex",
+        "lastIncludedIndex <= (me.snapshot?.lastIncludedIndex ?? 0)",
+    );
+    let skips_entries = with(
+        "  if (me.log[prevLogIndex]?.term !== prevLogTerm) {",
+        "  if (me.log[prevLogIndex] === null) return { term: me.currentTerm, success: true };\n  if (me.log[prevLogIndex]?.term !== prevLogTerm) {",
+    );
+    let counts_itself = with(
+        "!servers.includes(me.id)) return;",
+        "false) return;\n  me.hasLeft = !servers.includes(me.id);",
+    )
+    .replace("(me.peers.length + 1) / 2", "(me.peers.length + !me.hasLeft) / 2")
+    .replace("holders.length + 1", "holders.length + !me.hasLeft")
+    .replace("index: me.log.length - 1, heard", "index: me.commitIndex, heard");
+    let keeps_lost_change = with(
+        "me.snapshot = { lastIncludedIndex,",
+        "me.snapshot = { peers: me.peers, lastIncludedIndex,",
+    )
+    .replace(
+        "(me.peers.length + 1)",
+        "((me.snapshot?.peers ?? me.peers).length + 1)",
+    );
+    for (program, stage, rule) in [
+        (late_snapshot, 12, CommitNeverFalls),
+        (skips_entries, 12, LogAsSent),
+        (counts_itself, 14, ReadConfirmed),
+        (keeps_lost_change, 14, LeaderHasVotes),
+    ] {
+        let exam = examined(&program, stage, 0);
+        assert_eq!(
+            exam.judged().wrong_step.as_ref().map(|step| step.rule),
+            Some(rule)
+        );
     }
 }
 

@@ -6,6 +6,7 @@ use raft_hunt::{Flaw, Standard, Theme, Toured, Tried, tour, try_around, try_prog
 use raft_lab::Run;
 use raft_scenario::{Command, ConsoleLine, Program, Scenario, Timed};
 use raft_trace::StepRule;
+use std::collections::VecDeque;
 
 /// How many steps of the simulation the search for harm may take.
 const HARM_STEPS: u64 = 60_000;
@@ -19,8 +20,8 @@ pub(super) struct Search {
     themes: &'static [Theme],
     standard: Standard,
     aim: Aim,
-    /// The scenario of the stage, if it is worth a look before the random runs.
-    first: Option<Scenario>,
+    /// The runs before the random ones: the scenario of the stage if it is worth a look, and its traps.
+    first: VecDeque<Scenario>,
     /// The seeds of different stages differ.
     stage: u64,
     runs: u64,
@@ -41,9 +42,9 @@ impl Search {
         let most = stage.runs(runs);
         let may_stick = !judged.missed.is_empty();
         let mut search = Search::new(stage, stage.standard(), Aim::Flaw { most, may_stick });
-        search
-            .first
-            .take_if(|_| judged.wrong_step.is_none() && judged.violations.is_empty());
+        if judged.wrong_step.is_none() && judged.violations.is_empty() {
+            search.first.pop_front();
+        }
         search
     }
 
@@ -67,7 +68,10 @@ impl Search {
             themes: stage.themes(),
             standard,
             aim,
-            first: Some(stage.scenario.clone()),
+            first: [stage.scenario.clone()]
+                .into_iter()
+                .chain(stage.traps())
+                .collect(),
             stage: stage.number as u64,
             runs: 0,
             steps: 0,
@@ -98,7 +102,7 @@ impl Search {
     }
 
     pub(super) fn is_exhausted(&self) -> bool {
-        self.first.is_none()
+        self.first.is_empty()
             && match self.aim {
                 Aim::Flaw { most, .. } => self.runs >= most,
                 Aim::Harm(..) => self.steps >= HARM_STEPS || self.themes.is_empty(),
@@ -106,7 +110,7 @@ impl Search {
     }
 
     fn try_next(&mut self) -> Option<(Flaw, Scenario)> {
-        if let Some(scenario) = self.first.take() {
+        if let Some(scenario) = self.first.pop_front() {
             return self.flaw_in(scenario);
         }
         self.runs += 1;

@@ -22,6 +22,13 @@ const SCENARIOS: [&str; 14] = [
     include_str!("../../../../scenarios/own/14-members.raft"),
 ];
 
+/// Runs that a random search seldom finds, with their stages. They have no goals, because a correct program may refuse what happens in them.
+const TRAPS: [(usize, &str); 3] = [
+    (12, include_str!("traps/late-snapshot.raft")),
+    (14, include_str!("traps/leaving-leader-reads.raft")),
+    (14, include_str!("traps/lost-change-in-snapshot.raft")),
+];
+
 /// From this stage on, a program saves its state itself. Before, the world does so after each call.
 pub const SAVES_ITSELF: usize = 9;
 
@@ -142,6 +149,15 @@ impl Stage {
     pub(super) fn standard(&self) -> Standard {
         let is_taught = |rule: &StepRule| stage_of(*rule) <= self.taught;
         Standard::of(StepRule::ALL.iter().copied().filter(is_taught))
+    }
+
+    /// The traps of this stage, with its program.
+    pub(super) fn traps(&self) -> impl Iterator<Item = Scenario> {
+        let own = TRAPS.iter().filter(|(stage, _)| *stage == self.number);
+        own.map(|(_, text)| Scenario {
+            program: self.scenario.program.clone(),
+            ..Scenario::parse(text).expect("the scenario of a trap")
+        })
     }
 
     fn random_runs(&self) -> (u64, &'static [Theme]) {

@@ -401,7 +401,9 @@ impl<'a> Effects<'a> {
     /// The program sends a request.
     pub fn send(&mut self, to: &Value, kind: &str, fields: Fields<'_>) -> Result<(), Mistake> {
         let from = self.state.id;
-        let peer = self.server(to).filter(|peer| *peer != from);
+        // Also one that is no member: a leader may tell a server of its removal.
+        let exists = |peer: &NodeId| (1..=self.state.servers).contains(&peer.0);
+        let peer = to.server().filter(exists).filter(|peer| *peer != from);
         let to = peer.ok_or_else(|| Mistake::Receiver(to.clone()))?;
         let (term, body) = messages::request(kind, &self.state.log, fields)?;
         match &body {

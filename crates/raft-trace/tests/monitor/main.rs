@@ -451,7 +451,7 @@ fn a_server_commits_what_it_does_not_have() {
     run.append(2, 1, &[(1, "a")]).commit(2, 2);
     assert_eq!(
         run.figure_3()[0].to_string(),
-        "StateMachineSafety is violated: S1 committed an entry of term 1 at index 2, but S2 committed that index without having an entry there."
+        "StateMachineSafety is violated: S1 committed an entry of term 1 at index 2, but S2 committed that index without having written an entry there."
     );
 }
 

@@ -100,10 +100,13 @@ function sendInstallSnapshot(fields) {
   writeOwnFields(fields, FIELDS_OF.InstallSnapshot);
 }
 
+/** A server that is no member can still get an answer. After a change of members it can also be told of its removal, and Rust checks that it exists. */
+const mayHaveLeft = (peer) =>
+  peer > 0 && (peer === now.sender || (now.namesServers && peer === (peer | 0) && peer !== now.fields.id));
+
 export function send(peer, kind, fields) {
   if (now.namesServers) writeLog();
-  // The sender of a message gets an answer even if it has left.
-  const isKnown = (now.peers ?? findPeers()).includes(peer) || (peer === now.sender && peer > 0);
+  const isKnown = (now.peers ?? findPeers()).includes(peer) || mayHaveLeft(peer);
   if (isKnown && kind === 'AppendEntries' && fields && sendUsual(peer, fields)) return;
   word(SEND);
   if (isKnown) word(peer);
