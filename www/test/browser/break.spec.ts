@@ -1,6 +1,6 @@
 // The page "Break Raft".
 
-import { accessibilityProblems, expect, test } from './page.ts';
+import { accessibilityProblems, expect, freshTest, test } from './page.ts';
 
 test('a reader switches a rule off, sees the disaster and plays it', async ({ page }) => {
   await page.goto('./?break');
@@ -33,7 +33,7 @@ test('the page is accessible, also with the keyboard and on a phone', async ({ p
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
-test('the page searches without workers where they are not allowed @slow', async ({ page }) => {
+freshTest('the page searches without workers where they are not allowed @slow', async ({ page }) => {
   await page.addInitScript(() => {
     window.Worker = class {
       constructor() {

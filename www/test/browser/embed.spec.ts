@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { hosts } from './hosts.ts';
-import { expect, scenarioTitle, test } from './page.ts';
+import { expect, freshTest, scenarioTitle, test } from './page.ts';
 
 const embedded = (page: Page, id: string) => page.locator(`raft-playground#${id}`);
 
@@ -74,7 +74,7 @@ test('the single-file element makes no further requests', async ({ page }) => {
   close();
 });
 
-test('an embedded element sends events to its page and links to the playground', async ({ page }) => {
+freshTest('an embedded element sends events to its page and links to the playground', async ({ page }) => {
   const { blog, close } = await hosts();
   await page.addInitScript(() => {
     const events: { type: string; detail: Record<string, unknown> }[] = [];
@@ -143,7 +143,7 @@ const addElement = (page: Page, attributes: Record<string, string>, text = '') =
     [attributes, text] as const,
   );
 
-test('commands cause events at once, and playback leaves out no event', async ({ page }) => {
+freshTest('commands cause events at once, and playback leaves out no event', async ({ page }) => {
   const { empty, close } = await hosts();
   const events = await recordEvents(page);
   await page.goto(empty);
@@ -319,7 +319,7 @@ test('the scenario can be a code block or paragraphs, as Markdown makes them', a
   close();
 });
 
-test('paper shows playgrounds that nobody has scrolled to', async ({ page }) => {
+freshTest('paper shows playgrounds that nobody has scrolled to', async ({ page }) => {
   const { empty, close } = await hosts();
   await page.addInitScript(() => {
     const { instantiateStreaming } = WebAssembly;

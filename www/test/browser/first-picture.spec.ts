@@ -2,7 +2,7 @@
 
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { expect, hold, rendered, sample, test, usedWorkbench } from './page.ts';
+import { expect, hold, rendered, sample, freshTest as test, usedWorkbench } from './page.ts';
 import { strict } from './policy.mjs';
 
 test.use({ isFirstVisit: true });

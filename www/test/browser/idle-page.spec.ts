@@ -1,7 +1,7 @@
 // A page on which nothing changes uses no processor time: it requests no frames and sets no timers while it is paused or hidden.
 
 import type { Page } from '@playwright/test';
-import { expect, leader, open, openEditor, playUntil, test } from './page.ts';
+import { expect, leader, open, openEditor, playUntil, freshTest as test } from './page.ts';
 
 /** Counts the frames and timers that the page requests. */
 const counting = (page: Page): Promise<unknown> =>

@@ -1,5 +1,6 @@
 // Links to a run: opening them, updating the address, going back, and links with errors.
 
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { chooseScenario, expect, open, scenarioTitle, server, test, timeMs } from './page.ts';
 
@@ -56,8 +57,8 @@ test('a program that never ends is refused with its function, as a link and on W
   // In the page and its workers, the clock advances only when it is read. With the real one, the sentence would depend on the machine's load.
   const clock = 'globalThis.testTime ??= ((performance.now = () => (globalThis.testTime += 2)), 0);';
   await context.route('**/assets/*.js', async (route) => {
-    const response = await route.fetch();
-    await route.fulfill({ response, body: clock + (await response.text()) });
+    const script = readFileSync(`dist${new URL(route.request().url()).pathname}`, 'utf8');
+    await route.fulfill({ body: clock + script, contentType: 'text/javascript' });
   });
   const editor = await context.newPage();
   await Promise.all([page.goto(`./#${link}`), editor.goto(`./?own#${link}`)]);

@@ -1,7 +1,7 @@
 // The parts of the page that load on demand (panels/on-demand.ts): the first action of the reader loads them.
 
 import type { Page } from '@playwright/test';
-import { chooseControls, expect, expectProblems, open, test } from './page.ts';
+import { chooseControls, expect, expectProblems, open, freshTest as test } from './page.ts';
 
 const PARTS = ['groups', 'overlays', 'reads', 'lessons'];
 

@@ -1,59 +1,12 @@
 // Helpers for the browser tests.
 
 import { readFileSync } from 'node:fs';
-import { test as base, expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { GROUPS } from '../../scenario/vocabulary.ts';
 
 export { inTurn, sample } from '../sample.ts';
+export { expectProblems, freshTest, test, usedWorkbench } from './fixtures.ts';
 export { expect };
-
-/** Runs in the page, before its scripts. A visitor who used the workbench last gets it again. */
-export function usedWorkbench(): void {
-  try {
-    localStorage.setItem('raft-playground.workbench', '1');
-  } catch {
-    // This page has no storage.
-  }
-}
-
-const problems = new WeakMap<Page, string[]>();
-
-/**
- * Playwright's `test` with three additions: nothing plays by itself, the page opens the workbench unless the test is about a first visit, and
- * a test fails if the console reports an error. These are fixtures, because a hook in this file would apply only to the first test file that
- * a worker loads.
- */
-export const test = base.extend<{
-  isFirstVisit: boolean;
-  openWorkbench: undefined;
-  failOnConsoleErrors: undefined;
-}>({
-  contextOptions: { reducedMotion: 'reduce' },
-  isFirstVisit: [false, { option: true }],
-  openWorkbench: [
-    async ({ context, isFirstVisit }, use) => {
-      if (!isFirstVisit) await context.addInitScript(usedWorkbench);
-      await use(undefined);
-    },
-    { auto: true },
-  ],
-  failOnConsoleErrors: [
-    async ({ page }, use) => {
-      const found: string[] = [];
-      problems.set(page, found);
-      page.on('console', (message) => message.type() === 'error' && found.push(message.text()));
-      page.on('pageerror', (error) => found.push(error.message));
-      await use(undefined);
-      expect(problems.get(page), 'errors in the console').toEqual([]);
-    },
-    { auto: true },
-  ],
-});
-
-/** Ignores the console's errors so far, for tests that cause them on purpose. */
-export const expectProblems = (page: Page): void => {
-  problems.set(page, []);
-};
 
 /** Opens the page with a scenario, ready and paused. */
 export async function open(page: Page, title?: string): Promise<void> {

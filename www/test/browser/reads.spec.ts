@@ -1,6 +1,6 @@
 // The comparison of the read modes.
 
-import { expect, leader, open, playUntil, scenarioTitle, test, timeMs } from './page.ts';
+import { expect, freshTest, leader, open, playUntil, scenarioTitle, test, timeMs } from './page.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -70,7 +70,7 @@ test('a button adds reads to a scenario without them, and the comparison follows
   await expect.poll(answered).toBeLessThan(20);
 });
 
-test('nothing runs after the comparison is complete', async ({ page }) => {
+freshTest('nothing runs after the comparison is complete', async ({ page }) => {
   await page.addInitScript(() => {
     const counts = { idle: 0 };
     Object.assign(window, { counts });

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { serve } from '../../../scripts/lib/server.mjs';
-import { expect, expectProblems, test } from './page.ts';
+import { expect, expectProblems, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
 
 test.use({ serviceWorkers: 'allow' });

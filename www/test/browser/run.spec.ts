@@ -6,6 +6,7 @@ import type { Page } from '@playwright/test';
 import {
   accessibilityProblems,
   expect,
+  freshTest,
   open,
   openEditor,
   scenarioTitle,
@@ -62,27 +63,28 @@ test('a trace that is pasted on the playground leads to the bug, the right outco
   await expect(page.getByText(VERDICT)).toBeVisible();
 });
 
-test('on a dark phone without workers, a trace of etcd/raft is read, kept and removed @slow', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 760 });
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));
-  await page.goto('./?run');
-  await page.getByLabel('Choose a file').setInputFiles('www/test/traces/etcd-raft.ndjson.gz');
-  await button(page, 'Keep').click();
-  await expect(page).toHaveURL(/\?run=1$/);
-  await page.reload();
-  await expect(page.getByText('No broken rule in this run')).toBeVisible();
-  await expect(button(page, 'Continue from here')).toBeInViewport({ ratio: 1 });
-  expect(await accessibilityProblems(page)).toEqual([]);
-  await button(page, 'Open another').click();
-  await page.goBack();
-  await expect(page.getByText('No broken rule in this run')).toBeVisible();
-  await page.goForward();
-  await button(page, 'Remove etcd-raft').click();
-  await expect(page.getByText('Kept in this browser')).toHaveCount(0);
-});
+freshTest(
+  'on a dark phone without workers, a trace of etcd/raft is read, kept and removed @slow',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 760 });
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));
+    await page.goto('./?run');
+    await page.getByLabel('Choose a file').setInputFiles('www/test/traces/etcd-raft.ndjson.gz');
+    await button(page, 'Keep').click();
+    await expect(page).toHaveURL(/\?run=1$/);
+    await page.reload();
+    await expect(page.getByText('No broken rule in this run')).toBeVisible();
+    await expect(button(page, 'Continue from here')).toBeInViewport({ ratio: 1 });
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await button(page, 'Open another').click();
+    await page.goBack();
+    await expect(page.getByText('No broken rule in this run')).toBeVisible();
+    await page.goForward();
+    await button(page, 'Remove etcd-raft').click();
+    await expect(page.getByText('Kept in this browser')).toHaveCount(0);
+  },
+);
 
 test('the file of raft judge opens at the test that fails, and shows markup as text', async ({
   page,

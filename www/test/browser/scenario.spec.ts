@@ -6,6 +6,7 @@ import {
   chooseScenario,
   expect,
   expectProblems,
+  freshTest,
   leader,
   open,
   playUntil,
@@ -61,7 +62,7 @@ test('preset scenarios have the recorded fingerprint @slow', async ({ page }) =>
   }
 });
 
-test('the page reports a failure of the engine and restarts the scenario', async ({ page }) => {
+freshTest('the page reports a failure of the engine and restarts the scenario', async ({ page }) => {
   // Makes the engine fail on demand, without changing its compiled code.
   await page.addInitScript(() => {
     const load = WebAssembly.instantiateStreaming;

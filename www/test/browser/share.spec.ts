@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, inTurn, open, rendered, scenarioTitle, server, test } from './page.ts';
+import { expect, freshTest, inTurn, open, rendered, scenarioTitle, server, test } from './page.ts';
 
 const TEXT = 'raft 1\ntitle A <b>small</b> one\nservers 3\nseed 7\n@100ms timeout S1\n@2s end\n';
 
@@ -74,39 +74,40 @@ test('a shortcut works right after a dialog closes', async ({ page }) => {
 });
 
 for (const how of inTurn(['refused', 'missing'], 0))
-  test(`if the clipboard is ${how}, the text is selected and the page explains how to copy it`, async ({
-    page,
-  }) => {
-    await page.addInitScript((refused) => {
-      const writeText = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
-      Object.defineProperty(navigator, 'clipboard', { value: refused ? { writeText } : undefined });
-      Object.assign(window, { may: true });
-      const execCommand = document.execCommand.bind(document);
-      document.execCommand = (name) => (window as never as { may: boolean }).may && execCommand(name);
-    }, how === 'refused');
-    await open(page);
-    await page.getByRole('button', { name: 'Share' }).click();
-    await expect(toCopy(page)).toHaveValue(/\/is=[\da-f]{8}\//);
-    const dialog = page.getByRole('dialog', { name: 'Share' });
-    const says = (words: string | RegExp) =>
-      expect(dialog.getByRole('status').filter({ hasText: words })).toBeVisible();
-    await dialog.getByRole('button', { name: 'Copy' }).click();
-    await says('Copied'); // with the older browser command
-    await dialog.getByRole('button', { name: 'Markdown' }).click();
-    await rendered(page);
-    await page.evaluate(() => Object.assign(window, { may: false }));
-    await dialog.getByRole('button', { name: 'Copy' }).click();
-    await says(/is selected: press Ctrl\+C/);
-    await expect(toCopy(page)).toBeFocused();
-    const selected = await toCopy(page).evaluate((field: HTMLTextAreaElement) =>
-      field.value.slice(field.selectionStart, field.selectionEnd),
-    );
-    expect(selected).toMatch(/^\[Electing a leader and committing a value\]\(http:\S+\)$/);
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('x');
-    await page.getByRole('button', { name: 'Space-time diagram: Copy Mermaid' }).click();
-    await expect(page.getByText(/The Mermaid button saves the same text as a file/)).toBeVisible();
-  });
+  freshTest(
+    `if the clipboard is ${how}, the text is selected and the page explains how to copy it`,
+    async ({ page }) => {
+      await page.addInitScript((refused) => {
+        const writeText = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
+        Object.defineProperty(navigator, 'clipboard', { value: refused ? { writeText } : undefined });
+        Object.assign(window, { may: true });
+        const execCommand = document.execCommand.bind(document);
+        document.execCommand = (name) => (window as never as { may: boolean }).may && execCommand(name);
+      }, how === 'refused');
+      await open(page);
+      await page.getByRole('button', { name: 'Share' }).click();
+      await expect(toCopy(page)).toHaveValue(/\/is=[\da-f]{8}\//);
+      const dialog = page.getByRole('dialog', { name: 'Share' });
+      const says = (words: string | RegExp) =>
+        expect(dialog.getByRole('status').filter({ hasText: words })).toBeVisible();
+      await dialog.getByRole('button', { name: 'Copy' }).click();
+      await says('Copied'); // with the older browser command
+      await dialog.getByRole('button', { name: 'Markdown' }).click();
+      await rendered(page);
+      await page.evaluate(() => Object.assign(window, { may: false }));
+      await dialog.getByRole('button', { name: 'Copy' }).click();
+      await says(/is selected: press Ctrl\+C/);
+      await expect(toCopy(page)).toBeFocused();
+      const selected = await toCopy(page).evaluate((field: HTMLTextAreaElement) =>
+        field.value.slice(field.selectionStart, field.selectionEnd),
+      );
+      expect(selected).toMatch(/^\[Electing a leader and committing a value\]\(http:\S+\)$/);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('x');
+      await page.getByRole('button', { name: 'Space-time diagram: Copy Mermaid' }).click();
+      await expect(page.getByText(/The Mermaid button saves the same text as a file/)).toBeVisible();
+    },
+  );
 
 test('a scenario is saved as a file and opened again by choosing, dropping and pasting', async ({ page }) => {
   await open(page);

@@ -3,4 +3,7 @@
 import { serve } from '../../../scripts/lib/server.mjs';
 import { strict } from './policy.mjs';
 
-await serve('dist', '0', strict);
+/** The name of an asset changes with its content. A tab that keeps the files also keeps their compiled code. */
+const kept = (path) => (path.startsWith('/assets/') ? { 'Cache-Control': 'max-age=3600' } : {});
+
+await serve('dist', '0', (path) => ({ ...strict(path), ...kept(path) }));
