@@ -20,8 +20,13 @@ export const LINTING = {
   CLIPPY_ARGS: '-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__',
 };
 
-/** Like LINTING, and the code of tests is not optimised. */
-export const TESTING = { ...LINTING, RUSTC_WORKSPACE_WRAPPER: join(root, 'scripts/lib/compile-test.sh') };
+/** Like LINTING, and as quick as a single build can be: the code of tests is not optimised, and there is nothing for a debugger or a next build. */
+export const TESTING = {
+  ...LINTING,
+  RUSTC_WORKSPACE_WRAPPER: join(root, 'scripts/lib/compile-test.sh'),
+  CARGO_INCREMENTAL: '0',
+  CARGO_PROFILE_DEV_DEBUG: 'false',
+};
 
 /** Stops with one sentence if Rust or a linker is missing, or if Rust is too old. */
 export function requireRust() {

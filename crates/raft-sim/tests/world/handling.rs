@@ -197,7 +197,7 @@ fn held_messages_count_for_what_a_link_carries() {
     let holds = "@20ms hold message S1->S2\n".repeat(100);
     let more = "@2s hold message S1->S2\n".repeat(100);
     let run = run(&format!(
-        "set heartbeat 1ms\n{holds}@10ms timeout S1\n{more}@4s end"
+        "servers 3\nset heartbeat 1ms\n{holds}@10ms timeout S1\n{more}@4s end"
     ));
     let on_link = run.state.in_flight.iter().filter(|m| m.held.is_some());
     assert_eq!(on_link.count(), 128);

@@ -131,7 +131,8 @@ fn a_server_that_is_far_behind_gets_the_snapshot() {
 /// Whatever happened before: what a server of the new cluster knew to be committed stays, and the new cluster works.
 #[test]
 fn recovery_keeps_what_one_of_the_servers_knew_to_be_committed() {
-    for seed in 0..40 {
+    let seeds = if option_env!("SWEEP").is_some() { 40 } else { 12 };
+    for seed in 0..seeds {
         let mut scenario = random_scenario(seed);
         let at = WorldTime(4_000_000 + seed * 10_000);
         scenario.script.retain(|timed| timed.at < at);

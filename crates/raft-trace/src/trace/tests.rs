@@ -76,16 +76,20 @@ impl Plain {
     fn check(&self, trace: &Trace) {
         assert_eq!(trace.len() as usize, self.events.len());
         assert!(trace.iter_from(Seq(0)).eq(self.events.iter().cloned()));
-        for position in 0..=trace.len() + 2 {
+        // Finding an event is slow. The borders of the trace's blocks are at multiples of 32.
+        let is_tried =
+            |at: &u32| option_env!("SWEEP").is_some() || (at + 1) % 32 <= 2 || at + 2 >= trace.len();
+        for position in (0..=trace.len() + 2).filter(is_tried) {
             let seq = Seq(position);
             assert_eq!(trace.get(seq).as_ref(), self.events.get(position as usize));
-            let after = self.boundaries.iter().copied().find(|b| *b > position);
+            let passed = self.boundaries.partition_point(|b| *b <= position);
+            let after = self.boundaries.get(passed).copied();
             assert_eq!(trace.moment_after(seq), after.map(Seq), "after {position}");
-            let before = self.boundaries.iter().rev().copied().find(|b| *b < position);
+            let before = self.boundaries[..passed].iter().copied().rfind(|b| *b < position);
             let before = (position > 0).then(|| Seq(before.unwrap_or(0)));
             assert_eq!(trace.moment_before(seq), before, "before {position}");
         }
-        for event in &self.events {
+        for (_, event) in (0..).zip(&self.events).filter(|(at, _)| is_tried(at)) {
             for at in [event.at.0.saturating_sub(1), event.at.0, event.at.0 + 1] {
                 let until = self.events.partition_point(|e| e.at.0 <= at);
                 assert_eq!(trace.seq_at(WorldTime(at)), Seq(until as u32), "at {at}");
