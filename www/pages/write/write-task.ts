@@ -32,7 +32,7 @@ export interface WriteInput {
   readonly task: OwnTask;
 }
 
-/** `null` says that a search goes on without news. A worker that says nothing for long is ended. */
+/** `null` says that a search goes on without news. The page ends a worker that stays silent. */
 export type WriteOutput = Course | StageReport | readonly Call[] | null;
 
 /** Does a task piece by piece. The last value that it yields is the answer, apart from `null`. */

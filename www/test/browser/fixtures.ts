@@ -21,8 +21,8 @@ export const expectProblems = (page: Page): void => {
 const STILL = { reducedMotion: 'reduce' } as const;
 
 /**
- * The tab that the tests of one worker use one after another. Each test loads the page anew, but the tab keeps the compiled code. That halves
- * the time of a short test.
+ * The tab that the tests of one worker use one after another. Each test loads the page anew, but the tab keeps the compiled code. That saves
+ * two fifths of a short test's time.
  */
 class SharedTab {
   readonly #browser: Browser;
@@ -51,7 +51,7 @@ class SharedTab {
     }
     await context.setOffline(false);
     await context.clearPermissions();
-    await page.emulateMedia({ ...STILL, colorScheme: 'light', forcedColors: 'none', media: 'screen' });
+    await page.emulateMedia({ ...STILL, forcedColors: 'none', media: 'screen' });
     await page.goto('releases/versions.txt'); // it has the origin of the page, and no script
     await page.mouse.move(-1, -1);
     await page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);
@@ -91,6 +91,7 @@ export const test = base.extend<Fixtures, { sharedTab: SharedTab }>({
       javaScriptEnabled,
       serviceWorkers,
       viewport,
+      colorScheme,
     },
     use,
   ) => {
@@ -99,6 +100,7 @@ export const test = base.extend<Fixtures, { sharedTab: SharedTab }>({
     if (!sharesTab || !isUsual || viewport === null) return use(null);
     const page = await sharedTab.open();
     await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme });
     await use(page);
     await sharedTab.clean();
   },

@@ -111,7 +111,7 @@ fn other_commands(server: &ServerState) -> Option<String> {
     (writes != ["x=1", "x=2", "x=3"]).then(|| format!("the log of {} has {found}", server.id))
 }
 
-/// S2 leads at the end of stage 8.
+/// Says so if a follower has all entries of S2, which leads at the end of stage 8, and is still sent most of them.
 fn sent_in_vain(watched: &Watched, follower: NodeId) -> Option<String> {
     let end_of = |id| Some(watched.referee.memory(id)?.log.last_index().0);
     let (end, sent) = (end_of(follower)?, *watched.last_sent.get(&follower)?);
