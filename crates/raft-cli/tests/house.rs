@@ -235,28 +235,25 @@ fn no_file_is_too_long() {
     assert_eq!(long, Vec::<String>::new());
 }
 
-/// Several crates build one program, `tests/all.rs`, instead of one for each file.
+/// A crate's tests are the modules of `tests/all.rs`, because a program for each file would take minutes to build.
 #[test]
 fn every_test_file_is_part_of_a_program() {
     let mut forgotten = Vec::new();
     for (name, _) in MAY_DEPEND_ON {
         let folder = root().join("crates").join(name);
+        let Ok(entries) = std::fs::read_dir(folder.join("tests")) else {
+            continue;
+        };
         let all = folder.join("tests/all.rs");
-        if !all.exists() {
-            continue; // Cargo finds the files itself
+        let is_program = read(&folder.join("Cargo.toml")).contains("[[test]]\nname = \"all\"");
+        if !is_program && !read(&folder.join("src/lib.rs")).contains("../tests/all.rs") {
+            forgotten.push(shown(&all));
         }
-        let listed = read(&all) + &read(&folder.join("Cargo.toml"));
-        for file in std::fs::read_dir(folder.join("tests")).expect("tests/") {
-            let file = file.expect("entry").path();
-            let stem = file
-                .file_stem()
-                .unwrap_or_default()
-                .to_string_lossy()
-                .into_owned();
-            let is_test = file.extension().is_some_and(|end| end == "rs");
-            let names = [format!("mod {stem};"), format!("name = \"{stem}\"")];
-            if is_test && !names.iter().any(|name| listed.contains(name)) {
-                forgotten.push(shown(&file));
+        for path in entries.map(|entry| entry.expect("entry").path()) {
+            let is_module = path.extension().is_some_and(|end| end == "rs") || path.join("mod.rs").exists();
+            let stem = path.file_stem().unwrap_or_default().to_string_lossy();
+            if is_module && path != all && !read(&all).contains(&format!("mod {stem};")) {
+                forgotten.push(shown(&path));
             }
         }
     }

@@ -3,6 +3,7 @@
 #[path = "../../../fuzz/src/answers.rs"]
 mod answers;
 
+use crate::tools::is_installed;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
@@ -255,6 +256,9 @@ fn the_files_of_one_cluster_are_judged_together_and_a_huge_one_is_refused() {
 /// `examples/trace/lab` has the mutex for the labs, and a small Raft that uses it.
 #[test]
 fn the_mutex_for_the_labs_prints_a_trace() {
+    if !is_installed("go") {
+        return;
+    }
     let lab = |bug: &str, tests: &str| {
         let mut go = Command::new("go");
         go.args(["test", "-v", "-vet=off", "-count=1", "-run", tests]);
@@ -262,12 +266,12 @@ fn the_mutex_for_the_labs_prints_a_trace() {
             .env("BUG", bug)
             .current_dir(examples().join("lab"))
             .output()
-            .ok()?;
+            .expect("go runs");
         let judged = raft(&["judge"], &printed.stdout);
-        Some((
+        (
             judged.status.code(),
             text(&judged.stdout) + &text(&printed.stderr),
-        ))
+        )
     };
     let cases = [
         (
@@ -285,9 +289,7 @@ fn the_mutex_for_the_labs_prints_a_trace() {
         ),
     ];
     for (bug, tests, status, part) in cases {
-        let Some((found, text)) = lab(bug, tests) else {
-            return eprintln!("skipped: go is not installed");
-        };
+        let (found, text) = lab(bug, tests);
         assert!(found == Some(status) && text.contains(part), "{bug}: {text}");
     }
 }
@@ -321,10 +323,7 @@ fn the_examples_print_traces() {
     let binary = folder.join("raft-example");
     let binary = binary.to_str().expect("a path");
     let compiled = run("rustc", &["-o", binary, "raft.rs"]);
-    assert!(
-        compiled.is_some_and(|output| output.status.success()),
-        "raft.rs compiles"
-    );
+    assert!(compiled.status.success(), "raft.rs compiles");
     // Each with the program that compiles it.
     let programs: [(&str, &[&str], &str); 4] = [
         (binary, &[], "rustc"),
@@ -333,12 +332,11 @@ fn the_examples_print_traces() {
         ("python3", &["raft.py"], "python3"),
     ];
     for (program, arguments, compiler) in programs {
-        let trace = |mode| run(program, &[arguments, &[mode]].concat());
-        let compiles = run(compiler, &["--help"]).is_some();
-        let (true, Some(correct), Some(broken)) = (compiles, trace("correct"), trace("broken")) else {
-            eprintln!("skipped: {compiler} is not installed");
+        if !is_installed(compiler) {
             continue;
-        };
+        }
+        let trace = |mode| run(program, &[arguments, &[mode]].concat());
+        let (correct, broken) = (trace("correct"), trace("broken"));
         let error = String::from_utf8_lossy(&correct.stderr).into_owned();
         assert!(correct.status.success(), "{program}: {error}");
         let judged = raft(&["judge"], &correct.stdout);
@@ -364,13 +362,13 @@ fn the_examples_print_traces() {
     let _ = std::fs::remove_dir_all(folder);
 }
 
-/// Runs a program in the folder of the examples. `None` if it is not installed.
-fn run(program: &str, arguments: &[&str]) -> Option<Output> {
+/// Runs a program in the folder of the examples.
+fn run(program: &str, arguments: &[&str]) -> Output {
     Command::new(program)
         .args(arguments)
         .current_dir(examples())
         .output()
-        .ok()
+        .expect("the program starts")
 }
 
 fn examples() -> PathBuf {

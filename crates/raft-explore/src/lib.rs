@@ -28,6 +28,13 @@ mod state;
 mod symmetry;
 mod tables;
 
+// The files in `tests/` run in the program of the unit tests.
+#[cfg(test)]
+extern crate self as raft_explore;
+#[cfg(test)]
+#[path = "../tests/all.rs"]
+mod tests;
+
 pub use bounds::{Bounds, UNLIMITED};
 pub use properties::Violated;
 pub use search::{Counterexample, Counts, Order, Search};

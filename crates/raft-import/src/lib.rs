@@ -60,6 +60,13 @@ mod transcript;
 mod unwrap;
 mod verdict;
 
+// The files in `tests/` run in the program of the unit tests.
+#[cfg(test)]
+extern crate self as raft_import;
+#[cfg(test)]
+#[path = "../tests/all.rs"]
+mod tests;
+
 pub use coverage::Coverage;
 pub use ending::Ending;
 pub use error::LineError;

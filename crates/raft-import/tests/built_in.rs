@@ -5,7 +5,7 @@ mod forms;
 #[path = "built_in/record.rs"]
 mod record;
 
-use crate::read_files;
+use super::read_files;
 use forms::Form;
 use raft_core::Rule;
 use raft_import::{Check, Run, Verdict};

@@ -1,6 +1,6 @@
 //! The step rules and the reads: the first wrong step is named, and correct steps that look like it are not.
 
-use crate::{assert_holds, found, read_files, run, trace};
+use super::{assert_holds, found, read_files, run, trace};
 use raft_core::{NodeId, Role};
 use raft_import::{Observed, StateRules};
 use raft_trace::Seq;

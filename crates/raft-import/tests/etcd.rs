@@ -1,6 +1,6 @@
 //! The traces of etcd/raft show only the length of each log.
 
-use crate::{broken, runs};
+use super::{broken, runs};
 
 /// The state of a server: its number, role, term, vote, commit index and last index.
 type State = (u64, &'static str, u64, u64, u64, u64);

@@ -1,6 +1,6 @@
 //! Tests that fail: their output, and how their clusters ended.
 
-use crate::{read_files, run, runs, trace};
+use super::{read_files, run, runs, trace};
 use raft_import::Verdict;
 
 const AGREED: &str = "1 L 1 1 1 1; 2 F 1 1 1 1; 3 F 1 1 1 1";

@@ -1,6 +1,6 @@
 //! The fields of a line.
 
-use crate::{broken, runs};
+use super::{broken, runs};
 use raft_import::{BrokenLine, Reader, Run};
 use raft_trace::{ClusterState, Event};
 

@@ -1,6 +1,6 @@
 //! Lines as people print them: other ways to count, roles as numbers, loggers, and fields that are missing or broken.
 
-use crate::{assert_holds, found, read_files, run, trace};
+use super::{assert_holds, found, read_files, run, trace};
 use raft_import::Verdict;
 
 const TWO_LEADERS: [&str; 2] = [

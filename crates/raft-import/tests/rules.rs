@@ -1,6 +1,6 @@
 //! One small trace for each rule, and correct traces that look suspicious.
 
-use crate::{broken, runs};
+use super::{broken, runs};
 
 #[test]
 fn two_leaders_in_a_term_break_election_safety() {

@@ -1,6 +1,6 @@
 //! The output of a test program has many clusters.
 
-use crate::{assert_holds, broken, found, read_files, run, runs, trace};
+use super::{assert_holds, broken, found, read_files, run, runs, trace};
 use raft_import::Verdict;
 
 const FIRST: &str = r#"{"s":0,"term":0,"role":"follower"}

@@ -1,4 +1,4 @@
-//! The tests of sessions, views and experiments. They are one program, because building a program for each file would take minutes.
+//! The tests of sessions, views and experiments.
 
 mod added_clients;
 mod applied_changes;

@@ -14,3 +14,10 @@ pub mod pipe;
 mod stopwatch;
 #[cfg(test)]
 mod typescript;
+
+// The files in `tests/` run in the program of the unit tests.
+#[cfg(test)]
+extern crate self as raft_own;
+#[cfg(test)]
+#[path = "../tests/all.rs"]
+mod tests;

@@ -1,13 +1,9 @@
 //! Frequent operations must not allocate memory: a heartbeat, its reply, and a short command.
 
-extern crate raft_playground_core as raft_core;
-
-mod support;
-
+use crate::support::{Cluster, append, append_reply, command};
 use raft_core::{Input, Instant, Output, ProposalId, Timer};
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
-use support::{Cluster, append, append_reply, command};
 
 struct Counting;
 

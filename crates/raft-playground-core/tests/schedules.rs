@@ -1,16 +1,12 @@
 //! Random schedules. Messages are lost, repeated and reordered, and servers crash with unsynced writes. The simulated cluster checks the
 //! properties of Figure 3 after every step. Afterwards, the cluster must recover.
 
-extern crate raft_playground_core as raft_core;
-
-mod support;
-
+use crate::support::Cluster;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use raft_core::{Change, Duration, Input, NodeId, Payload, ReadMode, Role};
 use std::cell::Cell;
-use support::Cluster;
 
 /// The maximum clock error, in µs per second.
 const DRIFT: u64 = 50_000;

@@ -1,7 +1,7 @@
 //! Tests the example `server`. Three processes with real files and sockets elect a leader, replicate commands, and lose nothing after `kill
 //! -9`.
 //!
-//! `cargo test` also builds the examples and puts them into `examples/`, next to the directory of this test. `cargo test --test server`
+//! `cargo test` also builds the examples and puts them into `examples/`, next to the directory of this test. `cargo test --test all`
 //! alone does not build them; `cargo build --example server` does.
 #![cfg(unix)] // for `kill -9`
 #![allow(clippy::disallowed_types, clippy::disallowed_methods)] // real processes run in real time

@@ -36,6 +36,13 @@ mod values;
 #[cfg(test)]
 mod vocabulary;
 
+// The files in `tests/` run in the program of the unit tests.
+#[cfg(test)]
+extern crate self as raft_scenario;
+#[cfg(test)]
+#[path = "../tests/all.rs"]
+mod tests;
+
 pub use begin::Begin;
 pub use decode::decode;
 pub use error::ParseError;

@@ -1,4 +1,4 @@
-//! The tests of the scenario language. They are one program, because building a program for each file would take minutes.
+//! The tests of the scenario language.
 
 mod begin;
 mod clusters;

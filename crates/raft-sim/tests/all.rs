@@ -1,4 +1,4 @@
-//! The tests of the simulation. They are one program, because building a program for each file would take minutes.
+//! The tests of the simulation.
 
 mod act;
 mod any_header;
@@ -6,3 +6,4 @@ mod golden;
 mod properties;
 mod scenario_text;
 mod two_phase;
+mod world;

@@ -1,8 +1,9 @@
-//! The tests of the trace and its checks. They are one program, because building a program for each file would take minutes.
+//! The tests of the trace and its checks.
 
 mod atomicity;
 mod cluster;
 mod kv;
 mod linearizability;
+mod monitor;
 mod progress;
 mod promises;

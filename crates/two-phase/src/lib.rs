@@ -20,7 +20,7 @@
 //! [`TwoPhase`] has the same form as `raft_core::Raft`: plain data with one entry point, [`TwoPhase::step`]. Its records are the entries of
 //! a [`raft_core::Log`], so the same simulated disk serves both protocols. There is one rule of durability: **a record takes effect only
 //! when it is on disk**. The host reports that with [`Input::Synced`].
-#![cfg_attr(not(any(test, feature = "ts")), no_std)]
+#![cfg_attr(not(feature = "ts"), no_std)]
 #![forbid(unsafe_code)]
 
 extern crate alloc;

@@ -1,10 +1,8 @@
 //! The guarantees of two-phase commit, with one test each.
 
-mod support;
-
+use crate::support::{Cluster, VOTE_TIMEOUT};
 use Decision::{Abort, Commit};
 use raft_core::{Duration, NodeId};
-use support::{Cluster, VOTE_TIMEOUT};
 use two_phase::{Body, Decision, Message, Note, Reason, Refusal, TransactionId};
 
 const FIRST: TransactionId = TransactionId { client: 1, number: 1 };
@@ -43,7 +41,7 @@ fn a_transaction_with_all_votes_commits_everywhere() {
     cluster.begin(1, 2, "x");
     cluster.settle();
     assert!(cluster.servers.iter().all(|s| s.store.is_empty()));
-    let idle = |server: &support::Server| {
+    let idle = |server: &crate::support::Server| {
         let machine = server.up.as_ref().unwrap();
         machine.prepared().is_empty() && machine.ballots().is_empty() && machine.log().last_index().0 <= 6
     };

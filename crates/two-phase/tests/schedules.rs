@@ -1,10 +1,8 @@
 //! Random schedules. Messages are lost, repeated and reordered, and servers lose power with unsynced writes. All servers must end every
 //! transaction in the same way, which the simulated cluster checks after every sync. When all faults are over, no server may wait forever.
 
-mod support;
-
+use crate::support::Cluster;
 use raft_core::Duration;
-use support::Cluster;
 
 /// A random number generator (SplitMix64), so that the seed alone reproduces a failure.
 struct Rng(u64);

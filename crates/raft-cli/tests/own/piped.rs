@@ -1,9 +1,9 @@
 //! `raft own --program`: the examples, and programs that do not keep to the protocol.
 
 use super::{LAST, raft, temporary};
+use crate::tools::is_installed;
 use serde_json::Value;
 use std::path::Path;
-use std::process::Command;
 
 const PYTHON: &str = include_str!("../../../../examples/own/raft.py");
 
@@ -21,11 +21,7 @@ fn script(interpreter: &str, name: &str, text: &str) -> String {
 }
 
 pub(super) fn python(name: &str, text: &str) -> Option<String> {
-    let is_there = Command::new("python3").arg("--version").output().is_ok();
-    if !is_there {
-        eprintln!("skipped: python3 is not installed");
-    }
-    is_there.then(|| script("python3", name, text))
+    is_installed("python3").then(|| script("python3", name, text))
 }
 
 /// Runs a program that may take its time, because the machine may be busy.

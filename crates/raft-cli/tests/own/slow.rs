@@ -1,4 +1,4 @@
-//! The long checks: `cargo test -p raft-cli --test own -- --ignored`
+//! The long checks: `npm run test:slow -- programs`
 
 use super::{LAST, ask_for_something_new, raft, temporary};
 use raft_core::Change;

@@ -1,6 +1,6 @@
 //! §5.2, §5.4.1.
 
-use crate::{Proof, fresh, led, of};
+use super::{Proof, fresh, led, of};
 use raft_core::{Body, Duration, Message, Role, Rule, Rules};
 use std::collections::VecDeque;
 

@@ -1,7 +1,7 @@
 //! §6, thesis 4.
 
+use super::{Proof, led_with};
 use crate::support::*;
-use crate::{Proof, led_with};
 use raft_core::{Change, NodeId, Role, Rule, Rules};
 
 pub(crate) const PROOFS: &[Proof] = &[

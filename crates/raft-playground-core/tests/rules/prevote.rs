@@ -1,7 +1,7 @@
 //! Thesis 4.2.3, 6.2, 9.6.
 
+use super::{Proof, led_with, of};
 use crate::support::*;
-use crate::{Proof, led_with, of};
 use raft_core::{Body, Duration, Index, Message, NodeId, Role, Rule, Rules, Term};
 
 pub(crate) const PROOFS: &[Proof] = &[

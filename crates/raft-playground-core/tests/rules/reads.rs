@@ -1,7 +1,7 @@
 //! §8, thesis 6.4.
 
+use super::{Proof, led, led_with};
 use crate::support::*;
-use crate::{Proof, led, led_with};
 use raft_core::{Config, Duration, Input, NodeId, ReadMode, Role, Rule, Rules};
 
 pub(crate) const PROOFS: &[Proof] = &[

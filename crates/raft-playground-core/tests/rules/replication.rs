@@ -1,7 +1,7 @@
 //! §5.3, §5.4.2.
 
+use super::{Proof, led, led_with, of};
 use crate::support::*;
-use crate::{Proof, led, led_with, of};
 use raft_core::{ReadMode, Role, Rule, Rules};
 
 pub(crate) const PROOFS: &[Proof] = &[

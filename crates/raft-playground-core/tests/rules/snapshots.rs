@@ -1,6 +1,6 @@
 //! §7.
 
-use crate::{Proof, led, of};
+use super::{Proof, led, of};
 use raft_core::{Body, Rule, Rules};
 
 pub(crate) const PROOFS: &[Proof] = &[

@@ -1,7 +1,7 @@
 //! Thesis 3.8, 10.2.1.
 
+use super::{Proof, fresh, led};
 use crate::support::*;
-use crate::{Proof, fresh, led};
 use raft_core::{Body, Rule, Rules};
 
 pub(crate) const PROOFS: &[Proof] = &[

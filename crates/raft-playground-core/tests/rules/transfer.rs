@@ -1,7 +1,7 @@
 //! Thesis 3.10.
 
+use super::{Proof, led};
 use crate::support::*;
-use crate::{Proof, led};
 use raft_core::{Duration, Input, NodeId, Role, Rule, Rules};
 
 pub(crate) const PROOFS: &[Proof] = &[

@@ -1,6 +1,6 @@
 //! Tests disks that come back as older copies of themselves.
 
-use crate::{ms, run, run_with_violations};
+use super::{ms, run, run_with_violations};
 use raft_core::NodeId;
 use raft_trace::{Event, Order, OrderLostBecause, Property};
 

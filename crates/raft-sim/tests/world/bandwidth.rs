@@ -1,6 +1,6 @@
 //! Tests links with limited bandwidth.
 
-use crate::{Run, Voyage, ms, run};
+use super::{Run, Voyage, ms, run};
 use raft_core::NodeId;
 use raft_trace::{Endpoint, LostBecause, PacketKind, WorldTime};
 

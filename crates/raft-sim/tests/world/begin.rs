@@ -1,6 +1,6 @@
 //! Tests servers that begin with a term, a vote and a log on their disks.
 
-use crate::{run, run_with_violations, scenario};
+use super::{run, run_with_violations, scenario};
 use raft_core::{NodeId, Note, Payload, Role, Term};
 use raft_sim::World;
 use raft_trace::{Event, Outcome};

@@ -1,6 +1,6 @@
 //! Clients with several operations under way at once.
 
-use crate::{Run, run};
+use super::{Run, run};
 use raft_trace::{ClientId, Event, Outcome};
 
 /// The largest number of operations of C1 that were under way at once.

@@ -1,6 +1,6 @@
 //! Tests how clients find the leader, retry and give up, and which outcomes they report.
 
-use crate::{Run, ms, run};
+use super::{Run, ms, run};
 use raft_core::{Index, Payload};
 use raft_trace::{Event, OpId, Operation, Outcome, Packet, Reply, Request, Text, WorldTime};
 

@@ -1,6 +1,6 @@
 //! Tests when writes become durable, and what a crash or a loss of power erases.
 
-use crate::{ms, run};
+use super::{ms, run};
 use raft_core::{Body, Duration, Index, Message, NodeId, Term};
 use raft_trace::{Endpoint, Event, Packet};
 

@@ -1,6 +1,6 @@
 //! Commands whose time the seed decides, and commands for the leader.
 
-use crate::{ms, run, scenario};
+use super::{ms, run, scenario};
 use raft_core::NodeId;
 use raft_sim::draw_times;
 use raft_trace::{Event, Order, OrderLostBecause, WorldTime};

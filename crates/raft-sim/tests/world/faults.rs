@@ -1,6 +1,6 @@
 //! Tests faults of single servers: torn writes, lying, full and slow disks, paused processes, clock jumps.
 
-use crate::{Run, ms, run, run_with_violations};
+use super::{Run, ms, run, run_with_violations};
 use raft_core::{Index, NodeId, Role, Term, Timer};
 use raft_scenario::{Command, DiskMode, Fault, Scope, Setting, Timed};
 use raft_sim::{World, random_scenario};

@@ -1,6 +1,6 @@
 //! Tests followers that send the requests of clients on to the leader, and leaders that begin their term without a no-op.
 
-use crate::{ms, run};
+use super::{ms, run};
 use raft_core::{NodeId, Payload};
 use raft_trace::{Event, Outcome, Packet};
 

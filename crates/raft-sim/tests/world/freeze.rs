@@ -1,6 +1,6 @@
 //! Tests machines that stand still together with their clocks.
 
-use crate::{ms, run, run_with_violations};
+use super::{ms, run, run_with_violations};
 use raft_core::{NodeId, Timer};
 use raft_trace::{Event, Property};
 

@@ -1,6 +1,6 @@
 //! Tests the operator's actions on single messages.
 
-use crate::{Run, Voyage, ms, run};
+use super::{Run, Voyage, ms, run};
 use raft_core::NodeId;
 use raft_trace::{Endpoint, Event, Handling, LostBecause, MessageId, Outcome, PacketKind, WorldTime};
 

@@ -1,6 +1,6 @@
 //! Tests scenarios that try to stop time or to exhaust the memory.
 
-use crate::scenario;
+use super::scenario;
 use raft_core::{Duration, NodeId, Span};
 use raft_scenario::{Command, DiskMode, Fault, Link, Ppm, Scenario, Scope, Setting, Timed};
 use raft_sim::World;

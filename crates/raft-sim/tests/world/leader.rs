@@ -1,6 +1,6 @@
 //! Tests commands that name the leader instead of a server.
 
-use crate::{Run, ms, run, run_with_violations};
+use super::{Run, ms, run, run_with_violations};
 use raft_core::NodeId;
 use raft_trace::{Event, Order, OrderLostBecause, WorldTime};
 

@@ -1,6 +1,6 @@
 //! Tests clients under load, with their timeouts and retries.
 
-use crate::{Run, ms, run};
+use super::{Run, ms, run};
 use raft_trace::{ClientId, Event, Operation, Outcome, Packet, WorldTime};
 
 /// The operations that a client began, with their times.
@@ -192,7 +192,7 @@ fn an_operation_has_a_deadline_of_its_own() {
         run.outcomes(1).iter().map(|(at, _)| *at).collect::<Vec<_>>(),
         [ms(250), ms(2_250)]
     );
-    let load = crate::run("@0ms crash S1 S2 S3\n@100ms load C1 put every 200ms within 150ms\n@1s end");
+    let load = super::run("@0ms crash S1 S2 S3\n@100ms load C1 put every 200ms within 150ms\n@1s end");
     let ends: Vec<_> = load.outcomes(1).iter().map(|(at, _)| *at).collect();
     assert_eq!(ends, [ms(250), ms(450), ms(650), ms(850)]);
 }

@@ -1,6 +1,6 @@
 //! Tests latency, loss, duplication, cuts and partitions.
 
-use crate::{ms, run};
+use super::{ms, run};
 use raft_core::NodeId;
 use raft_trace::{ClientId, Endpoint, Event, LostBecause, WorldTime};
 
@@ -34,7 +34,7 @@ fn a_lost_message_is_lost_half_way() {
             "{voyage:?}"
         );
     }
-    let arrived = |v: &crate::Voyage<'_>| matches!(v.end, Some((_, Ok(()))));
+    let arrived = |v: &super::Voyage<'_>| matches!(v.end, Some((_, Ok(()))));
     assert!(run.link(S1, S3).iter().any(arrived));
 }
 
@@ -61,7 +61,7 @@ fn every_message_is_duplicated_once_and_no_copy_again() {
             .iter()
             .all(|original| voyages[original.0 as usize].original.is_none())
     );
-    let apart = |v: &&crate::Voyage<'_>| {
+    let apart = |v: &&super::Voyage<'_>| {
         v.original
             .is_some_and(|o| voyages[o.0 as usize].arrives != v.arrives)
     };

@@ -1,6 +1,6 @@
 //! Tests orders of the operator that no server carries out.
 
-use crate::{Run, ms, run};
+use super::{Run, ms, run};
 use raft_core::{Change, ChangeRefusal, NodeId, Note, TransferRefusal};
 use raft_trace::{Event, Order, OrderLostBecause, WorldTime};
 

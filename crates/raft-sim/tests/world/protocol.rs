@@ -1,7 +1,7 @@
 //! Tests extensions to Figure 2: reads without a log entry, snapshots, leadership transfers, and rules that are
 //! switched off.
 
-use crate::{ms, run};
+use super::{ms, run};
 use raft_core::{Body, Index, Payload};
 use raft_trace::{Event, KeyValue, OpId, Outcome, Packet, Text};
 
@@ -13,7 +13,7 @@ fn read_1() -> Outcome {
     }
 }
 
-fn sent(run: &crate::Run, which: impl Fn(&Body) -> bool) -> usize {
+fn sent(run: &super::Run, which: impl Fn(&Body) -> bool) -> usize {
     run.raft_messages().iter().filter(|(_, m)| which(&m.body)).count()
 }
 

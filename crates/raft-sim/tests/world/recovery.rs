@@ -1,6 +1,6 @@
 //! Tests what an operator does to disks: servers that start again with an empty one, and new clusters after the loss of a majority.
 
-use crate::{run, run_with_violations, scenario};
+use super::{run, run_with_violations, scenario};
 use raft_core::{Durable, Index, NodeId, Payload, Role, Term};
 use raft_scenario::{Command, Fault, Timed};
 use raft_sim::{World, random_scenario};

@@ -1,6 +1,6 @@
 //! Tests what a server does while its disk writes and syncs.
 
-use crate::{Run, ms, run, run_with_violations};
+use super::{Run, ms, run, run_with_violations};
 use raft_core::{Body, NodeId, Role, Timer};
 use raft_trace::{Endpoint, Event, Packet, Property, WorldTime};
 

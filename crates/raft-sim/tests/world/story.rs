@@ -1,6 +1,6 @@
 //! Tests complete runs, and that random choices are independent of one another.
 
-use crate::{Run, ms, run, timer_durations};
+use super::{Run, ms, run, timer_durations};
 use raft_core::Timer;
 use raft_trace::{Endpoint, Event, Outcome, WorldTime};
 use std::collections::BTreeMap;

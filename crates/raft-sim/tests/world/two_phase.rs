@@ -1,6 +1,6 @@
 //! Tests two-phase commit with the same disks, network and clients as Raft.
 
-use crate::{Run, ms, run};
+use super::{Run, ms, run};
 use raft_trace::{Event, OpId, Outcome, Packet, Text, TwoPhaseState, WorldTime};
 use two_phase::{Body, Decision, Note};
 

@@ -1,6 +1,6 @@
 //! Tests what survives a crash and a loss of power: afterwards, log and term are those on the disk.
 
-use crate::*;
+use super::*;
 
 #[test]
 fn a_loss_of_power_does_not_count_as_a_deletion() {

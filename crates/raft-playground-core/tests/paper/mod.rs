@@ -1,11 +1,6 @@
 //! The Raft paper, sentence by sentence. Every sentence of §5 that says what a server must do has a test, which is named after it. The
 //! paper is Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)"; "thesis" is Ongaro's.
 
-extern crate raft_playground_core as raft_core;
-
-#[path = "../support/mod.rs"]
-mod support;
-
 mod commitment;
 mod crashes;
 mod elections;

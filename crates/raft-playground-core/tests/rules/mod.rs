@@ -2,11 +2,6 @@
 //! nothing when all rules are enforced. The simulated cluster checks the safety properties after every step. Schedules for rules that
 //! protect progress define their own goal.
 
-extern crate raft_playground_core as raft_core;
-
-#[path = "../support/mod.rs"]
-mod support;
-
 mod elections;
 mod membership;
 mod prevote;
@@ -16,9 +11,9 @@ mod snapshots;
 mod storage;
 mod transfer;
 
+use crate::support::Cluster;
 use raft_core::{Config, Protects, Rule, Rules};
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use support::Cluster;
 
 /// A rule, and a schedule that fails without it.
 type Proof = (Rule, fn(Rules));

@@ -1,42 +1,14 @@
 //! Scenarios with extreme load or extreme values. The parser refuses them with a sentence, or they run within the limits on events, memory
-//! and time. A debug build plays only a part of each; `cargo test --release -p raft-lab --test hostile` plays each to its limit.
+//! and time. A debug build plays only a part of each; `npm run test:slow -- limits` plays each to its limit.
 
+use crate::allocator::{in_use, take_peak};
 use raft_lab::experiments::ReadComparison;
 use raft_lab::session::Session;
 use raft_scenario::Scenario;
 use raft_trace::{Seq, WorldTime};
-use std::alloc::{GlobalAlloc, Layout, System};
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
-
-/// The system's allocator with two counters: the bytes in use, and their peak.
-struct Counting;
-
-static IN_USE: AtomicUsize = AtomicUsize::new(0);
-static PEAK: AtomicUsize = AtomicUsize::new(0);
-
-// SAFETY: every call goes to the system's allocator unchanged. The counters do not affect the returned memory.
-unsafe impl GlobalAlloc for Counting {
-    unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        let now = IN_USE.fetch_add(layout.size(), Ordering::Relaxed) + layout.size();
-        PEAK.fetch_max(now, Ordering::Relaxed);
-        unsafe { System.alloc(layout) }
-    }
-
-    unsafe fn dealloc(&self, at: *mut u8, layout: Layout) {
-        IN_USE.fetch_sub(layout.size(), Ordering::Relaxed);
-        unsafe { System.dealloc(at, layout) };
-    }
-}
-
-#[global_allocator]
-static ALLOCATOR: Counting = Counting;
-
-/// The tests run one at a time, because they share the counters.
-static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
 
 /// The largest number of bytes that a session may take.
-const BYTES: usize = 400_000_000;
+const BYTES: i64 = 400_000_000;
 
 /// The number of events to play of each scenario.
 const EVENTS: u32 = if cfg!(debug_assertions) { 100_000 } else { u32::MAX };
@@ -150,10 +122,9 @@ fn text_of(name: &str) -> String {
 
 #[test]
 fn a_session_of_an_extreme_scenario_stays_within_its_limits() {
-    let _guard = ONE_AT_A_TIME.lock();
     for (name, text) in scenarios() {
-        let before = IN_USE.load(Ordering::Relaxed);
-        PEAK.store(before, Ordering::Relaxed);
+        let before = in_use();
+        take_peak();
         let mut session = Session::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let mut most = 0;
         loop {
@@ -174,7 +145,7 @@ fn a_session_of_an_extreme_scenario_stays_within_its_limits() {
         session.seek(WorldTime(session.known_until().0 / 2));
         session.command("heal").expect("a command");
         session.command("C1 put x=1").expect("a command");
-        let peak = PEAK.load(Ordering::Relaxed) - before;
+        let peak = take_peak() - before;
         println!("{name}: {events} events, {most} in a slice, {peak} bytes at most");
         assert!(peak <= BYTES, "{name}: {peak} bytes");
     }
@@ -183,7 +154,6 @@ fn a_session_of_an_extreme_scenario_stays_within_its_limits() {
 /// Large checkpoints are few, and every position must still be reachable.
 #[test]
 fn a_seek_in_an_extreme_scenario_shows_the_same_state_again() {
-    let _guard = ONE_AT_A_TIME.lock();
     let mut session = Session::parse(&text_of("full links")).unwrap();
     let mut seen = Vec::new();
     for second in (1..).step_by(3) {
@@ -204,7 +174,6 @@ fn a_seek_in_an_extreme_scenario_shows_the_same_state_again() {
 
 #[test]
 fn a_read_comparison_advances_in_small_slices() {
-    let _guard = ONE_AT_A_TIME.lock();
     let scenario = Scenario::parse(&text_of("continuous reads")).unwrap();
     let mut comparison = ReadComparison::new(&scenario);
     for _ in 0..3 {
@@ -215,7 +184,6 @@ fn a_read_comparison_advances_in_small_slices() {
 
 #[test]
 fn the_parser_refuses_extreme_values_with_a_sentence() {
-    let _guard = ONE_AT_A_TIME.lock();
     let long = "x".repeat(64 * 1024);
     let commands = "@1ms heal\n".repeat(2_001);
     for (lines, expected) in [

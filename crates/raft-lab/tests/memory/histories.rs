@@ -1,39 +1,9 @@
 //! The memory that long histories take, and the work of a command in the past. Both are measured by counting every allocated byte.
 
+use crate::allocator::{allocated, in_use};
 use raft_core::Index;
 use raft_lab::session::Session;
 use raft_trace::WorldTime;
-use std::alloc::{GlobalAlloc, Layout, System};
-use std::cell::Cell;
-
-/// The system's allocator with counters for each thread.
-struct Counting;
-
-thread_local! {
-    static ALLOCATED: Cell<i64> = const { Cell::new(0) };
-    static FREED: Cell<i64> = const { Cell::new(0) };
-}
-
-// SAFETY: every call goes to the system's allocator unchanged. The counters do not affect the returned memory.
-unsafe impl GlobalAlloc for Counting {
-    unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        ALLOCATED.set(ALLOCATED.get() + layout.size() as i64);
-        unsafe { System.alloc(layout) }
-    }
-
-    unsafe fn dealloc(&self, at: *mut u8, layout: Layout) {
-        FREED.set(FREED.get() + layout.size() as i64);
-        unsafe { System.dealloc(at, layout) };
-    }
-}
-
-#[global_allocator]
-static ALLOCATOR: Counting = Counting;
-
-/// The bytes that this thread has allocated and not freed. Negative if it has freed bytes of other threads.
-fn in_use() -> i64 {
-    ALLOCATED.get() - FREED.get()
-}
 
 const MINUTE: u64 = 60_000_000;
 
@@ -90,11 +60,11 @@ fn a_command_in_the_past_needs_no_more_work_in_a_longer_run() {
         let mut most = [0, 0];
         for n in 1..=8 {
             session.seek(WorldTime(minutes * MINUTE - n * 3_700_000));
-            let begun = ALLOCATED.get();
+            let begun = allocated();
             session.command("crash S1").expect("a command");
-            let given = ALLOCATED.get();
+            let given = allocated();
             session.undo().expect("there is a command");
-            most = [most[0].max(given - begun), most[1].max(ALLOCATED.get() - given)];
+            most = [most[0].max(given - begun), most[1].max(allocated() - given)];
         }
         most
     };

@@ -1,0 +1,12 @@
+//! The tests of the command line, and those that read the whole repository.
+
+mod arguments;
+mod commands;
+mod examples;
+mod format;
+mod house;
+mod judge;
+mod own;
+mod pictures;
+mod sweep;
+mod tools;

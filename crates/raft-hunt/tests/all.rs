@@ -1,0 +1,5 @@
+//! The tests of the searches.
+
+mod hunt;
+mod referee;
+mod shrink;

@@ -1,0 +1,6 @@
+//! The tests of two-phase commit.
+
+mod protocol;
+mod record;
+mod schedules;
+mod support;
