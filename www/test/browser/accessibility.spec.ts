@@ -111,7 +111,7 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
         await alone(page, 'scenario');
         const editor = page.getByRole('textbox', { name: 'Scenario' });
         await expect(editor).toBeVisible();
-        await editor.press('Control+End');
+        await editor.press('ControlOrMeta+End');
         await page.keyboard.type('@9s crsh');
         await expect(page.getByRole('button', { name: 'Write crash' })).toBeVisible();
       },

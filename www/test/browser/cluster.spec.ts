@@ -276,7 +276,7 @@ test('undo removes one command after the other', async ({ page }) => {
   await page.getByRole('button', { name: 'Undo crash S2' }).click();
   await expect(server(page, /^S2, .*crashed/)).toHaveCount(0);
   await expect(server(page, /^S1, .*crashed/)).toBeVisible();
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(server(page, /^S1, .*crashed/)).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Nothing to undo' })).toBeVisible();
 });

@@ -58,7 +58,7 @@ test('an error is underlined and explained while the last valid text keeps runni
   await playUntil(page, leader(page));
   const before = await timeMs(page);
   const editor = await openEditor(page);
-  await editor.press('Control+End');
+  await editor.press('ControlOrMeta+End');
   await page.keyboard.type('@120ms crsh S2');
   await expect(errorList(page)).toContainText('Line 4, column 8', { ignoreCase: true });
   await expect(editor.locator('.ed-wrong')).toHaveText('crsh');
@@ -90,7 +90,7 @@ test('the editor completes words where they are allowed, with an explanation', a
   await open(page);
   const editor = await openEditor(page);
   await write(editor, 'raft 1\n');
-  await editor.press('Control+End');
+  await editor.press('ControlOrMeta+End');
   await page.keyboard.type('set election-ti');
   const offered = page.getByRole('listbox', { name: 'Completions' }).getByRole('option');
   await expect(offered).toHaveCount(1);
@@ -128,7 +128,7 @@ test('a command of the reader appears in the text, highlighted, without moving t
   await runText(page, '# Mine.\nraft 1\nservers 3\n@100ms timeout S1\n@3s heal\n');
   await playUntil(page, leader(page));
   const editor = await openEditor(page);
-  await editor.press('Control+End');
+  await editor.press('ControlOrMeta+End');
   await page.keyboard.type('# The end');
   await runs(page);
   await server(page, /^S2, /).click();
@@ -163,7 +163,7 @@ test('a text in other spellings runs as it is, and a key formats it', async ({ p
   const formatted = 'raft 1 # typed\nservers 3\n@1000ms crash S1 S2\n@2500ms heal\n';
   await expect.poll(() => textOf(page)).toBe(formatted);
   await runs(page);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(editor).toContainText('crash s1,S2');
 });
 
@@ -171,17 +171,17 @@ test('undo in the editor removes edits, and undo on the page removes commands', 
   await open(page);
   await runText(page, 'raft 1\nservers 3\n');
   const editor = await openEditor(page);
-  await editor.press('Control+End');
+  await editor.press('ControlOrMeta+End');
   await page.keyboard.type('@1s heal');
   await runs(page);
   await server(page, /^S2, /).click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(editor).toContainText('crash S2');
   await editor.focus();
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(editor).not.toContainText('heal');
   await expect(editor).toContainText('crash S2');
-  await page.keyboard.press('Control+y');
+  await page.keyboard.press('ControlOrMeta+Shift+Z');
   await expect(editor).toContainText('heal');
   await runs(page);
   await page.keyboard.press('Escape');
@@ -200,11 +200,11 @@ test('a click or a key on the time of a line moves the playhead there, and past 
   await expect.poll(() => timeMs(page)).toBe(800);
   await expect(editor.locator('.cm-line.ed-last')).toContainText('crash S1');
   await expect(server(page, /^S1, .*crashed/)).toBeVisible();
-  await editor.press('Control+Home');
-  await page.keyboard.press('Control+Enter');
+  await editor.press('ControlOrMeta+Home');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await expect.poll(() => timeMs(page)).toBe(0);
-  await editor.press('Control+End');
-  await page.keyboard.press('Control+Enter');
+  await editor.press('ControlOrMeta+End');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await expect.poll(() => timeMs(page)).toBe(2500);
 });
 

@@ -16,7 +16,7 @@ const status = (page: Page) => page.getByRole('status').filter({ hasText: 'runs'
 /** Runs a small experiment and waits for all its results. */
 async function runSmall(page: Page): Promise<void> {
   await lines(page).fill(SMALL);
-  await lines(page).press('Control+Enter');
+  await lines(page).press('ControlOrMeta+Enter');
   await expect(status(page)).toHaveText('80 runs');
 }
 

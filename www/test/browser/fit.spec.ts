@@ -108,7 +108,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   }
   const editor = await openEditor(page);
   yield 'text';
-  await editor.press('Control+End');
+  await editor.press('ControlOrMeta+End');
   await page.keyboard.type('@9s crsh');
   await expect(page.getByRole('button', { name: 'Write crash' })).toBeVisible();
   yield 'mistake';

@@ -48,7 +48,7 @@ test('an open editor requests no frames and no timers either @slow', async ({ pa
   await counting(page);
   await open(page);
   const editor = await openEditor(page);
-  await editor.press('Control+End');
+  await editor.press('ControlOrMeta+End');
   await page.keyboard.type('expect term 0');
   await expect(page.locator('.standing:not(.pending)')).toBeVisible();
   await expect(editor).toBeFocused();

@@ -43,7 +43,7 @@ test('a reader elects a leader with the keyboard alone', async ({ page }) => {
   await page.keyboard.insertText(TIMEOUT);
   await writeAfter(page, 'function RequestVote(', VOTE);
   await writeAfter(page, 'function RequestVoteReply(', REPLY);
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await expect(page.getByRole('button', { name: /^Elect a leader.*passed$/ })).toBeVisible();
   await expect(code(page)).toBeFocused();
   await expect(page.getByRole('status').filter({ hasText: 'Stage 1 passed' })).toBeAttached();
@@ -58,7 +58,7 @@ test('a mistake marks its line, and the last program goes on', async ({ page }) 
   await expect(page.getByText('Elect a leader').first()).toBeVisible();
   await expect(page.getByRole('button', { name: /^S1, term 0/ })).toBeVisible();
   await page.keyboard.insertText('\nsend(2, "RequestVote", { term: 1 });');
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await expect(
     page.getByRole('region', { name: 'Run' }).getByText(/^Line \d+: RequestVote needs lastLogIndex/),
   ).toBeVisible();
@@ -75,8 +75,8 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await page.getByRole('button', { name: 'Continue with this solution' }).click();
   await expect(page.getByRole('button', { name: /^One vote a term.*passed$/ })).toBeVisible();
   await line(page, 'me.votedFor !== null').click();
-  await page.keyboard.press('Control+Shift+K');
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Shift+K');
+  await page.keyboard.press('ControlOrMeta+Enter');
   const pictures = page.getByRole('list', { name: 'The shortest run that breaks the rule' });
   await expect(pictures.getByRole('button', { name: /takes the first wrong step/ })).toHaveAttribute(
     'aria-pressed',

@@ -102,7 +102,7 @@ export async function openEditor(page: Page): Promise<Locator> {
  * the Content-Security-Policy blocks.
  */
 export async function write(editor: Locator, text: string): Promise<void> {
-  await editor.press('Control+a');
+  await editor.press('ControlOrMeta+a');
   await editor.page().keyboard.insertText(text);
 }
 
@@ -110,8 +110,8 @@ export async function write(editor: Locator, text: string): Promise<void> {
 export async function runText(page: Page, text: string): Promise<void> {
   const editor = await openEditor(page);
   await write(editor, text);
-  await editor.press('Control+Home');
-  await editor.press('Control+Enter');
+  await editor.press('ControlOrMeta+Home');
+  await editor.press('ControlOrMeta+Enter');
   await expect(page.locator('.standing:not(.pending)')).toHaveText('This text is running');
   await page.getByRole('button', { name: 'Edit the scenario' }).click();
   await expect(editor).toHaveCount(0);

@@ -136,8 +136,8 @@ const PREVIEWS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.getByRole('button', { name: 'Continue with this solution' }).click();
     await page.getByRole('button', { name: /^One vote a term.*passed$/ }).waitFor();
     await page.locator('.cm-line', { hasText: 'me.votedFor !== null' }).click();
-    await page.keyboard.press('Control+Shift+K');
-    await page.keyboard.press('Control+Enter');
+    await page.keyboard.press('ControlOrMeta+Shift+K');
+    await page.keyboard.press('ControlOrMeta+Enter');
     await page.locator('.own-note.harm').waitFor();
   },
 };
