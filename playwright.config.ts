@@ -10,11 +10,16 @@ const executablePath = await findBrowser();
 
 export default defineConfig({
   projects: [
-    { name: 'tests', testDir: 'www/test/browser' },
+    // `npm test`: each main way through the product once.
+    { name: 'main', testDir: 'www/test/browser', grep: /@main/ },
+    // All tests that hold for both builds.
+    { name: 'tests', testDir: 'www/test/browser', testIgnore: 'draft.spec.ts' },
+    // The website with the earlier releases, as it is published.
+    { name: 'website', testDir: 'www/test/website' },
     // No test: `npm run gallery` takes screenshots.
     { name: 'gallery', testDir: 'www/test/gallery', testMatch: 'screens.ts' },
   ],
-  // A test with the tag @slow repeats what a quicker test checks. Only `npm run test:slow` runs it.
+  // A test with the tag @slow repeats what a quicker test checks. Only a sweep runs it.
   ...(!process.env.SWEEP && { grepInvert: /@slow/ }),
   outputDir: 'test-results',
   forbidOnly: Boolean(process.env.CI),
@@ -40,7 +45,7 @@ export default defineConfig({
       ],
     },
   },
-  // Serves the built page at any free port. Playwright sets PAGE_ADDRESS to the address that the server prints.
+  // Serves the folder SITE at any free port. Playwright sets PAGE_ADDRESS to the address that the server prints.
   webServer: {
     command: 'node www/test/browser/strict-server.mjs',
     wait: { stdout: /(?<page_address>http:\S+)/ },

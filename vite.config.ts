@@ -1,5 +1,5 @@
-import type { UserConfig } from 'vite';
-import { defineConfig } from 'vitest/config';
+/// <reference types="vitest/config" />
+import { defineConfig, type UserConfig } from 'vite';
 import { firstPicture } from './scripts/lib/first-picture.ts';
 import { projectAddress } from './scripts/lib/project-address.mjs';
 import {
@@ -8,6 +8,7 @@ import {
   npmPackage,
   plainImports,
   preloadEngine,
+  referToLateModules,
   singleFilePage,
   siteBar,
   withoutPrograms,
@@ -19,7 +20,7 @@ const common: UserConfig = {
 };
 const target: UserConfig['build'] = {
   target: 'es2022',
-  chunkSizeWarningLimit: 2000, // `npm run size` prints the sizes
+  chunkSizeWarningLimit: 4000, // `npm run size` prints the sizes
   cssTarget: ['chrome123', 'firefox121', 'safari17.5'], // they know `light-dark` and nested rules
 };
 
@@ -40,6 +41,13 @@ const page: UserConfig = {
   },
 };
 
+/** The page for `npm start` and `npm test`. Of all WebAssembly modules, bundling it needs only the engine. */
+const draft: UserConfig = {
+  ...page,
+  plugins: [page.plugins, referToLateModules()],
+  worker: { format: 'es', plugins: () => [referToLateModules()] },
+};
+
 /** The element links to the playground. */
 const published: UserConfig = {
   define: { PUBLISHED_AT: JSON.stringify(projectAddress()?.homepage ?? '') },
@@ -52,7 +60,6 @@ const embed: UserConfig = {
   plugins: [inlineEngine, plainImports, npmPackage],
   build: {
     ...target,
-    outDir: 'dist/embed',
     rolldownOptions: {
       input: 'www/embed/main.ts',
       output: { entryFileNames: 'raft-playground.js' },
@@ -67,7 +74,6 @@ const whole: UserConfig = {
   plugins: [withoutPrograms, inlineEngine],
   build: {
     ...target,
-    outDir: 'dist/embed',
     emptyOutDir: false,
     rolldownOptions: {
       input: 'www/embed/main.ts',
@@ -134,7 +140,6 @@ const drawingAhead = (name: string): UserConfig => ({
   plugins: [inlineEngine, plainImports],
   build: {
     ...target,
-    outDir: 'dist/embed',
     emptyOutDir: false,
     rolldownOptions: {
       input: `www/embed/ahead/${name}.ts`,
@@ -150,8 +155,9 @@ const reveal: UserConfig = {
   build: { ...target, rolldownOptions: { input: 'www/embed/ahead/reveal.ts', output: { format: 'iife' } } },
 };
 
-/** The builds by Vite's `--mode`. */
+/** The builds by Vite's `--mode`. scripts/lib/build.mjs says where each is written. */
 const BUILDS: Readonly<Record<string, UserConfig>> = {
+  draft,
   embed,
   whole,
   single,
@@ -159,7 +165,7 @@ const BUILDS: Readonly<Record<string, UserConfig>> = {
   reveal,
   reader: inQuickjs('reader'),
   host: inQuickjs('host'),
-  story: drawingAhead('story'),
+  story: { ...drawingAhead('story'), plugins: [withoutPrograms, inlineEngine, plainImports] },
   ahead: drawingAhead('first-picture'),
 };
 
@@ -172,6 +178,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     include: ['www/test/unit/**/*.test.ts', 'scripts/test/**/*.test.mjs'],
     maxWorkers: '100%', // by default, one core stays idle
+    isolate: false, // www/test/setup.ts separates the files at less cost
     testTimeout: 60_000, // a busy machine is slow
     hookTimeout: 60_000,
     setupFiles: ['www/test/setup.ts'],

@@ -3,6 +3,7 @@
 // `?scenario=leader-crash` opens a scenario, `?lesson=02-elections` a lesson, and `?edit` the editor. `?embed` is for frames.
 // shell/address.ts has the parameters of the other pages.
 
+import { modules } from './engine/compiled.ts';
 import { helpers } from './pages/play/helpers.ts';
 import { PlayPage } from './pages/play/play-page.ts';
 import { isTrace } from './scenario/trace-or-scenario.ts';
@@ -59,6 +60,9 @@ async function openTrace(given: File | string, leave: () => Promise<void>): Prom
 }
 
 helpers.diagnose = async (text, atUs) => (await import('./pages/play/diagnosis.ts')).diagnose(text, atUs);
+
+if (import.meta.env.MODE === 'draft')
+  modules.fetch = async (address) => (await import('./shell/draft.ts')).fetchWhenBuilt(address);
 
 for (const name of ['scenario', 'lesson', 'edit']) {
   const value = query().get(name);

@@ -52,13 +52,10 @@ export function findFirefox() {
   return places.find((path) => path && existsSync(path) && ask(path, ['--version']) !== undefined);
 }
 
-/** The path of a working Firefox, or `undefined`. Installs Firefox on Debian as root. Without Firefox its tests are skipped. */
+/** The path of a working Firefox, or `undefined`. Installs Firefox on Debian as root. */
 export async function tryFirefox() {
   const found = findFirefox();
   if (found) return found;
   if (isDebianRoot()) await debianInstall('firefox-esr');
-  const installed = findFirefox();
-  if (!installed)
-    console.log('\nFirefox is missing, so its tests are skipped. Install it, or name one by FIREFOX_PATH=…');
-  return installed;
+  return findFirefox();
 }

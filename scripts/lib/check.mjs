@@ -1,71 +1,87 @@
-// Checks format, lints, types and licences.
+// @ts-check
+// `npm run check`: format, lints, types and licences.
 
-import { buildEngine, installNpmPackages } from './build.mjs';
-import { LINTING, requireRust } from './rust.mjs';
+import { readFileSync } from 'node:fs';
+import { installAndCompile } from './build.mjs';
+import { DRAFT } from './builds.mjs';
+import { one, printTotal, without } from './counts.mjs';
+import { requireRust } from './rust.mjs';
 import { ask, npmBin, run, runQuietly, Stop, say, which } from './shell.mjs';
 
-const XTASK = ['--manifest-path', 'xtask/Cargo.toml', '--target-dir', 'target/xtask'];
-const DENY = ['bans', 'licenses', 'sources'];
-const DOC = ['doc', '--no-deps', '--locked'];
-const NO_WARNINGS = { RUSTDOCFLAGS: '-D warnings' };
+/** @import { Count } from './counts.mjs' */
 
-/** The name, program and arguments of each check, and its environment. */
-const CHECKS = [
-  ['Rust format', 'cargo', ['fmt', '--all', '--check']],
-  ['Rust format of xtask', 'cargo', ['fmt', '--all', '--manifest-path', 'xtask/Cargo.toml', '--check']],
-  ['Rust format of bench', 'cargo', ['fmt', '--manifest-path', 'bench/Cargo.toml', '--check']],
-  ['Rust format of fuzz', 'cargo', ['fmt', '--manifest-path', 'fuzz/Cargo.toml', '--check']],
-  ...['raft-rs', 'noraft'].map((name) => [
-    `Rust format of the adapter for ${name}`,
-    'cargo',
-    ['fmt', '--manifest-path', `examples/libraries/${name}/Cargo.toml`, '--check'],
-  ]),
-  ['Format and lints of the page', npmBin('biome'), ['ci', '--error-on-warnings']],
-  ['Types of the page', npmBin('tsc'), []],
-  ['Rust lints of xtask', 'cargo', ['build', '--quiet', '--locked', ...XTASK], LINTING],
-  ['Rust documentation of the published crate', 'cargo', [...DOC, '-p', 'raft-playground-core'], NO_WARNINGS],
-];
+const WORKSPACES = ['.', 'xtask', 'bench', 'fuzz', 'examples/libraries/raft-rs', 'examples/libraries/noraft'];
 
-/** Lints all Rust code. The tests lint it while they compile it. */
-export const RUST_LINTS = [
-  'Rust lints',
-  'cargo',
-  ['clippy', '--workspace', '--all-targets', '--locked', '--', '-D', 'warnings'],
-];
+/** @type {(folder: string) => string[]} */
+const manifest = (folder) => ['--manifest-path', `${folder}/Cargo.toml`];
 
-/** Checks that read all Rust code. */
-const ALL_RUST = [RUST_LINTS, ['Rust documentation', 'cargo', [...DOC, '--workspace'], NO_WARNINGS]];
+/** @type {(folder: string) => Promise<Count>} */
+const format = (folder) => cargo(['fmt', '--all', ...manifest(folder), '--check']);
 
-/** Checks that need cargo-deny. */
-const DENIALS = [
-  ['Licences and bans', 'cargo', ['deny', '--all-features', 'check', ...DENY]],
-  ['Licences and bans of xtask', 'cargo', ['deny', '--manifest-path', 'xtask/Cargo.toml', 'check', ...DENY]],
-];
+/** @type {(folder: string) => Promise<Count>} */
+const lints = (folder) =>
+  cargo(['clippy', ...manifest(folder), '--workspace', '--all-targets', '--locked', '--', '-D', 'warnings']);
 
-/** Runs all checks and stops if one failed. */
+/** @type {(folder: string) => Promise<Count>} */
+const licences = (folder) =>
+  ifInstalled('cargo-deny', [...manifest(folder), '--locked', 'check', 'bans', 'licenses', 'sources']);
+
+/** @type {Record<string, () => Promise<Count>>} */
+const CHECKS = {
+  ...Object.fromEntries(WORKSPACES.map((folder) => [`Rust format in ${folder}/`, () => format(folder)])),
+  'Format and lints of the page and the scripts': () => tool('biome', ['ci', '--error-on-warnings']),
+  'Types of the page and the scripts': () => tool('tsc', []),
+  Workflows: () => ifInstalled('actionlint', []),
+  'Licences of npm packages': npmLicences,
+  'Licences and bans of crates': () => licences('.'),
+  'Licences and bans of xtask': () => licences('xtask'),
+  'Rust lints': () => lints('.'),
+  'Rust lints of xtask': () => lints('xtask'),
+  'Rust documentation': () => cargo(['doc', '--no-deps', '--locked'], { RUSTDOCFLAGS: '-D warnings' }),
+};
+
+/** Runs all checks, prints the total, and fails if a check failed. */
 export async function check() {
-  const { failed } = await countChecks(ALL_RUST);
-  if (failed > 0) throw new Stop(`${failed} of the checks failed: see above.`);
-}
-
-/** Runs the checks, and `more` of them, and returns how many passed and failed. */
-export async function countChecks(more = []) {
-  await installNpmPackages();
   requireRust();
   await requireComponents();
-  await buildEngine(); // TypeScript reads the types of the bindings
-  const deny = which('cargo-deny') !== undefined;
-  if (!deny) say('Licences and bans are not checked: cargo-deny is not installed.');
-  const count = { passed: 0, failed: 0, skipped: 0 };
-  for (const [name, program, args, env] of [...CHECKS, ...more, ...(deny ? DENIALS : [])]) {
+  await installAndCompile(DRAFT); // TypeScript reads the types of the bindings
+  const counts = [];
+  for (const [name, check] of Object.entries(CHECKS)) {
     say(name);
-    count[(await run(program, args, env)) ? 'passed' : 'failed'] += 1;
+    counts.push(await check());
   }
-  return count;
+  printTotal(counts);
+}
+
+/** @type {(args: string[], env?: Record<string, string>) => Promise<Count>} */
+const cargo = async (args, env) => one(await run('cargo', args, env));
+
+/** @type {(program: string, args: string[]) => Promise<Count>} */
+const tool = async (program, args) => one(await run(npmBin(program), args));
+
+/** @type {(program: string, args: string[]) => Promise<Count>} */
+const ifInstalled = async (program, args) =>
+  which(program) ? one(await run(program, args)) : without(program);
+
+/** The licences that an npm package may have. deny.toml has those for crates. */
+const PERMISSIVE = /^(MIT|MIT-0|ISC|0BSD|BSD-[23]-Clause|Apache-2\.0|BlueOak-1\.0\.0|CC0-1\.0|CC-BY-4\.0)$/;
+
+/** Tools with a weak copyleft. No code of theirs reaches users. */
+const ONLY_TOOLS = /node_modules\/(axe-core|lightningcss[\w-]*|@img\/sharp-[\w-]+)$/;
+
+async function npmLicences() {
+  /** @type {Record<string, { license?: string, link?: boolean }>} */
+  const packages = JSON.parse(readFileSync('package-lock.json', 'utf8')).packages;
+  const refused = Object.entries(packages).filter(([path, { license = '', link }]) => {
+    const choices = license.replace(/[()]/g, '').split(' OR ');
+    return !link && !ONLY_TOOLS.test(path) && !choices.some((choice) => PERMISSIVE.test(choice));
+  });
+  for (const [path, { license }] of refused) console.error(`${path} has the licence ${license}.`);
+  return one(refused.length === 0);
 }
 
 /** Adds Clippy and rustfmt if they are missing. */
-export async function requireComponents() {
+async function requireComponents() {
   const missing = ['clippy', 'fmt'].some((name) => ask('cargo', [name, '--version']) === undefined);
   if (!missing) return;
   const add = ['component', 'add', 'clippy', 'rustfmt'];

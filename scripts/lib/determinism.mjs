@@ -4,14 +4,16 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { buildEngine } from './build.mjs';
+import { PUBLISHED } from './builds.mjs';
+import { one } from './counts.mjs';
+import { buildModules } from './modules.mjs';
 import { Stop, say } from './shell.mjs';
 
 /** Runs `npm run determinism -- COUNT`. Without a number it tests 1,000 scenarios. */
 export async function determinism() {
   const count = Number(process.argv[3] ?? 1000);
   if (!(count > 0)) throw new Stop('Usage: npm run determinism -- COUNT');
-  await buildEngine();
+  await buildModules(PUBLISHED);
   const begun = performance.now();
   const raft = 'run --quiet --locked --release -p raft-cli --'.split(' ');
   const wrong = await compare(count, 'cargo', raft);
@@ -21,10 +23,17 @@ export async function determinism() {
   console.log(`${count} random scenarios: the same natively and in WebAssembly (${seconds} s).`);
 }
 
+/** The same test with a few scenarios, for the engine in `www/pkg/`. The Rust tests have built `raft`. */
+export async function sameAsNative() {
+  const wrong = await compare(60, 'target/debug/raft', []);
+  for (const sentence of wrong) console.error(sentence);
+  return one(wrong.length === 0);
+}
+
 /** Runs `count` random scenarios both ways and returns a sentence for each difference. `program` and `args` start `raft`. */
-export async function compare(count, program, args) {
+async function compare(count, program, args) {
   say(`${count} random scenarios natively and in WebAssembly`);
-  const engine = await import('../../www/pkg/raft_wasm.js');
+  const engine = await import(`../../www/pkg/raft_wasm.js?${Date.now()}`); // Node would keep the module of another build
   engine.initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
   const native = spawn(program, [...args, 'determinism', '--count', String(count)], {
     stdio: ['ignore', 'pipe', 'inherit'],

@@ -1,14 +1,14 @@
 // The development server. The page reloads after a change, and Rust is compiled again if it changed.
 
 import { watch } from 'node:fs';
-import { buildEngine, buildQuickjs, installNpmPackages } from './build.mjs';
+import { installAndCompile } from './build.mjs';
+import { DRAFT } from './builds.mjs';
+import { buildModules } from './modules.mjs';
 import { Stop, say } from './shell.mjs';
 
 /** Serves the page from its sources until it is interrupted. */
 export async function dev() {
-  await installNpmPackages();
-  await buildEngine();
-  await buildQuickjs();
+  await installAndCompile(DRAFT);
   const { createServer } = await import('vite');
   const vite = await createServer({
     server: { port: process.env.PORT ? Number(process.env.PORT) : undefined },
@@ -29,7 +29,7 @@ function watchRust(page) {
     while (changed) {
       changed = false;
       try {
-        await buildEngine();
+        await buildModules(DRAFT);
         if (failed) page.send({ type: 'full-reload' }); // after a mistake is undone, nothing is compiled, so Vite would notice no change
         failed = false;
         say('Watching for changes');

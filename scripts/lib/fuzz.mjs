@@ -1,7 +1,8 @@
-// Runs the fuzzer. It needs `cargo install cargo-fuzz` and a nightly Rust. It writes each input that fails to `fuzz/artifacts/`. After the
+// Runs the fuzzer. It needs `cargo install cargo-fuzz`. It writes each input that fails to `fuzz/artifacts/`. After the
 // fix, add that input to `fuzz/seeds/`.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { one, printTotal, without } from './counts.mjs';
 import { run, Stop, say, which } from './shell.mjs';
 
 /** The fuzz targets and their shares of the time. `steer` runs the most code. */
@@ -16,6 +17,17 @@ export async function fuzz() {
   const minutes = Number(process.argv[3] ?? 60);
   if (!(minutes > 0)) throw new Stop('Usage: npm run fuzz -- MINUTES');
   if (!which('cargo-fuzz')) throw new Stop('cargo-fuzz is missing: run "cargo install cargo-fuzz --locked".');
+  printTotal(await fuzzFor(minutes));
+}
+
+/**
+ * Fuzzes all targets, and counts each as one test.
+ *
+ * @param {number} minutes
+ */
+export async function fuzzFor(minutes) {
+  if (!which('cargo-fuzz')) return [without('cargo-fuzz')];
+  const counts = [];
   mkdirSync('target', { recursive: true });
   writeFileSync('target/fuzz.dict', dictionary());
   for (const [target, share] of Object.entries(SHARES)) {
@@ -31,12 +43,11 @@ export async function fuzz() {
       'scenarios/experiments',
     ];
     const options = ['-dict=target/fuzz.dict', `-max_total_time=${seconds}`, '-timeout=20', '-max_len=4096'];
-    const fuzz = ['+nightly', 'fuzz', 'run', target, ...folders, '--', ...options];
-    if (!(await run('cargo', fuzz))) {
-      process.exitCode = 1;
-      break;
-    }
+    // The code is safe Rust, so a sanitizer would only slow it down, and it would need a nightly compiler.
+    const fuzz = ['fuzz', 'run', '--sanitizer', 'none', target, ...folders, '--', ...options];
+    counts.push(one(await run('cargo', fuzz)));
   }
+  return counts;
 }
 
 /** The words of the scenario language's grammar, as a dictionary for libFuzzer. */

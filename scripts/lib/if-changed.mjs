@@ -1,40 +1,50 @@
+// @ts-check
 // Skips a build step if its inputs have not changed since its output was written.
 
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+/** Folders that are never an input: what builds write, and tests. */
+const NO_INPUTS = ['target', 'pkg', 'node_modules', 'test', 'tests'];
+
 /**
- * Runs `work` unless `folder` was built from the same inputs.
+ * Runs `work` unless its output was built from the same inputs.
  *
- * A file `.stamp` in the folder has the hash of the inputs. If the folder is deleted, the stamp is deleted too, and the work runs again.
- * The inputs are read before the work, so a change during the work is noticed next time.
- *
- * @param {string} folder the output
- * @param {string[]} inputs files and folders; missing ones count as empty
+ * @param {string} stamp a file that keeps the digest. Put it among the output, so that both are deleted together.
+ * @param {string} inputs their digest
  * @param {() => Promise<void>} work throws if it fails
  */
-export async function ifChanged(folder, inputs, work) {
-  const stamp = join(folder, '.stamp');
-  const now = digest(inputs);
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === now) return;
+export async function ifChanged(stamp, inputs, work) {
+  if (isBuiltFrom(stamp, inputs)) return;
+  rmSync(stamp, { force: true }); // work that fails halfway leaves neither the old output nor the new one
   await work();
-  writeFileSync(stamp, now);
+  writeFileSync(stamp, inputs);
 }
 
-function digest(inputs) {
-  const hash = createHash('sha256').update(`${process.platform} ${process.arch}\n`);
-  for (const file of inputs.flatMap(filesIn)) {
+/** @type {(stamp: string, inputs: string) => boolean} */
+export const isBuiltFrom = (stamp, inputs) => existsSync(stamp) && readFileSync(stamp, 'utf8') === inputs;
+
+/**
+ * A hash of the inputs of a step.
+ *
+ * @param {string[]} paths files and folders; missing ones count as empty
+ * @param {string} settings whatever else changes the output
+ */
+export function digest(paths, settings = '') {
+  const hash = createHash('sha256').update(`${process.platform} ${process.arch} ${settings}\n`);
+  for (const file of paths.flatMap(filesIn)) {
     hash.update(`${file}\n`).update(readFileSync(file)).update('\n');
   }
   return hash.digest('hex');
 }
 
+/** @type {(path: string) => string[]} */
 function filesIn(path) {
   if (!existsSync(path)) return [];
   if (!statSync(path).isDirectory()) return [path];
   return readdirSync(path)
     .sort()
-    .filter((name) => !name.startsWith('.') && name !== 'target')
+    .filter((name) => !name.startsWith('.') && !NO_INPUTS.includes(name))
     .flatMap((name) => filesIn(join(path, name)));
 }

@@ -13,6 +13,6 @@ export function requireNode(version = process.versions.node) {
 export function requireUnix(platform = process.platform) {
   if (platform !== 'win32') return;
   throw new Stop(
-    'This command works on Linux and macOS. On Windows, run it in WSL: https://learn.microsoft.com/windows/wsl/install',
+    'This command needs Linux or macOS. On Windows, run it in WSL: https://learn.microsoft.com/windows/wsl/install',
   );
 }

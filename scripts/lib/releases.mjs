@@ -1,20 +1,28 @@
 // Builds the earlier releases of the page into `dist/releases/`. Links say which release made them. If a run differs today, the page offers to
 // open it there. Where a release has several builds, it asks the engine of each for the run's fingerprint.
 
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buildAll } from './build.mjs';
+import { PUBLISHED } from './builds.mjs';
+import { digest, ifChanged } from './if-changed.mjs';
+import { projectAddress } from './project-address.mjs';
 import { run, Stop, say } from './shell.mjs';
 
 /** The commits that were published with each version, the newest first. */
 const RELEASES = 'scripts/releases.json';
 
-/** Builds all earlier releases from the repository's history. */
+/** Builds the website, and all earlier releases from the repository's history. */
 export async function releases() {
-  if (!existsSync('dist/index.html'))
-    throw new Stop('Run "npm run build" first: this command adds to its result.');
+  await buildAll(PUBLISHED);
   const all = builds(JSON.parse(readFileSync(RELEASES, 'utf8')));
-  for (const one of all) await buildRelease(one);
+  for (const release of all) {
+    const built = `target/releases/${release.name}`;
+    const inputs = digest([], JSON.stringify([release, projectAddress()]));
+    await ifChanged(`${built}/.stamp`, inputs, () => buildRelease(release, built));
+    cpSync(built, `dist/releases/${release.name}`, { recursive: true });
+  }
   writeFileSync('dist/releases/versions.txt', all.map(({ name }) => name).join('\n'));
 }
 
@@ -28,7 +36,7 @@ export const builds = (commitsByVersion) =>
     })),
   );
 
-async function buildRelease({ name, commit, hasSiblings }) {
+async function buildRelease({ name, commit, hasSiblings }, output) {
   say(`Building release ${name}`);
   const folder = mkdtempSync(join(tmpdir(), 'raft-release-'));
   try {
@@ -38,9 +46,10 @@ async function buildRelease({ name, commit, hasSiblings }) {
     if (!(await run('npm', ['--prefix', folder, 'run', 'build']))) {
       throw new Stop(`Release ${name} could not be built: see above.`);
     }
-    cpSync(join(folder, 'dist'), `dist/releases/${name}`, { recursive: true });
+    rmSync(output, { recursive: true, force: true });
+    cpSync(join(folder, 'dist'), output, { recursive: true });
     for (const file of hasSiblings ? ['raft_wasm.js', 'raft_wasm_bg.wasm'] : [])
-      cpSync(join(folder, 'www/pkg', file), `dist/releases/${name}/engine/${file}`);
+      cpSync(join(folder, 'www/pkg', file), `${output}/engine/${file}`);
   } finally {
     rmSync(folder, { recursive: true, force: true });
     await run('git', ['worktree', 'prune']);

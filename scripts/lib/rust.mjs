@@ -3,30 +3,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { debianInstall, isDebianRoot } from './debian.mjs';
-import { ask, root, runQuietly, Stop, which } from './shell.mjs';
+import { ask, runQuietly, Stop, which } from './shell.mjs';
 
 /** The browser's target. */
 export const WASM = 'wasm32-unknown-unknown';
 
 /** A target with `alloc` but no `std`. */
 export const BARE = 'thumbv7m-none-eabi';
-
-/**
- * Makes Cargo compile the workspace with Clippy, which lints while it compiles; a warning is an error. `cargo clippy` would read all crates
- * once more. The last part of the value is how `cargo clippy` itself passes arguments on.
- */
-export const LINTING = {
-  RUSTC_WORKSPACE_WRAPPER: 'clippy-driver',
-  CLIPPY_ARGS: '-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__',
-};
-
-/** Like LINTING, and as quick as a single build can be: the code of tests is not optimised, and there is nothing for a debugger or a next build. */
-export const TESTING = {
-  ...LINTING,
-  RUSTC_WORKSPACE_WRAPPER: join(root, 'scripts/lib/compile-test.sh'),
-  CARGO_INCREMENTAL: '0',
-  CARGO_PROFILE_DEV_DEBUG: 'false',
-};
 
 /** Stops with one sentence if Rust or a linker is missing, or if Rust is too old. */
 export function requireRust() {

@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { createReadStream, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, resolve, sep } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { Stop, which } from './shell.mjs';
 
 const HOST = '127.0.0.1';
@@ -26,10 +27,15 @@ const TYPES = {
  * @param {string} folder
  * @param {string | undefined} port "0" for any free port; `undefined` for the first free port from 4173 on
  * @param {Record<string, string> | ((path: string) => Record<string, string>)} headers additional headers of every response, or of the file at a path
+ * @param {(path: string) => Promise<unknown> | undefined} builtBy the build step that writes the file at a path, if there is one
  * @returns {Promise<{ address: string, close: () => void }>}
  */
-export async function serve(folder, port, headers = {}) {
-  const server = createServer((request, response) => answer(resolve(folder), headers, request, response));
+export async function serve(folder, port, headers = {}, builtBy = () => undefined) {
+  const server = createServer(async (request, response) => {
+    const step = builtBy(request.url.replace(/\?.*/, ''));
+    if (step !== undefined && !(await waitFor(step, request, response))) return;
+    answer(resolve(folder), headers, request, response);
+  });
   const address = await (port === undefined ? listenNear(server, FIRST_PORT) : listenAt(server, port));
   console.log(`\nRaft Playground is at ${address} (Ctrl-C ends it)`);
   return {
@@ -47,6 +53,28 @@ export function openInBrowser(address) {
   const opener = which(process.platform === 'darwin' ? 'open' : 'xdg-open');
   if (!desktop || !opener || process.env.CI) return;
   spawn(opener, [address], { stdio: 'ignore', detached: true }).unref();
+}
+
+/** What a tab shows in place of a page that is not built yet. It asks again each second. */
+const NOT_READY = `<!doctype html><html lang="en"><title>Not ready yet</title>
+<meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark"><meta http-equiv="refresh" content="1">
+<p style="margin: 40vh 1em 0; font: 1.2em system-ui; text-align: center">This page is still being built. It opens by itself when it is ready.`;
+
+/**
+ * Waits for a build step, and returns whether the file can be sent. A tab, and a script that asks with HEAD, do not wait: they get the status 202
+ * while the step runs.
+ */
+async function waitFor(step, request, response) {
+  const waits = request.method === 'GET' && request.headers['sec-fetch-mode'] !== 'navigate';
+  const outcome = step.then(
+    () => 'built',
+    () => 'failed',
+  );
+  const state = await (waits ? outcome : Promise.race([outcome, setImmediate('building')]));
+  if (state === 'building') response.writeHead(202, { 'Content-Type': TYPES['.html'] }).end(NOT_READY);
+  if (state === 'failed')
+    response.writeHead(500, { 'Content-Type': TYPES['.txt'] }).end('The build failed: see the terminal.');
+  return state === 'built';
 }
 
 function answer(folder, headers, request, response) {

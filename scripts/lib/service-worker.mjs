@@ -20,6 +20,7 @@ export async function writeServiceWorker(folder) {
     globPatterns: ['index.html', 'assets/*'],
     globIgnores: [RARELY_OPENED],
     dontCacheBustURLsMatching: /^assets\//, // their names have a hash
+    maximumFileSizeToCacheInBytes: 10_000_000, // the engine of the draft is larger than the default allows
     inlineWorkboxRuntime: true,
     sourcemap: false,
     // The first visit itself is kept too. A new release waits for the pages of the old one, which need the old files.

@@ -55,8 +55,15 @@ export function run(program, args, env = {}) {
   return succeeded(child);
 }
 
-/** Runs a program without showing anything. Returns whether it succeeded, and all its output. */
-export async function runAndRead(program, args, env = {}) {
+/**
+ * Runs a program without showing its output. Returns whether it succeeded, and all its output.
+ *
+ * @param {string} program
+ * @param {string[]} args
+ * @param {Record<string, string>} env
+ * @param {(output: string, seconds: number) => string} [progress] a line to print every ten seconds
+ */
+export async function runAndRead(program, args, env = {}, progress) {
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
@@ -64,19 +71,35 @@ export async function runAndRead(program, args, env = {}) {
       output += text;
     });
   }
-  return { ok: await succeeded(child), output };
+  const started = Date.now();
+  const clock = progress && setInterval(() => console.log(progress(output, secondsSince(started))), 10_000);
+  const ok = await succeeded(child);
+  clearInterval(clock);
+  return { ok, output };
 }
 
 /** Runs a long program and prints the elapsed time. Prints the end of the program's output only if it fails. */
 export async function runQuietly(what, program, args, env = {}) {
   say(what);
   const started = Date.now();
-  const seconds = () => Math.round((Date.now() - started) / 1000);
-  const clock = setInterval(() => console.log(`  … ${seconds()} s`), 10_000);
-  const { ok, output } = await runAndRead(program, args, env);
-  clearInterval(clock);
-  console.log(ok ? `  done in ${seconds()} s` : `${lastLines(output)}\n  failed after ${seconds()} s`);
+  const { ok, output } = await runAndRead(program, args, env, (_, seconds) => `  … ${seconds} s`);
+  const seconds = secondsSince(started);
+  console.log(ok ? `  done in ${seconds} s` : `${lastLines(output)}\n  failed after ${seconds} s`);
   return ok;
+}
+
+/** @type {(ms: number) => number} */
+export const secondsSince = (ms) => Math.round((Date.now() - ms) / 1000);
+
+/**
+ * Like `Promise.all`, but lets all steps end before it throws. So the message of a failure is the last thing that is printed.
+ *
+ * @template {readonly unknown[] | []} Steps
+ * @param {Steps} steps
+ */
+export async function allSettled(steps) {
+  await Promise.allSettled(steps);
+  return Promise.all(steps);
 }
 
 function lastLines(output) {

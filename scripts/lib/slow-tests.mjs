@@ -1,45 +1,110 @@
-// Runs what takes too long for `npm test`: the ignored Rust tests, all sweeps in full, and all tests in browsers.
+// @ts-check
+// `npm run test:slow -- PART…`: what takes too long for `npm test`. CONTRIBUTING.md describes the parts.
 
-import { build } from './build.mjs';
-import { countChecks, RUST_LINTS } from './check.mjs';
+import { requireBrowser, tryFirefox } from './browser.mjs';
+import { buildAll, installAndCompile } from './build.mjs';
+import { DRAFT, PUBLISHED } from './builds.mjs';
+import { inWords, one, printTotal, sum } from './counts.mjs';
+import { sameAsNative } from './determinism.mjs';
+import { fuzzFor } from './fuzz.mjs';
+import { releases } from './releases.mjs';
 import { requireRust } from './rust.mjs';
-import { say, which } from './shell.mjs';
-import {
-  browserTests,
-  cargoTests,
-  compileRustTests,
-  firefoxTests,
-  installBrowsers,
-  printTotal,
-  unitTests,
-} from './test.mjs';
+import { allSettled, Stop, say, secondsSince } from './shell.mjs';
+import { chromiumTests, compileRustTests, firefoxTests, rustTests, unitTests } from './suites.mjs';
 
-/** The slow tests of these crates run programs and searches. They need a release build. The others keep the assertions of a debug build. */
-const IN_RELEASE = ['raft-cli', 'raft-hunt', 'raft-own'];
+/** @import { Count } from './counts.mjs' */
 
-/** Also the other tests run again, because SWEEP gives some of them more seeds. `record_this_release` is ignored too, but it is no test: it writes files. */
-const IGNORED = ['--', '--include-ignored', '--skip', 'record_this_release'];
+/** Makes tests try all their cases, and more seeds. */
+const SWEEP = { SWEEP: process.env.SWEEP ?? '20' };
 
-/** Some tests use these programs, and pass without them. */
-const OPTIONAL = { go: 'Go', javac: 'Java', python3: 'Python' };
+/** @type {Record<string, () => Promise<Count[]>>} */
+const PARTS = {
+  builds,
+  browsers: () => inBrowsers({}),
+  'browser-sweeps': () => inBrowsers(SWEEP),
+  'page-sweeps': async () => {
+    await buildAll(DRAFT);
+    await installAndCompile(PUBLISHED); // its engine is faster
+    return [await unitTests([], SWEEP)];
+  },
+  // These keep the assertions of a debug build. `record_this_release` is ignored too, but it is no test: it writes files.
+  'rust-sweeps': async () => {
+    const others = ['--workspace', '--exclude', 'raft-cli', '--exclude', 'raft-hunt'];
+    return [await rustTests([...others, '--', '--include-ignored', '--skip', 'record_this_release'], SWEEP)];
+  },
+  limits: () => optimised('raft-lab', ['hostile::']),
+  searches: () => optimised('raft-hunt', ['--ignored']),
+  programs: () => optimised('raft-cli', ['--ignored', '--skip', 'own::libraries::']),
+  libraries: () => optimised('raft-cli', ['--ignored', 'own::libraries::']),
+  fuzz: () => fuzzFor(5),
+  website: async () => {
+    await releases();
+    return [await chromiumTests('website', { SITE: PUBLISHED.folder })];
+  },
+};
 
-const eachCrate = (option) => IN_RELEASE.flatMap((name) => [option, name]);
-
-/** Runs the slow tests, prints the total, and fails if a test failed. */
-export async function slowTests() {
+/** Runs the parts that the arguments name, or all. Prints the result of each and the total, and fails if a test failed. */
+export async function slowTests(names = process.argv.slice(3)) {
+  const unknown = names.find((name) => !Object.hasOwn(PARTS, name));
+  if (unknown !== undefined)
+    throw new Stop(
+      `"${unknown}" is no part of the slow tests: choose from ${Object.keys(PARTS).join(', ')}.`,
+    );
   requireRust();
-  await build();
-  const { browser, firefox } = await installBrowsers();
-  await compileRustTests(); // the tests in browsers use `raft`
-  process.env.SWEEP ??= '20';
-  const counts = [await countChecks([RUST_LINTS]), await unitTests()];
-  counts.push(await browserTests(browser), await firefoxTests(browser, firefox));
-  say('Running the slow Rust tests. This takes more than an hour.');
-  counts.push(await cargoTests(['--workspace', ...eachCrate('--exclude'), ...IGNORED], {}));
-  counts.push(await cargoTests(['--release', ...eachCrate('--package'), ...IGNORED], {}));
-  for (const [program, language] of Object.entries(OPTIONAL)) {
-    if (!which(program))
-      say(`The tests of programs in ${language} were skipped: ${program} is not installed.`);
+  const results = [];
+  for (const [name, part] of Object.entries(PARTS)) {
+    if (names.length > 0 && !names.includes(name)) continue;
+    say(`Slow tests: ${name}`);
+    const started = Date.now();
+    const count = sum(await part().catch(failure));
+    results.push({ count, line: `${name.padEnd(16)}${inWords(count)} in ${secondsSince(started)} s` });
   }
-  printTotal(counts);
+  say(`Results\n${results.map(({ line }) => line).join('\n')}`);
+  printTotal(results.map(({ count }) => count));
+}
+
+/**
+ * A part that cannot be built fails, and the others still run.
+ *
+ * @param {unknown} error
+ */
+function failure(error) {
+  if (!(error instanceof Stop)) throw error;
+  console.error(`\n${error.message}`);
+  return [one(false)];
+}
+
+/** Both builds give the recorded fingerprints of all scenarios and programs, and those of the native engine for random scenarios. */
+async function builds() {
+  const counts = [];
+  await compileRustTests();
+  for (const build of [DRAFT, PUBLISHED]) {
+    await installAndCompile(build);
+    say(`The fingerprints of the profile "${build.profile}"`);
+    counts.push(await unitTests(['unit/wasm.test', 'unit/own-programs.test']), await sameAsNative());
+  }
+  return counts;
+}
+
+/**
+ * The published build in Chromium and in Firefox.
+ *
+ * @param {Record<string, string>} sweep
+ */
+async function inBrowsers(sweep) {
+  await allSettled([buildAll(PUBLISHED), compileRustTests()]);
+  await requireBrowser();
+  await tryFirefox();
+  const env = { ...sweep, SITE: PUBLISHED.folder };
+  return allSettled([chromiumTests('tests', env), firefoxTests(env)]);
+}
+
+/**
+ * Some tests of a crate, in an optimised build.
+ *
+ * @param {string} crate
+ * @param {string[]} choice arguments of the test program
+ */
+async function optimised(crate, choice) {
+  return [await rustTests(['--profile', 'slow-tests', '--package', crate, '--', ...choice])];
 }

@@ -6,6 +6,7 @@ import type { Plugin } from 'vite';
 import { bar } from './bar.mjs';
 import { elementsManifest } from './elements-manifest.ts';
 import { withPreview } from './html.mjs';
+import { lateModules } from './late-modules.mjs';
 import { projectAddress } from './project-address.mjs';
 
 /**
@@ -67,11 +68,37 @@ export const inlineEngine: Plugin = {
   },
 };
 
+/** Makes the scripts refer to the modules that do not exist yet (late-modules.mjs), and not bundle them. */
+export function referToLateModules(): Plugin {
+  const modules = lateModules();
+  const nameOf = (id: string) => modules.find(({ file }) => id.includes(file.replace('www', '')))?.name;
+  return {
+    name: 'refer-to-late-modules',
+    enforce: 'pre',
+    resolveId: {
+      filter: { id: /\/pkg\// },
+      handler(id) {
+        const name = nameOf(id);
+        if (name === undefined) return null;
+        return id.endsWith('?url') ? `\0late:${name}` : { id: `./${name}`, external: true };
+      },
+    },
+    load: {
+      filter: { id: /^\0late:/ },
+      handler: (id) => `export default import.meta.resolve('./${id.replace('\0late:', '')}')`,
+    },
+  };
+}
+
 /** Leaves out what runs the programs of readers. It would double the size of a build that is one file. */
 export const withoutPrograms: Plugin = {
   name: 'without-programs',
   apply: 'build',
   enforce: 'pre',
+  resolveId: {
+    filter: { id: /\bquickjs\.wasm\?url$/ },
+    handler: () => '\0quickjs.wasm?url', // the file need not exist
+  },
   load: {
     filter: { id: /\bquickjs\.wasm\?url$|\bgenerated\/program-\w+\.js\?raw$/ },
     handler: () => 'export default ""',
@@ -121,6 +148,7 @@ export const npmPackage: Plugin = {
       private: _,
       engines,
       scripts,
+      workspaces,
       devDependencies,
       ...project
     } = JSON.parse(readFileSync('package.json', 'utf8').replaceAll('dist/embed/', ''));

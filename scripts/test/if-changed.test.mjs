@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { ifChanged } from '../lib/if-changed.mjs';
+import { digest, ifChanged } from '../lib/if-changed.mjs';
 
 let source;
 let output;
@@ -17,8 +17,10 @@ beforeEach(() => {
   writeFileSync(join(source, 'a.rs'), 'one');
 });
 
-async function make() {
-  await ifChanged(output, [source, join(source, 'missing')], async () => {
+const stamp = () => join(output, '.stamp');
+
+async function make(settings) {
+  await ifChanged(stamp(), digest([source, join(source, 'missing')], settings), async () => {
     mkdirSync(output, { recursive: true });
     works += 1;
   });
@@ -53,14 +55,27 @@ test('the work runs again after it has failed', async () => {
     mkdirSync(output, { recursive: true });
     throw new Error('broken');
   };
-  await expect(ifChanged(output, [source], failing)).rejects.toThrow('broken');
+  await expect(ifChanged(stamp(), digest([source]), failing)).rejects.toThrow('broken');
   expect(await make()).toBe(1);
 });
 
 test('a file that changes during the work is noticed the next time', async () => {
-  await ifChanged(output, [source], async () => {
+  await ifChanged(stamp(), digest([source]), async () => {
     mkdirSync(output);
     writeFileSync(join(source, 'a.rs'), 'edited meanwhile');
   });
   expect(await make()).toBe(1);
+});
+
+test('the work runs again with other settings', async () => {
+  await make('draft');
+  expect(await make('page')).toBe(2);
+  expect(await make('draft')).toBe(3);
+});
+
+test('the work runs again after work for other settings has failed halfway', async () => {
+  await make('page');
+  const failing = () => Promise.reject(new Error('broken'));
+  await expect(ifChanged(stamp(), digest([source], 'draft'), failing)).rejects.toThrow('broken');
+  expect(await make('page')).toBe(2);
 });

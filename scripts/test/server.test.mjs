@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { serve } from '../lib/server.mjs';
 
+let folder;
 let server;
 
 beforeAll(async () => {
   const outer = mkdtempSync(join(tmpdir(), 'served-'));
-  const folder = join(outer, 'dist');
+  folder = join(outer, 'dist');
   mkdirSync(folder);
   writeFileSync(join(outer, 'secret.txt'), 'not for the web');
   writeFileSync(join(folder, 'index.html'), '<h1>here</h1>');
@@ -57,4 +58,27 @@ test('if the requested port is busy, the error message names it', async () => {
 
 test('if the requested port is invalid, the error message names it', async () => {
   await expect(serve('.', '80a')).rejects.toThrow('PORT=80a is no port');
+});
+
+test('a file that is being built is sent when it is ready, and HEAD says that it is not', async () => {
+  let finish;
+  const step = new Promise((resolve) => {
+    finish = resolve;
+  });
+  const { address, close } = await serve(folder, '0', {}, (path) => (path === '/late.js' ? step : undefined));
+  const status = async (path) => (await fetch(address + path, { method: 'HEAD' })).status;
+  const waiting = fetch(`${address}late.js?v=1`);
+  expect([await status('late.js'), await status('engine.wasm')]).toEqual([202, 200]);
+  writeFileSync(join(folder, 'late.js'), 'built');
+  finish();
+  expect(await (await waiting).text()).toBe('built');
+  expect(await status('late.js')).toBe(200);
+  close();
+});
+
+test('nobody waits for a file whose build has failed', async () => {
+  const { address, close } = await serve(folder, '0', {}, () => Promise.reject(new Error('broken')));
+  const answer = await fetch(`${address}late.js`);
+  expect([answer.status, await answer.text()]).toEqual([500, 'The build failed: see the terminal.']);
+  close();
 });

@@ -1,5 +1,8 @@
 // Loads WebAssembly modules. Those that load on demand are fetched and compiled once, and all workers share them.
 
+/** Fetches a module. The draft of the page replaces this function, because its modules may not be built yet. */
+export const modules = { fetch: (address: string): Promise<Response> => fetch(address) };
+
 const compiling = new Map<string, Promise<WebAssembly.Module>>();
 
 /** The compiled module at this address. */
@@ -13,7 +16,7 @@ export function compiled(address: string): Promise<WebAssembly.Module> {
 }
 
 async function compile(address: string): Promise<WebAssembly.Module> {
-  const response = address.startsWith('data:') ? unpacked(address) : await fetch(address);
+  const response = address.startsWith('data:') ? unpacked(address) : await modules.fetch(address);
   if (!response.ok) throw new Error(`The simulation could not be loaded: ${response.status}`);
   return WebAssembly.compile(await response.arrayBuffer());
 }

@@ -3,10 +3,8 @@
 // release waits until a page activates it.
 
 import { Workbox } from 'workbox-window';
-import style from '../style/new-release.css?inline';
-import { sheetOf } from '../style/sheets.ts';
-import tokens from '../style/tokens.css?inline';
 import { newerRelease } from './new-release.ts';
+import { showNotice } from './notice.ts';
 
 /** The files that the service worker stored when the reader opened them. */
 const OPENED = 'opened-raft-playground';
@@ -55,16 +53,10 @@ const idle = (): Promise<unknown> =>
   });
 
 function offerReload(reload: () => void): void {
-  if (document.querySelector('.new-release')) return;
-  const offer = document.createElement('p');
-  offer.className = 'new-release';
-  offer.role = 'status';
   const button = document.createElement('button');
   button.textContent = 'Reload';
   button.addEventListener('click', reload);
-  offer.append('A new version of this page is available.', button);
-  document.adoptedStyleSheets.push(sheetOf(tokens), sheetOf(style));
-  document.body.append(offer);
+  showNotice('A new version of this page is available.', button);
 }
 
 /** Deletes the caches of the service worker before Workbox, once Workbox has filled its own. */

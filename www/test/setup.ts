@@ -1,9 +1,18 @@
-// Prepares the unit tests: replaces the text editor, which needs a real browser.
+// Runs before each file of unit tests.
 
-import { vi } from 'vitest';
+import { afterAll, vi } from 'vitest';
 
+// The text editor needs a real browser.
 vi.mock('../editor/editor.ts', () => ({}));
 // Node has no style sheets, and these tests draw nothing.
 globalThis.CSSStyleSheet ??= class {
   replaceSync(): void {}
 } as unknown as typeof CSSStyleSheet;
+
+// The files share a process, because a new one for each would take a second longer. The next file gets new modules and the real globals.
+afterAll(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+  vi.resetModules();
+});

@@ -2,7 +2,7 @@
 
 import { chooseControls, expect, leader, open, playUntil, runText, server, test, timeMs } from './page.ts';
 
-test('after the leader crashes, the others elect a new one', async ({ page }) => {
+test('after the leader crashes, the others elect a new one @main', async ({ page }) => {
   await open(page);
   await expect(leader(page)).toHaveCount(0);
   await playUntil(page, leader(page));

@@ -50,7 +50,7 @@ test('the editor loads when it is opened, and shows the text as its author wrote
   await expect(editor).toHaveCount(0);
 });
 
-test('an error is underlined and explained while the last valid text keeps running; the corrected text runs at the same time', async ({
+test('an error is underlined and explained while the last valid text keeps running; the corrected text runs at the same time @main', async ({
   page,
 }) => {
   await open(page);

@@ -1,18 +1,18 @@
 // The embedded element: examples/embed is served from one origin, the built files from another.
 
-import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { hosts } from './hosts.ts';
 import { expect, freshTest, scenarioTitle, test } from './page.ts';
 
 const embedded = (page: Page, id: string) => page.locator(`raft-playground#${id}`);
 
-test('five elements on a page of another origin share one script', async ({ page }) => {
+test('five elements on a page of another origin share one script @main', async ({ page }) => {
   const { blog, close } = await hosts();
   const requests: string[] = [];
   page.on('request', (request) => requests.push(new URL(request.url()).pathname));
@@ -53,7 +53,7 @@ test('the address of a frame can name the address of a scenario, a link and a po
 
 test('the single-file element makes no further requests', async ({ page }) => {
   const folder = mkdtempSync(join(tmpdir(), 'embed-'));
-  copyFileSync('dist/embed/raft-playground.whole.js', join(folder, 'raft.js'));
+  copyFileSync(`${SITE}/embed/raft-playground.whole.js`, join(folder, 'raft.js'));
   writeFileSync(
     join(folder, 'index.html'),
     `<!doctype html><title>A post</title><link rel="icon" href="data:,"><script type="module" src="raft.js"></script>
@@ -203,7 +203,7 @@ test('the names of the views fit into an embedded element on a phone', async ({ 
 });
 
 test('the single-file page opens without a server', async ({ page }) => {
-  await page.goto(pathToFileURL('dist/raft-playground.html').href);
+  await page.goto(pathToFileURL(`${SITE}/raft-playground.html`).href);
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
   await page.getByRole('button', { name: /^S1, / }).click();
   await page
@@ -211,28 +211,6 @@ test('the single-file page opens without a server', async ({ page }) => {
     .first()
     .click();
   await expect(page.getByRole('button', { name: /^S1, .*crashed/ })).toBeVisible();
-});
-
-test('the package contains both forms of the element, its types and the files that it loads later, and nothing else', () => {
-  const output = execFileSync('npm', ['pack', '--dry-run', '--json', './dist/embed'], { encoding: 'utf8' });
-  const [{ files }] = JSON.parse(output) as [{ files: { path: string }[] }];
-  const names = files.map(({ path }) => path.replace(/^assets\/.*/, 'assets'));
-  expect([...new Set(names)].sort()).toEqual(
-    [
-      'LICENSE-APACHE',
-      'LICENSE-MIT',
-      'README.md',
-      'assets',
-      'custom-elements.json',
-      'first-picture.js',
-      'package.json',
-      'raft-playground.d.ts',
-      'raft-playground.js',
-      'raft-playground.whole.js',
-      'server.js',
-      ...['first-picture', 'preact', 'react', 'solid', 'vue'].map((name) => `types/${name}.d.ts`),
-    ].sort(),
-  );
 });
 
 test('an unknown scenario causes an error message, and an author’s own scenario is not marked as changed', async ({

@@ -2,6 +2,7 @@
 
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
 import { expect, hold, rendered, sample, freshTest as test, usedWorkbench } from './page.ts';
 import { strict } from './policy.mjs';
 
@@ -90,7 +91,7 @@ test.describe('without JavaScript', () => {
 
 test('an article that is built ahead has its first picture too', async ({ page }) => {
   const ahead: typeof import('../../embed/types/first-picture.d.ts') = await import(
-    pathToFileURL('dist/embed/first-picture.js').href
+    pathToFileURL(`${SITE}/embed/first-picture.js`).href
   );
   await expect(ahead.firstPicture({ text: 'raft 1\n@1s crash S9' })).rejects.toThrow(/line 2/i);
   await expect(ahead.firstPicture({ scenario: 'mine' })).rejects.toThrow('no scenario named “mine”');

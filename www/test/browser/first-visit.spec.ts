@@ -1,6 +1,7 @@
 // The files that a first visit loads.
 
 import { readdirSync } from 'node:fs';
+import { SITE } from '../../../scripts/lib/builds.mjs';
 import { expect, open, freshTest as test, timeMs } from './page.ts';
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } }); // playback starts automatically
@@ -19,7 +20,7 @@ test('a first visit loads the engine once, no other parts on demand, and nothing
   await expect.poll(() => timeMs(page)).toBeGreaterThan(1150); // the scenario ends soon after
   expect([...origins]).toEqual([new URL(page.url()).origin]);
   expect(requests.filter((path) => path.endsWith('.wasm'))).toHaveLength(1);
-  const built = readdirSync('dist/assets');
+  const built = readdirSync(`${SITE}/assets`);
   for (const part of ['editor', 'groups', 'overlays']) {
     expect(built.some((name) => name.startsWith(`${part}-`))).toBe(true);
     expect(requests.filter((path) => path.includes(`/${part}-`))).toEqual([]);

@@ -3,13 +3,14 @@
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 
 const EXAMPLES = 'examples/embed';
 
 /** Returns the addresses of the example page and of an empty page that only loads the script, under a strict policy. */
 export async function hosts(): Promise<{ blog: string; empty: string; close: () => void }> {
-  const own = await serve('dist', '0', { 'Access-Control-Allow-Origin': '*' });
+  const own = await serve(SITE, '0', { 'Access-Control-Allow-Origin': '*' });
   const folder = mkdtempSync(join(tmpdir(), 'embed-'));
   for (const name of readdirSync(EXAMPLES)) {
     const text = readFileSync(join(EXAMPLES, name), 'utf8');

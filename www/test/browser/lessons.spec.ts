@@ -142,7 +142,9 @@ test('the reader’s own run and the workbench lead back to the same screen @slo
   await expect(page.getByRole('group', { name: 'Story' })).toBeVisible();
 });
 
-test('a reader chooses a lesson in the list, and completes a task on the workbench', async ({ page }) => {
+test('a reader chooses a lesson in the list, and completes a task on the workbench @main', async ({
+  page,
+}) => {
   await open(page);
   await goToPage(page, 'Lessons');
   await expect(list(page).getByRole('listitem')).toHaveCount(LESSONS.length);

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
 import { chooseScenario, expect, open, scenarioTitle, server, test, timeMs } from './page.ts';
 
 const LINK =
@@ -13,7 +14,7 @@ async function ready(page: Page): Promise<void> {
   await expect(page.getByLabel('Simulated time')).toBeVisible();
 }
 
-test('a link opens the run that its author saw, also after a reload', async ({ page }) => {
+test('a link opens the run that its author saw, also after a reload @main', async ({ page }) => {
   await page.goto(`./${LINK}`);
   await ready(page);
   await expect(scenarioTitle(page)).toContainText('Three of them');
@@ -57,7 +58,7 @@ test('a program that never ends is refused with its function, as a link and on W
   // In the page and its workers, the clock advances only when it is read. With the real one, the sentence would depend on the machine's load.
   const clock = 'globalThis.testTime ??= ((performance.now = () => (globalThis.testTime += 2)), 0);';
   await context.route('**/assets/*.js', async (route) => {
-    const script = readFileSync(`dist${new URL(route.request().url()).pathname}`, 'utf8');
+    const script = readFileSync(`${SITE}${new URL(route.request().url()).pathname}`, 'utf8');
     await route.fulfill({ body: clock + script, contentType: 'text/javascript' });
   });
   const editor = await context.newPage();

@@ -36,7 +36,7 @@ async function writeAfter(page: Page, text: string, written: string): Promise<vo
   await page.keyboard.insertText(written);
 }
 
-test('a reader elects a leader with the keyboard alone', async ({ page }) => {
+test('a reader elects a leader with the keyboard alone @main', async ({ page }) => {
   await page.goto('./?own');
   await expect(page.getByText('Elect a leader').first()).toBeVisible();
   await expect(code(page)).toBeFocused();
@@ -162,6 +162,9 @@ test('a program comes from a file in any encoding, and earlier versions come bac
   expect((await saved).suggestedFilename()).toBe('my-raft.js');
 });
 
+/** The stored work, as a tab sees it. A write reaches other tabs a moment later. */
+const storedIn = (tab: Page) => tab.evaluate(() => localStorage.getItem('raft-playground.own-raft'));
+
 test('two tabs lose no program, the newest one opens, and a full storage is told at once', async ({
   page,
   context,
@@ -179,8 +182,10 @@ test('two tabs lose no program, the newest one opens, and a full storage is told
   );
   await Promise.all([page.reload(), other.goto('./?own')]);
   await writeAfter(page, 'function Heartbeat', '\n// first');
+  await expect.poll(() => storedIn(other)).toContain('// first');
   await writeAfter(other, 'function Heartbeat', '\n\n// second');
   await other.goto('about:blank');
+  await expect.poll(() => storedIn(page)).toContain('// second');
   await page.reload();
   await expect(line(page, '// second')).toBeVisible();
   await page.getByRole('button', { name: 'Versions' }).click();

@@ -4,6 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { expect, expectProblems, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
@@ -29,8 +30,12 @@ function publish(release: number): void {
   for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true });
   mkdirSync(join(folder, 'assets'));
   const renamed = (text: string) => text.replace(/-([\w-]{8})\.js\b/g, `-$1.${release}.js`);
-  for (const name of ['index.html', 'sw.js', ...readdirSync('dist/assets').map((name) => `assets/${name}`)]) {
-    let content = readFileSync(join('dist', name));
+  for (const name of [
+    'index.html',
+    'sw.js',
+    ...readdirSync(`${SITE}/assets`).map((name) => `assets/${name}`),
+  ]) {
+    let content = readFileSync(join(SITE, name));
     if (/\.(js|html)$/.test(name)) content = Buffer.from(renamed(content.toString()));
     if (name === 'sw.js')
       content = Buffer.from(content.toString().replace(/revision:"\w+"/g, `revision:"${release}"`));
@@ -106,7 +111,7 @@ test('a returning visitor gets the whole new release, also offline', async ({ pa
   expect(await releases(back)).toEqual([2]);
 });
 
-test('the first release works offline @slow', async ({ page }) => {
+test('the first release works offline @main', async ({ page }) => {
   await visit(page);
   await reloadOffline(page);
   await openEditor(page);

@@ -17,7 +17,7 @@ async function openPanel(page: Page, name: string) {
   return page.getByRole('region', { name });
 }
 
-test('a case of Compare reads is played, shared and left again', async ({ page, context }) => {
+test('a case of Compare reads is played, shared and left again @main', async ({ page, context }) => {
   const panel = await openPanel(page, 'Compare reads');
   await expect(panel.getByRole('button', { name: /ms x is 10 fresh$/ })).toHaveCount(5);
   await button(page, 'Leader cut off').click();

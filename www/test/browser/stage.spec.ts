@@ -128,7 +128,7 @@ test.describe('by touch', () => {
 test.describe('the five controls', () => {
   test.use({ hasTouch: true, contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('each takes one click, tap or key, also before the engine has loaded', async ({ page }) => {
+  test('each takes one click, tap or key, also before the engine has loaded @main', async ({ page }) => {
     const control = (name: RegExp) =>
       page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name });
     const release = await hold(page, /\.wasm$/);
@@ -173,7 +173,7 @@ test.describe('the five controls', () => {
   });
 });
 
-test('everything fits and nothing overlaps, also in small windows', async ({ page }) => {
+test('everything fits and nothing overlaps, also in small windows @main', async ({ page }) => {
   await visit(page);
   await page.keyboard.press('End');
   for (const [width, height] of [
@@ -224,7 +224,9 @@ const SMALL_SIZES = [
 ] as const;
 
 for (const colorScheme of ['light', 'dark'] as const)
-  test(`the stage is accessible, ${colorScheme}`, async ({ page }) => {
+  test(`the stage is accessible, ${colorScheme}${colorScheme === 'light' ? ' @main' : ''}`, async ({
+    page,
+  }) => {
     await page.emulateMedia({ colorScheme });
     await visit(page);
     await page.keyboard.press('End');

@@ -7,6 +7,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { initSync, linkOf } from '../../pkg/raft_wasm.js';
 import { strict } from '../browser/policy.mjs';
@@ -250,7 +251,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     skip: SLOW,
     timeout: 180_000,
   }, async () => {
-    const ownServer = await serve('dist', '0', { 'Access-Control-Allow-Origin': '*' });
+    const ownServer = await serve(SITE, '0', { 'Access-Control-Allow-Origin': '*' });
     const policy = `default-src 'none'; script-src ${ownServer.address} 'wasm-unsafe-eval'; connect-src ${ownServer.address}; img-src data:`;
     const folder = mkdtempSync(join(tmpdir(), 'embed-'));
     writeFileSync(
@@ -282,7 +283,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     skip: SLOW,
     timeout: 180_000,
   }, async () => {
-    const ownServer = await serve('dist', '0', strict);
+    const ownServer = await serve(SITE, '0', strict);
     const page = await running.browser.newPage();
     const origins = new Set();
     page.on('request', (request) => origins.add(new URL(request.url()).origin));
@@ -312,7 +313,7 @@ test('a link made in one browser gives the same run in the other and on the comm
   skip: FIREFOX.skip || CHROMIUM.skip || SLOW,
   timeout: 360_000,
 }, async () => {
-  const server = await serve('dist', '0', strict);
+  const server = await serve(SITE, '0', strict);
   const { link, clock } = await inBrowser(CHROMIUM, server.address, async (app) => {
     await app.pressUntil('button', LEADER);
     await app.click('button', LEADER);

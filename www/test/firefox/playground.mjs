@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import puppeteer from 'puppeteer-core';
 import { findBrowser, findFirefox } from '../../../scripts/lib/browser.mjs';
+import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { strict } from '../browser/policy.mjs';
 
@@ -19,6 +20,9 @@ export const FIREFOX = browser('firefox', findFirefox());
 
 /** Skips a test whose journey `npm test` has in Chromium. `npm run test:slow` runs it. */
 export const SLOW = !process.env.SWEEP && 'only in npm run test:slow';
+
+/** The key for shortcuts such as select all and paste. */
+const COMMAND = process.platform === 'darwin' ? 'Meta' : 'Control';
 
 const CHROMIUM_ARGS = [
   '--disable-gpu',
@@ -43,7 +47,7 @@ export const launch = ({ name, path }) =>
 export function browserSuite(kind) {
   const running = { browser: undefined, server: undefined };
   before(async () => {
-    running.server = await serve('dist', '0', strict);
+    running.server = await serve(SITE, '0', strict);
     running.browser = await launch(kind);
   });
   after(async () => {
@@ -135,9 +139,9 @@ export class Playground {
   /** Replaces the text in the editor by typing. */
   async typeOver(name, text) {
     await (await this.find('field', name)).focus();
-    await this.page.keyboard.down('Control');
+    await this.page.keyboard.down(COMMAND);
     await this.page.keyboard.press('a');
-    await this.page.keyboard.up('Control');
+    await this.page.keyboard.up(COMMAND);
     await this.page.keyboard.type(text);
   }
 
@@ -147,9 +151,9 @@ export class Playground {
       const field = document.body.appendChild(document.createElement('textarea'));
       field.focus();
     });
-    await this.page.keyboard.down('Control');
+    await this.page.keyboard.down(COMMAND);
     await this.press('v');
-    await this.page.keyboard.up('Control');
+    await this.page.keyboard.up(COMMAND);
     return this.page.evaluate(() => {
       const field = document.querySelector('body > textarea');
       field.remove();

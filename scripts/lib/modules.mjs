@@ -1,0 +1,80 @@
+// @ts-check
+// Compiles the WebAssembly modules, and writes them with their JavaScript bindings to `www/pkg/`.
+
+import { mkdirSync } from 'node:fs';
+import { digest, ifChanged } from './if-changed.mjs';
+import { cargoFor, requireRust, WASM } from './rust.mjs';
+import { allSettled, run, Stop, say } from './shell.mjs';
+
+/** @import { Build } from './builds.mjs' */
+
+/** The module that the first page and the element need. */
+export const ENGINE = 'raft-wasm';
+
+/** The engine, what the page runs in workers, and the reader of traces. */
+const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm'];
+
+/** What the modules are compiled from. */
+export const RUST = [
+  'Cargo.toml',
+  'Cargo.lock',
+  'crates',
+  'scenarios/own',
+  'xtask',
+  'scripts/lib/modules.mjs',
+];
+
+/**
+ * Writes these modules of a build, in place of those of the other build.
+ *
+ * @param {Build} build
+ */
+export async function buildModules({ profile }, names = MODULES) {
+  const inputs = digest(RUST, profile);
+  /** @type {Promise<void> | undefined} */
+  let compiling;
+  for (const name of names) {
+    await ifChanged(`www/pkg/.stamp-${name}`, inputs, async () => {
+      compiling ??= compile(profile, names);
+      await compiling;
+      say(`Writing the JavaScript bindings of ${name}`);
+      await xtask('bindings', `target/${WASM}/${profile}/${name.replaceAll('-', '_')}.wasm`, 'www/pkg');
+    });
+  }
+}
+
+/** Writes QuickJS to `www/pkg/quickjs/`, changed so that the page can stop any program. It needs `node_modules/`. */
+export async function buildQuickjs() {
+  const [module, folder] = ['node_modules/quickjs-wasi/quickjs.wasm', 'www/pkg/quickjs'];
+  await ifChanged(`${folder}/.stamp`, digest([module, 'xtask']), async () => {
+    say('Giving QuickJS a deadline');
+    mkdirSync(folder, { recursive: true });
+    await xtask('meter', module, `${folder}/quickjs.wasm`);
+  });
+}
+
+const XTASK = ['--quiet', '--locked', '--manifest-path', 'xtask/Cargo.toml'];
+
+/**
+ * Compiles `xtask` at the same time, because the crates of the engine wait for each other and leave a core idle.
+ *
+ * @type {(profile: string, names: string[]) => Promise<void>}
+ */
+async function compile(profile, names) {
+  requireRust();
+  const { program, args, env } = await cargoFor(WASM);
+  say(`Compiling ${names.join(', ')} to WebAssembly`);
+  const packages = names.flatMap((name) => ['--package', name]);
+  const compiled = await allSettled([
+    run(program, ['build', '--profile', profile, ...packages, '--locked', ...args], env),
+    run('cargo', ['build', ...XTASK]),
+  ]);
+  if (compiled.includes(false)) throw new Stop('The Rust code could not be compiled: see above.');
+}
+
+/** @type {(task: string, module: string, output: string) => Promise<void>} */
+async function xtask(task, module, output) {
+  if (!(await run('cargo', ['run', ...XTASK, '--', task, module, output]))) {
+    throw new Stop(`${output} could not be written: see above.`);
+  }
+}

@@ -1,0 +1,130 @@
+// @ts-check
+// `node scripts/run.mjs release STEP`: the steps of .github/workflows/release.yml. Each can be repeated. With `--dry-run`, none uploads anything.
+
+import { createHash } from 'node:crypto';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { machine, type } from 'node:os';
+import { releases } from './releases.mjs';
+import { ask, run, Stop, say } from './shell.mjs';
+
+/** The files of a release are written here. */
+const FILES = 'target/release-files';
+
+const PACKAGE = 'raft-playground';
+const CRATE = 'raft-playground-core';
+
+/** @typedef {{ version: string, tag: string, notes: string, dryRun: string[] }} Release */
+
+/** @type {Record<string, (release: Release) => Promise<void>>} */
+const STEPS = { check: async () => {}, website, program, github, npm, crate };
+
+/** Takes the step that the arguments name. */
+export async function release([step = '', ...dryRun] = process.argv.slice(3)) {
+  const take = Object.hasOwn(STEPS, step) ? STEPS[step] : undefined;
+  if (take === undefined || dryRun.some((flag) => flag !== '--dry-run'))
+    throw new Stop(`Usage: node scripts/run.mjs release ${Object.keys(STEPS).join('|')} [--dry-run]`);
+  await take({ ...preparedRelease(), dryRun });
+}
+
+/** Stops unless this commit is prepared as docs/RELEASING.md says. */
+function preparedRelease() {
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const tag = `v${version}`;
+  if (!ask('git', ['tag', '--points-at', 'HEAD'])?.split('\n').includes(tag))
+    throw new Stop(`package.json has the version ${version}, but this commit does not have the tag ${tag}.`);
+  if (!existsSync(`crates/raft-lab/tests/released/${version}`))
+    throw new Stop(`The runs of ${version} are not recorded: see docs/RELEASING.md.`);
+  const notes = notesOf(version, readFileSync('CHANGELOG.md', 'utf8'));
+  if (notes === undefined) throw new Stop(`CHANGELOG.md has no heading "## ${version}".`);
+  return { version, tag, notes };
+}
+
+/**
+ * The section of the changelog for a released version.
+ *
+ * @type {(version: string, changelog: string) => string | undefined}
+ */
+export const notesOf = (version, changelog) =>
+  changelog
+    .split(/^## /m)
+    .find((section) => section.startsWith(`${version}\n`))
+    ?.slice(version.length)
+    .trim();
+
+/**
+ * Packs the website with the earlier releases, and the npm package.
+ *
+ * @param {Release} release
+ */
+async function website({ version }) {
+  await releases();
+  await archive(`${PACKAGE}-website`, '.', ['dist']);
+  await must('npm', ['pack', './dist/embed', '--pack-destination', FILES]);
+  writeChecksum(`${PACKAGE}-${version}.tgz`);
+}
+
+/** Packs `raft` for this system. scripts/install-raft.sh asks for the archive's name. */
+async function program() {
+  await must('cargo', ['build', '--release', '--locked', '--package', 'raft-cli']);
+  const licences = ['LICENSE-MIT', 'LICENSE-APACHE'];
+  for (const name of licences) copyFileSync(name, `target/release/${name}`);
+  await must('target/release/raft', ['check', 'scenarios']);
+  await archive(`raft-${type()}-${machine()}`, 'target/release', ['raft', ...licences]);
+}
+
+/**
+ * Creates the release on GitHub if it is missing, and adds the files that were packed here.
+ *
+ * @param {Release} release
+ */
+async function github({ tag, notes, dryRun }) {
+  if (!existsSync(FILES)) throw new Stop('No file is packed: take the step "website" or "program" first.');
+  const files = readdirSync(FILES).map((name) => `${FILES}/${name}`);
+  if (dryRun.length > 0) return say(`The release ${tag} would get:\n${files.join('\n')}\n\n${notes}`);
+  if (ask('gh', ['release', 'view', tag]) === undefined)
+    await must('gh', ['release', 'create', tag, '--verify-tag', '--title', tag, '--notes', notes]);
+  await must('gh', ['release', 'upload', tag, '--clobber', ...files]);
+}
+
+/**
+ * Publishes the package that `website` has packed.
+ *
+ * @param {Release} release
+ */
+async function npm({ version, dryRun }) {
+  if (ask('npm', ['view', `${PACKAGE}@${version}`, 'version']) === version)
+    return say(`npm has ${PACKAGE} ${version} already`);
+  await must('npm', ['publish', `./${FILES}/${PACKAGE}-${version}.tgz`, '--access', 'public', ...dryRun]);
+}
+
+/** @param {Release} release */
+async function crate({ version, dryRun }) {
+  // Without `--registry`, Cargo would find the crate in this workspace.
+  if (ask('cargo', ['info', '--registry', 'crates-io', `${CRATE}@${version}`]) !== undefined)
+    return say(`crates.io has ${CRATE} ${version} already`);
+  await must('cargo', ['publish', '--locked', '--package', CRATE, ...dryRun]);
+}
+
+/** @type {(name: string, folder: string, content: string[]) => Promise<void>} */
+async function archive(name, folder, content) {
+  mkdirSync(FILES, { recursive: true });
+  await must('tar', ['-czf', `${FILES}/${name}.tar.gz`, '-C', folder, ...content]);
+  writeChecksum(`${name}.tar.gz`);
+}
+
+/**
+ * In the format of `shasum`, so that `shasum -c` checks it.
+ *
+ * @param {string} name
+ */
+function writeChecksum(name) {
+  const file = `${FILES}/${name}`;
+  const sum = createHash('sha256').update(readFileSync(file)).digest('hex');
+  writeFileSync(`${file}.sha256`, `${sum}  ${name}\n`);
+  say(`Packed ${file}`);
+}
+
+/** @type {(program: string, args: string[]) => Promise<void>} */
+async function must(program, args) {
+  if (!(await run(program, args))) throw new Stop(`"${program} ${args[0]}" failed: see above.`);
+}

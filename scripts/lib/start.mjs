@@ -1,0 +1,43 @@
+// @ts-check
+// Shows the page as early as possible, and builds the rest while the page is served.
+
+import { constants, getPriority, setPriority } from 'node:os';
+import { buildAroundPage, buildPage, installAndCompile } from './build.mjs';
+import { DRAFT } from './builds.mjs';
+import { copyLateModules, lateModules } from './late-modules.mjs';
+import { buildModules, ENGINE } from './modules.mjs';
+import { installPagePackages } from './packages.mjs';
+import { openInBrowser, serve } from './server.mjs';
+import { allSettled } from './shell.mjs';
+
+/** An author can try the element on a page of another server. */
+const ANY_SITE = { 'Access-Control-Allow-Origin': '*' };
+
+/** The paths that `buildAroundPage` writes. */
+const AROUND_PAGE = /^\/(docs\/|start\/|embed\/|sw\.js$|raft-playground\.html$)/;
+
+/** Builds the draft, serves it and opens it in the browser. */
+export async function start() {
+  await allSettled([installPagePackages(), buildModules(DRAFT, [ENGINE])]);
+  const late = lateModules();
+  await buildPage(DRAFT);
+
+  /** @type {Promise<void> | undefined} */
+  let modules;
+  /** @type {Promise<void> | undefined} */
+  let around;
+  /** @param {string} path */
+  const stillBuilding = (path) => {
+    if (late.some(({ name }) => path === `/assets/${name}`)) return modules;
+    return AROUND_PAGE.test(path) ? around : undefined;
+  };
+  const { address } = await serve(DRAFT.folder, process.env.PORT, ANY_SITE, stillBuilding);
+  openInBrowser(address);
+
+  setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL)); // the browser needs the processor more
+  modules = installAndCompile(DRAFT).then(() => copyLateModules(DRAFT.folder, late));
+  around = modules.then(() => buildAroundPage(DRAFT));
+  await around;
+  console.log(`\nAll parts are ready. Raft Playground is at ${address}`);
+  console.log(`The element for your own page is at ${address}embed/raft-playground.js`);
+}

@@ -1,0 +1,120 @@
+// @ts-check
+// Starts the test runners, and counts their results. test.mjs and slow-tests.mjs say which run.
+
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { requireBrowser, tryFirefox } from './browser.mjs';
+import { honest, one, without } from './counts.mjs';
+import { BARE, cargoFor } from './rust.mjs';
+import { npmBin, run, runAndRead, Stop, say } from './shell.mjs';
+
+/** @import { Count } from './counts.mjs' */
+/** @typedef {Record<string, string>} Environment */
+
+const CARGO_TEST = ['test', '--no-fail-fast', '--locked'];
+
+/** Compiles what a plain `cargo test` runs. That includes `target/debug/raft`, which other tests start. */
+export async function compileRustTests() {
+  say('Compiling the Rust tests');
+  const wrapper = process.env.RUSTC_WRAPPER ?? resolve('scripts/lib/compile-quickly.sh');
+  if (!(await run('cargo', [...CARGO_TEST, '--no-run'], { RUSTC_WRAPPER: wrapper }))) {
+    throw new Stop('The Rust code could not be compiled: see above.');
+  }
+}
+
+/**
+ * Runs `cargo test`. It prints a count now and then, and the output at the end, so that another suite can run beside it.
+ *
+ * @param {string[]} args
+ * @param {Environment} env
+ * @returns {Promise<Count>}
+ */
+export async function rustTests(args = [], env = {}) {
+  const { ok, output } = await runAndRead('cargo', [...CARGO_TEST, ...args], env, (soFar, seconds) => {
+    const { passed, failed } = countRustTests(soFar);
+    return `  … Rust tests after ${seconds} s: ${passed} passed, ${failed} failed`;
+  });
+  say(`Rust tests\n${output.replace(/^(test .* \.\.\. ok|running \d+ tests?|)\n/gm, '')}`);
+  return honest(ok, countRustTests(output));
+}
+
+/** @type {(output: string) => Count} */
+function countRustTests(output) {
+  /** @param {string} result */
+  const count = (result) => output.match(new RegExp(`^test .* \\.\\.\\. ${result}`, 'gm'))?.length ?? 0;
+  return { passed: count('ok'), failed: count('FAILED'), skipped: count('ignored') };
+}
+
+/** `raft-core` compiles without the standard library. */
+export async function withoutStd() {
+  const { program, args, env } = await cargoFor(BARE);
+  say('The core without the standard library');
+  const check = ['check', '--package', 'raft-core', '--no-default-features', '--locked', ...args];
+  return one(await run(program, check, env));
+}
+
+/**
+ * The unit tests of the page and of the modules in `www/pkg/`, in Node.
+ *
+ * @param {string[]} files all if there are none
+ * @param {Environment} env
+ * @returns {Promise<Count>}
+ */
+export async function unitTests(files = [], env = {}) {
+  say("Tests of the page's parts");
+  const report = freshReport('vitest');
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const ok = await run(npmBin('vitest'), ['run', ...reporters, ...files], env);
+  const { numPassedTests = 0, numFailedTests = 0, numPendingTests = 0 } = read(report);
+  return honest(ok, { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests });
+}
+
+/**
+ * The tests of a project in playwright.config.ts.
+ *
+ * @param {'main' | 'tests' | 'website'} project
+ * @param {Environment} env
+ * @returns {Promise<Count>}
+ */
+export async function chromiumTests(project, env = {}) {
+  const report = freshReport('playwright');
+  const all = { ...env, BROWSER_PATH: await requireBrowser(), PLAYWRIGHT_JSON_OUTPUT_FILE: report };
+  say('Tests in Chromium');
+  const ok = await run(npmBin('playwright'), ['test', `--project=${project}`, '--reporter=list,json'], all);
+  const { expected = 0, unexpected = 0, flaky = 0, skipped = 0 } = read(report).stats ?? {};
+  return honest(ok, { passed: expected + flaky, failed: unexpected, skipped });
+}
+
+/**
+ * What differs between browsers, in Firefox.
+ *
+ * @param {Environment} env
+ * @returns {Promise<Count>}
+ */
+export async function firefoxTests(env) {
+  const firefox = await tryFirefox();
+  if (firefox === undefined) return without('Firefox');
+  const tests = ['--test', '--test-reporter=spec', 'www/test/firefox/firefox.test.mjs'];
+  const { ok, output } = await runAndRead(process.execPath, tests, { ...env, FIREFOX_PATH: firefox });
+  say(`Tests in Firefox\n${output}`);
+  /** @param {string} what */
+  const of = (what) => Number(output.match(new RegExp(`^\\W*${what} (\\d+)`, 'm'))?.[1] ?? 0);
+  return honest(ok, { passed: of('pass'), failed: of('fail'), skipped: of('skipped') });
+}
+
+/**
+ * The path for a test runner's report. Deletes the old report, so that it cannot be taken for the new one.
+ *
+ * @param {string} runner
+ */
+function freshReport(runner) {
+  mkdirSync('target', { recursive: true });
+  const report = `${process.cwd()}/target/${runner}.json`;
+  rmSync(report, { force: true });
+  return report;
+}
+
+/** @param {string} report */
+function read(report) {
+  return existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : {};
+}

@@ -1,0 +1,28 @@
+import { execFileSync } from 'node:child_process';
+import { resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { SITE } from '../lib/builds.mjs';
+
+test('the package contains both forms of the element, its types and the files that it loads later, and nothing else', () => {
+  const output = execFileSync('npm', ['pack', '--dry-run', '--json', resolve(SITE, 'embed')], {
+    encoding: 'utf8',
+  });
+  const [{ files }] = JSON.parse(output);
+  const names = files.map(({ path }) => path.replace(/^assets\/.*/, 'assets'));
+  expect([...new Set(names)].sort()).toEqual(
+    [
+      'LICENSE-APACHE',
+      'LICENSE-MIT',
+      'README.md',
+      'assets',
+      'custom-elements.json',
+      'first-picture.js',
+      'package.json',
+      'raft-playground.d.ts',
+      'raft-playground.js',
+      'raft-playground.whole.js',
+      'server.js',
+      ...['first-picture', 'preact', 'react', 'solid', 'vue'].map((name) => `types/${name}.d.ts`),
+    ].sort(),
+  );
+});

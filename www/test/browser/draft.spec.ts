@@ -1,0 +1,31 @@
+// `npm start` serves the page while its other parts are being built.
+
+import { SITE } from '../../../scripts/lib/builds.mjs';
+import { lateModules } from '../../../scripts/lib/late-modules.mjs';
+import { serve } from '../../../scripts/lib/server.mjs';
+import { expect, freshTest, goToPage } from './page.ts';
+
+freshTest('a part that is not built yet says so, and begins by itself @main', async ({ page, context }) => {
+  let finish = () => {};
+  const building = new Promise<void>((resolve) => {
+    finish = resolve;
+  });
+  const late = [...lateModules().map(({ name }) => `/assets/${name}`), '/docs/'];
+  const server = await serve(SITE, '0', {}, (path) => (late.includes(path) ? building : undefined));
+  const notice = page.getByRole('status').filter({ hasText: 'still being built' });
+
+  await page.goto(server.address);
+  await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
+  await expect(notice).toHaveCount(0);
+  await goToPage(page, 'Write Raft');
+  await expect(notice).toBeVisible();
+  const manual = await context.newPage();
+  await manual.goto(`${server.address}docs/`);
+  await expect(manual.getByText('This page is still being built.')).toBeVisible();
+
+  finish();
+  await expect(page.getByRole('button', { name: /^S1, term 0/ })).toBeVisible();
+  await expect(notice).toHaveCount(0);
+  await expect(manual.getByRole('heading', { name: 'Raft Playground' })).toBeVisible();
+  server.close();
+});

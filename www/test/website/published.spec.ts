@@ -1,0 +1,108 @@
+// The website below a sub-path, as GitHub Pages serves it. `npm run releases` has added the earlier releases.
+
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { expect, type Page, test } from '@playwright/test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
+import { builds } from '../../../scripts/lib/releases.mjs';
+import { serve } from '../../../scripts/lib/server.mjs';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+let folder: string;
+let servers: Awaited<ReturnType<typeof serve>>[];
+/** The address of the website, and that of a blog with another origin. */
+let site: string;
+let blog: string;
+let problems: string[];
+
+test.beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'pages-'));
+  symlinkSync(resolve(SITE), join(folder, 'raft-playground'));
+  const [host, other] = [
+    await serve(folder, '0', { 'Access-Control-Allow-Origin': '*' }),
+    await serve(folder, '0'),
+  ];
+  [servers, site, blog] = [[host, other], `${host.address}raft-playground/`, `${other.address}blog.html`];
+  writeFileSync(
+    join(folder, 'blog.html'),
+    `<!doctype html><title>Blog</title><link rel="icon" href="data:,">
+    <script type="module" src="${site}embed/raft-playground.js"></script>
+    <raft-playground scenario="leader-crash"></raft-playground>
+    <iframe src="${site}?embed&scenario=leader-crash" width="800" height="600"></iframe>`,
+  );
+});
+
+test.afterAll(() => {
+  for (const server of servers) server.close();
+  rmSync(folder, { recursive: true });
+});
+
+test.beforeEach(({ page }) => {
+  problems = [];
+  page.on('pageerror', (error) => problems.push(error.message));
+  page.on('response', (answer) => answer.status() >= 400 && problems.push(answer.url()));
+});
+
+test.afterEach(() => expect(problems, 'errors and missing files').toEqual([]));
+
+const firstServer = (within: Pick<Page, 'getByRole'>) => within.getByRole('button', { name: /^S1, / });
+
+test('the page, a search in a worker, the front page and the manual open', async ({ page }) => {
+  await page.goto(site);
+  await expect(firstServer(page)).toBeVisible();
+  await page.goto(`${site}?own`);
+  await expect(page.getByRole('button', { name: /^S1, term 0/ })).toBeVisible();
+  for (const path of ['start/', 'docs/']) {
+    await page.goto(site + path, { waitUntil: 'networkidle' });
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+  }
+});
+
+test('a blog on another origin shows the element and a frame', async ({ page }) => {
+  await page.goto(blog);
+  await expect(firstServer(page)).toBeVisible();
+  await page.locator('iframe').scrollIntoViewIfNeeded();
+  await expect(firstServer(page.frameLocator('iframe'))).toBeVisible();
+});
+
+/** Opens a scenario in an earlier release, and returns the link that this release makes for it. */
+async function linkOf(page: Page, release: string, scenario: string): Promise<string> {
+  await page.goto(`${site}releases/${release}/?scenario=${scenario}`);
+  await expect(firstServer(page)).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(page).toHaveURL(/#raft.*\/is=/);
+  return new URL(page.url()).hash;
+}
+
+/** A scenario of this version whose run differs today, if there is one. */
+function changedSince(version: string): string | undefined {
+  const lines = (file: string) =>
+    readFileSync(`crates/raft-lab/tests/released/${version}/${file}`, 'utf8').split('\n');
+  const today = lines('today.txt');
+  const changed = lines('fingerprints.txt').find(
+    (line) => line.startsWith('scenarios/') && !today.includes(line),
+  );
+  return changed?.split(' ')[0]?.replace('scenarios/', '');
+}
+
+for (const { name } of builds(JSON.parse(readFileSync('scripts/releases.json', 'utf8')))) {
+  const changed = changedSince(name.replace(/-.*/, ''));
+  test(`a link of ${name} ${changed ? 'leads to the release that made it' : 'opens its run'}`, async ({
+    page,
+  }) => {
+    const link = await linkOf(page, name, changed ?? 'leader-crash');
+    await page.goto(site + link);
+    if (changed) {
+      await page.getByRole('link', { name: 'Open the original run' }).click();
+      await expect(page).toHaveURL((url) => url.href.startsWith(`${site}releases/${name}/#`));
+    }
+    await expect(firstServer(page)).toBeVisible();
+    // The page writes the fingerprint of its own run into the address after a step.
+    await page.keyboard.press('Home');
+    await expect(page).not.toHaveURL((url) => url.hash === link);
+    expect(/\/is=\w+/.exec(page.url())?.[0]).toBe(/\/is=\w+/.exec(link)?.[0]);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  });
+}
