@@ -15,15 +15,10 @@ runs:
         VERSION: ${{ github.action_ref }}
       run: |
         folder="$RUNNER_TEMP/raft-playground/bin"
-        mkdir -p "$folder"
         echo "$folder" >> "$GITHUB_PATH"
-        if [[ "$VERSION" == v* ]] &&
-          curl --fail --silent --location --output "$folder/raft" "$REPOSITORY/releases/download/$VERSION/raft-$RUNNER_OS-$RUNNER_ARCH" &&
-          chmod +x "$folder/raft" && "$folder/raft" --version
-        then
+        if [[ "$VERSION" == v* ]] && bash "$GITHUB_ACTION_PATH/scripts/install-raft.sh" "$REPOSITORY/releases/download/$VERSION" "$folder"; then
           echo "found=true" >> "$GITHUB_OUTPUT"
         else
-          rm -f "$folder/raft"
           cd "$GITHUB_ACTION_PATH"
           echo "sources=$(find Cargo.* crates scenarios www/generated -type f -exec cksum {} + | LC_ALL=C sort | git hash-object --stdin)" >> "$GITHUB_OUTPUT"
         fi

@@ -1,4 +1,4 @@
-# All tests. pages.yml and release.yml run them too before they publish anything.
+# What must pass before pages.yml and release.yml publish anything. more-tests.yml has the rest.
 name: Tests
 
 on:
@@ -10,32 +10,29 @@ permissions:
 
 jobs:
   test:
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [ubuntu-latest, macos-latest]
-    runs-on: ${{ matrix.os }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 24
-          cache: npm
+      - uses: ./.github/actions/prepare
       - run: npm test
-  deny:
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
+        env:
+          ALL_TOOLS: 1
+  lints:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
-      - uses: EmbarkStudios/cargo-deny-action@v2
-        with:
-          command: check bans licenses sources
-  action:
-    runs-on: ubuntu-latest
+      - uses: ./.github/actions/prepare
+      - run: cargo install --locked cargo-deny@0.19.0
+      - run: npm run check
+  oldest-rust:
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
-      - uses: ./
+      - uses: ./.github/actions/prepare
         with:
-          files: scenarios examples/embed/split.raft
+          rust: 1.88.0
+      - run: cargo check --locked --all-targets
+      - run: cargo check --locked --manifest-path xtask/Cargo.toml

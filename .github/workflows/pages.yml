@@ -16,28 +16,32 @@ concurrency:
 jobs:
   test:
     uses: ./.github/workflows/ci.yml
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # earlier releases are built from the history
+      - uses: ./.github/actions/prepare
+      - uses: actions/cache@v6
+        with:
+          path: target/releases
+          key: releases-${{ hashFiles('scripts/releases.json') }}
+          restore-keys: releases-
+      - run: npm run test:slow -- website # builds dist/, and opens it below a sub-path
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
   publish:
-    needs: test
-    runs-on: ubuntu-latest
+    needs: [test, build]
+    runs-on: ubuntu-24.04
     permissions:
-      contents: read
       pages: write
       id-token: write
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0 # earlier releases are built from the history
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 24
-          cache: npm
-      - run: npm run build
-      - run: npm run releases
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist
       - id: deployment
         uses: actions/deploy-pages@v5

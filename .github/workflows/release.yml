@@ -1,5 +1,4 @@
-# A tag such as v0.3.0 makes a release: the tests, then the website as a file, the program `raft`, the npm package and the crate.
-# docs/RELEASING.md says how to prepare one. Without a secret, the step that needs it is skipped.
+# A tag such as v0.4.0 makes a release. Each job can be repeated. docs/RELEASING.md says how to prepare and rehearse one.
 name: Release
 
 on:
@@ -12,51 +11,30 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/ci.yml
-  website:
-    needs: test
-    runs-on: ubuntu-latest
+  pack:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # earlier releases are built from the history
-      - uses: actions/setup-node@v7
+      - uses: ./.github/actions/prepare
+      - uses: actions/cache@v6
         with:
-          node-version: 24
-          cache: npm
-      - name: The runs of this release are recorded
-        run: test -d "crates/raft-lab/tests/released/${GITHUB_REF_NAME#v}"
-      - run: npm run build
-      - run: npm run releases
-      - run: zip -qr dist.zip dist
+          path: target/releases
+          key: releases-${{ hashFiles('scripts/releases.json') }}
+          restore-keys: releases-
+      - run: node scripts/run.mjs release website
       - uses: actions/upload-artifact@v7
         with:
-          name: website
-          path: dist.zip
-  program:
-    needs: test
-    strategy:
-      matrix:
-        os: [ubuntu-latest, ubuntu-24.04-arm, macos-latest]
-    runs-on: ${{ matrix.os }}
-    steps:
-      - uses: actions/checkout@v7
-      - run: cargo build --release --locked --package raft-cli
-      - name: Check that the program has the tag's version
-        run: test "$(target/release/raft --version)" = "raft ${GITHUB_REF_NAME#v}"
-      - run: cp target/release/raft "raft-$RUNNER_OS-$RUNNER_ARCH" # action.yml asks for this name
-      - uses: actions/upload-artifact@v7
-        with:
-          name: ${{ matrix.os }}
-          path: raft-*-*
+          name: files
+          path: target/release-files
+          overwrite: true
   release:
-    needs: [website, program]
-    runs-on: ubuntu-latest
+    needs: [test, pack]
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
-    env:
-      GH_TOKEN: ${{ github.token }}
-      CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
-      NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -64,16 +42,57 @@ jobs:
           node-version: 24
       - uses: actions/download-artifact@v8
         with:
-          path: files
-          merge-multiple: true
-      - name: Release the files, with the changes from the changelog
-        run: |
-          awk -v title="## ${GITHUB_REF_NAME#v}" '/^## / { found = $0 == title; next } found' CHANGELOG.md > notes.md
-          gh release create "$GITHUB_REF_NAME" files/* --verify-tag --notes-file notes.md
-      - if: env.NODE_AUTH_TOKEN != ''
-        run: |
-          echo "$(npm config get registry | cut -d: -f2):_authToken=\${NODE_AUTH_TOKEN}" >> ~/.npmrc
-          unzip -q files/dist.zip 'dist/embed/*'
-          npm publish ./dist/embed --access public
-      - if: env.CARGO_REGISTRY_TOKEN != ''
-        run: cargo publish --locked --package raft-playground-core
+          name: files
+          path: target/release-files
+      - run: node scripts/run.mjs release github
+        env:
+          GH_TOKEN: ${{ github.token }}
+  # Each system adds its own archive, so a failure on one holds up nothing else.
+  program:
+    needs: release
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest]
+    runs-on: ${{ matrix.os }}
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/prepare
+      - run: node scripts/run.mjs release program
+      - run: node scripts/run.mjs release github
+        env:
+          GH_TOKEN: ${{ github.token }}
+  npm:
+    needs: [test, pack]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+      id-token: write # trusted publishing
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24 # its npm is newer than 11.5.1, which trusted publishing needs
+      - uses: actions/download-artifact@v8
+        with:
+          name: files
+          path: target/release-files
+      - run: node scripts/run.mjs release npm
+  crate:
+    needs: test
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+      id-token: write # trusted publishing
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - id: auth
+        uses: rust-lang/crates-io-auth-action@v1
+      - run: node scripts/run.mjs release crate
+        env:
+          CARGO_REGISTRY_TOKEN: ${{ steps.auth.outputs.token }}

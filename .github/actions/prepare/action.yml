@@ -1,0 +1,22 @@
+name: Prepare
+description: Installs Node and Rust, and restores what earlier runs of the job have downloaded and compiled.
+inputs:
+  rust:
+    description: The toolchain. It is pinned, so that a new warning or error cannot stop a publication.
+    default: 1.95.0
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-node@v7
+      with:
+        node-version: 24
+        cache: npm
+    - shell: bash
+      env:
+        RUST: ${{ inputs.rust }}
+      run: rustup toolchain install "$RUST" --profile minimal --no-self-update && rustup default "$RUST"
+    - uses: Swatinem/rust-cache@v2
+      with:
+        workspaces: |
+          .
+          xtask
