@@ -10,7 +10,7 @@ import { fuzzFor } from './fuzz.mjs';
 import { releases } from './releases.mjs';
 import { requireRust } from './rust.mjs';
 import { allSettled, Stop, say, secondsSince } from './shell.mjs';
-import { chromiumTests, compileRustTests, firefoxTests, rustTests, unitTests } from './suites.mjs';
+import { chromiumTests, compileRustTests, firefoxTests, QUICKLY, rustTests, unitTests } from './suites.mjs';
 
 /** @import { Count } from './counts.mjs' */
 
@@ -32,10 +32,10 @@ const PARTS = {
     const others = ['--workspace', '--exclude', 'raft-cli', '--exclude', 'raft-hunt'];
     return [await rustTests([...others, '--', '--include-ignored', '--skip', 'record_this_release'], SWEEP)];
   },
-  limits: () => optimised('raft-lab', ['hostile::']),
-  searches: () => optimised('raft-hunt', ['--ignored']),
-  programs: () => optimised('raft-cli', ['--ignored', '--skip', 'own::libraries::']),
-  libraries: () => optimised('raft-cli', ['--ignored', 'own::libraries::']),
+  limits: () => optimised(['hostile::']),
+  searches: () => optimised(['--ignored', 'hunt::', 'referee::']),
+  programs: () => optimised(['--ignored', 'own::slow::']),
+  libraries: () => optimised(['--ignored', 'own::libraries::']),
   fuzz: () => fuzzFor(5),
   website: async () => {
     await releases();
@@ -100,11 +100,11 @@ async function inBrowsers(sweep) {
 }
 
 /**
- * Some tests of a crate, in an optimised build.
+ * Some Rust tests in an optimised build. The crates are always the same, so that Cargo builds them once.
  *
- * @param {string} crate
- * @param {string[]} choice arguments of the test program
+ * @param {string[]} choice arguments of the test programs
  */
-async function optimised(crate, choice) {
-  return [await rustTests(['--profile', 'slow-tests', '--package', crate, '--', ...choice])];
+async function optimised(choice) {
+  const crates = ['raft-lab', 'raft-hunt', 'raft-cli'].flatMap((name) => ['--package', name]);
+  return [await rustTests(['--profile', 'slow-tests', ...crates, '--', ...choice], QUICKLY)];
 }

@@ -13,11 +13,15 @@ import { npmBin, run, runAndRead, Stop, say } from './shell.mjs';
 
 const CARGO_TEST = ['test', '--no-fail-fast', '--locked'];
 
+/** Makes Cargo compile tests with less effort. */
+export const QUICKLY = {
+  RUSTC_WRAPPER: process.env.RUSTC_WRAPPER ?? resolve('scripts/lib/compile-quickly.sh'),
+};
+
 /** Compiles what a plain `cargo test` runs. That includes `target/debug/raft`, which other tests start. */
 export async function compileRustTests() {
   say('Compiling the Rust tests');
-  const wrapper = process.env.RUSTC_WRAPPER ?? resolve('scripts/lib/compile-quickly.sh');
-  if (!(await run('cargo', [...CARGO_TEST, '--no-run'], { RUSTC_WRAPPER: wrapper }))) {
+  if (!(await run('cargo', [...CARGO_TEST, '--no-run'], QUICKLY))) {
     throw new Stop('The Rust code could not be compiled: see above.');
   }
 }
