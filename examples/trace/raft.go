@@ -1,4 +1,4 @@
-// A small Raft in one process that prints its trace.
+// A small Raft in one process that prints its trace. It needs Go 1.15 or newer.
 //
 //	go run raft.go | raft judge            # no broken rule
 //	go run raft.go broken | raft judge     # servers vote without comparing logs
@@ -8,16 +8,16 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"slices"
+	"reflect"
 )
 
 // trace prints the state of a server. Call it at the end of each step, before anything is sent.
 func (s *Server) trace() {
-	log := [][2]any{}
+	log := [][2]interface{}{}
 	for _, entry := range s.log {
-		log = append(log, [2]any{entry.term, entry.command})
+		log = append(log, [2]interface{}{entry.term, entry.command})
 	}
-	line, _ := json.Marshal(map[string]any{
+	line, _ := json.Marshal(map[string]interface{}{
 		"s":      s.me,
 		"term":   s.term,
 		"role":   s.role,
@@ -31,7 +31,7 @@ func (s *Server) trace() {
 const servers = 3
 
 var (
-	broken  = slices.Contains(os.Args[1:], "broken")
+	broken  = len(os.Args) > 1 && os.Args[1] == "broken"
 	network []message
 	seed    = 1
 )
@@ -66,6 +66,15 @@ func random(n int) int {
 	return seed / 65536 % n
 }
 
+func min(a, b int) int {
+	if a < b {
+		return a
+	}
+	return b
+}
+
+func max(a, b int) int { return a + b - min(a, b) }
+
 func (s *Server) send(m message) {
 	m.from, m.term = s.me, s.term
 	if random(10) > 0 { // the network loses every tenth message
@@ -74,7 +83,7 @@ func (s *Server) send(m message) {
 }
 
 func (s *Server) sendAll(m message) {
-	for m.to = range servers {
+	for m.to = 0; m.to < servers; m.to++ {
 		if m.to != s.me {
 			s.send(m)
 		}
@@ -101,7 +110,7 @@ func (s *Server) timeOut() {
 }
 
 func (s *Server) write(command string) {
-	s.log = append(slices.Clone(s.log), entry{s.term, command})
+	s.log = append(append([]entry{}, s.log...), entry{s.term, command}) // messages share the old log
 	s.trace()
 	s.sendAll(message{kind: "AppendEntries", log: s.log, commit: s.commit})
 }
@@ -122,7 +131,7 @@ func (s *Server) receive(m message) {
 			s.countVote(m.from)
 		case "AppendEntries":
 			s.role = "follower"
-			if len(s.log) < len(m.log) || !slices.Equal(s.log[:len(m.log)], m.log) {
+			if len(s.log) < len(m.log) || !reflect.DeepEqual(s.log[:len(m.log)], m.log) {
 				s.log = m.log
 			}
 			s.commit = max(s.commit, min(m.commit, len(m.log)))
@@ -164,11 +173,11 @@ func (s *Server) countCopy(follower, length int) {
 
 func main() {
 	cluster := []*Server{}
-	for me := range servers {
+	for me := 0; me < servers; me++ {
 		cluster = append(cluster, &Server{me: me, role: "follower", vote: -1})
 		cluster[me].trace()
 	}
-	for step := range 1000 {
+	for step := 0; step < 1000; step++ {
 		server := cluster[random(servers)]
 		if random(20) == 0 && server.role != "leader" {
 			server.timeOut()
@@ -177,7 +186,7 @@ func main() {
 		} else if len(network) > 0 {
 			next := random(len(network))
 			m := network[next]
-			network = slices.Delete(network, next, next+1)
+			network = append(network[:next], network[next+1:]...)
 			cluster[m.to].receive(m)
 		}
 	}
