@@ -12,6 +12,9 @@ import { ask, npmBin, run, runQuietly, Stop, say, which } from './shell.mjs';
 
 const WORKSPACES = ['.', 'xtask', 'bench', 'fuzz', 'examples/libraries/raft-rs', 'examples/libraries/noraft'];
 
+/** The workspace and xtask share deny.toml, so each leaves some of its lines unused. */
+const DENY = ['check', '--allow', 'unused-wrapper', 'bans', 'licenses', 'sources'];
+
 /** @type {(folder: string) => string[]} */
 const manifest = (folder) => ['--manifest-path', `${folder}/Cargo.toml`];
 
@@ -23,8 +26,7 @@ const lints = (folder) =>
   cargo(['clippy', ...manifest(folder), '--workspace', '--all-targets', '--locked', '--', '-D', 'warnings']);
 
 /** @type {(folder: string) => Promise<Count>} */
-const licences = (folder) =>
-  ifInstalled('cargo-deny', [...manifest(folder), '--locked', 'check', 'bans', 'licenses', 'sources']);
+const licences = (folder) => ifInstalled('cargo-deny', [...manifest(folder), '--locked', ...DENY]);
 
 /** @type {Record<string, () => Promise<Count>>} */
 const CHECKS = {

@@ -11,9 +11,9 @@ for argument do
   esac
 done
 
-# Optimising the code of tests takes longer than running it. The model checker's tests contain the checker itself.
+# Optimising the code of tests and examples takes longer than running it. The model checker's tests contain the checker itself.
 case " $* " in
 *" raft_explore "*) exec "$@" ;;
-*" --test "*) exec "$@" -Copt-level=0 ;;
+*" --test "* | *" --crate-type bin "*) exec "$@" -Copt-level=0 ;;
 *) exec "$@" ;;
 esac

@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { requireBrowser, tryFirefox } from './browser.mjs';
-import { honest, one, without } from './counts.mjs';
+import { honest, inWords, one, without } from './counts.mjs';
 import { BARE, cargoFor } from './rust.mjs';
 import { npmBin, run, runAndRead, Stop, say } from './shell.mjs';
 
@@ -35,8 +35,8 @@ export async function compileRustTests() {
  */
 export async function rustTests(args = [], env = {}) {
   const { ok, output } = await runAndRead('cargo', [...CARGO_TEST, ...args], env, (soFar, seconds) => {
-    const { passed, failed } = countRustTests(soFar);
-    return `  … Rust tests after ${seconds} s: ${passed} passed, ${failed} failed`;
+    const state = /^running /m.test(soFar) ? inWords(countRustTests(soFar)) : 'compiling';
+    return `  … Rust tests after ${seconds} s: ${state}`;
   });
   say(`Rust tests\n${output.replace(/^(test .* \.\.\. ok|running \d+ tests?|)\n/gm, '')}`);
   return honest(ok, countRustTests(output));

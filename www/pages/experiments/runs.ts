@@ -2,13 +2,7 @@
 
 import { workerModule } from '../../engine/worker-module.ts';
 import { TaskRunner, type TaskSource } from '../../shell/worker.ts';
-import {
-  type ExperimentInput,
-  ExperimentRun,
-  experimentTask,
-  type Part,
-  type Plan,
-} from './experiment-task.ts';
+import type { ExperimentInput, Part, Plan } from './experiment-task.ts';
 import { Parts, work } from './parts.ts';
 import { EMPTY, type Samples } from './samples.ts';
 
@@ -19,7 +13,7 @@ const [WORKER_MS, SLICE_MS] = [60, 8];
 
 const RUNS: TaskSource<ExperimentInput, Samples> = {
   worker: () => new Worker(new URL('./experiment-worker.ts', import.meta.url), { type: 'module' }),
-  load: async () => experimentTask,
+  load: async () => (await import('./experiment-task.ts')).experimentTask,
   name: 'A run of the experiment',
   deadlineMs: 300_000, // one run can simulate hours
 };
@@ -44,7 +38,7 @@ export interface Experiment {
 
 /** Prepares an experiment. Rejects if the text is none. */
 export async function openExperiment(text: string): Promise<Experiment> {
-  const module = await workerModule();
+  const [module, { ExperimentRun }] = await Promise.all([workerModule(), import('./experiment-task.ts')]);
   const own = new ExperimentRun(module, text);
   return {
     plan: own.plan,
