@@ -96,6 +96,7 @@ const errorDecorations = StateField.define<DecorationSet>({
               effect.value.map(([from, to]) =>
                 from < to ? underline.range(from, to) : errorLine.range(from),
               ),
+              true, // sorts them: the mark of a whole line must come before an underline at its start
             )
           : decorations,
       old.map(changes),

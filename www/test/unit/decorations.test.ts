@@ -1,8 +1,9 @@
 // Highlighting and times in the scenario's text.
 
-import { Text } from '@codemirror/state';
+import { EditorState, Text } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
 import { expect, test } from 'vitest';
-import { highlightedParts, timeAt, timedCommands } from '../../editor/decorations.ts';
+import { decorations, highlightedParts, setErrors, timeAt, timedCommands } from '../../editor/decorations.ts';
 
 const kinds = (line: string) =>
   highlightedParts(line).map(([from, to, kind]) => `${line.slice(from, to)} ${kind}`);
@@ -59,4 +60,15 @@ test('no highlighted part is empty', () => {
     for (const [from, to] of highlightedParts(line)) expect(to, line).toBeGreaterThan(from);
   }
   expect(kinds('title ')).toEqual(['title word']);
+});
+
+test('a word and its whole line can both be wrong, as after the first letter of a new text', () => {
+  const { state } = EditorState.create({ doc: 'r', extensions: decorations(() => {}) }).update({
+    effects: setErrors.of([
+      [0, 1],
+      [0, 0],
+    ]),
+  });
+  const sizes = state.facet(EditorView.decorations).map((set) => (typeof set === 'function' ? 0 : set.size));
+  expect(sizes).toContain(2);
 });
