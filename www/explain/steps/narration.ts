@@ -134,11 +134,13 @@ export class Narration {
     const aside = more !== null && fits(text, more) ? more : null;
     const beganUs = joins ? last.beganUs : atUs;
     const step = { seq, atUs, untilUs: atUs, kind, text, aside, names: all, topic, beganUs };
-    if (last && !joins && atUs - last.atUs < SHORTEST_US && addTo(last, step)) return;
-    if (joins || (last && atUs - last.atUs < SHORTEST_US)) this.steps.pop();
+    const isSameMoment = last !== undefined && atUs - last.atUs < SHORTEST_US;
+    const told = isSameMoment && !joins ? asOneStep(last, step) : step;
+    if (told === last) return;
+    if (joins || isSameMoment) this.steps.pop();
     const before = this.steps.at(-1);
     if (before) before.untilUs = atUs;
-    this.steps.push(step);
+    this.steps.push(told);
   }
 
   /** Adds a caption of the author. It replaces what the story would say about the same moment. */
@@ -190,16 +192,16 @@ export class Narration {
   }
 }
 
-/** Tells two steps of one moment as one, if possible. Returns false if the second one should replace the first. */
-function addTo(last: Draft, { kind, names, text }: Draft): boolean {
+/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
+function asOneStep(last: Draft, next: Draft): Draft {
+  const { kind, names, text, seq, atUs } = next;
   const [name] = names;
   const isSame = name !== undefined && last.names.join() === name && text.startsWith(name);
   const aside = isSame ? `It${text.slice(name.length)}` : text;
   const isViolation = kind === 'violation' && last.kind !== 'violation';
   if (fits(last.text, aside) && (last.aside === null || (isViolation && last.kind !== 'answered'))) {
-    last.aside = aside;
-    if (isViolation) last.kind = kind;
-    return true;
+    const later = atUs > last.atUs && { seq, atUs, untilUs: atUs }; // before that, the aside is not true yet
+    return { ...last, ...later, aside, kind: isViolation ? kind : last.kind };
   }
-  return !TURNING_POINTS.has(kind) || TURNING_POINTS.has(last.kind);
+  return TURNING_POINTS.has(kind) && !TURNING_POINTS.has(last.kind) ? next : last;
 }

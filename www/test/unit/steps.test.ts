@@ -224,7 +224,12 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
       return names(ids).every((id) => !hasIt(server(frame, id)) || !leader || hasIt(leader));
     },
   ],
-  [/^(C\d) will .+ after its earlier request\./, (frame, id) => (client(frame, id)?.waiting ?? 0) > 0],
+  [
+    /^(C\d) will .+ after its earlier request\./,
+    // The earlier request can end in the same microsecond.
+    (frame, id) =>
+      (client(frame, id)?.waiting ?? 0) > 0 || client(frame, id)?.last?.returnedUs === frame.atUs,
+  ],
   [
     /^(C\d) is now (?:on the side of (.+)|between the sides)\./,
     ({ groups }, id = '', side) => {
@@ -260,6 +265,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     ({ violations }, property) => violations.some((one) => withSpaces(one.property) === property),
   ],
   [/no longer linearizable/, ({ linearizable }) => linearizable.verdict === 'no'],
+  [/^(.+) votes? no\./, each(({ twoPhase }) => twoPhase?.prepared.length === 1)], // another transaction has the lock
   [/^(.+) votes? yes\./, each(({ twoPhase }) => twoPhase?.prepared.length === 1)],
   [/^(.+) (?:is|are) blocked/, each(({ twoPhase }) => twoPhase?.prepared[0]?.blocked === true)],
 ];
@@ -400,6 +406,17 @@ test('a distance between two groups and the settings of a system are told in one
     ['11 settings changed.', 'Servers now wait 1 s to 1.9 s for a leader.'],
     ['S4 and S5 are now 80 ms from S1, S2 and S3.', 'Round trip: 160 ms.'],
   ]);
+});
+
+test('a step with two sentences about nearly the same moment has the time of the second', () => {
+  const run = 'raft 1\nservers 3\nset latency 10ms\n@100ms timeout S1\n@300ms C1 put x=1 via S1\n';
+  const commit = (text: string) =>
+    storyOf(text).story.steps.find((step) => /x=1 is committed:/.test(`${step.text} ${step.aside}`));
+  const atUs = commit(`${run}@1s end\n`)?.atUs ?? 0;
+  expect(commit(`${run}@${atUs - 20}us clock-jump S3 -1s\n@1s end\n`)).toMatchObject({
+    kind: 'incident',
+    atUs,
+  });
 });
 
 /** How many random readers each scenario meets. `SWEEP=100` finds rare sentences. */
