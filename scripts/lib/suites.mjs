@@ -36,7 +36,8 @@ export async function compileRustTests() {
 export async function rustTests(args = [], env = {}) {
   const { ok, output } = await runAndRead('cargo', [...CARGO_TEST, ...args], env, (soFar, seconds) => {
     const state = /^running /m.test(soFar) ? inWords(countRustTests(soFar)) : 'compiling';
-    return `  … Rust tests after ${seconds} s: ${state}`;
+    const failed = soFar.match(/^test .* FAILED$/gm) ?? [];
+    return [`  … Rust tests after ${seconds} s: ${state}`, ...failed].join('\n    ');
   });
   say(`Rust tests\n${output.replace(/^(test .* \.\.\. ok|running \d+ tests?|)\n/gm, '')}`);
   return honest(ok, countRustTests(output));
