@@ -19,6 +19,22 @@ use std::ops::Range;
 /// The properties of Figure 3. States decide them, so the world and the judge must agree.
 const FIGURE_3: &[Property] = Property::ALL.split_at(5).0;
 
+/// The rules that are switched off, one in each run.
+const SWITCHED_OFF: [Rule; 12] = [
+    Rule::UpToDateVote,
+    Rule::TermBeforeIndex,
+    Rule::OneVote,
+    Rule::ElectionMajority,
+    Rule::CountVotersOnce,
+    Rule::VotesOfThisTerm,
+    Rule::LogCheck,
+    Rule::TruncateOnConflict,
+    Rule::CommitMajority,
+    Rule::OwnTermCommit,
+    Rule::StaleAppend,
+    Rule::AckWhatWasSent,
+];
+
 #[test]
 fn with_all_rules_no_form_raises_an_alarm() {
     no_alarms(0..6, 500);
@@ -32,11 +48,18 @@ fn with_a_rule_off_every_form_has_the_verdict_of_the_world() {
 
 #[test]
 #[ignore = "takes some minutes"]
-fn many_longer_runs_agree_too() {
+fn many_longer_runs_raise_no_alarm() {
     no_alarms(6..150, 2500);
+}
+
+#[test]
+#[ignore = "takes some minutes"]
+fn many_longer_runs_have_the_verdict_of_the_world() {
     let found = same_verdicts(2..25, 1500, 1);
-    // Each step rule that a rule of the protocol prevents is seen broken. A second vote breaks the property in the same line.
-    let is_prevented = |rule: &&StepRule| rule.needs() == Needs::States && !rule.core_rules().is_empty();
+    // Each step rule that one of these rules prevents is seen broken. A second vote breaks the property in the same line.
+    let is_prevented = |rule: &&StepRule| {
+        rule.needs() == Needs::States && rule.core_rules().iter().any(|core| SWITCHED_OFF.contains(core))
+    };
     for rule in StepRule::ALL
         .iter()
         .filter(is_prevented)
@@ -79,23 +102,11 @@ fn no_alarms(seeds: Range<u64>, steps: usize) {
 
 /// Tries one of `skip` forms for each run. Returns all checks that were broken.
 fn same_verdicts(seeds: Range<u64>, steps: usize, skip: usize) -> BTreeSet<Check> {
-    use Rule::*;
-    let rules = [
-        UpToDateVote,
-        TermBeforeIndex,
-        OneVote,
-        ElectionMajority,
-        CountVotersOnce,
-        VotesOfThisTerm,
-        LogCheck,
-        TruncateOnConflict,
-        CommitMajority,
-        OwnTermCommit,
-        StaleAppend,
-        AckWhatWasSent,
-    ];
     let mut all = BTreeSet::new();
-    for (turn, (seed, rule)) in seeds.flat_map(|seed| rules.map(|rule| (seed, rule))).enumerate() {
+    for (turn, (seed, rule)) in seeds
+        .flat_map(|seed| SWITCHED_OFF.map(|rule| (seed, rule)))
+        .enumerate()
+    {
         let scenario: Scenario = random_scenario_without(seed, Some(rule));
         let recorded = record(&scenario, steps);
         let checks = |run: &Run| -> Vec<Check> { run.findings.iter().map(|found| found.check).collect() };
@@ -126,7 +137,10 @@ fn same_verdicts(seeds: Range<u64>, steps: usize, skip: usize) -> BTreeSet<Check
                         .all(|check| *check == Check::Step(StepRule::CommitMajority))
                 }
                 // In order, a leader is excused if a majority happens to have an entry of its own term. Here it has counted all the same.
-                false if rule == OwnTermCommit && checks(&run) == [Check::Step(StepRule::CommitOwnTerm)] => {
+                false
+                    if rule == Rule::OwnTermCommit
+                        && checks(&run) == [Check::Step(StepRule::CommitOwnTerm)] =>
+                {
                     true
                 }
                 false => !clean.is_empty() || run.findings.is_empty(),
