@@ -132,8 +132,8 @@ impl Model {
             servers.push(images[0]);
         }
         let mut state = State {
-            servers: [NONE; _],
-            messages: [NONE; _],
+            servers: [NONE; MAX_SERVERS],
+            messages: [NONE; MAX_MESSAGES],
             committed: self.committed.add(Committed::new(), &self.permutations),
             leaders: 0,
             budget: self.bounds.budget(),
@@ -344,7 +344,7 @@ impl Model {
 
     fn permuted_servers(&self, state: &State, number: usize) -> [u32; MAX_SERVERS] {
         let permutation = self.permutations.get(number);
-        let mut servers = [NONE; _];
+        let mut servers = [NONE; MAX_SERVERS];
         for (place, server) in state
             .servers
             .iter()
@@ -365,7 +365,7 @@ impl Model {
         let mut permuted = State {
             servers,
             leaders: 0,
-            messages: [NONE; _],
+            messages: [NONE; MAX_MESSAGES],
             committed: self.committed.image(state.committed, number),
             ..*state
         };
