@@ -16,7 +16,7 @@ const CRATE = 'raft-playground-core';
 /** @typedef {{ version: string, tag: string, notes: string, dryRun: string[] }} Release */
 
 /** @type {Record<string, (release: Release) => Promise<void>>} */
-const STEPS = { check: async () => {}, website, program, github, npm, crate };
+const STEPS = { website, program, github, npm, crate };
 
 /** Takes the step that the arguments name. */
 export async function release([step = '', ...dryRun] = process.argv.slice(3)) {

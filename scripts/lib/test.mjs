@@ -15,20 +15,15 @@ import { chromiumTests, compileRustTests, rustTests, unitTests, withoutStd } fro
 export async function test() {
   requireRust();
   for (const target of [WASM, BARE]) await cargoFor(target); // a system installs only one package at a time
-  // Each step leaves a core idle at times, or waits for the network. So the two sequences run at once.
-  const compiled = compileRustTests();
-  const counts = await allSettled([compiled.then(testsOfRust), testsOfThePage(compiled)]);
-  printTotal([...counts.flat(), await sameAsNative()]);
+  // Each step leaves a core idle at times, or waits for the network. So several run at once.
+  await allSettled([installPackages().then(requireBrowser), buildAll(DRAFT), compileRustTests()]);
+  printTotal((await allSettled([testsOfRust(), testsOfThePage()])).flat());
 }
 
 async function testsOfRust() {
-  return [await withoutStd(), await rustTests()];
+  return [await rustTests(), await withoutStd(), await sameAsNative()];
 }
 
-/** @param {Promise<void>} compiled the Rust tests and `raft`, which tests in Chromium may start */
-async function testsOfThePage(compiled) {
-  await allSettled([installPackages().then(requireBrowser), buildAll(DRAFT)]);
-  const units = await unitTests();
-  await compiled;
-  return [units, await chromiumTests('main', { SITE: DRAFT.folder })];
+async function testsOfThePage() {
+  return [await unitTests(), await chromiumTests('main', { SITE: DRAFT.folder })];
 }
