@@ -15,7 +15,7 @@
 export const PUBLISHED = { profile: 'page', mode: 'production', folder: 'dist' };
 
 /**
- * What `npm start` and `npm test` use: it compiles in less than half the time.
+ * What `npm start` and `npm test` use: it compiles quickly.
  * @type {Build}
  */
 export const DRAFT = { profile: 'draft', mode: 'draft', folder: 'target/site' };
