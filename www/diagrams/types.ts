@@ -18,6 +18,7 @@ import {
   type ServerFrame,
 } from '../generated/engine.ts';
 import type { Point, SpaceTimeLayout } from './geometry.ts';
+import type { Spotlight } from './spotlight.ts';
 
 /** The name of a server, `S1` to `S101`, or of a client, `C1` to `C9`. */
 export type Name = string;
@@ -77,6 +78,8 @@ export interface Ui {
   readonly logFollows: boolean;
   /** The servers, entries, events and operations involved in a violation, to be highlighted. */
   readonly highlight: Highlight;
+  /** What the sentence beside the picture is about. */
+  readonly spotlight?: Spotlight;
   /** Whether the cluster is on the stage. Then messages say what they contain. */
   readonly isOnStage: boolean;
   /** Whether servers and clients glide to another side of the network. Otherwise they jump. */
