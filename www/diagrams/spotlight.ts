@@ -22,6 +22,8 @@ export interface Spotlight {
   readonly removed?: readonly RemovedEntry[];
   /** The leader's nextIndex for these servers has a label. */
   readonly nextIndexOf?: readonly string[];
+  /** These leaders show the votes that elected them. */
+  readonly votesOf?: readonly string[];
   /** Each server shows its value of this key. A value that a committed write has replaced is marked as old. */
   readonly key?: string;
   /** A leader shows its lease, as a bar that runs out by its own clock. */

@@ -38,6 +38,10 @@ export const entries = (from: number, through: number): string =>
 /** A number with its noun: `1 server`, `5 servers`. */
 export const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
 
+/** The form of a verb that fits these names: `verb(names, 'is', 'are')`. */
+export const verb = (names: readonly string[], ofOne: string, ofSeveral: string): string =>
+  names.length > 1 ? ofSeveral : ofOne;
+
 /** A longer list has ranges. */
 const LONGEST_LIST = 12;
 

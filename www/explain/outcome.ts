@@ -1,43 +1,127 @@
-// Says how things stand when a story has nothing more to tell. The stage keeps this sentence, so it follows from the frame alone.
+// Says how things stand when a story has nothing more to tell: one state, with its cause. The stage keeps this sentence, so it follows from
+// the frame alone.
 
 import type { Frame, ServerFrame } from '../generated/engine.ts';
-import { canDecide, countText, leaderOf, majorities } from './quorum.ts';
-import { inWords } from './steps/cluster.ts';
+import { type Claim, hasRole, mentions, type Statement } from './claims.ts';
+import { capitalized, list, verb } from './format.ts';
+import { canDecide, currentConfiguration, leaderOf, majorities } from './quorum.ts';
+import { inWords, shareOf } from './steps/cluster.ts';
 import { summary } from './summary.ts';
+import { badTiming } from './timing.ts';
 
-export function outcome(frame: Frame): { text: string; aside: string | null } {
-  const leader = leaderOf(frame);
-  for (const server of frame.servers) {
-    const text = whyStuck(server, frame);
-    if (text === null) continue;
-    const isReplaced = leader && leader !== server && canCommit(leader, frame);
-    return { text, aside: isReplaced ? `${leader.id} leads the majority.` : null };
-  }
-  const { servers, protocol } = frame;
-  const isSame = protocol === 'raft' && servers.length > 1 && haveSameLog(servers);
-  return {
-    text: summary(frame),
-    aside: isSame ? `All ${inWords(servers.length)} servers have the same log.` : null,
-  };
+const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
+
+export function outcome(frame: Frame): Required<Omit<Statement, 'unnamed'>> {
+  const { protocol, servers, clients, cuts } = frame;
+  // Who reaches whom is not a matter of sides then.
+  if (protocol !== 'raft' || cuts.length > 0 || servers.some(({ up, paused }) => up && paused))
+    return { text: summary(frame), aside: null, claims: [] };
+  const { claims = [], ...words } = stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) ?? led(frame);
+  // Nothing fades while the stage stands still.
+  return { aside: null, ...words, claims: [...claims, mentions(...idsOf([...servers, ...clients]))] };
 }
 
 /** The running servers that no split separates from this one. */
 function reachedBy({ id }: ServerFrame, { servers, groups }: Frame): string[] {
   const sideOf = (name: string) => groups?.find((group) => group.includes(name));
   const own = sideOf(id);
-  return servers.filter(({ id, up }) => up && (!own || (sideOf(id) ?? own) === own)).map(({ id }) => id);
+  return idsOf(servers.filter(({ id, up }) => up && (!own || (sideOf(id) ?? own) === own)));
 }
 
-const canCommit = (leader: ServerFrame, frame: Frame): boolean =>
-  canDecide(frame, reachedBy(leader, frame), 'commit-majority');
+const hasMajority = (server: ServerFrame, frame: Frame): boolean =>
+  server.up && canDecide(frame, reachedBy(server, frame), 'commit-majority');
 
-/** Says that a leader has a client's write and too few servers for it. */
-function whyStuck(server: ServerFrame, frame: Frame): string | null {
-  const { id, up, role, log, commitIndex, configuration } = server;
-  const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === 'command');
-  if (!up || role !== 'leader' || !entry || frame.cuts.length > 0 || canCommit(server, frame)) return null;
-  const reached = countText(majorities(configuration, reachedBy(server, frame)), frame);
-  return `${id} reaches only ${reached}, so it cannot commit ${entry.text}.`;
+const leadersOf = ({ servers }: Frame): ServerFrame[] =>
+  servers.filter(({ up, role }) => up && role === 'leader');
+
+/** The leader that can commit. */
+const ableLeader = (frame: Frame): ServerFrame | undefined =>
+  leaderOf({ ...frame, servers: frame.servers.filter((server) => hasMajority(server, frame)) });
+
+const areDown = ({ servers }: Frame): Claim => ({
+  type: 'process',
+  names: idsOf(servers.filter(({ up }) => !up)),
+  is: 'down',
+});
+
+/** A leader has a client's write, and too few servers for it. */
+function stuckWrite(frame: Frame): Statement | null {
+  for (const server of leadersOf(frame)) {
+    const { id, log, commitIndex, configuration } = server;
+    const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === 'command');
+    if (!entry || hasMajority(server, frame)) continue;
+    const reached = shareOf(majorities(configuration, reachedBy(server, frame)));
+    const other = ableLeader(frame)?.id;
+    return {
+      text: `${id} reaches only ${reached} servers, so it cannot commit ${entry.text}.`,
+      aside: other ? `${other} leads the majority.` : null,
+      claims: [
+        ...hasRole(other ? [id, other] : [id], 'leader'),
+        { type: 'entry', names: [id], index: entry.index, is: 'open' },
+      ],
+    };
+  }
+  return null;
+}
+
+/** Too few servers run, or too few on each side of a split. */
+function noMajority(frame: Frame): Statement | null {
+  const { servers } = frame;
+  const running = idsOf(servers.filter(({ up }) => up));
+  const canElect = (one: ServerFrame) =>
+    one.up && canDecide(frame, reachedBy(one, frame), 'election-majority');
+  if (ableLeader(frame) || servers.some(canElect)) return null;
+  if (running.length === 0) return { text: 'No server runs.', claims: [areDown(frame)] };
+  const share = shareOf(majorities(currentConfiguration(frame), running));
+  const leaders = idsOf(leadersOf(frame));
+  return {
+    text: canDecide(frame, running, 'election-majority')
+      ? 'No side of the split has a majority of running servers.'
+      : `Only ${share} servers ${verb(running, 'runs', 'run')}. That is no majority.`,
+    aside:
+      leaders.length > 0
+        ? `${list(leaders)} still ${verb(leaders, 'leads', 'lead')}, but can commit nothing.`
+        : 'Nobody can be elected, and nothing can be committed.',
+    claims: [areDown(frame), ...hasRole(leaders, 'leader')],
+  };
+}
+
+/** A majority could elect a leader, but has none, or none that lasts. */
+function noLeader(frame: Frame): Statement | null {
+  const timing = frame.servers.length > 1 ? badTiming(frame.settings) : null;
+  if (timing?.doLeadersLast === false) return { text: 'No leader lasts.', aside: timing.cause };
+  if (ableLeader(frame)) return null;
+  const side = frame.groups === null ? 'There is' : 'The majority has';
+  return {
+    text: `${side} no leader yet.`,
+    aside: timing?.cause ?? 'A server whose timer runs out starts an election.',
+  };
+}
+
+function led(frame: Frame): Statement {
+  const { servers } = frame;
+  const leader = ableLeader(frame) as ServerFrame; // otherwise `noLeader` has spoken
+  const text = `${leader.id} is the leader in term ${leader.term}.`;
+  const leads = hasRole([leader.id], 'leader', leader.term);
+  const old = idsOf(leadersOf(frame).filter((one) => one !== leader));
+  if (old.length > 0)
+    return {
+      text,
+      aside: `${list(old)} still ${verb(old, 'believes that it leads', 'believe that they lead')}.`,
+      claims: [...leads, ...hasRole(old, 'leader')],
+    };
+  if (servers.length > 1 && haveSameLog(servers))
+    return {
+      text,
+      aside: `All ${inWords(servers.length)} servers have the same log.`,
+      claims: [...leads, { type: 'sameLogs', names: idsOf(servers) }],
+    };
+  const reached = reachedBy(leader, frame);
+  const sets = majorities(leader.configuration, reached);
+  const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
+  const isEnough = sets.every(({ counted, needed }) => counted.length >= needed);
+  const aside = `${capitalized(shareOf(sets))} servers are still a majority.`;
+  return { text, aside: !isAll && isEnough ? aside : null, claims: [...leads, areDown(frame)] };
 }
 
 /** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */

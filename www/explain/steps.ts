@@ -4,20 +4,21 @@
 import { TraceReader, type TraceSource } from '../engine/trace-reader.ts';
 import type { Event, Frame, Lanes, TraceEvent } from '../generated/engine.ts';
 import { capitalized } from './format.ts';
+import { outcome } from './outcome.ts';
 import { inWords } from './steps/cluster.ts';
 import { Elections } from './steps/elections.ts';
 import { Incidents } from './steps/incidents.ts';
-import { type Flight, Narration, type Step } from './steps/narration.ts';
+import { Mishaps } from './steps/mishaps.ts';
+import { type Flight, Narration, type StoryStep } from './steps/narration.ts';
 import { Operations } from './steps/operations.ts';
 import { Transactions } from './steps/transactions.ts';
-import { summary } from './summary.ts';
 import { withSpaces } from './violations.ts';
 
-export { type Flight, type Step, type StepKind, wordCount } from './steps/narration.ts';
+export { type Flight, type StepKind, type StoryStep, wordCount } from './steps/narration.ts';
 
 /** The story of a run: its steps, and the messages that they are about. */
 export interface Story {
-  readonly steps: readonly Step[];
+  readonly steps: readonly StoryStep[];
   readonly flights: readonly Flight[];
 }
 
@@ -45,12 +46,12 @@ export class StoryTeller implements Story {
     this.seq = from?.seq ?? 0;
     this.knownUs = from?.atUs ?? 0;
     if (from) this.#resume(from);
-    this.#tellers = [Incidents, Elections, Operations, Transactions].map(
+    this.#tellers = [Mishaps, Incidents, Elections, Operations, Transactions].map(
       (Teller) => new Teller(this.#narration),
     );
   }
 
-  get steps(): readonly Step[] {
+  get steps(): readonly StoryStep[] {
     return this.#narration.steps;
   }
 
@@ -88,7 +89,7 @@ export class StoryTeller implements Story {
     if (began) cluster.apply(began);
     cluster.resume(frame);
     this.#narration.isNew('heartbeats');
-    this.#narration.tell({ seq: frame.seq - 1, atUs: frame.atUs }, 'start', [], () => [summary(frame)]);
+    this.#narration.tell({ seq: frame.seq - 1, atUs: frame.atUs }, 'start', [], () => outcome(frame));
   }
 
   #read(event: TraceEvent, violated: string | undefined): void {
@@ -99,21 +100,22 @@ export class StoryTeller implements Story {
     if (event.event.type === 'Said' && event.event.text !== '')
       this.#narration.caption(event, event.event.text);
     if (violated !== undefined)
-      this.#narration.tell(event, 'violation', [], () => [
-        violated === 'not linearizable'
-          ? 'What the clients saw is no longer linearizable.'
-          : `This violates ${withSpaces(violated)}.`,
-      ]);
+      this.#narration.tell(event, 'violation', [], () => ({
+        text:
+          violated === 'not linearizable'
+            ? 'What the clients saw is no longer linearizable.'
+            : `This violates ${withSpaces(violated)}.`,
+      }));
   }
 
   #begin(event: TraceEvent): void {
     const { servers } = this.#narration.cluster;
     const names = `${inWords(servers.length)} server${servers.length === 1 ? '' : 's'}`;
     const isRaft = this.#narration.lookup.event(1)?.event.type !== 'ProtocolChosen';
-    this.#narration.tell(event, 'start', [], () => [
-      `${capitalized(names)} start${servers.length === 1 ? 's' : ''}${isRaft ? ' without a leader' : ''}.`,
-      isRaft ? 'Each waits for a random time.' : 'S1 coordinates all writes.',
-    ]);
+    this.#narration.tell(event, 'start', [], () => ({
+      text: `${capitalized(names)} start${servers.length === 1 ? 's' : ''}${isRaft ? ' without a leader' : ''}.`,
+      aside: isRaft ? 'Each waits for a random time.' : 'S1 coordinates all writes.',
+    }));
   }
 }
 

@@ -2,7 +2,15 @@
 
 import order from '../../lessons/order?raw';
 import { type Condition, type ParsedCondition, parseCondition } from './conditions.ts';
-import { LONGEST_TEXT, type Mark, type Picture, parseMark, parsePictures, type Screen } from './screen.ts';
+import {
+  LONGEST_TEXT,
+  type Mark,
+  type Picture,
+  parseMark,
+  parsePictures,
+  parseServers,
+  type Screen,
+} from './screen.ts';
 
 /** A lesson in the list. */
 export interface LessonSummary {
@@ -43,7 +51,7 @@ export interface TaskButton {
   readonly replayFromUs: number | null;
 }
 
-export interface Step {
+export interface LessonStep {
   readonly title: string;
   /** One for each paragraph. The last one of a task tells the reader what to do. */
   readonly screens: readonly Screen[];
@@ -58,7 +66,7 @@ export interface Lesson {
   readonly fromUs: number;
   /** Sources for further reading. */
   readonly reading: readonly (readonly [title: string, address: string])[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly LessonStep[];
   /** The rules that its buttons switch off. */
   readonly rulesOff: readonly string[];
 }
@@ -96,7 +104,7 @@ export function parseLesson(text: string): Lesson {
       1,
       'a lesson needs a title, a length, a source for further reading, and at least two steps',
     );
-  const parsed: Step[] = [];
+  const parsed: LessonStep[] = [];
   for (const part of steps) {
     const pictures = parsed.at(-1)?.screens.at(-1)?.pictures ?? ['cluster'];
     parsed.push(parseStep(part, pictures, part === steps.at(-1)));
@@ -114,7 +122,7 @@ export function parseLesson(text: string): Lesson {
   };
 }
 
-const KEYWORD = /^(until|task|button|replay|show|mark) (.*)$/;
+const KEYWORD = /^(until|task|button|replay|show|mark next|mark) (.*)$/;
 
 /** Joins the lines of each paragraph, and drops empty lines. Within a paragraph, a line can begin with any word. */
 function joinParagraphs(lines: readonly NumberedLine[]): NumberedLine[] {
@@ -128,16 +136,18 @@ function joinParagraphs(lines: readonly NumberedLine[]): NumberedLine[] {
 }
 
 /** `shown` are the pictures of the screen before this step. */
-function parseStep(lines: NumberedLine[], shown: readonly Picture[], isLast: boolean): Step {
+function parseStep(lines: NumberedLine[], shown: readonly Picture[], isLast: boolean): LessonStep {
   const [[first, heading] = [0, '']] = lines;
   let goal: Goal | null = null;
   let pictures = shown;
   let mark: Mark | null = null;
+  let nextIndexOf: readonly string[] = [];
   const buttons: TaskButton[] = [];
   const screens: Screen[] = [];
   for (const [number, line] of joinParagraphs(lines.slice(1))) {
     const [, word, rest = ''] = KEYWORD.exec(line) ?? [];
     if (word === 'show') pictures = parseAt(number, parsePictures, rest);
+    else if (word === 'mark next') nextIndexOf = parseAt(number, parseServers, rest);
     else if (word === 'mark') mark = parseAt(number, parseMark, rest);
     else if (word === 'button' || word === 'replay') buttons.push(parseButton(number, word, rest));
     else if (word !== undefined) {
@@ -147,8 +157,8 @@ function parseStep(lines: NumberedLine[], shown: readonly Picture[], isLast: boo
       const { length } = line.replace(/[*`]/g, '');
       if (length > LONGEST_TEXT)
         throw errorAt(number, `a paragraph can have ${LONGEST_TEXT} characters, this one has ${length}`);
-      screens.push({ text: line, pictures, mark });
-      mark = null;
+      screens.push({ text: line, pictures, mark, nextIndexOf });
+      [mark, nextIndexOf] = [null, []];
     }
   }
   if (goal !== null && isLast) throw errorAt(first, 'the last step cannot have "until" or "task"');

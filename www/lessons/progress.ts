@@ -1,5 +1,6 @@
 // The reader's progress in the lessons, and the commands that control a lesson.
 
+import type { LogCell } from '../generated/engine.ts';
 import type { Lesson } from './lesson.ts';
 
 export interface LessonProgress {
@@ -18,6 +19,8 @@ export interface LessonProgress {
   readonly slowUntilUs: number | null;
   /** Whether the page confirms the task of the previous step, before the first screen of this one. */
   readonly isJustDone: boolean;
+  /** The entries that servers have removed on the way to this step. */
+  readonly removed: readonly (Pick<LogCell, 'index' | 'term' | 'text'> & { readonly server: string })[];
   /** Counts the requests to move the focus to the lesson's large button. */
   readonly focusRequests: number;
   /** The scenario's caption at the start of the step. A caption is shown only if it is newer. */

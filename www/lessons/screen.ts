@@ -2,8 +2,8 @@
 
 import type { LogCell } from '../generated/engine.ts';
 
-/** `terms` are logs whose entries show only their term. `indexes` adds the leader's nextIndex and matchIndex to the logs, `values` what each server stores. */
-const PICTURES = ['cluster', 'logs', 'terms', 'space-time', 'reads', 'indexes', 'values'] as const;
+/** `terms` are logs whose entries show only their term. `indexes` adds the leader's nextIndex and matchIndex to the logs, `values` what each server stores. `leases` adds each leader's lease to the cluster. */
+const PICTURES = ['cluster', 'logs', 'terms', 'space-time', 'reads', 'indexes', 'values', 'leases'] as const;
 export type Picture = (typeof PICTURES)[number];
 
 /** Whether a text is about this entry of a server's log. */
@@ -14,6 +14,8 @@ export interface Screen {
   readonly pictures: readonly Picture[];
   /** `null` if the text is about no entry in particular. */
   readonly mark: Mark | null;
+  /** The servers whose nextIndex the text is about. */
+  readonly nextIndexOf: readonly string[];
 }
 
 /** More characters do not fit into two lines on a projector. */
@@ -21,11 +23,21 @@ export const LONGEST_TEXT = 130;
 
 /** Parses the words after `show`. Throws an error message if they are wrong. */
 export function parsePictures(text: string): readonly Picture[] {
-  if (!/^(cluster|(cluster )?((logs|terms)( indexes)?|logs values|space-time|reads))$/.test(text))
+  if (
+    !/^(cluster( leases)?( values)?|(cluster )?((logs|terms)( indexes)?|logs values|space-time|reads))$/.test(
+      text,
+    )
+  )
     throw new Error(
       `expected "cluster", one of "logs", "terms", "space-time" and "reads", or both, found "${text}"`,
     );
   return PICTURES.filter((picture) => text.split(' ').includes(picture));
+}
+
+/** Parses the words after `mark next`, such as `S4 S5`. Throws an error message if they are wrong. */
+export function parseServers(text: string): readonly string[] {
+  if (!/^S\d+( S\d+)*$/.test(text)) throw new Error(`expected servers such as "S1 S2", found "${text}"`);
+  return text.split(' ');
 }
 
 /** Parses the words after `mark`, such as `x=1` or `S4 S5 11..12, S7`. Throws an error message if they are wrong. */

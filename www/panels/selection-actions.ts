@@ -41,18 +41,27 @@ export const itemButtons = (items: readonly Item[], dispatch: Dispatch): readonl
       ?disabled=${!isPossible(item)} @click=${() => dispatch(actionOf(item))}>${item.label}</button>`,
   );
 
-/** The five controls of the stage. Each does what is most instructive now, and its label names that. */
+/** The five controls of the stage, and *Restart* while a server is down. Each does what is most instructive now, and its label names that. */
 export function mainActions(frame: Frame) {
   const down = frame.servers.filter(({ up }) => !up).map(({ id }) => id);
   const [write, main] = [writeCommand(frame), mainServer(frame)?.id];
   const shows = (line: string): Action => ({ type: 'commandGiven', line, plays: true });
-  const restart = `Restart ${down.length > 1 ? 'all' : down[0]}`;
+  const restart = `Restart ${down.length === 1 ? down[0] : 'all'}`;
   return {
     write: { label: `Write ${write.what}`, key: 'A', does: shows(write.line) },
-    crash:
-      down.length > 0
-        ? { label: restart, key: 'C', kind: 'cut', does: shows(`restart ${down.join(' ')}`) }
-        : { label: `Crash ${main}`, key: 'C', does: shows(`crash ${main}`) },
+    crash: {
+      label: `Crash ${main ?? ''}`.trim(),
+      key: 'C',
+      can: main !== undefined,
+      does: shows(`crash ${main}`),
+    },
+    restart: {
+      label: restart,
+      key: 'U',
+      kind: 'cut',
+      can: down.length > 0,
+      does: shows(`restart ${down.join(' ')}`),
+    },
     split: isPartitioned(frame)
       ? { label: 'Heal', key: 'H', kind: 'cut', does: shows('heal') }
       : {

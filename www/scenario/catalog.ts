@@ -1,9 +1,12 @@
-// Loads the texts of the built-in scenarios, which catalog-titles.ts lists. The default scenario is part of the page, so a first visit
+// Loads the texts of the built-in scenarios, which catalog-titles.ts lists. The default scenarios are part of the page, so a first visit
 // needs no further download.
 
 import first from '../../scenarios/first-value.raft?raw';
+import opening from '../../scenarios/five-servers.raft?raw';
 
-/** The scenario that the page opens with. */
+/** The scenario that the stage of the playground's own page opens with. explain/opening.ts tells it. */
+export const OPENING = 'five-servers';
+/** The scenario that embeds and the workbench open with. */
 export const DEFAULT_SCENARIO = 'first-value';
 /** The error message if a scenario cannot be downloaded. */
 export const SCENARIO_NOT_LOADED = 'This scenario could not be loaded. Are you offline?';
@@ -11,7 +14,10 @@ export const SCENARIO_NOT_LOADED = 'This scenario could not be loaded. Are you o
 export const unknownScenario = (name: string): string =>
   `There is no scenario named “${name.slice(0, 40)}”. This is the default one.`;
 
-const loaded = new Map([[DEFAULT_SCENARIO, first]]);
+const loaded = new Map([
+  [DEFAULT_SCENARIO, first],
+  [OPENING, opening],
+]);
 let files: typeof import('./catalog-files.ts') | undefined;
 
 /** The text of a scenario if it is already loaded. */

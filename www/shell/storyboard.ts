@@ -4,7 +4,7 @@ import type { Engine, Session } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { headline } from '../explain/harm.ts';
 import { Cluster } from '../explain/steps/cluster.ts';
-import { type Step, type StepKind, StoryTeller } from '../explain/steps.ts';
+import { type StepKind, type StoryStep, StoryTeller } from '../explain/steps.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT } from '../explain/violations.ts';
 import type { Frame, ViolationFrame } from '../generated/engine.ts';
@@ -18,6 +18,8 @@ export interface Panel {
   readonly text: string;
   readonly aside: string | null;
   readonly highlight: Highlight;
+  /** Whether a property is violated in this picture. */
+  readonly isViolation?: boolean;
   /** Whether this is the moment of the harm. */
   readonly isHarm: boolean;
 }
@@ -39,10 +41,13 @@ const MOST_REPETITIONS = 3;
 export const WEIGHTS: Readonly<Record<StepKind, number>> = {
   elected: 5,
   violation: 5,
+  violating: 5,
+  readRequested: 5,
   committed: 4,
   answered: 3,
   incident: 3,
   requested: 3,
+  stalemate: 3,
   steppedDown: 2,
   refused: 2,
   timeout: 2,
@@ -52,6 +57,7 @@ export const WEIGHTS: Readonly<Record<StepKind, number>> = {
   written: 1,
   caption: 1,
   start: 0,
+  opening: 0,
   outcome: 0,
   votesRequested: 0,
   heartbeats: 0,
@@ -68,7 +74,7 @@ export function tellRun(engine: Pick<Engine, 'open'>, run: FoundRun, most = MOST
 }
 
 /** Simulates the whole run and tells its steps. */
-export function storyOf(session: Session): readonly Step[] {
+export function storyOf(session: Session): readonly StoryStep[] {
   const endUs = session.playTo(Number.MAX_SAFE_INTEGER, BUDGET_MS, Number.MAX_SAFE_INTEGER);
   const story = new StoryTeller(session);
   story.readOn(endUs);
@@ -77,7 +83,7 @@ export function storyOf(session: Session): readonly Step[] {
 
 export function panelsOf(
   session: Session,
-  steps: readonly Step[],
+  steps: readonly StoryStep[],
   run: FoundRun,
   most = MOST_PANELS,
 ): readonly Panel[] {
@@ -94,7 +100,7 @@ export function panelsOf(
 /** The pictures of the steps before this time that matter most. */
 export function panelsBefore(
   session: Session,
-  steps: readonly Step[],
+  steps: readonly StoryStep[],
   untilUs: number,
   most: number,
 ): readonly Panel[] {
@@ -103,15 +109,19 @@ export function panelsBefore(
 }
 
 /** The commits that the violation is about and that the story of the run leaves out. */
-function commitsBefore({ seq }: ViolationFrame, steps: readonly Step[], session: Session): readonly Step[] {
+function commitsBefore(
+  { seq }: ViolationFrame,
+  steps: readonly StoryStep[],
+  session: Session,
+): readonly StoryStep[] {
   const involved = new Set(session.violationContext(seq).events);
   return untoldCommits(steps, session).filter((step) => involved.has(step.seq));
 }
 
-const TELLS_COMMIT: ReadonlySet<StepKind> = new Set(['committed', 'violation']);
+const TELLS_COMMIT: ReadonlySet<StepKind> = new Set(['committed', 'violation', 'violating']);
 
 /** The commits that the story of a run leaves out, because no client asked for these entries. */
-export function untoldCommits(steps: readonly Step[], session: Session): readonly Step[] {
+export function untoldCommits(steps: readonly StoryStep[], session: Session): readonly StoryStep[] {
   const told = new Set(steps.filter(({ kind }) => TELLS_COMMIT.has(kind)).map(({ atUs }) => atUs));
   const cluster = new Cluster();
   return session.events(0, session.eventCount()).flatMap((traceEvent) => {
@@ -121,15 +131,15 @@ export function untoldCommits(steps: readonly Step[], session: Session): readonl
     const { name, log } = cluster.server(event.server);
     const entry = log[event.through];
     const text = entry ? `${name} commits ${entry.text} of term ${entry.term}.` : `${name} commits an entry.`;
-    return [{ seq, atUs, untilUs: atUs, kind: 'committed' as const, text, aside: null }];
+    return [{ seq, atUs, untilUs: atUs, kind: 'committed' as const, text, aside: null, claims: [] }];
   });
 }
 
 /** At most `most` steps to show, in their order: those that matter most, and of equal ones the latest. */
-function chosen(steps: readonly Step[], session: Session, most: number): readonly Step[] {
+function chosen(steps: readonly StoryStep[], session: Session, most: number): readonly StoryStep[] {
   const told = new Map<string, number>();
   const weighed = steps.map((step, at) => {
-    const what = step.text.replace(/\b[A-Za-z]?\d+\b/g, '');
+    const what = `${step.kind} ${session.events(step.seq, 1)[0]?.event.type}`;
     const times = (told.get(what) ?? 0) + 1;
     told.set(what, times);
     return { step, at, weight: times > MOST_REPETITIONS ? 0 : weightOf(step, session) };
@@ -142,33 +152,25 @@ function chosen(steps: readonly Step[], session: Session, most: number): readonl
     .map(({ step }) => step);
 }
 
-/** What a command does matters as much as an election, and so does a read. */
-function weightOf(step: Step, session: Session): number {
-  const { kind, text } = step;
-  const isRead = kind === 'requested' && text.includes(' to read ');
-  return isCommand(step, session) || isRead ? TURNING_POINT + 1 : WEIGHTS[kind];
-}
+/** What a command does matters as much as an election. */
+const weightOf = (step: StoryStep, session: Session): number =>
+  isCommand(step, session) ? WEIGHTS.elected : WEIGHTS[step.kind];
 
 /** Whether a command of the scenario is the cause of this incident. */
-export const isCommand = ({ kind, seq }: Step, session: Session): boolean =>
+export const isCommand = ({ kind, seq }: StoryStep, session: Session): boolean =>
   kind === 'incident' && session.events(seq, 1)[0]?.cause === null;
 
 /** The picture of a step. If the step only names a violation, the sentence says what happened. */
-function stepPanel(session: Session, { seq, atUs, kind, text, aside }: Step): Panel {
+function stepPanel(session: Session, { seq, atUs, kind, text, aside }: StoryStep): Panel {
   const frame = frameAt(session, atUs);
-  const violation = kind === 'violation' && isVerdict(text) ? frame.violations.at(-1) : undefined;
-  const isVisible = aside === LEADS; // the picture shows who leads
+  const violation = kind === 'violation' ? frame.violations.at(-1) : undefined;
   const told =
     violation === undefined
-      ? { text, aside: isVisible ? null : aside }
+      ? { text, aside }
       : { text: sentenceOf(violation), aside: [aside, text].filter(Boolean).join(' ') };
-  return { seq, frame, ...told, highlight: NO_HIGHLIGHT, isHarm: false };
+  const isViolation = kind === 'violation' || kind === 'violating';
+  return { seq, frame, ...told, highlight: NO_HIGHLIGHT, isViolation, isHarm: false };
 }
-
-const LEADS = 'It is the leader now.';
-
-export const VERDICT = 'This violates';
-const isVerdict = (text: string): boolean => text.startsWith(VERDICT);
 
 /** What the engine says about a violation, without the name of the property. */
 const sentenceOf = ({ text }: ViolationFrame): string => text.slice(text.indexOf(': ') + 2);
@@ -177,7 +179,7 @@ const sentenceOf = ({ text }: ViolationFrame): string => text.slice(text.indexOf
 function violationPanel(
   session: Session,
   violation: ViolationFrame,
-  step: Step | undefined,
+  step: StoryStep | undefined,
   run: FoundRun,
 ): Panel {
   return {
@@ -185,7 +187,7 @@ function violationPanel(
     frame: frameAt(session, violation.atUs),
     // Harm to progress takes ten seconds. What happens at their end is not the cause.
     text:
-      step === undefined || isVerdict(step.text) || run.property === 'Progress'
+      step === undefined || step.kind === 'violation' || run.property === 'Progress'
         ? `${headline(run)}.`
         : step.text,
     aside: sentenceOf(violation),

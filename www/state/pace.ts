@@ -1,7 +1,7 @@
 // Chooses how fast a run plays, so that its story can be followed: messages that matter take about a second to cross, every sentence can be
 // read, and repetition passes quickly.
 
-import { type Flight, type Step, type Story, wordCount } from '../explain/steps.ts';
+import { type Flight, type Story, type StoryStep, wordCount } from '../explain/steps.ts';
 
 /** From `fromUs` on, the run plays at this speed, in simulated seconds per second. */
 export interface Stretch {
@@ -55,7 +55,7 @@ export function paceOf({ steps, flights }: Story, lastSpeed = SLOW): Pace {
 }
 
 /** Divides a step wherever an important message leaves or arrives. */
-function partsOf({ atUs, untilUs }: Step, flights: readonly Flight[]): readonly Part[] {
+function partsOf({ atUs, untilUs }: StoryStep, flights: readonly Flight[]): readonly Part[] {
   const inside = flights
     .flatMap(({ sentUs, arrivesUs }) => [sentUs, arrivesUs])
     .filter((us) => us > atUs && us < untilUs);
@@ -71,7 +71,7 @@ function partsOf({ atUs, untilUs }: Step, flights: readonly Flight[]): readonly 
 }
 
 /** The speeds of one step. */
-function stretchesOf({ text, aside }: Step, parts: readonly Part[]): readonly Stretch[] {
+function stretchesOf({ text, aside }: StoryStep, parts: readonly Part[]): readonly Stretch[] {
   const seconds = ({ us, speed }: Part): number => us / 1e6 / (speed ?? SLOW);
   const reading = Math.max(SHORTEST_STEP_S, wordCount(`${text} ${aside ?? ''}`) * S_PER_WORD);
   const longest = Math.max(reading, LONGEST_STEP_S); // a long caption of the author needs more time

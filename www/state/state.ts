@@ -96,6 +96,8 @@ export interface State {
   readonly stagePanels: StagePanels;
   readonly window: Ui['window'];
   readonly selection: Selection | null;
+  /** Whether the reader has found out that a server can be selected. */
+  readonly hasSelected: boolean;
   readonly partitionChoice: readonly Name[] | null;
   /** The servers and clients that the reader separates from the others, by a loop or in the menu. Their menu is open. */
   readonly site: readonly Name[] | null;
@@ -145,6 +147,10 @@ export interface State {
 
 /** What the undo button names if undo returns to the previous scenario. */
 export const UNDO_SCENARIO_CHANGE = 'the change of scenario';
+
+/** Whether the reader has given a command to the run. `undoable` is what undo would remove. */
+export const isOwnRun = (undoable: string | null): boolean =>
+  undoable !== null && undoable !== UNDO_SCENARIO_CHANGE;
 
 /** Simulated seconds per second. */
 export const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10] as const;
@@ -199,6 +205,7 @@ export const INITIAL_STATE: State = {
   size: { cluster: NO_SIZE, logs: NO_SIZE, 'space-time': NO_SIZE, timeline: NO_SIZE },
   window: { fromUs: 0, toUs: WINDOW_US },
   selection: null,
+  hasSelected: false,
   partitionChoice: null,
   site: null,
   gesture: null,

@@ -36,7 +36,7 @@ export function update(state: State, action: Action): State {
     case 'serverSelected':
       if (state.partitionChoice !== null)
         return { ...state, partitionChoice: toggleName(state.partitionChoice, action.id) };
-      return { ...select(state, { type: 'server', id: action.id }), targets: [action.id] };
+      return { ...select(state, { type: 'server', id: action.id }), targets: [action.id], hasSelected: true };
     case 'clientSelected':
       if (state.partitionChoice !== null)
         return { ...state, partitionChoice: toggleName(state.partitionChoice, action.id) };

@@ -3,9 +3,10 @@
 
 import type { Session } from '../engine/engine.ts';
 import { settingValue } from '../engine/settings.ts';
+import { openingSteps } from '../explain/opening.ts';
 import { outcome } from '../explain/outcome.ts';
 import { usOf } from '../explain/steps/settings.ts';
-import { type Step, StoryTeller } from '../explain/steps.ts';
+import { type StoryStep, StoryTeller } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
 import { exceptions } from '../scenario/setting-values.ts';
 import type { Action } from './actions.ts';
@@ -14,7 +15,7 @@ import type { State } from './state.ts';
 
 /** What the stage needs to know about the run around the playhead. */
 export interface StoryView {
-  readonly steps: readonly Step[];
+  readonly steps: readonly StoryStep[];
   /** The index of the step at the playhead. */
   readonly at: number;
   readonly pace: Pace;
@@ -50,11 +51,19 @@ export class StoryBuilder {
   #text = '';
   #teller: StoryTeller | null = null;
   /** The steps that have been read, and the outcome if nothing follows them. */
-  #steps: readonly Step[] = [];
+  #steps: readonly StoryStep[] = [];
   #pace: Pace = [];
+  #isOpening = false;
 
   /** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
-  build(session: Session, frame: Frame, text: string, playing = false): StoryView {
+  build(
+    session: Session,
+    frame: Frame,
+    text: string,
+    { playing = false, isOpening = false } = {},
+  ): StoryView {
+    if (isOpening !== this.#isOpening) this.#teller = null;
+    this.#isOpening = isOpening;
     const teller = this.#tellerFor(session, frame, text);
     const knownUs = teller.knownUs;
     const mode = !playing ? 'paused' : this.#steps.length === 0 ? 'answering' : 'playing';
@@ -63,7 +72,9 @@ export class StoryBuilder {
     const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
     const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
     const steps = this.#steps.map((step, i) =>
-      i === at && step.kind === 'outcome' ? { ...step, ...outcome(frame) } : step,
+      i === at && (step.kind === 'outcome' || isOvertaken(step, frame))
+        ? { ...step, ...outcome(frame) }
+        : step,
     );
     const restUs = frame.scenarioEndUs === null ? nextRest(steps, teller.commandedUs, frame) : null;
     return { steps, at, pace: this.#pace, restUs, isReading };
@@ -86,8 +97,8 @@ export class StoryBuilder {
     const { steps, flights, changedUs, commandedUs, knownUs } = teller;
     const last = steps.at(-1);
     if (!last || frame.scenarioEndUs !== null) {
-      this.#steps = [...steps];
-      this.#pace = paceOf({ steps, flights });
+      this.#steps = this.#isOpening ? openingSteps(frame.scenarioEndUs ?? 0) : [...steps];
+      this.#pace = paceOf({ steps: this.#steps, flights });
       return;
     }
     // Until it is known what follows, the last step does not hurry on.
@@ -96,11 +107,26 @@ export class StoryBuilder {
     const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
     const atUs = toldUs + (isCalm ? Math.min(Math.max(changedUs - toldUs, least), most) : least);
     const told = [...steps.slice(0, -1), { ...last, untilUs: atUs }];
-    const end: Step = { seq: last.seq + 1, atUs, untilUs: atUs, kind: 'outcome', text: '', aside: null };
+    const end: StoryStep = {
+      seq: last.seq + 1,
+      atUs,
+      untilUs: atUs,
+      kind: 'outcome',
+      text: '',
+      aside: null,
+      claims: [],
+    };
     this.#steps = isCalm ? [...told, end] : told;
     this.#pace = paceOf({ steps: told, flights }, isCalm ? longest(frame, 'heartbeat') / 1e6 : undefined);
   }
 }
+
+/** Whether the picture has left the term that a step names, because the story does not tell every election. */
+const isOvertaken = ({ claims }: StoryStep, { servers }: Frame): boolean =>
+  claims.some(
+    (claim) =>
+      claim.type === 'term' && servers.some(({ id, term }) => claim.names.includes(id) && term > claim.term),
+  );
 
 /** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
 function readAhead(teller: StoryTeller, session: Session, frame: Frame, events: number): boolean {
@@ -139,7 +165,7 @@ function calmUs({ steps, commandedUs }: StoryTeller, frame: Frame): number {
   return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, 'election-timeout') + waitUs;
 }
 
-function nextRest(steps: readonly Step[], commandedUs: number, frame: Frame): number | null {
+function nextRest(steps: readonly StoryStep[], commandedUs: number, frame: Frame): number | null {
   const rests = steps
     .filter(({ atUs }) => atUs >= commandedUs)
     .filter(({ kind }, i) => kind === 'outcome' || (i + 1) % MOST_STEPS === 0);
@@ -164,6 +190,10 @@ function earlierFrame(session: Session): Frame | undefined {
 
 /** Whether there is nothing more to tell. */
 export const isTold = ({ steps, at }: StoryView): boolean => steps[at]?.kind === 'outcome';
+
+/** Whether the last step has come: the outcome, or the end of a scenario. */
+export const isAtRest = (story: StoryView, { scenarioEndUs }: Frame): boolean =>
+  isTold(story) || (scenarioEndUs !== null && !story.isReading && story.at === story.steps.length - 1);
 
 /** Whether the story has told nothing since this event, apart from the author's captions and the outcome. */
 export const isLatest = (seq: number, { steps, at }: StoryView): boolean =>

@@ -11,8 +11,9 @@ import { TraceReader } from '../engine/trace-reader.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT, type ShownViolation, violationAt } from '../explain/violations.ts';
 import type { BranchComparison, BranchFrame, Figures, Frame, Lanes } from '../generated/engine.ts';
+import { OPENING } from '../scenario/catalog.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
-import { type State, tellsStory, uiOf } from './state.ts';
+import { isOwnRun, type State, tellsStory, uiOf } from './state.ts';
 import { StoryBuilder, type StoryView } from './story.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
 
@@ -122,10 +123,11 @@ export class ViewModelBuilder {
     const branchComparison = this.#compareBranch(state, frame); // before the list of branches, because it may extend a branch
     const { text, branches } = this.#textAndBranches(state);
     const spaceTime = this.#spaceTimeData(state, frame, text);
+    const isOpening = state.preset === OPENING && !isOwnRun(undoable);
     return {
       frame,
       violation,
-      story: tellsStory(state) ? this.#story.build(this.session, frame, text, playing) : null,
+      story: tellsStory(state) ? this.#story.build(this.session, frame, text, { playing, isOpening }) : null,
       fingerprint: state.overlay === 'verdict' ? this.session.fingerprint() : null,
       figures: state.overlay === 'verdict' ? this.session.figures() : null,
       revisions: this.#schedule.revisions,

@@ -20,13 +20,16 @@ import tokens from '../../style/tokens.css?inline';
 const AHEAD_US = 100_000;
 
 /** What the stage shows of a scenario at a time. Throws an error that names the line if the scenario is wrong. */
-export async function momentOf(text: string, atUs: number): Promise<ViewModel> {
+export async function momentOf(text: string, atUs: number, preset: string | null = null): Promise<ViewModel> {
   const { open } = await engine();
   try {
     const session = open(text);
     session.seek(atUs);
     session.lookAhead(atUs + AHEAD_US, Infinity);
-    const viewModel = new ViewModelBuilder(session).build({ ...INITIAL_STATE, soloView: 'stage' }, null);
+    const viewModel = new ViewModelBuilder(session).build(
+      { ...INITIAL_STATE, soloView: 'stage', preset },
+      null,
+    );
     session.free();
     return viewModel;
   } catch (thrown) {

@@ -5,7 +5,7 @@ import { stillPicture } from '../../panels/stage/article.ts';
 import { footerWith } from '../../panels/stage/footer.ts';
 import { sentenceOf, stageText } from '../../panels/stage/sentence.ts';
 import { STORY_SHAPES } from '../../panels/stage/shapes.ts';
-import { DEFAULT_SCENARIO, loadedText } from '../../scenario/catalog.ts';
+import { loadedText, OPENING } from '../../scenario/catalog.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import footer from '../../style/footer.css?inline';
 import titleRow from '../../style/title-row.css?inline';
@@ -38,7 +38,7 @@ function used(css: string): string {
 }
 
 async function draw(): Promise<string> {
-  const viewModel = await momentOf(loadedText(DEFAULT_SCENARIO) ?? '', 0);
+  const viewModel = await momentOf(loadedText(OPENING) ?? '', 0, OPENING);
   const starting = html`<div class="waiting soft">
     <p class="starting">Starting the cluster…</p>
     <noscript>This page simulates servers that agree with the Raft consensus protocol. It needs JavaScript to run them.

@@ -9,17 +9,18 @@ import type {
   TraceEvent,
   Write,
 } from '../../generated/engine.ts';
+import type { PlacedEntry } from '../claims.ts';
 import { serverName } from '../format.ts';
 import { plainCommand } from '../messages.ts';
-import { currentConfiguration, isMajority, majorities } from '../quorum.ts';
+import { currentConfiguration, isMajority, type Majority, majorities } from '../quorum.ts';
 
 interface LogEntry {
   readonly term: number;
-  /** `x=1`, `del x`, `no-op`. */
+  /** `x=1`, `del x`, `no-op`, as in the picture. */
   readonly text: string;
 }
 
-export interface Server {
+export interface FollowedServer {
   readonly name: string;
   isUp: boolean;
   role: Role;
@@ -39,13 +40,21 @@ export interface Server {
   writes: number[];
 }
 
+/** These entries of a server's log. Of a long run, a story knows only the last ones. */
+export const entriesOf = ({ log }: FollowedServer, from: number, through: number): PlacedEntry[] =>
+  log.slice(from, through + 1).flatMap((entry, i) => ({ ...entry, index: from + i }));
+
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 export const inWords = (n: number): string => NUMBERS[n] ?? String(n);
+
+/** How many of the voters are counted: `two of five`. */
+export const shareOf = (sets: readonly Majority[]): string =>
+  sets.map(({ counted, voters }) => `${inWords(counted.length)} of ${inWords(voters.length)}`).join(' and ');
 
 export type Groups = readonly (readonly string[])[];
 
 /** What the entries without a command are called. */
-const NAMES: Readonly<Record<string, string>> = { noop: 'a no-op', configuration: 'a configuration' };
+const NAMES: Readonly<Record<string, string>> = { noop: 'no-op', configuration: 'a configuration' };
 
 /** What a log entry contains, in as few characters as possible. */
 function entryText(payload: Payload): string {
@@ -54,7 +63,7 @@ function entryText(payload: Payload): string {
 }
 
 export class Cluster {
-  servers: readonly Server[] = [];
+  servers: readonly FollowedServer[] = [];
   /** The configuration of the latest leader. */
   configuration: ConfigurationFrame = { voters: [], outgoing: [], learners: [] };
   /** Only Raft needs majorities. */
@@ -68,6 +77,8 @@ export class Cluster {
   lastGroups: Groups = [];
   /** Whether it has followed the run from its start. */
   knowsAll = true;
+  /** By index: the term of the entry that was committed there first, if that is known. */
+  readonly #committed: (number | undefined)[] = [0];
 
   /** Follows the run from this moment on. Of the logs, it knows only what the frame has. */
   resume(frame: Frame): void {
@@ -84,9 +95,10 @@ export class Cluster {
       const known = { role, term, log, commitIndex, syncedIndex, configuration };
       return { ...known, name: id, isUp: up, lastRole: role, votes: new Set(votes), writes: [] };
     });
+    for (const server of this.servers) this.#commit(server, server.commitIndex);
   }
 
-  server(id: number): Server {
+  server(id: number): FollowedServer {
     const server = this.servers[id - 1];
     if (server === undefined) throw new Error(`There is no server ${id}.`);
     return server;
@@ -106,9 +118,19 @@ export class Cluster {
 
   /** How many of the voters these servers are: `two of five`. */
   share(names: readonly string[]): string {
-    return majorities(this.configuration, names)
-      .map(({ counted, voters }) => `${inWords(counted.length)} of ${inWords(voters.length)}`)
-      .join(' and ');
+    return shareOf(majorities(this.configuration, names));
+  }
+
+  /** The running servers that no split separates from this server or client. */
+  reachedBy(name: string): FollowedServer[] {
+    const sideOf = (one: string) => this.groups.find((group) => group.includes(one));
+    const own = sideOf(name);
+    return this.servers.filter((one) => one.isUp && (!own || (sideOf(one.name) ?? own) === own));
+  }
+
+  /** Whether it is certain that no server has committed this entry. */
+  wasNeverCommitted(index: number, term: number): boolean {
+    return index >= this.#committed.length || (this.#committed[index] ?? term) !== term;
   }
 
   /** The servers whose logs contain an entry, on disk or not. */
@@ -187,12 +209,18 @@ export class Cluster {
       }
       case 'Committed':
       case 'Restored':
-        this.server(event.server).commitIndex = event.through;
+        this.#commit(this.server(event.server), event.through);
         break;
       case 'Noted':
         this.#note(this.server(event.server), event.note);
         break;
     }
+  }
+
+  #commit(server: FollowedServer, through: number): void {
+    server.commitIndex = through;
+    const committed = this.#committed;
+    while (committed.length <= through) committed.push(server.log[committed.length]?.term);
   }
 
   #begin({ servers, voters }: Extract<Event, { type: 'Began' }>): void {
@@ -214,7 +242,7 @@ export class Cluster {
     }));
   }
 
-  #note(server: Server, note: Extract<Event, { type: 'Noted' }>['note']): void {
+  #note(server: FollowedServer, note: Extract<Event, { type: 'Noted' }>['note']): void {
     if (note.type === 'VoteCounted') server.votes.add(serverName(note.voter));
     if (note.type === 'ConfigurationChanged') {
       const { voters, outgoing, learners } = note.configuration;
@@ -232,7 +260,7 @@ export class Cluster {
   }
 }
 
-function write(server: Server, { id, hardState, append, snapshot }: Write): void {
+function write(server: FollowedServer, { id, hardState, append, snapshot }: Write): void {
   if (!server.isUp && hardState) server.term = hardState.term; // the operator changes the disk of a stopped server
   if (append) {
     server.log.length = append.first;

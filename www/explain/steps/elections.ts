@@ -1,14 +1,18 @@
 // Tells elections: timeouts, requests for votes, votes, and how leaders begin and end. The first election is told in more detail.
+// Elections that go on and on are told once, with their cause.
 
 import type { Body, Event, Note, Refusal, TraceEvent } from '../../generated/engine.ts';
-import { capitalized, duration, list, serverName } from '../format.ts';
-import { inWords, type Server } from './cluster.ts';
+import { type Claim, hasRole, mentions, type Statement } from '../claims.ts';
+import { capitalized, duration, list, serverName, verb } from '../format.ts';
+import { rulesOffAt } from '../rules-off.ts';
+import { badTiming } from '../timing.ts';
+import { type FollowedServer, inWords } from './cluster.ts';
 import type { Narration } from './narration.ts';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
 
 /** How many failed elections in a row are told. */
-const MOST_FAILURES = 3;
+const MOST_FAILURES = 2;
 
 /** The term of the last election, and what came of it. */
 interface Election {
@@ -16,8 +20,6 @@ interface Election {
   isWon: boolean;
   /** The term of the election before, if nobody has won it. */
   readonly failed: number | null;
-  /** The servers that have sent each candidate their vote, and the candidate itself. */
-  readonly votes: Map<number, string[]>;
 }
 
 export class Elections {
@@ -25,8 +27,10 @@ export class Elections {
   #election: Election | null = null;
   /** Whether there has been a leader before. */
   #hadLeader: boolean;
-  /** How many elections have failed in a row. After a few of them, another failure is no news. */
+  /** How many elections have failed in a row since the latest change from outside. */
   #failures = 0;
+  /** How many such changes there had been when the last election began. */
+  #changes = -1;
   /** When the only leader stopped, if nobody has led since. */
   #stoppedUs: number | null = null;
 
@@ -35,223 +39,270 @@ export class Elections {
     this.#hadLeader = story.cluster.servers.some(({ log }) => log.length > 1);
   }
 
-  /** Whether the requests for votes and the votes are steps of their own. */
-  get #isOnStage(): boolean {
-    return !this.#hadLeader && this.#failures < 2;
+  /** Whether the story has said that elections go on and on. */
+  get #isOldNews(): boolean {
+    return (
+      this.#story.isRestless || (this.#failures >= MOST_FAILURES && this.#changes === this.#story.changes)
+    );
+  }
+
+  /** Whether the requests for votes and the votes of this candidate are steps of their own. */
+  #isInDetail(candidate: number, traceEvent: TraceEvent): boolean {
+    return !this.#hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
+  }
+
+  /** Whether a server reaches too few others to win an election. */
+  #isHopeless(id: number, traceEvent: TraceEvent): boolean {
+    const { cluster, lookup } = this.#story;
+    const reached = cluster.reachedBy(serverName(id)).map(({ name }) => name);
+    return (
+      cluster.server(id).isUp && !cluster.canDecide(reached) && rulesOffAt(traceEvent, lookup).size === 0
+    );
   }
 
   read(traceEvent: TraceEvent): void {
     const { event } = traceEvent;
     if (event.type === 'Sent' && event.packet.type === 'Raft') {
       const { from, to, term, body } = event.packet.message;
-      if (isAboutVotes(body) && this.#failures < MOST_FAILURES) this.#story.watch(traceEvent.atUs, event);
+      if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
+      this.#story.watch(traceEvent.atUs, event);
       if (body.type === 'RequestVote') this.#requested(traceEvent, from);
       if (body.type === 'RequestVoteReply' && body.granted) this.#granted(traceEvent, from, to, term);
     } else if (event.type === 'TimerFired' && event.timer === 'heartbeat') {
-      this.#story.tell(
-        traceEvent,
-        'heartbeats',
-        [serverName(event.server)],
-        ([leader]) => [`${leader} sends heartbeats, so that no other server starts an election.`],
-        { once: 'heartbeats' },
-      );
+      this.#heartbeats(traceEvent, serverName(event.server));
     } else if (event.type === 'Crashed' || event.type === 'PoweredOff') {
       const { cluster } = this.#story;
       const isLed = cluster.servers.some(({ isUp, role }) => isUp && role === 'leader');
       if (!isLed && cluster.server(event.server).role === 'leader') this.#stoppedUs ??= traceEvent.atUs;
-    } else if (event.type === 'Noted') this.#note(traceEvent, event);
+    } else if (event.type === 'Noted' && !this.#story.isRestless) this.#note(traceEvent, event);
+  }
+
+  #heartbeats(traceEvent: TraceEvent, leader: string): void {
+    if (this.#story.isRestless) return;
+    const say = (): Statement => ({
+      text: `${leader} sends heartbeats, so that no other server starts an election.`,
+      claims: hasRole([leader], 'leader'),
+    });
+    this.#story.tell(traceEvent, 'heartbeats', [leader], say, { once: 'heartbeats' });
   }
 
   #note(traceEvent: TraceEvent, { server: id, note }: Extract<Event, { type: 'Noted' }>): void {
     const server = this.#story.cluster.server(id);
-    if (note.type === 'VoteRefused') this.#refused(traceEvent, server, note);
-    if (note.type === 'Ignored' && note.because === 'staleTerm') this.#ignored(traceEvent, server);
+    const { name, term } = server;
+    const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
+    const stepsDown = (text: string, ...claims: Claim[]) =>
+      this.#story.tell(traceEvent, 'steppedDown', [name], () => ({ text, claims }), {
+        once: `${name} ${traceEvent.atUs}`,
+      });
+    if (note.type === 'VoteRefused' && isNews()) this.#refused(traceEvent, server, note);
+    if (note.type === 'Ignored' && note.because === 'staleTerm' && isNews())
+      this.#ignored(traceEvent, server);
     if (note.type === 'QuorumLost')
-      this.#story.tell(
-        traceEvent,
-        'steppedDown',
-        [server.name],
-        ([leader]) => [`${leader} gets no replies from a majority, so it steps down.`],
-        { once: `${server.name} ${traceEvent.atUs}` },
-      );
+      stepsDown(`${name} gets no replies from a majority, so it steps down.`, ...hasRole([name], 'follower'));
     if (note.type !== 'Became') return;
-    if (note.role === 'candidate') this.#stood(traceEvent, server);
-    else if (note.role === 'leader') this.#won(traceEvent, server);
-    else if (note.role === 'preCandidate')
+    if (note.role === 'leader') this.#won(traceEvent, server);
+    else if (note.role === 'follower') {
+      if (server.lastRole === 'leader')
+        stepsDown(`${name} learns of term ${term} and steps down.`, ...hasRole([name], 'follower', term));
+    } else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
+    else if (note.role === 'candidate') this.#stood(traceEvent, server);
+    else
       this.#story.tell(
         traceEvent,
         'timeout',
-        [server.name],
-        (names) => [
-          `${list(names)} ${names.length > 1 ? 'ask' : 'asks'} first whether a majority would vote for a new leader.`,
-        ],
-        { topic: 'preVote', once: `${server.name} ${note.term} preVote` },
-      );
-    else if (server.lastRole === 'leader')
-      this.#story.tell(
-        traceEvent,
-        'steppedDown',
-        [server.name],
-        ([leader]) => [`${leader} learns of term ${note.term} and steps down.`],
-        { once: `${server.name} ${traceEvent.atUs}` },
+        [name],
+        (names) => ({
+          text: `${list(names)} ${verb(names, 'asks', 'ask')} first whether a majority would vote for a new leader.`,
+          claims: hasRole(names, 'preCandidate'),
+        }),
+        { topic: 'preVote', once: `${name} ${term} preVote` },
       );
   }
 
+  /** Tells once for each side that its candidates are too few. */
+  #cannotWin(traceEvent: TraceEvent, { name, role }: FollowedServer): void {
+    const { cluster, changes } = this.#story;
+    const reached = cluster.reachedBy(name).map((one) => one.name);
+    const say = (): Statement => ({
+      text: `${name} asks for votes, but cannot win.`,
+      aside: `It reaches only ${cluster.share(reached)} servers.`,
+      claims: [...hasRole([name], role), mentions(...reached)],
+    });
+    this.#story.tell(traceEvent, 'stalemate', [name], say, { once: `${reached} cannot win ${changes}` });
+  }
+
   /** A server has become a candidate. */
-  #stood(traceEvent: TraceEvent, { name, term }: Server): void {
+  #stood(traceEvent: TraceEvent, { name, term }: FollowedServer): void {
+    const story = this.#story;
     const last = this.#election;
     const isOpen = last !== null && !last.isWon;
     const isNext = last === null || term > last.term;
+    const timing = badTiming(story.script.settingsAt(traceEvent.atUs));
     if (isNext) {
-      this.#election = { term, isWon: false, failed: isOpen ? last.term : null, votes: new Map() };
-      const isChanged = this.#story.steps.at(-1)?.kind === 'incident';
-      this.#failures = isOpen && !isChanged ? this.#failures + 1 : 0;
+      const isRepeated = this.#changes === story.changes;
+      this.#election = { term, isWon: false, failed: isOpen ? last.term : null };
+      this.#changes = story.changes;
+      this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
+      story.isRestless = isRepeated && timing?.doLeadersLast === false;
+      const text = story.isRestless ? 'No leader lasts.' : 'One election after another fails.';
+      if (story.isRestless || this.#failures === MOST_FAILURES)
+        story.tell(traceEvent, 'stalemate', [], () => ({ text, aside: timing?.cause ?? null }));
     }
-    if (this.#failures >= MOST_FAILURES) return;
-    const why = this.#whyCandidate(traceEvent);
+    if (this.#isOldNews) return;
+    const why = this.#whyCandidate(traceEvent, timing?.doLeadersLast === false);
     const failed = this.#election?.term === term ? this.#election.failed : null;
-    this.#story.tell(
+    const words = (names: readonly string[]): Statement => {
+      if (names.length > 1 && failed !== null)
+        return { text: `Nobody has won term ${failed}, so ${list(names)} become candidates together.` };
+      if (names.length > 1)
+        return {
+          text: `${list(names)} become candidates at the same time.`,
+          aside: 'Each votes for itself.',
+        };
+      if (isOpen && isNext)
+        return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
+      const aside = 'It votes for itself.';
+      if (isOpen && term === last.term) return { text: `${name} is a candidate in term ${term} too.`, aside };
+      if (this.#hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
+      return { text: `${name} times out first and becomes a candidate in term ${term}.`, aside };
+    };
+    story.tell(
       traceEvent,
       'timeout',
       [name],
-      (names) => {
-        if (names.length > 1 && failed !== null)
-          return [`Nobody has won term ${failed}, so ${list(names)} become candidates together.`];
-        if (names.length > 1)
-          return [`${list(names)} become candidates at the same time.`, 'Each votes for itself.'];
-        if (isOpen && isNext)
-          return [`Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.`];
-        if (isOpen && term === last.term)
-          return [`${name} is a candidate in term ${term} too.`, 'It votes for itself.'];
-        if (this.#hadLeader) return [`${why} ${name} starts an election in term ${term}.`];
-        return [`${name} times out first and becomes a candidate in term ${term}.`, 'It votes for itself.'];
-      },
-      { topic: 'timeout' },
+      (names) => ({ ...words(names), claims: hasRole(names, 'candidate', term) }),
+      { topic: `timeout ${term}` },
     );
   }
 
   /** Why a server starts an election although there has been a leader. */
-  #whyCandidate(traceEvent: TraceEvent): string {
+  #whyCandidate(traceEvent: TraceEvent, isTooShort: boolean): string {
     const packet = this.#story.packetOf(traceEvent);
     if (packet?.type === 'Raft' && packet.message.body.type === 'TimeoutNow')
-      return `${serverName(packet.message.from)} has asked it to take over:`;
+      return 'The leader has asked it to take over:';
     if (packet?.type === 'Raft' && packet.message.body.type === 'PreVoteReply')
       return 'A majority would vote for it:';
     const timer = traceEvent.cause === null ? null : this.#story.lookup.event(traceEvent.cause);
     // A timer that fires without a cause was set off by a command.
-    return timer?.event.type === 'TimerFired' && timer.cause !== null
-      ? 'No heartbeat came in time:'
-      : 'A timer runs out:';
+    if (timer?.event.type !== 'TimerFired' || timer.cause === null) return 'A timer runs out:';
+    return isTooShort ? 'The timeout is shorter than the heartbeat:' : 'No heartbeat came in time:';
   }
 
   #requested(traceEvent: TraceEvent, from: number): void {
     const { cluster } = this.#story;
     const { name, term, role } = cluster.server(from);
     // A slow disk can delay the requests until the server has given up.
-    if (role !== 'candidate' || !this.#isOnStage || !this.#story.isNew(`${name} asks in ${term}`)) return;
+    if (role !== 'candidate' || !this.#isInDetail(from, traceEvent)) return;
     const { voters } = cluster.configuration;
     const majority = capitalized(inWords(Math.floor(voters.length / 2) + 1));
-    const aside = `${majority} of ${inWords(voters.length)} are a majority.`;
-    this.#story.tell(
-      traceEvent,
-      'votesRequested',
-      [name],
-      (names) =>
-        names.length > 1
-          ? [`${list(names)} ask the others for their votes.`, aside]
-          : [`${name} asks the other servers for their votes.`, aside],
-      { topic: 'votesRequested' },
-    );
+    const say = (names: readonly string[]): Statement => ({
+      text: `${list(names)} ${verb(names, 'asks the other servers', 'ask the others')} for their votes.`,
+      aside: `${majority} of ${inWords(voters.length)} are a majority.`,
+      claims: [...hasRole(names, 'candidate'), { type: 'sends', names }],
+    });
+    if (this.#story.isNew(`${name} asks in ${term}`))
+      this.#story.tell(traceEvent, 'votesRequested', [name], say, { topic: 'votesRequested' });
   }
 
-  /** A vote is on its way to the candidate. Tells the votes when they are a majority. */
+  /** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
   #granted(traceEvent: TraceEvent, from: number, to: number, term: number): void {
     const { cluster } = this.#story;
-    const candidate = serverName(to);
-    const election = this.#election;
-    if (election?.term !== term) return;
-    const votes = election.votes.get(to) ?? [candidate];
-    const wasMajority = cluster.isMajority(votes);
-    votes.push(serverName(from));
-    election.votes.set(to, votes);
-    if (!this.#isOnStage || wasMajority || !cluster.isMajority(votes)) return;
-    const [, ...others] = votes;
-    this.#story.tell(traceEvent, 'votesGranted', [candidate], () => [
-      `${list(others.sort())} ${others.length > 1 ? 'vote' : 'votes'} for ${candidate}.`,
-      `With its own vote, ${cluster.share(votes)}: a majority.`,
-    ]);
+    const { name: candidate, role } = cluster.server(to);
+    const isCurrent = this.#election?.term === term && cluster.server(from).term === term;
+    if (!isCurrent || role !== 'candidate' || !this.#isInDetail(to, traceEvent)) return;
+    const say = (names: readonly string[]): Statement => ({
+      text: `${list(names)} ${verb(names, 'votes', 'vote')} for ${candidate}.`,
+      aside: 'A server votes once in a term.',
+      claims: [{ type: 'votedFor', names, candidate }],
+    });
+    this.#story.tell(traceEvent, 'votesGranted', [serverName(from)], say, {
+      topic: `votes for ${candidate} in ${term}`,
+      withinUs: Number.POSITIVE_INFINITY,
+    });
   }
 
   #refused(
     traceEvent: TraceEvent,
-    { name, term }: Server,
+    { name, term }: FollowedServer,
     { candidate, because }: NoteOf<'VoteRefused'>,
   ): void {
     const asks = serverName(candidate);
-    const reason = whyRefused(because, term);
+    const reason = whyRefused(because, term, asks);
     if (reason === null) return;
     this.#story.tell(
       traceEvent,
       'refused',
       [name],
-      (names) => {
-        const isOne = names.length === 1;
-        return [`${list(names)} ${isOne ? 'refuses' : 'refuse'} to vote for ${asks}.`, reason(isOne, asks)];
-      },
+      (names) => ({
+        text: `${list(names)} ${verb(names, 'refuses', 'refuse')} to vote for ${asks}.`,
+        aside: reason(names),
+        claims: [mentions(...names, asks)],
+      }),
       // A missing entry decides an election. The other reasons are the same each time.
       { topic: `refused ${asks}`, once: because.type === 'LogBehind' ? `${asks} ${term}` : because.type },
     );
   }
 
   /** Tells that a vote comes too late. */
-  #ignored(traceEvent: TraceEvent, { name }: Server): void {
+  #ignored(traceEvent: TraceEvent, { name }: FollowedServer): void {
     const packet = this.#story.packetOf(traceEvent);
     if (packet?.type !== 'Raft' || packet.message.body.type !== 'RequestVoteReply') return;
     const { from, term, body } = packet.message;
     if (!body.granted) return;
     const text = `${name} ignores ${serverName(from)}’s vote, because it is for term ${term}.`;
-    this.#story.tell(traceEvent, 'refused', [name], () => [text], { once: 'old vote' });
+    const claims = [mentions(name, serverName(from))];
+    this.#story.tell(traceEvent, 'refused', [name], () => ({ text, claims }), { once: 'old vote' });
   }
 
-  #won(traceEvent: TraceEvent, { name, term, votes }: Server): void {
+  #won(traceEvent: TraceEvent, { name, term, votes }: FollowedServer): void {
     const { cluster } = this.#story;
     this.#hadLeader = true;
+    this.#failures = 0;
     if (this.#election?.term === term) this.#election.isWon = true;
     const gapUs = this.#stoppedUs === null ? null : traceEvent.atUs - this.#stoppedUs;
     this.#stoppedUs = null;
     const counted = [...votes];
-    const share = cluster.share(counted);
-    const old = cluster.servers.filter(
-      (other) => other.isUp && other.role === 'leader' && other.name !== name,
-    );
+    const old = cluster.servers
+      .filter((other) => other.isUp && other.role === 'leader' && other.name !== name)
+      .map((other) => other.name);
     const aside = !cluster.isMajority(counted)
       ? 'No majority: a rule is off.'
       : old.length > 0
-        ? `${list(old.map((other) => other.name))} still ${old.length > 1 ? 'believe that they lead' : 'believes that it leads'}.`
+        ? `${list(old)} still ${verb(old, 'believes that it leads', 'believe that they lead')}.`
         : gapUs === null
-          ? 'It is the leader now.'
+          ? null
           : `Nobody led for ${duration(Math.round(gapUs / 1000) * 1000)}.`;
-    this.#story.tell(traceEvent, 'elected', [name], () => [
-      `${name} wins term ${term} with ${share} votes.`,
+    this.#story.tell(traceEvent, 'elected', [name], () => ({
+      text: `${name} wins term ${term} with ${cluster.share(counted)} votes.`,
       aside,
-    ]);
+      claims: [
+        ...hasRole([name], 'leader', term),
+        { type: 'votes', names: [name], count: counted.length },
+        ...hasRole(old, 'leader'),
+        mentions(...counted),
+      ],
+    }));
   }
 }
 
 const isAboutVotes = ({ type }: Body): boolean => type === 'RequestVote' || type === 'RequestVoteReply';
 
 /** Why one or more servers refuse a vote, in a few words; `null` if that is not worth a step. */
-function whyRefused(because: Refusal, term: number): ((isOne: boolean, candidate: string) => string) | null {
+function whyRefused(
+  because: Refusal,
+  term: number,
+  candidate: string,
+): ((names: readonly string[]) => string) | null {
   switch (because.type) {
     case 'AlreadyVoted':
-      return (isOne) => `${isOne ? 'It has' : 'They have'} already voted in term ${term}.`;
+      return (names) => `${verb(names, 'It has', 'They have')} already voted in term ${term}.`;
     case 'LogBehind':
-      return (isOne, candidate) => `${candidate}’s log lacks entries that ${isOne ? 'it has' : 'they have'}.`;
+      return (names) => `${candidate}’s log lacks entries that ${verb(names, 'it has', 'they have')}.`;
     case 'HearsLeader':
-      return (isOne) =>
+      return (names) =>
         because.leader === null
           ? 'There may still be a leader.'
-          : `${isOne ? 'It hears' : 'They hear'} from ${serverName(because.leader)}.`;
+          : `${verb(names, 'It hears', 'They hear')} from a leader.`;
     default:
       return null;
   }

@@ -1,9 +1,10 @@
-// Tells what fails, what is changed from outside, and how the servers repair their logs afterwards.
+// Tells what happens to the network, what is changed from outside, and how the servers repair their logs afterwards.
 
 import type { Event, Note, TraceEvent, Write } from '../../generated/engine.ts';
+import { type Claim, mentions, type Statement } from '../claims.ts';
 import { describeEvent } from '../events.ts';
-import { entries, list, serverName } from '../format.ts';
-import type { Groups, Server } from './cluster.ts';
+import { entries, list, serverName, verb } from '../format.ts';
+import { entriesOf, type FollowedServer, type Groups } from './cluster.ts';
 import type { Narration, Say } from './narration.ts';
 import { sayChanges } from './settings.ts';
 
@@ -21,63 +22,52 @@ export class Incidents {
   read(traceEvent: TraceEvent): void {
     const { event } = traceEvent;
     switch (event.type) {
-      case 'Crashed':
-      case 'PoweredOff':
-        // A server that restarts in the same moment is told by what happens to it in between.
-        if ([...this.#story.rest(traceEvent)].some(restarts(event.server))) break;
-        this.#describe(traceEvent, serverName(event.server), this.#afterLossOf(event.server));
-        break;
-      case 'Restarted':
-        if (traceEvent.cause === null) this.#describe(traceEvent, serverName(event.server));
-        break;
-      case 'Paused':
-        if (traceEvent.cause === null) this.#describe(traceEvent, serverName(event.server)); // otherwise its machine froze
-        break;
-      case 'Frozen':
-      case 'BackedUp':
-      case 'BackupRestored':
-      case 'Resumed':
-      case 'ClockJumped':
-      case 'DiskFull':
-      case 'DiskStalled':
-      case 'Wiped':
-        this.#describe(traceEvent, serverName(event.server));
-        break;
       case 'Restored':
-        if (this.#story.isNew(`S${event.server} restored ${event.through}`))
-          this.#describe(traceEvent, serverName(event.server));
+        if (this.#story.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent);
         break;
       case 'Ordered':
         // A change of the voters that begins at once is told as such.
         if (event.order.type !== 'Change' || ![...this.#story.rest(traceEvent)].some(isReconfiguration))
-          this.#describe(traceEvent, serverName(event.server));
+          this.#describe(traceEvent);
         break;
       case 'LinkCut':
       case 'LinkMended':
-        this.#describe(traceEvent, `${event.from} to ${event.to}`);
+        this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
         break;
       case 'SettingChanged':
-        this.#tell(traceEvent, [event.setting], sayChanges, 'settings');
+        this.#tell(
+          traceEvent,
+          [event.setting],
+          (all) => {
+            const [text, aside = null] = sayChanges(all);
+            return { text, aside };
+          },
+          'settings',
+        );
         break;
       case 'OrderLost':
       case 'Recovered':
-      case 'Healed':
+      case 'ClockJumped':
+      case 'DiskStalled':
       case 'Held':
       case 'Hastened':
-        this.#describe(traceEvent, '');
+        this.#describe(traceEvent);
+        break;
+      case 'Healed':
+        this.#describe(traceEvent, [{ type: 'apart', names: [] }]);
         break;
       case 'Partitioned':
         this.#partitioned(traceEvent);
         break;
       case 'ClientsAdded':
         // Otherwise the story tells what the new client is for.
-        if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, '');
+        if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent);
         break;
       case 'Planned':
         this.#isDuplicating ||= event.handling === 'duplicate';
         break;
       case 'Duplicated':
-        if (this.#isDuplicating) this.#describe(traceEvent, '');
+        if (this.#isDuplicating) this.#describe(traceEvent);
         break;
       case 'Lost':
         this.#lost(traceEvent, event);
@@ -95,27 +85,10 @@ export class Incidents {
     this.#story.tell(traceEvent, 'incident', names, say, once === undefined ? { topic } : { topic, once });
   }
 
-  /** Tells an event in the words of the event list. The same event of several servers or links becomes one step. */
-  #describe(traceEvent: TraceEvent, name: string, aside: string | null = null): void {
-    const what = describeEvent(traceEvent, this.#story.lookup).what.replace(/ during a write: .*/, '.');
-    const say: Say = (names) =>
-      names.length > 1
-        ? [plural(what.replace(name, list(names))), aside]
-        : [what, aside?.replace(name, 'It') ?? null];
-    this.#tell(traceEvent, [name], say, what.replace(name, ''));
-  }
-
-  /** What the loss of a server means for the others. */
-  #afterLossOf(id: number): string | null {
-    const { cluster } = this.#story;
-    const left = cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
-    const { name, role, term } = cluster.server(id);
-    if (left.length === 0 || !cluster.isRaft) return null;
-    if (!cluster.canDecide(left)) return `Only ${cluster.share(left)} are left: no majority.`;
-    const isReplaced = cluster.servers.some((other) => other.role === 'leader' && other.term > term);
-    if (role === 'leader' && !isReplaced) return `${name} was the leader.`;
-    const isNews = this.#story.script.isOpen && cluster.groups.length === 0;
-    return isNews ? 'The others are still a majority.' : null;
+  /** Tells an event in the words of the event list. */
+  #describe(traceEvent: TraceEvent, claims: readonly Claim[] = []): void {
+    const { what } = describeEvent(traceEvent, this.#story.lookup);
+    this.#tell(traceEvent, [], () => ({ text: what, claims }), what);
   }
 
   #partitioned(traceEvent: TraceEvent): void {
@@ -124,7 +97,7 @@ export class Incidents {
     if (sides.join('|') === sidesOf(cluster.lastGroups).join('|') && this.#movedClient(traceEvent)) return;
     const [small, large] = sides;
     if (!small || !large || sides.length > 2) {
-      this.#describe(traceEvent, '');
+      this.#describe(traceEvent);
       return;
     }
     // As in the picture, a side counts the running servers that it reaches.
@@ -143,7 +116,11 @@ export class Incidents {
     this.#tell(
       traceEvent,
       [],
-      () => [`${list(small)} can no longer reach ${list(large)}.`, cluster.isRaft ? aside : null],
+      () => ({
+        text: `${list(small)} can no longer reach ${list(large)}.`,
+        aside: cluster.isRaft ? aside : null,
+        claims: [{ type: 'apart', names: small }, mentions(...large)],
+      }),
       'partition',
     );
   }
@@ -159,7 +136,12 @@ export class Incidents {
     const side = sideOf(client, groups);
     const where = side ? `on the side of ${list(side) || 'no server'}` : 'between the sides';
     if (![...this.#story.rest(traceEvent)].some(concernsClients))
-      this.#tell(traceEvent, [], () => [`${client} is now ${where}.`], 'partition');
+      this.#tell(
+        traceEvent,
+        [],
+        () => ({ text: `${client} is now ${where}.`, claims: [mentions(client, ...(side ?? []))] }),
+        'partition',
+      );
     return true;
   }
 
@@ -169,10 +151,11 @@ export class Incidents {
     if (packet === null || (because === 'cut' && packet.type !== 'Response')) return;
     const once = packet.type === 'Response' ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
     const { what } = describeEvent(traceEvent, this.#story.lookup);
-    this.#tell(traceEvent, [], () => [what], once, once);
+    this.#tell(traceEvent, [], () => ({ text: what }), once, once);
   }
 
-  #note(traceEvent: TraceEvent, server: Server, note: Note): void {
+  #note(traceEvent: TraceEvent, server: FollowedServer, note: Note): void {
+    if (this.#story.isRestless) return;
     switch (note.type) {
       case 'Truncated':
         this.#truncated(traceEvent, server, note);
@@ -187,55 +170,82 @@ export class Incidents {
       case 'TransferStarted':
       case 'TransferRefused':
       case 'TransferAborted':
-        this.#describe(traceEvent, server.name);
+        this.#describe(traceEvent);
         break;
     }
   }
 
   /** Tells when a server receives entries that were committed without it. */
-  #caughtUp(traceEvent: TraceEvent, { name, term }: Server, { append }: Write): void {
-    if (!append || append.entries.length === 0) return;
+  #caughtUp(traceEvent: TraceEvent, { name, term }: FollowedServer, { append }: Write): void {
+    if (!append || append.entries.length === 0 || this.#story.isRestless) return;
     const packet = this.#story.packetOf(traceEvent);
     const body = packet?.type === 'Raft' ? packet.message.body : null;
     if (body?.type !== 'AppendEntries' || body.leaderCommit < append.first) return;
-    const say: Say = (names) => [
-      `${list(names)} ${names.length > 1 ? 'receive' : 'receives'} committed entries that ${names.length > 1 ? 'they' : 'it'} missed.`,
-    ];
-    this.#story.tell(traceEvent, 'learned', [name], say, { topic: 'missed', once: `${name} ${term} missed` });
+    const say: Say = (names) => ({
+      text: `${list(names)} ${verb(names, 'receives', 'receive')} committed entries that ${verb(names, 'it', 'they')} missed.`,
+      claims: [{ type: 'entry', names, index: append.first + append.entries.length - 1, is: 'present' }],
+    });
+    this.#story.tell(traceEvent, 'learned', [name], say, {
+      topic: `missed ${append.first + append.entries.length}`,
+      once: `${name} ${term} missed`,
+    });
   }
 
-  #truncated(traceEvent: TraceEvent, { name, log }: Server, { from, through }: NoteOf<'Truncated'>): void {
-    const removed = log.slice(from, through + 1).map(({ text }) => text);
-    // The leader can have the same command at another index.
-    const isNamed = through - from < 2 && removed.filter(Boolean).length > through - from;
-    const what = isNamed ? `${list(removed)} from index ${from}` : entries(from, through);
-    const say: Say = ([first, ...more]) => [
-      `${list([first ?? name, ...more])} ${more.length > 0 ? 'remove' : 'removes'} ${what} to match the leader’s log.`,
-    ];
-    this.#tell(traceEvent, [name], say, `removed ${what}`);
+  #truncated(traceEvent: TraceEvent, server: FollowedServer, { from, through }: NoteOf<'Truncated'>): void {
+    const { cluster } = this.#story;
+    const removed = entriesOf(server, from, through);
+    const isNamed = through - from < 2 && removed.length > through - from;
+    const texts = removed.map(({ text }) => text);
+    const what = isNamed ? list(texts) : entries(from, through);
+    const isHarmless =
+      removed.length > 0 && removed.every(({ index, term }) => cluster.wasNeverCommitted(index, term));
+    const say: Say = (names) => ({
+      text: `${list(names)} ${verb(names, 'removes', 'remove')} ${what} to match the leader’s log.`,
+      aside: isHarmless ? `${verb(texts, 'It was', 'They were')} never committed.` : null,
+      claims: [{ type: 'removed', names, entries: removed }],
+    });
+    this.#tell(traceEvent, [server.name], say, `removed ${from} ${removed.map(({ term }) => term)}`);
   }
 
-  #refused(traceEvent: TraceEvent, { name }: Server, { leader, because }: NoteOf<'AppendRefused'>): void {
+  #refused(
+    traceEvent: TraceEvent,
+    { name }: FollowedServer,
+    { leader, because }: NoteOf<'AppendRefused'>,
+  ): void {
     const sender = this.#story.cluster.server(leader);
     const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
     if (because.type === 'StaleTerm') {
       const text = `${name} refuses a message from ${sender.name}, because it is from term ${because.theirs}.`;
-      this.#tell(traceEvent, [name], () => [text], once, `${sender.name} is old in ${because.theirs}`);
+      const claims = [mentions(name, sender.name)];
+      this.#tell(
+        traceEvent,
+        [name],
+        () => ({ text, claims }),
+        once,
+        `${sender.name} is old in ${because.theirs}`,
+      );
       return;
     }
     if (because.type !== 'LogTooShort' && because.type !== 'TermMismatch') return;
     const entry = `entry ${because.prevLogIndex}`;
     const why = because.type === 'LogTooShort' ? `it lacks ${entry}` : `its ${entry} is different`;
-    const say: Say = () => [
-      `${name} refuses ${sender.name}’s message: ${why}.`,
-      `${sender.name} continues from an earlier entry.`,
-    ];
+    const index = because.prevLogIndex;
+    const say = (): Statement => ({
+      text: `${name} refuses ${sender.name}’s message: ${why}.`,
+      aside: `${sender.name} continues from an earlier entry.`,
+      claims: [
+        because.type === 'LogTooShort'
+          ? { type: 'lacks', names: [name], index }
+          : { type: 'entry', names: [name], index, is: 'present' },
+        { type: 'entry', names: [sender.name], index, is: 'present' },
+      ],
+    });
     this.#tell(traceEvent, [name], say, once, once);
   }
 
   #reconfigured(
     traceEvent: TraceEvent,
-    { name }: Server,
+    { name }: FollowedServer,
     { index, configuration }: NoteOf<'ConfigurationChanged'>,
   ): void {
     const { voters, outgoing, learners } = configuration;
@@ -246,7 +256,7 @@ export class Incidents {
         : outgoing.length > 0
           ? `The change to ${named(voters)} begins: both groups of voters must agree.`
           : `The voters are now ${named(voters)}.`;
-    this.#tell(traceEvent, [name], () => [text], `configuration ${index}`);
+    this.#tell(traceEvent, [name], () => ({ text }), `configuration ${index}`);
   }
 }
 
@@ -260,18 +270,13 @@ function sidesOf(groups: Groups): Groups {
 
 const concernsClients = ({ type }: Event): boolean => type === 'Partitioned' || type === 'Invoked';
 
-const restarts =
-  (id: number) =>
-  (event: Event): boolean =>
-    event.type === 'Restarted' && event.server === id;
-
 const isReconfiguration = (event: Event): boolean =>
   event.type === 'Noted' && event.note.type === 'ConfigurationChanged';
 
-/** The sentence of the event list about one server or link, for more of them. */
-const plural = (sentence: string): string =>
-  sentence
-    .replace(/^The link /, 'The links ')
-    .replace(' is ', ' are ')
-    .replace(' gets ', ' get ')
-    .replace(' works ', ' work ');
+const sayLinks =
+  (type: 'LinkCut' | 'LinkMended'): Say =>
+  (links) => {
+    const change =
+      type === 'LinkCut' ? verb(links, 'is cut', 'are cut') : verb(links, 'works again', 'work again');
+    return { text: `The ${verb(links, 'link', 'links')} from ${list(links)} ${change}.` };
+  };

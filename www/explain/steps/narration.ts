@@ -2,6 +2,7 @@
 
 import { type EventLookup, packetOf } from '../../engine/causes.ts';
 import type { Event, Packet, TraceEvent } from '../../generated/engine.ts';
+import { type Claim, type Statement, subjectsOf } from '../claims.ts';
 import { Cluster } from './cluster.ts';
 import { Loads } from './loads.ts';
 import { Script } from './script.ts';
@@ -17,6 +18,7 @@ export type StepKind =
   | 'steppedDown'
   | 'heartbeats'
   | 'requested'
+  | 'readRequested'
   | 'appended'
   /** Servers have an entry on disk. */
   | 'written'
@@ -26,24 +28,28 @@ export type StepKind =
   | 'learned'
   /** Something stops, fails or is changed from outside, or works again. */
   | 'incident'
+  /** Elections go on and on, or cannot succeed. */
+  | 'stalemate'
+  /** It only says that a property is violated. */
   | 'violation'
+  /** It says what happens, and then that this violates a property. */
+  | 'violating'
+  | 'opening'
   /** The author of the scenario says something. */
   | 'caption'
   /** How things stand where there is nothing more to tell. */
   | 'outcome';
 
-/** A moment of a run that matters, told in one or two short sentences. */
-export interface Step {
+/** A moment of a run that matters, told in one or two short sentences. Its claims hold at `atUs`. */
+export interface StoryStep extends Statement {
   /** The event that completes the step. */
   readonly seq: number;
   readonly atUs: number;
   /** When the next step begins. For the last step: until when the run is known. */
   readonly untilUs: number;
   readonly kind: StepKind;
-  /** What happens. True from `atUs` until the next step. */
-  readonly text: string;
-  /** What follows from it, or why it happens. */
   readonly aside: string | null;
+  readonly claims: readonly Claim[];
 }
 
 /** A message that a step is about, on its way. */
@@ -53,11 +59,13 @@ export interface Flight {
 }
 
 /** What a step says about these servers, clients or links. */
-export type Say = (names: readonly string[]) => readonly [text: string, aside?: string | null];
+export type Say = (names: readonly string[]) => Statement;
 
 interface Options {
   /** Events with the same topic that happen at nearly the same time become one step. */
   readonly topic?: string;
+  /** How much time may pass between the first and the last of them. */
+  readonly withinUs?: number;
   /** Of the steps with this text, only the first is told. */
   readonly once?: string;
 }
@@ -78,9 +86,28 @@ const byName = (a: string, b: string): number => a.length - b.length || (a < b ?
 const fits = (text: string, aside: string): boolean => wordCount(`${text} ${aside}`) <= MOST_WORDS;
 
 /** Steps of these kinds are told rather than others of the same moment. */
-const TURNING_POINTS: ReadonlySet<StepKind> = new Set(['elected', 'committed', 'violation']);
+const TURNING_POINTS: ReadonlySet<StepKind> = new Set([
+  'elected',
+  'committed',
+  'violation',
+  'violating',
+  'stalemate',
+]);
 
-type Draft = { -readonly [key in keyof Step]: Step[key] } & {
+const CHANGES: ReadonlySet<Event['type']> = new Set([
+  'Crashed',
+  'PoweredOff',
+  'Restarted',
+  'Paused',
+  'Resumed',
+  'Partitioned',
+  'Healed',
+  'LinkCut',
+  'LinkMended',
+  'SettingChanged',
+]);
+
+type Draft = { -readonly [key in keyof StoryStep]: StoryStep[key] } & {
   readonly names: readonly string[];
   readonly topic: string | undefined;
   readonly beganUs: number;
@@ -95,6 +122,10 @@ export class Narration {
   readonly flights: Flight[] = [];
   /** When the latest incident happened. */
   incidentUs = -1;
+  /** How often servers, the network or the settings have been changed from outside. */
+  changes = 0;
+  /** Whether the story has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
+  isRestless = false;
   readonly #told = new Set<string>();
   /** The messages in flight that a step is about. */
   readonly #inFlight = new Map<number, { sentUs: number; arrivesUs: number }>();
@@ -112,7 +143,7 @@ export class Narration {
     kind: StepKind,
     names: readonly string[],
     say: Say,
-    { topic, once }: Options = {},
+    { topic, once, withinUs = TOGETHER_US }: Options = {},
   ): void {
     if (kind === 'incident') this.incidentUs = atUs;
     const previous = this.steps.at(-1);
@@ -126,14 +157,14 @@ export class Narration {
       last !== undefined &&
       topic !== undefined &&
       last.topic === topic &&
-      atUs - last.beganUs <= TOGETHER_US &&
+      atUs - last.beganUs <= withinUs &&
       !names.some((name) => last.names.includes(name));
     if (once !== undefined && !this.isNew(once) && !joins) return;
     const all = joins ? [...last.names, ...names].sort(byName) : names;
-    const [text, more = null] = say(all);
+    const { text, aside: more = null, claims = [] } = say(all);
     const aside = more !== null && fits(text, more) ? more : null;
     const beganUs = joins ? last.beganUs : atUs;
-    const step = { seq, atUs, untilUs: atUs, kind, text, aside, names: all, topic, beganUs };
+    const step = { seq, atUs, untilUs: atUs, kind, text, aside, claims, names: all, topic, beganUs };
     const isSameMoment = last !== undefined && atUs - last.atUs < SHORTEST_US;
     const told = isSameMoment && !joins ? asOneStep(last, step) : step;
     if (told === last) return;
@@ -146,10 +177,14 @@ export class Narration {
   /** Adds a caption of the author. It replaces what the story would say about the same moment. */
   caption({ seq, atUs }: TraceEvent, text: string): void {
     const last = this.steps.at(-1);
-    if (last && last.kind !== 'caption' && atUs - last.atUs <= TOGETHER_US) this.steps.pop();
+    const isReplaced = last && last.kind !== 'caption' && atUs - last.atUs <= TOGETHER_US;
+    // Otherwise nothing would show what has just gone.
+    const claims = isReplaced
+      ? (this.steps.pop()?.claims.filter(({ type }) => type === 'removed') ?? [])
+      : [];
     const before = this.steps.at(-1);
     if (before) before.untilUs = atUs;
-    const draft = { aside: null, names: [], topic: undefined, beganUs: atUs };
+    const draft = { aside: null, claims, names: [], topic: undefined, beganUs: atUs };
     this.steps.push({ seq, atUs, untilUs: atUs, kind: 'caption', text, ...draft });
   }
 
@@ -185,6 +220,10 @@ export class Narration {
   apply(traceEvent: TraceEvent): void {
     this.cluster.apply(traceEvent);
     const { event, atUs } = traceEvent;
+    if (CHANGES.has(event.type)) {
+      this.changes += 1;
+      this.isRestless = false;
+    }
     if (event.type !== 'Delivered' && event.type !== 'Lost' && event.type !== 'Held') return;
     const flight = this.#inFlight.get(event.message);
     if (flight) flight.arrivesUs = atUs; // a message can be lost, held or delivered before its time
@@ -198,10 +237,21 @@ function asOneStep(last: Draft, next: Draft): Draft {
   const [name] = names;
   const isSame = name !== undefined && last.names.join() === name && text.startsWith(name);
   const aside = isSame ? `It${text.slice(name.length)}` : text;
-  const isViolation = kind === 'violation' && last.kind !== 'violation';
+  const isViolation = kind === 'violation' && last.kind !== 'violation' && last.kind !== 'violating';
   if (fits(last.text, aside) && (last.aside === null || (isViolation && last.kind !== 'answered'))) {
     const later = atUs > last.atUs && { seq, atUs, untilUs: atUs }; // before that, the aside is not true yet
-    return { ...last, ...later, aside, kind: isViolation ? kind : last.kind };
+    const claims = [...overtaken(last.claims, next.claims), ...next.claims];
+    return { ...last, ...later, aside, claims, kind: isViolation ? 'violating' : last.kind };
   }
   return TURNING_POINTS.has(kind) && !TURNING_POINTS.has(last.kind) ? next : last;
+}
+
+/** The earlier claims of one moment. The picture shows only the later state of a server or client, so the earlier one is merely mentioned. */
+function overtaken(earlier: readonly Claim[], later: readonly Claim[]): Claim[] {
+  const changed = subjectsOf(later.filter(({ type }) => type !== 'mentions'));
+  return earlier.map((claim) =>
+    claim.type !== 'removed' && claim.names.some((name) => changed.includes(name))
+      ? { type: 'mentions', names: claim.names }
+      : claim,
+  );
 }

@@ -2,7 +2,8 @@
 // that a client sends one after another are one step. After an incident, one request of a slow load is told, to show what has changed.
 
 import type { Event, Operation, TraceEvent } from '../../generated/engine.ts';
-import { clientName, list, serverName } from '../format.ts';
+import { type Claim, mentions, type Statement } from '../claims.ts';
+import { clientName, list, serverName, verb } from '../format.ts';
 import { isRead, writtenValue } from '../operation.ts';
 import { inWords } from './cluster.ts';
 import type { Narration } from './narration.ts';
@@ -28,8 +29,6 @@ interface Request {
   readonly confirmed: Request | null;
   /** The servers that were asked, the last one at the end. */
   readonly asked: string[];
-  /** If the last one has refused: what it is not. */
-  refusal: 'leader' | 'coordinator' | null;
   isCommitted: boolean;
   /** The event with which the client learned that it is done. */
   doneSeq: number | null;
@@ -106,7 +105,6 @@ export class Operations {
       isRepetition: isQuick || (isOfLoad && !followsIncident),
       confirmed: this.#confirmed.get(operation.key) ?? null,
       asked: [],
-      refusal: null,
       isCommitted: false,
       doneSeq: null,
     };
@@ -118,9 +116,10 @@ export class Operations {
   #queued(traceEvent: TraceEvent, { client, operation }: Of<'Queued'>): void {
     if (!this.#story.script.isByHand(traceEvent.atUs)) return;
     const name = clientName(client);
-    this.#story.tell(traceEvent, 'requested', [], () => [
-      `${name} will ${wish(operation)} after its earlier request.`,
-    ]);
+    this.#story.tell(traceEvent, 'requested', [], () => ({
+      text: `${name} will ${wish(operation)} after its earlier request.`,
+      claims: [mentions(name)],
+    }));
   }
 
   #sent(traceEvent: TraceEvent, event: Of<'Sent'>): void {
@@ -130,10 +129,7 @@ export class Operations {
       if (request) this.#asked(traceEvent, event, request, serverName(packet.to));
     } else if (packet.type === 'Response') {
       const request = this.#requests.get(packet.op);
-      if (!request) return;
-      const { type } = packet.reply;
-      request.refusal = type === 'NotLeader' ? 'leader' : type === 'NotCoordinator' ? 'coordinator' : null;
-      if (!request.isRepetition) this.#story.watch(traceEvent.atUs, event);
+      if (request && !request.isRepetition) this.#story.watch(traceEvent.atUs, event);
     } else if (packet.type === 'Raft' && this.#isAboutOpenEntry(packet.message))
       this.#story.watch(traceEvent.atUs, event);
   }
@@ -150,47 +146,64 @@ export class Operations {
   }
 
   #asked(traceEvent: TraceEvent, event: Of<'Sent'>, request: Request, server: string): void {
-    const { client, operation, asked, refusal } = request;
-    request.refusal = null;
-    const last = asked.at(-1);
-    const isRepeated = asked.includes(server);
-    asked.push(server);
-    // After that, the client goes on in the same way.
-    if (isRepeated || asked.length > (refusal === null ? 2 : 3)) return;
-    if (request.isRepetition) {
-      if (traceEvent.atUs === this.#story.incidentUs) return; // the incident has this moment, and the next request will do
-      this.#story.tell(
-        traceEvent,
-        'requested',
-        [client],
-        (names) => [`${list(names)} ${names.length > 1 ? 'send' : 'sends'} one request after another.`],
-        { topic: 'stream', once: `stream ${client}` },
-      );
-      return;
-    }
+    const { client, operation, asked } = request;
+    const isAgain = asked.length > 0;
     const givesUp = (next: Event): boolean => next.type === 'Returned' && clientName(next.client) === client;
-    if ([...this.#story.rest(traceEvent)].some(givesUp)) return;
-    this.#story.watch(traceEvent.atUs, event);
-    const asks = `${client} asks ${server} to ${wish(operation)}.`;
-    const before = this.#story.steps.at(-1);
-    this.#story.tell(
-      traceEvent,
-      'requested',
-      [client],
-      (names) => {
-        if (names.length === 2 && last === undefined && before?.kind === 'requested')
-          return [before.text, asks];
-        if (names.length > 1)
-          return [`${list(names)} ${last === undefined ? 'send requests' : 'ask another server'}.`];
-        const isStale = operation.type === 'Read' && operation.mode === 'stale';
-        if (last === undefined)
-          return [asks, isStale ? 'Any server may answer, even with a stale value.' : null];
-        return [
-          `${last} ${refusal === null ? 'has not answered' : `is not the ${refusal}`}, so ${client} asks ${server}.`,
-        ];
-      },
-      { topic: last === undefined ? 'requested' : 'requested again' },
-    );
+    if (request.isRepetition) this.#stream(traceEvent, client);
+    else if ([...this.#story.rest(traceEvent)].some(givesUp)) return;
+    else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
+    else {
+      this.#story.watch(traceEvent.atUs, event);
+      const isStale = operation.type === 'Read' && operation.mode === 'stale';
+      const asks = `${client} asks ${server} to ${wish(operation)}.`;
+      const before = this.#story.steps.at(-1);
+      const say = (names: readonly string[]): Statement => {
+        const claims = [...(names.length > 1 ? (before?.claims ?? []) : []), waits(client), mentions(server)];
+        if (names.length > 2) return { text: `${list(names)} send requests.`, claims };
+        if (names.length > 1 && before) return { text: before.text, aside: asks, claims };
+        return {
+          text: asks,
+          aside: isStale ? 'Any server may answer, even with a stale value.' : null,
+          claims,
+        };
+      };
+      const kind = isRead(operation) ? 'readRequested' : 'requested';
+      this.#story.tell(traceEvent, kind, [client], say, { topic: 'requested' });
+    }
+    asked.push(server);
+  }
+
+  #stream(traceEvent: TraceEvent, client: string): void {
+    if (traceEvent.atUs === this.#story.incidentUs) return; // the incident has this moment, and the next request will do
+    const say = (names: readonly string[]): Statement => ({
+      text: `${list(names)} ${verb(names, 'sends', 'send')} one request after another.`,
+      claims: [mentions(...names)],
+    });
+    this.#story.tell(traceEvent, 'requested', [client], say, { topic: 'stream', once: `stream ${client}` });
+  }
+
+  /** A client tries one server after another. The story is about its request: that it has to wait, and that it finds a leader. */
+  #askedAgain(traceEvent: TraceEvent, event: Of<'Sent'>, request: Request, server: string): void {
+    const { cluster, isRestless } = this.#story;
+    const { client, operation, asked, seq } = request;
+    const leaders = cluster
+      .reachedBy(client)
+      .filter(({ role, name }) => (cluster.isRaft ? role === 'leader' : name === 'S1'))
+      .map(({ name }) => name);
+    const hasIt =
+      server === asked.at(-1) ||
+      this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
+    const tell = (once: string, text: string, ...others: string[]) => {
+      if (!this.#story.isNew(`${seq} ${once}`)) return;
+      this.#story.watch(traceEvent.atUs, event);
+      const claims = [waits(client), mentions(...others)];
+      this.#story.tell(traceEvent, 'requested', [client], () => ({ text, claims }));
+    };
+    const boss = cluster.isRaft ? 'leader' : 'coordinator';
+    if (leaders.length === 0)
+      tell('waits', `${client} finds no ${boss}, so it cannot ${wish(operation)} yet.`);
+    else if (leaders.includes(server) && !hasIt && !isRestless)
+      tell(server, `${client} finds the ${boss} ${server}, and asks it to ${wish(operation)}.`, server);
   }
 
   /** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
@@ -205,10 +218,11 @@ export class Operations {
     this.#open.push(entry);
     if (request !== this.#example || this.#exampleEntry !== null) return;
     this.#exampleEntry = entry;
-    this.#story.tell(traceEvent, 'appended', [leader.name], () => [
-      `${leader.name} adds ${entryName(request.operation)} to its log and sends it on.`,
-      'It is not committed yet.',
-    ]);
+    this.#story.tell(traceEvent, 'appended', [leader.name], () => ({
+      text: `${leader.name} adds ${entryName(request.operation)} to its log and sends it on.`,
+      aside: 'It is not committed yet.',
+      claims: [{ type: 'entry', names: [leader.name], index, is: 'open' }],
+    }));
   }
 
   /** Tells the example when a majority has it on disk. */
@@ -216,17 +230,16 @@ export class Operations {
     const entry = this.#exampleEntry;
     if (entry === null || !this.#open.includes(entry)) return;
     const { cluster } = this.#story;
-    const holders = cluster.holders(entry.index, entry.term, true);
+    const { index, term, request } = entry;
     const leader = serverName(entry.leader);
-    const others = holders.filter((name) => name !== leader);
-    if (others.length === 0 || !cluster.isMajority(holders) || !this.#story.isNew('written')) return;
-    const [have, answer] = others.length > 1 ? ['have', 'are answering'] : ['has', 'is answering'];
-    this.#story.tell(traceEvent, 'written', others, () => [
-      `${list(others)} ${have} written ${entryName(entry.request.operation)} and ${answer}.`,
-      holders.includes(leader)
-        ? `With ${leader}, ${cluster.share(holders)}: a majority.`
-        : `That is a majority, even without ${leader}.`,
-    ]);
+    const others = cluster.holders(index, term, false).filter((name) => name !== leader);
+    const isStored = cluster.isMajority(cluster.holders(index, term, true));
+    if (others.length === 0 || !isStored || !this.#story.isNew('written')) return;
+    this.#story.tell(traceEvent, 'written', others, () => ({
+      text: `${list(others)} ${verb(others, 'has', 'have')} ${entryName(request.operation)} too.`,
+      aside: `${leader} waits until a majority has answered.`,
+      claims: [{ type: 'entry', names: others, index, is: 'present' }, mentions(leader)],
+    }));
   }
 
   #committed(traceEvent: TraceEvent, { server: id, through }: Of<'Committed'>): void {
@@ -248,22 +261,26 @@ export class Operations {
     const answers = [...this.#story.rest(traceEvent)].flatMap((event) =>
       event.type === 'Sent' && event.packet.type === 'Response' ? [clientName(event.packet.to)] : [],
     );
-    const aside = answers.length > 0 ? `${server.name} answers ${list(answers)}.` : null;
-    this.#story.tell(
-      traceEvent,
-      'committed',
-      names,
-      (all) => {
-        if (!cluster.isMajority(holders))
-          return [
-            `${server.name} commits ${list(all)} with ${cluster.share(holders)} copies on disk.`,
-            cluster.failureOfDisk ?? (cluster.knowsAll ? 'A rule is off.' : null),
-          ];
-        const [are, them] = all.length > 1 ? ['are', 'them'] : ['is', 'it'];
-        return [`${list(all)} ${are} committed: a majority has ${them} on disk.`, aside];
-      },
-      { topic: 'committed' },
-    );
+    const claims = done.flatMap(({ index, term }): Claim[] => [
+      { type: 'entry', names: [server.name], index, is: 'committed' },
+      { type: 'entry', names: cluster.holders(index, term, false), index, is: 'present' },
+    ]);
+    const before = this.#story.steps.at(-1)?.claims ?? [];
+    const words = (all: readonly string[]): Statement =>
+      cluster.isMajority(holders)
+        ? {
+            text: `${list(all)} ${verb(all, 'is', 'are')} committed: a majority has ${verb(all, 'it', 'them')} on disk.`,
+            aside: answers.length > 0 ? `${server.name} answers ${list(answers)}.` : null,
+          }
+        : {
+            text: `${server.name} commits ${list(all)} with ${cluster.share(holders)} copies on disk.`,
+            aside: cluster.failureOfDisk ?? (cluster.knowsAll ? 'A rule is off.' : null),
+          };
+    const say = (all: readonly string[]): Statement => ({
+      ...words(all),
+      claims: [...(all.length > names.length ? before : []), ...claims, mentions(...answers)],
+    });
+    this.#story.tell(traceEvent, 'committed', names, say, { topic: 'committed' });
   }
 
   /** Tells when all servers know that the example is committed. */
@@ -280,10 +297,11 @@ export class Operations {
       traceEvent,
       'learned',
       [],
-      () => [
-        `All ${inWords(servers.length)} servers know that ${entryName(entry.request.operation)} is committed.`,
-        'The leader’s next message told the others.',
-      ],
+      () => ({
+        text: `All ${inWords(servers.length)} servers know that ${entryName(entry.request.operation)} is committed.`,
+        aside: 'The leader’s next message told the others.',
+        claims: [{ type: 'entry', names: know.map(({ name }) => name), index: entry.index, is: 'committed' }],
+      }),
       { once: 'learned' },
     );
   }
@@ -294,17 +312,24 @@ export class Operations {
     const { cluster } = this.#story;
     const { name, isUp, role, term } = cluster.server(entry.leader);
     if (!isUp || role !== 'leader' || term !== entry.term) return;
-    const holders = cluster.holders(entry.index, entry.term, true);
+    const { index } = entry;
+    const holders = cluster.holders(index, entry.term, true);
+    const before = this.#story.steps.at(-1)?.claims ?? [];
     this.#story.tell(
       traceEvent,
       'written',
       [entryName(entry.request.operation)],
-      (names) => [
-        `${name} cannot commit ${list(names)}.`,
-        cluster.isMajority(holders)
+      (names) => ({
+        text: `${name} cannot commit ${list(names)}.`,
+        aside: cluster.isMajority(holders)
           ? 'It has not heard from a majority.'
-          : `${names.length > 1 ? 'They are' : 'It is'} on only ${cluster.share(holders)} disks.`,
-      ],
+          : `${verb(names, 'It is', 'They are')} on only ${cluster.share(holders)} disks.`,
+        claims: [
+          ...(names.length > 1 ? before : []),
+          { type: 'entry', names: [name], index, is: 'open' },
+          { type: 'entry', names: holders, index, is: 'present' },
+        ],
+      }),
       { topic: `${name} is stuck` },
     );
   }
@@ -322,33 +347,52 @@ export class Operations {
     const isLate = traceEvent.atUs - atUs > LATE_US;
     const isUsual = isWrite && outcome.type === 'Ok' && request !== this.#example && !isLate;
     if (isRepetition || (isUsual && operation.type !== 'LeaderWrite')) return;
-    this.#story.tell(traceEvent, 'answered', [client], () => {
-      if (outcome.type === 'Failed') return [`${client} learns that it could not ${wish(operation)}.`];
-      if (outcome.type === 'Unknown')
-        return [
-          `${client} stops waiting for an answer.`,
-          isWrite ? `It cannot know whether ${entryName(operation)} will be written.` : null,
-        ];
-      if (isWrite)
-        return [
-          `${client} has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${entryName(operation)} is written`}.`,
-          operation.type === 'LeaderWrite' ? 'It did not wait for a majority.' : null,
-        ];
-      return [
-        `${client} reads ${operation.key} and ${outcome.value === null ? 'finds no value' : `gets ${outcome.value}`}.`,
-        this.#aboutRead(request, outcome.tag),
-      ];
-    });
+    // The picture of a client that goes on at once shows its next request.
+    const goesOn = [...this.#story.rest(traceEvent)].some(
+      (next) => next.type === 'Invoked' && clientName(next.client) === client,
+    );
+    const { claims = [], ...words } = this.#aboutAnswer(request, outcome);
+    const result: Claim = goesOn
+      ? mentions(client)
+      : { type: 'client', names: [client], is: RESULTS[outcome.type] };
+    this.#story.tell(traceEvent, 'answered', [client], () => ({ ...words, claims: [result, ...claims] }));
+  }
+
+  #aboutAnswer(request: Request, outcome: Of<'Returned'>['outcome']): Statement {
+    const { client, operation } = request;
+    if (outcome.type === 'Failed') return { text: `${client} learns that it could not ${wish(operation)}.` };
+    if (outcome.type === 'Unknown')
+      return {
+        text: `${client} stops waiting for an answer.`,
+        aside: isRead(operation) ? null : `It cannot know whether ${entryName(operation)} will be written.`,
+      };
+    if (isRead(operation))
+      return {
+        text: `${client} reads ${operation.key} and ${outcome.value === null ? 'finds no value' : `gets ${outcome.value}`}.`,
+        ...this.#aboutRead(request, outcome.tag),
+      };
+    return {
+      text: `${client} has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${entryName(operation)} is written`}.`,
+      aside: operation.type === 'LeaderWrite' ? 'It did not wait for a majority.' : null,
+    };
   }
 
   /** What is special about the result of a read. `tag` is the write whose value it returned. */
-  #aboutRead({ operation, confirmed, asked }: Request, tag: number | null): string | null {
+  #aboutRead({ operation, confirmed, asked }: Request, tag: number | null): Omit<Statement, 'text'> {
     const source = tag === null ? undefined : this.#requests.get(tag);
+    const names = asked.slice(-1);
+    const mode = operation.type === 'Read' ? operation.mode : null;
+    const claims: Claim[] = [{ type: 'value', names, key: operation.key }];
+    if (mode === 'lease') claims.push({ type: 'lease', names });
     // It is old if its write was done before the confirmed one began, or if it knows of no write at all.
     const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
     if (confirmed !== null && isOld)
-      return `That is stale: ${entryName(confirmed.operation)} was confirmed before.`;
-    const isAlone = operation.type === 'Read' && operation.mode !== 'read-index';
-    return isAlone ? `${asked.at(-1)} has answered without asking the others.` : null;
+      return { aside: `That is stale: ${entryName(confirmed.operation)} was confirmed before.`, claims };
+    const isAlone = mode !== null && mode !== 'read-index';
+    return { aside: isAlone ? `${list(names)} has answered without asking the others.` : null, claims };
   }
 }
+
+const RESULTS = { Ok: 'ok', Failed: 'failed', Unknown: 'unknown' } as const;
+
+const waits = (client: string): Claim => ({ type: 'client', names: [client], is: 'waiting' });

@@ -2,7 +2,8 @@
 
 import { capitalized, duration, list } from '../format.ts';
 import { inWords } from './cluster.ts';
-import type { Say } from './narration.ts';
+
+type Say = (names: readonly string[]) => readonly [text: string, aside?: string | null];
 
 /** More changes than this are not listed. */
 const MOST_LISTED = 3;

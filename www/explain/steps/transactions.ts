@@ -1,7 +1,8 @@
 // Tells two-phase commit: the request for votes, the votes, the decision, and servers that wait for it.
 
 import type { TraceEvent, TransactionChange, TwoPhaseNote, TwoPhaseReason } from '../../generated/engine.ts';
-import { list, serverName } from '../format.ts';
+import { mentions } from '../claims.ts';
+import { list, serverName, verb } from '../format.ts';
 import { changeText, transactionName } from '../two-phase.ts';
 import type { Narration } from './narration.ts';
 
@@ -29,10 +30,11 @@ export class Transactions {
       traceEvent,
       isYes ? 'votesGranted' : 'refused',
       [serverName(from)],
-      (names) => [
-        `${list(names)} ${names.length > 1 ? 'vote' : 'votes'} ${isYes ? 'yes' : 'no'}.`,
-        isYes ? `Until the decision, ${key} is locked.` : null,
-      ],
+      (names) => ({
+        text: `${list(names)} ${verb(names, 'votes', 'vote')} ${isYes ? 'yes' : 'no'}.`,
+        aside: isYes ? `Until the decision, ${key} is locked.` : null,
+        claims: [mentions(...names)],
+      }),
       { topic: `${name} ${isYes}` },
     );
   }
@@ -46,32 +48,33 @@ export class Transactions {
     const what = changeText(change);
     switch (note.type) {
       case 'Began':
-        story.tell(traceEvent, 'votesRequested', [server], () => [
-          `${server} asks every server to vote on ${what}.`,
-          'A single no stops it.',
-        ]);
+        story.tell(traceEvent, 'votesRequested', [server], () => ({
+          text: `${server} asks every server to vote on ${what}.`,
+          aside: 'A single no stops it.',
+        }));
         break;
       case 'GaveUp':
-        story.tell(traceEvent, 'refused', [server], () => [
-          `${server} aborts ${what}.`,
-          whyAborted(note.because),
-        ]);
+        story.tell(traceEvent, 'refused', [server], () => ({
+          text: `${server} aborts ${what}.`,
+          aside: whyAborted(note.because),
+        }));
         break;
       case 'AcknowledgementCounted':
         if (serverName(note.from) === server)
-          story.tell(traceEvent, 'committed', [server], () => [
-            `All have voted yes, so ${server} commits ${what} and tells the others.`,
-          ]);
+          story.tell(traceEvent, 'committed', [server], () => ({
+            text: `All have voted yes, so ${server} commits ${what} and tells the others.`,
+          }));
         break;
       case 'Blocked':
         story.tell(
           traceEvent,
           'incident',
           [server],
-          (names) => [
-            `${list(names)} ${names.length > 1 ? 'are' : 'is'} blocked: ${names.length > 1 ? 'they have' : 'it has'} no decision on ${what}.`,
-            `${change.key} stays locked.`,
-          ],
+          (names) => ({
+            text: `${list(names)} ${verb(names, 'is blocked: it has', 'are blocked: they have')} no decision on ${what}.`,
+            aside: `${change.key} stays locked.`,
+            claims: [mentions(...names)],
+          }),
           { topic: `blocked ${name}`, once: `blocked ${name} ${server}` },
         );
         break;
@@ -80,7 +83,7 @@ export class Transactions {
           traceEvent,
           'incident',
           [server],
-          () => [`A read of ${note.key} has to wait: ${note.key} is locked.`],
+          () => ({ text: `A read of ${note.key} has to wait: ${note.key} is locked.` }),
           {
             once: `${name} delays a read`,
           },

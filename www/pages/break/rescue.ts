@@ -1,7 +1,7 @@
 // Shows how a run that does harm without a rule goes with the rule on.
 
 import type { Engine, Session } from '../../engine/engine.ts';
-import type { Step } from '../../explain/steps.ts';
+import type { StoryStep } from '../../explain/steps.ts';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
 import {
   frameAt,
@@ -10,7 +10,6 @@ import {
   panelsOf,
   storyOf,
   untoldCommits,
-  VERDICT,
   WEIGHTS,
 } from '../../shell/storyboard.ts';
 import type { FoundRun } from './search.ts';
@@ -46,7 +45,7 @@ export function tellHarm(engine: Pick<Engine, 'open'>, run: FoundRun, rule: stri
 /** Runs the same scenario with the rule on, and compares the steps of both runs. */
 function rescueOf(
   engine: Pick<Engine, 'open'>,
-  steps: readonly Step[],
+  steps: readonly StoryStep[],
   panels: readonly Panel[],
   text: string,
 ): Rescue {
@@ -55,9 +54,8 @@ function rescueOf(
     const others = storyOf(session);
     const here = new Set(steps.map(({ text }) => text));
     const there = new Set([...others, ...untoldCommits(others, session)].map(({ text }) => text));
-    const isMissing = ({ text, aside, isHarm }: Panel) =>
-      isHarm || (aside ?? '').includes(VERDICT) || !there.has(text);
-    const isNew = (step: Step) => !here.has(step.text) && !isCommand(step, session);
+    const isMissing = ({ text, isViolation, isHarm }: Panel) => isHarm || isViolation || !there.has(text);
+    const isNew = (step: StoryStep) => !here.has(step.text) && !isCommand(step, session);
     const instead = others.find((step) => WEIGHTS[step.kind] > 1 && isNew(step));
     return {
       from: panels.findIndex(isMissing) + 1,
@@ -71,14 +69,14 @@ function rescueOf(
   }
 }
 
-const sentences = ({ text, aside }: Step): string => [text, aside].filter(Boolean).join(' ');
+const sentences = ({ text, aside }: StoryStep): string => [text, aside].filter(Boolean).join(' ');
 
 /** The same moment with the rule on: the same step, or else the most important one since the picture before. */
 function samePanel(
   session: Session,
   panel: Panel,
   before: Panel | undefined,
-  others: readonly Step[],
+  others: readonly StoryStep[],
   there: ReadonlySet<string>,
 ): Panel {
   const frame = frameAt(session, panel.frame.atUs);

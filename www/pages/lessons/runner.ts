@@ -4,7 +4,7 @@
 import type { Session } from '../../engine/engine.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { ConditionContext } from '../../lessons/conditions.ts';
-import { fetchLesson, type Goal, type Step } from '../../lessons/lesson.ts';
+import { fetchLesson, type Goal, type LessonStep } from '../../lessons/lesson.ts';
 import type { LessonCommand, LessonProgress, OfferedCommand } from '../../lessons/progress.ts';
 import { Since } from '../../lessons/since.ts';
 import type { Action } from '../../state/actions.ts';
@@ -13,6 +13,7 @@ import type { State } from '../../state/state.ts';
 import { offeredCommands } from './commands.ts';
 import { completedLessons, storeCompleted } from './completed.ts';
 import { firstDifferenceUs, withCommands } from './original-run.ts';
+import { removedSince } from './removed-entries.ts';
 
 /** The functions of the page that the lesson runner uses. */
 export interface LessonHost {
@@ -29,6 +30,7 @@ interface StepStart {
   readonly frame: Frame;
   /** The lesson's own run at that time, as a scenario. */
   readonly text: string;
+  readonly removed: LessonProgress['removed'];
 }
 
 /** How far playback came, and whether it stops there. */
@@ -69,6 +71,7 @@ const NO_PROGRESS: LessonProgress = {
   atUs: 0,
   slowUntilUs: null,
   isJustDone: false,
+  removed: [],
   focusRequests: 0,
   captionAtStart: null,
   isOriginalRun: true,
@@ -250,7 +253,7 @@ export class LessonRunner {
     return first !== undefined && title === first.title && seed === first.seed;
   }
 
-  get #step(): Step | undefined {
+  get #step(): LessonStep | undefined {
     return this.#progress.lesson?.steps[this.#progress.step];
   }
 
@@ -265,7 +268,10 @@ export class LessonRunner {
     const frame = session.frame(1, 0);
     const last = session.events(frame.seq - 1, 1)[0]?.atUs ?? 0;
     const atUs = last === frame.atUs ? frame.atUs : frame.atUs - 1;
-    this.#starts = [...this.#starts.slice(0, step), { atUs, frame, text: this.#ownText }];
+    const fromSeq = this.#starts[step - 1]?.frame.seq;
+    const removed =
+      fromSeq !== undefined && this.#since?.names.has('Truncated') ? removedSince(session, fromSeq) : [];
+    this.#starts = [...this.#starts.slice(0, step), { atUs, frame, text: this.#ownText, removed }];
     this.#enter(step, 0, isJustDone);
     const goal = this.#goalOf();
     if (goal !== null) this.#offer(session, goal);
@@ -294,6 +300,7 @@ export class LessonRunner {
       atUs,
       slowUntilUs: null,
       isJustDone,
+      removed: start.removed,
       captionAtStart,
       isChanged: false,
       offered: [],

@@ -17,6 +17,7 @@ import { engineFailure, loadingPage, loadWorkbench, page, unreadableScenario } f
 import { openPasted } from '../../panels/scenario-file.ts';
 import {
   DEFAULT_SCENARIO,
+  OPENING,
   SCENARIO_NOT_LOADED,
   scenarioText,
   unknownScenario,
@@ -201,7 +202,10 @@ export class RaftPlayground extends HTMLElement {
     const src = this.getAttribute('src');
     if (own !== '') this.#dispatch({ type: 'scenarioApplied', text: own });
     else if (src !== null) await this.#openFrom(src);
-    else await this.#openNamed(this.getAttribute('scenario') || DEFAULT_SCENARIO);
+    else
+      await this.#openNamed(
+        this.getAttribute('scenario') || (this.#isFirstVisit() ? OPENING : DEFAULT_SCENARIO),
+      );
   }
 
   /** Opens the scenario at an address. If it cannot be fetched, opens the first built-in scenario and says why. */

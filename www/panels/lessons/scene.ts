@@ -5,6 +5,7 @@ import { clamp } from '../../diagrams/geometry.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { isSelected } from '../../diagrams/selectable.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
+import type { Spotlight } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { diagramArea } from '../card.ts';
 import { loading, part } from '../on-demand.ts';
@@ -16,8 +17,12 @@ import type { LessonView } from './view.ts';
 const DESIGN_SIZE: Size = { width: 390, height: 270 };
 const LARGEST_ZOOM = 2.4;
 
-export function scene(view: LessonView): TemplateResult {
-  const { screen, state, phase } = view;
+export function scene(lesson: LessonView): TemplateResult {
+  const { screen, state, phase, viewModel } = lesson;
+  const view = {
+    ...lesson,
+    viewModel: { ...viewModel, ui: { ...viewModel.ui, spotlight: spotlightOf(lesson) } },
+  };
   const other = otherPicture(view);
   const isUpright = state.page.height > state.page.width;
   const hasSpareRoom = isUpright && screen.pictures.includes('space-time');
@@ -34,6 +39,20 @@ export function scene(view: LessonView): TemplateResult {
   </div>`;
 }
 
+/** What the text is about. Its marks hold only at the moment that it describes. */
+function spotlightOf({ screen, phase, progress, viewModel }: LessonView): Spotlight {
+  const { pictures, mark, nextIndexOf } = screen;
+  const isAsTold = phase === 'text' || (phase === 'task' && !progress.isChanged);
+  const key = viewModel.frame.servers.flatMap(({ state }) => state)[0]?.key;
+  const hasValues = pictures.includes('values') && !pictures.includes('logs');
+  return {
+    hasLeases: pictures.includes('leases'),
+    ...(hasValues && key !== undefined && { key }),
+    ...(isAsTold && { nextIndexOf, ...(mark && { entries: mark }) }),
+    ...((phase === 'text' || phase === 'done') && { removed: progress.removed }),
+  };
+}
+
 /** In a task about leadership transfer, the menu of a server offers it. */
 function handOver({
   step,
@@ -48,14 +67,7 @@ function handOver({
   return html`<button type="button" class="menu-item" @click=${() => dispatch(actionOf(transfer))}>${transfer.label}</button>`;
 }
 
-function otherPicture({
-  screen,
-  phase,
-  progress,
-  viewModel,
-  state,
-  dispatch,
-}: LessonView): TemplateResult | null {
+function otherPicture({ screen, viewModel, state, dispatch }: LessonView): TemplateResult | null {
   const { frame, ui, spaceTime } = viewModel;
   const { pictures } = screen;
   if (pictures.includes('reads'))
@@ -68,7 +80,6 @@ function otherPicture({
     hasIndexes: pictures.includes('indexes'),
     isGrouped: pictures.includes('cluster'),
     hasValues: pictures.includes('values'),
-    mark: phase === 'text' || (phase === 'task' && !progress.isChanged) ? screen.mark : null,
   };
   return diagramArea('logs', ui, () => stageLogs(frame, zoomed('logs', ui), look, dispatch));
 }

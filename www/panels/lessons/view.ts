@@ -1,6 +1,6 @@
 // What the parts of a lesson's page know about the lesson.
 
-import { LESSONS, type Lesson, type Step } from '../../lessons/lesson.ts';
+import { LESSONS, type Lesson, type LessonStep } from '../../lessons/lesson.ts';
 import type { LessonCommand, LessonProgress } from '../../lessons/progress.ts';
 import type { Screen } from '../../lessons/screen.ts';
 import { type LessonPhase, lessonPhase } from '../../state/lesson.ts';
@@ -13,7 +13,7 @@ export interface LessonView extends PageProps {
   readonly progress: LessonProgress;
   readonly phase: LessonPhase;
   /** The step on the page. While a task is confirmed, that is still the task's step. */
-  readonly step: Step;
+  readonly step: LessonStep;
   readonly screen: Screen;
   readonly act: (command: LessonCommand) => void;
 }

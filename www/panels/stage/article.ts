@@ -9,7 +9,7 @@ import { isTold } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { diagramArea, type PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { sentenceOf, stageText } from './sentence.ts';
+import { sentenceOf, showing, stageText } from './sentence.ts';
 import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
 
 /** A longer sentence needs more than two lines. */
@@ -41,7 +41,8 @@ export function articleWith(area: Area, props: PageProps): TemplateResult {
 }
 
 /** The cluster and its logs, to look at only. A run in which no client does anything needs neither clients nor logs. */
-export function stillPicture(area: Area, { frame, ui }: ViewModel, hasClients: boolean): TemplateResult {
+export function stillPicture(area: Area, viewModel: ViewModel, hasClients: boolean): TemplateResult {
+  const { frame, ui } = showing(sentenceOf(viewModel), viewModel);
   const at = (size: Size): Ui => ({
     ...ui,
     size: { ...ui.size, cluster: size, logs: size },

@@ -1,20 +1,28 @@
 // The footer of the stage: the way through the story on the left, and the five controls on the right.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { SPEEDS, showsControls, speedLabel, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
-import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
+import { isOwnRun, SPEEDS, showsControls, speedLabel } from '../../state/state.ts';
+import { continueStory, isAtRest, rewindStory, type StoryView } from '../../state/story.ts';
 import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { icons, lines } from '../icons.ts';
-import { actionOf, type Item, type MainAction, mainActions } from '../selection-actions.ts';
+import { actionOf, type Item, isPossible, type MainAction, mainActions } from '../selection-actions.ts';
 import { playButton, progressDots } from './parts.ts';
 
 /** The rule that *Now break it* switches off: servers may vote twice, so two of them lead in one term. */
 const FIRST_BROKEN = 'one-vote';
 
+/** The scenarios that go on in another one. */
+const SEQUELS: Readonly<Record<string, readonly [name: string, label: string]>> = {
+  'figure-8': ['figure-8-e', 'Now part (e)'],
+};
+
+const FIRST_LESSON = '01-consensus';
+
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
   write: lines('M8 3v10M3 8h10'),
   crash: lines('M9 1.5 3 9h4.2l-.7 5.5L13 6.8H8.6z'),
+  restart: lines('M13 8a5 5 0 1 1-1.6-3.7M12 1.5v3H9'),
   split: lines('M9 1.5 6.5 5.5l3 3.5L7 14.5M1.5 8H4M12 8h2.5'),
   timeouts: lines('M8 3.5a5.5 5.5 0 1 0 .01 0M8 6v3l2 1.5M6.5 1.2h3'),
   reads: lines('M2.5 4h5M2.5 8h11M2.5 12h8'),
@@ -30,10 +38,16 @@ export function footer(props: PageProps): TemplateResult | typeof nothing {
 /** The five controls next to those of the story. */
 export function footerWith(story: TemplateResult, { viewModel, state, dispatch }: PageProps): TemplateResult {
   const control = ([name, item]: [string, Item]) => {
+    if (name === 'restart' && !isPossible(item)) return nothing;
     const action = actionOf(item);
+    const press = ({ currentTarget }: Event) => {
+      // *Restart* is about to go, and would take the focus with it.
+      if (name === 'restart') ((currentTarget as Element).previousElementSibling as HTMLElement).focus();
+      if (isPossible(item)) dispatch(action);
+    };
     const isOpen = action.type === 'stagePanelToggled' ? state.stagePanel === action.panel : nothing;
     return html`<button type="button" class="control ${item.kind ?? ''}" data-control=${name} aria-label=${item.label} title="${item.label} (${item.key})"
-      aria-expanded=${isOpen} @click=${() => dispatch(action)}>${ICONS[name as MainAction]}${label(name, item.label)}</button>`;
+      aria-expanded=${isOpen} aria-disabled=${isPossible(item) ? nothing : 'true'} @click=${press}>${ICONS[name as MainAction]}${label(name, item.label)}</button>`;
   };
   return html`<div class="stage-footer">${story}
     <div class="main-controls" role="group" aria-label="Main controls">${Object.entries(mainActions(viewModel.frame)).map(control)}</div>
@@ -43,39 +57,57 @@ export function footerWith(story: TemplateResult, { viewModel, state, dispatch }
 /** A label with the parts for which a small page has no room. */
 function label(name: string, text: string): TemplateResult {
   if (name === 'reads') return html`<span class="long">${text}</span><span class="short">Reads</span>`;
-  return html`<span>${name === 'write' ? html`Write<span class="detail">${text.slice('Write'.length)}</span>` : text}</span>`;
+  const [verb, ...detail] = text.split(' ');
+  return html`<span>${verb}${detail.length > 0 ? html`<span class="detail"> ${detail.join(' ')}</span>` : nothing}</span>`;
 }
 
 function storyControls(props: PageProps, story: StoryView): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { frame, undoable } = viewModel;
   // The reader's own run has no last step, so it has no dots either.
-  const isOwn = showsControls(state) && undoable !== null && undoable !== UNDO_SCENARIO_CHANGE;
+  const isOwn = showsControls(state) && isOwnRun(undoable);
+  const invites = isInvitation(props, story);
   const undo = () => dispatch({ type: 'undoRequested' });
   return html`<div class="stage-controls" role="group" aria-label="Story">
     <button type="button" class="button" title="Back (←)" aria-disabled=${frame.atUs === 0} @click=${() => dispatch(rewindStory(state, story))}>Back</button>
     ${mainButton(props, story)}
-    ${playButton(props)}
+    ${invites ? lessonButton(props) : playButton(props)}
     ${
-      isOwn
-        ? html`<button type="button" class="button undo" aria-label="Undo ${undoable}" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>`
-        : progressDots(story, ({ atUs }) => dispatch({ type: 'stepChosen', atUs, playing: false }))
+      invites
+        ? nothing
+        : isOwn
+          ? html`<button type="button" class="button undo" aria-label="Undo ${undoable}" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>`
+          : progressDots(story, ({ atUs }) => dispatch({ type: 'stepChosen', atUs, playing: false }))
     }
-    ${(!isOwn && restartLink(props, story)) || speedList(props)}
+    ${(!isOwn && restartLink(props, story)) || (state.hasOwnSpeed || state.isEmbedded ? speedList(props) : nothing)}
   </div>`;
 }
 
+/** Whether the opening has come to its end, which invites the reader to crash the leader. */
+const isInvitation = ({ state, viewModel }: PageProps, story: StoryView): boolean =>
+  showsControls(state) && story.steps[story.at]?.kind === 'opening' && isAtRest(story, viewModel.frame);
+
+function lessonButton({ dispatch }: PageProps): TemplateResult {
+  const open = () => dispatch({ type: 'lessonCommanded', command: { type: 'open', name: FIRST_LESSON } });
+  return html`<button type="button" class="button" @click=${open}>Lesson 1</button>`;
+}
+
 /** *Continue*, or what follows the end of the story. */
-function mainButton({ viewModel, state, dispatch }: PageProps, story: StoryView) {
+function mainButton(props: PageProps, story: StoryView) {
+  const { viewModel, state, dispatch } = props;
   const { ended, live } = viewModel.frame;
   const button = (label: string, key: string, press: () => void) =>
     html`<button type="button" class="button primary" title=${key ? `${label} (${key})` : nothing} @click=${press}>${label}</button>`;
+  if (isInvitation(props, story))
+    return button('Crash the leader', 'C', () => dispatch(actionOf(mainActions(viewModel.frame).crash)));
   if (!ended || !live) return button('Continue', '→', () => dispatch(continueStory(state, story)));
   if (state.preset === null) return button('Play again', 'Space', () => dispatch({ type: 'playToggled' }));
-  if (state.home !== '')
+  const sequel = SEQUELS[state.preset];
+  if (!sequel && state.home !== '')
     return breakLink(state, 'Now break it', { rule: FIRST_BROKEN, look: 'button primary' });
-  return button('Now break it', '', () => {
-    dispatch({ type: 'presetChosen', name: `broken/${FIRST_BROKEN}` });
+  const [name, label] = sequel ?? [`broken/${FIRST_BROKEN}`, 'Now break it'];
+  return button(label, '', () => {
+    dispatch({ type: 'presetChosen', name });
     if (!state.playing && !state.prefersStill) dispatch({ type: 'playToggled' });
   });
 }
@@ -91,7 +123,7 @@ function restartLink(
   return html`<button type="button" class="tool restart" aria-label="From the start" title="From the start" @click=${restart}>${icons.again}</button>`;
 }
 
-/** The speed: chosen by the stage, or by the reader. */
+/** The speed: chosen by the stage, or by the reader. On the playground's own page, it appears once a key or a link has set it. */
 function speedList({ state, dispatch }: PageProps): TemplateResult {
   const choose = (event: Event) => {
     const { value } = event.target as HTMLSelectElement;

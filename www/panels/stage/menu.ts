@@ -125,11 +125,11 @@ function roleOf(server: ServerFrame, frame: Frame): string {
 
 function serverMenu(server: ServerFrame, frame: Frame): Menu {
   const { id, up } = server;
-  const { crash, restart, splitOff, heal, moveAway, askWhy } = serverActions(server, frame);
+  const { crash, restart, timeout, splitOff, heal, moveAway, askWhy } = serverActions(server, frame);
   return {
     title: `${id}, ${up ? roleOf(server, frame) : downReason(server)}`,
     items: [
-      ...[crash, restart, splitOff, ...moveItems(id, frame), heal, moveAway].filter(isPossible),
+      ...[crash, restart, timeout, splitOff, ...moveItems(id, frame), heal, moveAway].filter(isPossible),
       ...(up ? operationItems(frame, id) : []),
       ...[askWhy].filter(isPossible),
     ],

@@ -18,5 +18,5 @@ export function stagePanel(props: PageProps): { content: TemplateResult; isWide:
 /** What the five answers show. It takes the place of the story while the stage stands still at their moment. */
 export function panelSentence({ state }: PageProps): Sentence | null {
   const reads = state.stagePanel === 'reads' && showsControls(state) ? state.stagePanels.fiveReads : null;
-  return reads?.played === null && !state.playing ? { text: reads.text, aside: reads.hint } : null;
+  return reads?.played === null && !state.playing ? { text: reads.text, aside: reads.hint ?? null } : null;
 }

@@ -1,13 +1,13 @@
 // The sentence of a stage: what happens at the playhead.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { summary } from '../../explain/summary.ts';
+import type { Statement } from '../../explain/claims.ts';
+import { outcome } from '../../explain/outcome.ts';
+import { spotlightOf } from '../../state/spotlight.ts';
 import { isLatest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 
-export interface Sentence {
-  readonly text: string;
-  readonly aside?: string | null | undefined;
+export interface Sentence extends Statement {
   readonly isBad?: boolean;
 }
 
@@ -19,9 +19,15 @@ export function sentenceOf({ story, violation, frame }: ViewModel): Sentence {
   if (violation !== null && (story === null || isLatest(violation.seq, story)))
     return { text: violation.text, aside: isCaption ? step.text : null, isBad: true };
   // A command may have ended the caption, and its condition may not hold here.
-  if (isCaption && (frame.said === '' || frame.saidHolds === false)) return { text: summary(frame) };
+  if (isCaption && (frame.said === '' || frame.saidHolds === false)) return outcome(frame);
   return step ?? { text: '' };
 }
+
+/** The same view, with a picture that shows what this sentence says. */
+export const showing = (said: Sentence, viewModel: ViewModel): ViewModel => ({
+  ...viewModel,
+  ui: { ...viewModel.ui, spotlight: spotlightOf(said) },
+});
 
 /** A text of more characters than this is set in smaller type, so that the picture keeps its room. */
 const LONG = 150;
@@ -32,4 +38,4 @@ export const stageText = (
   link: TemplateResult | typeof nothing = nothing,
   long = LONG,
 ): TemplateResult =>
-  html`<p class="stage-text ${isBad ? 'bad' : ''} ${text.length + (aside?.length ?? 0) > long ? 'long' : ''}">${text} ${aside ? html`<span class="aside">${aside}</span>` : nothing}${link}</p>`;
+  html`<p class="stage-text ${isBad ? 'bad' : ''} ${text.length + (aside?.length ?? 0) > long ? 'long' : ''}">${text} ${aside || link !== nothing ? html`<span class="aside">${aside}${link}</span>` : nothing}</p>`;

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../../state/actions.ts';
 import { type State, showsControls } from '../../state/state.ts';
+import { isAtRest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import type { PageProps } from '../card.ts';
 import { helpLink } from '../help-link.ts';
@@ -13,16 +14,17 @@ import { footer } from './footer.ts';
 import { panelSentence, stagePanel } from './panel.ts';
 import { isWholePage, refusalText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
-import { sentenceOf, stageText } from './sentence.ts';
+import { type Sentence, sentenceOf, showing, stageText } from './sentence.ts';
 import { STORY_SHAPES } from './shapes.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
   if (state.chrome === 'play') return article(props);
+  const said = panelSentence(props) ?? sentenceOf(viewModel);
   return stagePage(props, {
     look: isWholePage(state) ? 'story' : '',
     bar: state.chrome === 'all' ? bar(props) : nothing,
-    main: html`${picture(props)}${sentence(props)}${state.chrome === 'none' ? nothing : footer(props)}`,
+    main: html`${picture(props, said)}${sentence(props, said)}${state.chrome === 'none' ? nothing : footer(props)}`,
   });
 }
 
@@ -33,14 +35,24 @@ function bar(props: PageProps): TemplateResult {
   return titleRow(props, scenarioTitle(props), html`<span class="spring"></span>${undo}`);
 }
 
-function picture(props: PageProps): TemplateResult {
+function picture(props: PageProps, said: Sentence): TemplateResult {
+  const { viewModel, state } = props;
   const panel = stagePanel(props);
-  return stagePicture(props, isWholePage(props.state) ? { shapes: STORY_SHAPES, panel } : { panel });
+  // A reader who looks at something else needs the whole picture.
+  const isBusy = state.selection !== null || state.site !== null || state.gesture !== null;
+  const shown = showing(isBusy ? { text: '' } : panel ? { ...said, unnamed: [] } : said, viewModel);
+  return stagePicture(
+    { ...props, viewModel: shown },
+    isWholePage(state) ? { shapes: STORY_SHAPES, panel } : { panel },
+  );
 }
 
-function sentence(props: PageProps): TemplateResult {
+function sentence(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state, dispatch } = props;
   if (state.refusal !== null) return refusalText(props);
-  const said = panelSentence(props) ?? sentenceOf(viewModel);
-  return stageText(said, said.isBad ? nothing : helpLink(viewModel.frame, state, dispatch));
+  const help = said.isBad ? nothing : helpLink(viewModel.frame, state, dispatch);
+  const invites = showsControls(state) && !state.hasSelected && state.stagePanel === null && !said.isBad;
+  const isIdle = viewModel.story !== null && isAtRest(viewModel.story, viewModel.frame);
+  const hint = invites && isIdle ? html` You can also click a server.` : nothing;
+  return stageText(said, help === nothing ? hint : help);
 }

@@ -43,7 +43,7 @@ test('the story is there before the script of the page, and the engine takes ove
 }) => {
   const release = await hold(page, /\/index-.*\.js$/);
   await page.goto('./', { waitUntil: 'commit' });
-  await expect(page.locator('.stage-text')).toHaveText(/^Five servers, no leader\./);
+  await expect(page.locator('.stage-text')).toHaveText(/^Five servers keep the same data/);
   await expectNoJump(
     page,
     release,

@@ -28,7 +28,7 @@ async function visit(page: Page): Promise<void> {
 
 test('a first visit shows the stage, and a later one what was used last', async ({ page }) => {
   await visit(page);
-  await expect(sentence(page)).toHaveText(/^Five servers, no leader\./);
+  await expect(sentence(page)).toHaveText(/^Five servers keep the same data/);
   await expect(page.getByRole('tab')).toHaveCount(0);
   await button(page, 'Workbench').click();
   await expect(story(page)).toHaveCount(0);
@@ -42,21 +42,37 @@ test('a first visit shows the stage, and a later one what was used last', async 
   await visit(page);
 });
 
-test('the first story can be completed by keyboard, and ends with a broken rule', async ({ page }) => {
+test('the first story can be completed by keyboard, and ends with a crash of the leader', async ({
+  page,
+}) => {
   await visit(page);
   const told: string[] = [];
-  const breakIt = page.getByRole('link', { name: 'Now break it' });
-  while ((await breakIt.count()) === 0) {
+  const crash = button(page, 'Crash the leader');
+  while ((await crash.count()) === 0) {
     told.push((await sentence(page).textContent()) ?? '');
     expect(told.length).toBeLessThan(30);
     await page.keyboard.press('ArrowRight');
     await rendered(page);
   }
-  expect(told.join(' ')).toMatch(/three of five.*x=10.*commit/s);
+  expect(told.join(' ')).toMatch(/majority.*x=10.*commit/s);
   await page.keyboard.press('ArrowLeft');
-  await expect(breakIt).toHaveCount(0);
+  await expect(crash).toHaveCount(0);
   await page.keyboard.press('End');
-  await breakIt.press('Enter');
+  await crash.press('Enter');
+  await expect(sentence(page)).toContainText('S3 crashed');
+  await page.keyboard.press('z');
+  await button(page, 'Lesson 1').press('Enter');
+  await expect(page.getByRole('heading', { name: 'One service, five servers' })).toBeVisible();
+});
+
+test('other stories end with their sequel, or with a broken rule', async ({ page }) => {
+  await visit(page);
+  await chooseScenario(page, 'Figure 8: a majority is not enough');
+  await page.keyboard.press('End');
+  await button(page, 'Now part (e)').click();
+  await expect(page.getByRole('heading', { name: /^Figure 8 \(e\)/ })).toBeVisible();
+  await page.keyboard.press('End');
+  await page.getByRole('link', { name: 'Now break it' }).click();
   await expect(page.getByRole('heading', { name: 'Two leaders in one term' })).toBeVisible();
 });
 
@@ -115,7 +131,7 @@ test.describe('by touch', () => {
     const goOn = button(page, /^Continue/);
     await expect(async () => {
       if ((await goOn.count()) > 0) await goOn.tap({ timeout: 1000 });
-      expect(await page.getByRole('link', { name: 'Now break it' }).count()).toBe(1);
+      expect(await button(page, 'Crash the leader').count()).toBe(1);
     }).toPass({ intervals: [20] });
     await leader(page).tap();
     await expect(page.locator('.stage-menu kbd').first()).toBeHidden();
@@ -136,7 +152,7 @@ test.describe('the five controls', () => {
     await control(/^Crash S3$/).tap();
     release();
     await expect(server(page, /^S3, .*crashed/)).toBeVisible();
-    await expect(control(/^Restart S3$/)).toBeFocused();
+    await expect(control(/^Crash S\d$/)).toBeFocused();
     for (const [width, height, press] of [
       [1280, 720, (name: RegExp) => control(name).click()],
       [390, 844, (name: RegExp) => control(name).tap()],
@@ -168,7 +184,7 @@ test.describe('the five controls', () => {
   }) => {
     await page.goto('./?embed&view=stage&controls=explore#raft+1/servers+1/0ms+timeout+S1/at=1000ms');
     await button(page, 'Crash S1').click();
-    await expect(sentence(page)).toHaveText('There is no leader. S1 is down.');
+    await expect(sentence(page)).toHaveText(/^No server runs\./);
     await expect(button(page, /^Play$/)).toBeVisible();
   });
 });

@@ -50,8 +50,8 @@ test('the first scenario as an animated and as a static picture', async ({ page 
 /** The moments of the stage that the gallery shows: how many steps to continue, then what to do. */
 const MOMENTS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   '1-start': () => Promise.resolve(),
-  '2-votes': (page) => goOn(page, 2),
-  '3-leader': (page) => goOn(page, 1),
+  '2-timers': (page) => goOn(page, 3),
+  '3-leader': (page) => goOn(page, 3),
   '4-write': (page) => goOn(page, 3),
   '5-majority': (page) => goOn(page, 1),
   '6-menu': async (page) => {
@@ -65,7 +65,7 @@ const MOMENTS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   '8-timeouts': (page) => page.keyboard.press('t'),
   '9-reads': (page) => page.keyboard.press('m'),
   '10-broken': async (page) => {
-    await page.getByRole('link', { name: /^Now break it/ }).click();
+    await page.goto('./?break=one-vote');
     await page.getByRole('heading', { name: 'Two leaders in one term' }).waitFor();
   },
 };
@@ -101,7 +101,9 @@ test('the stage for the README', async ({ page }) => {
   await goOn(page, 4);
   await page.keyboard.press('a');
   await page.getByRole('button', { name: /^Undo .*put/ }).waitFor();
-  await goOn(page, 5);
+  await page.keyboard.press('End');
+  await page.keyboard.press('h');
+  await goOn(page, 3);
   await page.waitForTimeout(300); // animations end
   await page.screenshot({ path: 'docs/gallery/stage.png' });
 });
@@ -111,7 +113,7 @@ const PREVIEWS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   playground: async (page) => {
     await page.goto('./');
     await page.getByRole('button', { name: /^S1, / }).waitFor();
-    await goOn(page, 7);
+    await goOn(page, 10);
   },
   break: async (page) => {
     await page.goto('./?break=one-vote');

@@ -2,7 +2,7 @@
 
 import type { Frame } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
-import { mainActions, moveItems, operationItems } from '../../panels/selection-actions.ts';
+import { isPossible, mainActions, moveItems, operationItems } from '../../panels/selection-actions.ts';
 import { choiceLines, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 
 /** A generator of random numbers below a limit (mulberry32). */
@@ -56,7 +56,7 @@ export function randomCommand(frame: Frame, random: (below: number) => number): 
     ...(isRaft && one !== other ? [`transfer ${leader}->${other}`, `remove ${one}`] : []),
   ];
   const offered = [
-    ...Object.values(mainActions(frame)),
+    ...Object.values(mainActions(frame)).filter(isPossible),
     pick([...operationItems(frame, one), ...moveItems(client ?? one, frame), ...moveItems(one, frame)]),
   ].flatMap(({ does }) => (typeof does === 'string' ? does : 'line' in does ? does.line : []));
   const choices = isRaft ? [choiceLines(pick(TIMEOUT_CHOICES), frame)] : [];

@@ -3,55 +3,17 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { leaderOf } from '../../explain/quorum.ts';
-import { actionOf, type MainAction, mainActions, operationItems } from '../../panels/selection-actions.ts';
-import { sentenceOf } from '../../panels/stage/sentence.ts';
+import { actionOf, isPossible, mainActions, operationItems } from '../../panels/selection-actions.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
 import { runLike } from '../../scenario/system-presets.ts';
 import { choiceLines, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
-import { ViewModelBuilder } from '../../state/view-model.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
-import { unrenderedPage } from '../unrendered-page.ts';
+import { stage } from '../stage.ts';
 
 beforeAll(startEngine);
 
 const FIRST = readFileSync('scenarios/first-value.raft', 'utf8');
-
-/** A stage without a screen. */
-function stage(text: string, atUs: number) {
-  const page = unrenderedPage();
-  page.dispatch({ type: 'viewChosen', view: 'stage' });
-  page.dispatch({ type: 'scenarioApplied', text });
-  page.dispatch({ type: 'scrubbed', atUs });
-  const builder = new ViewModelBuilder(page.session());
-  const view = () => {
-    builder.invalidateAll();
-    return builder.build(page.state(), null);
-  };
-  const sentence = () => {
-    const { text, aside } = sentenceOf(view());
-    return `${text} ${aside ?? ''}`.trim();
-  };
-  /** Plays from step to step until the stage stands still. Returns what it has said. */
-  const watch = () => {
-    const said = [sentence()];
-    for (let frames = 0; page.state().playing; frames += 1) {
-      expect(frames, said.join('\n')).toBeLessThan(300);
-      const { steps = [], at = 0, restUs = null } = view().story ?? {};
-      const atUs = steps[at + 1]?.atUs ?? restUs ?? page.state().atUs + 1;
-      page.dispatch({ type: 'ticked', atUs, rests: atUs === restUs });
-      if (sentence() !== said.at(-1)) said.push(sentence());
-    }
-    return said;
-  };
-  const labels = () => Object.values(mainActions(page.frame())).map(({ label }) => label);
-  const press = (name: MainAction) => {
-    page.dispatch(actionOf(mainActions(page.frame())[name]));
-    return watch();
-  };
-  const give = (line: string) => page.dispatch({ type: 'commandGiven', line });
-  return { ...page, view, sentence, watch, labels, press, give };
-}
 
 test('after the first story, each control names what it does, and the stage tells what follows', () => {
   const { press, labels } = stage(FIRST, 1_200_000);
@@ -65,20 +27,99 @@ test('after the first story, each control names what it does, and the stage tell
   `);
   expect(press('crash')).toMatchInlineSnapshot(`
     [
-      "S3 crashed. It was the leader.",
+      "S3 crashed. It was the leader. Four of five are left: still a majority.",
       "No heartbeat came in time: S1 starts an election in term 2.",
       "S1 wins term 2 with three of five votes. Nobody led for 195 ms.",
-      "S1 is the leader in term 2. S3 is down.",
+      "S1 is the leader in term 2. Four of five servers are still a majority.",
     ]
   `);
-  expect(labels()[1]).toBe('Restart S3');
-  expect(press('crash')).toMatchInlineSnapshot(`
+  expect(labels().slice(1, 3)).toEqual(['Crash S1', 'Restart S3']);
+  expect(press('restart')).toMatchInlineSnapshot(`
     [
       "S3 restarted.",
       "S3 receives committed entries that it missed.",
       "S1 is the leader in term 2. All five servers have the same log.",
     ]
   `);
+});
+
+test('two servers may fail and three may not: that takes three clicks', () => {
+  const { press } = stage(FIRST, 1_200_000);
+  expect([press('crash'), press('crash'), press('crash'), press('write')]).toMatchInlineSnapshot(`
+    [
+      [
+        "S3 crashed. It was the leader. Four of five are left: still a majority.",
+        "No heartbeat came in time: S5 starts an election in term 2.",
+        "S5 wins term 2 with three of five votes. Nobody led for 182 ms.",
+        "S5 is the leader in term 2. Four of five servers are still a majority.",
+      ],
+      [
+        "S5 crashed. It was the leader. Three of five are left: still a majority.",
+        "No heartbeat came in time: S4 starts an election in term 3.",
+        "S4 wins term 3 with three of five votes. Nobody led for 181 ms.",
+        "S4 is the leader in term 3. Three of five servers are still a majority.",
+      ],
+      [
+        "S4 crashed. Only two of five are left: no majority.",
+        "S2 asks for votes, but cannot win. It reaches only two of five servers.",
+        "Only two of five servers run. That is no majority. Nobody can be elected, and nothing can be committed.",
+      ],
+      [
+        "C1 asks S3 to write x=11.",
+        "C1 finds no leader, so it cannot write x=11 yet.",
+        "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
+        "Only two of five servers run. That is no majority. Nobody can be elected, and nothing can be committed.",
+      ],
+    ]
+  `);
+});
+
+test('without a majority on any side, the state is told once, with its cause', () => {
+  const { press } = stage(FIRST, 1_200_000);
+  press('split');
+  expect(press('crash')).toMatchInlineSnapshot(`
+    [
+      "S4 crashed. It was the leader.",
+      "S1 asks for votes, but cannot win. It reaches only two of five servers.",
+      "No side of the split has a majority of running servers. S3 still leads, but can commit nothing.",
+    ]
+  `);
+});
+
+test('writes on each side stay the subject while the majority has no leader yet', () => {
+  const { press } = stage(FIRST, 1_200_000);
+  press('split', 1);
+  expect(press('write')).toMatchInlineSnapshot(`
+    [
+      "C1 asks S3 to write x=11. C2 asks S4 to write x=12.",
+      "C2 finds no leader, so it cannot write x=12 yet.",
+      "No heartbeat came in time: S4 starts an election in term 2.",
+      "S3 cannot commit x=11. It is on only two of five disks.",
+      "S4 wins term 2 with three of five votes. S3 still believes that it leads.",
+      "C2 finds the leader S4, and asks it to write x=12.",
+      "x=12 is committed: a majority has it on disk. S4 answers C2.",
+      "C2 has its answer: x=12 is written.",
+      "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
+      "S3 reaches only two of five servers, so it cannot commit x=11. S4 leads the majority.",
+    ]
+  `);
+});
+
+test.each([
+  ['Too short', 'The timeout is shorter than the 50 ms between heartbeats.'],
+  ['Too alike', 'The timeouts are so alike that the votes split.'],
+])('with the timeouts %s, the story names the cause once, and no term that has passed', (name, cause) => {
+  const { dispatch, frame, watch, sentence } = stage(FIRST, 1_200_000);
+  const [choice] = TIMEOUT_CHOICES.filter((one) => one.name === name);
+  dispatch({ type: 'commandGiven', line: choice ? choiceLines(choice, frame()) : '', plays: true });
+  const said = watch();
+  expect(said.filter((text) => text.includes('term')).length, said.join('\n')).toBeLessThanOrEqual(6);
+  expect(said.join()).toContain(cause);
+  for (const atUs of [4e6, 9e6]) {
+    dispatch({ type: 'scrubbed', atUs });
+    const term = /term (\d+)\b/.exec(sentence())?.[1];
+    if (term) expect(frame().servers.map((one) => `${one.term}`)).toContain(term);
+  }
 });
 
 test('Split puts the leader into the minority, and Write shows what each side can do', () => {
@@ -89,7 +130,7 @@ test('Split puts the leader into the minority, and Write shows what each side ca
       "S2 and S3 can no longer reach S1, S4 and S5. The leader has no majority.",
       "No heartbeat came in time: S4 starts an election in term 2.",
       "S4 wins term 2 with three of five votes. S3 still believes that it leads.",
-      "S4 is the leader in term 2. S3 believes it is the leader, but cannot commit new entries.",
+      "S4 is the leader in term 2. S3 still believes that it leads.",
     ]
   `);
   expect(session(), 'the run has not started again').toBe(run);
@@ -100,9 +141,8 @@ test('Split puts the leader into the minority, and Write shows what each side ca
       "C1 asks S3 to write x=11. C2 asks S4 to write x=12.",
       "x=12 is committed: a majority has it on disk. S4 answers C2.",
       "S3 cannot commit x=11. It is on only two of five disks.",
-      "S3 has not answered, so C1 asks S4.",
       "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
-      "S3 reaches only 2 of 5 servers, so it cannot commit x=11. S4 leads the majority.",
+      "S3 reaches only two of five servers, so it cannot commit x=11. S4 leads the majority.",
     ]
   `);
   expect(press('split')).toMatchInlineSnapshot(`
@@ -110,7 +150,7 @@ test('Split puts the leader into the minority, and Write shows what each side ca
       "The network is healed.",
       "S5 refuses a message from S3, because it is from term 1.",
       "S3 learns of term 2 and steps down.",
-      "S2 and S3 remove x=11 from index 3 to match the leader’s log.",
+      "S2 and S3 remove x=11 to match the leader’s log. It was never committed.",
       "S4 is the leader in term 2. All five servers have the same log.",
     ]
   `);
@@ -137,7 +177,8 @@ test.each(sample(STATES, 2))(
   'with %s, each click is answered at once, comes to rest, and is one Undo',
   (_, text, atUs) => {
     const page = stage(text, atUs);
-    for (const name of ['write', 'crash', 'split', 'write', 'split', 'crash'] as const) {
+    for (const name of ['write', 'crash', 'split', 'write', 'split', 'restart'] as const) {
+      if (!isPossible(mainActions(page.frame())[name])) continue;
       const [sentence, before] = [page.sentence(), page.text()];
       page.dispatch(actionOf(mainActions(page.frame())[name]));
       expect(page.sentence(), name).not.toBe(sentence);
@@ -156,7 +197,7 @@ test('before there is a leader, Split waits for one and puts it into the minorit
   const { press } = stage(FIRST, 0);
   const said = press('split');
   expect(said[0]).toBe('S2 and S3 can no longer reach S1, S4 and S5. The leader has no majority.');
-  expect(said.at(-1)).toMatch(/^S3 reaches only 2 of 5 servers, so it cannot commit x=10\./);
+  expect(said.at(-1)).toMatch(/^S3 reaches only two of five servers, so it cannot commit x=10\./);
 });
 
 test.each(TIMEOUT_CHOICES)(
@@ -224,9 +265,9 @@ test('a write at a server of the minority gets no tick, and no sentence denies w
   const { give, dispatch, watch, frame, press } = stage(FIRST, 1_200_000);
   give('partition S2 S3 | S1 S4 S5');
   dispatch({ type: 'commandGiven', line: String(operationItems(frame(), 'S3')[0]?.does), plays: true });
-  expect(watch().at(-1)).toMatch(/^S3 reaches only 2 of 5 servers, so it cannot commit x=11\./);
+  expect(watch().at(-1)).toMatch(/^S3 reaches only two of five servers, so it cannot commit x=11\./);
   expect(frame().clients[0]?.last?.outcome).toBe('unknown');
-  expect(press('split').join()).toContain('x=11 from index 3');
+  expect(press('split').join()).toContain('remove x=11 to match');
 });
 
 test('the reader’s story begins just before their first command', () => {

@@ -2,7 +2,13 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { catalogNameOf, DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
+import {
+  catalogNameOf,
+  DEFAULT_SCENARIO,
+  loadedText,
+  OPENING,
+  scenarioText,
+} from '../../scenario/catalog.ts';
 import { SCENARIO_GROUPS, SCENARIOS } from '../../scenario/catalog-titles.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
 
@@ -23,9 +29,10 @@ test('every scenario is listed once, under a question and with its own title, an
 });
 
 test('the default scenario is available at once, the others after they are loaded', async () => {
-  expect(SCENARIOS[0]?.name).toBe(DEFAULT_SCENARIO);
-  const [first, ...others] = scenarioTexts();
+  expect(SCENARIOS.slice(0, 2).map(({ name }) => name)).toEqual([OPENING, DEFAULT_SCENARIO]);
+  const [opening, first, ...others] = scenarioTexts();
   const second = others.find(({ name }) => name === 'three-commands');
+  expect(loadedText(OPENING)).toBe(opening?.text);
   expect(loadedText(DEFAULT_SCENARIO)).toBe(first?.text);
   expect(loadedText('three-commands')).toBeNull();
   expect(catalogNameOf(second?.text ?? '')).toBeNull();

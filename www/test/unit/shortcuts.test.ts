@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { belongsToFocus, KEYS, shortcut } from '../../pages/play/shortcuts.ts';
 import { SHORTCUTS } from '../../panels/help.ts';
-import { mainActions, serverActions } from '../../panels/selection-actions.ts';
+import { isPossible, mainActions, serverActions } from '../../panels/selection-actions.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { aClient, aFrame, aServer } from '../frames.ts';
 
@@ -51,7 +51,7 @@ test('I splits off the selected server, A writes, and R reads from the selected 
 
 test('without a selection, the keys press the five controls of the stage', () => {
   const onStage: State = { ...INITIAL_STATE, soloView: 'stage' };
-  const controls = Object.values(mainActions(idleFrame));
+  const controls = Object.values(mainActions(idleFrame)).filter(isPossible);
   expect([...'acitm'].map((key) => shortcut(key, onStage, idleFrame))).toEqual(
     controls.map(({ does }) => does),
   );

@@ -11,13 +11,14 @@ import { outcome } from '../../explain/outcome.ts';
 import { canDecide, leaderOf } from '../../explain/quorum.ts';
 import { ALL_ON, rulesOffIn } from '../../explain/rules-off.ts';
 import { inWords } from '../../explain/steps/cluster.ts';
-import { type Step, StoryTeller, wordCount } from '../../explain/steps.ts';
+import { type StoryStep, StoryTeller, wordCount } from '../../explain/steps.ts';
 import { summary } from '../../explain/summary.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { withoutCaptions } from '../../scenario/captions.ts';
 import { runLike, SYSTEM_PRESETS } from '../../scenario/system-presets.ts';
 import { parseQuantity } from '../../scenario/units.ts';
+import { longest } from '../../state/story.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { scenarioTexts } from '../scenarios.ts';
@@ -27,7 +28,7 @@ import { randomCommand, randomOf } from '../truth/interventions.ts';
 beforeAll(startEngine);
 
 const scenario = (name: string): string => readFileSync(`scenarios/${name}.raft`, 'utf8');
-const sentence = ({ text, aside }: Step): string => (aside === null ? text : `${text} ${aside}`);
+const sentence = ({ text, aside }: StoryStep): string => (aside === null ? text : `${text} ${aside}`);
 const told = (text: string): string[] => storyOf(text).story.steps.map(sentence);
 
 test('the first story is an election and a write', () => {
@@ -35,12 +36,12 @@ test('the first story is an election and a write', () => {
     'Five servers start without a leader. Each waits for a random time.',
     'S3 times out first and becomes a candidate in term 1. It votes for itself.',
     'S3 asks the other servers for their votes. Three of five are a majority.',
-    'S4 and S5 vote for S3. With its own vote, three of five: a majority.',
-    'S3 wins term 1 with three of five votes. It is the leader now.',
+    'S1, S2, S4 and S5 vote for S3. A server votes once in a term.',
+    'S3 wins term 1 with three of five votes.',
     'S3 sends heartbeats, so that no other server starts an election.',
     'C1 asks S3 to write x=10.',
     'S3 adds x=10 to its log and sends it on. It is not committed yet.',
-    'S2 and S4 have written x=10 and are answering. With S3, three of five: a majority.',
+    'S1, S2, S4 and S5 have x=10 too. S3 waits until a majority has answered.',
     'x=10 is committed: a majority has it on disk. S3 answers C1.',
     'C1 has its answer: x=10 is written.',
     'All five servers know that x=10 is committed. The leader’s next message told the others.',
@@ -69,6 +70,7 @@ test.each(scenarioTexts())('$name: the sentences are short, and each brings some
   }
 });
 
+type Removal = Extract<StoryStep['claims'][number], { type: 'removed' }>;
 type Claim = (frame: Frame, ...words: string[]) => boolean;
 
 const names = (list = ''): string[] => list.split(/, | and /);
@@ -97,6 +99,10 @@ const isPending = (one: ServerFrame, entry = ''): boolean =>
   placesOf(one, entry).some((index) => index > one.commitIndex);
 const isOnDisk = (one: ServerFrame, entry = ''): boolean =>
   placesOf(one, entry).some((index) => index <= one.syncedIndex);
+const reachedBy = (frame: Frame, id: string): string[] =>
+  frame.servers
+    .filter((one) => one.up && !isBlocked(id, one.id, { ...frame, cuts: [] }))
+    .map((one) => one.id);
 const isAsking: Claim = (frame, ids) =>
   names(ids).every((id) => client(frame, id)?.current ?? client(frame, id)?.last);
 
@@ -140,10 +146,49 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   [/^(S\d) .*steps down\./, each(({ role }) => role !== 'leader')],
   [/^(C\d) asks S\d to/, isAsking],
   [/^(C.+) send requests\./, isAsking],
-  [/so (C\d) asks S\d\./, isAsking],
-  [/^(C.+) ask another server\./, isAsking],
+  [/^(C\d) finds the (?:leader|coordinator) S\d, and asks it to /, isAsking],
+  [
+    /^(C\d) finds no (?:leader|coordinator), so/,
+    (frame, id = '') =>
+      isAsking(frame, id) &&
+      frame.servers.every((one) => !one.up || one.role !== 'leader' || isBlocked(id, one.id, frame)),
+  ],
+  [
+    /^(S\d) asks for votes, but cannot win\./,
+    (frame, id = '') => !canDecide(frame, reachedBy(frame, id), 'election-majority'),
+  ],
+  [/^No leader lasts\./, (frame) => longest(frame, 'election-timeout') < longest(frame, 'heartbeat')],
+  [/^The timeout is shorter than the (.+) between heartbeats\./, isSetTo('heartbeat')],
+  [
+    /^The timeout is over before/,
+    (frame) => longest(frame, 'election-timeout') < 2 * longest(frame, 'latency'),
+  ],
+  [/^No server runs\./, ({ servers }) => servers.every(({ up }) => !up)],
+  [
+    /^Only .+ servers runs?\. That is no majority\.|^No side of the split has|^Nobody can be elected/,
+    (frame) =>
+      frame.servers.every(
+        ({ id, up }) => !up || !canDecide(frame, reachedBy(frame, id), 'election-majority'),
+      ),
+  ],
+  [
+    /^(?:There is|The majority has) no leader yet\./,
+    (frame) =>
+      frame.servers.every(
+        ({ id, up, role }) =>
+          !up || role !== 'leader' || !canDecide(frame, reachedBy(frame, id), 'commit-majority'),
+      ),
+  ],
+  [
+    /^(S\d) is the leader in term (\d+)\./,
+    each(({ role, term }, inTerm) => role === 'leader' && term === Number(inTerm)),
+  ],
+  [
+    /^(.+) still leads?, but can commit nothing\./,
+    (frame, ids) => names(ids).every((id) => !canDecide(frame, reachedBy(frame, id), 'commit-majority')),
+  ],
   [/^(S\d) adds (.+) to its log/, each(isPending)],
-  [/^(.+) ha(?:ve|s) written (.+) and/, each(isOnDisk)],
+  [/^(.+) ha(?:ve|s) (.+) too\./, each((one, entry) => placesOf(one, entry).length > 0)],
   [
     /^(S\d) cannot commit (.+)\./,
     each((one, entries) => names(entries).every((entry) => isPending(one, entry))),
@@ -216,15 +261,6 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     ({ cuts }, links) => !names(links).some((link) => isCut(cuts, link)),
   ],
   [
-    /^(.+) removes? (?:(.+) from index|entr\w+) (\d+)\S* to match/,
-    // The leader may have the same command at that index, from another term.
-    (frame, ids, removed = '', index) => {
-      const hasIt = (one: ServerFrame) => placesOf(one, names(removed)[0]).includes(Number(index));
-      const leader = leaderOf(frame);
-      return names(ids).every((id) => !hasIt(server(frame, id)) || !leader || hasIt(leader));
-    },
-  ],
-  [
     /^(C\d) will .+ after its earlier request\./,
     // The earlier request can end in the same microsecond.
     (frame, id) =>
@@ -244,7 +280,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   [/^Nobody has won term \d+, so (.+) become candidates together\./, isCandidate],
   [/^The network is split:/, ({ groups }) => groups !== null],
   [
-    /^(S\d) reaches only (\d+) of \d+ .+, so it cannot commit (.+)\./,
+    /^(S\d) reaches only (\w+) of \w+ .+, so it cannot commit (.+)\./,
     (frame, id = '', count, entry) => {
       const { up, role, configuration } = server(frame, id);
       const reached = configuration.voters.filter(
@@ -255,7 +291,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
         up &&
         role === 'leader' &&
         isPending(server(frame, id), entry) &&
-        reached.length === Number(count) &&
+        inWords(reached.length) === count &&
         isFew
       );
     },
@@ -275,7 +311,7 @@ const isCut = (cuts: Frame['cuts'], link: string): boolean =>
 
 /** Sentences about something that passes and leaves no trace in the state. */
 const PASSING =
-  /one request after another|from term|tries? |settings? changed|was lost|A command |duplicated|ignores|disk stalls|clock jumped|clock is behind|is backed up|missed|vote on|All have voted|aborts|has to wait|cancels the transfer|refuses to change|is told to|the log, but cannot vote|The change to|The voters are/;
+  /to match the leader’s log|One election after another|one request after another|from term|tries? |settings? changed|was lost|A command |duplicated|ignores|disk stalls|clock jumped|clock is behind|is backed up|missed|vote on|All have voted|aborts|has to wait|cancels the transfer|refuses to change|is told to|the log, but cannot vote|The change to|The voters are/;
 
 const isLarger = (part = '', of = ''): boolean =>
   NUMBERS.indexOf(part.toLowerCase()) > NUMBERS.indexOf(of) / 2;
@@ -289,20 +325,19 @@ const sidesWithMajority = (frame: Frame): number => majoritySides(frame).length;
 
 /** Reasons and consequences that leave no trace in the state. */
 const PASSING_ASIDES =
-  /lacks entries|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^That is stale|^Any server may answer|voted no|no decision/;
+  /lacks entries|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so alike|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^That is stale|^Any server may answer|voted no|no decision/;
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [
   [/^(\w+) of (\w+) are a majority\./, (_, part, of) => isLarger(part, of)],
-  [/^With .+, (\w+) of (\w+): a majority\./, (_, part, of) => isLarger(part, of)],
+  [/(\w+) of (\w+) (?:servers are|(?:is|are) left:) still a majority\./, (_, part, of) => isLarger(part, of)],
   [/^(S\d) was the leader\./, each(({ up }) => !up)],
   [/^(S\d) votes for itself\./, each(({ id, up, votedFor }) => !up || votedFor === id)],
-  [/^(S\d) is the leader now\./, each(({ role }) => role === 'leader')],
   [/^(S\d) has already voted/, each(({ votedFor }) => votedFor !== null)],
   [/^(.+) still believes? that/, each(({ role }) => role === 'leader')],
   [/^(?:No majority: )?a rule is off\./i, hasRuleOff],
   [
-    /^Only .+ are left: no majority\./,
+    /^Only .+ left: no majority\./,
     (frame) => {
       const left = frame.servers.filter(({ up }) => up).map(({ id }) => id);
       return !canDecide(frame, left, 'commit-majority', ALL_ON);
@@ -310,7 +345,7 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
   ],
   [/^Round trip: /, ({ settings }) => settings.some(({ target }) => target.startsWith('latency S'))],
   [
-    /^The others are still a majority\./,
+    / left: still a majority\./,
     (frame) =>
       canDecide(
         frame,
@@ -369,8 +404,23 @@ function checkOutcome(frame: Frame): void {
   if (aside !== null) checkAside(frame, aside);
 }
 
+/** The servers had these entries shortly before, and have them no longer. */
+function checkRemoval(session: Session, atUs: number, { names, entries }: Removal): void {
+  const holders = (us: number) => {
+    session.seek(us);
+    const frame = session.frame(1, 1000);
+    const has = (id: string) =>
+      entries.some((gone) =>
+        server(frame, id).log.some(({ index, term }) => index === gone.index && term === gone.term),
+      );
+    return names.filter(has);
+  };
+  expect(holders(atUs)).toEqual([]);
+  expect(holders(atUs - 1)).not.toEqual([]);
+}
+
 /** Checks the sentences of each step against the cluster at its time. */
-function checkSteps(session: Session, steps: readonly Step[]): void {
+function checkSteps(session: Session, steps: readonly StoryStep[]): void {
   for (const step of steps) {
     session.seek(step.atUs);
     const frame = session.frame(1, 1000);
@@ -381,6 +431,7 @@ function checkSteps(session: Session, steps: readonly Step[]): void {
     });
     expect(claims.length > 0 || PASSING.test(step.text), `no test for "${step.text}"`).toBe(true);
     expect(claims, `${step.text} (${step.atUs} µs)`).not.toContain(false);
+    for (const claim of step.claims) if (claim.type === 'removed') checkRemoval(session, step.atUs, claim);
     // "It" is the server or client of the first sentence.
     const name = /[SC]\d/.exec(step.text)?.[0] ?? 'It';
     if (step.aside !== null) checkAside(frame, step.aside.replace(/^It\b/, name));

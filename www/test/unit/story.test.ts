@@ -71,7 +71,7 @@ test('the story goes on with a run that has no end, and follows a command to its
 });
 
 test('a violation is news until the next step that is no caption', () => {
-  const step = { atUs: 0, untilUs: 0, text: '', aside: null };
+  const step = { atUs: 0, untilUs: 0, text: '', aside: null, claims: [] };
   const steps = [
     { ...step, seq: 5, kind: 'elected' },
     { ...step, seq: 9, kind: 'caption' },

@@ -1,0 +1,65 @@
+// What a sentence of the stage claims, as data. Each claim has a sign in the picture, and names what the picture puts in the spotlight.
+
+import type { LogCell, OpOutcome, Role } from '../generated/engine.ts';
+
+type Names = readonly string[];
+
+/** An entry at its place in a log. */
+export type PlacedEntry = Pick<LogCell, 'index' | 'term' | 'text'>;
+
+export type Claim =
+  /** The sentence mentions these servers or clients, and says nothing about their state. */
+  | { readonly type: 'mentions'; readonly names: Names }
+  | { readonly type: 'process'; readonly names: Names; readonly is: 'up' | 'down' | 'paused' }
+  | { readonly type: 'role'; readonly names: Names; readonly is: Role }
+  | { readonly type: 'term'; readonly names: Names; readonly term: number }
+  | { readonly type: 'votedFor'; readonly names: Names; readonly candidate: string }
+  | { readonly type: 'votes'; readonly names: Names; readonly count: number }
+  /** `open`: these servers do not know that the entry is committed. `present` leaves that open. */
+  | {
+      readonly type: 'entry';
+      readonly names: Names;
+      readonly index: number;
+      readonly is: 'present' | 'open' | 'committed';
+    }
+  | { readonly type: 'lacks'; readonly names: Names; readonly index: number }
+  | { readonly type: 'removed'; readonly names: Names; readonly entries: readonly PlacedEntry[] }
+  | { readonly type: 'sameLogs'; readonly names: Names }
+  | { readonly type: 'nextIndex'; readonly names: Names }
+  /** These servers have a value of the key, which a later write may have replaced. */
+  | { readonly type: 'value'; readonly names: Names; readonly key: string }
+  | { readonly type: 'lease'; readonly names: Names }
+  | { readonly type: 'client'; readonly names: Names; readonly is: OpOutcome }
+  /** These servers or clients have sent something that is still on its way, or was just lost. */
+  | { readonly type: 'sends'; readonly names: Names }
+  /** The network separates these servers from the others. Without names, it separates nobody. */
+  | { readonly type: 'apart'; readonly names: Names };
+
+/** What a story can leave out of the picture until it has named it. */
+export type Thing = 'clients' | 'logs' | 'timers' | 'terms';
+
+/** One or two short sentences, and what they claim. */
+export interface Statement {
+  /** What happens. */
+  readonly text: string;
+  /** What follows from it, or why it happens. */
+  readonly aside?: string | null;
+  /** Without claims, the sentences are about the whole picture. */
+  readonly claims?: readonly Claim[];
+  readonly unnamed?: readonly Thing[];
+}
+
+/** The servers and clients that these claims are about. */
+export const subjectsOf = (claims: readonly Claim[]): string[] => [
+  ...new Set(
+    claims.flatMap((claim) => [...claim.names, ...(claim.type === 'votedFor' ? [claim.candidate] : [])]),
+  ),
+];
+
+export const mentions = (...names: Names): Claim => ({ type: 'mentions', names });
+
+/** These servers have this role, and perhaps this term. */
+export const hasRole = (names: Names, is: Role, term?: number): Claim[] => [
+  { type: 'role', names, is },
+  ...(term === undefined ? [] : [{ type: 'term', names, term } as const]),
+];

@@ -1,0 +1,91 @@
+// Tells what befalls servers: they crash, pause, lose their disks, and come back.
+
+import type { Event, TraceEvent } from '../../generated/engine.ts';
+import { mentions } from '../claims.ts';
+import { capitalized, list, serverName, verb } from '../format.ts';
+import type { Narration, Say } from './narration.ts';
+
+type Words = readonly [afterOneName: string, afterSeveral: string, isThen?: 'up' | 'down' | 'paused'];
+
+const MISHAPS = {
+  Crashed: [' crashed', ' crashed', 'down'],
+  PoweredOff: [' lost power', ' lost power', 'down'],
+  Restarted: [' restarted', ' restarted', 'up'],
+  Paused: [' is paused', ' are paused', 'paused'],
+  Frozen: ['’s machine freezes, and its clock with it', ' freeze, and their clocks with them', 'paused'],
+  Resumed: [' resumed', ' resumed', 'up'],
+  DiskFull: ['’s disk is full, so a write failed', ' have full disks, so their writes failed'],
+  Wiped: [' gets an empty disk', ' get empty disks'],
+  BackedUp: ['’s disk is backed up', ' have their disks backed up'],
+  BackupRestored: [' gets an older copy of its disk', ' get older copies of their disks'],
+} as const satisfies Readonly<Record<string, Words>>;
+
+type Mishap = keyof typeof MISHAPS;
+
+export class Mishaps {
+  readonly #story: Narration;
+
+  constructor(story: Narration) {
+    this.#story = story;
+  }
+
+  read(traceEvent: TraceEvent): void {
+    const { event } = traceEvent;
+    switch (event.type) {
+      case 'Crashed':
+      case 'PoweredOff':
+        // A server that restarts in the same moment is told by what happens to it in between.
+        if (![...this.#story.rest(traceEvent)].some(restarts(event.server)))
+          this.#befalls(traceEvent, event, (names) => this.#afterLossOf(names));
+        break;
+      case 'Restarted':
+      case 'Paused': // with a cause, its machine froze
+        if (traceEvent.cause === null) this.#befalls(traceEvent, event);
+        break;
+      case 'Frozen':
+      case 'BackedUp':
+      case 'BackupRestored':
+      case 'Resumed':
+      case 'DiskFull':
+      case 'Wiped':
+        this.#befalls(traceEvent, event);
+        break;
+    }
+  }
+
+  /** Tells what befalls a server. The same for several servers becomes one step. */
+  #befalls(
+    traceEvent: TraceEvent,
+    { type, server }: Extract<Event, { type: Mishap }>,
+    aside: (names: readonly string[]) => string | null = () => null,
+  ): void {
+    const [ofOne, ofSeveral, is] = MISHAPS[type];
+    const say: Say = (names) => ({
+      text: `${list(names)}${verb(names, ofOne, ofSeveral)}.`,
+      aside: aside(names),
+      claims: [is ? { type: 'process', names, is } : mentions(...names)],
+    });
+    this.#story.tell(traceEvent, 'incident', [serverName(server)], say, { topic: type });
+  }
+
+  /** What the loss of these servers means for the others. */
+  #afterLossOf(names: readonly string[]): string | null {
+    const { cluster, script } = this.#story;
+    const left = cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
+    if (left.length === 0 || !cluster.isRaft) return null;
+    const are = `${cluster.share(left)} ${verb(left, 'is', 'are')} left`;
+    if (!cluster.canDecide(left)) return `Only ${are}: no majority.`;
+    const newest = Math.max(...cluster.servers.map(({ role, term }) => (role === 'leader' ? term : 0)));
+    const leader = cluster.servers.find(
+      ({ name, role, term }) => names.includes(name) && role === 'leader' && term === newest,
+    );
+    const led = leader && `${verb(names, 'It', leader.name)} was the leader.`;
+    const isNews = script.isOpen && cluster.groups.length === 0;
+    return [led, isNews && `${capitalized(are)}: still a majority.`].filter(Boolean).join(' ') || null;
+  }
+}
+
+const restarts =
+  (id: number) =>
+  (event: Event): boolean =>
+    event.type === 'Restarted' && event.server === id;

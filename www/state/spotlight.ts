@@ -1,0 +1,27 @@
+// Turns the claims of a sentence into what its picture must show.
+
+import type { Spotlight } from '../diagrams/spotlight.ts';
+import { type Claim, type Statement, subjectsOf } from '../explain/claims.ts';
+
+export function spotlightOf({ claims = [], unnamed = [] }: Statement): Spotlight {
+  const all = <T extends Claim['type']>(type: T) =>
+    claims.filter((claim): claim is Extract<Claim, { type: T }> => claim.type === type);
+  const removed = all('removed').flatMap(({ names, entries }) =>
+    names.flatMap((server) => entries.map((entry) => ({ ...entry, server }))),
+  );
+  // What has taken the place of a removed entry is a subject too.
+  const places = [...all('entry'), ...removed.map(({ server, index }) => ({ names: [server], index }))];
+  const [value] = all('value');
+  return {
+    names: subjectsOf(claims),
+    unnamed,
+    removed,
+    votesOf: all('votes').flatMap(({ names }) => names),
+    nextIndexOf: all('nextIndex').flatMap(({ names }) => names),
+    hasLeases: all('lease').length > 0,
+    ...(value && { key: value.key }),
+    ...(places.length > 0 && {
+      entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)),
+    }),
+  };
+}

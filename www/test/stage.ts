@@ -1,0 +1,49 @@
+// The stage without a screen, for unit tests: its controls, what it says, and what it draws.
+
+import { expect } from 'vitest';
+import { actionOf, isPossible, type MainAction, mainActions } from '../panels/selection-actions.ts';
+import { sentenceOf } from '../panels/stage/sentence.ts';
+import { ViewModelBuilder } from '../state/view-model.ts';
+import { unrenderedPage } from './unrendered-page.ts';
+
+/** Opens a scenario at a time. `onStep` is called at each step that `watch` comes to. */
+export function stage(text: string, atUs: number, onStep = () => {}) {
+  const page = unrenderedPage();
+  page.dispatch({ type: 'viewChosen', view: 'stage' });
+  page.dispatch({ type: 'scenarioApplied', text });
+  page.dispatch({ type: 'scrubbed', atUs });
+  const builder = new ViewModelBuilder(page.session());
+  const view = () => {
+    builder.invalidateAll();
+    return builder.build(page.state(), page.effects.undoable);
+  };
+  const sentence = () => {
+    const { text, aside } = sentenceOf(view());
+    return `${text} ${aside ?? ''}`.trim();
+  };
+  /** Plays from step to step until the stage stands still, or for this many steps. Returns what it has said. */
+  const watch = (most = Number.POSITIVE_INFINITY) => {
+    const said = [sentence()];
+    onStep();
+    for (let frames = 0; page.state().playing && said.length < most; frames += 1) {
+      expect(frames, said.join('\n')).toBeLessThan(300);
+      const { steps = [], at = 0, restUs = null } = view().story ?? {};
+      const atUs = steps[at + 1]?.atUs ?? restUs ?? page.frame().scenarioEndUs ?? page.state().atUs + 1;
+      page.dispatch({ type: 'ticked', atUs, rests: atUs === (restUs ?? page.frame().scenarioEndUs) });
+      if (sentence() === said.at(-1)) continue;
+      said.push(sentence());
+      onStep();
+    }
+    return said;
+  };
+  const labels = () =>
+    Object.values(mainActions(page.frame()))
+      .filter(isPossible)
+      .map(({ label }) => label);
+  const press = (name: MainAction, most?: number) => {
+    page.dispatch(actionOf(mainActions(page.frame())[name]));
+    return watch(most);
+  };
+  const give = (line: string) => page.dispatch({ type: 'commandGiven', line });
+  return { ...page, view, sentence, watch, labels, press, give };
+}
