@@ -12,15 +12,18 @@ export default defineConfig({
   projects: [
     // `npm test`: each main way through the product once.
     { name: 'main', testDir: 'www/test/browser', grep: /@main/ },
-    // All tests that hold for both builds.
-    { name: 'tests', testDir: 'www/test/browser', testIgnore: 'draft.spec.ts' },
+    // The others. A sweep repeats the main ones, and adds those with @slow, which repeat what a quicker test checks.
+    {
+      name: 'tests',
+      testDir: 'www/test/browser',
+      testIgnore: 'draft.spec.ts',
+      ...(!process.env.SWEEP && { grepInvert: /@slow|@main/ }),
+    },
     // The website with the earlier releases, as it is published.
     { name: 'website', testDir: 'www/test/website' },
     // No test: `npm run gallery` takes screenshots.
     { name: 'gallery', testDir: 'www/test/gallery', testMatch: 'screens.ts' },
   ],
-  // A test with the tag @slow repeats what a quicker test checks. Only a sweep runs it.
-  ...(!process.env.SWEEP && { grepInvert: /@slow/ }),
   outputDir: 'test-results',
   forbidOnly: Boolean(process.env.CI),
   fullyParallel: true,

@@ -6,7 +6,7 @@ import { installAndCompile } from './build.mjs';
 import { DRAFT } from './builds.mjs';
 import { one, printTotal, without } from './counts.mjs';
 import { requireRust } from './rust.mjs';
-import { ask, npmBin, run, runQuietly, Stop, say, which } from './shell.mjs';
+import { allSettled, ask, npmBin, run, runQuietly, Stop, say, which } from './shell.mjs';
 
 /** @import { Count } from './counts.mjs' */
 
@@ -37,6 +37,14 @@ const CHECKS = {
   'Licences of npm packages': npmLicences,
   'Licences and bans of crates': () => licences('.'),
   'Licences and bans of xtask': () => licences('xtask'),
+};
+
+/**
+ * These often wait for one crate, so the others run beside them.
+ *
+ * @type {Record<string, () => Promise<Count>>}
+ */
+const COMPILING_CHECKS = {
   'Rust lints': () => lints('.'),
   'Rust lints of xtask': () => lints('xtask'),
   'Rust documentation': () => cargo(['doc', '--no-deps', '--locked'], { RUSTDOCFLAGS: '-D warnings' }),
@@ -47,12 +55,17 @@ export async function check() {
   requireRust();
   await requireComponents();
   await installAndCompile(DRAFT); // TypeScript reads the types of the bindings
+  printTotal((await allSettled([CHECKS, COMPILING_CHECKS].map(inTurn))).flat());
+}
+
+/** @param {Record<string, () => Promise<Count>>} checks */
+async function inTurn(checks) {
   const counts = [];
-  for (const [name, check] of Object.entries(CHECKS)) {
+  for (const [name, check] of Object.entries(checks)) {
     say(name);
     counts.push(await check());
   }
-  printTotal(counts);
+  return counts;
 }
 
 /** @type {(args: string[], env?: Record<string, string>) => Promise<Count>} */

@@ -74,16 +74,10 @@ function failure(error) {
   return [one(false)];
 }
 
-/** Both builds give the recorded fingerprints of all scenarios and programs, and those of the native engine for random scenarios. */
+/** The published build gives the recorded fingerprints, and those of the native engine for random scenarios. `npm test` shows the same of the draft. */
 async function builds() {
-  const counts = [];
-  await compileRustTests();
-  for (const build of [DRAFT, PUBLISHED]) {
-    await installAndCompile(build);
-    say(`The fingerprints of the profile "${build.profile}"`);
-    counts.push(await unitTests(['unit/wasm.test', 'unit/own-programs.test']), await sameAsNative());
-  }
-  return counts;
+  await allSettled([compileRustTests(), installAndCompile(PUBLISHED)]);
+  return allSettled([unitTests(['unit/wasm.test', 'unit/own-programs.test']), sameAsNative()]);
 }
 
 /**
