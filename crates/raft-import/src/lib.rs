@@ -1,13 +1,14 @@
 //! Reads what other implementations of Raft print about themselves, one line of JSON after each step, as the events of this
 //! project. So the same checks judge them. `docs/TRACES.md` describes the lines.
 //!
-//! The way of a line:
+//! A [`Reader`] takes each line through four steps. Each step has a folder:
 //!
-//! 1. `text`, `unwrap` and `scan` find it in the output, and `simple` or `etcd` reads its fields.
-//! 2. `program` gives it to the `transcript` of its test, which keeps it as a `row`.
-//! 3. When the test has ended, `reading` finds out what the rows mean: `roles`, `lives`, `moments`, `style` and `order`.
-//! 4. `cluster` turns the rows into the events of a `run`. `judge`, `state_rules` and `reads` check them, and `ending` describes a failure.
-//! 5. `recording` turns the run into what the page shows.
+//! 1. `lines` finds the line in the output of a program, reads its fields, and keeps it with the other lines of its test.
+//! 2. `clusters` begins when the test has ended. It finds out what the lines mean, and replays them as the events of each cluster.
+//! 3. `rules` checks the states and the events.
+//! 4. `verdict` has the result for each cluster: a [`Run`] with its findings.
+//!
+//! `recording` turns a run into what the page shows.
 //!
 //! ```
 //! let mut reader = raft_import::Reader::default();
@@ -19,45 +20,13 @@
 //! ```
 #![forbid(unsafe_code)]
 
-mod cluster;
-mod contradiction;
-mod coverage;
-mod ending;
-mod entries;
-mod error;
-mod etcd;
-mod failure;
-mod finding;
-mod judge;
-mod lengths;
-mod line;
-mod lists;
-mod lives;
-mod marker;
-mod messages;
-mod moments;
-mod object;
+mod clusters;
+mod lines;
 mod options;
-mod order;
-mod program;
+mod questions;
 mod reader;
-mod reading;
-mod reads;
 mod recording;
-mod roles;
-mod row;
-mod run;
-mod scan;
-mod server;
-mod simple;
-mod simulation;
-mod state_rules;
-mod style;
-mod summary;
-mod text;
-mod together;
-mod transcript;
-mod unwrap;
+mod rules;
 mod verdict;
 
 // The files in `tests/` run in the program of the unit tests.
@@ -67,18 +36,17 @@ extern crate self as raft_import;
 #[path = "../tests/all.rs"]
 mod tests;
 
-pub use coverage::Coverage;
-pub use ending::Ending;
-pub use error::LineError;
-pub use failure::TestFailure;
-pub use finding::{Check, Finding};
+pub use lines::error::LineError;
+pub use lines::failed_test::TestFailure;
+pub use lines::split::{Lines, MOST_BYTES, TooLarge};
 pub use options::Options;
+pub use questions::{Answer, Answers, NoAnswer, Question};
 pub use reader::Reader;
 pub use recording::{Recorder, Recordings};
-pub use run::{BrokenLine, Run, Source, Step};
-pub use simulation::{FateKind, Fault, MessageFate, Simulation};
-pub use state_rules::{Observed, StateRules};
-pub use style::{Answer, Answers, NoAnswer, Question};
-pub use summary::Summary;
-pub use text::{Lines, MOST_BYTES, TooLarge};
+pub use rules::state_rules::{Observed, StateRules};
 pub use verdict::Verdict;
+pub use verdict::coverage::Coverage;
+pub use verdict::finding::{Check, Finding};
+pub use verdict::run::{BrokenLine, Ending, Run, Source, Step};
+pub use verdict::simulation::{FateKind, Fault, MessageFate, Simulation};
+pub use verdict::summary::Summary;

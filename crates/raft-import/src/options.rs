@@ -1,6 +1,6 @@
 //! What the caller knows about the input.
 
-use crate::style::Answers;
+use crate::questions::Answers;
 
 /// How the input is read.
 #[derive(Clone, Debug, Default)]

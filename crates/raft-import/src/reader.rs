@@ -1,18 +1,18 @@
 //! Reads the output of programs line by line, and turns each test into runs as soon as it has ended.
 
-use crate::error::LineError;
-use crate::failure::TestFailure;
-use crate::line::Line;
-use crate::object::Object;
+use crate::clusters::interpret::Reading;
+use crate::clusters::join_files;
+use crate::lines::error::LineError;
+use crate::lines::failed_test::TestFailure;
+use crate::lines::json::Object;
+use crate::lines::line::Line;
+use crate::lines::row::Names;
+use crate::lines::scan::{Item, scan};
+use crate::lines::test_program::Program;
+use crate::lines::transcript::Transcript;
+use crate::lines::unwrap::{Indented, Reported};
 use crate::options::Options;
-use crate::program::Program;
-use crate::reading::Reading;
-use crate::row::Names;
-use crate::run::{BrokenLine, Run, Source};
-use crate::scan::{Item, scan};
-use crate::together;
-use crate::transcript::Transcript;
-use crate::unwrap::{Indented, Reported};
+use crate::verdict::run::{BrokenLine, Run, Source};
 use std::collections::BTreeMap;
 use std::mem;
 
@@ -105,7 +105,7 @@ impl Reader {
         self.end_file();
         let transcripts = self.alone.iter_mut().map(|(_, transcript)| transcript);
         (self.reading).name_roles(transcripts.collect(), &self.shared.options.answers);
-        for (sources, transcript) in together::join(mem::take(&mut self.alone)) {
+        for (sources, transcript) in join_files::join(mem::take(&mut self.alone)) {
             self.judge(&sources, transcript);
         }
     }

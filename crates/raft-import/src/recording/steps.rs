@@ -2,8 +2,8 @@
 
 use super::logs::Logs;
 use super::names::{Name, Names};
-use crate::run::{Run, server_of};
-use crate::simulation::{MessageFate, Simulation};
+use crate::verdict::run::{Run, server_of};
+use crate::verdict::simulation::{MessageFate, Simulation};
 use raft_core::{Body, NodeId, Note, Role};
 use raft_trace::{Event, MessageId, Packet, PacketKind, Seq, TraceEvent};
 use serde::Serialize;

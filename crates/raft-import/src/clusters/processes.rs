@@ -1,0 +1,129 @@
+//! Follows the processes of servers through a test: which ones are killed, and where a new cluster begins.
+
+use crate::lines::row::{Fate, List, Name, Row, RowLog, RowState, Writer, neighbours};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Marks the rows of processes that a newer one has replaced. They may go on printing.
+pub(crate) fn mark_killed(rows: &mut [Row]) {
+    let with_process = rows.iter().enumerate().filter(|(_, row)| row.process.is_some());
+    let mut last_rows = BTreeMap::new();
+    last_rows.extend(with_process.map(|(place, row)| (row.writer(), place)));
+    let mut running: BTreeMap<Name, (Writer, u64)> = BTreeMap::new();
+    let mut killed = BTreeSet::new();
+    for (place, row) in rows.iter_mut().enumerate() {
+        if row.process.is_none() || row.fate == Fate::Killed {
+            continue;
+        }
+        let (writer, term) = running.entry(row.server).or_insert((row.writer(), 0));
+        // A new process can have the address of one that is gone. Then the process before it prints no more.
+        let takes_over = |state: &RowState| {
+            state.term == 0 || state.is_fresh() && state.term >= *term && last_rows[writer] < place
+        };
+        if killed.contains(&row.writer()) && !(row.started || row.state.as_ref().is_some_and(takes_over)) {
+            row.fate = Fate::Killed;
+            continue;
+        }
+        if *writer != row.writer() {
+            killed.remove(&row.writer());
+            killed.insert(std::mem::replace(writer, row.writer()));
+        }
+        *term = row.state.as_ref().map_or(*term, |state| state.term);
+    }
+}
+
+/// Marks the rows that a server prints after a restart, before it has read its disk.
+pub(crate) fn mark_unread_disks(rows: &mut [Row]) {
+    let near = neighbours(rows);
+    let live = |rows: &[Row], place: usize| rows[place].live().map(|state| state.term);
+    for (first, [before, _]) in near.iter().enumerate() {
+        let before = before.map(|place| place as usize);
+        let Some(before) =
+            before.filter(|before| live(rows, *before) > Some(0) && live(rows, first) == Some(0))
+        else {
+            continue;
+        };
+        let following = std::iter::successors(Some(first), |place| Some(near[*place][1]? as usize));
+        let empty: Vec<usize> = following
+            .take_while(|place| live(rows, *place) == Some(0))
+            .collect();
+        let Some(read) = empty.last().and_then(|last| near[*last][1]) else {
+            continue;
+        };
+        if rows[before]
+            .live()
+            .zip(rows[read as usize].live())
+            .is_some_and(is_restored)
+        {
+            for place in empty {
+                rows[place].fate = Fate::NoState;
+                rows[read as usize].started |= rows[place].started;
+            }
+        }
+    }
+}
+
+/// Whether a state is what a server saved before. An empty log does not tell, because a new cluster has that too.
+fn is_restored((before, after): (&RowState, &RowState)) -> bool {
+    let end = |state: &RowState| state.list().map(|list: &List| (list.bounds.base, list.len()));
+    let has_entries = end(before).is_some_and(|(base, length)| base > 0 || length > 1);
+    has_entries
+        && after.is_fresh()
+        && (before.term, before.vote, end(before)) == (after.term, after.vote, end(after))
+}
+
+/// The positions at which a new cluster may begin: two servers that had a state start with an empty disk, one after the other.
+pub(crate) fn new_clusters(rows: &[Row]) -> Vec<usize> {
+    let mut found = Vec::new();
+    let mut with_state = BTreeSet::new();
+    // The first row of a server with an empty disk, if no other server has printed since.
+    let mut first: Option<(usize, Name)> = None;
+    for (place, row) in rows
+        .iter()
+        .enumerate()
+        .filter(|(_, row)| row.fate == Fate::Judged)
+    {
+        let (is_empty, has_state) = match &row.state {
+            // After a restart, etcd/raft prints term 0 until it has read its disk.
+            Some(RowState {
+                log: RowLog::Length(length),
+                term,
+                ..
+            }) => (*term == 0 && *length == 0, *length > 0),
+            Some(state) => (state.term == 0, state.term > 0),
+            None => (false, false),
+        };
+        let starts_anew = is_empty && with_state.remove(&row.server);
+        match first {
+            Some((_, server)) if server == row.server => {}
+            Some((start, server)) if starts_anew => {
+                found.push(start);
+                with_state.retain(|other| *other == server);
+                first = None;
+            }
+            _ => first = starts_anew.then_some((place, row.server)),
+        }
+        if has_state {
+            with_state.insert(row.server);
+        }
+    }
+    found
+}
+
+/// Lets new clusters begin at these positions. The processes of the cluster before may still print.
+pub(crate) fn split(rows: &mut [Row], starts: &[usize]) {
+    starts.iter().for_each(|start| rows[*start].begins_cluster = true);
+    let (mut earlier, mut current) = (BTreeSet::new(), BTreeSet::new());
+    for row in rows {
+        if row.begins_cluster {
+            earlier.extend(std::mem::take(&mut current));
+        }
+        if row.started || row.state.as_ref().is_some_and(|state| state.term == 0) {
+            earlier.remove(&row.writer());
+        }
+        if earlier.contains(&row.writer()) {
+            row.fate = Fate::Killed;
+        } else if row.process.is_some() {
+            current.insert(row.writer());
+        }
+    }
+}

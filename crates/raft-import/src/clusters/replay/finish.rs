@@ -1,0 +1,142 @@
+//! Ends a cluster: numbers its events, judges them, and says what was checked.
+
+use super::Cluster;
+use crate::clusters::observations::Moment;
+use crate::clusters::server::Server;
+use crate::verdict::coverage::{Coverage, Shown};
+use crate::verdict::finding::{Check, Finding};
+use crate::verdict::run::{Ending, Run};
+use crate::verdict::words::label;
+use raft_trace::{Event, LostBecause, Property, Seq, StepRule, WorldTime};
+use std::mem;
+
+impl Cluster<'_> {
+    /// The cluster as it is now.
+    pub(crate) fn ending(&self) -> Ending {
+        let is_one_file = self.context.sources.len() == 1;
+        let moment = Moment {
+            servers: &self.servers,
+            led: self.led,
+            now: self.began.filter(|_| is_one_file).map(|_| self.now),
+            lines: if is_one_file { self.steps } else { 0 },
+            shows_roles: self.context.shows_roles,
+            shows_logs: self.logs_until.is_none() && self.shows_logs() && self.without_log().is_none(),
+            shows_commits: self.shows_commits,
+        };
+        moment.ending()
+    }
+
+    fn shows_logs(&self) -> bool {
+        self.servers.iter().any(|server| server.shows_log)
+    }
+
+    /// A server whose log matters, and that has never printed it.
+    fn without_log(&self) -> Option<&Server> {
+        self.servers
+            .iter()
+            .find(|server| server.needs_log && !server.shows_log)
+    }
+
+    /// The whole run.
+    pub(crate) fn finish(mut self) -> Run {
+        let mut run = Run::default();
+        if let Some(name) = self.without_log().map(|server| label(&server.name)) {
+            self.logs_until = Some(0);
+            self.gap = self.shows_logs().then(|| {
+                format!("{name} does not print its log. So only terms, leaders, votes and commit indices are judged. Let every server print `log`.")
+            });
+        }
+        self.gap.take().into_iter().for_each(|gap| run.add_gap(gap));
+        run.notes
+            .extend(self.remarks.drain(..).map(|(_, sentence)| sentence));
+        run.coverage = Coverage::of(|shown| self.shows(shown));
+        let is_missing = |field: &Shown| !self.shows(*field) && (*field != Shown::Logs || !self.shows_logs());
+        run.missing = [Shown::Votes, Shown::Commits, Shown::Logs]
+            .into_iter()
+            .filter(is_missing)
+            .collect();
+        let servers = self.servers.len() as u32; // at most `MOST_SERVERS`
+        let mut findings = mem::take(&mut self.rules).finish(servers);
+        findings.extend(self.reads.stale.take());
+        findings.retain(|found| run.coverage.checked.contains(&found.check));
+        findings.extend(self.lost.take());
+        let mut run = Run {
+            servers: self.servers.drain(..).map(|server| server.name).collect(),
+            steps: self.steps,
+            skipped: self.skipped,
+            sources: self.context.sources.into(),
+            broken: mem::take(&mut self.broken),
+            services: mem::take(&mut self.services),
+            has_real_votes: self.is_etcd,
+            is_simulated: self.context.is_simulated,
+            has_times: self.began.is_some(),
+            messages: mem::take(&mut self.messages.details),
+            ..run
+        };
+        self.number_events(&mut run, &mut findings);
+        run.findings = merged(&run, findings);
+        run
+    }
+
+    fn shows(&self, shown: Shown) -> bool {
+        match shown {
+            Shown::Roles => self.context.shows_roles,
+            Shown::Votes => self.shows_votes,
+            Shown::Commits => self.shows_commits,
+            Shown::Logs => self.shows_logs() && self.logs_until != Some(0),
+            Shown::Majorities => {
+                self.servers.len() > 2 || self.servers.iter().any(|server| !server.voters.is_empty())
+            }
+            Shown::Reads => self.reads.has_answers,
+            Shown::Order => self.context.is_ordered,
+        }
+    }
+
+    /// Moves the events to the run, and adds the loss of each message that nobody received. So the findings get new positions.
+    fn number_events(self, run: &mut Run, findings: &mut [Finding]) {
+        let servers = run.servers.len() as u32; // at most `MOST_SERVERS`
+        let began = Event::Began {
+            servers,
+            voters: servers,
+            clients: 0,
+        };
+        let first = self.events.first().map_or(self.line, |(line, ..)| *line);
+        let lost = self.messages.lost();
+        run.events.reserve_exact(1 + self.events.len() + lost.len());
+        run.push(first, WorldTime(0), began);
+        for (place, (line, at, event)) in self.events.into_iter().enumerate() {
+            run.push(line, at, event);
+            if let Some(&message) = lost.get(&place) {
+                let because = LostBecause::Loss;
+                run.push(line, at, Event::Lost { message, because });
+            }
+        }
+        let moved = |place: usize| Seq((1 + place + lost.range(..place).count()) as u32); // there are fewer events
+        run.logs_until = self.logs_until.map(moved);
+        for found in findings {
+            found.seq = moved(found.seq.0 as usize);
+            found.contradicts = found.contradicts.map(|seq| moved(seq.0 as usize));
+        }
+    }
+}
+
+/// The violations of properties and these other findings, in order. In one line, a property comes before a step rule.
+fn merged(run: &Run, others: Vec<Finding>) -> Vec<Finding> {
+    let violations = run.judge();
+    let needs_roles = |found: &Finding| found.check == Check::Property(Property::OneVotePerTerm);
+    let mut findings: Vec<Finding> = violations
+        .iter()
+        .map(|violation| run.finding(violation))
+        .collect();
+    findings.retain(|found| !needs_roles(found) || run.coverage.checked.contains(&found.check));
+    for other in others {
+        let line = run.number_of(other.seq);
+        let is_in_line = |found: &&Finding| run.number_of(found.seq) == line;
+        let says_the_same = other.check == Check::Step(StepRule::VoteStands)
+            && findings.iter().filter(is_in_line).any(needs_roles);
+        if !says_the_same {
+            findings.insert(findings.partition_point(|found| found.seq <= other.seq), other);
+        }
+    }
+    findings
+}

@@ -1,0 +1,150 @@
+//! Recognises restarts, and says what a server has lost in one.
+
+use super::{Cluster, id};
+use crate::lines::row::{Row, RowLog, RowState};
+use crate::verdict::finding::{Check, Finding};
+use crate::verdict::words::label;
+use raft_core::{NodeId, Role};
+use raft_trace::{Event, Property, Seq};
+
+/// The entry with the highest index that any server has committed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Committed {
+    pub(super) index: u64,
+    pub(super) term: u64,
+    pub(super) seq: Seq,
+}
+
+/// What a server must keep in a restart.
+pub(super) struct Saved {
+    term: u64,
+    vote: Option<NodeId>,
+    has_committed_entry: bool,
+}
+
+/// A kind of note. Only the first one of each kind is made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Remark {
+    SilentRestart,
+    EmptyDisk,
+    LostTerm,
+    LostVote,
+}
+
+impl Cluster<'_> {
+    /// Finds out whether the server has restarted before this row.
+    pub(super) fn restart(&mut self, at: usize, row: &Row, state: &RowState) {
+        let super::Context { style, names, .. } = self.context;
+        // A new process can have the address of the one before it.
+        let is_id = |process| !names.text(process).starts_with("0x");
+        self.announces |= row.started || row.process.is_some_and(is_id);
+        let base = state.list().and_then(|list| style.base(&list.bounds));
+        let base = base.map_or(0, |(index, _)| index);
+        let server = &mut self.servers[at];
+        let before = row.process.and_then(|process| server.process.replace(process));
+        let is_other = before.is_some() && before != row.process;
+        let wiped = state.term == 0
+            && match state.log {
+                // After a restart, etcd/raft prints term 0 until it has read its disk.
+                RowLog::Length(length) => length == 0 && !server.log.is_empty(),
+                _ => server.term > 0,
+            };
+        // In a correct server, only a restart sets the commit index back, to the end of the snapshot.
+        let falls = |commit| commit < server.commit && commit <= base;
+        let silently = !self.announces
+            && !is_other
+            && state.role() != Role::Leader
+            && style.commit(state).is_some_and(falls);
+        if !server.seen || !(row.started || is_other || wiped || silently) {
+            return;
+        }
+        self.saved = Some(self.saved_by(at));
+        let server = &mut self.servers[at];
+        if wiped {
+            server.lose_disk();
+        }
+        (server.role, server.commit, server.offer) = (Role::Follower, 0, None);
+        (server.listed, server.has_restarted) = (None, true);
+        let server = id(at);
+        self.push(Event::Crashed { server });
+        if wiped {
+            self.push(Event::Wiped { server });
+        }
+        self.push(Event::Restarted { server });
+        if wiped {
+            let who = if self.context.is_simulated {
+                "scenario"
+            } else {
+                "test"
+            };
+            self.remark(Remark::EmptyDisk, at, |name| {
+                format!("{name} starts again with term 0. Unless the {who} has replaced its disk, it has not saved its state (Figure 2).")
+            });
+        } else if silently {
+            self.remark(Remark::SilentRestart, at, |name| {
+                format!("the commit index of {name} falls to {base}, as after a restart. Print `started` at each start to have this checked.")
+            });
+        }
+    }
+
+    fn saved_by(&self, at: usize) -> Saved {
+        let server = &self.servers[at];
+        Saved {
+            term: server.term,
+            vote: server.vote,
+            has_committed_entry: self.has_committed_entry(at),
+        }
+    }
+
+    fn has_committed_entry(&self, at: usize) -> bool {
+        self.committed.is_some_and(|Committed { index, term, .. }| {
+            (self.servers[at].log.get(index - 1)).is_some_and(|entry| entry.term.0 == term)
+        })
+    }
+
+    /// Compares the first state after a restart with the last one before it.
+    pub(super) fn check_losses(&mut self, at: usize, saved: &Saved) {
+        let (term, vote) = (self.servers[at].term, self.servers[at].vote);
+        if term > 0 && term < saved.term {
+            self.remark(Remark::LostTerm, at, |name| {
+                let before = saved.term;
+                format!("the term of {name} falls from {before} to {term} in a restart. That is a bug if another server had heard of term {before} from it (Figure 2).")
+            });
+        } else if term == saved.term && saved.vote.is_some() && vote.is_none() {
+            self.remark(Remark::LostVote, at, |name| {
+                format!("{name} loses its vote of term {term} in a restart. That is a bug if the candidate had got it (Figure 2).")
+            });
+        }
+        let Some(Committed { index, seq, .. }) = self.committed.filter(|_| saved.has_committed_entry) else {
+            return;
+        };
+        // A server that has not printed its log since the commit may have the entry.
+        let lacks = |other: usize| {
+            !self.has_committed_entry(other) && self.servers[other].log_shown_at > seq.0 as usize
+        };
+        let is_known = self.logs_until.is_none() && self.servers.len() > 1 && self.context.sources.len() == 1;
+        if is_known && self.lost.is_none() && (0..self.servers.len()).all(lacks) {
+            let server = id(at);
+            let why = format!(
+                "{server} lost the committed entry {index} in a restart, and no other server has it."
+            );
+            self.lost = Some(Finding {
+                contradicts: Some(seq),
+                index: Some(index),
+                ..Finding::new(
+                    Check::Property(Property::Durability),
+                    self.last_seq(),
+                    server,
+                    why,
+                )
+            });
+        }
+    }
+
+    fn remark(&mut self, kind: Remark, at: usize, words: impl FnOnce(String) -> String) {
+        if !self.remarks.iter().any(|(known, _)| *known == kind) {
+            let sentence = format!("In {}, {}", self.place(), words(label(&self.servers[at].name)));
+            self.remarks.push((kind, sentence));
+        }
+    }
+}

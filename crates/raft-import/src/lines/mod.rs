@@ -1,0 +1,21 @@
+//! Step 1: from the output of programs to a transcript of each test.
+//!
+//! * `split` cuts bytes into lines, and `unwrap` joins what Docker or `go test -json` has cut up.
+//! * `scan` finds the JSON in a line. `simple_format` or `etcd_format` reads its fields into a `line`.
+//! * `test_program` follows which test runs, by each `test_marker`. It gives the line to the `transcript` of that test.
+//! * The transcript keeps the line as a `row`. Of a log, a row keeps only the `log_change`.
+
+pub(crate) mod error;
+mod etcd_format;
+pub(crate) mod failed_test;
+pub(crate) mod json;
+pub(crate) mod line;
+pub(crate) mod log_change;
+pub(crate) mod row;
+pub(crate) mod scan;
+mod simple_format;
+pub(crate) mod split;
+mod test_marker;
+pub(crate) mod test_program;
+pub(crate) mod transcript;
+pub(crate) mod unwrap;

@@ -1,0 +1,222 @@
+//! Collects the lines of one test.
+
+use super::error::LineError;
+use super::failed_test::TestFailure;
+use super::json::{Object, shown};
+use super::line::{Line, Logged, PrintedRole, State};
+use super::log_change::Printed;
+use super::row::{Fate, List, Name, Names, Row, RowLog, RowState, Writer};
+use super::simple_format;
+use raft_core::{Payload, Role};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// So many lines of a test are searched for unknown fields, and so many names are kept.
+const SEARCHED: usize = 200;
+const MOST_UNKNOWN: usize = 20;
+
+/// The lines of one test, or of one cluster that names itself.
+#[derive(Debug, Default)]
+pub(crate) struct Transcript {
+    pub(crate) name: Option<String>,
+    pub(crate) rows: Vec<Row>,
+    /// Whether all rows are known to come from one test without subtests.
+    pub(crate) is_one_test: bool,
+    /// Whether other tests ran at the same time.
+    pub(crate) is_parallel: bool,
+    pub(crate) failure: Option<TestFailure>,
+    /// The text of each line that changes something, if it was asked for.
+    pub(crate) quotes: BTreeMap<u32, Box<str>>,
+    /// The fields that the format does not have, by name, each with its first value that is not `null`.
+    pub(crate) unknown: BTreeMap<String, String>,
+    /// How many lines came from servers of earlier tests and told nothing new.
+    pub(crate) leftovers: u32,
+    /// The processes of earlier tests, which may still print.
+    pub(crate) earlier: BTreeMap<Writer, Last>,
+    writers: BTreeMap<Writer, Process>,
+    /// The position of the last row that was no repetition.
+    last_news: usize,
+}
+
+/// What a process has printed so far.
+#[derive(Debug, Default)]
+struct Process {
+    printed: Printed,
+    /// The position of its last row with a state.
+    row: Option<usize>,
+}
+
+/// The last state of a process in its test.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Last {
+    term: u64,
+    role: PrintedRole,
+    commit: Option<i64>,
+}
+
+impl Transcript {
+    /// Adds a line. Returns whether it tells anything new, and what is wrong with its log.
+    pub(crate) fn add(&mut self, number: u32, line: &Line, names: &mut Names) -> (bool, Option<LineError>) {
+        let writer = (
+            names.add(&line.server),
+            line.process.as_ref().map(|name| names.add(name)),
+        );
+        let Some(fate) = self.fate(writer, line) else {
+            self.leftovers += 1;
+            return (false, None);
+        };
+        let process = self.writers.entry(writer).or_default();
+        let place_before = process.row;
+        let before = place_before.and_then(|place| self.rows[place].state.as_ref());
+        let mut flaw = None;
+        let state = (line.state.as_ref()).map(|state| process.state(state, before, names, &mut flaw));
+        let is_plain = !line.started && line.message.is_none() && line.service.is_none();
+        let repeats = is_plain && state.is_some() && state.as_ref() == before;
+        // If nothing has happened since the last repetition, that one can stand for this one too.
+        if let Some(place) = place_before.filter(|place| repeats && *place > self.last_news) {
+            let row = &mut self.rows[place];
+            (row.line, row.at, row.count) = (number, line.at, row.count + 1);
+            return (false, flaw);
+        }
+        if state.is_some() {
+            process.row = Some(self.rows.len());
+        }
+        if !repeats {
+            self.last_news = self.rows.len();
+        }
+        self.rows.push(Row {
+            line: number,
+            count: 1,
+            server: writer.0,
+            process: writer.1,
+            at: line.at,
+            started: line.started,
+            begins_cluster: false,
+            fate,
+            state,
+            message: line.message.as_ref().map(|message| Box::new(message.kept())),
+            service: line.service.clone().map(Box::new),
+        });
+        (!repeats, flaw.filter(|_| fate != Fate::Killed))
+    }
+
+    /// `None` for a line of an earlier test that tells nothing new.
+    fn fate(&mut self, writer: Writer, line: &Line) -> Option<Fate> {
+        let Some(last) = self.earlier.get(&writer).copied() else {
+            return Some(Fate::Judged);
+        };
+        let state = line.state.as_ref()?;
+        // A new process can have the address of one that is gone.
+        let falls = state.term < last.term || state.commit.is_some() && state.commit < last.commit;
+        if line.started || state.term == 0 || falls {
+            self.earlier.remove(&writer);
+            return Some(Fate::Judged);
+        }
+        let is_elected = state.role != PrintedRole::Named(Role::Candidate)
+            && (state.term, state.role) != (last.term, last.role);
+        (is_elected || state.commit > last.commit).then_some(Fate::Killed)
+    }
+
+    /// Remembers the fields of a line that the format does not have.
+    pub(crate) fn note_fields(&mut self, object: &Object) {
+        if self.rows.len() > SEARCHED {
+            return;
+        }
+        for field in &object.0 {
+            if !simple_format::is_known(&field.name)
+                && field.value != "null"
+                && self.unknown.len() < MOST_UNKNOWN
+            {
+                (self.unknown.entry(shown(&field.written))).or_insert_with(|| shown(field.value));
+            }
+        }
+    }
+
+    /// Whether the lines say which process prints them.
+    pub(crate) fn has_processes(&self) -> bool {
+        self.rows.last().is_some_and(|row| row.process.is_some())
+    }
+
+    /// The only server that prints, if there is just one.
+    pub(crate) fn only_server(&self) -> Option<Name> {
+        let ((first, _), (last, _)) = (self.writers.keys().next()?, self.writers.keys().next_back()?);
+        (first == last).then_some(*first)
+    }
+
+    /// The transcript of the next test. The servers of this one may still print.
+    pub(crate) fn next(&mut self) -> Transcript {
+        let mut earlier = std::mem::take(&mut self.earlier);
+        for (writer, process) in &mut self.writers {
+            process.printed.forget();
+            let state = process.row.and_then(|place| self.rows[place].state.as_ref());
+            if let Some(&RowState {
+                term, role, commit, ..
+            }) = state.filter(|_| writer.1.is_some())
+            {
+                earlier.insert(*writer, Last { term, role, commit });
+            }
+        }
+        Transcript {
+            earlier,
+            ..Transcript::default()
+        }
+    }
+}
+
+impl Process {
+    fn state(
+        &mut self,
+        state: &State,
+        before: Option<&RowState>,
+        names: &mut Names,
+        flaw: &mut Option<LineError>,
+    ) -> RowState {
+        let voters = state.voters.as_ref().map(|voters| {
+            let voters: Vec<Name> = voters.iter().map(|name| names.add(name)).collect();
+            let same = before.and_then(|before| before.voters.clone());
+            same.filter(|same| **same == voters)
+                .unwrap_or_else(|| voters.into())
+        });
+        let log = self.log(&state.log, before).unwrap_or_else(|why| {
+            *flaw = Some(why);
+            RowLog::Unreadable
+        });
+        RowState {
+            term: state.term,
+            role: state.role,
+            vote: (state.vote.as_ref()).map(|vote| vote.as_ref().map(|name| names.add(name))),
+            commit: state.commit,
+            log,
+            voters,
+        }
+    }
+
+    fn log(&mut self, log: &Logged, before: Option<&RowState>) -> Result<RowLog, LineError> {
+        let (bounds, same, entries) = match log {
+            Logged::Absent => return Ok(RowLog::Absent),
+            Logged::Length(length) => return Ok(RowLog::Length(*length)),
+            Logged::Unreadable => {
+                self.printed.forget();
+                return Ok(RowLog::Unreadable);
+            }
+            Logged::Entries {
+                bounds,
+                same,
+                entries,
+            } => (*bounds, *same, entries),
+        };
+        let first = bounds.from.unwrap_or(bounds.base.max(0) as u64 + 1);
+        let change = self.printed.compare(same, entries, first)?;
+        if let Some(RowLog::List(list)) = before.map(|before| &before.log)
+            && (list.bounds, list.len(), &[][..]) == (bounds, change.kept, &change.new[..])
+        {
+            return Ok(RowLog::List(list.clone()));
+        }
+        let first = (self.printed.first()).map(|entry| (entry.term.0, entry.payload != Payload::Noop));
+        Ok(RowLog::List(Rc::new(List {
+            bounds,
+            change,
+            first,
+        })))
+    }
+}

@@ -1,0 +1,51 @@
+//! A violation, with the steps, servers and entry that it involves.
+
+use super::names::{Name, Names};
+use super::steps::Steps;
+use crate::verdict::finding::Finding;
+use crate::verdict::words::renamed;
+use raft_core::NodeId;
+use serde::Serialize;
+
+/// A violation in a trace.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Failure {
+    /// The name of the property or of the step rule.
+    property: &'static str,
+    text: String,
+    step: usize,
+    /// The earlier step that this one contradicts.
+    contradicts: Option<usize>,
+    servers: Vec<Name>,
+    /// The index of the entry that it is about.
+    index: Option<u64>,
+    /// The election that it is about.
+    election: Option<Election>,
+}
+
+/// An election that went wrong.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct Election {
+    term: u64,
+    candidates: Vec<Name>,
+}
+
+impl Failure {
+    pub(super) fn of(found: &Finding, names: &Names, steps: &Steps) -> Failure {
+        let all = |servers: &[NodeId]| servers.iter().map(|server| names.get(*server)).collect();
+        Failure {
+            property: found.check.name(),
+            text: renamed(&found.why, |server| names.get(server).to_string()),
+            step: steps.step_of(found.seq),
+            contradicts: found.contradicts.map(|seq| steps.step_of(seq)),
+            servers: all(&found.servers),
+            index: found.index,
+            election: (found.election.as_ref()).map(|(term, candidates)| Election {
+                term: *term,
+                candidates: all(candidates),
+            }),
+        }
+    }
+}

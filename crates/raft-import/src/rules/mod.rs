@@ -1,0 +1,9 @@
+//! Step 3: the checks.
+//!
+//! * `state_rules` finds wrong steps, and `read_freshness` finds stale reads. Both follow a cluster while it is replayed.
+//! * `properties` finds violations in the events of the whole run. `contradiction` finds the earlier event that each contradicts.
+
+mod contradiction;
+mod properties;
+pub(crate) mod read_freshness;
+pub(crate) mod state_rules;

@@ -1,0 +1,155 @@
+//! Checks a run with the properties that a trace can prove to be violated.
+
+use crate::verdict::finding::{Check, Finding};
+use crate::verdict::run::Run;
+use raft_core::{NodeId, Note, Role, Term};
+use raft_trace::{Event, Evidence, Monitor, Property, Seq, TraceEvent, Violation};
+use std::collections::BTreeMap;
+
+/// The properties that the monitor judges. A trace does not show what it needs for the others: disks, clients, cut links, and when a
+/// server begins to use a configuration.
+const JUDGED: [Property; 8] = [
+    Property::ElectionSafety,
+    Property::LeaderAppendOnly,
+    Property::LogMatching,
+    Property::LeaderCompleteness,
+    Property::StateMachineSafety,
+    Property::MonotonicTerm,
+    Property::OneVotePerTerm,
+    Property::MonotonicCommit,
+];
+
+impl Run {
+    /// The first violation of each property, in the order of the events.
+    #[must_use]
+    pub fn judge(&self) -> Vec<Violation> {
+        let mut monitor = Monitor::default();
+        let mut votes = Votes {
+            are_real: self.has_real_votes,
+            ..Votes::default()
+        };
+        let mut found = Vec::new();
+        for event in self.events.iter().filter(|event| self.is_judged(&event.event)) {
+            monitor.observe(event);
+            found.extend(votes.observe(event));
+        }
+        found.truncate(1);
+        let of_states = monitor
+            .violations()
+            .iter()
+            .filter(|violation| self.is_certain(violation));
+        found.extend(of_states.cloned());
+        found.sort_by_key(|violation| violation.seq);
+        found
+    }
+
+    /// A message of an unknown kind is only drawn, because its term may mean anything. In a simulated run it has the term of its sender.
+    fn is_judged(&self, event: &Event) -> bool {
+        match event {
+            Event::Sent { message, .. } => {
+                self.is_simulated || self.messages[message.0 as usize].label.is_none()
+            }
+            _ => true,
+        }
+    }
+
+    /// A violation, with the servers, the entry and the election that it is about.
+    pub(crate) fn finding(&self, violation: &Violation) -> Finding {
+        let (servers, index) = match violation.evidence {
+            Evidence::TwoLeaders { first, second, .. } => (vec![first, second], None),
+            Evidence::VotedTwice { server, .. } | Evidence::TermWentBack { server, .. } => {
+                (vec![server], None)
+            }
+            Evidence::LeaderRewrote {
+                leader: server, from, ..
+            }
+            | Evidence::CommitWentBack { server, from, .. }
+            | Evidence::CommittedRemoved { server, from, .. } => (vec![server], Some(from.0)),
+            Evidence::LeaderLacks {
+                leader: server,
+                by: other,
+                index,
+                ..
+            }
+            | Evidence::LogsDiffer {
+                server, other, index, ..
+            }
+            | Evidence::CommittedDiffers {
+                server, other, index, ..
+            } => (vec![server, other], Some(index.0)),
+            _ => (Vec::new(), None),
+        };
+        let election = match violation.evidence {
+            Evidence::TwoLeaders { term, first, second }
+            | Evidence::VotedTwice {
+                term, first, second, ..
+            } => Some((term.0, vec![first, second])),
+            Evidence::LeaderLacks { term, leader, .. } => Some((term.0, vec![leader])),
+            _ => None,
+        };
+        Finding {
+            check: Check::Property(violation.property()),
+            seq: violation.seq,
+            why: violation.evidence.to_string(),
+            contradicts: self.contradicted_by(violation),
+            servers,
+            index,
+            election,
+        }
+    }
+
+    /// Whether the trace shows all that this violation depends on.
+    fn is_certain(&self, violation: &Violation) -> bool {
+        let property = violation.property();
+        let needs_all_logs = [Property::LeaderCompleteness, Property::StateMachineSafety].contains(&property);
+        let shows_logs = self.logs_until.is_none_or(|until| violation.seq < until);
+        // `Votes` judges the votes, because a trace need not show the messages.
+        let is_judged = JUDGED.contains(&property) && property != Property::OneVotePerTerm;
+        is_judged && (shows_logs || !needs_all_logs)
+    }
+}
+
+/// Checks One Vote Per Term by the votes that servers remember.
+#[derive(Default)]
+struct Votes {
+    are_real: bool,
+    terms: BTreeMap<NodeId, Term>,
+    given: BTreeMap<(NodeId, Term), NodeId>,
+    leaders: BTreeMap<Term, NodeId>,
+}
+
+impl Votes {
+    fn observe(&mut self, event: &TraceEvent) -> Option<Violation> {
+        let Event::Noted { server, note } = &event.event else {
+            return None;
+        };
+        match *note {
+            Note::Became { role, term } => {
+                self.terms.insert(*server, term);
+                if role == Role::Leader {
+                    self.leaders.entry(term).or_insert(*server);
+                }
+                None
+            }
+            Note::VoteGranted { candidate } => self.vote(*server, candidate, event),
+            _ => None,
+        }
+    }
+
+    fn vote(&mut self, server: NodeId, second: NodeId, event: &TraceEvent) -> Option<Violation> {
+        let term = self.terms.get(&server).copied().unwrap_or_default();
+        let first = *self.given.entry((server, term)).or_insert(second);
+        // Some programs store the leader here when they learn of it. That is no vote.
+        if first == second || !self.are_real && self.leaders.get(&term) == Some(&second) {
+            return None;
+        }
+        let evidence = Evidence::VotedTwice {
+            server,
+            term,
+            first,
+            second,
+        };
+        let (seq, at): (Seq, _) = (event.seq, event.at);
+        Some(Violation { seq, at, evidence })
+    }
+}

@@ -1,0 +1,180 @@
+//! A leader that is elected or commits an entry claims to have a majority. The next state of each other server confirms or refutes that.
+
+use super::Observed;
+use crate::verdict::finding::{Check, Finding};
+use crate::verdict::words::listed;
+use raft_core::NodeId;
+use raft_trace::{Seq, StepRule};
+
+/// A set of servers, one bit each.
+type Servers = u128;
+
+/// Of fewer servers, a trace mostly shows only a part of the cluster.
+const FEWEST: u32 = 3;
+
+fn bit(server: NodeId) -> Servers {
+    1 << (server.0 - 1)
+}
+
+fn set(servers: &[NodeId]) -> Servers {
+    servers.iter().fold(0, |set, server| set | bit(*server))
+}
+
+/// The first so many servers.
+fn first(count: u32) -> Servers {
+    Servers::MAX.checked_shr(Servers::BITS - count).unwrap_or(0)
+}
+
+/// What a majority must have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Subject {
+    Votes,
+    Entry { index: u64, term: u64 },
+}
+
+#[derive(Debug)]
+pub(super) struct Claim {
+    pub(super) subject: Subject,
+    pub(super) leader: NodeId,
+    pub(super) term: u64,
+    seq: Seq,
+    /// The voters before and after the leader's step. It may have counted either. Empty if all servers vote.
+    voters: [Servers; 2],
+    agree: Servers,
+    refuse: Servers,
+}
+
+impl Claim {
+    pub(super) fn new(now: &Observed, subject: Subject, voters_before: &[NodeId]) -> Claim {
+        let after = set(now.voters);
+        Claim {
+            subject,
+            leader: now.server,
+            term: now.term,
+            seq: now.seq,
+            voters: [
+                if voters_before.is_empty() {
+                    after
+                } else {
+                    set(voters_before)
+                },
+                after,
+            ],
+            agree: bit(now.server),
+            refuse: 0,
+        }
+    }
+
+    /// Notes what a server has shown. If it has agreed once, that counts.
+    pub(super) fn note(&mut self, server: NodeId, agrees: bool) {
+        *(if agrees { &mut self.agree } else { &mut self.refuse }) |= bit(server);
+    }
+
+    fn lists(&self, all: Servers) -> [Servers; 2] {
+        self.voters.map(|voters| if voters == 0 { all } else { voters })
+    }
+
+    pub(super) fn has_majority(&self, servers: u32) -> bool {
+        let is_enough = |voters: &Servers| 2 * (voters & self.agree).count_ones() > voters.count_ones();
+        self.lists(first(servers)).iter().any(is_enough)
+    }
+
+    fn finding(&self, all: Servers) -> Option<Finding> {
+        let (lists, against) = (self.lists(all), self.refuse & !self.agree);
+        let is_blocked = |voters: &Servers| 2 * (voters & against).count_ones() >= voters.count_ones();
+        if !lists.iter().all(is_blocked) || self.voters[1] == 0 && all.count_ones() < FEWEST {
+            return None;
+        }
+        let others = (1..=Servers::BITS)
+            .map(NodeId)
+            .filter(|server| lists[1] & against & bit(*server) != 0);
+        let (leader, term, others) = (self.leader, self.term, listed(others));
+        let count = lists[1].count_ones();
+        let of = match self.voters[1] {
+            0 => format!("The trace has {count} servers. If only some of them vote, print `voters`."),
+            _ => format!("It has {count} voters."),
+        };
+        Some(match self.subject {
+            Subject::Votes => {
+                let why = format!(
+                    "{leader} became leader of term {term} without a majority: {others} had not voted for it. {of}"
+                );
+                Finding {
+                    election: Some((term, vec![leader])),
+                    ..Finding::new(Check::Step(StepRule::LeaderHasVotes), self.seq, leader, why)
+                }
+            }
+            Subject::Entry { index, .. } => {
+                let why = format!(
+                    "{leader} committed entry {index} without a majority: {others} did not have it. {of}"
+                );
+                Finding {
+                    index: Some(index),
+                    ..Finding::new(Check::Step(StepRule::CommitMajority), self.seq, leader, why)
+                }
+            }
+        })
+    }
+}
+
+/// All claims that were not confirmed at once.
+#[derive(Debug, Default)]
+pub(super) struct Claims {
+    is_ordered: bool,
+    all: Vec<Claim>,
+    /// For each server that has shown a state: how many claims it has answered.
+    answered: Vec<usize>,
+    learners: Servers,
+}
+
+impl Claims {
+    pub(super) fn new(is_ordered: bool) -> Claims {
+        Claims {
+            is_ordered,
+            ..Claims::default()
+        }
+    }
+
+    pub(super) fn add(&mut self, claim: Claim) {
+        let servers = (self.answered.len() as u32).max(FEWEST); // at most 128
+        if !claim.has_majority(servers) {
+            self.all.push(claim);
+        }
+    }
+
+    /// Lets the state of a server answer the claims since its last one. `agrees` is `None` if the state does not tell.
+    pub(super) fn hear(&mut self, now: &Observed, agrees: impl Fn(&Claim) -> Option<bool>) {
+        let at = now.server.0 as usize - 1;
+        if self.answered.len() <= at {
+            self.answered.resize(at + 1, 0);
+        }
+        if now.is_learner {
+            self.learners |= bit(now.server);
+        }
+        for claim in &mut self.all[self.answered[at]..] {
+            let agrees = agrees(claim);
+            // Without a common order, a state is known to be later only if its term is.
+            if !self.is_ordered && now.term <= claim.term && agrees != Some(true) {
+                return;
+            }
+            self.answered[at] += 1;
+            // A restart can lose what was never printed. A server in term 0 may not have joined the cluster yet.
+            let can_refute = !now.restarted && (now.term > 0 || claim.voters[1] != 0);
+            if let Some(agrees) = agrees.filter(|agrees| *agrees || can_refute) {
+                claim.note(now.server, agrees);
+            }
+        }
+    }
+
+    /// The first claim of each kind that too many servers have refuted.
+    pub(super) fn refuted(&self, servers: u32) -> impl Iterator<Item = Finding> {
+        let all = first(servers) & !self.learners;
+        [true, false].into_iter().filter_map(move |is_election| {
+            let mut of_kind = self
+                .all
+                .iter()
+                .filter(|claim| (claim.subject == Subject::Votes) == is_election);
+            of_kind.find_map(|claim| claim.finding(all))
+        })
+    }
+}

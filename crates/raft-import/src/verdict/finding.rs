@@ -1,0 +1,69 @@
+//! What is checked in a trace, and what a check finds.
+
+use raft_core::NodeId;
+use raft_trace::{Property, Seq, StepRule};
+
+/// Something that a run must keep.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Check {
+    /// It breaks when a mistake does harm.
+    Property(Property),
+    /// It breaks when the mistake first acts.
+    Step(StepRule),
+}
+
+impl Check {
+    /// `ElectionSafety` or `vote-stands`.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Check::Property(property) => property.name(),
+            Check::Step(rule) => rule.name(),
+        }
+    }
+
+    /// For a step rule: what the paper demands, and where.
+    #[must_use]
+    pub fn demand(self) -> Option<String> {
+        let Check::Step(rule) = self else { return None };
+        Some(format!(
+            "{} ({}).",
+            rule.sentence().trim_end_matches('.'),
+            rule.section()
+        ))
+    }
+}
+
+/// The first time that a run breaks a check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// What is broken.
+    pub check: Check,
+    /// The event that breaks it.
+    pub seq: Seq,
+    /// What happened. It calls the servers S1, S2 …, in the order of the run's servers.
+    pub why: String,
+    /// The earlier event that this one contradicts.
+    pub contradicts: Option<Seq>,
+    /// The servers that it is about.
+    pub servers: Vec<NodeId>,
+    /// The index of the entry that it is about.
+    pub index: Option<u64>,
+    /// The election that it is about: its term and its candidates.
+    pub election: Option<(u64, Vec<NodeId>)>,
+}
+
+impl Finding {
+    /// A finding about one server.
+    pub(crate) fn new(check: Check, seq: Seq, server: NodeId, why: String) -> Finding {
+        Finding {
+            check,
+            seq,
+            why,
+            contradicts: None,
+            servers: vec![server],
+            index: None,
+            election: None,
+        }
+    }
+}
