@@ -9,7 +9,7 @@ export const TRACE_TOO_LARGE = 'expected at most 1000 MB. Run fewer tests at onc
 export type Election = { term: number, candidates: Array<string>, };
 
 /** A violation in a trace. */
-export type Failure = {
+export type RecordedFinding = {
 /** The name of the property or of the step rule. */
 property: string, text: string, step: number,
 /** The earlier step that this one contradicts. */
@@ -112,13 +112,13 @@ lacking: Array<[string, string]>,
 /** What each step rule demands, by its name. */
 demands: Array<[string, string]>,
 /** How many lines of killed servers were skipped. */
-skipped: number, testFailure: TestFailure | null,
+skipped: number, testFailure: FailedTest | null,
 /** What had not happened when the test failed. */
 observations: Array<string>,
 /** From this step on, the trace does not show all logs. */
-logsUntil: number | null, entries: Array<LinkedEntry>, steps: Array<Step>, messages: Array<RecordedMessage>,
+logsUntil: number | null, entries: Array<LinkedEntry>, steps: Array<RecordedStep>, messages: Array<RecordedMessage>,
 /** The first violation of each property, in order. */
-failures: Array<Failure>,
+failures: Array<RecordedFinding>,
 /** The world around the servers, if it was simulated. */
 simulation?: Simulation, };
 
@@ -127,7 +127,7 @@ export type Recordings = { file: string, runs: Array<Recording>,
 /** The first lines that look like a trace but cannot be read in full: the number of each, and what was expected. */
 brokenLines: Array<[number, string]>, brokenCount: number,
 /** The failures of tests that printed no trace. */
-otherFailures: Array<TestFailure>, };
+otherFailures: Array<FailedTest>, };
 
 /** The world around a run. It is drawn, but not judged. */
 export type Simulation = {
@@ -139,7 +139,7 @@ endUs: number,
 faults: Array<RecordedFault>, };
 
 /** A line that changes a server or tells of a message. */
-export type Step = { line: number,
+export type RecordedStep = { line: number,
 /** The line itself. A long one lacks its middle. */
 text: string,
 /** Later than that of the step before, and later than 0. */
@@ -152,7 +152,7 @@ message: MessageId | null,
 service?: string, };
 
 /** A test that failed, or a program that crashed. */
-export type TestFailure = {
+export type FailedTest = {
 /** The test, if the output names it. */
 test: string | null,
 /** The line that tells of it. */

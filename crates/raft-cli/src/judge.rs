@@ -6,7 +6,7 @@ mod text;
 
 use crate::out::{outln, safe};
 use flate2::read::MultiGzDecoder;
-use raft_import::{Answer, BrokenLine, Lines, MOST_BYTES, Options, Reader, Recorder, TooLarge, Verdict};
+use raft_import::{Answer, BrokenLine, Lines, MOST_BYTES, Options, Reader, Recorder, TooLarge, TraceVerdict};
 use report::Report;
 use std::fs::File;
 use std::io::{self, IsTerminal, Read, stdin};
@@ -101,13 +101,13 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         .max()
         .unwrap_or_default();
     match (worst, reports.iter().find(|report| report.clusters.is_empty())) {
-        (Verdict::Broken, _) => Ok(ExitCode::from(1)),
+        (TraceVerdict::Broken, _) => Ok(ExitCode::from(1)),
         (_, Some(report)) => Err(format!(
             "{}: no line of a trace found. Expected lines such as {EXAMPLE}",
             safe(&report.file)
         )),
-        (Verdict::Failed | Verdict::Incomplete, None) => Ok(ExitCode::from(3)),
-        (Verdict::Holds, None) => Ok(ExitCode::SUCCESS),
+        (TraceVerdict::Failed | TraceVerdict::Incomplete, None) => Ok(ExitCode::from(3)),
+        (TraceVerdict::Holds, None) => Ok(ExitCode::SUCCESS),
     }
 }
 
@@ -230,7 +230,7 @@ impl<'a> Judging<'a> {
                 eprintln!("raft: {}: {more} more lines are broken", safe(&report.file));
             }
             if report.clusters.is_empty() {
-                report.verdict = report.verdict.max(Verdict::Incomplete);
+                report.verdict = report.verdict.max(TraceVerdict::Incomplete);
             }
             if self.arguments.json && (report.error.is_none() || !report.clusters.is_empty()) {
                 outln!(

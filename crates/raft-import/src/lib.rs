@@ -6,7 +6,7 @@
 //! 1. `lines` finds the line in the output of a program, reads its fields, and keeps it with the other lines of its test.
 //! 2. `clusters` begins when the test has ended. It finds out what the lines mean, and replays them as the events of each cluster.
 //! 3. `rules` checks the states and the events.
-//! 4. `verdict` has the result for each cluster: a [`Run`] with its findings.
+//! 4. `verdict` has the result for each cluster: a [`JudgedRun`] with its findings.
 //!
 //! `recording` turns a run into what the page shows.
 //!
@@ -37,16 +37,16 @@ extern crate self as raft_import;
 mod tests;
 
 pub use lines::error::LineError;
-pub use lines::failed_test::TestFailure;
+pub use lines::failed_test::FailedTest;
 pub use lines::split::{Lines, MOST_BYTES, TooLarge};
 pub use options::Options;
 pub use questions::{Answer, Answers, NoAnswer, Question};
 pub use reader::Reader;
 pub use recording::{Recorder, Recordings};
 pub use rules::state_rules::{Observed, StateRules};
-pub use verdict::Verdict;
+pub use verdict::TraceVerdict;
 pub use verdict::coverage::Coverage;
-pub use verdict::finding::{Check, Finding};
-pub use verdict::run::{BrokenLine, Ending, Run, Source, Step};
-pub use verdict::simulation::{FateKind, Fault, MessageFate, Simulation};
+pub use verdict::finding::{Check, TraceFinding};
+pub use verdict::run::{BrokenLine, Ending, JudgedRun, LineChange, Source};
+pub use verdict::simulation::{FateKind, MessageFate, RecordedFault, Simulation};
 pub use verdict::summary::Summary;

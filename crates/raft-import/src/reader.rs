@@ -1,9 +1,9 @@
 //! Reads the output of programs line by line, and turns each test into runs as soon as it has ended.
 
-use crate::clusters::interpret::Reading;
+use crate::clusters::interpret::Interpreter;
 use crate::clusters::join_files;
 use crate::lines::error::LineError;
-use crate::lines::failed_test::TestFailure;
+use crate::lines::failed_test::FailedTest;
 use crate::lines::json::Object;
 use crate::lines::line::Line;
 use crate::lines::row::Names;
@@ -12,7 +12,7 @@ use crate::lines::test_program::Program;
 use crate::lines::transcript::Transcript;
 use crate::lines::unwrap::{Indented, Reported};
 use crate::options::Options;
-use crate::verdict::run::{BrokenLine, Run, Source};
+use crate::verdict::run::{BrokenLine, JudgedRun, Source};
 use std::collections::BTreeMap;
 use std::mem;
 
@@ -28,10 +28,10 @@ pub struct Reader {
     outputs: BTreeMap<String, Output>,
     /// Tests in which only one server prints. Other files may have the other servers.
     alone: Vec<(Source, Transcript)>,
-    reading: Reading,
+    interpreter: Interpreter,
     shared: Shared,
-    runs: Vec<Run>,
-    failures: Vec<TestFailure>,
+    runs: Vec<JudgedRun>,
+    failures: Vec<FailedTest>,
     leftovers: Vec<u32>,
 }
 
@@ -96,7 +96,7 @@ impl Reader {
                 .into_iter()
                 .for_each(|transcript| self.take(transcript));
         }
-        (self.number, self.reading) = (0, Reading::default());
+        (self.number, self.interpreter) = (0, Interpreter::default());
         self.shared.file += 1;
     }
 
@@ -104,14 +104,14 @@ impl Reader {
     pub fn finish(&mut self) {
         self.end_file();
         let transcripts = self.alone.iter_mut().map(|(_, transcript)| transcript);
-        (self.reading).name_roles(transcripts.collect(), &self.shared.options.answers);
+        (self.interpreter).name_roles(transcripts.collect(), &self.shared.options.answers);
         for (sources, transcript) in join_files::join(mem::take(&mut self.alone)) {
             self.judge(&sources, transcript);
         }
     }
 
     /// The runs that have ended since the last call.
-    pub fn ended(&mut self) -> Vec<Run> {
+    pub fn ended(&mut self) -> Vec<JudgedRun> {
         mem::take(&mut self.runs)
     }
 
@@ -122,7 +122,7 @@ impl Reader {
     }
 
     /// The failures since the last call that belong to no run, because their tests printed no trace.
-    pub fn other_failures(&mut self) -> Vec<TestFailure> {
+    pub fn other_failures(&mut self) -> Vec<FailedTest> {
         mem::take(&mut self.failures)
     }
 
@@ -156,7 +156,7 @@ impl Reader {
             broken,
             ..
         } = &mut self.shared;
-        let mut runs = self.reading.runs(transcript, sources, names, options);
+        let mut runs = self.interpreter.runs(transcript, sources, names, options);
         runs.iter_mut().for_each(|run| broken.append(&mut run.broken));
         // A run whose lines are all broken or skipped has nothing to show.
         runs.retain(|run| {
@@ -216,14 +216,14 @@ impl Shared {
 
     fn add(&mut self, number: u32, text: &str, (line, object): (&Line, &Object), program: &mut Program) {
         let transcript = program.transcript(line);
-        let (is_news, flaw) = transcript.add(number, line, &mut self.names);
+        let (is_news, field_error) = transcript.add(number, line, &mut self.names);
         if is_news && line.state.is_some() {
             transcript.note_fields(object);
         }
         if is_news && self.options.quotes {
             transcript.quotes.entry(number).or_insert_with(|| shortened(text));
         }
-        if let Some(why) = line.flaw.clone().or(flaw) {
+        if let Some(why) = line.field_error.clone().or(field_error) {
             self.broken(number, why);
         }
     }

@@ -11,13 +11,13 @@ mod rules;
 mod simulated;
 mod tests_apart;
 
-use raft_import::{BrokenLine, Options, Reader, Run, TestFailure, Verdict};
+use raft_import::{BrokenLine, FailedTest, JudgedRun, Options, Reader, TraceVerdict};
 
 /// All that a reader has found.
 struct Read {
-    runs: Vec<Run>,
+    runs: Vec<JudgedRun>,
     broken: Vec<BrokenLine>,
-    other_failures: Vec<TestFailure>,
+    other_failures: Vec<FailedTest>,
 }
 
 /// Reads the files `1.log`, `2.log` …, with these answers of the user.
@@ -44,21 +44,21 @@ fn read_files(files: &[impl AsRef<str>], answers: &[&str]) -> Read {
 }
 
 /// The runs in this text. Every line must be readable.
-fn runs(text: &str) -> Vec<Run> {
+fn runs(text: &str) -> Vec<JudgedRun> {
     let read = read_files(&[text], &[]);
     assert_eq!(read.broken, []);
     read.runs
 }
 
 /// The only run in this text.
-fn run(text: &str) -> Run {
+fn run(text: &str) -> JudgedRun {
     let mut runs = runs(text);
     assert_eq!(runs.len(), 1, "{text}");
     runs.remove(0)
 }
 
 /// Each broken property or step rule of a run, and its line.
-fn found(run: &Run) -> Vec<(&'static str, u32)> {
+fn found(run: &JudgedRun) -> Vec<(&'static str, u32)> {
     let findings = run.findings.iter();
     findings
         .map(|found| (found.check.name(), run.line_of(found.seq)))
@@ -71,7 +71,7 @@ fn assert_holds(text: &str) {
     let run = run(text);
     assert_eq!(
         (found(&run), run.verdict()),
-        (Vec::new(), Verdict::Holds),
+        (Vec::new(), TraceVerdict::Holds),
         "{text}\n{:?}",
         run.notes
     );
@@ -102,7 +102,7 @@ fn trace(rows: &str) -> String {
 /// Each property that the monitor finds violated, and its line.
 fn broken(text: &str) -> Vec<(&'static str, u32)> {
     let runs = runs(text);
-    let of_run = |run: &Run| -> Vec<(&'static str, u32)> {
+    let of_run = |run: &JudgedRun| -> Vec<(&'static str, u32)> {
         let violations = run.judge();
         violations
             .iter()

@@ -8,7 +8,7 @@ mod record;
 use super::read_files;
 use forms::Form;
 use raft_core::Rule;
-use raft_import::{Check, Run, Verdict};
+use raft_import::{Check, JudgedRun, TraceVerdict};
 use raft_scenario::Scenario;
 use raft_sim::{random_scenario, random_scenario_without};
 use raft_trace::{Needs, Property, StepRule};
@@ -69,7 +69,7 @@ fn many_longer_runs_have_the_verdict_of_the_world() {
     }
 }
 
-fn judged(recorded: &Recorded, form: Form, seed: u64) -> Run {
+fn judged(recorded: &Recorded, form: Form, seed: u64) -> JudgedRun {
     let files = form.print(&recorded.shots, seed);
     let mut read = read_files(&files, &[]);
     assert_eq!(
@@ -88,7 +88,7 @@ fn no_alarms(seeds: Range<u64>, steps: usize) {
             let run = judged(&recorded, form, seed);
             // A file can begin with a snapshot whose entries only a later file shows.
             let is_right =
-                run.verdict() == Verdict::Holds || form == Form::Concatenated && run.findings.is_empty();
+                run.verdict() == TraceVerdict::Holds || form == Form::Concatenated && run.findings.is_empty();
             assert!(
                 is_right,
                 "seed {seed}, {form:?}: {:?} {:?} {:?}",
@@ -109,7 +109,8 @@ fn same_verdicts(seeds: Range<u64>, steps: usize, skip: usize) -> BTreeSet<Check
     {
         let scenario: Scenario = random_scenario_without(seed, Some(rule));
         let recorded = record(&scenario, steps);
-        let checks = |run: &Run| -> Vec<Check> { run.findings.iter().map(|found| found.check).collect() };
+        let checks =
+            |run: &JudgedRun| -> Vec<Check> { run.findings.iter().map(|found| found.check).collect() };
         let clean = checks(&judged(&recorded, Form::Clean, seed));
         let of_world = recorded
             .violated
@@ -128,7 +129,7 @@ fn same_verdicts(seeds: Range<u64>, steps: usize, skip: usize) -> BTreeSet<Check
             let is_right = match form.keeps_order() {
                 true => checks(&run).first() == clean.first(),
                 // Without a common order, another violation can come first, and other wrong steps show.
-                false if of_world.is_some() => run.verdict() != Verdict::Holds,
+                false if of_world.is_some() => run.verdict() != TraceVerdict::Holds,
                 // In order, only a follower's next state can show that it lacks a committed entry, and not if it has restarted. Without
                 // order, its first state of a later term does. So this can be found here alone, but the world must have seen it too.
                 false if clean.is_empty() && recorded.violated.contains(&Property::QuorumDurability) => {

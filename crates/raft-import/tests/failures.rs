@@ -1,7 +1,7 @@
 //! Tests that fail: their output, and how their clusters ended.
 
 use super::{read_files, run, runs, trace};
-use raft_import::Verdict;
+use raft_import::TraceVerdict;
 
 const AGREED: &str = "1 L 1 1 1 1; 2 F 1 1 1 1; 3 F 1 1 1 1";
 
@@ -10,7 +10,7 @@ fn observations(rows: &str) -> Vec<String> {
         "=== RUN   TestIt\n{}\n--- FAIL: TestIt (9.00s)\nFAIL",
         trace(rows)
     ));
-    assert_eq!(run.verdict(), Verdict::Failed, "{rows}: {:?}", run.findings);
+    assert_eq!(run.verdict(), TraceVerdict::Failed, "{rows}: {:?}", run.findings);
     run.ending.expect("an ending").observations
 }
 
@@ -80,7 +80,7 @@ fn failures_and_panics_of_usual_test_programs_are_shown() {
         );
         assert_eq!(
             (run.verdict(), run.ending.expect("an ending").servers.len()),
-            (Verdict::Failed, 3)
+            (TraceVerdict::Failed, 3)
         );
     }
 }
@@ -94,19 +94,20 @@ fn the_cluster_is_shown_as_it_was_at_the_failure() {
 #[test]
 fn only_the_test_that_fails_has_failed() {
     let cluster = trace(AGREED);
-    let verdicts =
-        |text: &str| -> Vec<Verdict> { runs(text).iter().map(raft_import::Run::verdict).collect() };
+    let verdicts = |text: &str| -> Vec<TraceVerdict> {
+        runs(text).iter().map(raft_import::JudgedRun::verdict).collect()
+    };
     let subtests = format!(
         "=== RUN   A\n=== RUN   A/b\n{cluster}\n=== RUN   A/c\n{cluster}\n--- FAIL: A (1s)\n    --- FAIL: A/b (1s)\n    --- PASS: A/c (1s)\nFAIL"
     );
-    assert_eq!(verdicts(&subtests), [Verdict::Failed, Verdict::Holds]);
+    assert_eq!(verdicts(&subtests), [TraceVerdict::Failed, TraceVerdict::Holds]);
     assert_eq!(read_files(&[subtests], &[]).other_failures, []);
     let expects_panic = format!("test a ... \n{cluster}\nthread 'a' panicked at a.rs:1:1:\nok");
-    assert_eq!(verdicts(&expects_panic), [Verdict::Holds]);
+    assert_eq!(verdicts(&expects_panic), [TraceVerdict::Holds]);
     let named = cluster.replace("{\"s\"", "{\"cluster\":7,\"s\"");
     assert_eq!(
         verdicts(&format!("=== RUN   A\n{named}\n--- FAIL: A (1s)")),
-        [Verdict::Failed]
+        [TraceVerdict::Failed]
     );
     let without_trace =
         format!("=== RUN   A\n{cluster}\n--- PASS: A (1s)\n=== RUN   B\n--- FAIL: B (1s)\nFAIL");
@@ -116,5 +117,8 @@ fn only_the_test_that_fails_has_failed() {
         .iter()
         .map(|failure| failure.test.as_deref())
         .collect();
-    assert_eq!((read.runs[0].verdict(), tests), (Verdict::Holds, vec![Some("B")]));
+    assert_eq!(
+        (read.runs[0].verdict(), tests),
+        (TraceVerdict::Holds, vec![Some("B")])
+    );
 }

@@ -1,10 +1,10 @@
 //! The fields of a line.
 
 use super::{broken, runs};
-use raft_import::{BrokenLine, Reader, Run};
+use raft_import::{BrokenLine, JudgedRun, Reader};
 use raft_trace::{ClusterState, Event};
 
-fn state(run: &Run) -> ClusterState {
+fn state(run: &JudgedRun) -> ClusterState {
     let mut state = ClusterState::default();
     run.events.iter().for_each(|event| state.apply(event));
     state

@@ -1,7 +1,7 @@
 //! Lines as people print them: other ways to count, roles as numbers, loggers, and fields that are missing or broken.
 
 use super::{assert_holds, found, read_files, run, trace};
-use raft_import::Verdict;
+use raft_import::TraceVerdict;
 
 const TWO_LEADERS: [&str; 2] = [
     r#"{"s":1,"term":2,"role":"leader"}"#,
@@ -22,7 +22,10 @@ fn if_the_first_index_decides_the_verdict_and_is_not_shown_the_user_is_asked() {
     let rows = ["2 F 2 1 0 1", "1 L 2 1 0 12", "1 L 2 1 1 12"].map(|row| format!(r#"{row} "base":[-1,-1]"#));
     let text = trace(&rows.join(";"));
     let asked = run(&text);
-    assert_eq!((asked.verdict(), found(&asked)), (Verdict::Incomplete, vec![]));
+    assert_eq!(
+        (asked.verdict(), found(&asked)),
+        (TraceVerdict::Incomplete, vec![])
+    );
     let verdicts = asked
         .question
         .expect("a question")
@@ -33,8 +36,8 @@ fn if_the_first_index_decides_the_verdict_and_is_not_shown_the_user_is_asked() {
             (answer, run.verdict())
         });
     let expected = [
-        ("index-from-1".into(), Verdict::Broken),
-        ("index-from-0".into(), Verdict::Holds),
+        ("index-from-1".into(), TraceVerdict::Broken),
+        ("index-from-0".into(), TraceVerdict::Holds),
     ];
     assert_eq!(verdicts.collect::<Vec<_>>(), expected);
 }
@@ -51,7 +54,7 @@ fn the_last_entry_of_a_snapshot_may_stay_in_the_log() {
     // No way to keep a log explains this one.
     assert_eq!(
         run(&then(r#""commit":3,"base":[2,1],"log":[[1,"b"],[1,"d"]]"#)).verdict(),
-        Verdict::Broken
+        TraceVerdict::Broken
     );
 }
 
@@ -79,7 +82,7 @@ fn the_trace_shows_which_number_is_which_role_or_the_user_is_asked() {
     }
     let text = TWO_LEADERS.join("\n").replace(r#""leader""#, "2");
     let asked = run(&text);
-    assert_eq!(asked.verdict(), Verdict::Incomplete);
+    assert_eq!(asked.verdict(), TraceVerdict::Incomplete);
     assert!(
         asked
             .coverage
@@ -100,7 +103,7 @@ fn the_trace_shows_which_number_is_which_role_or_the_user_is_asked() {
     );
     assert_eq!(
         read_files(&[&text], &["leader=0"]).runs[0].verdict(),
-        Verdict::Holds
+        TraceVerdict::Holds
     );
 }
 
@@ -174,7 +177,7 @@ fn a_field_with_another_name_is_understood_or_named() {
     let named = |name: &str| run(&trace("1 L 1 1 1 1; 2 L 2 2 0 -").replace("commit", name));
     assert_eq!(found(&named("commitLength")), [("LeaderCompleteness", 2)]);
     let similar = named("highestCommit");
-    assert_eq!(similar.verdict(), Verdict::Incomplete);
+    assert_eq!(similar.verdict(), TraceVerdict::Incomplete);
     assert_eq!(
         similar.gaps,
         [
@@ -205,7 +208,7 @@ fn logs_that_are_not_judged_to_the_end_make_a_run_incomplete() {
     let partly = format!("{}\n{}", trace("2 F 2 1 1 2"), TWO_LEADERS[0]);
     assert_eq!(
         [hidden, partly].map(|text| run(&text).verdict()),
-        [Verdict::Incomplete; 2]
+        [TraceVerdict::Incomplete; 2]
     );
     assert_holds(TWO_LEADERS[0]);
 }

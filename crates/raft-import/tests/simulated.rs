@@ -1,6 +1,6 @@
 //! What the page gets of a run in a simulated world.
 
-use raft_import::{FateKind, Fault, MessageFate, Options, Reader, Recorder, Simulation};
+use raft_import::{FateKind, MessageFate, Options, Reader, RecordedFault, Recorder, Simulation};
 use serde_json::{Value, json};
 
 const LINES: &str = r#"{"t":2.500,"s":1,"term":1,"role":"candidate"}
@@ -32,7 +32,7 @@ fn column(list: &Value, field: &str) -> Value {
 
 #[test]
 fn a_simulated_run_keeps_its_labels_copies_faults_and_times() {
-    let crash = Fault {
+    let crash = RecordedFault {
         lines: 3,
         at_us: 2_500,
         kind: "crashed",

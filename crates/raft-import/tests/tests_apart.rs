@@ -1,7 +1,7 @@
 //! The output of a test program has many clusters.
 
 use super::{assert_holds, broken, found, read_files, run, runs, trace};
-use raft_import::Verdict;
+use raft_import::TraceVerdict;
 
 const FIRST: &str = r#"{"s":0,"term":0,"role":"follower"}
 {"s":1,"term":0,"role":"follower"}
@@ -152,14 +152,14 @@ fn servers_that_all_start_anew_have_lost_their_disks_if_the_test_fails() {
     let passed = runs(&format!("=== RUN   A\n{lines}\n--- PASS: A (1s)"));
     assert_eq!(
         (passed[0].verdict(), passed[1].verdict()),
-        (Verdict::Holds, Verdict::Holds)
+        (TraceVerdict::Holds, TraceVerdict::Holds)
     );
     assert!(passed[1].notes[0].contains("This is read as a new cluster."));
     // Without -v, the first cluster can belong to a test that has passed in silence.
     let silent = runs(&format!("{lines}\n--- FAIL: B (1s)"));
     assert_eq!(
         (silent[0].verdict(), silent[1].verdict()),
-        (Verdict::Holds, Verdict::Failed)
+        (TraceVerdict::Holds, TraceVerdict::Failed)
     );
 }
 
@@ -187,7 +187,7 @@ fn skipped_lines_that_would_break_a_rule_make_a_run_incomplete() {
         ("1 L 3 1 0 -", "LeaderCompleteness"),
     ] {
         let run = with(last);
-        assert_eq!(run.verdict(), Verdict::Incomplete);
+        assert_eq!(run.verdict(), TraceVerdict::Incomplete);
         assert!(
             run.gaps[0].contains(&format!("{property} would be violated in line 4")),
             "{:?}",
@@ -195,10 +195,10 @@ fn skipped_lines_that_would_break_a_rule_make_a_run_incomplete() {
         );
     }
     let harmless = with("1 C 2 1 1 1");
-    assert_eq!((harmless.verdict(), harmless.skipped), (Verdict::Holds, 1));
+    assert_eq!((harmless.verdict(), harmless.skipped), (TraceVerdict::Holds, 1));
     // A start, and the process before it prints no more.
     let restarted = with("1 F 1 2 0 1");
-    assert_eq!((restarted.verdict(), restarted.skipped), (Verdict::Holds, 0));
+    assert_eq!((restarted.verdict(), restarted.skipped), (TraceVerdict::Holds, 0));
     assert_holds(&trace(
         r#"1 F 1 2 1 1 "process":"0xa"; 1 F 1 2 0 1 "process":"0xa""#,
     ));
@@ -217,16 +217,16 @@ fn files_with_one_server_each_are_one_cluster() {
         found(&read_files(&lacks, &[]).runs[0]),
         [("LeaderCompleteness", 1)]
     );
-    let verdicts = |files: &[&String]| -> Vec<Verdict> {
+    let verdicts = |files: &[&String]| -> Vec<TraceVerdict> {
         read_files(files, &[])
             .runs
             .iter()
-            .map(raft_import::Run::verdict)
+            .map(raft_import::JudgedRun::verdict)
             .collect()
     };
-    assert_eq!(verdicts(&[&files[0], &files[0]]), [Verdict::Holds; 2]);
+    assert_eq!(verdicts(&[&files[0], &files[0]]), [TraceVerdict::Holds; 2]);
     assert_eq!(
         verdicts(&[&files[0], &files[0], &files[1]]),
-        [Verdict::Incomplete; 3]
+        [TraceVerdict::Incomplete; 3]
     );
 }

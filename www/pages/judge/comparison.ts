@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
-import type { Failure } from '../../generated/recording.ts';
+import type { RecordedFinding } from '../../generated/recording.ts';
 import type { Clipboard } from '../../panels/clipboard.ts';
 import { icons } from '../../panels/icons.ts';
 import type { Answer } from './answer.ts';
@@ -41,7 +41,7 @@ export function comparison(
   </div>`;
 }
 
-function happened(props: Props, failure: Failure | undefined): TemplateResult {
+function happened(props: Props, failure: RecordedFinding | undefined): TemplateResult {
   const { replay, at } = props;
   const steps = failure
     ? stepsTo(replay, failure)
@@ -55,7 +55,7 @@ function happened(props: Props, failure: Failure | undefined): TemplateResult {
 }
 
 /** The evidence of a failure, with all votes of its election. */
-function stepsTo(replay: Replay, failure: Failure): number[] {
+function stepsTo(replay: Replay, failure: RecordedFinding): number[] {
   const { election, step } = failure;
   const votes = election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? [];
   return [...new Set([...evidenceOf(replay, failure), ...(votes.length > MOST_VOTES ? [] : votes)])].sort(
@@ -66,7 +66,7 @@ function stepsTo(replay: Replay, failure: Failure): number[] {
 function builtIn(
   props: Props,
   { continuation, answer, link }: Continued,
-  failure: Failure | undefined,
+  failure: RecordedFinding | undefined,
   clipboard: Clipboard,
 ): TemplateResult {
   const copy = {
@@ -92,7 +92,7 @@ function builtIn(
 /** Whether the built-in Raft avoids the failure. It cannot if the mistake is in the state that it takes over. */
 export function verdictOf(
   replay: Replay,
-  { property, contradicts, step, index, servers }: Failure,
+  { property, contradicts, step, index, servers }: RecordedFinding,
   { cluster, entries }: Answer,
 ): [isAvoided: boolean, text: string] {
   const [name, leader] = [...cluster].find(([, { role }]) => role === 'leader') ?? [];

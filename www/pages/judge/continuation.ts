@@ -2,7 +2,7 @@
 
 import type { Name } from '../../diagrams/types.ts';
 import { list } from '../../explain/format.ts';
-import type { Failure, LinkedEntry } from '../../generated/recording.ts';
+import type { LinkedEntry, RecordedFinding } from '../../generated/recording.ts';
 import { capital } from './parts.ts';
 import { type Cluster, entriesOf, NEW_SERVER, type Replay } from './replay.ts';
 
@@ -29,7 +29,7 @@ const LONGEST_LOG = 64;
 /** Of longer logs, so many entries are kept. */
 const SHORTENED_LOG = 12;
 
-export const failureAt = ({ run }: Replay, at: number): Failure | undefined =>
+export const failureAt = ({ run }: Replay, at: number): RecordedFinding | undefined =>
   run.failures.find(({ step }) => step === at);
 
 /** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before the mistake. */
@@ -72,7 +72,7 @@ export function continuationOf(replay: Replay, at: number): Continuation | strin
 function beforeElection(
   replay: Replay,
   at: number,
-  { term, candidates }: NonNullable<Failure['election']>,
+  { term, candidates }: NonNullable<RecordedFinding['election']>,
 ): Start {
   const before = (name: Name) => {
     const entered =

@@ -4,9 +4,9 @@ import type { Name } from '../../diagrams/types.ts';
 import { entries, list } from '../../explain/format.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type {
-  Failure,
   FateKind,
   LinkedEntry,
+  RecordedFinding,
   RecordedMessage,
   RecordedState,
 } from '../../generated/recording.ts';
@@ -86,7 +86,7 @@ export const checkName = (check: string): string =>
   check.includes('-') ? `The rule ${check}` : withSpaces(check);
 
 /** The votes in the election of a failure that Raft forbids. They are usually the bug. */
-export function wrongVotes(replay: Replay, { election, step }: Failure): number[] {
+export function wrongVotes(replay: Replay, { election, step }: RecordedFinding): number[] {
   const votes = election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? [];
   return votes
     .filter((at) => at < step && deedsOf(replay, at).some(({ isWrong }) => isWrong))
@@ -94,7 +94,7 @@ export function wrongVotes(replay: Replay, { election, step }: Failure): number[
 }
 
 /** The steps that show a failure, in order. */
-export const evidenceOf = (replay: Replay, failure: Failure): number[] =>
+export const evidenceOf = (replay: Replay, failure: RecordedFinding): number[] =>
   [...new Set([failure.contradicts ?? failure.step, ...wrongVotes(replay, failure), failure.step])].sort(
     (a, b) => a - b,
   );

@@ -13,7 +13,7 @@ import { type Labels, termClass } from '../../diagrams/types.ts';
 import { shortened } from '../../explain/operation-result.ts';
 import { causesOf } from './explain.ts';
 import type { Replay } from './replay.ts';
-import type { State } from './state.ts';
+import type { JudgeState } from './state.ts';
 
 const [LETTER_WIDTH, HEIGHT, LONGEST] = [6.1, 13, 24];
 /** So many messages around the playhead may get a label in the space-time diagram. */
@@ -40,14 +40,14 @@ interface Room {
 }
 
 /** The selected message, or else the one that the step before the playhead sends, receives or reacts to. */
-function messageInFocus(replay: Replay, { selection, atUs }: State): number | undefined {
+function messageInFocus(replay: Replay, { selection, atUs }: JudgeState): number | undefined {
   if (selection?.type === 'message') return selection.id;
   const at = replay.stepAt(atUs);
   const steps = at < 0 ? [] : [at, ...causesOf(replay, at)];
   return steps.flatMap((step) => replay.step(step).message ?? [])[0];
 }
 
-export function labelsOf(replay: Replay, state: State): Labels {
+export function labelsOf(replay: Replay, state: JudgeState): Labels {
   const { atUs } = state;
   const focus = replay.run.messages.length > 0 ? messageInFocus(replay, state) : undefined;
   const labelOf = (id: number, points: readonly Point[]): Label[] => {

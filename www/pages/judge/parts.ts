@@ -7,20 +7,20 @@ import { minSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { type Highlight, NO_HIGHLIGHT } from '../../explain/violations.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
-import type { Failure, Recordings, TestFailure } from '../../generated/recording.ts';
+import type { FailedTest, RecordedFinding, Recordings } from '../../generated/recording.ts';
 import { evidenceOf } from './explain.ts';
 import { firstIndex, type Moment } from './frames.ts';
 import { labelsOf } from './labels.ts';
 import type { RunLanes } from './lanes.ts';
 import type { Replay } from './replay.ts';
-import type { Dispatch, State } from './state.ts';
+import type { Dispatch, JudgeState } from './state.ts';
 
 /** What each view needs. */
 export interface Props {
   readonly file: Recordings;
   readonly replay: Replay;
   readonly lanes: RunLanes;
-  readonly state: State;
+  readonly state: JudgeState;
   /** The step before the playhead. */
   readonly at: number;
   /** The measured sizes of the page and of the areas of the diagrams, by name. */
@@ -70,7 +70,7 @@ export function uiFor({ replay, state, at }: Props, moment: Moment, size: Size):
 }
 
 /** The evidence is always marked. Servers and entries are marked at the line that breaks the rule. */
-function highlightOf(replay: Replay, failure: Failure, at: number): Highlight {
+function highlightOf(replay: Replay, failure: RecordedFinding, at: number): Highlight {
   const evidence = evidenceOf(replay, failure);
   const names = at === failure.step ? failure.servers : [];
   return {
@@ -103,5 +103,5 @@ export const withFields = (text: string): unknown[] =>
   text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`));
 
 /** What a program printed when it failed. */
-export const failedOutput = ({ test, line, output }: TestFailure): TemplateResult =>
+export const failedOutput = ({ test, line, output }: FailedTest): TemplateResult =>
   html`<h2>Failed in line ${line}${test === null ? '' : `: ${test}`}</h2><pre class="quoted output">${output.join('\n')}</pre>`;

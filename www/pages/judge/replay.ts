@@ -6,8 +6,8 @@ import type {
   RecordedFault,
   RecordedMessage,
   RecordedState,
+  RecordedStep,
   Recording,
-  Step,
 } from '../../generated/recording.ts';
 
 /** All servers at one moment. */
@@ -98,8 +98,8 @@ export class Replay {
   }
 
   /** A step that exists. */
-  step(at: number): Step {
-    return this.run.steps[at] as Step;
+  step(at: number): RecordedStep {
+    return this.run.steps[at] as RecordedStep;
   }
 
   /** `line 79`, or `step 79` in a simulated run. */

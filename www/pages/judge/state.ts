@@ -2,14 +2,14 @@
 
 import { clamp, clampWindow, followPlayhead, zoomWindow } from '../../diagrams/geometry.ts';
 import type { DiagramAction, Selection, Ui } from '../../diagrams/types.ts';
-import type { Failure } from '../../generated/recording.ts';
+import type { RecordedFinding } from '../../generated/recording.ts';
 import { evidenceOf } from './explain.ts';
 import type { Replay } from './replay.ts';
 import { faultSeq } from './world.ts';
 
 export type Tab = 'cluster' | 'logs' | 'space-time' | 'lines' | 'checks';
 
-export interface State {
+export interface JudgeState {
   readonly atUs: number;
   readonly playing: boolean;
   /** How many lines playback shows in a second. */
@@ -19,7 +19,7 @@ export interface State {
   readonly logFrom: number | null;
   readonly selection: Selection | null;
   /** The violation that the page explains. */
-  readonly failure: Failure | null;
+  readonly failure: RecordedFinding | null;
   readonly tab: Tab;
   /** Whether the list also has the lines that only tell of a message. */
   readonly listsMessages: boolean;
@@ -32,7 +32,7 @@ export type Action =
   | { readonly type: 'stepped' | 'changeFound' | 'evidenceFound' | 'zoomed'; readonly by: number }
   | { readonly type: 'ticked'; readonly atUs: number }
   | { readonly type: 'playToggled' | 'continueToggled' | 'messagesToggled' | 'wholeRunShown' }
-  | { readonly type: 'failureShown'; readonly failure: Failure }
+  | { readonly type: 'failureShown'; readonly failure: RecordedFinding }
   /** Goes to a step and shows its explanation. */
   | { readonly type: 'lineShown'; readonly at: number }
   | { readonly type: 'tabChosen'; readonly tab: Tab }
@@ -48,11 +48,11 @@ const STEPS_SHOWN = { withMessages: 100, simulated: 60, without: 20 };
 const LEAST_SIMULATED_US = 100_000;
 
 /** A run opens at its first violation, otherwise where its test failed, or at its end. */
-export function initialState(replay: Replay): State {
+export function initialState(replay: Replay): JudgeState {
   const { steps, testFailure } = replay.run;
   const last = steps.findLastIndex(({ line }) => testFailure === null || line <= testFailure.line);
   const atUs = replay.run.simulation ? replay.endUs : replay.timeOf(last);
-  const state: State = {
+  const state: JudgeState = {
     atUs,
     playing: false,
     speed: SPEEDS[1],
@@ -69,12 +69,12 @@ export function initialState(replay: Replay): State {
 }
 
 /** The view that shows a failure. No diagram has a read, so its lines do. */
-function tabFor({ property, index }: Failure): Tab {
+function tabFor({ property, index }: RecordedFinding): Tab {
   if (property === 'ReadFreshness') return 'lines';
   return index === null ? 'cluster' : 'logs';
 }
 
-export function update(replay: Replay, state: State, action: Action): State {
+export function update(replay: Replay, state: JudgeState, action: Action): JudgeState {
   const at = replay.stepAt(state.atUs);
   const goTo = (step: number | undefined) =>
     step === undefined ? state : moveTo(replay, state, replay.timeOf(step));
@@ -135,20 +135,20 @@ export function update(replay: Replay, state: State, action: Action): State {
 const neighbour = (steps: readonly number[], at: number, by: number): number | undefined =>
   by > 0 ? steps.find((step) => step > at) : steps.findLast((step) => step < at);
 
-function moveTo(replay: Replay, state: State, wantedUs: number, playing = false): State {
+function moveTo(replay: Replay, state: JudgeState, wantedUs: number, playing = false): JudgeState {
   const atUs = clamp(wantedUs, 0, replay.endUs);
   return { ...state, atUs, playing, continues: false, window: followPlayhead(state.window, atUs, playing) };
 }
 
 /** Playback stops at a violation and at the end. */
-function play(replay: Replay, state: State, toUs: number): State {
+function play(replay: Replay, state: JudgeState, toUs: number): JudgeState {
   const met = replay.run.failures.find(
     ({ step }) => replay.timeOf(step) > state.atUs && replay.timeOf(step) <= toUs,
   );
   return met ? showFailure(replay, state, met) : moveTo(replay, state, toUs, toUs < replay.endUs);
 }
 
-const showFailure = (replay: Replay, state: State, failure: Failure): State => ({
+const showFailure = (replay: Replay, state: JudgeState, failure: RecordedFinding): JudgeState => ({
   ...moveTo(replay, state, replay.timeOf(failure.step)),
   failure,
   window: windowAround(replay, failure.step),

@@ -3,7 +3,13 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { time } from '../../explain/format.ts';
 import { shortened } from '../../explain/operation-result.ts';
-import type { Failure, Question, Recording, Recordings, TraceVerdict } from '../../generated/recording.ts';
+import type {
+  Question,
+  RecordedFinding,
+  Recording,
+  Recordings,
+  TraceVerdict,
+} from '../../generated/recording.ts';
 import { icons, lines } from '../../panels/icons.ts';
 import { checkName, demandOf, wrongVotes } from './explain.ts';
 import { lineCount, lineLink, type Props, withFields } from './parts.ts';
@@ -80,10 +86,10 @@ function asked({ answer }: Props, { text, answers }: Question): TemplateResult {
     ${answers.map((one) => html`<button type="button" class="button" @click=${() => answer(one)}>${one.match(/(?<==).*|\d+$/)?.[0]}</button>`)}</div>`;
 }
 
-function failureNote(props: Props, failure: Failure): TemplateResult {
+function failureNote(props: Props, failure: RecordedFinding): TemplateResult {
   const { file, replay, state, dispatch } = props;
   const { failures, testFailure, gaps, question, simulation } = replay.run;
-  const link = (shown: Failure) =>
+  const link = (shown: RecordedFinding) =>
     html`<button type="button" class="link" @click=${() => dispatch({ type: 'failureShown', failure: shown })}>${replay.place(shown.step)}</button>`;
   const ask = () => {
     dispatch({ type: 'failureShown', failure });

@@ -13,7 +13,7 @@ import { sentenceOf } from './explain.ts';
 import { RunLanes } from './lanes.ts';
 import { capital } from './parts.ts';
 import { Replay } from './replay.ts';
-import { type Action, initialState, KEYS, type State, update } from './state.ts';
+import { type Action, initialState, type JudgeState, KEYS, update } from './state.ts';
 import { recordingPage } from './view.ts';
 import { faultAt, faultSentence } from './world.ts';
 
@@ -36,7 +36,7 @@ interface Shown {
   readonly file: Recordings;
   readonly replay: Replay;
   readonly lanes: RunLanes;
-  state: State;
+  state: JudgeState;
 }
 
 /** Real traces have bursts and long pauses. So for the player, each step takes one second. */

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { arrowAt, GUESSED_FATE } from '../../diagrams/message-rows.ts';
-import type { Failure, LinkedEntry, Recording, Recordings } from '../../generated/recording.ts';
+import type { LinkedEntry, RecordedFinding, Recording, Recordings } from '../../generated/recording.ts';
 import { answerTo } from '../../pages/judge/answer.ts';
 import { verdictOf } from '../../pages/judge/comparison.ts';
 import { continuationOf, differences } from '../../pages/judge/continuation.ts';
@@ -48,7 +48,7 @@ async function read(content: BlobPart, report?: (share: number) => void): Promis
 
 const traceOf = (...lines: object[]) => read(lines.map((line) => JSON.stringify(line)).join('\n'));
 const logOf = (length: number) => Array.from({ length }, (_, i) => [1, `x=${i + 1}`]);
-const failureOf = ({ run }: Replay) => run.failures[0] as Failure;
+const failureOf = ({ run }: Replay) => run.failures[0] as RecordedFinding;
 
 function continued(replay: Replay, at = failureOf(replay).step) {
   const continuation = continuationOf(replay, at);
@@ -185,7 +185,7 @@ describe('continue from here', () => {
 
   test('a commit without a majority is named, and not blamed on the election', async () => {
     const replay = await stale(7);
-    const [commit, election] = replay.run.failures as [Failure, Failure];
+    const [commit, election] = replay.run.failures as [RecordedFinding, RecordedFinding];
     expect(verdictOf(replay, commit, continued(replay).answer)).toEqual([
       true,
       expect.stringContaining('only when a majority has stored it'),
@@ -222,7 +222,7 @@ describe('continue from here', () => {
 
   test('a failure that follows from another one leads to the first', async () => {
     const replay = await read(EXAMPLE);
-    const second = replay.run.failures[1] as Failure;
+    const second = replay.run.failures[1] as RecordedFinding;
     expect(verdictOf(replay, second, continued(replay, second.step).answer)[1]).toContain(
       'Line 79 has already broken a rule.',
     );

@@ -1,19 +1,21 @@
 //! What `raft judge` has found in one file, as `--json` prints it.
 
-use raft_import::{BrokenLine, Finding, LineError, Question, Run, Source, Summary, TestFailure, Verdict};
+use raft_import::{
+    BrokenLine, FailedTest, JudgedRun, LineError, Question, Source, Summary, TraceFinding, TraceVerdict,
+};
 use serde::{Serialize, Serializer};
 
 #[derive(Default, Serialize)]
 pub(super) struct Report {
     pub(super) file: String,
-    pub(super) verdict: Verdict,
+    pub(super) verdict: TraceVerdict,
     /// The clusters, in the order in which they ended.
     pub(super) clusters: Vec<Cluster>,
     pub(super) broken_lines: Vec<Broken>,
     /// How many lines came from killed servers.
     pub(super) skipped_lines: u32,
     /// The failures of tests that printed no trace.
-    pub(super) other_failures: Vec<TestFailure>,
+    pub(super) other_failures: Vec<FailedTest>,
     /// Why the file was not read to its end.
     pub(super) error: Option<String>,
 }
@@ -24,21 +26,21 @@ pub(super) struct Cluster {
     name: Option<String>,
     servers: Vec<String>,
     pub(super) lines: u32,
-    pub(super) verdict: Verdict,
-    violations: Vec<Violation>,
+    pub(super) verdict: TraceVerdict,
+    violations: Vec<FindingJson>,
     notes: Vec<String>,
     pub(super) gaps: Vec<String>,
     pub(super) question: Option<Question>,
     checked: Vec<&'static str>,
     not_checked: Vec<NotChecked>,
-    failure: Option<Failure>,
+    failure: Option<FailedTestJson>,
     /// All files that have servers of the cluster.
     files: Vec<String>,
 }
 
 /// A broken rule, with the server that printed the line before and after it.
 #[derive(Serialize)]
-struct Violation {
+struct FindingJson {
     property: &'static str,
     line: u32,
     why: String,
@@ -66,15 +68,15 @@ struct NotChecked {
 }
 
 #[derive(Serialize)]
-struct Failure {
+struct FailedTestJson {
     #[serde(flatten)]
-    failure: TestFailure,
-    servers: Vec<ServerAtFailure>,
+    failure: FailedTest,
+    servers: Vec<LastStateJson>,
     observations: Vec<String>,
 }
 
 #[derive(Serialize)]
-struct ServerAtFailure {
+struct LastStateJson {
     server: String,
     state: Summary,
 }
@@ -99,8 +101,8 @@ impl Report {
     }
 
     /// Adds a run that has lines in this file, which is `source`.
-    pub(super) fn add(&mut self, run: &Run, source: &Source) {
-        let is_here = |found: &&Finding| run.source_of(found.seq).file == source.file;
+    pub(super) fn add(&mut self, run: &JudgedRun, source: &Source) {
+        let is_here = |found: &&TraceFinding| run.source_of(found.seq).file == source.file;
         let violations = run.findings.iter().filter(is_here);
         let lacking = run.coverage.lacking.iter().map(|&(check, needs)| NotChecked {
             property: check.name(),
@@ -115,13 +117,13 @@ impl Report {
                 source.lines
             },
             verdict: run.verdict(),
-            violations: violations.map(|found| Violation::of(run, found)).collect(),
+            violations: violations.map(|found| FindingJson::of(run, found)).collect(),
             notes: run.notes.clone(),
             gaps: run.gaps.clone(),
             question: run.question.clone(),
             checked: run.coverage.checked.iter().map(|check| check.name()).collect(),
             not_checked: lacking.collect(),
-            failure: Failure::of(run),
+            failure: FailedTestJson::of(run),
             files: run.sources.iter().map(|source| source.name.clone()).collect(),
         });
         self.verdict = self.verdict.max(run.verdict());
@@ -135,18 +137,18 @@ impl Report {
             line: number,
             expected: why,
         });
-        self.verdict = self.verdict.max(Verdict::Incomplete);
+        self.verdict = self.verdict.max(TraceVerdict::Incomplete);
     }
 
-    pub(super) fn add_failure(&mut self, failure: TestFailure) {
+    pub(super) fn add_failure(&mut self, failure: FailedTest) {
         self.other_failures.push(failure);
-        self.verdict = self.verdict.max(Verdict::Failed);
+        self.verdict = self.verdict.max(TraceVerdict::Failed);
     }
 
     /// Notes that the rest of the file cannot be read.
     pub(super) fn stop(&mut self, error: String) {
         self.error = Some(error);
-        self.verdict = self.verdict.max(Verdict::Incomplete);
+        self.verdict = self.verdict.max(TraceVerdict::Incomplete);
     }
 
     pub(super) fn has_failed_test(&self) -> bool {
@@ -154,8 +156,8 @@ impl Report {
     }
 }
 
-impl Violation {
-    fn of(run: &Run, found: &Finding) -> Violation {
+impl FindingJson {
+    fn of(run: &JudgedRun, found: &TraceFinding) -> FindingJson {
         let step = run.step(found.seq);
         let earlier = |event| {
             let step = run.step(event)?;
@@ -166,7 +168,7 @@ impl Violation {
                 after: step.after,
             })
         };
-        Violation {
+        FindingJson {
             property: found.check.name(),
             line: run.line_of(found.seq),
             why: run.with_names(&found.why),
@@ -179,14 +181,14 @@ impl Violation {
     }
 }
 
-impl Failure {
-    fn of(run: &Run) -> Option<Failure> {
+impl FailedTestJson {
+    fn of(run: &JudgedRun) -> Option<FailedTestJson> {
         let (failure, ending) = (run.failure.clone()?, run.ending.clone()?);
         let servers = ending.servers.into_iter();
-        Some(Failure {
+        Some(FailedTestJson {
             failure,
             servers: servers
-                .map(|(server, state)| ServerAtFailure { server, state })
+                .map(|(server, state)| LastStateJson { server, state })
                 .collect(),
             observations: ending.observations,
         })

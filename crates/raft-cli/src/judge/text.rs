@@ -2,7 +2,7 @@
 
 use super::report::Report;
 use crate::out::{outln, safe};
-use raft_import::{Check, Finding, Run, TestFailure, Verdict};
+use raft_import::{Check, FailedTest, JudgedRun, TraceFinding, TraceVerdict};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Prints one line. Names, commands and messages in it come from the trace, so they must not reach the terminal as they are.
@@ -43,17 +43,17 @@ impl Printer {
             .collect()
     }
 
-    pub(super) fn run(&mut self, run: &Run) {
+    pub(super) fn run(&mut self, run: &JudgedRun) {
         let file = run.sources[0].file;
         let name = self.prefix(Some(file).filter(|_| run.sources.len() == 1), run.name.as_deref());
-        // The first wrong step and the first harm are shown in full. The others are mostly their consequences.
-        let harm = run
+        // The first wrong step and the first violation are shown in full. The others are mostly their consequences.
+        let first_violation = run
             .findings
             .iter()
             .position(|found| matches!(found.check, Check::Property(_)));
         for (place, found) in run.findings.iter().enumerate() {
-            if place == 0 || Some(place) == harm {
-                violation(&name, run, found);
+            if place == 0 || Some(place) == first_violation {
+                finding(&name, run, found);
             } else {
                 say!("  later: {}, {}", found.check.name(), run.place_of(found.seq));
             }
@@ -83,7 +83,7 @@ impl Printer {
         }
     }
 
-    pub(super) fn other_failure(&self, failure: &TestFailure) {
+    pub(super) fn other_failure(&self, failure: &FailedTest) {
         output(&self.prefix(Some(failure.file), failure.test.as_deref()), failure);
     }
 
@@ -126,7 +126,7 @@ fn counted(lines: usize) -> String {
 fn verdict(report: &Report) -> String {
     let clusters = || report.clusters.iter();
     let broken = clusters()
-        .filter(|cluster| cluster.verdict == Verdict::Broken)
+        .filter(|cluster| cluster.verdict == TraceVerdict::Broken)
         .count();
     let mut limits = Vec::new();
     if report.has_failed_test() {
@@ -159,7 +159,7 @@ fn verdict(report: &Report) -> String {
     }
 }
 
-fn violation(name: &str, run: &Run, found: &Finding) {
+fn finding(name: &str, run: &JudgedRun, found: &TraceFinding) {
     let place = run.place_of(found.seq);
     say!("{name}{} is violated in {place}", found.check.name());
     say!("  {}", run.with_names(&found.why));
@@ -178,13 +178,13 @@ fn violation(name: &str, run: &Run, found: &Finding) {
     }
 }
 
-fn output(name: &str, failure: &TestFailure) {
+fn output(name: &str, failure: &FailedTest) {
     let what = if failure.test.is_some() { "test" } else { "program" };
     say!("{name}The {what} failed in line {}", failure.line);
     failure.output.iter().for_each(|line| say!("  | {line}"));
 }
 
-fn ending(run: &Run) {
+fn ending(run: &JudgedRun) {
     let Some(ending) = &run.ending else { return };
     say!("  The cluster at that moment:");
     ending

@@ -28,7 +28,7 @@ pub(crate) fn smooth(rows: &mut [Row]) {
             continue;
         };
         let is_soon = row.at.zip(three[2].at).map(|(at, then)| then <= at + MOMENT);
-        let step = Step {
+        let step = ThreeStates {
             server: row.server,
             before,
             state,
@@ -64,17 +64,17 @@ enum Half {
 }
 
 /// Three states of a server in a row.
-struct Step<'a> {
+struct ThreeStates<'a> {
     server: Name,
     before: &'a RowState,
     state: &'a RowState,
     after: &'a RowState,
 }
 
-impl Step<'_> {
+impl ThreeStates<'_> {
     /// A leader has adopted a later term, and steps down next.
     fn still_leads(&self) -> bool {
-        let Step {
+        let ThreeStates {
             before, state, after, ..
         } = self;
         let leads = before.role() == Role::Leader && state.role() == Role::Leader;
@@ -83,7 +83,7 @@ impl Step<'_> {
 
     /// A server has the vote of the next term, and enters that term next.
     fn votes_early(&self, stood: &BTreeSet<(Name, u64)>) -> bool {
-        let Step {
+        let ThreeStates {
             server,
             before,
             state,

@@ -13,17 +13,17 @@ use crate::lines::transcript::Transcript;
 use crate::options::Options;
 use crate::questions::{Answers, Habit, Question};
 use crate::verdict::coverage::{self, Shown};
-use crate::verdict::finding::{Check, Finding};
-use crate::verdict::run::{BrokenLine, Run, Source, locate, place};
+use crate::verdict::finding::{Check, TraceFinding};
+use crate::verdict::run::{BrokenLine, JudgedRun, Source, locate, place};
 use crate::verdict::words::{label, listed};
 use raft_trace::Property;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::mem;
 
-/// Reads the tests of one file.
+/// Interprets the tests of one file.
 #[derive(Debug, Default)]
-pub(crate) struct Reading {
+pub(crate) struct Interpreter {
     roles: Roles,
 }
 
@@ -49,7 +49,7 @@ fn separate(transcript: &mut Transcript) -> Vec<usize> {
     starts
 }
 
-impl Reading {
+impl Interpreter {
     /// Replaces the numbers of roles in these transcripts. Returns the question if the numbers are not clear.
     pub(crate) fn name_roles(
         &mut self,
@@ -70,7 +70,7 @@ impl Reading {
         sources: &[Source],
         names: &Names,
         options: &Options,
-    ) -> Vec<Run> {
+    ) -> Vec<JudgedRun> {
         let answers = &options.answers;
         // Only old processes print in this test, so it uses the cluster of the test before.
         if transcript.name.is_some() && transcript.rows.iter().all(|row| row.fate == Fate::Killed) {
@@ -106,7 +106,7 @@ impl Reading {
     }
 }
 
-/// Among roles with names, a number whose meaning is unknown is a mistake in that line.
+/// Among roles with names, a number whose meaning is unknown is an error in that line.
 fn refuse_stray_numbers(rows: &mut [Row], sources: &[Source]) -> Vec<BrokenLine> {
     let role = |row: &Row| row.live().map(|state| state.role);
     if !rows
@@ -130,15 +130,15 @@ fn refuse_stray_numbers(rows: &mut [Row], sources: &[Source]) -> Vec<BrokenLine>
     rows.iter_mut().filter_map(refuse).collect()
 }
 
-/// How well a reading explains the lines: the later its first trouble and the less trouble, the better. `None` is best.
-fn trouble(runs: &[Run]) -> Option<(Reverse<(usize, u64)>, usize)> {
-    let first = (runs.iter().enumerate()).find_map(|(place, run)| Some((place, run.first_trouble()?)))?;
-    let amount = |run: &Run| run.findings.len() + run.broken.len() + run.gaps.len();
+/// How badly a reading explains the lines: the later the first line that does not fit and the fewer such lines, the better. `None` is best.
+fn misfit(runs: &[JudgedRun]) -> Option<(Reverse<(usize, u64)>, usize)> {
+    let first = (runs.iter().enumerate()).find_map(|(place, run)| Some((place, run.first_misfit()?)))?;
+    let amount = |run: &JudgedRun| run.findings.len() + run.broken.len() + run.gaps.len();
     Some((Reverse(first), runs.iter().map(amount).sum()))
 }
 
 impl Test<'_> {
-    fn best_reading(&self, answers: &Answers, question: &mut Option<Question>) -> (Style, Vec<Run>) {
+    fn best_reading(&self, answers: &Answers, question: &mut Option<Question>) -> (Style, Vec<JudgedRun>) {
         let (mut style, signs) = Style::of(&self.transcript.rows, self.names, answers);
         let mut runs = self.replay(style, false);
         let is_open = |habit: &Habit| matches!(signs[*habit as usize], Sign::Likely | Sign::Unlikely);
@@ -146,16 +146,16 @@ impl Test<'_> {
         // A question comes last, because another habit may explain the lines without one.
         open.sort_by_key(|habit| *habit == Habit::CountsFromZero);
         for habit in open {
-            if trouble(&runs).is_none() {
+            if misfit(&runs).is_none() {
                 break;
             }
             let other = self.replay(style.flipped(habit), false);
             // Counting from 0 can hide a real mistake by one, so the user decides.
             let asks = habit == Habit::CountsFromZero;
-            let is_clean = |runs: &[Run]| runs.iter().all(|run| run.findings.is_empty());
-            // A guess must not make an alarm.
-            let alarms = is_clean(&runs) && !is_clean(&other);
-            if trouble(&other) < trouble(&runs) && !alarms && (!asks || trouble(&other).is_none()) {
+            let is_clean = |runs: &[JudgedRun]| runs.iter().all(|run| run.findings.is_empty());
+            // A guess must not cause a finding.
+            let accuses = is_clean(&runs) && !is_clean(&other);
+            if misfit(&other) < misfit(&runs) && !accuses && (!asks || misfit(&other).is_none()) {
                 (style, runs) = (style.flipped(habit), other);
                 if asks {
                     question.get_or_insert_with(Question::about_first_index);
@@ -166,7 +166,7 @@ impl Test<'_> {
     }
 
     /// Gives each cluster its rows. `with_killed` takes each line of a killed process for a restart of its server.
-    fn replay(&self, style: Style, with_killed: bool) -> Vec<Run> {
+    fn replay(&self, style: Style, with_killed: bool) -> Vec<JudgedRun> {
         let mut lists = Lists::default();
         let mut failure = self.transcript.failure.as_ref();
         let mut clusters = self
@@ -214,12 +214,12 @@ impl Test<'_> {
 
     /// Finds out whether the lines of killed processes would break a rule. A process that was really killed has old entries and asks for
     /// votes in vain, but it breaks none of these.
-    fn try_killed_lines(&self, style: Style, runs: &mut [Run]) {
+    fn try_killed_lines(&self, style: Style, runs: &mut [JudgedRun]) {
         if runs.iter().all(|run| run.skipped == 0) {
             return;
         }
         for (run, other) in runs.iter_mut().zip(self.replay(style, true)) {
-            let is_harm = |found: &&Finding| match found.check {
+            let is_real = |found: &&TraceFinding| match found.check {
                 Check::Property(Property::OneVotePerTerm) => {
                     let mut candidates = found.election.iter().flat_map(|(_, candidates)| candidates);
                     candidates.all(|candidate| !found.servers.contains(candidate))
@@ -230,7 +230,7 @@ impl Test<'_> {
             if let Some(found) = other
                 .findings
                 .iter()
-                .find(is_harm)
+                .find(is_real)
                 .filter(|_| run.findings.is_empty())
             {
                 let (name, line) = (found.check.name(), other.place_of(found.seq));
@@ -242,7 +242,7 @@ impl Test<'_> {
     }
 
     /// Says what was assumed, and which fields may be meant.
-    fn explain(&self, runs: &mut [Run], style: Style, starts: &[usize]) {
+    fn explain(&self, runs: &mut [JudgedRun], style: Style, starts: &[usize]) {
         let Transcript { rows, unknown, .. } = self.transcript;
         let start = |place_in_rows: &usize| place(self.sources, rows[*place_in_rows].line);
         if let ([run], Some(line)) = (&mut *runs, starts.first().map(start)) {
@@ -276,7 +276,7 @@ impl Test<'_> {
         }
     }
 
-    fn explain_files(&self, run: &mut Run) {
+    fn explain_files(&self, run: &mut JudgedRun) {
         if self.sources.len() > 1 {
             let files: BTreeSet<_> = (self.transcript.rows.iter())
                 .map(|row| (&locate(self.sources, row.line).0.name, row.server))

@@ -1,7 +1,7 @@
 //! Turns the two lines of a message, one of its sender and one of its receiver, into events.
 
 use crate::lines::line::{Content, TracedMessage};
-use crate::verdict::run::Detail;
+use crate::verdict::run::MessageDetail;
 use raft_core::{Body, Entries, Index, Message, NodeId, Round, Snapshot, Term};
 use raft_trace::{Event, MessageId, Packet, WorldTime};
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ pub(crate) struct Messages {
     /// The messages that have arrived, if the network can duplicate them.
     arrived: BTreeMap<Key, (MessageId, usize)>,
     /// All messages, by their id.
-    pub(crate) details: Vec<Detail>,
+    pub(crate) details: Vec<MessageDetail>,
 }
 
 impl Messages {
@@ -32,7 +32,7 @@ impl Messages {
         place: usize,
     ) -> Event {
         let message = MessageId(self.details.len() as u32); // there are fewer messages than events
-        self.details.push(Detail {
+        self.details.push(MessageDetail {
             label: (!is_known).then(|| traced.kind.as_ref().into()),
             number: traced.id.as_ref().and_then(|id| id.parse().ok()),
             has_content: traced.content.is_some(),

@@ -1,7 +1,7 @@
 //! Describes a cluster at the moment at which its test fails, and what Raft demands next that has not happened. These are observations,
 //! not violations: the test may have cut links or stopped servers, and a trace does not show that.
 
-use super::server::Server;
+use super::server::ReplayedServer;
 use crate::verdict::run::Ending;
 use crate::verdict::summary::{LAST_ENTRIES, Summary, term_and_command};
 use crate::verdict::words::{label, listed};
@@ -16,7 +16,7 @@ const SILENT_LINES: u32 = 10;
 
 /// What is known at that moment.
 pub(crate) struct Moment<'a> {
-    pub(crate) servers: &'a [Server],
+    pub(crate) servers: &'a [ReplayedServer],
     /// The highest term that had a leader.
     pub(crate) led: u64,
     /// The time, if the lines have times.
@@ -67,9 +67,9 @@ impl Moment<'_> {
     }
 
     /// What the leader and its followers have not done. `counts` decides by the time of a server's last progress whether it is named.
-    fn replication(&self, leader: &Server, counts: impl Fn(Option<u32>) -> bool) -> Vec<String> {
+    fn replication(&self, leader: &ReplayedServer, counts: impl Fn(Option<u32>) -> bool) -> Vec<String> {
         let of_leader = self.shows_logs && self.shows_commits && counts(leader.committed_step);
-        let followers = |step: fn(&Server) -> Option<u32>| -> Vec<&Server> {
+        let followers = |step: fn(&ReplayedServer) -> Option<u32>| -> Vec<&ReplayedServer> {
             let all = self
                 .seen()
                 .filter(|server| server.term == leader.term && server.role == Role::Follower);
@@ -89,11 +89,11 @@ impl Moment<'_> {
         step.is_some_and(|step| self.lines.saturating_sub(step) < SILENT_LINES * servers)
     }
 
-    fn seen(&self) -> impl Iterator<Item = &Server> + Clone {
+    fn seen(&self) -> impl Iterator<Item = &ReplayedServer> + Clone {
         self.servers.iter().filter(|server| server.seen)
     }
 
-    fn summary(&self, server: &Server) -> Summary {
+    fn summary(&self, server: &ReplayedServer) -> Summary {
         let log_len = if self.shows_logs { server.log.len() } else { 0 };
         let end = server.log.iter_from(log_len.saturating_sub(LAST_ENTRIES));
         Summary {
@@ -106,12 +106,12 @@ impl Moment<'_> {
         }
     }
 
-    fn server(&self, id: NodeId) -> &Server {
+    fn server(&self, id: NodeId) -> &ReplayedServer {
         &self.servers[id.0 as usize - 1]
     }
 
     /// The servers whose majority this server needs.
-    fn voters<'s>(&'s self, server: &Server) -> Vec<&'s Server> {
+    fn voters<'s>(&'s self, server: &ReplayedServer) -> Vec<&'s ReplayedServer> {
         match server.voters.is_empty() {
             true => self.servers.iter().collect(),
             false => server.voters.iter().map(|id| self.server(*id)).collect(),
@@ -119,9 +119,9 @@ impl Moment<'_> {
     }
 
     /// Why nobody leads the highest term.
-    fn election(&self, leader: Option<&Server>) -> Option<String> {
+    fn election(&self, leader: Option<&ReplayedServer>) -> Option<String> {
         let top = self.seen().map(|server| server.term).max()?;
-        let is_led = |leader: &Server| {
+        let is_led = |leader: &ReplayedServer| {
             2 * self.seen().filter(|other| other.term > leader.term).count() < self.seen().count()
         };
         if leader.is_some_and(is_led) {
@@ -130,7 +130,7 @@ impl Moment<'_> {
         let candidates = || self.seen().filter(|server| server.role == Role::Candidate);
         for candidate in candidates() {
             let all = self.voters(candidate);
-            let is_for = |voter: &&&Server| {
+            let is_for = |voter: &&&ReplayedServer| {
                 voter.term == candidate.term
                     && voter
                         .vote
@@ -161,10 +161,10 @@ impl Moment<'_> {
     }
 
     /// The servers that are not followers in the leader's term.
-    fn other_terms(&self, leader: Option<&Server>) -> Vec<String> {
+    fn other_terms(&self, leader: Option<&ReplayedServer>) -> Vec<String> {
         let Some(leader) = leader else { return Vec::new() };
         let (name, term) = (label(&leader.name), leader.term);
-        let those = |is: &dyn Fn(&Server) -> bool| {
+        let those = |is: &dyn Fn(&ReplayedServer) -> bool| {
             Some(names(self.seen().filter(|server| is(server)))).filter(|all| !all.is_empty())
         };
         let ahead = those(&|server| server.term > term).map(|all| {
@@ -176,7 +176,7 @@ impl Moment<'_> {
         ahead.into_iter().chain(behind).collect()
     }
 
-    fn leader_does_not_commit(&self, leader: &Server) -> Option<String> {
+    fn leader_does_not_commit(&self, leader: &ReplayedServer) -> Option<String> {
         let voters = self.voters(leader);
         let mut lengths: Vec<u64> = voters.iter().map(|voter| common(leader, voter)).collect();
         lengths.sort_unstable();
@@ -201,8 +201,13 @@ impl Moment<'_> {
         ))
     }
 
-    fn followers_do_not_commit(&self, leader: &Server, mut late: Vec<&Server>) -> Option<String> {
-        let has_entries = |server: &Server| !self.shows_logs || common(leader, server) >= leader.commit;
+    fn followers_do_not_commit(
+        &self,
+        leader: &ReplayedServer,
+        mut late: Vec<&ReplayedServer>,
+    ) -> Option<String> {
+        let has_entries =
+            |server: &ReplayedServer| !self.shows_logs || common(leader, server) >= leader.commit;
         late.retain(|server| server.commit < leader.commit && has_entries(server));
         let (least, most) = (
             late.iter().map(|one| one.commit).min()?,
@@ -229,7 +234,7 @@ impl Moment<'_> {
 
     fn silence(&self) -> Option<String> {
         let others = (self.seen().count() as u32).saturating_sub(1); // at most 101
-        let is_silent = |server: &&Server| match self.now {
+        let is_silent = |server: &&ReplayedServer| match self.now {
             Some(now) => now.0 - server.last_at.0 >= SILENT_US,
             None => self.lines.saturating_sub(server.last_step) > SILENT_LINES * others.max(1),
         };
@@ -246,9 +251,9 @@ impl Moment<'_> {
     }
 }
 
-fn logs_are_not_repaired(leader: &Server, followers: &[&Server]) -> Option<String> {
+fn logs_are_not_repaired(leader: &ReplayedServer, followers: &[&ReplayedServer]) -> Option<String> {
     let (name, last) = (label(&leader.name), leader.log.len());
-    let lacks = |server: &Server| {
+    let lacks = |server: &ReplayedServer| {
         let (same, own) = (common(leader, server), label(&server.name));
         (same < last).then(|| match same {
             _ if same < leader.base => format!(
@@ -275,14 +280,14 @@ fn logs_are_not_repaired(leader: &Server, followers: &[&Server]) -> Option<Strin
         })
 }
 
-fn names<'s>(servers: impl Iterator<Item = &'s Server>) -> String {
+fn names<'s>(servers: impl Iterator<Item = &'s ReplayedServer>) -> String {
     let mut names: Vec<String> = servers.map(|server| label(&server.name)).collect();
     names.sort_by_key(|name| (name.len(), name.clone()));
     listed(names)
 }
 
 /// How many entries two logs have in common.
-fn common(one: &Server, other: &Server) -> u64 {
+fn common(one: &ReplayedServer, other: &ReplayedServer) -> u64 {
     let pairs = one.log.iter().zip(other.log.iter());
     pairs.take_while(|(one, other)| one == other).count() as u64
 }

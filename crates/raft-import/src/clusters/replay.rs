@@ -8,7 +8,7 @@ use super::line_order;
 use super::logs_from_lengths::{Before, Lengths, Offer};
 use super::messages::{Messages, snapshot};
 use super::printed_logs::Listed;
-use super::server::{LogStep, Printed, Server, Unclear};
+use super::server::{LogUpdate, Printed, ReplayedServer, Unclear};
 use super::style::Style;
 use crate::lines::error::LineError;
 use crate::lines::line::{PrintedRole, Service};
@@ -17,7 +17,7 @@ use crate::lines::row::{Fate, Name, Names, Row, RowLog, RowState};
 use crate::questions::Habit;
 use crate::rules::read_freshness::Reads;
 use crate::rules::state_rules::{Observed, StateRules};
-use crate::verdict::finding::Finding;
+use crate::verdict::finding::TraceFinding;
 use crate::verdict::run::{BrokenLine, Source, locate, place};
 use crate::verdict::words::label;
 use raft_core::{
@@ -79,7 +79,7 @@ impl<'a> Context<'a> {
 /// One cluster.
 pub(crate) struct Cluster<'a> {
     context: &'a Context<'a>,
-    servers: Vec<Server>,
+    servers: Vec<ReplayedServer>,
     /// The events, each with the number of its line.
     events: Vec<(u32, WorldTime, Event)>,
     messages: Messages,
@@ -100,7 +100,7 @@ pub(crate) struct Cluster<'a> {
     /// What the server of the current line had before it restarted.
     saved: Option<Saved>,
     /// The loss of a committed entry.
-    lost: Option<Finding>,
+    lost: Option<TraceFinding>,
     /// Whether the servers say when they start.
     announces: bool,
     shows_votes: bool,
@@ -211,9 +211,9 @@ impl<'a> Cluster<'a> {
                 name: name.into(),
             });
         }
-        self.servers.push(Server {
+        self.servers.push(ReplayedServer {
             name: name.into(),
-            ..Server::default()
+            ..ReplayedServer::default()
         });
         Ok(self.servers.len() - 1)
     }
@@ -272,7 +272,7 @@ impl<'a> Cluster<'a> {
         let log_step = list.and_then(|list| self.log_step(at, state, list, is_elected));
         // With an old log, the new commit index would commit the wrong entries.
         commit = commit.filter(|_| log_step.is_some());
-        let LogStep {
+        let LogUpdate {
             snapshot,
             installed,
             change,
@@ -398,7 +398,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// What the row changes about the log: nothing if the trace does not show all logs. `None` if its log cannot be used.
-    fn log_step(&mut self, at: usize, state: &RowState, list: Listed, is_elected: bool) -> Option<LogStep> {
+    fn log_step(&mut self, at: usize, state: &RowState, list: Listed, is_elected: bool) -> Option<LogUpdate> {
         let found = self.compare_logs(at, state, list);
         self.servers[at].shows_log |= state.log != RowLog::Absent;
         let (why, advice) = match found {
@@ -430,17 +430,17 @@ impl<'a> Cluster<'a> {
         self.gap = Some(format!(
             "In {place}, {name} {why}. From there on, only terms, leaders, votes and commit indices are judged. {advice}"
         ));
-        Some(LogStep::default())
+        Some(LogUpdate::default())
     }
 
-    fn compare_logs(&mut self, at: usize, state: &RowState, list: Listed) -> Result<LogStep, Unclear> {
+    fn compare_logs(&mut self, at: usize, state: &RowState, list: Listed) -> Result<LogUpdate, Unclear> {
         let (server, style) = (&self.servers[at], &self.context.style);
         let commit = style.commit(state);
         match &state.log {
-            _ if self.logs_until.is_some() => Ok(LogStep::default()),
+            _ if self.logs_until.is_some() => Ok(LogUpdate::default()),
             RowLog::Unreadable => Err(Unclear::Unreadable),
             RowLog::Absent if server.shows_log && commit > Some(server.log.len()) => Err(Unclear::Hidden),
-            RowLog::Absent => Ok(LogStep::default()),
+            RowLog::Absent => Ok(LogUpdate::default()),
             RowLog::Length(length) => {
                 let before = Before {
                     term: state.term,
@@ -449,9 +449,9 @@ impl<'a> Cluster<'a> {
                     log: &server.log,
                     offer: server.offer.as_ref(),
                 };
-                Ok(LogStep {
+                Ok(LogUpdate {
                     change: Some(self.lengths.change(&before, *length).ok_or(Unclear::Hidden)?),
-                    ..LogStep::default()
+                    ..LogUpdate::default()
                 })
             }
             RowLog::List(printed) => {
@@ -461,7 +461,7 @@ impl<'a> Cluster<'a> {
                     keeps_base: style.has(Habit::KeepsBase),
                     list,
                 };
-                Server::compare(&mut self.servers, at, &printed, commit)
+                ReplayedServer::compare(&mut self.servers, at, &printed, commit)
             }
         }
     }

@@ -11,7 +11,7 @@ use std::mem;
 
 /// A server as its latest lines show it.
 #[derive(Debug, Default)]
-pub(crate) struct Server {
+pub(crate) struct ReplayedServer {
     pub(crate) name: String,
     /// Whether it has printed its state.
     pub(crate) seen: bool,
@@ -50,7 +50,7 @@ pub(crate) struct Server {
 
 /// What a line changes about a log.
 #[derive(Debug, Default)]
-pub(crate) struct LogStep {
+pub(crate) struct LogUpdate {
     /// The index and the term of the last entry in a new snapshot.
     pub(crate) snapshot: Option<(u64, u64)>,
     /// The entries of the snapshot, if the server did not have them.
@@ -81,29 +81,29 @@ pub(crate) enum Unclear {
     NoBase,
 }
 
-impl Server {
+impl ReplayedServer {
     /// Forgets everything that a server keeps on its disk.
     pub(crate) fn lose_disk(&mut self) {
-        *self = Server {
+        *self = ReplayedServer {
             name: mem::take(&mut self.name),
             process: self.process.take(),
             shows_log: self.shows_log,
             seen: self.seen,
             writes: self.writes,
-            ..Server::default()
+            ..ReplayedServer::default()
         };
     }
 
     /// Compares the entries in a line with the log before. `servers` are all servers, of which this is the one at `at`.
     pub(crate) fn compare(
-        servers: &mut [Server],
+        servers: &mut [ReplayedServer],
         at: usize,
         printed: &Printed,
         commit: Option<u64>,
-    ) -> Result<LogStep, Unclear> {
+    ) -> Result<LogUpdate, Unclear> {
         let listed = servers[at].listed.take();
         let (base, installed) = match printed.base {
-            Some(base) => Server::snapshot(servers, at, base).map(|(base, log)| (Some(base), log))?,
+            Some(base) => ReplayedServer::snapshot(servers, at, base).map(|(base, log)| (Some(base), log))?,
             None => (None, None),
         };
         let server = &mut servers[at];
@@ -155,7 +155,7 @@ impl Server {
             return Err(Unclear::NoBase);
         }
         let snapshot = base.filter(|(index, _)| *index > server.base || installed.is_some());
-        Ok(LogStep {
+        Ok(LogUpdate {
             snapshot,
             installed,
             change: Some(change),
@@ -163,8 +163,12 @@ impl Server {
     }
 
     /// The index and the term of the last entry in a server's snapshot. If the server did not have that entry: the log up to it.
-    fn snapshot(servers: &[Server], at: usize, (index, term): (u64, u64)) -> Result<Installed, Unclear> {
-        let term_of = |server: &Server| server.log.get(index - 1).map(|entry| entry.term.0);
+    fn snapshot(
+        servers: &[ReplayedServer],
+        at: usize,
+        (index, term): (u64, u64),
+    ) -> Result<Installed, Unclear> {
+        let term_of = |server: &ReplayedServer| server.log.get(index - 1).map(|entry| entry.term.0);
         let of_committed = || {
             servers
                 .iter()

@@ -2,7 +2,7 @@
 
 use super::error::LineError;
 use super::json::{Object, decimal, index, text, whole, yes};
-use super::line::{Content, Line, Logged, PrintedRole, State, TracedMessage};
+use super::line::{Content, Line, Logged, PrintedRole, PrintedState, TracedMessage};
 use raft_core::Role;
 use std::borrow::Cow;
 
@@ -24,12 +24,12 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Option<Result<Line<'a>, LineError
                 .object("msg")
                 .and_then(|traced| message(&traced, name.starts_with("Send"))),
             service: None,
-            flaw: None,
+            field_error: None,
         }
     }))
 }
 
-fn state<'a>(event: &Object<'a>) -> Option<State<'a>> {
+fn state<'a>(event: &Object<'a>) -> Option<PrintedState<'a>> {
     let state = event.object("state")?;
     let vote = text(state.get("vote")?);
     let role = match &*text(event.get("role")?) {
@@ -38,7 +38,7 @@ fn state<'a>(event: &Object<'a>) -> Option<State<'a>> {
         "StatePreCandidate" => Role::PreCandidate,
         _ => Role::Follower,
     };
-    Some(State {
+    Some(PrintedState {
         term: whole(state.get("term")?)?,
         role: PrintedRole::Named(role),
         vote: Some(Some(vote).filter(|vote| vote != "0")),

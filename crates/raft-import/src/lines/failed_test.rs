@@ -17,7 +17,7 @@ const LONGEST: usize = 400;
 /// A test that failed, or a program that crashed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct TestFailure {
+pub struct FailedTest {
     /// The test, if the output names it.
     pub test: Option<String>,
     /// The position of the file among those that are read.
@@ -29,7 +29,7 @@ pub struct TestFailure {
     pub output: Vec<String>,
 }
 
-impl TestFailure {
+impl FailedTest {
     /// Adds a line that follows.
     pub(crate) fn add(&mut self, line: &str) {
         match self.output.len() {
@@ -60,12 +60,12 @@ impl Recent {
     }
 
     /// The failure that this line tells of. Unless it is a crash, it happened at the test's last message.
-    pub(crate) fn fail(&mut self, number: u32, line: &str, is_crash: bool) -> TestFailure {
+    pub(crate) fn fail(&mut self, number: u32, line: &str, is_crash: bool) -> FailedTest {
         let last_message = self.messages.back().filter(|_| !is_crash);
         let moment = last_message.map_or(number, |(number, _)| *number);
         let mut before: Vec<_> = self.messages.drain(..).chain(self.others.drain(..)).collect();
         before.sort();
-        let mut failure = TestFailure {
+        let mut failure = FailedTest {
             test: None,
             file: 0,
             line: moment,

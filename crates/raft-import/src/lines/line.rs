@@ -17,13 +17,13 @@ pub(crate) struct Line<'a> {
     /// Whether the server has just started.
     pub(crate) started: bool,
     /// The state of the server.
-    pub(crate) state: Option<State<'a>>,
+    pub(crate) state: Option<PrintedState<'a>>,
     /// A message that the server sent or received.
     pub(crate) message: Option<TracedMessage<'a>>,
     /// What the server does for a client.
     pub(crate) service: Option<Service>,
     /// Why a part of the line could not be read.
-    pub(crate) flaw: Option<LineError>,
+    pub(crate) field_error: Option<LineError>,
 }
 
 /// What a server does for a client.
@@ -47,7 +47,7 @@ pub(crate) enum PrintedRole {
 }
 
 /// The state of a server.
-pub(crate) struct State<'a> {
+pub(crate) struct PrintedState<'a> {
     pub(crate) term: u64,
     pub(crate) role: PrintedRole,
     /// The vote in this term, `Some(None)` if there is none yet, and `None` if the line does not say.

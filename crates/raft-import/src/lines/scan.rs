@@ -57,7 +57,7 @@ impl Scan<'_> {
                 }
                 Some(Err(error)) => {
                     let is_meant = *names_fields.get_or_insert_with(|| names_fields_of_a_trace(line));
-                    match is_meant.then(|| mistake(from_brace)).flatten() {
+                    match is_meant.then(|| error_in(from_brace)).flatten() {
                         Some(why) => {
                             self.cut_off(from_brace, why);
                             break;
@@ -137,7 +137,7 @@ impl Scan<'_> {
         {
             // The rest may have said where the log begins.
             state.log = Logged::Unreadable;
-            (line.flaw, line.message, line.service) = (None, None, None);
+            (line.field_error, line.message, line.service) = (None, None, None);
             self.report(Item::Beginning(&line, &object));
         }
     }
@@ -167,7 +167,7 @@ fn names_fields_of_a_trace(text: &str) -> bool {
 }
 
 /// What is wrong with such a text, if it begins like an object.
-fn mistake(text: &str) -> Option<LineError> {
+fn error_in(text: &str) -> Option<LineError> {
     match text[1..].trim_start().chars().next()? {
         '\'' => Some(LineError::SingleQuotes),
         '"' | '\\' => Some(LineError::Incomplete),

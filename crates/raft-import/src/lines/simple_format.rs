@@ -2,7 +2,7 @@
 
 use super::error::LineError;
 use super::json::{Object, decimal, index, name, shown, text, whole, yes};
-use super::line::{Bounds, Line, Logged, PrintedRole, Service, State, TracedMessage};
+use super::line::{Bounds, Line, Logged, PrintedRole, PrintedState, Service, TracedMessage};
 use raft_core::Role;
 use std::borrow::Cow;
 
@@ -151,8 +151,8 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, LineErro
         [true, true, false] => return Err(LineError::NoRole),
         _ => return Ok(None),
     };
-    let mut flaw = None;
-    let state = match is_state.then(|| state(&fields, &mut flaw)).transpose() {
+    let mut field_error = None;
+    let state = match is_state.then(|| state(&fields, &mut field_error)).transpose() {
         Err(_) if fields.text(Field::Role).is_some_and(|role| is_stopped(&role)) => return Ok(None),
         state => state?,
     };
@@ -168,7 +168,7 @@ pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, LineErro
         state,
         message,
         service,
-        flaw,
+        field_error,
     }))
 }
 
@@ -193,8 +193,11 @@ fn message<'a>(fields: &Fields<'a>) -> Option<TracedMessage<'a>> {
     })
 }
 
-/// Reads the state. A field that is not required and cannot be read is left out, and `flaw` says why.
-fn state<'a>(fields: &Fields<'a>, flaw: &mut Option<LineError>) -> Result<State<'a>, LineError> {
+/// Reads the state. A field that is not required and cannot be read is left out, and `field_error` says why.
+fn state<'a>(
+    fields: &Fields<'a>,
+    field_error: &mut Option<LineError>,
+) -> Result<PrintedState<'a>, LineError> {
     let found = fields.get(Field::Role).unwrap_or_default();
     let role = role(&text(found)).ok_or_else(|| LineError::Role(shown(found)))?;
     let term = fields.number(Field::Term, whole)?.unwrap_or_default();
@@ -202,9 +205,9 @@ fn state<'a>(fields: &Fields<'a>, flaw: &mut Option<LineError>) -> Result<State<
         .get(Field::Voters)
         .map(|all| list(all).ok_or(LineError::Voters));
     let mut note = |error| {
-        flaw.get_or_insert(error);
+        field_error.get_or_insert(error);
     };
-    Ok(State {
+    Ok(PrintedState {
         term,
         role,
         vote: fields.0[Field::Vote as usize].map(vote),

@@ -12,11 +12,11 @@ pub(crate) enum Marker<'a> {
     /// A test of Go goes on, perhaps beside others.
     Continues(&'a str),
     /// A test has ended.
-    Ended(Option<&'a str>, Outcome),
+    Ended(Option<&'a str>, TestResult),
     /// The result alone, which `cargo test` and pytest print after the output of a test.
-    Word(Outcome),
+    Word(TestResult),
     /// All tests of a package of Go have ended.
-    Package(Outcome),
+    Package(TestResult),
     /// A panic, an exception, or another sign of a failure.
     Crash,
     /// Some test has failed. Mostly an earlier line has said which one.
@@ -25,7 +25,7 @@ pub(crate) enum Marker<'a> {
 
 /// How a test ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Outcome {
+pub(crate) enum TestResult {
     Passed,
     Failed,
 }
@@ -76,15 +76,15 @@ impl<'a> Marker<'a> {
         }
         // A server may have printed the beginning of a line just before.
         if let Some((_, result)) = line.split_once("--- FAIL:") {
-            return Some(Marker::Ended(word(result), Outcome::Failed));
+            return Some(Marker::Ended(word(result), TestResult::Failed));
         }
         if let Some(result) = after("--- PASS:").or_else(|| after("--- SKIP:")) {
-            return Some(Marker::Ended(word(result), Outcome::Passed));
+            return Some(Marker::Ended(word(result), TestResult::Passed));
         }
         match line.split_once('\t') {
-            Some(("ok  ", _)) => Some(Marker::Package(Outcome::Passed)),
-            Some(("FAIL", _)) => Some(Marker::Package(Outcome::Failed)),
-            _ if after("... Passed").is_some() => Some(Marker::Ended(None, Outcome::Passed)),
+            Some(("ok  ", _)) => Some(Marker::Package(TestResult::Passed)),
+            Some(("FAIL", _)) => Some(Marker::Package(TestResult::Failed)),
+            _ if after("... Passed").is_some() => Some(Marker::Ended(None, TestResult::Passed)),
             _ if line.starts_with("Test (") => Some(Marker::Runs(line.trim_end_matches([' ', '.']))),
             _ => after("=== CONT").map(Marker::Continues),
         }
@@ -102,15 +102,15 @@ impl<'a> Marker<'a> {
                 .split_once(" [")
                 .map_or(line, |(result, _)| result.trim_end())
             {
-                "ok" | "PASSED" => Some(Marker::Word(Outcome::Passed)),
-                "FAILED" => Some(Marker::Word(Outcome::Failed)),
+                "ok" | "PASSED" => Some(Marker::Word(TestResult::Passed)),
+                "FAILED" => Some(Marker::Word(TestResult::Failed)),
                 _ => None,
             };
         };
         Some(match word(result).map(|word| word.trim_end_matches(',')) {
-            Some("FAILED" | "ERROR") => Marker::Ended(Some(name), Outcome::Failed),
+            Some("FAILED" | "ERROR") => Marker::Ended(Some(name), TestResult::Failed),
             Some("ok" | "ignored" | "PASSED" | "SKIPPED" | "XFAIL" | "XPASS") => {
-                Marker::Ended(Some(name), Outcome::Passed)
+                Marker::Ended(Some(name), TestResult::Passed)
             }
             _ => Marker::Begins(name),
         })
@@ -135,7 +135,7 @@ fn word(text: &str) -> Option<&str> {
 #[cfg(test)]
 mod tests {
     use super::Marker::{self, *};
-    use super::Outcome::{Failed, Passed};
+    use super::TestResult::{Failed, Passed};
 
     #[test]
     #[rustfmt::skip] // a table

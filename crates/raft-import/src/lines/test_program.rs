@@ -2,7 +2,7 @@
 
 use super::failed_test::Recent;
 use super::line::Line;
-use super::test_marker::{Marker, Outcome};
+use super::test_marker::{Marker, TestResult};
 use super::transcript::Transcript;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -134,7 +134,7 @@ impl Program {
             Some(Marker::SomeFailed) if self.has_failed || self.test.has_failed() => {}
             Some(Marker::SomeFailed) => self.fail(number, line),
             Some(Marker::Package(outcome)) => {
-                if outcome == Outcome::Failed && !self.package_has_failed && !self.test.has_failed() {
+                if outcome == TestResult::Failed && !self.package_has_failed && !self.test.has_failed() {
                     self.fail(number, line);
                 }
                 self.finish();
@@ -199,12 +199,12 @@ impl Program {
         }
     }
 
-    fn ended(&mut self, name: Option<&str>, outcome: Outcome, number: u32, line: &str) {
+    fn ended(&mut self, name: Option<&str>, outcome: TestResult, number: u32, line: &str) {
         let conclude = |test: &mut Test| match outcome {
-            Outcome::Failed => test.fail(number, line, false),
+            TestResult::Failed => test.fail(number, line, false),
             // A test can expect a panic.
-            Outcome::Passed if name.is_some_and(|name| test.is(name)) => test.transcript.failure = None,
-            Outcome::Passed => {}
+            TestResult::Passed if name.is_some_and(|name| test.is(name)) => test.transcript.failure = None,
+            TestResult::Passed => {}
         };
         if let Some(name) = name {
             self.parallel.remove(name);
@@ -229,7 +229,7 @@ impl Program {
             self.release();
         }
         self.end_test();
-        if outcome == Outcome::Passed && !is_inner {
+        if outcome == TestResult::Passed && !is_inner {
             self.release();
         }
     }

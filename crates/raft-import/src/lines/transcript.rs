@@ -1,9 +1,9 @@
 //! Collects the lines of one test.
 
 use super::error::LineError;
-use super::failed_test::TestFailure;
+use super::failed_test::FailedTest;
 use super::json::{Object, shown};
-use super::line::{Line, Logged, PrintedRole, State};
+use super::line::{Line, Logged, PrintedRole, PrintedState};
 use super::log_change::Printed;
 use super::row::{Fate, List, Name, Names, Row, RowLog, RowState, Writer};
 use super::simple_format;
@@ -24,7 +24,7 @@ pub(crate) struct Transcript {
     pub(crate) is_one_test: bool,
     /// Whether other tests ran at the same time.
     pub(crate) is_parallel: bool,
-    pub(crate) failure: Option<TestFailure>,
+    pub(crate) failure: Option<FailedTest>,
     /// The text of each line that changes something, if it was asked for.
     pub(crate) quotes: BTreeMap<u32, Box<str>>,
     /// The fields that the format does not have, by name, each with its first value that is not `null`.
@@ -68,15 +68,15 @@ impl Transcript {
         let process = self.writers.entry(writer).or_default();
         let place_before = process.row;
         let before = place_before.and_then(|place| self.rows[place].state.as_ref());
-        let mut flaw = None;
-        let state = (line.state.as_ref()).map(|state| process.state(state, before, names, &mut flaw));
+        let mut field_error = None;
+        let state = (line.state.as_ref()).map(|state| process.state(state, before, names, &mut field_error));
         let is_plain = !line.started && line.message.is_none() && line.service.is_none();
         let repeats = is_plain && state.is_some() && state.as_ref() == before;
         // If nothing has happened since the last repetition, that one can stand for this one too.
         if let Some(place) = place_before.filter(|place| repeats && *place > self.last_news) {
             let row = &mut self.rows[place];
             (row.line, row.at, row.count) = (number, line.at, row.count + 1);
-            return (false, flaw);
+            return (false, field_error);
         }
         if state.is_some() {
             process.row = Some(self.rows.len());
@@ -97,7 +97,7 @@ impl Transcript {
             message: line.message.as_ref().map(|message| Box::new(message.kept())),
             service: line.service.clone().map(Box::new),
         });
-        (!repeats, flaw.filter(|_| fate != Fate::Killed))
+        (!repeats, field_error.filter(|_| fate != Fate::Killed))
     }
 
     /// `None` for a line of an earlier test that tells nothing new.
@@ -166,10 +166,10 @@ impl Transcript {
 impl Process {
     fn state(
         &mut self,
-        state: &State,
+        state: &PrintedState,
         before: Option<&RowState>,
         names: &mut Names,
-        flaw: &mut Option<LineError>,
+        field_error: &mut Option<LineError>,
     ) -> RowState {
         let voters = state.voters.as_ref().map(|voters| {
             let voters: Vec<Name> = voters.iter().map(|name| names.add(name)).collect();
@@ -178,7 +178,7 @@ impl Process {
                 .unwrap_or_else(|| voters.into())
         });
         let log = self.log(&state.log, before).unwrap_or_else(|why| {
-            *flaw = Some(why);
+            *field_error = Some(why);
             RowLog::Unreadable
         });
         RowState {

@@ -1,16 +1,16 @@
-//! A violation, with the steps, servers and entry that it involves.
+//! A finding, with the steps, servers and entry that it involves.
 
 use super::names::{Name, Names};
-use super::steps::Steps;
-use crate::verdict::finding::Finding;
+use super::steps::StepRecorder;
+use crate::verdict::finding::TraceFinding;
 use crate::verdict::words::renamed;
 use raft_core::NodeId;
 use serde::Serialize;
 
-/// A violation in a trace.
+/// A violation or a wrong step in a trace.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub(super) struct Failure {
+pub(super) struct RecordedFinding {
     /// The name of the property or of the step rule.
     property: &'static str,
     text: String,
@@ -32,10 +32,10 @@ struct Election {
     candidates: Vec<Name>,
 }
 
-impl Failure {
-    pub(super) fn of(found: &Finding, names: &Names, steps: &Steps) -> Failure {
+impl RecordedFinding {
+    pub(super) fn of(found: &TraceFinding, names: &Names, steps: &StepRecorder) -> RecordedFinding {
         let all = |servers: &[NodeId]| servers.iter().map(|server| names.get(*server)).collect();
-        Failure {
+        RecordedFinding {
             property: found.check.name(),
             text: renamed(&found.why, |server| names.get(server).to_string()),
             step: steps.step_of(found.seq),

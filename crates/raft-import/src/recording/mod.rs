@@ -5,16 +5,16 @@ mod logs;
 mod names;
 mod steps;
 
-use crate::lines::failed_test::TestFailure;
+use crate::lines::failed_test::FailedTest;
 use crate::questions::Question;
 use crate::reader::Reader;
-use crate::verdict::Verdict;
+use crate::verdict::TraceVerdict;
 use crate::verdict::finding::Check;
-use crate::verdict::run::{BrokenLine, Run};
+use crate::verdict::run::{BrokenLine, JudgedRun};
 use crate::verdict::simulation::Simulation;
-use finding::Failure;
+use finding::RecordedFinding;
 use serde::Serialize;
-use steps::{Message, Step, Steps};
+use steps::{RecordedMessage, RecordedStep, StepRecorder};
 
 /// So many broken lines are named. The others are mostly broken in the same way.
 const MOST_NAMED: usize = 5;
@@ -30,7 +30,7 @@ pub struct Recordings {
     broken_lines: Vec<(u32, String)>,
     broken_count: u32,
     /// The failures of tests that printed no trace.
-    other_failures: Vec<TestFailure>,
+    other_failures: Vec<FailedTest>,
 }
 
 /// Collects the [`Recordings`] of all files.
@@ -69,7 +69,7 @@ impl Recorder {
     }
 
     /// Adds a run.
-    pub fn add(&mut self, run: &Run) {
+    pub fn add(&mut self, run: &JudgedRun) {
         let first = self.first[run.sources[0].file];
         (run.sources.iter()).for_each(|source| self.first[source.file] = first);
         self.files[first].runs.push(Recording::of(run));
@@ -85,7 +85,7 @@ impl Recorder {
     }
 
     /// Adds the failure of a test that printed no trace.
-    pub fn add_failure(&mut self, failure: &TestFailure) {
+    pub fn add_failure(&mut self, failure: &FailedTest) {
         self.files[failure.file].other_failures.push(failure.clone());
     }
 
@@ -133,7 +133,7 @@ struct Recording {
     lines: u32,
     /// For a trace without times: each line takes 1 ms, and this is the number of the line at time 0.
     line_at_start: Option<u32>,
-    verdict: Verdict,
+    verdict: TraceVerdict,
     /// What the reader had to assume.
     notes: Vec<String>,
     /// What was not judged, why, and what to change.
@@ -147,16 +147,16 @@ struct Recording {
     demands: Vec<(&'static str, String)>,
     /// How many lines of killed servers were skipped.
     skipped: u32,
-    test_failure: Option<TestFailure>,
+    test_failure: Option<FailedTest>,
     /// What had not happened when the test failed.
     observations: Vec<String>,
     /// From this step on, the trace does not show all logs.
     logs_until: Option<usize>,
     entries: Vec<logs::Linked>,
-    steps: Vec<Step>,
-    messages: Vec<Message>,
+    steps: Vec<RecordedStep>,
+    messages: Vec<RecordedMessage>,
     /// The first violation of each property, in order.
-    failures: Vec<Failure>,
+    failures: Vec<RecordedFinding>,
     /// The world around the servers, if it was simulated.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -164,9 +164,9 @@ struct Recording {
 }
 
 impl Recording {
-    fn of(run: &Run) -> Recording {
+    fn of(run: &JudgedRun) -> Recording {
         let names = names::Names::of(&run.servers);
-        let mut found = Steps::of(run, &names);
+        let mut found = StepRecorder::of(run, &names);
         // A round number, because the axis of the space-time diagram counts from it.
         let counts_lines = !run.has_times && run.sources.len() == 1;
         let line_at_start = counts_lines.then(|| run.lines[0].saturating_sub(1) / 10 * 10);
@@ -175,7 +175,10 @@ impl Recording {
             Some(simulation) => found.keep_times(simulation),
             None => found.set_times(line_at_start),
         }
-        let failures = run.findings.iter().map(|one| Failure::of(one, &names, &found));
+        let failures = run
+            .findings
+            .iter()
+            .map(|one| RecordedFinding::of(one, &names, &found));
         let checked = || run.coverage.checked.iter().copied();
         let all = checked().chain(run.coverage.lacking.iter().map(|(check, _)| *check));
         Recording {

@@ -2,7 +2,7 @@
 
 use super::logs::Logs;
 use super::names::{Name, Names};
-use crate::verdict::run::{Run, server_of};
+use crate::verdict::run::{JudgedRun, server_of};
 use crate::verdict::simulation::{MessageFate, Simulation};
 use raft_core::{Body, NodeId, Note, Role};
 use raft_trace::{Event, MessageId, Packet, PacketKind, Seq, TraceEvent};
@@ -16,7 +16,7 @@ const LINE_US: u64 = 1000;
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub(super) struct Step {
+pub(super) struct RecordedStep {
     line: u32,
     /// The line itself. A long one lacks its middle.
     text: Box<str>,
@@ -24,7 +24,7 @@ pub(super) struct Step {
     at_us: u64,
     server: Name,
     /// The server after this step, if it has changed.
-    state: Option<State>,
+    state: Option<RecordedState>,
     restarts: bool,
     /// What the server sends or receives.
     message: Option<MessageId>,
@@ -38,8 +38,8 @@ pub(super) struct Step {
 
 /// The state of a server in a trace.
 #[derive(Clone, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RecordedState"))]
-struct State {
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct RecordedState {
     role: Role,
     term: u64,
     vote: Option<Name>,
@@ -55,8 +55,8 @@ struct State {
 /// A message in a trace.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RecordedMessage"))]
-pub(super) struct Message {
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct RecordedMessage {
     from: Name,
     to: Name,
     /// Missing if only its label is known.
@@ -86,25 +86,25 @@ pub(super) struct Message {
     fate: Option<MessageFate>,
 }
 
-pub(super) struct Steps<'a> {
-    pub(super) steps: Vec<Step>,
-    pub(super) messages: Vec<Message>,
+pub(super) struct StepRecorder<'a> {
+    pub(super) steps: Vec<RecordedStep>,
+    pub(super) messages: Vec<RecordedMessage>,
     pub(super) logs: Logs,
     /// Duplicates. They get the positions after all other messages.
-    copies: Vec<Message>,
-    states: Vec<State>,
-    run: &'a Run,
+    copies: Vec<RecordedMessage>,
+    states: Vec<RecordedState>,
+    run: &'a JudgedRun,
     names: &'a Names,
 }
 
-impl<'a> Steps<'a> {
-    pub(super) fn of(run: &'a Run, names: &'a Names) -> Steps<'a> {
-        let mut steps = Steps {
+impl<'a> StepRecorder<'a> {
+    pub(super) fn of(run: &'a JudgedRun, names: &'a Names) -> StepRecorder<'a> {
+        let mut steps = StepRecorder {
             steps: Vec::new(),
             messages: Vec::new(),
             copies: Vec::new(),
             logs: Logs::new(run.servers.len()),
-            states: vec![State::default(); run.servers.len()],
+            states: vec![RecordedState::default(); run.servers.len()],
             run,
             names,
         };
@@ -174,14 +174,14 @@ impl<'a> Steps<'a> {
     }
 
     /// The step of an event, which may be a new one. Several objects in one line of the file can be several steps.
-    fn step(&mut self, event: &TraceEvent, server: Name) -> &mut Step {
+    fn step(&mut self, event: &TraceEvent, server: Name) -> &mut RecordedStep {
         let (line, number) = (self.run.line_of(event.seq), self.run.number_of(event.seq));
         let is_message = matches!(event.event, Event::Sent { .. } | Event::Delivered { .. });
-        let goes_on = |last: &Step| {
+        let goes_on = |last: &RecordedStep| {
             last.line == line && last.server == server && !(is_message && last.message.is_some())
         };
         if !self.steps.last().is_some_and(goes_on) {
-            self.steps.push(Step {
+            self.steps.push(RecordedStep {
                 line,
                 text: self.run.quotes.get(&number).cloned().unwrap_or_default(),
                 service: self.run.services.get(&number).cloned(),
@@ -202,7 +202,7 @@ impl<'a> Steps<'a> {
         self.step(event, from.clone()).message = Some(id);
         let known = &self.run.messages[id.0 as usize];
         let world = self.run.simulation.as_ref().zip(known.number);
-        self.messages.push(Message {
+        self.messages.push(RecordedMessage {
             from,
             to: self.names.get(message.to),
             kind: match packet.kind() {
@@ -235,7 +235,7 @@ impl<'a> Steps<'a> {
         } else {
             let copy = self.run.messages.len() + self.copies.len();
             self.steps[at].message = Some(MessageId(copy as u32)); // there are fewer messages than events
-            self.copies.push(Message {
+            self.copies.push(RecordedMessage {
                 received: Some(at),
                 original: Some(id),
                 ..message.clone()
@@ -244,13 +244,13 @@ impl<'a> Steps<'a> {
     }
 
     /// The state of a server after one of its events.
-    fn change(&mut self, server: NodeId, event: &Event) -> State {
+    fn change(&mut self, server: NodeId, event: &Event) -> RecordedState {
         let at = server.0 as usize - 1;
         let state = &mut self.states[at];
         match event {
             Event::Crashed { .. } => (state.role, state.commit) = (Role::Follower, 0),
             Event::Wiped { .. } => {
-                *state = State::default();
+                *state = RecordedState::default();
                 self.logs.wipe(at);
             }
             Event::Committed { through, .. } => state.commit = through.0,

@@ -1,10 +1,10 @@
 //! Finds the earlier event that a violation contradicts, because the bug can be there too.
 
-use crate::verdict::run::Run;
+use crate::verdict::run::JudgedRun;
 use raft_core::{Index, Note, Role, Write};
 use raft_trace::{Event, Evidence, Seq, Violation};
 
-impl Run {
+impl JudgedRun {
     /// The earlier event that a violation contradicts, such as the commit of an entry that a leader lacks.
     #[must_use]
     pub fn contradicted_by(&self, violation: &Violation) -> Option<Seq> {

@@ -1,7 +1,7 @@
 //! Checks a run with the properties that a trace can prove to be violated.
 
-use crate::verdict::finding::{Check, Finding};
-use crate::verdict::run::Run;
+use crate::verdict::finding::{Check, TraceFinding};
+use crate::verdict::run::JudgedRun;
 use raft_core::{NodeId, Note, Role, Term};
 use raft_trace::{Event, Evidence, Monitor, Property, Seq, TraceEvent, Violation};
 use std::collections::BTreeMap;
@@ -19,7 +19,7 @@ const JUDGED: [Property; 8] = [
     Property::MonotonicCommit,
 ];
 
-impl Run {
+impl JudgedRun {
     /// The first violation of each property, in the order of the events.
     #[must_use]
     pub fn judge(&self) -> Vec<Violation> {
@@ -54,7 +54,7 @@ impl Run {
     }
 
     /// A violation, with the servers, the entry and the election that it is about.
-    pub(crate) fn finding(&self, violation: &Violation) -> Finding {
+    pub(crate) fn finding(&self, violation: &Violation) -> TraceFinding {
         let (servers, index) = match violation.evidence {
             Evidence::TwoLeaders { first, second, .. } => (vec![first, second], None),
             Evidence::VotedTwice { server, .. } | Evidence::TermWentBack { server, .. } => {
@@ -87,7 +87,7 @@ impl Run {
             Evidence::LeaderLacks { term, leader, .. } => Some((term.0, vec![leader])),
             _ => None,
         };
-        Finding {
+        TraceFinding {
             check: Check::Property(violation.property()),
             seq: violation.seq,
             why: violation.evidence.to_string(),

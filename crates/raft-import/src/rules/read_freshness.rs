@@ -2,7 +2,7 @@
 
 use crate::lines::error::LineError;
 use crate::lines::json::shown;
-use crate::verdict::finding::{Check, Finding};
+use crate::verdict::finding::{Check, TraceFinding};
 use raft_core::NodeId;
 use raft_trace::{Property, Seq};
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ pub(crate) struct Reads {
     /// The reads without an answer, each with what it must see.
     open: BTreeMap<(NodeId, String), Reached>,
     pub(crate) has_answers: bool,
-    pub(crate) stale: Option<Finding>,
+    pub(crate) stale: Option<TraceFinding>,
 }
 
 impl Reads {
@@ -66,10 +66,10 @@ impl Reads {
             };
             let known = known.replace("{index}", &index.to_string());
             let why = format!("{server} answered a read from its state at index {applied}. {known}");
-            self.stale = Some(Finding {
+            self.stale = Some(TraceFinding {
                 contradicts: Some(told),
                 index: Some(index),
-                ..Finding::new(Check::Property(Property::ReadFreshness), seq, server, why)
+                ..TraceFinding::new(Check::Property(Property::ReadFreshness), seq, server, why)
             });
         }
         Ok(())

@@ -6,7 +6,7 @@
 mod log_terms;
 mod quorum;
 
-use crate::verdict::finding::{Check, Finding};
+use crate::verdict::finding::{Check, TraceFinding};
 use log_terms::LogTerms;
 use quorum::{Claim, Claims, Subject};
 use raft_core::{NodeId, Role};
@@ -51,7 +51,7 @@ pub struct StateRules {
     /// The highest commit index of any server.
     committed: u64,
     claims: Claims,
-    found: Vec<Finding>,
+    found: Vec<TraceFinding>,
 }
 
 /// The last known state of a server.
@@ -114,7 +114,7 @@ impl StateRules {
 
     /// The first step that breaks each rule, in order. `servers` is the number of servers, with those that never showed a state.
     #[must_use]
-    pub fn finish(mut self, servers: u32) -> Vec<Finding> {
+    pub fn finish(mut self, servers: u32) -> Vec<TraceFinding> {
         // A single server may commit whatever it has.
         self.found
             .retain(|found| servers > 1 || found.check != Check::Step(StepRule::CommitOwnTerm));
@@ -129,12 +129,13 @@ impl StateRules {
         rule: StepRule,
         now: &Observed,
         why: impl FnOnce() -> String,
-    ) -> Option<&mut Finding> {
+    ) -> Option<&mut TraceFinding> {
         let check = Check::Step(rule);
         if self.found.iter().any(|found| found.check == check) {
             return None;
         }
-        self.found.push(Finding::new(check, now.seq, now.server, why()));
+        self.found
+            .push(TraceFinding::new(check, now.seq, now.server, why()));
         self.found.last_mut()
     }
 

@@ -6,9 +6,9 @@ use raft_trace::{Property, Seq, StepRule};
 /// Something that a run must keep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Check {
-    /// It breaks when a mistake does harm.
+    /// To break it is a violation.
     Property(Property),
-    /// It breaks when the mistake first acts.
+    /// To break it is a wrong step. That mostly comes before a violation.
     Step(StepRule),
 }
 
@@ -36,7 +36,7 @@ impl Check {
 
 /// The first time that a run breaks a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub struct TraceFinding {
     /// What is broken.
     pub check: Check,
     /// The event that breaks it.
@@ -53,10 +53,10 @@ pub struct Finding {
     pub election: Option<(u64, Vec<NodeId>)>,
 }
 
-impl Finding {
+impl TraceFinding {
     /// A finding about one server.
-    pub(crate) fn new(check: Check, seq: Seq, server: NodeId, why: String) -> Finding {
-        Finding {
+    pub(crate) fn new(check: Check, seq: Seq, server: NodeId, why: String) -> TraceFinding {
+        TraceFinding {
             check,
             seq,
             why,

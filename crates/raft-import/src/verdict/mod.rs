@@ -13,8 +13,8 @@ use serde::Serialize;
 /// The result of a run or a file in one word. The worst one of several counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TraceVerdict"))]
-pub enum Verdict {
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum TraceVerdict {
     /// All lines were judged, no rule is broken, and no test failed.
     #[default]
     Holds,

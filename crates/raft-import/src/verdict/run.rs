@@ -1,13 +1,13 @@
 //! A run of one cluster, as events.
 
-use super::Verdict;
+use super::TraceVerdict;
 use super::coverage::{Coverage, Shown};
-use super::finding::Finding;
+use super::finding::TraceFinding;
 use super::simulation::Simulation;
 use super::summary::{LAST_ENTRIES, Summary, term_and_command};
 use super::words::{label, renamed};
 use crate::lines::error::LineError;
-use crate::lines::failed_test::TestFailure;
+use crate::lines::failed_test::FailedTest;
 use crate::questions::Question;
 use raft_core::{Index, NodeId};
 use raft_trace::{ClusterState, Event, Packet, Seq, ServerState, TraceEvent, WorldTime};
@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 
 /// What a trace says about one cluster.
 #[derive(Debug, Default)]
-pub struct Run {
+pub struct JudgedRun {
     /// The test that ran the cluster, or the cluster's own name.
     pub name: Option<String>,
     /// The names of the servers in the trace. The first one is S1 in the events.
@@ -35,11 +35,11 @@ pub struct Run {
     /// What the user must answer before all of the run can be judged.
     pub question: Option<Question>,
     /// The first time that each check is broken, in order.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<TraceFinding>,
     /// What was checked.
     pub coverage: Coverage,
     /// How the test failed.
-    pub failure: Option<TestFailure>,
+    pub failure: Option<FailedTest>,
     /// The cluster at that moment.
     pub ending: Option<Ending>,
     /// How many lines of killed servers were skipped.
@@ -63,7 +63,7 @@ pub struct Run {
     /// Whether the lines say when they were printed.
     pub(crate) has_times: bool,
     /// How much the trace says about each message, by its id.
-    pub(crate) messages: Vec<Detail>,
+    pub(crate) messages: Vec<MessageDetail>,
 }
 
 /// A cluster at the moment of a failure.
@@ -77,7 +77,7 @@ pub struct Ending {
 
 /// How much a trace says about a message.
 #[derive(Clone, Debug)]
-pub(crate) struct Detail {
+pub(crate) struct MessageDetail {
     /// The name in its lines, if that stands for no known kind. Then the body of its event means nothing.
     pub(crate) label: Option<Box<str>>,
     /// The id in its lines, if that is a number.
@@ -143,7 +143,7 @@ pub(crate) fn place(sources: &[Source], line: u32) -> String {
 
 /// A server before and after one line.
 #[derive(Clone, Debug)]
-pub struct Step {
+pub struct LineChange {
     /// The name of the server.
     pub server: String,
     /// The state that the server had.
@@ -152,18 +152,18 @@ pub struct Step {
     pub after: Summary,
 }
 
-impl Run {
+impl JudgedRun {
     /// The result of this run alone. Broken lines count for its whole file.
     #[must_use]
-    pub fn verdict(&self) -> Verdict {
+    pub fn verdict(&self) -> TraceVerdict {
         if !self.findings.is_empty() {
-            Verdict::Broken
+            TraceVerdict::Broken
         } else if self.failure.is_some() {
-            Verdict::Failed
+            TraceVerdict::Failed
         } else if !self.gaps.is_empty() || self.question.is_some() {
-            Verdict::Incomplete
+            TraceVerdict::Incomplete
         } else {
-            Verdict::Holds
+            TraceVerdict::Holds
         }
     }
 
@@ -196,7 +196,7 @@ impl Run {
     }
 
     /// When the first line breaks a rule or does not fit. Only the values of one cluster can be compared.
-    pub(crate) fn first_trouble(&self) -> Option<u64> {
+    pub(crate) fn first_misfit(&self) -> Option<u64> {
         let hidden = self.logs_until.filter(|_| !self.gaps.is_empty());
         let event = self.findings.iter().map(|found| found.seq).chain(hidden).min();
         let broken = self.broken.first().map(|line| line.number);
@@ -244,7 +244,7 @@ impl Run {
 
     /// What the line that told of this event changed about its server.
     #[must_use]
-    pub fn step(&self, event: Seq) -> Option<Step> {
+    pub fn step(&self, event: Seq) -> Option<LineChange> {
         let server = server_of(&self.events.get(event.0 as usize)?.event)?;
         let line = self.number_of(event);
         let is_of_line = |other: &&TraceEvent| self.number_of(other.seq) == line;
@@ -256,7 +256,7 @@ impl Run {
         let before = self.summary(state.server(server)?);
         let of_line = events[first..].iter().take_while(is_of_line);
         of_line.for_each(|event| apply(&mut state, event));
-        Some(Step {
+        Some(LineChange {
             server: self.name_of(server),
             before,
             after: self.summary(state.server(server)?),

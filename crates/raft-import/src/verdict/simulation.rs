@@ -13,7 +13,7 @@ pub struct Simulation {
     /// When the run ended.
     pub end_us: u64,
     /// The faults and their ends, in order.
-    pub faults: Vec<Fault>,
+    pub faults: Vec<RecordedFault>,
     /// The last that the network knows of each message, by the `id` in its lines.
     #[serde(skip)]
     pub fates: BTreeMap<u64, MessageFate>,
@@ -22,8 +22,8 @@ pub struct Simulation {
 /// A fault or its end, and the condition of the cluster after it.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RecordedFault"))]
-pub struct Fault {
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RecordedFault {
     /// How many lines were written before it.
     #[serde(skip)]
     pub lines: u32,

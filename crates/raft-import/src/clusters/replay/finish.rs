@@ -2,10 +2,10 @@
 
 use super::Cluster;
 use crate::clusters::observations::Moment;
-use crate::clusters::server::Server;
+use crate::clusters::server::ReplayedServer;
 use crate::verdict::coverage::{Coverage, Shown};
-use crate::verdict::finding::{Check, Finding};
-use crate::verdict::run::{Ending, Run};
+use crate::verdict::finding::{Check, TraceFinding};
+use crate::verdict::run::{Ending, JudgedRun};
 use crate::verdict::words::label;
 use raft_trace::{Event, LostBecause, Property, Seq, StepRule, WorldTime};
 use std::mem;
@@ -31,15 +31,15 @@ impl Cluster<'_> {
     }
 
     /// A server whose log matters, and that has never printed it.
-    fn without_log(&self) -> Option<&Server> {
+    fn without_log(&self) -> Option<&ReplayedServer> {
         self.servers
             .iter()
             .find(|server| server.needs_log && !server.shows_log)
     }
 
     /// The whole run.
-    pub(crate) fn finish(mut self) -> Run {
-        let mut run = Run::default();
+    pub(crate) fn finish(mut self) -> JudgedRun {
+        let mut run = JudgedRun::default();
         if let Some(name) = self.without_log().map(|server| label(&server.name)) {
             self.logs_until = Some(0);
             self.gap = self.shows_logs().then(|| {
@@ -60,7 +60,7 @@ impl Cluster<'_> {
         findings.extend(self.reads.stale.take());
         findings.retain(|found| run.coverage.checked.contains(&found.check));
         findings.extend(self.lost.take());
-        let mut run = Run {
+        let mut run = JudgedRun {
             servers: self.servers.drain(..).map(|server| server.name).collect(),
             steps: self.steps,
             skipped: self.skipped,
@@ -93,7 +93,7 @@ impl Cluster<'_> {
     }
 
     /// Moves the events to the run, and adds the loss of each message that nobody received. So the findings get new positions.
-    fn number_events(self, run: &mut Run, findings: &mut [Finding]) {
+    fn number_events(self, run: &mut JudgedRun, findings: &mut [TraceFinding]) {
         let servers = run.servers.len() as u32; // at most `MOST_SERVERS`
         let began = Event::Began {
             servers,
@@ -121,17 +121,17 @@ impl Cluster<'_> {
 }
 
 /// The violations of properties and these other findings, in order. In one line, a property comes before a step rule.
-fn merged(run: &Run, others: Vec<Finding>) -> Vec<Finding> {
+fn merged(run: &JudgedRun, others: Vec<TraceFinding>) -> Vec<TraceFinding> {
     let violations = run.judge();
-    let needs_roles = |found: &Finding| found.check == Check::Property(Property::OneVotePerTerm);
-    let mut findings: Vec<Finding> = violations
+    let needs_roles = |found: &TraceFinding| found.check == Check::Property(Property::OneVotePerTerm);
+    let mut findings: Vec<TraceFinding> = violations
         .iter()
         .map(|violation| run.finding(violation))
         .collect();
     findings.retain(|found| !needs_roles(found) || run.coverage.checked.contains(&found.check));
     for other in others {
         let line = run.number_of(other.seq);
-        let is_in_line = |found: &&Finding| run.number_of(found.seq) == line;
+        let is_in_line = |found: &&TraceFinding| run.number_of(found.seq) == line;
         let says_the_same = other.check == Check::Step(StepRule::VoteStands)
             && findings.iter().filter(is_in_line).any(needs_roles);
         if !says_the_same {

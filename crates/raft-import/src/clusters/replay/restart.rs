@@ -2,7 +2,7 @@
 
 use super::{Cluster, id};
 use crate::lines::row::{Row, RowLog, RowState};
-use crate::verdict::finding::{Check, Finding};
+use crate::verdict::finding::{Check, TraceFinding};
 use crate::verdict::words::label;
 use raft_core::{NodeId, Role};
 use raft_trace::{Event, Property, Seq};
@@ -128,10 +128,10 @@ impl Cluster<'_> {
             let why = format!(
                 "{server} lost the committed entry {index} in a restart, and no other server has it."
             );
-            self.lost = Some(Finding {
+            self.lost = Some(TraceFinding {
                 contradicts: Some(seq),
                 index: Some(index),
-                ..Finding::new(
+                ..TraceFinding::new(
                     Check::Property(Property::Durability),
                     self.last_seq(),
                     server,

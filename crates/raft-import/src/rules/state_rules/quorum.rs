@@ -1,28 +1,28 @@
 //! A leader that is elected or commits an entry claims to have a majority. The next state of each other server confirms or refutes that.
 
 use super::Observed;
-use crate::verdict::finding::{Check, Finding};
+use crate::verdict::finding::{Check, TraceFinding};
 use crate::verdict::words::listed;
 use raft_core::NodeId;
 use raft_trace::{Seq, StepRule};
 
 /// A set of servers, one bit each.
-type Servers = u128;
+type ServerSet = u128;
 
 /// Of fewer servers, a trace mostly shows only a part of the cluster.
 const FEWEST: u32 = 3;
 
-fn bit(server: NodeId) -> Servers {
+fn bit(server: NodeId) -> ServerSet {
     1 << (server.0 - 1)
 }
 
-fn set(servers: &[NodeId]) -> Servers {
+fn set(servers: &[NodeId]) -> ServerSet {
     servers.iter().fold(0, |set, server| set | bit(*server))
 }
 
 /// The first so many servers.
-fn first(count: u32) -> Servers {
-    Servers::MAX.checked_shr(Servers::BITS - count).unwrap_or(0)
+fn first(count: u32) -> ServerSet {
+    ServerSet::MAX.checked_shr(ServerSet::BITS - count).unwrap_or(0)
 }
 
 /// What a majority must have.
@@ -39,9 +39,9 @@ pub(super) struct Claim {
     pub(super) term: u64,
     seq: Seq,
     /// The voters before and after the leader's step. It may have counted either. Empty if all servers vote.
-    voters: [Servers; 2],
-    agree: Servers,
-    refuse: Servers,
+    voters: [ServerSet; 2],
+    agree: ServerSet,
+    refuse: ServerSet,
 }
 
 impl Claim {
@@ -70,22 +70,22 @@ impl Claim {
         *(if agrees { &mut self.agree } else { &mut self.refuse }) |= bit(server);
     }
 
-    fn lists(&self, all: Servers) -> [Servers; 2] {
+    fn lists(&self, all: ServerSet) -> [ServerSet; 2] {
         self.voters.map(|voters| if voters == 0 { all } else { voters })
     }
 
     pub(super) fn has_majority(&self, servers: u32) -> bool {
-        let is_enough = |voters: &Servers| 2 * (voters & self.agree).count_ones() > voters.count_ones();
+        let is_enough = |voters: &ServerSet| 2 * (voters & self.agree).count_ones() > voters.count_ones();
         self.lists(first(servers)).iter().any(is_enough)
     }
 
-    fn finding(&self, all: Servers) -> Option<Finding> {
+    fn finding(&self, all: ServerSet) -> Option<TraceFinding> {
         let (lists, against) = (self.lists(all), self.refuse & !self.agree);
-        let is_blocked = |voters: &Servers| 2 * (voters & against).count_ones() >= voters.count_ones();
+        let is_blocked = |voters: &ServerSet| 2 * (voters & against).count_ones() >= voters.count_ones();
         if !lists.iter().all(is_blocked) || self.voters[1] == 0 && all.count_ones() < FEWEST {
             return None;
         }
-        let others = (1..=Servers::BITS)
+        let others = (1..=ServerSet::BITS)
             .map(NodeId)
             .filter(|server| lists[1] & against & bit(*server) != 0);
         let (leader, term, others) = (self.leader, self.term, listed(others));
@@ -99,18 +99,18 @@ impl Claim {
                 let why = format!(
                     "{leader} became leader of term {term} without a majority: {others} had not voted for it. {of}"
                 );
-                Finding {
+                TraceFinding {
                     election: Some((term, vec![leader])),
-                    ..Finding::new(Check::Step(StepRule::LeaderHasVotes), self.seq, leader, why)
+                    ..TraceFinding::new(Check::Step(StepRule::LeaderHasVotes), self.seq, leader, why)
                 }
             }
             Subject::Entry { index, .. } => {
                 let why = format!(
                     "{leader} committed entry {index} without a majority: {others} did not have it. {of}"
                 );
-                Finding {
+                TraceFinding {
                     index: Some(index),
-                    ..Finding::new(Check::Step(StepRule::CommitMajority), self.seq, leader, why)
+                    ..TraceFinding::new(Check::Step(StepRule::CommitMajority), self.seq, leader, why)
                 }
             }
         })
@@ -124,7 +124,7 @@ pub(super) struct Claims {
     all: Vec<Claim>,
     /// For each server that has shown a state: how many claims it has answered.
     answered: Vec<usize>,
-    learners: Servers,
+    learners: ServerSet,
 }
 
 impl Claims {
@@ -167,7 +167,7 @@ impl Claims {
     }
 
     /// The first claim of each kind that too many servers have refuted.
-    pub(super) fn refuted(&self, servers: u32) -> impl Iterator<Item = Finding> {
+    pub(super) fn refuted(&self, servers: u32) -> impl Iterator<Item = TraceFinding> {
         let all = first(servers) & !self.learners;
         [true, false].into_iter().filter_map(move |is_election| {
             let mut of_kind = self

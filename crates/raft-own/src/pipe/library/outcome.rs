@@ -5,7 +5,7 @@ use super::driver::Driver;
 use super::host::{Host, Shared};
 use super::unfit::unfit;
 use super::{Adapter, Trouble};
-use raft_import::{Check, Options, Reader, TestFailure};
+use raft_import::{Check, FailedTest, Options, Reader};
 use raft_scenario::{Expect, Expected, Scenario};
 use raft_trace::{Property, WorldTime};
 use std::cell::RefCell;
@@ -26,7 +26,7 @@ pub struct Outcome {
     /// What is wrong, the earliest first.
     pub alarms: Vec<Alarm>,
     /// The run as the judge of traces has read it.
-    pub trace: raft_import::Run,
+    pub trace: raft_import::JudgedRun,
     /// Whether all servers committed something new after the last fault.
     pub has_recovered: bool,
     /// For each `expect` line: why it does not hold.
@@ -167,7 +167,7 @@ impl Adapter {
             .or(stuck);
         let mut trace = judge(&host, purpose == Purpose::Show)?;
         trace.simulation = driver.witness.map(|witness| witness.finish(scenario, at));
-        trace.failure = last.as_ref().map(|alarm| TestFailure {
+        trace.failure = last.as_ref().map(|alarm| FailedTest {
             test: Some(alarm.kind.name().into()),
             file: 0,
             line: host.lines.len() as u32,
@@ -204,7 +204,7 @@ fn alarm_of(trouble: Trouble, at: WorldTime) -> Result<Alarm, Trouble> {
     })
 }
 
-fn judge(host: &Host, quotes: bool) -> Result<raft_import::Run, Trouble> {
+fn judge(host: &Host, quotes: bool) -> Result<raft_import::JudgedRun, Trouble> {
     let mut reader = Reader::new(Options {
         answers: COUNTING.iter().filter_map(|answer| answer.parse().ok()).collect(),
         quotes,

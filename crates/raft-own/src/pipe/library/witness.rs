@@ -1,6 +1,6 @@
 //! Notes the faults of a world and the fates of its messages, for the page that shows the run.
 
-use raft_import::{FateKind, Fault, MessageFate, Simulation};
+use raft_import::{FateKind, MessageFate, RecordedFault, Simulation};
 use raft_lab::Run;
 use raft_scenario::Scenario;
 use raft_trace::{Endpoint, Event, LostBecause, MessageId, Packet, ServerState, WorldTime};
@@ -66,7 +66,7 @@ impl Witness {
     }
 }
 
-fn fault_of(event: &Event, run: &Run<()>, lines: u32) -> Option<Fault> {
+fn fault_of(event: &Event, run: &Run<()>, lines: u32) -> Option<RecordedFault> {
     let names = |group: &[Endpoint]| group.iter().map(ToString::to_string).collect::<Vec<_>>();
     let (kind, server, text) = match event {
         Event::Crashed { server } => ("crashed", Some(server), "crashes".into()),
@@ -94,7 +94,7 @@ fn fault_of(event: &Event, run: &Run<()>, lines: u32) -> Option<Fault> {
         meant.map(|server| server.id.to_string()).collect()
     };
     let cuts = cluster.cuts.iter();
-    Some(Fault {
+    Some(RecordedFault {
         lines,
         at_us: run.now().0,
         kind,
