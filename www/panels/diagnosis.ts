@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { capitalized, duration } from '../explain/format.ts';
-import type { FindingFrame, RemedyFrame } from '../generated/engine.ts';
+import type { RemedyFrame, TroubleFrame } from '../generated/engine.ts';
 import { withSettings } from '../scenario/with-settings.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
@@ -41,7 +41,7 @@ export function diagnosisOf(
     }`;
 }
 
-const finding = ({ effect, cause, firstUs, lasts }: FindingFrame, dispatch: Dispatch): TemplateResult =>
+const finding = ({ effect, cause, firstUs, lasts }: TroubleFrame, dispatch: Dispatch): TemplateResult =>
   html`<li class=${lasts ? 'bad' : ''}><span><b class=${lasts ? 'verdict-word' : ''}>${lasts ? 'Now: ' : ''}${lasts ? effect : capitalized(effect)}</b><br />${cause}
     <button type="button" class="link" @click=${() => dispatch({ type: 'stepChosen', atUs: firstUs, playing: false })}>Go to the beginning</button></span></li>`;
 

@@ -39,11 +39,11 @@ fn parse(text: &str) -> Scenario {
 /// The main cause with its servers, and the commands that help: `removed-server S1: set pre-vote on, crash S1`.
 fn answer(text: &str) -> String {
     let (diagnosis, remedies) = examine(&parse(text));
-    let Some(finding) = diagnosis.findings.first() else {
+    let Some(trouble) = diagnosis.troubles.first() else {
         return "nothing".into();
     };
-    let mut answer = finding.cause.name().to_owned();
-    for server in finding.cause.servers() {
+    let mut answer = trouble.cause.name().to_owned();
+    for server in trouble.cause.servers() {
         answer.push_str(&format!(" {server}"));
     }
     let commands: Vec<&str> = remedies.iter().map(|remedy| &*remedy.commands).collect();
@@ -119,7 +119,7 @@ fn two_voters_do_not_survive_a_failure() {
         diagnosis.quorum.text(),
         "2 voters, 2 needed; S2 is down, so nobody can lead"
     );
-    let text = diagnosis.findings[0].cause_text();
+    let text = diagnosis.troubles[0].cause_text();
     assert_eq!(
         text,
         "S2 is down, and both voters are needed. Three voters survive the failure of one."
@@ -147,7 +147,7 @@ fn a_change_of_leader_begins_with_the_partition_and_not_when_it_is_noticed() {
         "servers 3;@0ms timeout S1;@1s partition S1 | S2 S3;@3s end",
     ));
     assert!(
-        diagnosis.longest_change > Some(diagnosis.findings[0].total),
+        diagnosis.longest_change > Some(diagnosis.troubles[0].total),
         "{diagnosis:?}"
     );
 }
@@ -219,7 +219,7 @@ fn a_quiet_cluster_has_nothing_to_explain() {
         let (diagnosis, remedies) = examine(&parse(&format!(
             "{settings}@1s load C1 put every 100ms\n@60s end"
         )));
-        assert_eq!(diagnosis.findings, [], "{name}");
+        assert_eq!(diagnosis.troubles, [], "{name}");
         assert_eq!(remedies, []);
     }
 }
@@ -231,13 +231,13 @@ fn no_time_is_explained_twice() {
         let scenario = random_scenario(seed);
         let (diagnosis, _) = examine(&scenario);
         let no_leader = diagnosis
-            .findings
+            .troubles
             .iter()
-            .filter(|finding| finding.effect == Effect::NoLeader);
-        let total: u64 = no_leader.map(|finding| finding.total.0).sum();
+            .filter(|trouble| trouble.effect == Effect::NoLeader);
+        let total: u64 = no_leader.map(|trouble| trouble.total.0).sum();
         assert!(total <= scenario.ends_at().0, "seed {seed}");
-        for finding in &diagnosis.findings {
-            assert!(finding.cause_text().ends_with('.'), "{}", finding.cause_text());
+        for trouble in &diagnosis.troubles {
+            assert!(trouble.cause_text().ends_with('.'), "{}", trouble.cause_text());
         }
     }
 }
@@ -254,7 +254,7 @@ fn an_election_while_the_others_were_down_is_named() {
     let text = "set pre-vote on;@0ms crash S2 S3;@10ms timeout S1;@100ms restart S2 S3;@4s end";
     assert_eq!(like_etcd(text), "election-without-voters S2 S3");
     let (diagnosis, _) = examine(&parse(&format!("servers 3;set election-timeout 1s..2s;{text}")));
-    let told = diagnosis.findings[0].cause_text();
+    let told = diagnosis.troubles[0].cause_text();
     assert!(
         told.starts_with("S1 asked for votes while S2 and S3 were down."),
         "{told}"

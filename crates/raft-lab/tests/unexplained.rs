@@ -30,9 +30,9 @@ fn count(seeds: std::ops::Range<u64>) -> (u32, u32) {
             observer.observe(event);
             cluster.apply(event);
             let mut look = |since: WorldTime, effects: &[Effect]| {
-                let findings = observer.findings(event.at);
+                let troubles = observer.troubles(event.at);
                 all += 1;
-                let is_named = findings.iter().any(|one| {
+                let is_named = troubles.iter().any(|one| {
                     one.cause != Cause::Unknown && effects.contains(&one.effect) && one.last > since
                 });
                 unexplained += u32::from(!is_named);

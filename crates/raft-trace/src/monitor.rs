@@ -44,7 +44,7 @@ use votes::Votes;
 /// because later violations are mostly consequences of the first. Clones are cheap: they share everything that grows.
 #[derive(Clone, Debug, Default)]
 pub struct Monitor {
-    servers: Vec<Server>,
+    servers: Vec<MonitoredServer>,
     /// The leader of each term.
     leaders: SortedMap<Term, NodeId>,
     appended: Appended,
@@ -75,7 +75,7 @@ pub struct Monitor {
 
 /// The state of a server that the checks need.
 #[derive(Clone, Debug, Default)]
-struct Server {
+struct MonitoredServer {
     role: Role,
     term: Term,
     /// The server's vote in `term`.
@@ -244,7 +244,7 @@ impl Monitor {
         let committed = |index| committed_at(&self.committed, index);
         match event {
             Event::Began { servers, voters, .. } => {
-                self.servers = vec![Server::default(); *servers as usize];
+                self.servers = vec![MonitoredServer::default(); *servers as usize];
                 self.voters = *voters;
                 self.membership.begin(*voters);
             }
@@ -255,7 +255,7 @@ impl Monitor {
                 entries,
             } => self.servers[position(*server)].power_off(*through, *entries, committed),
             Event::Restarted { server } => self.servers[position(*server)].uses = None,
-            Event::Wiped { server } => self.servers[position(*server)] = Server::default(),
+            Event::Wiped { server } => self.servers[position(*server)] = MonitoredServer::default(),
             Event::BackupRestored { server, write } => {
                 self.servers[position(*server)].restore_backup(write, committed);
             }
@@ -418,7 +418,7 @@ impl Monitor {
         if !self.check_state_machine_safety(id, through) {
             return;
         }
-        let Server { term, ref log, .. } = self.servers[position(id)];
+        let MonitoredServer { term, ref log, .. } = self.servers[position(id)];
         for index in self.committed.len() + 1..=through.0 {
             let Some(link) = log.get(Index(index)) else { break };
             self.committed.push((link, id));
@@ -456,7 +456,7 @@ impl Monitor {
 
     /// Leader Append-Only: a leader must not change its log at or before its last index.
     fn check_leader_append_only(&mut self, id: NodeId, from: Index) {
-        let Server {
+        let MonitoredServer {
             role, term, ref log, ..
         } = *self.server(id);
         let last_index = log.last_index();
@@ -494,7 +494,7 @@ impl Monitor {
 
     /// Leader Completeness: a leader's log must contain every entry that was committed in earlier terms.
     fn check_leader_completeness(&mut self, id: NodeId) {
-        let Server {
+        let MonitoredServer {
             role, term, ref log, ..
         } = self.servers[position(id)];
         if role != Role::Leader {
@@ -585,7 +585,7 @@ impl Monitor {
         }
     }
 
-    fn server(&mut self, id: NodeId) -> &mut Server {
+    fn server(&mut self, id: NodeId) -> &mut MonitoredServer {
         &mut self.servers[position(id)]
     }
 }

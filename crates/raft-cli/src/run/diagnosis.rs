@@ -1,10 +1,10 @@
 //! Who votes, what went wrong and what helps, as text and as JSON.
 
-use raft_lab::diagnosis::{Away, Diagnosis, Effect, Finding, Quorum, Remedy};
+use raft_lab::diagnosis::{Away, Diagnosis, Effect, Quorum, Remedy, Trouble};
 use serde::Serialize;
 use std::fmt::Write;
 
-/// More findings than this are only counted. The program that reads the JSON gets all.
+/// More troubles than this are only counted. The program that reads the JSON gets all.
 const MOST_LINES: usize = 4;
 
 /// What the diagnosis of a run says.
@@ -23,11 +23,11 @@ pub(crate) fn text(diagnosed: &Diagnosed) -> String {
         exceeded_budget,
     } = diagnosed;
     let mut out = format!("  {}\n", diagnosis.quorum.text());
-    for finding in diagnosis.findings.iter().take(MOST_LINES) {
-        let _ = writeln!(out, "  {}: {}", finding.effect_text(), finding.cause_text());
+    for trouble in diagnosis.troubles.iter().take(MOST_LINES) {
+        let _ = writeln!(out, "  {}: {}", trouble.effect_text(), trouble.cause_text());
     }
     if let Some(more) = diagnosis
-        .findings
+        .troubles
         .len()
         .checked_sub(MOST_LINES)
         .filter(|more| *more > 0)
@@ -50,7 +50,7 @@ pub(crate) fn text(diagnosed: &Diagnosed) -> String {
             let _ = writeln!(out, "    {risk}");
         }
     }
-    if let Some(most) = exceeded_budget.filter(|_| remedies.is_empty() && !diagnosis.findings.is_empty()) {
+    if let Some(most) = exceeded_budget.filter(|_| remedies.is_empty() && !diagnosis.troubles.is_empty()) {
         let _ = writeln!(
             out,
             "  no remedy was tried, because the run has more than {most} events: let it end earlier"
@@ -58,7 +58,7 @@ pub(crate) fn text(diagnosed: &Diagnosed) -> String {
     }
     if let Some(longest) = diagnosis
         .longest_change
-        .filter(|_| !diagnosis.findings.is_empty())
+        .filter(|_| !diagnosis.troubles.is_empty())
     {
         let _ = writeln!(
             out,
@@ -85,7 +85,7 @@ struct MissingVoter {
 }
 
 #[derive(Serialize)]
-pub(crate) struct Problem {
+pub(crate) struct TroubleJson {
     effect: &'static str,
     cause: &'static str,
     servers: Vec<String>,
@@ -99,7 +99,7 @@ pub(crate) struct Problem {
 }
 
 #[derive(Serialize)]
-pub(crate) struct Help {
+pub(crate) struct RemedyJson {
     commands: String,
     when: &'static str,
     result: String,
@@ -126,28 +126,28 @@ pub(crate) fn voters(quorum: &Quorum) -> Voters {
     }
 }
 
-pub(crate) fn problem(finding: &Finding) -> Problem {
-    Problem {
-        effect: match finding.effect {
+pub(crate) fn trouble(trouble: &Trouble) -> TroubleJson {
+    TroubleJson {
+        effect: match trouble.effect {
             Effect::NoLeader => "no-leader",
             Effect::NoProgress => "no-progress",
             Effect::Behind => "behind",
             Effect::NoAnswer => "no-answer",
         },
-        cause: finding.cause.name(),
-        servers: names(&finding.cause.servers()),
-        clients: names(&finding.unanswered.0),
-        operations: finding.unanswered.1,
-        first_us: finding.first.0,
-        times: finding.times,
-        total_us: finding.total.0,
-        lasts: finding.lasts,
-        text: finding.cause_text(),
+        cause: trouble.cause.name(),
+        servers: names(&trouble.cause.servers()),
+        clients: names(&trouble.unanswered.0),
+        operations: trouble.unanswered.1,
+        first_us: trouble.first.0,
+        times: trouble.times,
+        total_us: trouble.total.0,
+        lasts: trouble.lasts,
+        text: trouble.cause_text(),
     }
 }
 
-pub(crate) fn help(remedy: &Remedy) -> Help {
-    Help {
+pub(crate) fn remedy(remedy: &Remedy) -> RemedyJson {
+    RemedyJson {
         commands: remedy.commands.clone(),
         when: if remedy.is_setting { "start" } else { "end" },
         result: remedy.result.clone(),

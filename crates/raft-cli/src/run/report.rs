@@ -196,11 +196,11 @@ struct Report<'a> {
     simulated_us: u64,
     /// Why the run stopped early, if it did.
     limit: Option<String>,
-    servers: Vec<Server>,
+    servers: Vec<ServerJson>,
     /// The longest time that a server waited for a decision. Only in two-phase commit.
     #[serde(skip_serializing_if = "Option::is_none")]
     longest_wait_us: Option<u64>,
-    violations: Vec<Violation>,
+    violations: Vec<ViolationJson>,
     linearizable: &'static str,
     reads: BTreeMap<&'static str, ReadsOfAMode>,
     figures: FiguresOfARun,
@@ -208,9 +208,9 @@ struct Report<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     voters: Option<diagnosis::Voters>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    problems: Option<Vec<diagnosis::Problem>>,
+    problems: Option<Vec<diagnosis::TroubleJson>>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    remedies: Option<Vec<diagnosis::Help>>,
+    remedies: Option<Vec<diagnosis::RemedyJson>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     longest_leader_change_us: Option<u64>,
 }
@@ -231,7 +231,7 @@ struct FiguresOfARun {
 }
 
 #[derive(Serialize)]
-struct Server {
+struct ServerJson {
     id: String,
     status: &'static str,
     role: Role,
@@ -246,7 +246,7 @@ struct Server {
 }
 
 #[derive(Serialize)]
-struct Violation {
+struct ViolationJson {
     invariant: String,
     at_us: u64,
     seq: u32,
@@ -283,7 +283,7 @@ pub(crate) fn json(
         violations: run
             .violations()
             .iter()
-            .map(|v| Violation {
+            .map(|v| ViolationJson {
                 invariant: v.property().to_string(),
                 at_us: v.at.0,
                 seq: v.seq.0,
@@ -300,8 +300,8 @@ pub(crate) fn json(
             .map(|(mode, reads)| (*mode, reads_of(reads)))
             .collect(),
         voters: diagnosis.map(|diagnosis| diagnosis::voters(&diagnosis.quorum)),
-        problems: diagnosis.map(|diagnosis| diagnosis.findings.iter().map(diagnosis::problem).collect()),
-        remedies: diagnosed.map(|diagnosed| diagnosed.remedies.iter().map(diagnosis::help).collect()),
+        problems: diagnosis.map(|diagnosis| diagnosis.troubles.iter().map(diagnosis::trouble).collect()),
+        remedies: diagnosed.map(|diagnosed| diagnosed.remedies.iter().map(diagnosis::remedy).collect()),
         longest_leader_change_us: diagnosis.and_then(|diagnosis| Some(diagnosis.longest_change?.0)),
     };
     serde_json::to_string(&report).map_err(|e| e.to_string())
@@ -336,8 +336,8 @@ fn reads_of(reads: &ReadModeStats) -> ReadsOfAMode {
     }
 }
 
-fn server(server: &ServerState) -> Server {
-    Server {
+fn server(server: &ServerState) -> ServerJson {
+    ServerJson {
         id: server.id.to_string(),
         status: match server {
             server if server.up => "up",

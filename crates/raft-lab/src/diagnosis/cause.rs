@@ -186,7 +186,7 @@ pub enum Cause {
         /// The server.
         server: NodeId,
         /// What is wrong with it.
-        trouble: Trouble,
+        why: WhyUnanswered,
     },
     /// The events do not show why.
     Unknown,
@@ -194,7 +194,7 @@ pub enum Cause {
 
 /// Why a server gives a client no result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum WhyUnanswered {
     /// It is down.
     Down,
     /// Its process is paused.

@@ -1,6 +1,6 @@
 //! Finds clients that mostly get no answer while the cluster goes on, and the server or link that they wait for.
 
-use super::cause::{Cause, Trouble};
+use super::cause::{Cause, WhyUnanswered};
 use super::hearing::Hearing;
 use super::quorum::{connected, messages_wait, passes};
 use super::tally::Tally;
@@ -26,7 +26,7 @@ pub(super) struct Scene<'a> {
     pub(super) hearing: &'a Hearing,
     /// The server that a majority follows.
     pub(super) leader: Option<NodeId>,
-    /// Whether most of the time since then has a finding of its own: there was no leader, or it served nobody.
+    /// Whether most of the time since then has a trouble of its own: there was no leader, or it served nobody.
     pub(super) is_explained: &'a dyn Fn(WorldTime) -> bool,
 }
 
@@ -55,7 +55,7 @@ struct Ask {
     /// How long its messages travel.
     travels: Duration,
     /// What has ended it.
-    trouble: Option<Trouble>,
+    why: Option<WhyUnanswered>,
 }
 
 /// What one client has got.
@@ -109,7 +109,7 @@ impl Clients {
                 let packet = &scene.cluster.message(*message)?.packet;
                 let ask = self.running.get_mut(&op_of(packet)?)?.ask.as_mut()?;
                 let is_its = [packet.from(), packet.to()].contains(&Endpoint::Server(ask.server));
-                ask.trouble = is_its.then(|| lost(packet, *because)).or(ask.trouble);
+                ask.why = is_its.then(|| lost(packet, *because)).or(ask.why);
             }
             Event::Returned { op, outcome, .. } => {
                 let running = self.running.remove(op)?;
@@ -150,7 +150,7 @@ impl Running {
                 server: *to,
                 since: scene.at,
                 travels: Duration(0),
-                trouble: None,
+                why: None,
             });
         }
         let Some(ask) = &mut self.ask else { return };
@@ -161,7 +161,7 @@ impl Running {
                 ..
             } = packet
             {
-                ask.trouble = Some(Trouble::Refuses);
+                ask.why = Some(WhyUnanswered::Refuses);
             }
         }
     }
@@ -186,29 +186,33 @@ impl Ask {
         let (client, there) = (Endpoint::Client(client), Endpoint::Server(server));
         let waited = at - self.since;
         let committed = cluster.server(leader).map(|leader| leader.commit_index);
-        let trouble = match self.trouble {
-            Some(Trouble::Refuses) if server == leader => match state.transfer {
+        let why = match self.why {
+            Some(WhyUnanswered::Refuses) if server == leader => match state.transfer {
                 Some(to) => return Cause::HandingOver { leader, to },
-                None => Trouble::Refuses,
+                None => WhyUnanswered::Refuses,
             },
-            Some(trouble) => trouble,
-            None if !state.up => Trouble::Down,
-            None if !passes(cluster, client, there) || !passes(cluster, there, client) => Trouble::CutOff,
-            None if state.paused => Trouble::Paused,
-            None if 2 * self.travels.0 > waited.0 => Trouble::SlowLink,
+            Some(why) => why,
+            None if !state.up => WhyUnanswered::Down,
+            None if !passes(cluster, client, there) || !passes(cluster, there, client) => {
+                WhyUnanswered::CutOff
+            }
+            None if state.paused => WhyUnanswered::Paused,
+            None if 2 * self.travels.0 > waited.0 => WhyUnanswered::SlowLink,
             None if server == leader => return waiting::why(cluster, hearing, leader, at, waited),
             None if messages_wait(cluster, server, at, waited) => match hearing.disk_busy_since(server) {
-                Some(_) => Trouble::Disk,
-                None => Trouble::Busy,
+                Some(_) => WhyUnanswered::Disk,
+                None => WhyUnanswered::Busy,
             },
-            None if state.role == Role::Leader => Trouble::Replaced,
-            None if !connected(cluster, server, leader) || state.leader != Some(leader) => Trouble::NoLeader,
-            None if hearing.disk_is_slow(server, at, waited) => Trouble::Disk,
-            None if state.last_applied < state.commit_index => Trouble::Applies,
-            None if Some(state.commit_index) < committed => Trouble::Behind,
-            None => Trouble::WaitsForLeader,
+            None if state.role == Role::Leader => WhyUnanswered::Replaced,
+            None if !connected(cluster, server, leader) || state.leader != Some(leader) => {
+                WhyUnanswered::NoLeader
+            }
+            None if hearing.disk_is_slow(server, at, waited) => WhyUnanswered::Disk,
+            None if state.last_applied < state.commit_index => WhyUnanswered::Applies,
+            None if Some(state.commit_index) < committed => WhyUnanswered::Behind,
+            None => WhyUnanswered::WaitsForLeader,
         };
-        Cause::AskedServer { server, trouble }
+        Cause::AskedServer { server, why }
     }
 }
 
@@ -262,12 +266,12 @@ impl Record {
     }
 }
 
-fn lost(packet: &Packet, because: LostBecause) -> Trouble {
+fn lost(packet: &Packet, because: LostBecause) -> WhyUnanswered {
     match because {
-        LostBecause::Loss | LostBecause::LinkFull | LostBecause::Dropped => Trouble::LossyLink,
-        _ if matches!(packet, Packet::Forwarded { .. }) => Trouble::NoLeader,
-        LostBecause::Cut => Trouble::CutOff,
-        LostBecause::ReceiverDown => Trouble::Down,
+        LostBecause::Loss | LostBecause::LinkFull | LostBecause::Dropped => WhyUnanswered::LossyLink,
+        _ if matches!(packet, Packet::Forwarded { .. }) => WhyUnanswered::NoLeader,
+        LostBecause::Cut => WhyUnanswered::CutOff,
+        LostBecause::ReceiverDown => WhyUnanswered::Down,
     }
 }
 

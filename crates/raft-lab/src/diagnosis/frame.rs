@@ -1,6 +1,6 @@
 //! The diagnosis as the page shows it.
 
-use super::{Diagnosis, Finding, Observer, Remedy, remedies};
+use super::{Diagnosis, Observer, Remedy, Trouble, remedies};
 use crate::experiments::RunFigures;
 use crate::run::Run;
 use raft_scenario::Scenario;
@@ -20,7 +20,7 @@ pub struct DiagnosisFrame {
     /// Who votes: `3 voters, 2 needed; 1 may fail`.
     pub voters: String,
     /// What went wrong: first what still does, then the longest.
-    pub findings: Vec<FindingFrame>,
+    pub findings: Vec<TroubleFrame>,
     /// What helps, each tried in a run of its own. The smallest change comes first.
     pub remedies: Vec<RemedyFrame>,
     /// The longest time in µs from the loss of a leader until the next one committed something.
@@ -31,7 +31,7 @@ pub struct DiagnosisFrame {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(TS))]
-pub struct FindingFrame {
+pub struct TroubleFrame {
     /// What happened and when.
     pub effect: String,
     /// Why.
@@ -83,11 +83,11 @@ impl DiagnosisFrame {
     }
 
     fn new(diagnosis: &Diagnosis, remedies: Vec<Remedy>) -> DiagnosisFrame {
-        let finding = |finding: &Finding| FindingFrame {
-            effect: finding.effect_text(),
-            cause: finding.cause_text(),
-            first_us: finding.first.0,
-            lasts: finding.lasts,
+        let trouble = |trouble: &Trouble| TroubleFrame {
+            effect: trouble.effect_text(),
+            cause: trouble.cause_text(),
+            first_us: trouble.first.0,
+            lasts: trouble.lasts,
         };
         let remedy = |remedy: Remedy| RemedyFrame {
             commands: remedy.commands,
@@ -97,7 +97,7 @@ impl DiagnosisFrame {
         };
         DiagnosisFrame {
             voters: diagnosis.quorum.text(),
-            findings: diagnosis.findings.iter().map(finding).collect(),
+            findings: diagnosis.troubles.iter().map(trouble).collect(),
             remedies: remedies.into_iter().map(remedy).collect(),
             longest_change_us: diagnosis.longest_change.map(|change| change.0),
         }

@@ -22,8 +22,8 @@ mod trial;
 mod waiting;
 mod words;
 
-pub use cause::{Cause, Measured, Trouble};
-pub use frame::{DiagnosisFrame, FindingFrame, RemedyFrame};
+pub use cause::{Cause, Measured, WhyUnanswered};
+pub use frame::{DiagnosisFrame, RemedyFrame, TroubleFrame};
 pub use observer::Observer;
 pub use quorum::connected;
 pub use quorum::{Away, Missing, Quorum};
@@ -39,15 +39,15 @@ pub struct Diagnosis {
     /// Who votes now.
     pub quorum: Quorum,
     /// What went wrong: first what still does, then the longest.
-    pub findings: Vec<Finding>,
+    pub troubles: Vec<Trouble>,
     /// The longest time from the loss of a leader until the next one committed something. A client that was already waiting counts from
     /// when it began to wait.
     pub longest_change: Option<Duration>,
 }
 
-/// All times that had the same effect and the same cause.
+/// All times in which the cluster did not serve, with the same effect and the same cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub struct Trouble {
     /// The effect.
     pub effect: Effect,
     /// The cause.
@@ -81,7 +81,7 @@ pub enum Effect {
     NoAnswer,
 }
 
-impl Finding {
+impl Trouble {
     /// What happened and when: `no leader for 208 ms from 600 ms on`.
     #[must_use]
     pub fn effect_text(&self) -> String {

@@ -7,7 +7,7 @@ use super::outage::Outage;
 use super::quorum::{self, Quorum};
 use super::reserve::Reserve;
 use super::waiting::{self, Waiting};
-use super::{Diagnosis, Effect, Finding};
+use super::{Diagnosis, Effect, Trouble};
 use raft_core::{Configuration, Duration, NodeId, Note, ProgressState, Role};
 use raft_scenario::Settings;
 use raft_trace::{ClusterState, Event, Protocol, TraceEvent, WorldTime};
@@ -15,7 +15,7 @@ use raft_trace::{ClusterState, Event, Protocol, TraceEvent, WorldTime};
 /// A follower that got this many snapshots in a row does not catch up.
 const MANY_SNAPSHOTS: u32 = 3;
 /// Different causes beyond this number are counted with those of the same kind.
-const MOST_FINDINGS: usize = 50;
+const MOST_TROUBLES: usize = 50;
 
 /// Follows a run from its first event.
 #[derive(Clone, Debug, Default)]
@@ -25,7 +25,7 @@ pub struct Observer {
     waiting: Waiting,
     clients: Clients,
     reserve: Reserve,
-    /// The last time without a leader or without progress that has a finding.
+    /// The last time without a leader or without progress that has a trouble.
     explained: Option<(WorldTime, WorldTime)>,
     /// The server that a majority follows, or followed last, and its configuration.
     led: Option<(NodeId, Configuration)>,
@@ -45,7 +45,7 @@ pub struct Observer {
     longest_change: Option<Duration>,
     /// For each server: how many snapshots it got in a row, and since when.
     snapshots: Vec<(u32, WorldTime)>,
-    findings: Vec<Finding>,
+    troubles: Vec<Trouble>,
 }
 
 impl Observer {
@@ -106,21 +106,21 @@ impl Observer {
         let mut quorum = self.quorum();
         self.reserve
             .count(&mut quorum, (&self.cluster, &self.hearing), settings, now);
-        let mut findings = self.findings(now);
+        let mut troubles = self.troubles(now);
         // A short time without a cause says nothing beside a longer one that has a cause.
-        let named = findings.iter().filter(|finding| finding.cause != Cause::Unknown);
-        let longest = named.map(|finding| finding.total).max();
-        findings.retain(|finding| finding.cause != Cause::Unknown || Some(finding.total) > longest);
+        let named = troubles.iter().filter(|trouble| trouble.cause != Cause::Unknown);
+        let longest = named.map(|trouble| trouble.total).max();
+        troubles.retain(|trouble| trouble.cause != Cause::Unknown || Some(trouble.total) > longest);
         Some(Diagnosis {
             quorum,
-            findings,
+            troubles,
             longest_change: self.longest_change,
         })
     }
 
     /// What went wrong until this time: first what still does, then the longest. That includes all times without a known cause.
     #[must_use]
-    pub fn findings(&self, now: WorldTime) -> Vec<Finding> {
+    pub fn troubles(&self, now: WorldTime) -> Vec<Trouble> {
         let mut all = self.clone();
         if let Some(outage) = &all.outage
             && let Some(cause) = outage.cause(now, &all.cluster, &all.hearing)
@@ -138,15 +138,15 @@ impl Observer {
         for place in 0..all.snapshots.len() {
             all.end_snapshots(place, now, true);
         }
-        for finding in &mut all.findings {
+        for trouble in &mut all.troubles {
             // The disk may have gone on writing long after the leader was replaced.
-            if let Cause::SilentDisk { .. } = finding.cause {
-                finding.measured.disk = self.hearing.slowest_disk;
+            if let Cause::SilentDisk { .. } = trouble.cause {
+                trouble.measured.disk = self.hearing.slowest_disk;
             }
         }
-        all.findings
-            .sort_by_key(|finding| (!finding.lasts, std::cmp::Reverse(finding.total)));
-        all.findings
+        all.troubles
+            .sort_by_key(|trouble| (!trouble.lasts, std::cmp::Reverse(trouble.total)));
+        all.troubles
     }
 
     fn with_scene<T>(&self, at: WorldTime, look: impl FnOnce(Scene<'_>) -> T) -> T {
@@ -367,8 +367,8 @@ impl Observer {
     }
 
     fn add_unanswered(&mut self, one: Unanswered) {
-        let finding = self.add(Effect::NoAnswer, one.cause, one.since, one.until, one.lasts);
-        let (clients, operations) = &mut finding.unanswered;
+        let trouble = self.add(Effect::NoAnswer, one.cause, one.since, one.until, one.lasts);
+        let (clients, operations) = &mut trouble.unanswered;
         *operations += one.operations;
         if let Err(place) = clients.binary_search(&one.client) {
             clients.insert(place, one.client);
@@ -382,7 +382,7 @@ impl Observer {
         since: WorldTime,
         until: WorldTime,
         lasts: bool,
-    ) -> &mut Finding {
+    ) -> &mut Trouble {
         if matches!(effect, Effect::NoLeader | Effect::NoProgress) {
             self.explained = Some((since, until));
         }
@@ -395,13 +395,13 @@ impl Observer {
             link: self.hearing.link,
             timeout: shortest,
         };
-        let is_full = self.findings.len() >= MOST_FINDINGS;
-        let same = self.findings.iter().position(|known| {
+        let is_full = self.troubles.len() >= MOST_TROUBLES;
+        let same = self.troubles.iter().position(|known| {
             known.effect == effect && (known.cause == cause || is_full && known.cause.name() == cause.name())
         });
-        let place = same.unwrap_or(self.findings.len());
+        let place = same.unwrap_or(self.troubles.len());
         if same.is_none() {
-            self.findings.push(Finding {
+            self.troubles.push(Trouble {
                 effect,
                 cause,
                 first: since,
@@ -413,7 +413,7 @@ impl Observer {
                 lasts,
             });
         }
-        let known = &mut self.findings[place];
+        let known = &mut self.troubles[place];
         known.times += 1;
         known.total.0 += until.0.saturating_sub(since.max(known.last).0); // several clients can wait at once
         (known.first, known.last) = (known.first.min(since), known.last.max(until));

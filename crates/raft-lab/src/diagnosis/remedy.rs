@@ -4,14 +4,14 @@ use super::cure::{cure, rules_off, with_rules};
 use super::steps::{steps, try_step};
 use super::trial::Trial;
 use super::words::ms;
-use super::{Cause, Diagnosis, Effect, Finding, Measured};
+use super::{Cause, Diagnosis, Effect, Measured, Trouble};
 use crate::experiments::Figures;
 use raft_core::{Duration, Span};
 use raft_scenario::{Command, Fault, Scenario, Scope, Setting, Settings, Storage};
 use raft_trace::{Violation, WorldTime};
 
-/// How many findings are worth a search for remedies.
-const MOST_FINDINGS: usize = 3;
+/// How many troubles are worth a search for remedies.
+const MOST_TROUBLES: usize = 3;
 /// A gap between writes may be longer by so many µs.
 const SHORT_GAP: u64 = 100_000;
 
@@ -82,8 +82,8 @@ pub fn remedies(
         let commands = text(commands.iter().cloned());
         found.iter().any(|(_, remedy)| remedy.commands == commands)
     };
-    for finding in diagnosis.findings.iter().take(MOST_FINDINGS) {
-        for (commands, changed) in changed_scenarios(scenario, until, finding) {
+    for trouble in diagnosis.troubles.iter().take(MOST_TROUBLES) {
+        for (commands, changed) in changed_scenarios(scenario, until, trouble) {
             if is_known(&found, &commands) {
                 break;
             }
@@ -91,22 +91,22 @@ pub fn remedies(
                 continue;
             };
             let is_slower = gap_of(&with.figures) > gap_of(figures) + SHORT_GAP;
-            if helps(finding, diagnosis, &with) && !is_slower {
+            if helps(trouble, diagnosis, &with) && !is_slower {
                 let remedy = Remedy {
                     commands: text(commands.iter().cloned()),
                     is_setting: true,
-                    result: comparison(&with, figures, finding),
+                    result: comparison(&with, figures, trouble),
                     risk: None,
                 };
                 found.push((Change::of_all(&commands), remedy));
                 break;
             }
         }
-        for commands in steps(finding, &diagnosis.quorum) {
+        for commands in steps(trouble, &diagnosis.quorum) {
             if !is_known(&found, &commands) {
                 let remedy = try_step(
                     (scenario, until),
-                    (finding, &diagnosis.quorum),
+                    (trouble, &diagnosis.quorum),
                     &commands,
                     &mut left,
                 );
@@ -122,13 +122,13 @@ pub fn remedies(
 fn changed_scenarios(
     scenario: &Scenario,
     until: WorldTime,
-    finding: &Finding,
+    trouble: &Trouble,
 ) -> impl Iterator<Item = (Vec<Command>, Scenario)> {
     let rules = rules_off(scenario, until).into_iter().map(|rule| {
         let command = Command::Set(Setting::Rule(rule, true));
         (vec![command], with_rules(scenario, &[rule]))
     });
-    rules.chain(settings(scenario, finding).into_iter().map(|settings| {
+    rules.chain(settings(scenario, trouble).into_iter().map(|settings| {
         let mut changed = scenario.clone();
         changed.settings.extend(&settings);
         (settings.into_iter().map(Command::Set).collect(), changed)
@@ -140,15 +140,15 @@ fn gap_of(figures: &Figures) -> u64 {
     figures.longest_write_gap_us.unwrap_or_default()
 }
 
-/// Whether this removes at least a third of the harm that one finding did, and adds no other.
-fn helps(finding: &Finding, before: &Diagnosis, after: &Trial) -> bool {
+/// Whether this removes at least a third of the harm that one trouble did, and adds no other.
+fn helps(trouble: &Trouble, before: &Diagnosis, after: &Trial) -> bool {
     // Nothing serves clients while these disks hang. What can help is to keep the leader.
-    let keeps_leader = after.harm(|effect| effect == Effect::NoLeader).0 * 2 <= finding.total.0;
-    if matches!(finding.cause, Cause::SilentFollowers { .. }) && keeps_leader {
+    let keeps_leader = after.harm(|effect| effect == Effect::NoLeader).0 * 2 <= trouble.total.0;
+    if matches!(trouble.cause, Cause::SilentFollowers { .. }) && keeps_leader {
         return true;
     }
-    let total: u64 = before.findings.iter().map(|finding| finding.total.0).sum();
-    after.harm(|_| true).0 + finding.total.0.div_ceil(3).max(1) <= total
+    let total: u64 = before.troubles.iter().map(|trouble| trouble.total.0).sum();
+    after.harm(|_| true).0 + trouble.total.0.div_ceil(3).max(1) <= total
 }
 
 /// Commands as in a scenario, on one line.
@@ -160,12 +160,12 @@ pub(super) fn text(commands: impl Iterator<Item = Command>) -> String {
 }
 
 /// The settings that may remove this cause, the smallest change first. Some only help together.
-fn settings(scenario: &Scenario, finding: &Finding) -> Vec<Vec<Setting>> {
+fn settings(scenario: &Scenario, trouble: &Trouble) -> Vec<Vec<Setting>> {
     let now = Settings::of(scenario);
-    let longer = longer_timeout(now.election_timeouts(), &finding.measured);
+    let longer = longer_timeout(now.election_timeouts(), &trouble.measured);
     let (pre_vote, check_quorum) = (Setting::PreVote(true), Setting::CheckQuorum(true));
     let parallel = Setting::Storage(Storage::Parallel);
-    let helpful = match &finding.cause {
+    let helpful = match &trouble.cause {
         cause if cause.is_disturbance() => vec![vec![pre_vote], vec![pre_vote, check_quorum]],
         Cause::SlowLinks
         | Cause::SlowDisks
@@ -235,7 +235,7 @@ fn round_down(time: Duration) -> Duration {
 }
 
 /// `1 election instead of 79, 190 ms without a leader instead of 4474 ms`
-fn comparison(trial: &Trial, without: &Figures, finding: &Finding) -> String {
+fn comparison(trial: &Trial, without: &Figures, trouble: &Trouble) -> String {
     let with = &trial.figures;
     let mut parts = Vec::new();
     if let (Some(with), Some(without)) = (&with.raft, &without.raft) {
@@ -269,9 +269,9 @@ fn comparison(trial: &Trial, without: &Figures, finding: &Finding) -> String {
         ));
     }
     match parts.is_empty() {
-        true => match trial.harm(|effect| effect == finding.effect) {
+        true => match trial.harm(|effect| effect == trouble.effect) {
             Duration(0) => "this does not happen".into(),
-            left => format!("this lasts {} instead of {}", ms(left), ms(finding.total)),
+            left => format!("this lasts {} instead of {}", ms(left), ms(trouble.total)),
         },
         false => parts.join(", "),
     }

@@ -1,6 +1,6 @@
 //! Each cause in words.
 
-use super::cause::{Cause, Measured, Trouble};
+use super::cause::{Cause, Measured, WhyUnanswered};
 use super::quorum::{missing_text, needed};
 use super::words::{list, ms};
 use raft_core::NodeId;
@@ -170,10 +170,10 @@ impl Cause {
                 "The majority {} {server}, which must first get the entries that it lacks.",
                 if now { "needs" } else { "needed" }
             ),
-            Cause::AskedServer { server, trouble } => format!(
+            Cause::AskedServer { server, why } => format!(
                 "The requests {} to {server}, which {}.",
                 if now { "go" } else { "went" },
-                trouble.text(now)
+                why.text(now)
             ),
             Cause::Snapshot { server } => format!(
                 "The majority {} {server}, which must receive and restore a snapshot first.",
@@ -210,39 +210,39 @@ impl Cause {
     }
 }
 
-impl Trouble {
+impl WhyUnanswered {
     /// What the server does.
     fn text(self, now: bool) -> String {
         let (present, past, rest) = match self {
-            Trouble::Down => ("is", "was", "down"),
-            Trouble::Paused => ("stands", "stood", "still"),
-            Trouble::CutOff => ("is", "was", "cut off from the client"),
-            Trouble::SlowLink => (
+            WhyUnanswered::Down => ("is", "was", "down"),
+            WhyUnanswered::Paused => ("stands", "stood", "still"),
+            WhyUnanswered::CutOff => ("is", "was", "cut off from the client"),
+            WhyUnanswered::SlowLink => (
                 "is",
                 "was",
                 "behind a link that is too slow for the client's timeouts",
             ),
-            Trouble::LossyLink => ("is", "was", "behind a link that loses messages"),
-            Trouble::Disk => ("waits", "waited", "for its disk"),
-            Trouble::Busy => ("handles", "handled", "messages more slowly than they arrive"),
-            Trouble::Applies => (
+            WhyUnanswered::LossyLink => ("is", "was", "behind a link that loses messages"),
+            WhyUnanswered::Disk => ("waits", "waited", "for its disk"),
+            WhyUnanswered::Busy => ("handles", "handled", "messages more slowly than they arrive"),
+            WhyUnanswered::Applies => (
                 "applies",
                 "applied",
                 "entries more slowly than they are committed",
             ),
-            Trouble::Behind => ("lacks", "lacked", "entries that the leader has committed"),
-            Trouble::NoLeader => ("has", "had", "no contact with the leader"),
-            Trouble::WaitsForLeader => (
+            WhyUnanswered::Behind => ("lacks", "lacked", "entries that the leader has committed"),
+            WhyUnanswered::NoLeader => ("has", "had", "no contact with the leader"),
+            WhyUnanswered::WaitsForLeader => (
                 "does",
                 "did",
                 "not lead, and got no answer from the leader in time",
             ),
-            Trouble::Replaced => (
+            WhyUnanswered::Replaced => (
                 "does",
                 "did",
                 "not know that another server has replaced it as leader",
             ),
-            Trouble::Refuses => ("refuses", "refused", "them as a server that does not lead"),
+            WhyUnanswered::Refuses => ("refuses", "refused", "them as a server that does not lead"),
         };
         format!("{} {rest}", if now { present } else { past })
     }

@@ -1,11 +1,11 @@
 //! Steps that help now: what an operator can do at the end of the run.
 
-use super::cause::{Cause, Trouble};
+use super::cause::{Cause, WhyUnanswered};
 use super::quorum::{Away, Quorum};
 use super::remedy::{Remedy, text};
 use super::trial::Trial;
 use super::words::{list, ms};
-use super::{Effect, Finding};
+use super::{Effect, Trouble};
 use raft_core::{Duration, NodeId};
 use raft_scenario::{Command, Fault, Scenario, Settings, Timed};
 use raft_trace::WorldTime;
@@ -14,20 +14,22 @@ use raft_trace::WorldTime;
 const SHORTEST_TRIAL: Duration = Duration::secs(2);
 
 /// The steps that may remove a cause. Each has one or more commands. `voters` are those at the end of the run.
-pub(super) fn steps(finding: &Finding, voters: &Quorum) -> Vec<Vec<Command>> {
+pub(super) fn steps(trouble: &Trouble, voters: &Quorum) -> Vec<Vec<Command>> {
     let one = |fault, server: &NodeId| vec![vec![Command::Fault(fault, vec![*server])]];
-    match &finding.cause {
+    match &trouble.cause {
         Cause::Removed { server } => one(Fault::Crash, server),
-        _ if !finding.lasts => Vec::new(),
-        _ if finding.effect == Effect::NoLeader && voters.may_fail.is_none() => {
+        _ if !trouble.lasts => Vec::new(),
+        _ if trouble.effect == Effect::NoLeader && voters.may_fail.is_none() => {
             [bring_back(voters)].into_iter().chain(recover(voters)).collect()
         }
         Cause::HungDisk { leader } => one(Fault::Crash, leader),
         Cause::DeafLeader { .. } | Cause::ClientsCutOff { .. } => vec![vec![Command::Heal]],
-        Cause::AskedServer { server, trouble } => match trouble {
-            Trouble::Down => one(Fault::Restart, server),
-            Trouble::Paused => one(Fault::Resume, server),
-            Trouble::CutOff | Trouble::NoLeader | Trouble::Replaced => vec![vec![Command::Heal]],
+        Cause::AskedServer { server, why } => match why {
+            WhyUnanswered::Down => one(Fault::Restart, server),
+            WhyUnanswered::Paused => one(Fault::Resume, server),
+            WhyUnanswered::CutOff | WhyUnanswered::NoLeader | WhyUnanswered::Replaced => {
+                vec![vec![Command::Heal]]
+            }
             _ => Vec::new(),
         },
         _ => Vec::new(),
@@ -61,7 +63,7 @@ fn recover(voters: &Quorum) -> Option<Vec<Command>> {
 /// Tries a step after the end of the run. Returns it if it halves the harm.
 pub(super) fn try_step(
     (scenario, until): (&Scenario, WorldTime),
-    (finding, voters): (&Finding, &Quorum),
+    (trouble, voters): (&Trouble, &Quorum),
     commands: &[Command],
     left: &mut u64,
 ) -> Option<Remedy> {
@@ -78,7 +80,7 @@ pub(super) fn try_step(
         Trial::of(&longer, until, end, left)
     };
     let (without, with) = (run(&[])?, run(commands)?);
-    let of_client = finding.effect == Effect::NoAnswer;
+    let of_client = trouble.effect == Effect::NoAnswer;
     let harm = |trial: &Trial| trial.harm(|effect| (effect == Effect::NoAnswer) == of_client);
     if harm(&without).0 == 0 || 2 * harm(&with).0 > harm(&without).0 {
         return None;

@@ -1,6 +1,6 @@
 //! Runs in which a remedy is tried.
 
-use super::{Effect, Finding, Observer};
+use super::{Effect, Observer, Trouble};
 use crate::experiments::{Figures, RunFigures};
 use crate::run::Run;
 use raft_core::Duration;
@@ -11,7 +11,7 @@ use raft_trace::{Property, Violation, WorldTime};
 pub(super) struct Trial {
     pub(super) figures: Figures,
     /// What went wrong in the part of the run that matters.
-    pub(super) findings: Vec<Finding>,
+    pub(super) troubles: Vec<Trouble>,
     pub(super) violated: Vec<Property>,
 }
 
@@ -28,7 +28,7 @@ impl Trial {
         let mut before = (from == WorldTime(0)).then(Vec::new);
         run.observe_until(until, |event| {
             if before.is_none() && event.at > from {
-                before = Some(observer.findings(from));
+                before = Some(observer.troubles(from));
             }
             figures.observe(event);
             observer.observe(event);
@@ -39,26 +39,26 @@ impl Trial {
         }
         Some(Trial {
             figures: figures.until(until),
-            findings: since(observer.findings(until), &before?, from),
+            troubles: since(observer.troubles(until), &before?, from),
             violated: run.violations().iter().map(Violation::property).collect(),
         })
     }
 
-    /// How long the findings with these effects lasted.
+    /// How long the troubles with these effects lasted.
     pub(super) fn harm(&self, counts: impl Fn(Effect) -> bool) -> Duration {
-        let findings = self.findings.iter().filter(|finding| counts(finding.effect));
-        Duration(findings.map(|finding| finding.total.0).sum())
+        let troubles = self.troubles.iter().filter(|trouble| counts(trouble.effect));
+        Duration(troubles.map(|trouble| trouble.total.0).sum())
     }
 }
 
-/// Leaves only what has happened since the earlier findings of the same run, which were made at `from`.
-fn since(mut findings: Vec<Finding>, earlier: &[Finding], from: WorldTime) -> Vec<Finding> {
-    for finding in &mut findings {
-        let is_same = |known: &&Finding| known.effect == finding.effect && known.cause == finding.cause;
+/// Leaves only what has happened since the earlier troubles of the same run, which were made at `from`.
+fn since(mut troubles: Vec<Trouble>, earlier: &[Trouble], from: WorldTime) -> Vec<Trouble> {
+    for trouble in &mut troubles {
+        let is_same = |known: &&Trouble| known.effect == trouble.effect && known.cause == trouble.cause;
         let known = earlier.iter().find(is_same).map_or(0, |known| known.total.0);
         // A time without a leader can get another cause while it goes on.
-        let most = finding.last.0.saturating_sub(from.0);
-        finding.total.0 = finding.total.0.saturating_sub(known).min(most);
+        let most = trouble.last.0.saturating_sub(from.0);
+        trouble.total.0 = trouble.total.0.saturating_sub(known).min(most);
     }
-    findings
+    troubles
 }

@@ -129,12 +129,12 @@ fn why_followers(
     let behind = |id| progress(id).is_some_and(|known| known.match_index < state.commit_index);
     let has_work = state.commit_index < state.log.last_index();
     let loses = |id| has_work && hearing.has_lost(id, earlier(at, waited));
-    let troubles: [&dyn Fn(NodeId) -> bool; 4] = [&snapshot, &disk, &loses, &behind];
+    let hindrances: [&dyn Fn(NodeId) -> bool; 4] = [&snapshot, &disk, &loses, &behind];
     let lists = [&state.configuration.voters, &state.configuration.outgoing];
-    // Each kind of trouble counts if it costs the majority, together with the kinds before it.
+    // Each kind of hindrance counts if it costs the majority, together with the kinds before it.
     lists.into_iter().find_map(|voters| {
         let mut well: Vec<NodeId> = voters.iter().copied().filter(is_there).collect();
-        troubles.iter().enumerate().find_map(|(kind, has)| {
+        hindrances.iter().enumerate().find_map(|(kind, has)| {
             let servers: Vec<NodeId> = well.extract_if(.., |id| *id != leader && has(*id)).collect();
             let server = *servers.first().filter(|_| well.len() < needed(voters.len()))?;
             Some(match kind {

@@ -53,7 +53,7 @@ pub struct RunFigures {
     protocol: Protocol,
     /// The number of initial voters.
     voters: u32,
-    servers: Vec<Server>,
+    servers: Vec<Allegiance>,
     /// Since when there has been no leader.
     leaderless_since: Option<WorldTime>,
     /// The earlier times without a leader.
@@ -69,7 +69,7 @@ pub struct RunFigures {
 
 /// What decides whether a server leads, and whom it follows.
 #[derive(Clone, Debug, Default)]
-struct Server {
+struct Allegiance {
     up: bool,
     paused: bool,
     leads: bool,
@@ -118,7 +118,7 @@ impl RunFigures {
             } => {
                 self.voters = *voters;
                 self.writes.waiting = vec![false; *clients as usize];
-                self.servers = vec![Server::default(); *servers as usize];
+                self.servers = vec![Allegiance::default(); *servers as usize];
                 (1..=*servers).for_each(|id| self.start(NodeId(id)));
                 self.leaderless_since = Some(at);
             }
@@ -134,7 +134,7 @@ impl RunFigures {
     fn update_server(&mut self, event: &Event) -> bool {
         match event {
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
-                *self.server(*server) = Server::default();
+                *self.server(*server) = Allegiance::default();
             }
             Event::Restarted { server } => self.start(*server),
             Event::Paused { server } => self.server(*server).paused = true,
@@ -162,13 +162,13 @@ impl RunFigures {
 
     fn start(&mut self, id: NodeId) {
         let voters = (1..=self.voters).map(NodeId).collect();
-        *self.server(id) = Server {
+        *self.server(id) = Allegiance {
             up: true,
             configuration: Configuration {
                 voters,
                 ..Configuration::default()
             },
-            ..Server::default()
+            ..Allegiance::default()
         };
     }
 
@@ -182,7 +182,7 @@ impl RunFigures {
 
     /// Whether some running leader is followed by a majority of its voters. During joint consensus, this holds for both groups of voters.
     fn has_leader(&self) -> bool {
-        let runs = |server: &&Server| server.up && !server.paused;
+        let runs = |server: &&Allegiance| server.up && !server.paused;
         (1..).map(NodeId).zip(&self.servers).any(|(leader, server)| {
             let follows = |id: &&NodeId| {
                 let voter = self.servers.get(place(**id)).filter(runs);
@@ -196,7 +196,7 @@ impl RunFigures {
         })
     }
 
-    fn server(&mut self, id: NodeId) -> &mut Server {
+    fn server(&mut self, id: NodeId) -> &mut Allegiance {
         &mut self.servers[place(id)]
     }
 

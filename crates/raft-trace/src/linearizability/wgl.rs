@@ -20,12 +20,12 @@ pub enum By {
 /// two times in the records may be equal.
 #[must_use]
 pub fn is_linearizable(records: &[&Record], by: By, budget: u64) -> Option<bool> {
-    let mut steps: Vec<Step> = records.iter().filter_map(|record| step(record, by)).collect();
-    steps.sort_by_key(|step| step.invoked);
-    Search {
-        done: vec![0; steps.len().div_ceil(64)],
-        missing: steps.iter().filter(|step| step.returned < NEVER).count(),
-        steps: &steps,
+    let mut accesses: Vec<Access> = records.iter().filter_map(|record| access(record, by)).collect();
+    accesses.sort_by_key(|access| access.invoked);
+    OrderSearch {
+        done: vec![0; accesses.len().div_ceil(64)],
+        missing: accesses.iter().filter(|access| access.returned < NEVER).count(),
+        accesses: &accesses,
         seen: BTreeSet::new(),
         budget,
     }
@@ -34,23 +34,23 @@ pub fn is_linearizable(records: &[&Record], by: By, budget: u64) -> Option<bool>
 
 /// The state of the key: its last write or its value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-struct State(Option<OpId>, Option<Text>);
+struct KeyState(Option<OpId>, Option<Text>);
 
 /// An operation that took effect, or may have.
 #[derive(Clone, Debug)]
-struct Step {
+struct Access {
     invoked: Seq,
     /// [`NEVER`] for an operation that need not have taken effect.
     returned: Seq,
     writes: bool,
     /// The state that a write leaves or that a read saw.
-    state: State,
+    state: KeyState,
 }
 
 const NEVER: Seq = Seq(u32::MAX);
 
 /// Converts a record. `None` if the operation cannot matter: a write that failed, or a read without an answer.
-fn step(record: &Record, by: By) -> Option<Step> {
+fn access(record: &Record, by: By) -> Option<Access> {
     let written = record.operation.written();
     let writes = written.is_some();
     let (value, tag) = match written {
@@ -58,15 +58,15 @@ fn step(record: &Record, by: By) -> Option<Step> {
         None => record.found()?,
     };
     let state = match by {
-        By::Tags => State(tag.filter(|_| value.is_some()), None),
-        By::Values => State(None, value.cloned()),
+        By::Tags => KeyState(tag.filter(|_| value.is_some()), None),
+        By::Values => KeyState(None, value.cloned()),
     };
     let returned = match &record.returned {
         Some((_, Outcome::Failed)) => return None,
         Some((when, Outcome::Ok { .. })) => when.seq,
         Some((_, Outcome::Unknown)) | None => NEVER,
     };
-    Some(Step {
+    Some(Access {
         invoked: record.invoked.seq,
         returned,
         writes,
@@ -74,47 +74,47 @@ fn step(record: &Record, by: By) -> Option<Step> {
     })
 }
 
-struct Search<'a> {
+struct OrderSearch<'a> {
     /// All operations, sorted by start.
-    steps: &'a [Step],
+    accesses: &'a [Access],
     /// One bit per operation: whether it has taken effect on the current path.
     done: Vec<u64>,
     /// How many operations that ended successfully have not taken effect on the current path.
     missing: usize,
     /// The visited states: which operations have taken effect, and the state of the key.
-    seen: BTreeSet<(Vec<u64>, State)>,
+    seen: BTreeSet<(Vec<u64>, KeyState)>,
     budget: u64,
 }
 
 /// An operation on the current path, and the state before it.
 struct Taken {
-    step: usize,
-    before: State,
+    access: usize,
+    before: KeyState,
 }
 
-impl Search<'_> {
+impl OrderSearch<'_> {
     fn run(mut self) -> Option<bool> {
-        let (mut state, mut path, mut from) = (State::default(), Vec::new(), 0);
+        let (mut state, mut path, mut from) = (KeyState::default(), Vec::new(), 0);
         while self.missing > 0 {
-            if let Some(step) = self.next(&state, from) {
+            if let Some(access) = self.next(&state, from) {
                 let before = state.clone();
-                self.take(step, true);
-                if self.steps[step].writes {
-                    state = self.steps[step].state.clone();
+                self.take(access, true);
+                if self.accesses[access].writes {
+                    state = self.accesses[access].state.clone();
                 }
-                path.push(Taken { step, before });
+                path.push(Taken { access, before });
                 from = 0;
                 if !self.seen.insert((self.done.clone(), state.clone())) {
-                    from = self.steps.len(); // this state was visited before
+                    from = self.accesses.len(); // this state was visited before
                 }
                 self.budget = self.budget.checked_sub(1)?;
             } else {
-                let Some(Taken { step, before }) = path.pop() else {
+                let Some(Taken { access, before }) = path.pop() else {
                     return Some(false);
                 };
-                self.take(step, false);
+                self.take(access, false);
                 state = before;
-                from = step + 1;
+                from = access + 1;
             }
         }
         Some(true)
@@ -122,26 +122,26 @@ impl Search<'_> {
 
     /// The next operation from position `from` on that may take effect now: it matches the state, and no pending
     /// operation ended before it began.
-    fn next(&self, state: &State, from: usize) -> Option<usize> {
+    fn next(&self, state: &KeyState, from: usize) -> Option<usize> {
         let mut deadline = NEVER;
-        for (i, step) in self.steps.iter().enumerate() {
-            if step.invoked > deadline {
+        for (i, access) in self.accesses.iter().enumerate() {
+            if access.invoked > deadline {
                 break;
             }
             if self.done[i / 64] >> (i % 64) & 1 == 1 {
                 continue;
             }
-            if i >= from && (step.writes || step.state == *state) {
+            if i >= from && (access.writes || access.state == *state) {
                 return Some(i);
             }
-            deadline = deadline.min(step.returned);
+            deadline = deadline.min(access.returned);
         }
         None
     }
 
-    fn take(&mut self, step: usize, takes: bool) {
-        self.done[step / 64] ^= 1 << (step % 64);
-        if self.steps[step].returned < NEVER {
+    fn take(&mut self, access: usize, takes: bool) {
+        self.done[access / 64] ^= 1 << (access % 64);
+        if self.accesses[access].returned < NEVER {
             self.missing = if takes { self.missing - 1 } else { self.missing + 1 };
         }
     }

@@ -2,7 +2,7 @@
 //! committed stay in its log (Figure 2, §5.4).
 
 use super::chain::{ChainLink, HashChain};
-use super::{Server, position};
+use super::{MonitoredServer, position};
 use crate::{Event, Evidence};
 use raft_core::{Index, NodeId};
 
@@ -37,14 +37,19 @@ impl Commits {
     }
 
     /// Records a new commit index.
-    pub(super) fn commit(&mut self, id: NodeId, to: Index, server: &Server) -> Option<Evidence> {
+    pub(super) fn commit(&mut self, id: NodeId, to: Index, server: &MonitoredServer) -> Option<Evidence> {
         let known = &mut self.servers[position(id)];
         let (from, _) = std::mem::replace(known, (to, server.log.get(to)));
         (to < from).then_some(Evidence::CommitWentBack { server: id, from, to })
     }
 
     /// Checks a log that changed from index `first` on, or entirely if `first` is `None`.
-    pub(super) fn log_changed(&self, id: NodeId, server: &Server, first: Option<Index>) -> Option<Evidence> {
+    pub(super) fn log_changed(
+        &self,
+        id: NodeId,
+        server: &MonitoredServer,
+        first: Option<Index>,
+    ) -> Option<Evidence> {
         let (committed, there) = self.servers[position(id)];
         let untouched = first.is_some_and(|first| first > committed);
         if untouched || there.is_none() || server.log.get(committed) == there {

@@ -2,7 +2,7 @@
 //! term, its vote and the entries that it acknowledged.
 
 use super::chain::ChainLink;
-use super::{Server, position};
+use super::{MonitoredServer, position};
 use crate::{Event, Evidence};
 use raft_core::{Body, Index, Message, NodeId, Term};
 
@@ -24,7 +24,7 @@ struct Reported {
 
 impl Durability {
     /// Resets everything at the start of a run. When a server stops, checks the state that it would restart with.
-    pub(super) fn start_or_stop(&mut self, event: &Event, servers: &[Server]) -> Option<Evidence> {
+    pub(super) fn start_or_stop(&mut self, event: &Event, servers: &[MonitoredServer]) -> Option<Evidence> {
         match event {
             Event::Began { servers, .. } => self.servers = vec![Reported::default(); *servers as usize],
             Event::Crashed { server }
@@ -40,7 +40,7 @@ impl Durability {
 
     /// Updates the promise after a log changed from index `first` on, or entirely if `first` is `None`. Entries that a
     /// leader replaced are no longer promised.
-    pub(super) fn log_changed(&mut self, id: NodeId, server: &Server, first: Option<Index>) {
+    pub(super) fn log_changed(&mut self, id: NodeId, server: &MonitoredServer, first: Option<Index>) {
         let reported = &mut self.servers[position(id)];
         let (index, link) = reported.acknowledged;
         if first.is_some_and(|first| first > index) || server.log.get(index) == Some(link) {
@@ -51,13 +51,13 @@ impl Durability {
     }
 
     /// Records what a server tells others in a message.
-    pub(super) fn observe_message(&mut self, message: &Message, server: &Server) {
+    pub(super) fn observe_message(&mut self, message: &Message, server: &MonitoredServer) {
         self.servers[position(message.from)].observe_message(message, server);
     }
 }
 
 impl Reported {
-    fn observe_message(&mut self, message: &Message, server: &Server) {
+    fn observe_message(&mut self, message: &Message, server: &MonitoredServer) {
         self.term = self.term.max(message.term);
         match message.body {
             Body::RequestVoteReply { granted: true } => self.vote = Some((message.term, message.to)),
@@ -79,7 +79,7 @@ impl Reported {
     }
 
     /// Checks the state that the stopped server would restart with.
-    fn forgotten(&self, id: NodeId, server: &Server) -> Option<Evidence> {
+    fn forgotten(&self, id: NodeId, server: &MonitoredServer) -> Option<Evidence> {
         let (index, link) = self.acknowledged;
         let on_disk = server.term;
         if server.log.get(index) != Some(link) {

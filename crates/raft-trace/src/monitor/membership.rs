@@ -5,7 +5,7 @@
 //! configurations after the same one. Therefore a leader may begin a change only after the previous change and an entry
 //! of its own term are committed. From then on, no configuration that another leader appended at that place can win.
 
-use super::Server;
+use super::MonitoredServer;
 use super::chain::HashChain;
 use crate::{Event, Evidence};
 use raft_core::{Append, Configuration, Index, NodeId, Payload, Role, SortedMap};
@@ -48,7 +48,7 @@ impl Membership {
 
     /// The configuration whose majority this server needs: the latest one in its log. A server on which changes count when they are
     /// applied may still use the one before it, but no older one.
-    pub(super) fn in_force(&self, server: &Server) -> Arc<Configuration> {
+    pub(super) fn in_force(&self, server: &MonitoredServer) -> Arc<Configuration> {
         let (index, latest) = self.before(server.log.last_index().next(), &server.log);
         let uses = server.uses.as_ref().unwrap_or(&self.initial);
         if *uses != latest && index > Index(0) && *uses == self.before(index, &server.log).1 {
@@ -94,7 +94,7 @@ impl Membership {
         &mut self,
         id: NodeId,
         append: &Append,
-        server: &Server,
+        server: &MonitoredServer,
         committed: Index,
     ) -> Option<Evidence> {
         let mut found = None;
@@ -116,11 +116,11 @@ impl Membership {
     fn check(
         &mut self,
         leader: NodeId,
-        server: &Server,
+        server: &MonitoredServer,
         placed: Placed,
         committed: Index,
     ) -> Option<Evidence> {
-        let Server { term, ref log, .. } = *server;
+        let MonitoredServer { term, ref log, .. } = *server;
         let (index, after) = placed;
         let (pending, before) = self.before(index, log);
         if before.voters == after.voters && before.outgoing == after.outgoing {

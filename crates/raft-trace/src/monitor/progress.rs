@@ -36,7 +36,7 @@ const LOOK_AGAIN: Duration = Duration::millis(100);
 /// Tracks which servers are up and connected, and since when they have made no progress.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ProgressCheck {
-    servers: Vec<Server>,
+    servers: Vec<ServerCondition>,
     network: Network,
     pace: Pace,
     committed: Index,
@@ -69,7 +69,7 @@ struct WaitOfClient {
 }
 
 #[derive(Clone, Debug, Default)]
-struct Server {
+struct ServerCondition {
     up: bool,
     /// Whether the process is paused.
     paused: bool,
@@ -88,7 +88,7 @@ struct Server {
     configuration: Arc<Configuration>,
 }
 
-impl Server {
+impl ServerCondition {
     fn runs(&self) -> bool {
         self.up && !self.paused && !self.stalled
     }
@@ -106,12 +106,12 @@ impl ProgressCheck {
         match &event.event {
             Event::Began { servers, clients, .. } => {
                 self.last_request = vec![None; *clients as usize];
-                self.servers = vec![Server::default(); *servers as usize];
+                self.servers = vec![ServerCondition::default(); *servers as usize];
                 (1..=*servers).for_each(|id| self.start(NodeId(id), voters));
             }
             Event::ClientsAdded { clients } => self.last_request.resize(*clients as usize, None),
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
-                *self.server(*server) = Server::default();
+                *self.server(*server) = ServerCondition::default();
             }
             Event::Restarted { server } => self.start(*server, voters),
             Event::Paused { server } => self.server(*server).paused = true,
@@ -390,10 +390,10 @@ impl ProgressCheck {
             voters: (1..=voters).map(NodeId).collect(),
             ..Configuration::default()
         };
-        *self.server(id) = Server {
+        *self.server(id) = ServerCondition {
             up: true,
             configuration: Arc::new(configuration),
-            ..Server::default()
+            ..ServerCondition::default()
         };
     }
 
@@ -445,9 +445,9 @@ impl ProgressCheck {
     /// is up. So one of them can win an election, unless it hears a leader that has nothing but its heartbeats.
     fn possible_majority(&self) -> Option<Vec<NodeId>> {
         let passes = |from, to| self.network.passes(Endpoint::Server(from), Endpoint::Server(to));
-        let held_by = |leader: &Server, id, to| leader.only_sends_heartbeats() && passes(id, to);
+        let held_by = |leader: &ServerCondition, id, to| leader.only_sends_heartbeats() && passes(id, to);
         let held = |to| self.ids().any(|id| held_by(&self.servers[place(id)], id, to));
-        let keeps_pace = |server: &Server| server.runs() && self.pace.allows_elections(server.disk);
+        let keeps_pace = |server: &ServerCondition| server.runs() && self.pace.allows_elections(server.disk);
         let free = |id: &NodeId| keeps_pace(&self.servers[place(*id)]) && !held(*id);
         let free: Vec<NodeId> = self.ids().filter(free).collect();
         let members = |group: &[usize]| -> Vec<NodeId> { group.iter().map(|i| free[*i]).collect() };
@@ -468,7 +468,7 @@ impl ProgressCheck {
         (1..=self.servers.len() as u32).map(NodeId) // was created from a u32
     }
 
-    fn server(&mut self, id: NodeId) -> &mut Server {
+    fn server(&mut self, id: NodeId) -> &mut ServerCondition {
         &mut self.servers[place(id)]
     }
 }

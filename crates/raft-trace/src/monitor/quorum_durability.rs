@@ -2,7 +2,7 @@
 //! (thesis 3.8). What a server has written but syncs later counts as long as the server has power.
 
 use super::chain::ChainLink;
-use super::{Server, position};
+use super::{MonitoredServer, position};
 use crate::{Event, Evidence};
 use raft_core::{Configuration, Index, NodeId};
 use std::sync::Arc;
@@ -15,7 +15,7 @@ pub(super) struct QuorumDurability {
     /// The configuration whose majority committed it.
     configuration: Arc<Configuration>,
     /// The servers whose disks hold it.
-    held: Servers,
+    held: ServerSet,
 }
 
 impl QuorumDurability {
@@ -30,11 +30,11 @@ impl QuorumDurability {
         server: NodeId,
         committed: (Index, ChainLink),
         configuration: Arc<Configuration>,
-        servers: &[Server],
+        servers: &[MonitoredServer],
     ) -> Option<Evidence> {
         self.committed = committed;
         self.configuration = configuration;
-        self.held = Servers::default();
+        self.held = ServerSet::default();
         for id in (1..).map(NodeId).take(servers.len()) {
             self.held.set(id, self.is_on(id, servers));
         }
@@ -49,7 +49,7 @@ impl QuorumDurability {
     }
 
     /// Checks the disk of a server that stopped.
-    pub(super) fn stop(&mut self, event: &Event, servers: &[Server]) -> Option<Evidence> {
+    pub(super) fn stop(&mut self, event: &Event, servers: &[MonitoredServer]) -> Option<Evidence> {
         match event {
             Event::Crashed { server }
             | Event::PoweredOff { server, .. }
@@ -60,7 +60,7 @@ impl QuorumDurability {
     }
 
     /// Checks the disk of a server after a sync.
-    pub(super) fn synced(&mut self, server: NodeId, servers: &[Server]) -> Option<Evidence> {
+    pub(super) fn synced(&mut self, server: NodeId, servers: &[MonitoredServer]) -> Option<Evidence> {
         let held = self.held.contains(server);
         let holds = self.is_on(server, servers);
         self.held.set(server, holds);
@@ -77,7 +77,7 @@ impl QuorumDurability {
         })
     }
 
-    fn is_on(&self, server: NodeId, servers: &[Server]) -> bool {
+    fn is_on(&self, server: NodeId, servers: &[MonitoredServer]) -> bool {
         let (index, link) = self.committed;
         servers[position(server)].has_on_disk(index, link)
     }
@@ -95,9 +95,9 @@ impl QuorumDurability {
 
 /// A set of servers, one bit each. A run has fewer servers than there are bits.
 #[derive(Clone, Copy, Debug, Default)]
-struct Servers(u128);
+struct ServerSet(u128);
 
-impl Servers {
+impl ServerSet {
     fn contains(self, id: NodeId) -> bool {
         self.0 >> position(id) & 1 == 1
     }

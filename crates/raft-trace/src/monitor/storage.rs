@@ -1,6 +1,6 @@
 //! Tracks what each server has on its disk and what it keeps when it stops.
 
-use super::Server;
+use super::MonitoredServer;
 use super::chain::{ChainLink, HashChain};
 use crate::surviving_writes;
 use raft_core::{HardState, Index, Role, Write, WriteId};
@@ -13,7 +13,7 @@ pub(super) struct Durable {
     pub(super) log: HashChain,
 }
 
-impl Server {
+impl MonitoredServer {
     /// The process died. The server's state becomes the one that it would restart with.
     pub(super) fn crash(&mut self, committed: impl Fn(Index) -> Option<ChainLink>) {
         self.role = Role::Follower;
@@ -35,7 +35,7 @@ impl Server {
     /// The disk of the stopped server is replaced by a backup.
     pub(super) fn restore_backup(&mut self, write: &Write, committed: impl Fn(Index) -> Option<ChainLink>) {
         let log = mem::take(&mut self.log);
-        *self = Server::default();
+        *self = MonitoredServer::default();
         self.durable.apply(write, &log, &committed);
         self.crash(committed);
     }
@@ -58,7 +58,7 @@ impl Server {
         if let Some(claimed) = self.claimed.take() {
             self.durable = claimed;
         }
-        Server::carry_out(
+        MonitoredServer::carry_out(
             &mut self.durable,
             &mut self.pending,
             through,
@@ -76,7 +76,7 @@ impl Server {
     ) {
         self.syncs_later = syncs_later;
         let claimed = self.claimed.get_or_insert_with(|| self.durable.clone());
-        Server::carry_out(claimed, &mut self.pending, through, &self.log, committed);
+        MonitoredServer::carry_out(claimed, &mut self.pending, through, &self.log, committed);
     }
 
     fn carry_out(

@@ -1,7 +1,7 @@
 //! Checks Monotonic Term: a server's term never decreases, neither while it runs nor below a term that it told others
 //! before a crash (§5.1).
 
-use super::{Server, position};
+use super::{MonitoredServer, position};
 use crate::{Event, Evidence};
 use raft_core::{Message, NodeId, Term};
 
@@ -21,7 +21,7 @@ struct ServerTerms {
 
 impl Terms {
     /// Resets everything at the start of a run. Checks a server's term when it restarts from its disk.
-    pub(super) fn start_or_stop(&mut self, event: &Event, servers: &[Server]) -> Option<Evidence> {
+    pub(super) fn start_or_stop(&mut self, event: &Event, servers: &[MonitoredServer]) -> Option<Evidence> {
         match event {
             Event::Began { servers, .. } => self.servers = vec![ServerTerms::default(); *servers as usize],
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {

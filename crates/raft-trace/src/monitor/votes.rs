@@ -1,6 +1,6 @@
 //! Checks One Vote Per Term: a server votes for at most one candidate in a term (§5.2).
 
-use super::Server;
+use super::MonitoredServer;
 use crate::Evidence;
 use raft_core::{Body, Message, NodeId, Role, SortedMap, Term};
 
@@ -12,15 +12,15 @@ pub(super) struct Votes {
 
 impl Votes {
     /// Records the vote that a server has on its disk when the run begins.
-    pub(super) fn begin_with(&mut self, id: NodeId, server: &Server) {
+    pub(super) fn begin_with(&mut self, id: NodeId, server: &MonitoredServer) {
         if let Some(candidate) = server.voted_for {
             self.given.insert((server.term, id), candidate);
         }
     }
 
     /// Records that a candidate counts its own vote. A pre-candidate does not vote yet.
-    pub(super) fn count_own(&mut self, id: NodeId, server: &Server) -> Option<Evidence> {
-        let Server { role, term, .. } = *server;
+    pub(super) fn count_own(&mut self, id: NodeId, server: &MonitoredServer) -> Option<Evidence> {
+        let MonitoredServer { role, term, .. } = *server;
         (role == Role::Candidate).then(|| self.give(term, id, id))?
     }
 

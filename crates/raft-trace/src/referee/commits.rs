@@ -2,10 +2,10 @@
 
 use super::call::{Call, has, is_figure_2_reply, request_name, role_name};
 use super::told::Read;
-use super::{Effect, Finding};
+use super::{Effect, Objection};
 use raft_core::{Body, HardState, Index, NodeId, Output};
 
-pub(super) fn match_index_confirmed(&Call { me, after, told, .. }: &Call<'_>) -> Finding {
+pub(super) fn match_index_confirmed(&Call { me, after, told, .. }: &Call<'_>) -> Objection {
     let (follower, matched) = *after
         .matched
         .iter()
@@ -26,7 +26,7 @@ pub(super) fn commit_never_falls(
     &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     let (old, new) = (before.commit_index.0, after.commit_index.0);
     (new < old).then(|| {
         (
@@ -46,7 +46,7 @@ fn has_confirmed(call: &Call<'_>, id: NodeId, index: Index) -> bool {
     call.told.answers(id).confirmed >= index
 }
 
-pub(super) fn commit_majority(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn commit_majority(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     let index = counted(call)?;
     let stores = |id| id == me || has_confirmed(call, id, index);
     let reason = if !call.leads(after.term) {
@@ -61,7 +61,7 @@ pub(super) fn commit_majority(call @ &Call { me, after, .. }: &Call<'_>) -> Find
     ))
 }
 
-pub(super) fn commit_own_term(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn commit_own_term(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     let index = counted(call)?;
     let term = after.log.term_at(index).filter(|term| *term != after.term)?;
     let sentence = format!(
@@ -75,7 +75,7 @@ pub(super) fn commit_what_was_sent(
     call @ &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     let index = after.commit_index;
     let (got, _) = call
         .leaders_request()
@@ -103,7 +103,7 @@ pub(super) fn commit_what_was_sent(
 
 /// Exception: the built-in candidate asks for votes while it writes its own, and counts that one later. A disk that lies, or that syncs later,
 /// tells its server that all is saved.
-pub(super) fn vote_saved(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn vote_saved(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     call.sent().find_map(|(sent, disk)| {
         let name = match request_name(&sent.body) {
             Some(name) => call.step.is_program.then_some(name)?,
@@ -129,7 +129,7 @@ pub(super) fn vote_saved(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
     })
 }
 
-pub(super) fn entries_saved(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn entries_saved(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     let index = call.confirms().or_else(|| Some(call.snapshot()?.last_index))?;
     let (reply, disk) = call.sent().find(|(sent, _)| is_figure_2_reply(&sent.body))?;
     let term = after
@@ -144,7 +144,7 @@ pub(super) fn entries_saved(call @ &Call { me, after, .. }: &Call<'_>) -> Findin
 }
 
 /// Exception: the followers alone may be a majority.
-pub(super) fn own_copy_saved(call @ &Call { me, after, told, .. }: &Call<'_>) -> Finding {
+pub(super) fn own_copy_saved(call @ &Call { me, after, told, .. }: &Call<'_>) -> Objection {
     let index = counted(call)?;
     let is_saved = has(&told.synced(call.step).log, index, after.log.term_at(index)?);
     let needs_own = call.is_majority(|id| id == me || has_confirmed(call, id, index))
@@ -171,7 +171,7 @@ fn answered<'a>(call: &Call<'a>) -> impl Iterator<Item = &'a Read> {
 }
 
 /// Exception: leases and stale reads.
-pub(super) fn read_confirmed(call @ &Call { me, told, .. }: &Call<'_>) -> Finding {
+pub(super) fn read_confirmed(call @ &Call { me, told, .. }: &Call<'_>) -> Objection {
     let read = answered(call).find(|read| !read.is_confirmed)?;
     let heard = call.tally(|id| id == me || told.answers(id).asked > read.came);
     let sentence =
@@ -180,7 +180,7 @@ pub(super) fn read_confirmed(call @ &Call { me, told, .. }: &Call<'_>) -> Findin
 }
 
 /// Exception: a leader that has committed all entries of earlier terms needs no entry of its own.
-pub(super) fn read_committed(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn read_committed(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     answered(call).next()?;
     let next = after.commit_index.next();
     let term = after.log.term_at(next).filter(|term| *term < after.term)?;

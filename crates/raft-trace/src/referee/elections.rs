@@ -1,7 +1,7 @@
 //! The step rules about terms, votes and the election timer.
 
 use super::call::{Call, is_figure_2_reply, request_name, role_name};
-use super::{Effect, Finding};
+use super::{Effect, Objection};
 use crate::Got;
 use raft_core::{Body, Index, Log, Message, Role, Term};
 use std::fmt::{self, Display, Formatter};
@@ -11,7 +11,7 @@ pub(super) fn term_never_falls(
     &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     let (old, new) = (before.term.0, after.term.0);
     (after.term < before.term).then(|| {
         (
@@ -22,14 +22,14 @@ pub(super) fn term_never_falls(
 }
 
 /// Exception: with stickiness, a server may ignore a candidate and its term.
-pub(super) fn later_term(call: &Call<'_>) -> Finding {
+pub(super) fn later_term(call: &Call<'_>) -> Objection {
     let (got, name) = call.request()?;
     let is_ignored = call.step.is_sticky && matches!(got.body, Body::RequestVote { .. });
     follows_term(call, got, name).filter(|_| !is_ignored)
 }
 
 /// Exception: a server need not look at a reply for which it no longer waits.
-pub(super) fn later_term_in_reply(call: &Call<'_>) -> Finding {
+pub(super) fn later_term_in_reply(call: &Call<'_>) -> Objection {
     let Got::Letter(letter) = &call.step.got else {
         return None;
     };
@@ -50,7 +50,7 @@ fn follows_term(
     }: &Call<'_>,
     got: &Message,
     name: &str,
-) -> Finding {
+) -> Objection {
     if got.term <= before.term || (after.term, after.role) == (got.term, Role::Follower) {
         return None;
     }
@@ -69,7 +69,7 @@ pub(super) fn old_request(
     call @ &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     let (got, name) = call.request().filter(|(got, _)| got.term < before.term)?;
     let (effect, did) = if after.role != before.role {
         (Effect::Role, format!("became {}", role_name(after.role)))
@@ -93,7 +93,7 @@ pub(super) fn old_request(
 }
 
 /// Exception: a leader may send something in its term, and leave that term in the same step.
-pub(super) fn current_term_sent(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn current_term_sent(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     call.sent().find_map(
         |(
             &Message {
@@ -121,7 +121,7 @@ pub(super) fn vote_stands(
     &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     let first = before
         .voted_for
         .filter(|_| after.term == before.term && after.voted_for != before.voted_for)?;
@@ -135,7 +135,7 @@ pub(super) fn vote_stands(
     Some((Effect::TermOrVote, sentence))
 }
 
-pub(super) fn vote_remembered(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn vote_remembered(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     let (effect, candidate, term, did) = match call.got.filter(|_| call.grants_vote()) {
         Some(got) => (Effect::Reply, got.from, got.term, "granted its vote to"),
         None => {
@@ -193,7 +193,7 @@ impl Display for End {
 }
 
 /// Exception: a server may repeat a vote that it has given.
-pub(super) fn vote_up_to_date(call @ &Call { me, before, .. }: &Call<'_>) -> Finding {
+pub(super) fn vote_up_to_date(call @ &Call { me, before, .. }: &Call<'_>) -> Objection {
     let got = call.got.filter(|_| call.grants_vote())?;
     let (theirs, own, from) = (End::in_request(got)?, End::of(&before.log), got.from);
     let repeats = (before.term, before.voted_for) == (got.term, Some(from));
@@ -203,7 +203,7 @@ pub(super) fn vote_up_to_date(call @ &Call { me, before, .. }: &Call<'_>) -> Fin
 }
 
 /// Exceptions: stickiness, a candidate that is no voter as far as the server knows, and a term whose leader may be known already.
-pub(super) fn vote_granted(call @ &Call { me, before, .. }: &Call<'_>) -> Finding {
+pub(super) fn vote_granted(call @ &Call { me, before, .. }: &Call<'_>) -> Objection {
     let got = call.got.filter(|_| !call.grants_vote() && !call.step.is_sticky)?;
     let (theirs, own, from) = (End::in_request(got)?, End::of(&before.log), got.from);
     let are_voters = before.configuration.is_voter(from) && before.configuration.is_voter(me);
@@ -221,7 +221,7 @@ pub(super) fn candidate_says_log(
     call @ &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     call.sent().find_map(|(sent, _)| {
         let (said, own, to) = (End::in_request(sent)?, End::of(&before.log), sent.to);
         let sentence = || format!("{me} told {to} that its log {said}, but it {own}.");
@@ -238,7 +238,7 @@ pub(super) fn leader_has_votes(
         told,
         ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     if after.role != Role::Leader || (before.role, before.term) == (Role::Leader, after.term) {
         return None;
     }
@@ -257,7 +257,7 @@ pub(super) fn leader_has_votes(
     Some((Effect::Role, sentence))
 }
 
-pub(super) fn candidate_gives_way(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn candidate_gives_way(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     let (got, name) = call
         .leaders_request()
         .filter(|(got, _)| (after.role, after.term) == (Role::Candidate, got.term))?;
@@ -273,7 +273,7 @@ pub(super) fn timer_restarts(
     call @ &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     if call.restarts_timer || after.role == Role::Leader || !after.configuration.is_voter(me) {
         return None;
     }
@@ -292,7 +292,7 @@ pub(super) fn timer_restarts(
 }
 
 /// Exception: a leader that steps down needs a timer.
-pub(super) fn timer_runs_on(call @ &Call { me, before, .. }: &Call<'_>) -> Finding {
+pub(super) fn timer_runs_on(call @ &Call { me, before, .. }: &Call<'_>) -> Objection {
     let (got, name) = call
         .request()
         .filter(|_| call.restarts_timer && before.role != Role::Leader)?;

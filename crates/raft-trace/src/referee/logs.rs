@@ -1,10 +1,10 @@
 //! The step rules about logs, snapshots and members.
 
 use super::call::{Append, Call, has, request_name, role_name};
-use super::{Effect, Finding};
+use super::{Effect, Objection};
 use raft_core::{Body, Entry, Index, Log, Message, Payload, Snapshot};
 
-pub(super) fn only_leader_leads(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn only_leader_leads(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     let (role, term) = (role_name(after.role), after.term.0);
     let leaders_message = |sent: &Message| {
         matches!(
@@ -35,7 +35,7 @@ pub(super) fn only_leader_leads(call @ &Call { me, after, .. }: &Call<'_>) -> Fi
 }
 
 /// Exception: what a snapshot has replaced cannot be compared any more.
-pub(super) fn leader_sends_its_log(call @ &Call { me, after, told, .. }: &Call<'_>) -> Finding {
+pub(super) fn leader_sends_its_log(call @ &Call { me, after, told, .. }: &Call<'_>) -> Objection {
     let log = &after.log;
     call.sent().find_map(|(&Message { to, ref body, .. }, _)| {
         let wrong = match *body {
@@ -106,7 +106,7 @@ fn first_missing(log: &Log, prev: Index, entries: &[Entry]) -> Option<Index> {
     Some(index)
 }
 
-pub(super) fn log_check(call @ &Call { me, before, .. }: &Call<'_>) -> Finding {
+pub(super) fn log_check(call @ &Call { me, before, .. }: &Call<'_>) -> Objection {
     let Append {
         leader,
         prev,
@@ -126,7 +126,7 @@ pub(super) fn log_check(call @ &Call { me, before, .. }: &Call<'_>) -> Finding {
 }
 
 /// Exception: a follower may remove the entry at `prevLogIndex` at once if its term is wrong. Snapshots have rules of their own.
-pub(super) fn remove_only_conflicts(call @ &Call { me, before, .. }: &Call<'_>) -> Finding {
+pub(super) fn remove_only_conflicts(call @ &Call { me, before, .. }: &Call<'_>) -> Objection {
     let first = call.removed.filter(|_| call.snapshot().is_none())?;
     let reason = match call.append() {
         None => "although no leader had sent others".into(),
@@ -154,7 +154,7 @@ pub(super) fn remove_only_conflicts(call @ &Call { me, before, .. }: &Call<'_>) 
     ))
 }
 
-pub(super) fn log_as_sent(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn log_as_sent(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     let Append {
         leader,
         prev,
@@ -189,7 +189,7 @@ pub(super) fn log_as_sent(call @ &Call { me, after, .. }: &Call<'_>) -> Finding 
 }
 
 /// Exception: a follower may refuse entries that it has committed.
-pub(super) fn entries_accepted(call @ &Call { me, before, .. }: &Call<'_>) -> Finding {
+pub(super) fn entries_accepted(call @ &Call { me, before, .. }: &Call<'_>) -> Objection {
     let Append {
         leader, prev, fits, ..
     } = call.append()?;
@@ -207,7 +207,7 @@ pub(super) fn snapshot_keeps(
     call @ &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     let ((old, _), (index, term)) = (before.log.base(), after.log.base());
     let is_sent = call
         .snapshot()
@@ -242,7 +242,7 @@ pub(super) fn snapshot_replaces(
     call @ &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     let &Snapshot {
         last_index: index,
         last_term: term,
@@ -286,7 +286,7 @@ pub(super) fn one_change_at_a_time(
     call @ &Call {
         me, before, after, ..
     }: &Call<'_>,
-) -> Finding {
+) -> Objection {
     let begun = begun_change(call)?;
     let mut open = (after.commit_index.0 + 1..begun.0).map(Index);
     let (old, new) = (&before.configuration, &after.configuration);
@@ -305,7 +305,7 @@ pub(super) fn one_change_at_a_time(
     Some((Effect::Log, sentence))
 }
 
-pub(super) fn own_term_change(call @ &Call { me, after, .. }: &Call<'_>) -> Finding {
+pub(super) fn own_term_change(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     begun_change(call).filter(|_| after.log.term_at(after.commit_index) != Some(after.term))?;
     let sentence = format!(
         "{me} began a change of members before it had committed an entry of its term {}.",

@@ -54,7 +54,7 @@ pub enum Effect {
 }
 
 /// What the function of a rule says about a step: nothing, or what is wrong.
-type Finding = Option<(Effect, String)>;
+type Objection = Option<(Effect, String)>;
 
 /// Follows the steps of all servers, and keeps the first wrong step of each rule.
 #[derive(Clone, Debug, Default)]
@@ -112,7 +112,7 @@ impl Referee {
     }
 }
 
-fn check(rule: StepRule, call: &Call<'_>) -> Finding {
+fn check(rule: StepRule, call: &Call<'_>) -> Objection {
     match rule {
         StepRule::TermNeverFalls => elections::term_never_falls(call),
         StepRule::LaterTerm => elections::later_term(call),
