@@ -977,11 +977,11 @@ theirs: Term,
 /** The term of this server's entry. */
 ours: Term, };
 
-/** A setting or a step that helps. */
+/** A setting or an action that helps. */
 export type RemedyFrame = {
 /** Commands as in a scenario, without a time. */
 commands: string,
-/** Whether it is a setting that would have helped from the start. Otherwise it is a step that helps now. */
+/** Whether it is a setting that would have helped from the start. Otherwise it is an action that helps now. */
 isSetting: boolean,
 /** What happens with it. */
 result: string,

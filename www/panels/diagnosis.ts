@@ -45,7 +45,7 @@ const finding = ({ effect, cause, firstUs, lasts }: TroubleFrame, dispatch: Disp
   html`<li class=${lasts ? 'bad' : ''}><span><b class=${lasts ? 'verdict-word' : ''}>${lasts ? 'Now: ' : ''}${lasts ? effect : capitalized(effect)}</b><br />${cause}
     <button type="button" class="link" @click=${() => dispatch({ type: 'stepChosen', atUs: firstUs, playing: false })}>Go to the beginning</button></span></li>`;
 
-/** A setting opens the run again from its start. A step is taken now. */
+/** A setting opens the run again from its start. An action is taken now. */
 function remedy(
   { commands, isSetting, result, risk }: RemedyFrame,
   text: string,

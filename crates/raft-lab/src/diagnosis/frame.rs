@@ -42,14 +42,14 @@ pub struct TroubleFrame {
     pub lasts: bool,
 }
 
-/// A setting or a step that helps.
+/// A setting or an action that helps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(TS))]
 pub struct RemedyFrame {
     /// Commands as in a scenario, without a time.
     pub commands: String,
-    /// Whether it is a setting that would have helped from the start. Otherwise it is a step that helps now.
+    /// Whether it is a setting that would have helped from the start. Otherwise it is an action that helps now.
     pub is_setting: bool,
     /// What happens with it.
     pub result: String,

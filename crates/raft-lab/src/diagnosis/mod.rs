@@ -2,11 +2,10 @@
 //! Causes come from the events of a run alone.
 //!
 //! * [`Observer`] follows a run and finds the times without a leader or without progress, each with its [`Cause`].
-//! * [`remedies`] tries settings and steps that may prevent them.
+//! * [`remedies`] tries rules, settings and actions that may prevent them.
 
 mod cause;
 mod clients;
-mod cure;
 mod elections;
 mod frame;
 mod hearing;
@@ -16,9 +15,7 @@ mod quorum;
 mod remedy;
 mod reserve;
 mod sentences;
-mod steps;
 mod tally;
-mod trial;
 mod waiting;
 mod words;
 

@@ -1,20 +1,18 @@
-//! Steps that help now: what an operator can do at the end of the run.
+//! Actions that help now: what an operator can do at the end of the run.
 
-use super::cause::{Cause, WhyUnanswered};
-use super::quorum::{Away, Quorum};
-use super::remedy::{Remedy, text};
 use super::trial::Trial;
-use super::words::{list, ms};
-use super::{Effect, Trouble};
+use super::{Remedy, text};
+use crate::diagnosis::words::{list, ms};
+use crate::diagnosis::{Away, Cause, Effect, Quorum, Trouble, WhyUnanswered};
 use raft_core::{Duration, NodeId};
 use raft_scenario::{Command, Fault, Scenario, Settings, Timed};
 use raft_trace::WorldTime;
 
-/// How long a step is tried at least.
+/// How long an action is tried at least.
 const SHORTEST_TRIAL: Duration = Duration::secs(2);
 
-/// The steps that may remove a cause. Each has one or more commands. `voters` are those at the end of the run.
-pub(super) fn steps(trouble: &Trouble, voters: &Quorum) -> Vec<Vec<Command>> {
+/// The actions that may remove a cause. Each has one or more commands. `voters` are those at the end of the run.
+pub(super) fn actions(trouble: &Trouble, voters: &Quorum) -> Vec<Vec<Command>> {
     let one = |fault, server: &NodeId| vec![vec![Command::Fault(fault, vec![*server])]];
     match &trouble.cause {
         Cause::Removed { server } => one(Fault::Crash, server),
@@ -60,8 +58,8 @@ fn recover(voters: &Quorum) -> Option<Vec<Command>> {
     is_only_way.then(|| heal.into_iter().chain([Command::Recover(left)]).collect())
 }
 
-/// Tries a step after the end of the run. Returns it if it halves the harm.
-pub(super) fn try_step(
+/// Tries an action after the end of the run. Returns it if it halves the time that is lost.
+pub(super) fn try_action(
     (scenario, until): (&Scenario, WorldTime),
     (trouble, voters): (&Trouble, &Quorum),
     commands: &[Command],
@@ -81,8 +79,8 @@ pub(super) fn try_step(
     };
     let (without, with) = (run(&[])?, run(commands)?);
     let of_client = trouble.effect == Effect::NoAnswer;
-    let harm = |trial: &Trial| trial.harm(|effect| (effect == Effect::NoAnswer) == of_client);
-    if harm(&without).0 == 0 || 2 * harm(&with).0 > harm(&without).0 {
+    let time_lost = |trial: &Trial| trial.time_lost(|effect| (effect == Effect::NoAnswer) == of_client);
+    if time_lost(&without).0 == 0 || 2 * time_lost(&with).0 > time_lost(&without).0 {
         return None;
     }
     let recovers = matches!(commands.last(), Some(Command::Recover(_)));
@@ -96,9 +94,9 @@ pub(super) fn try_step(
         result: format!(
             "in the next {}, {} without {} instead of {}",
             ms(end - until),
-            ms(harm(&with)),
+            ms(time_lost(&with)),
             if of_client { "answers" } else { "service" },
-            ms(harm(&without))
+            ms(time_lost(&without))
         ),
         risk: recovers.then(|| risk_of_recovery(&voters.those(Away::Down), loses)),
     })

@@ -1,6 +1,6 @@
 //! Runs in which a remedy is tried.
 
-use super::{Effect, Observer, Trouble};
+use crate::diagnosis::{Effect, Observer, Trouble};
 use crate::experiments::{Figures, RunFigures};
 use crate::run::Run;
 use raft_core::Duration;
@@ -45,7 +45,7 @@ impl Trial {
     }
 
     /// How long the troubles with these effects lasted.
-    pub(super) fn harm(&self, counts: impl Fn(Effect) -> bool) -> Duration {
+    pub(super) fn time_lost(&self, counts: impl Fn(Effect) -> bool) -> Duration {
         let troubles = self.troubles.iter().filter(|trouble| counts(trouble.effect));
         Duration(troubles.map(|trouble| trouble.total.0).sum())
     }

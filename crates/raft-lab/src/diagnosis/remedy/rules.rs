@@ -1,13 +1,13 @@
 //! Finds the rule whose absence has led to a violation.
 
-use super::remedy::{Remedy, text};
 use super::trial::Trial;
+use super::{Remedy, text};
 use raft_core::Rule;
 use raft_scenario::{Command, Scenario, Setting};
 use raft_trace::{Property, Violation, WorldTime};
 
 /// The rules to switch on, so that the first violation does not happen: one if that is enough, otherwise all that are off.
-pub(super) fn cure(
+pub(super) fn try_rules(
     scenario: &Scenario,
     until: WorldTime,
     violations: &[Violation],

@@ -1,0 +1,80 @@
+//! Settings that would have helped from the start.
+
+use crate::diagnosis::{Cause, Measured, Trouble};
+use raft_core::{Duration, Span};
+use raft_scenario::{Scenario, Scope, Setting, Settings, Storage};
+
+/// The settings that may remove this cause, the smallest change first. Some only help together.
+pub(super) fn settings(scenario: &Scenario, trouble: &Trouble) -> Vec<Vec<Setting>> {
+    let now = Settings::of(scenario);
+    let longer = longer_timeout(now.election_timeouts(), &trouble.measured);
+    let (pre_vote, check_quorum) = (Setting::PreVote(true), Setting::CheckQuorum(true));
+    let parallel = Setting::Storage(Storage::Parallel);
+    let helpful = match &trouble.cause {
+        cause if cause.is_disturbance() => vec![vec![pre_vote], vec![pre_vote, check_quorum]],
+        Cause::SlowLinks
+        | Cause::SlowDisks
+        | Cause::VotersDisks { .. }
+        | Cause::LostMessages
+        | Cause::SplitVotes
+        | Cause::LateReplies { .. } => vec![vec![longer]],
+        Cause::SilentDisk { .. } | Cause::SilentFollowers { .. } => vec![vec![parallel], vec![longer]],
+        Cause::NoOwnEntry { .. } => vec![vec![Setting::Noop(true)]],
+        Cause::SlowReplication { .. } => vec![vec![Setting::Inflight(8)], vec![Setting::MaxEntries(1_000)]],
+        Cause::RareHeartbeats => {
+            let more_often = round_down(Duration(now.election_timeouts().min.0 / 3));
+            vec![vec![Setting::Heartbeat(more_often)], vec![longer]]
+        }
+        Cause::DeafLeader { .. } => vec![vec![check_quorum], vec![check_quorum, pre_vote]],
+        Cause::HungDisk { .. } => vec![vec![parallel]],
+        Cause::NotAsked { .. } | Cause::AskedServer { .. } => {
+            let sooner = now.client_retry.map(|retry| round_down(Duration(retry.0 / 4)));
+            vec![vec![Setting::ClientRetry(sooner)]]
+        }
+        Cause::NeverCatchesUp { .. } => {
+            // The leader then removes entries more rarely than a snapshot takes.
+            let rarer = now
+                .snapshot_every
+                .map(|every| every.saturating_mul(10).min(1_000_000));
+            vec![vec![Setting::SnapshotEvery(rarer)]]
+        }
+        _ => Vec::new(),
+    };
+    // Each of them must change something.
+    let changes = |setting: &Setting| {
+        let mut with = now.clone();
+        with.apply(setting);
+        with != now
+    };
+    helpful
+        .into_iter()
+        .filter(|settings| settings.iter().all(changes))
+        .collect()
+}
+
+/// An election timeout in which a vote can be asked for and counted twice.
+fn longer_timeout(now: Span, measured: &Measured) -> Setting {
+    let round = 2 * (measured.disk.0 + measured.link.0);
+    let shortest = round_up(Duration((2 * round).max(2 * now.min.0).min(30_000_000)));
+    Setting::ElectionTimeout(Scope::All, Span::new(shortest, Duration(2 * shortest.0)))
+}
+
+/// The next time of 1, 2, 3 or 5 times a power of ten.
+fn round_up(time: Duration) -> Duration {
+    let mut unit = 1_000;
+    loop {
+        let nice = [1, 2, 3, 5].into_iter().map(|digit| digit * unit);
+        if let Some(found) = nice.into_iter().find(|nice| *nice >= time.0) {
+            return Duration(found);
+        }
+        unit *= 10;
+    }
+}
+
+/// The last such time before this one, and at least 1 ms.
+fn round_down(time: Duration) -> Duration {
+    let next = round_up(time);
+    let before = [next.0 / 2, next.0 * 3 / 5, next.0 * 2 / 3, next.0];
+    let fits = before.into_iter().filter(|nice| *nice <= time.0).max();
+    Duration(fits.unwrap_or(next.0 / 2).max(1_000) / 1_000 * 1_000)
+}
