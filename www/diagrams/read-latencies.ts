@@ -2,6 +2,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { duration, time } from '../explain/format.ts';
+import { wayName } from '../explain/ways-to-read.ts';
 import type { ReadTable, WayRow } from '../generated/engine.ts';
 import { clamp, round } from './geometry.ts';
 
@@ -67,9 +68,9 @@ export function histogram({ took, reads }: WayRow, axis: Axis, pointUs: number |
 /** The whole comparison as one picture, for export. If the runs are not over yet, it says how far they have come. */
 export function readComparisonPicture({ ways, atUs, endUs }: ReadTable): TemplateResult {
   const axis = latencyAxis(ways);
-  const [pitch, top, left, axisWidth] = [30, 34, 390, 400];
+  const [pitch, top, left, axisWidth] = [30, 34, 406, 400];
   /** The x coordinates of the columns: read mode, figures, verdict. */
-  const columns = [14, 118, 190, 236, 284];
+  const columns = [14, 134, 206, 252, 300];
   const shown = COLUMNS.slice(0, columns.length - 2);
   const textRow = (y: number, texts: readonly string[], look: string) =>
     texts.map(
@@ -82,7 +83,7 @@ export function readComparisonPicture({ ways, atUs, endUs }: ReadTable): Templat
         '? unknown');
   const row = (way: WayRow, i: number) => {
     const y = top + pitch * i;
-    return svg`${textRow(y + 20, [way.mode, ...shown.map(([, , format]) => format(way)), verdict(way)], 'export-text start')}
+    return svg`${textRow(y + 20, [wayName(way.mode), ...shown.map(([, , format]) => format(way)), verdict(way)], 'export-text start')}
       <g class="hills" transform="translate(${left} ${y}) scale(${axisWidth / 200} ${(pitch - 6) / HISTOGRAM_HEIGHT})">${histogram(way, axis, null)}</g>`;
   };
   const marks = axisMarks(axis).map(
@@ -120,5 +121,5 @@ export const formatLatency = (us: number | null): string =>
 
 export const latencySummary = ({ mode, reads }: WayRow): string =>
   reads.p50Us === null || reads.p99Us === null
-    ? `${mode}: no read answered yet`
-    : `${mode}: half of ${reads.ok} answered reads took at most ${duration(reads.p50Us)}, 99 % at most ${duration(reads.p99Us)}`;
+    ? `${wayName(mode)}: no read answered yet`
+    : `${wayName(mode)}: half of ${reads.ok} answered reads took at most ${duration(reads.p50Us)}, 99 % at most ${duration(reads.p99Us)}`;

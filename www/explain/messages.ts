@@ -133,7 +133,7 @@ const LEASE_RULES: readonly RuleName[] = [
 export function readModeSummary(mode: ReadMode, off: RulesOff = ALL_ON): string {
   switch (mode) {
     case 'stale':
-      return 'A stale read: any server replies with what it has applied, however old (thesis 6.4).';
+      return 'Any server replies with what it has applied, however old (thesis 6.4).';
     case 'leader-local':
       return 'A server that believes it is the leader replies without asking the others. If it is wrong, the value may be old (§8).';
     case 'read-index':

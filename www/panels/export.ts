@@ -64,7 +64,7 @@ const PICTURES: readonly Row[] = [
   },
   { source: 'logs', name: 'Logs', details: ({ frame }) => `at ${time(frame.atUs)}`, formats: [SVG, PNG] },
   { source: 'terms', name: 'Terms', details: ({ frame }) => `to ${time(frame.endUs)}`, formats: [SVG, PNG] },
-  { source: 'reads', name: 'Read modes', details: () => 'the whole run', formats: [SVG, PNG] },
+  { source: 'reads', name: 'Ways to read', details: () => 'the whole run', formats: [SVG, PNG] },
 ];
 
 const DATA: readonly Row[] = [

@@ -1,4 +1,4 @@
-// Compares the read modes. The scenario runs once in each mode, with the same seed and the same faults. The table has one row per mode:
+// Compares the ways to read. The scenario runs once in each way, with the same seed and the same faults. The table has one row per way:
 // replies, latency, messages and stale reads, and the distribution of the latencies on a common axis.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -20,6 +20,7 @@ import { classes } from '../diagrams/selectable.ts';
 import { duration, time } from '../explain/format.ts';
 import { readModeSummary } from '../explain/messages.ts';
 import { type RulesOff, rulesOffIn } from '../explain/rules-off.ts';
+import { wayName } from '../explain/ways-to-read.ts';
 import type { ReadMode, ReadTable, StaleRead, WayRow } from '../generated/engine.ts';
 import { hasReads, initialReadMode } from '../scenario/read-modes.ts';
 import type { Dispatch } from '../state/actions.ts';
@@ -31,7 +32,7 @@ export function reads(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   if (!hasReads(text)) return noReads(frame.protocol === 'raft', frame.clients.length, dispatch);
   const { table } = state.reads;
   if (table === null)
-    return html`${progress(state.reads)}<p class="soft pad">Running the scenario once in each read mode…</p>`;
+    return html`${progress(state.reads)}<p class="soft pad">Running the scenario once for each way to read…</p>`;
   return html`${guard([state.reads, state.selection, text], () => comparisonTable(table, viewModel, state, dispatch))}`;
 }
 
@@ -48,8 +49,8 @@ function noReads(raft: boolean, clients: number, dispatch: Dispatch): TemplateRe
   const line = `load C${clients} mixed 80% every 20ms`;
   return html`<div class="pad none"><p class="soft">${
     raft
-      ? 'No client reads in this scenario. Raft has five read modes. The fast ones may return old values. When clients read, this table compares the modes.'
-      : 'Two-phase commit has one read mode: the server that receives a read replies from its own data.'
+      ? 'No client reads in this scenario. Raft has five ways to read. The fast ones may return old values. When clients read, this table compares the ways.'
+      : 'Two-phase commit has one way to read: the server that receives a read replies from its own data.'
   }</p>
   ${
     raft && clients > 0
@@ -79,7 +80,7 @@ function comparisonTable(
   ) => html`<div role="row" class=${classes('way', way.mode === current && 'current')}>
       <span role="rowheader"><button type="button" class="link" aria-pressed=${way.mode === current}
         title="${modeSummary(way.mode, off)} Click to run this scenario with: set reads ${way.mode}"
-        @click=${() => dispatch({ type: 'readModeChosen', mode: way.mode, stale: null })}>${way.mode}</button></span>
+        @click=${() => dispatch({ type: 'readModeChosen', mode: way.mode, stale: null })}>${wayName(way.mode)}</button></span>
       ${COLUMNS.map(([head, , of]) => html`<span role="cell" data-head=${head}>${of(way)}</span>`)}
       ${verdict(way, off, state, dispatch)}
       <span role="cell" class="took" title=${latencySummary(way)} @pointermove=${point} @pointerleave=${leave}><svg class="picture hills" viewBox="0 0 200 ${HISTOGRAM_HEIGHT}" preserveAspectRatio="none" aria-hidden="true">${histogram(way, axis, pointUs)}</svg>${
@@ -89,16 +90,16 @@ function comparisonTable(
       }</span>
     </div>
     ${way.mode === state.reads.listed ? staleReadList(way, state, dispatch) : nothing}`;
-  return html`${progress(state.reads)}<div class="ways scroll" tabindex="0" role="table" aria-label="Comparison of the read modes">
+  return html`${progress(state.reads)}<div class="ways scroll" tabindex="0" role="table" aria-label="Comparison of the ways to read">
     <div role="row" class="heads">
       <span role="columnheader">reads</span>
       ${COLUMNS.map(([head, says]) => html`<span role="columnheader" title=${says}>${head}</span>`)}
-      <span role="columnheader" class="verdict" title="Whether the writes and the reads of this mode are linearizable, as if there were a single copy of the data">verdict</span>
+      <span role="columnheader" class="verdict" title="Whether the writes and the reads in this way are linearizable, as if there were a single copy of the data">verdict</span>
       <span role="columnheader" class="took" @pointermove=${point} @pointerleave=${leave}>${scale(table.ways, axis, state, dispatch)}</span>
     </div>
     ${table.ways.map(row)}
     <p class="key">Each histogram shows how the latencies are distributed. The thick line marks the median, the thin line the 99th percentile.
-      Times are in ms. Click a mode to run this scenario with it. <kbd>Z</kbd> undoes this.</p>
+      Times are in ms. Click a way to run this scenario with it. <kbd>Z</kbd> undoes this.</p>
   </div>`;
 }
 
@@ -139,7 +140,7 @@ function staleReadList(way: WayRow, { selection }: State, dispatch: Dispatch): T
       @click=${() => dispatch({ type: 'readModeChosen', mode, stale: read })}><span class="when">${time(read.atUs)}</span>
       <span>${read.client} get ${read.key} → ${read.value ?? 'nothing'}; ${read.missedText} was acknowledged ${duration(read.atUs - read.missedUs)} before</span></button></li>`;
   const more = stale - staleReads.length;
-  return html`<div role="row" class="listed"><div role="cell"><ul aria-label="Stale reads, ${mode}">${staleReads.map(one)}
+  return html`<div role="row" class="listed"><div role="cell"><ul aria-label="Stale reads, ${wayName(mode)}">${staleReads.map(one)}
     ${more > 0 ? html`<li class="soft">and ${more} more</li>` : nothing}</ul></div></div>`;
 }
 
@@ -163,7 +164,7 @@ function scale(ways: readonly WayRow[], axis: Axis, state: State, dispatch: Disp
     to(axis.us(axis.x(now * step)));
   };
   const said = ways
-    .map((way) => `${way.mode} ${percentage(answeredWithin(way, now), way.reads.ok)}`)
+    .map((way) => `${wayName(way.mode)} ${percentage(answeredWithin(way, now), way.reads.ok)}`)
     .join(', ');
   return html`<span class="scale" role="slider" tabindex="0" aria-label="Answered within" aria-valuemin=${Math.round(axis.from)} aria-valuemax=${Math.round(axis.to)}
     aria-valuenow=${now} aria-valuetext="${formatLatency(now)} ms: ${said}" title="Latency of reads, in ms. Point at a latency, or use the arrow keys, to see the share of reads that were at most that slow"

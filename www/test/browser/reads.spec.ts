@@ -6,12 +6,12 @@ test.use({ viewport: { width: 1440, height: 900 } });
 
 test('all read modes are compared, and a click on a stale read opens its run', async ({ page }) => {
   await open(page, 'Five ways to read');
-  const table = page.getByRole('table', { name: 'Comparison of the read modes' });
+  const table = page.getByRole('table', { name: 'Comparison of the ways to read' });
   await expect(
-    table.getByRole('row', { name: /^read-index 95\.7 % 76\.7 313 11\.1 linearizable/ }),
+    table.getByRole('row', { name: /^ReadIndex 95\.7 % 76\.7 313 11\.1 linearizable/ }),
   ).toBeVisible();
   await table.getByRole('button', { name: '82 stale: list them' }).click();
-  const first = table.getByRole('list', { name: 'Stale reads, stale' }).getByRole('button').first();
+  const first = table.getByRole('list', { name: 'Stale reads, Any server' }).getByRole('button').first();
   await expect(first).toContainText('C2 get x → nothing; put x=1 was acknowledged');
   await first.click();
   await expect.poll(() => timeMs(page)).toBe(504);
@@ -21,12 +21,12 @@ test('all read modes are compared, and a click on a stale read opens its run', a
     /^C2: get x → none ✗ stale/,
   );
   await expect(page.getByText('C2 wants to get x stale.').last()).toBeVisible();
-  await expect(table.getByRole('button', { name: 'stale', exact: true })).toHaveAttribute(
+  await expect(table.getByRole('button', { name: 'Any server', exact: true })).toHaveAttribute(
     'aria-pressed',
     'true',
   );
   await page.keyboard.press('z');
-  await expect(table.getByRole('button', { name: 'leader-local', exact: true })).toHaveAttribute(
+  await expect(table.getByRole('button', { name: 'Leader alone', exact: true })).toHaveAttribute(
     'aria-pressed',
     'true',
   );
@@ -37,16 +37,16 @@ test('the axis shows the share of reads that were answered within a time, with t
   page,
 }) => {
   await open(page, 'Five ways to read');
-  await expect(page.getByRole('row', { name: /^log 96\.2 % 68\.7 366 5\.9/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: /^Through the log 96\.2 % 68\.7 366 5\.9/ })).toBeVisible();
   const axis = page.getByRole('slider', { name: 'Answered within' });
   await axis.focus();
-  await expect(axis).toHaveAttribute('aria-valuetext', /^25\.1 ms: stale \d/);
+  await expect(axis).toHaveAttribute('aria-valuetext', /^25\.1 ms: Any server \d/);
   await page.keyboard.press('ArrowRight');
   await expect(axis).toHaveAttribute('aria-valuetext', /^27\.6 ms: /);
   await expect(page.locator('.within')).toHaveCount(5);
   const histogram = page.locator('.way .took').last();
   await histogram.hover({ position: { x: 100, y: 8 } });
-  await expect(axis).toHaveAttribute('aria-valuetext', /^1\d\d ms: stale 9\d\.\d %, .*log 9\d\.\d %$/);
+  await expect(axis).toHaveAttribute('aria-valuetext', /^1\d\d ms: Any server 9\d\.\d %, .*log 9\d\.\d %$/);
 });
 
 test('a button adds reads to a scenario without them, and the comparison follows each change', async ({
@@ -58,7 +58,7 @@ test('a button adds reads to a scenario without them, and the comparison follows
   for (let n = 0; n < 5; n += 1) await page.keyboard.press('v');
   await expect(page.getByText('No client reads in this scenario.')).toBeVisible();
   await page.getByRole('button', { name: /load C1 mixed 80% every 20ms$/ }).click();
-  const stale = page.getByRole('row', { name: /^stale/ });
+  const stale = page.getByRole('row', { name: /^Any server/ });
   await expect(stale).toContainText('%');
   const answered = async () =>
     Number.parseFloat((await stale.textContent())?.match(/([\d.]+) %/)?.[1] ?? '0');
@@ -81,7 +81,7 @@ freshTest('nothing runs after the comparison is complete', async ({ page }) => {
     };
   });
   await open(page, 'Five ways to read');
-  await expect(page.getByRole('row', { name: /^log 96\.2 % 68\.7 366 5\.9/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: /^Through the log 96\.2 % 68\.7 366 5\.9/ })).toBeVisible();
   const asked = () => page.evaluate(() => (window as never as { counts: { idle: number } }).counts.idle);
   const before = await asked();
   expect(before).toBeGreaterThan(1);

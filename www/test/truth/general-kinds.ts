@@ -164,7 +164,7 @@ export const RAFT_KINDS: Kinds = {
   'The leader’s log no longer has the entries that the follower needs (§7).': always,
   'It comes from an earlier term (§5.1).': always,
   'Replication continues after this entry (§7).': always,
-  'A stale read: any server replies with what it has applied, however old (thesis 6.4).': always,
+  'Any server replies with what it has applied, however old (thesis 6.4).': always,
   'A server that believes it is the leader replies without asking the others.': always,
   'If it is wrong, the value may be old (§8).': always,
   'The leader first confirms with a round of heartbeats that it still leads (§8, thesis 6.4).': areOn(

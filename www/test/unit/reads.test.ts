@@ -157,13 +157,13 @@ test('a picture exported before the comparison is complete states its progress',
 test('the table shows the guarantee and the cost of each read mode', () => {
   const { rows, container } = renderReads(FOUR_WAYS);
   expect(rows()).toEqual([
-    ['stale', '99.5 %', '25.1', '29.4', '2.0', '✗ 82 stale'],
-    ['leader-local', '99.5 %', '25.2', '29.8', '2.0', '✗ 64 stale'],
-    ['lease', '98.6 %', '25.2', '50.4', '2.1', '✓ linearizable'],
-    ['read-index', '95.7 %', '76.7', '313', '11.1', '✓ linearizable'],
-    ['log', '96.2 %', '68.7', '366', '5.9', '✓ linearizable'],
+    ['Any server', '99.5 %', '25.1', '29.4', '2.0', '✗ 82 stale'],
+    ['Leader alone', '99.5 %', '25.2', '29.8', '2.0', '✗ 64 stale'],
+    ['Lease', '98.6 %', '25.2', '50.4', '2.1', '✓ linearizable'],
+    ['ReadIndex', '95.7 %', '76.7', '313', '11.1', '✓ linearizable'],
+    ['Through the log', '96.2 %', '68.7', '366', '5.9', '✓ linearizable'],
   ]);
-  expect(container.querySelector('.current')?.textContent).toContain('leader-local');
+  expect(container.querySelector('.current')?.textContent).toContain('Leader alone');
 });
 
 test('a mode that promises nothing gets no tick for a run without a stale read', () => {
@@ -196,7 +196,7 @@ test('the latency axis is a slider that shows the share of reads answered within
   slider.dispatchEvent(new FocusEvent('focus'));
   slider.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageUp' }));
   expect(slider.getAttribute('aria-valuetext')).toMatch(
-    /^50\.1 ms: stale 99\.\d %, leader-local 9\d\.\d %, lease 9\d\.\d %, read-index 0 %, log 0 %$/,
+    /^50\.1 ms: Any server 99\.\d %, Leader alone 9\d\.\d %, Lease 9\d\.\d %, ReadIndex 0 %, Through the log 0 %$/,
   );
   expect(container.querySelectorAll('.within')).toHaveLength(5);
   slider.dispatchEvent(new FocusEvent('blur'));

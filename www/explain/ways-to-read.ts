@@ -1,0 +1,28 @@
+// The five ways to read, with the names that they have everywhere on the page.
+
+import type { ReadMode } from '../generated/engine.ts';
+
+/** A way to read, as the scenario language spells it. */
+export type Way = ReadMode | 'log';
+
+export interface WayToRead {
+  readonly name: string;
+  /** What the asked server does. */
+  readonly how: string;
+  /** Whether it is meant to be linearizable. */
+  readonly isSafe: boolean;
+}
+
+export const WAYS_TO_READ: Readonly<Record<Way, WayToRead>> = {
+  stale: { name: 'Any server', how: 'answers at once', isSafe: false },
+  'leader-local': { name: 'Leader alone', how: 'believes that it leads', isSafe: false },
+  lease: { name: 'Lease', how: 'trusts its clock', isSafe: true },
+  'read-index': { name: 'ReadIndex', how: 'asks a majority first', isSafe: true },
+  log: { name: 'Through the log', how: 'commits the read', isSafe: true },
+};
+
+/** The ways, those with the weakest guarantee first. */
+export const WAYS = Object.keys(WAYS_TO_READ) as readonly Way[];
+
+/** The name of a way that the engine gives as a word. */
+export const wayName = (word: string): string => WAYS_TO_READ[word as Way]?.name ?? word;
