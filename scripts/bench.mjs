@@ -121,7 +121,7 @@ async function fiveReads() {
     server: { middlewareMode: true },
     optimizeDeps: { noDiscovery: true },
   });
-  const { askFiveWays } = await server.ssrLoadModule('/www/pages/play/stage-panels.ts');
+  const { askFiveWays } = await server.ssrLoadModule('/www/pages/play/five-ways.ts');
   await server.close();
   console.log(`Compare reads, worst of ${EDITS} moments:`);
   for (const [what, scenario, untilUs] of [

@@ -1,19 +1,24 @@
 // The messages of one read over time, on three lanes: the client below, the asked server in the middle, all other servers above.
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
-import { answerOf, type ReadQuestion, tookUs, verdictOf } from '../explain/five-reads.ts';
+import { tookUs, verdictOf } from '../explain/five-reads.ts';
+import { answerOf, type ReadQuestion } from '../explain/read-reasons.ts';
 import type { ReadMessage, TriedRead } from '../generated/engine.ts';
 import { round } from './geometry.ts';
 
-/** The heights of the lanes. The drawing is 100 units wide and high, and is stretched to its place. */
-const [OTHERS, ASKED, CLIENT] = [8, 50, 92];
+/** The heights of the lanes, each in the middle of a third. The drawing is 100 units wide and high, and is stretched to its place. */
+const [OTHERS, ASKED, CLIENT] = [17, 50, 83];
 
 /** The length of the axis that some reads share. It shows every answer, and that the reads without one wait much longer. */
 export function axisUs(reads: readonly TriedRead[]): number {
   const answered = reads.filter((read) => verdictOf(read) !== 'unanswered').map(tookUs);
   const longest = Math.max(1, ...(answered.length > 0 ? answered : reads.map(tookUs)));
-  return longest * (answered.length === 0 ? 1 : answered.length < reads.length ? 5 : 1.5);
+  return longest * (answered.length === 0 ? 1 : answered.length < reads.length ? 3 : 1.1);
 }
+
+/** The names of the lanes, from above. They are HTML, because the drawing would stretch them. */
+export const laneNames = ({ client, server }: ReadQuestion): TemplateResult =>
+  html`<span class="lane-names" aria-hidden="true"><span>others</span><span>${server}</span><span>${client}</span></span>`;
 
 export function readCourse(
   read: TriedRead,

@@ -1,26 +1,11 @@
-// The five ways to read, and what the page says about their answers to one question.
+// What the page says about the five answers to one question.
 
-import type { Frame, ReadMessage, ReadMode, TriedRead } from '../generated/engine.ts';
-import { duration } from './format.ts';
-import { canDecide, leaderOf } from './quorum.ts';
-
-export type Way = ReadMode | 'log';
-
-/** The ways to read, those with the weakest guarantee first. */
-export const WAYS: readonly { readonly way: Way; readonly name: string; readonly how: string }[] = [
-  { way: 'stale', name: 'Any server', how: 'answers from its data' },
-  { way: 'leader-local', name: 'Leader alone', how: 'believes that it leads' },
-  { way: 'lease', name: 'Lease', how: 'trusts the clocks' },
-  { way: 'read-index', name: 'ReadIndex', how: 'asks a majority first' },
-  { way: 'log', name: 'Through the log', how: 'commits the read' },
-];
-
-/** A client asks a server for the value of a key. */
-export interface ReadQuestion {
-  readonly client: string;
-  readonly server: string;
-  readonly key: string;
-}
+import type { Frame, TriedRead } from '../generated/engine.ts';
+import { capitalized, duration } from './format.ts';
+import { writtenValue } from './operation.ts';
+import { type ReadQuestion, type Reason, reachText, reasonText } from './read-reasons.ts';
+import { type StaleAnswer, staleSentence } from './stale-answer.ts';
+import { WAYS_TO_READ, type Way } from './ways-to-read.ts';
 
 /** What became of a question that was asked in one way. */
 export interface ReadRow {
@@ -28,6 +13,13 @@ export interface ReadRow {
   /** The commands that ask it. */
   readonly lines: string;
   readonly read: TriedRead;
+  readonly reason: Reason;
+}
+
+/** What the five answers show, and why. */
+export interface Comparison {
+  readonly text: string;
+  readonly aside: string | null;
 }
 
 export type Verdict = 'fresh' | 'stale' | 'unanswered';
@@ -35,92 +27,90 @@ export type Verdict = 'fresh' | 'stale' | 'unanswered';
 export const verdictOf = ({ outcome, missed }: TriedRead): Verdict =>
   outcome?.type !== 'Ok' ? 'unanswered' : missed === null ? 'fresh' : 'stale';
 
+const having = (verdict: Verdict, rows: readonly ReadRow[]): readonly ReadRow[] =>
+  rows.filter(({ read }) => verdictOf(read) === verdict);
+
+export const hasStale = (rows: readonly ReadRow[]): boolean => having('stale', rows).length > 0;
+
+/** Whether a way deserves a tick. A right answer proves nothing if the way cannot know it, or if every way is right. */
+export const isProven = ({ way, read }: ReadRow, rows: readonly ReadRow[]): boolean =>
+  verdictOf(read) === 'fresh' && WAYS_TO_READ[way].isSafe && hasStale(rows);
+
 /** How long the client waited. */
 export const tookUs = ({ beganUs, endedUs }: TriedRead): number => endedUs - (beganUs ?? endedUs);
 
 /** The same for the reader. Tenths of a millisecond matter only in fast networks. */
 export const roughly = (us: number): string => duration(us < 10_000 ? us : Math.round(us / 1000) * 1000);
 
-const stateText = (key: string, value: string | null): string =>
-  value === null ? `${key} has no value` : `${key} is ${value}`;
+const valueIn = ({ outcome }: TriedRead): string | null => (outcome?.type === 'Ok' ? outcome.value : null);
 
-/** The state that a client knew before a stale read began. */
-const missedText = ({ missed }: TriedRead, key: string): string =>
-  stateText(key, missed !== null && 'value' in missed ? missed.value : null);
-
-/** The message that brought the client its answer. */
-export const answerOf = ({ messages, endedUs }: TriedRead, client: string): ReadMessage | undefined =>
-  messages.find(
-    ({ to, success, lost, arrivesUs }) => to === client && success && !lost && arrivesUs <= endedUs,
-  );
-
-/** The answer of a read, and what to think of it. */
-export function answerText(
-  read: TriedRead,
-  { client, server, key }: ReadQuestion,
-): readonly [string, string] {
-  const { outcome, beganUs } = read;
-  if (beganUs === null) return ['not asked', `${client} stays busy`];
-  if (outcome?.type !== 'Ok')
-    return [outcome?.type === 'Failed' ? 'refused' : 'no answer', `for ${roughly(tookUs(read))}`];
-  const from = answerOf(read, client)?.from ?? server;
-  const fresh = from === server ? 'fresh' : `fresh, from ${from}`;
-  return [stateText(key, outcome.value), read.missed === null ? fresh : `stale: ${missedText(read, key)}`];
+/** What the client got: `10, after 27 ms`. */
+export function answerText({ way, read }: ReadRow, { key }: ReadQuestion): string {
+  if (read.beganUs === null) return 'not asked';
+  if (read.outcome?.type === 'Failed') return 'refused';
+  if (verdictOf(read) !== 'unanswered')
+    return `${valueIn(read) ?? `no ${key}`}, after ${roughly(tookUs(read))}`;
+  return way === 'read-index' || way === 'log' ? 'waits, never stale' : 'waits';
 }
 
-/** What keeps the asked server from answering at this moment, if the picture shows it. */
-export function obstacleOf(frame: Frame, { client, server }: ReadQuestion): string | null {
-  const { servers, groups, cuts } = frame;
-  const groupOf = (id: string) => groups?.find((group) => group.includes(id));
-  const isCut = (a: string, b: string) => cuts.some(({ from, to }) => from === a && to === b);
-  const talk = (a: string, b: string) =>
-    (!groupOf(a) || !groupOf(b) || groupOf(a) === groupOf(b)) && !isCut(a, b) && !isCut(b, a);
-  const running = servers.filter(({ up, paused }) => up && !paused);
-  if (!running.some(({ id }) => id === server)) return `${server} does not run`;
-  if (!talk(client, server)) return `${client} and ${server} are apart`;
-  const reached = running.map(({ id }) => id).filter((id) => talk(server, id));
-  if (!canDecide(frame, reached, 'commit-majority')) return `${server} reaches no majority`;
-  return running.some(({ role }) => role === 'leader') ? null : 'nobody leads';
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'all five'];
+
+/** What some ways got, after a subject that counts them: `answer 10`, `gets no answer`. */
+function deedOf(rows: readonly ReadRow[], key: string): string {
+  const s = rows.length === 1 ? 's' : '';
+  const [value, ...others] = new Set(having('fresh', rows).map(({ read }) => valueIn(read)));
+  if (value === undefined) return `get${s} no answer`;
+  if (others.length > 0) return 'give a current value';
+  return value === null ? `find${s} no ${key}` : `answer${s} ${value}`;
 }
 
-const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'All five'];
+/** What the ways without a stale answer got: `two ways answer 10, and three get no answer`. */
+const tally = (rows: readonly ReadRow[], key: string): string =>
+  [having('fresh', rows), having('unanswered', rows)]
+    .filter(({ length }) => length > 0)
+    .map((some, i) => {
+      const noun = i > 0 ? '' : some.length === 1 ? ' way' : ' ways';
+      return `${NUMBERS[some.length]}${noun} ${deedOf(some, key)}`;
+    })
+    .join(', and ');
 
-/** What the answers have in common, and where they differ. */
-export function comparisonText(rows: readonly ReadRow[], { key }: ReadQuestion): string {
-  const having = (verdict: Verdict) =>
-    rows.map(({ read }) => read).filter((one) => verdictOf(one) === verdict);
-  const [stale, fresh, unanswered] = [having('stale'), having('fresh'), having('unanswered')];
-  const clauses = (
-    [
-      [stale.length, 'return', 'an old value'],
-      [fresh.length, 'give', 'a fresh answer'],
-      [unanswered.length, 'get', 'no answer'],
-    ] as const
-  )
-    .filter(([n]) => n > 0)
-    .map(([n, verb, what], i) => {
-      const noun = i > 0 ? '' : n === 1 ? ' way' : ' ways';
-      return `${NUMBERS[n]}${noun} ${verb}${n === 1 ? 's' : ''} ${what}.`;
-    });
-  if (stale[0]) return [`A client was told that ${missedText(stale[0], key)}.`, ...clauses].join(' ');
-  if (unanswered.length > 0) return clauses.join(' ');
-  const times = fresh.map(tookUs);
+/** The stale answer of the way that promises most. */
+export function worstAnswer(rows: readonly ReadRow[], { client, key }: ReadQuestion): StaleAnswer | null {
+  const { read, reason } = having('stale', rows).at(-1) ?? {};
+  if (!read?.missed || reason?.kind !== 'stale') return null;
+  const { server, cause } = reason;
+  return { client, server, key, value: valueIn(read), current: writtenValue(read.missed), cause };
+}
+
+export function comparisonOf(rows: readonly ReadRow[], question: ReadQuestion): Comparison {
+  const worst = worstAnswer(rows, question);
+  if (worst === null)
+    return { text: `${capitalized(tally(rows, question.key))}.`, aside: whyNoneIsStale(rows, question) };
+  const { text, aside } = staleSentence(worst);
+  const others = rows.filter(({ read }) => verdictOf(read) !== 'stale');
+  if (others.length === 0) return { text, aside };
+  const wait = others.every(({ reason }) => reason.kind === 'no-majority');
+  const rest = wait
+    ? `${NUMBERS[others.length]} ${others.length > 1 ? 'ways wait' : 'way waits'} for a majority instead`
+    : tally(others, question.key);
+  return { text, aside: `${aside} ${capitalized(rest)}.` };
+}
+
+function whyNoneIsStale(rows: readonly ReadRow[], question: ReadQuestion): string {
+  const has = (kind: Reason['kind']) => rows.some(({ reason }) => reason.kind === kind);
+  const waiting = having('unanswered', rows).at(-1);
+  if (waiting?.reason.kind === 'no-majority') {
+    const { server, reached } = waiting.reason;
+    const luck = has('lucky') ? ` Its answer is right only because ${question.key} has not changed yet.` : '';
+    return `${reachText(server, reached)}, so it has no majority.${luck}`;
+  }
+  if (waiting) return `${capitalized(reasonText(waiting.reason, waiting.way, question))}.`;
+  if (has('election')) return 'Nobody leads now, so four of them must wait for an election.';
+  const times = rows.map(({ read }) => tookUs(read));
   const [fastest, slowest] = [roughly(Math.min(...times)), roughly(Math.max(...times))];
-  const speed =
-    fastest === slowest ? `Each takes ${fastest}.` : `The fastest takes ${fastest}, the slowest ${slowest}.`;
-  return [...clauses, speed].join(' ');
-}
-
-/** What makes the difference visible, if the asked server is a replaced leader whose data are still fresh. */
-export function hintText(
-  rows: readonly ReadRow[],
-  { server, key }: ReadQuestion,
-  frame: Frame,
-): string | null {
-  const leads = frame.servers.some((one) => one.id === server && one.up && one.role === 'leader');
-  const leader = leaderOf(frame)?.id;
-  if (!leads || leader === server || rows.some(({ read }) => verdictOf(read) === 'stale')) return null;
-  return `${server} has been replaced. See what it answers after ${leader} has written ${key}.`;
+  return fastest === slowest
+    ? `Each takes ${fastest}.`
+    : `So far they differ only in time: from ${fastest} to ${slowest}.`;
 }
 
 /** Why a scenario has no ways to compare; `null` if its servers run the built-in Raft. `text` is canonical. */

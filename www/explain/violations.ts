@@ -1,6 +1,8 @@
 // Finds the property that an event violated, and defines what the page highlights to explain the violation.
 
 import type { Frame } from '../generated/engine.ts';
+import type { Statement } from './claims.ts';
+import { type StaleAnswer, staleSentence } from './stale-answer.ts';
 
 /** All properties that one event violated. */
 export interface Violation {
@@ -20,7 +22,13 @@ export interface ShownViolation extends Violation {
   readonly at: number;
   /** Whether the reader steps through `events` and has stopped at one before the last. */
   readonly isSteppedThrough: boolean;
+  /** The read, if the violation is that it returned an old value. */
+  readonly stale: StaleAnswer | null;
 }
+
+/** A violation as the stage tells it. A stale read has its reason in the second sentence. */
+export const violationSentence = ({ text, stale }: ShownViolation): Statement =>
+  stale === null ? { text } : staleSentence(stale);
 
 /** Everything that is involved in a violation. All diagrams highlight it. */
 export interface Highlight {

@@ -4122,6 +4122,37 @@ var pictures = (function(exports) {
 			leaderColour
 		], draw)}`;
 	};
+	// www/explain/ways-to-read.ts
+	var WAYS_TO_READ = {
+		stale: {
+			name: "Any server",
+			how: "answers at once",
+			isSafe: false
+		},
+		"leader-local": {
+			name: "Leader alone",
+			how: "believes that it leads",
+			isSafe: false
+		},
+		lease: {
+			name: "Lease",
+			how: "trusts its clock",
+			isSafe: true
+		},
+		"read-index": {
+			name: "ReadIndex",
+			how: "asks a majority first",
+			isSafe: true
+		},
+		log: {
+			name: "Through the log",
+			how: "commits the read",
+			isSafe: true
+		}
+	};
+	Object.keys(WAYS_TO_READ);
+	/** The name of a way that the engine gives as a word. */
+	var wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
 	// www/diagrams/read-latencies.ts
 	/** The columns of the comparison: heading, explanation and formatted value. */
 	var COLUMNS = [
@@ -4180,16 +4211,16 @@ var pictures = (function(exports) {
 		const [pitch, top, left, axisWidth] = [
 			30,
 			34,
-			390,
+			406,
 			400
 		];
 		/** The x coordinates of the columns: read mode, figures, verdict. */
 		const columns = [
 			14,
-			118,
-			190,
-			236,
-			284
+			134,
+			206,
+			252,
+			300
 		];
 		const shown = COLUMNS.slice(0, columns.length - 2);
 		const textRow = (y, texts, look) => texts.map((one, n) => b`<text class=${n === 0 ? look : "caption start"} x=${columns[n]} y=${y}>${one}</text>`);
@@ -4200,7 +4231,7 @@ var pictures = (function(exports) {
 		const row = (way, i) => {
 			const y = top + pitch * i;
 			return b`${textRow(y + 20, [
-				way.mode,
+				wayName(way.mode),
 				...shown.map(([, , format]) => format(way)),
 				verdict(way)
 			], "export-text start")}
@@ -5264,7 +5295,7 @@ var pictures = (function(exports) {
 		cluster: "Cluster",
 		"space-time": "Space-time diagram",
 		logs: "Logs",
-		reads: "Read modes",
+		reads: "Ways to read",
 		terms: "Terms of the whole run",
 		trace: "Trace",
 		history: "History"

@@ -1,8 +1,9 @@
 // Chooses who asks whom for what when the ways to read are compared, and writes the commands that ask.
 
 import { settingValue } from '../engine/settings.ts';
-import type { ReadQuestion, Way } from '../explain/five-reads.ts';
 import { leaderOf } from '../explain/quorum.ts';
+import type { ReadQuestion } from '../explain/read-reasons.ts';
+import type { Way } from '../explain/ways-to-read.ts';
 import type { Frame } from '../generated/engine.ts';
 import { partition } from './partition.ts';
 import { rangeOf } from './setting-values.ts';

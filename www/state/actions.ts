@@ -2,8 +2,8 @@
 
 import type { DiagramAction, Name, Size, Ui } from '../diagrams/types.ts';
 import type { EventLevel } from '../engine/trace-reader.ts';
-import type { Way } from '../explain/five-reads.ts';
 import type { Violation } from '../explain/violations.ts';
+import type { Way } from '../explain/ways-to-read.ts';
 import type { DiagnosisFrame, ParseErrorFrame, ReadTable, StaleRead } from '../generated/engine.ts';
 import type { LessonCommand, LessonProgress } from '../lessons/progress.ts';
 import type { HeaderWord } from '../scenario/header-edits.ts';

@@ -1,6 +1,8 @@
 // What the panels Timeouts and Compare reads keep in the page's state.
 
-import type { ReadQuestion, ReadRow, Way } from '../explain/five-reads.ts';
+import type { Comparison, ReadRow } from '../explain/five-reads.ts';
+import type { ReadQuestion } from '../explain/read-reasons.ts';
+import type { Way } from '../explain/ways-to-read.ts';
 
 /** One question, asked in five copies of one moment. */
 export interface FiveReads {
@@ -12,11 +14,7 @@ export interface FiveReads {
   /** Empty if the question cannot be asked. */
   readonly rows: readonly ReadRow[];
   /** What the answers show, or why there are none. */
-  readonly text: string;
-  /** What the reader can try next. */
-  readonly hint: string | null;
-  /** What kept the asked server from answering. */
-  readonly obstacle: string | null;
+  readonly comparison: Comparison;
   /** The row that the run plays. As long as it does, the rows stay those of the earlier moment. */
   readonly played: Way | null;
   /** The name of the prepared case, if this moment is one. */

@@ -8,6 +8,7 @@ import { areArrowsVisible } from '../diagrams/message-rows.ts';
 import type { SpaceTimeData, Ui } from '../diagrams/types.ts';
 import type { Session } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
+import { type StaleAnswer, staleAnswerIn } from '../explain/stale-answer.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT, type ShownViolation, violationAt } from '../explain/violations.ts';
 import type { BranchComparison, BranchFrame, Figures, Frame, Lanes } from '../generated/engine.ts';
@@ -85,10 +86,11 @@ export class ViewModelBuilder {
     selection: null,
     messages: NO_MESSAGES,
   };
-  #violation: { key: string; events: readonly number[]; highlight: Highlight } = {
+  #violation: { key: string; events: readonly number[]; highlight: Highlight; stale: StaleAnswer | null } = {
     key: '',
     events: [],
     highlight: NO_HIGHLIGHT,
+    stale: null,
   };
   #outline = { key: '', lanes: NO_LANES };
   #entry: ViewModel['entry'] = null;
@@ -249,11 +251,18 @@ export class ViewModelBuilder {
     const key = `${frame.branch} ${violation.seq}`;
     if (key !== this.#violation.key) {
       const context = this.session.violationContext(violation.seq);
-      this.#violation = { key, events: context.events, highlight: highlightOf(context, this.#trace) };
+      const stale = staleAnswerIn(context, this.#trace, this.session, frame);
+      this.#violation = { key, events: context.events, highlight: highlightOf(context, this.#trace), stale };
     }
-    const { events } = this.#violation;
+    const { events, stale } = this.#violation;
     const at = step === null || step.at < 0 ? events.length - 1 : step.at;
-    return { ...violation, events, at, isSteppedThrough: step !== null && events[at] !== violation.seq };
+    return {
+      ...violation,
+      events,
+      stale,
+      at,
+      isSteppedThrough: step !== null && events[at] !== violation.seq,
+    };
   }
 
   #runOutline({ branch, version }: Frame): Lanes {

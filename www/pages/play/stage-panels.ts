@@ -1,13 +1,15 @@
 // Keeps the open panel of the stage up to date with the run, and carries out what the reader chooses in Compare reads.
 
 import { isRefusal, type Session } from '../../engine/engine.ts';
-import { comparisonText, hintText, obstacleOf, WAYS, type Way, whyNoWays } from '../../explain/five-reads.ts';
+import { whyNoWays } from '../../explain/five-reads.ts';
+import type { Way } from '../../explain/ways-to-read.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
-import { askers, keysOf, questionAt, READ_CASES, readLines } from '../../scenario/read-question.ts';
+import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Action } from '../../state/actions.ts';
-import type { FiveReads, PanelResults, StagePanels } from '../../state/stage-panels.ts';
+import type { PanelResults, StagePanels } from '../../state/stage-panels.ts';
 import type { State } from '../../state/state.ts';
+import { askFiveWays } from './five-ways.ts';
 import { electionsText, trialText } from './timeouts-report.ts';
 
 /** While time runs, a panel gets new results at most this often. */
@@ -18,39 +20,6 @@ export interface StagePanelHost {
   state(): State;
   dispatch(action: Action): void;
   broke(thrown: unknown): void;
-}
-
-/** The five answers to a question at the playhead. The session does not change. */
-export function askFiveWays(
-  session: Session,
-  wish: StagePanels['wish'],
-): Omit<FiveReads, 'played' | 'readCase' | 'canReturn'> {
-  const frame = session.frame(1, 0);
-  const question = questionAt(frame, wish);
-  const obstacle = obstacleOf(frame, question);
-  const asked = {
-    atUs: frame.atUs,
-    question,
-    obstacle,
-    hint: null,
-    clients: askers(frame),
-    keys: keysOf(frame),
-  };
-  const why = whyNoWays(frame, session.text()) ?? frame.limit;
-  if (why !== null) return { ...asked, rows: [], text: why };
-  const moment = session.copy(); // finds the moment in the history once for all five
-  try {
-    const rows = WAYS.map(({ way }) => {
-      const lines = readLines(frame, question, way);
-      return { way, lines, read: moment.tryRead(lines) };
-    });
-    return { ...asked, rows, text: comparisonText(rows, question), hint: hintText(rows, question, frame) };
-  } catch (thrown) {
-    if (!isRefusal(thrown)) throw thrown;
-    return { ...asked, rows: [], text: thrown.message };
-  } finally {
-    moment.free();
-  }
 }
 
 export class StagePanelRunner {

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { summary } from '../../explain/summary.ts';
+import { type ShownViolation, violationSentence } from '../../explain/violations.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { labelOf } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
@@ -59,12 +60,12 @@ function wordsOf(view: LessonView): Words {
         heading: '✓ You broke it',
         text,
         isBad: true,
-        aside: `${violation.names[0]}: ${violation.text}`,
+        aside: violation.stale ? toldOf(violation) : `${violation.names[0]}: ${violation.text}`,
       };
     }
     case 'own': {
       const text = `${deed(view)} The lesson waits for you at step ${progress.step + 1}.`;
-      return { heading: 'Your own run', text, aside: violation?.text ?? summary(frame) };
+      return { heading: 'Your own run', text, aside: violation ? toldOf(violation) : summary(frame) };
     }
     case 'end': {
       const next = LESSONS[number];
@@ -74,6 +75,11 @@ function wordsOf(view: LessonView): Words {
       };
     }
   }
+}
+
+function toldOf(violation: ShownViolation): string {
+  const { text, aside } = violationSentence(violation);
+  return aside ? `${text} ${aside}` : text;
 }
 
 /** Why the page does not show what the lesson's text describes. */

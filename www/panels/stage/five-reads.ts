@@ -4,36 +4,40 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
 import { round } from '../../diagrams/geometry.ts';
-import { axisUs, readCourse } from '../../diagrams/read-course.ts';
-import {
-  answerText,
-  type ReadQuestion,
-  type ReadRow,
-  roughly,
-  tookUs,
-  verdictOf,
-  WAYS,
-} from '../../explain/five-reads.ts';
+import { axisUs, laneNames, readCourse } from '../../diagrams/read-course.ts';
+import { answerText, isProven, type ReadRow, verdictOf } from '../../explain/five-reads.ts';
+import { type ReadQuestion, reasonText } from '../../explain/read-reasons.ts';
+import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import type { PageProps } from '../card.ts';
 import { choiceButton } from './choice.ts';
 
-const MARKS = { fresh: '✓', stale: '✗', unanswered: '' };
-
 export function fiveReadsPanel(props: PageProps): TemplateResult {
-  const { state, dispatch } = props;
-  const reads = state.stagePanels.fiveReads;
+  const reads = props.state.stagePanels.fiveReads;
   return html`<section class="stage-panel five-reads" aria-label="Compare reads">
-    ${reads === null ? html`<h2>Compare reads</h2>` : html`${heading(reads, props)}${cases(reads, dispatch)}${rows(reads, props)}`}
+    ${reads === null ? html`<h2>Compare reads</h2>` : html`${answers(reads, props)}${cases(reads, props)}`}
   </section>`;
 }
 
+function answers(reads: FiveReads, props: PageProps): TemplateResult {
+  if (reads.rows.length === 0)
+    return html`<h2>Compare reads</h2><p class="soft">The prepared cases run Raft’s five ways to read.</p>`;
+  const { viewModel, state, dispatch } = props;
+  const { text, aside } = reads.comparison;
+  const lengthUs = axisUs(reads.rows.map(({ read }) => read));
+  const beganUs = reads.rows.find(({ way }) => way === reads.played)?.read.beganUs ?? Infinity;
+  const now = (100 * (viewModel.frame.atUs - beganUs)) / lengthUs;
+  return html`<div class="read-head">${heading(reads, props)}<span class="soft if-wide">Choose a row to play it.</span></div>
+    <div class="read-rows" .style=${`--now:${round(Math.min(Math.max(now, 0), 100))}%`}>
+      ${guard([reads], () => reads.rows.map((one) => row(one, reads, lengthUs, dispatch)))}
+    </div>
+    <p class="visually-hidden" role="status">${state.playing ? '' : `${text} ${aside}`}</p>`;
+}
+
 /** The question as a sentence, whose client, server and key the reader can change. */
-function heading(reads: FiveReads, { viewModel, dispatch }: PageProps): TemplateResult {
-  if (reads.rows.length === 0) return html`<h2>Compare reads</h2>`;
-  const { question, clients, keys } = reads;
+function heading({ question, clients, keys }: FiveReads, { viewModel, dispatch }: PageProps): TemplateResult {
   const { frame } = viewModel;
   const list = (part: keyof ReadQuestion, label: string, all: readonly string[]) => {
     const wish = ({ target }: Event) =>
@@ -46,56 +50,33 @@ function heading(reads: FiveReads, { viewModel, dispatch }: PageProps): Template
   };
   const servers = frame.servers.map(({ id }) => id);
   return html`<h2>${list('client', 'Client', clients)} asks ${list('server', 'Server', servers)} for
-    ${list('key', 'Key', keys)}<span class="if-wide"> in five copies of this moment</span></h2>`;
+    ${list('key', 'Key', keys)}<span class="if-wide"> in five ways</span></h2>`;
 }
 
-function cases({ readCase, canReturn }: FiveReads, dispatch: Dispatch): TemplateResult {
+function cases({ readCase, canReturn }: FiveReads, { state, dispatch }: PageProps): TemplateResult {
   const button = (words: string, name: string | null) =>
     choiceButton(words, name === readCase, () => dispatch({ type: 'readCaseChosen', name }));
+  const openTable = () => dispatch({ type: 'viewChosen', view: 'reads' });
   return html`<div class="choices" role="group" aria-label="Case">
     ${readCase === null || canReturn ? button('Your run', null) : nothing}
     ${READ_CASES.map(({ name }) => button(name, name))}
+    ${state.chrome === 'all' ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}
   </div>`;
 }
 
-function rows(reads: FiveReads, props: PageProps): TemplateResult | typeof nothing {
-  if (reads.rows.length === 0)
-    return html`<p class="soft">The prepared cases run Raft’s five ways to read.</p>`;
-  const { viewModel, state, dispatch } = props;
-  const { client, server } = reads.question;
-  const lengthUs = axisUs(reads.rows.map(({ read }) => read));
-  const beganUs = reads.rows.find(({ way }) => way === reads.played)?.read.beganUs ?? Infinity;
-  const now = (100 * (viewModel.frame.atUs - beganUs)) / lengthUs;
-  const openTable = () => dispatch({ type: 'viewChosen', view: 'reads' });
-  return html`<div class="read-rows" .style=${`--now:${round(Math.min(Math.max(now, 0), 100))}%`}>
-      ${guard([reads], () => reads.rows.map((one) => row(one, reads, lengthUs, dispatch)))}
-    </div>
-    <p class="read-key soft"><span>Choose a row to play it.<span class="if-wide"> Lanes from below: ${client}, ${server}, other servers.</span></span>
-      ${state.chrome === 'all' ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}</p>
-    <p class="visually-hidden" role="status">${state.playing ? '' : reads.text}</p>`;
-}
-
-function row(
-  { way, lines, read }: ReadRow,
-  reads: FiveReads,
-  lengthUs: number,
-  dispatch: Dispatch,
-): TemplateResult {
-  const { name, how } = WAYS.find((one) => one.way === way) ?? { name: way, how: '' };
-  const verdict = verdictOf(read);
-  const [answer, remark] = answerText(read, reads.question);
-  const isAnswered = verdict !== 'unanswered';
-  const isMadeSticky = lines.includes('set stickiness on');
-  const waitMs = /^\+(\d+)ms/m.exec(lines)?.[1];
-  const title = isMadeSticky
-    ? `A lease needs stickiness. This copy switches it on${waitMs ? `, and asks ${waitMs} ms later, after a round of heartbeats` : ''}.`
-    : nothing;
-  const end = isAnswered ? (100 * tookUs(read)) / lengthUs : 100;
-  return html`<button type="button" class="read-row ${verdict}" aria-pressed=${way === reads.played} title=${title}
+function row(one: ReadRow, reads: FiveReads, lengthUs: number, dispatch: Dispatch): TemplateResult {
+  const { way, read, reason } = one;
+  const { question, rows, played } = reads;
+  const { name, how } = WAYS_TO_READ[way];
+  const verdict = isProven(one, rows) ? 'proven' : verdictOf(read);
+  const mark =
+    verdict === 'stale' || verdict === 'proven'
+      ? html`<span role="img" aria-label=${verdict === 'stale' ? 'stale:' : 'right:'}>${verdict === 'stale' ? '✗' : '✓'}</span> `
+      : nothing;
+  return html`<button type="button" class="read-row ${verdict}" aria-pressed=${way === played}
     @click=${() => dispatch({ type: 'readPlayed', way })}>
-    <span class="way-name"><b>${name}</b> <span class="soft ${isMadeSticky ? 'condition' : ''}">${isMadeSticky ? 'with stickiness on' : how}</span></span>
-    <span class="course" .style=${`--end:${round(end)}%`}>${readCourse(read, reads.question, lengthUs)}
-      <span class=${isAnswered ? 'took' : 'obstacle'}>${isAnswered ? roughly(tookUs(read)) : reads.obstacle}</span></span>
-    <span class="result"><b><span aria-hidden="true">${MARKS[verdict]}</span> ${answer}</b> <span class="soft">${remark}</span></span>
+    <b class="way-name">${name}</b> <span class="how soft">${how}</span>
+    ${laneNames(question)}<span class="course">${readCourse(read, question, lengthUs)}</span>
+    <b class="result">${mark}${answerText(one, question)}</b> <span class="reason soft">${reasonText(reason, way, question)}</span>
   </button>`;
 }

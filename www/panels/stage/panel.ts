@@ -1,7 +1,10 @@
 // The panel that the stage shows in place of the logs. Its code and its styles load on demand.
 
 import type { TemplateResult } from 'lit-html';
-import { showsControls } from '../../state/state.ts';
+import type { Claim } from '../../explain/claims.ts';
+import { readClaims } from '../../explain/stale-answer.ts';
+import type { FiveReads } from '../../state/stage-panels.ts';
+import { type State, showsControls } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { loading, part } from '../on-demand.ts';
 import type { Sentence } from './sentence.ts';
@@ -15,8 +18,17 @@ export function stagePanel(props: PageProps): { content: TemplateResult; isWide:
   return { content: content ?? loading, isWide };
 }
 
+const fiveReadsIn = (state: State): FiveReads | null =>
+  state.stagePanel === 'reads' && showsControls(state) ? state.stagePanels.fiveReads : null;
+
 /** What the five answers show. It takes the place of the story while the stage stands still at their moment. */
 export function panelSentence({ state }: PageProps): Sentence | null {
-  const reads = state.stagePanel === 'reads' && showsControls(state) ? state.stagePanels.fiveReads : null;
-  return reads?.played === null && !state.playing ? { text: reads.text, aside: reads.hint ?? null } : null;
+  const reads = fiveReadsIn(state);
+  return reads?.played === null && !state.playing ? reads.comparison : null;
+}
+
+/** While Compare reads is open, the picture shows each server's value of the key and the leases, whatever the sentence is. */
+export function panelClaims({ state }: PageProps): Claim[] {
+  const reads = fiveReadsIn(state);
+  return reads?.rows.length ? readClaims(reads.question.key, true) : [];
 }

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Statement } from '../../explain/claims.ts';
 import { outcome } from '../../explain/outcome.ts';
+import { violationSentence } from '../../explain/violations.ts';
 import { spotlightOf } from '../../state/spotlight.ts';
 import { isLatest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
@@ -17,7 +18,7 @@ export function sentenceOf({ story, violation, frame }: ViewModel): Sentence {
   const step = story?.steps[story.at];
   const isCaption = step?.kind === 'caption';
   if (violation !== null && (story === null || isLatest(violation.seq, story)))
-    return { text: violation.text, aside: isCaption ? step.text : null, isBad: true };
+    return { ...violationSentence(violation), ...(isCaption && { aside: step.text }), isBad: true };
   // A command may have ended the caption, and its condition may not hold here.
   if (isCaption && (frame.said === '' || frame.saidHolds === false)) return outcome(frame);
   return step ?? { text: '' };

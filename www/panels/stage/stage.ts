@@ -11,7 +11,7 @@ import { undoButton } from '../shared-tools.ts';
 import { scenarioTitle, titleRow } from '../title-row.ts';
 import { article } from './article.ts';
 import { footer } from './footer.ts';
-import { panelSentence, stagePanel } from './panel.ts';
+import { panelClaims, panelSentence, stagePanel } from './panel.ts';
 import { isWholePage, refusalText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { type Sentence, sentenceOf, showing, stageText } from './sentence.ts';
@@ -40,7 +40,9 @@ function picture(props: PageProps, said: Sentence): TemplateResult {
   const panel = stagePanel(props);
   // A reader who looks at something else needs the whole picture.
   const isBusy = state.selection !== null || state.site !== null || state.gesture !== null;
-  const shown = showing(isBusy ? { text: '' } : panel ? { ...said, unnamed: [] } : said, viewModel);
+  const told: Sentence = isBusy ? { text: '' } : said;
+  const claims = [...panelClaims(props), ...(told.claims ?? [])];
+  const shown = showing(panel ? { ...told, claims, unnamed: [] } : told, viewModel);
   return stagePicture(
     { ...props, viewModel: shown },
     isWholePage(state) ? { shapes: STORY_SHAPES, panel } : { panel },

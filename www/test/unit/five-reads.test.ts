@@ -1,9 +1,11 @@
 // The panel Compare reads: its prepared cases, its answers in any state of the cluster, and the rows that the reader plays.
 
 import { beforeAll, expect, test, vi } from 'vitest';
-import { answerText, roughly, tookUs, verdictOf, WAYS } from '../../explain/five-reads.ts';
+import { answerText, isProven, verdictOf } from '../../explain/five-reads.ts';
+import { reasonText } from '../../explain/read-reasons.ts';
+import { WAYS } from '../../explain/ways-to-read.ts';
+import { askFiveWays } from '../../pages/play/five-ways.ts';
 import { notesOf } from '../../pages/play/permalink.ts';
-import { askFiveWays } from '../../pages/play/stage-panels.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Action } from '../../state/actions.ts';
@@ -51,35 +53,68 @@ function asked(text: string, atUs: number) {
 const verdicts = ({ rows }: Pick<FiveReads, 'rows'>): string =>
   rows.map(({ read }) => verdictOf(read)).join(' ');
 
+/** The rows and the sentence, as the reader sees them. */
+const words = ({
+  rows,
+  question,
+  comparison,
+}: Pick<FiveReads, 'rows' | 'question' | 'comparison'>): string[] => [
+  ...rows.map((row) => {
+    const mark = verdictOf(row.read) === 'stale' ? '✗ ' : isProven(row, rows) ? '✓ ' : '';
+    return `${mark}${answerText(row, question)} | ${reasonText(row.reason, row.way, question)}`;
+  }),
+  comparison.text,
+  comparison.aside ?? '',
+];
+
 test('each prepared case makes one more way fail, and the reader can return to their own run', async () => {
   const page = await opened(SPLIT, 1_500_000);
   const own = await shown(page);
   const table: Record<string, readonly string[]> = {};
   for (const { name } of READ_CASES) {
     page.dispatch({ type: 'readCaseChosen', name });
-    const { rows, text } = await shown(page, ({ readCase }) => readCase === name);
-    const cell = ({ read }: (typeof rows)[number]) =>
-      verdictOf(read) === 'fresh' ? roughly(tookUs(read)) : verdictOf(read);
-    table[name] = [rows.map(cell).join(', '), text];
+    table[name] = words(await shown(page, ({ readCase }) => readCase === name));
   }
-  expect(table).toEqual({
-    'All is well': [
-      '21 ms, 21 ms, 21 ms, 48 ms, 49 ms',
-      'All five ways give a fresh answer. The fastest takes 21 ms, the slowest 49 ms.',
-    ],
-    'A follower lags': [
-      'stale, 55 ms, 55 ms, 456 ms, 85 ms',
-      'A client was told that x is 2. One way returns an old value. Four give a fresh answer.',
-    ],
-    'Leader cut off': [
-      'stale, stale, unanswered, unanswered, unanswered',
-      'A client was told that x is 2. Two ways return an old value. Three get no answer.',
-    ],
-    'Clocks drift': [
-      'stale, stale, stale, unanswered, unanswered',
-      'A client was told that x is 2. Three ways return an old value. Two get no answer.',
-    ],
-  });
+  expect(table).toMatchInlineSnapshot(`
+    {
+      "A follower lags": [
+        "✗ 1, after 28 ms | S3 has only the old value",
+        "2, after 55 ms | S3 does not lead; S1 answers",
+        "✓ 2, after 55 ms | S3 does not lead; S1 answers",
+        "✓ 2, after 456 ms | S3 is silent; S1 answers",
+        "✓ 2, after 85 ms | S3 does not lead; S1 answers",
+        "S3 answers 1, but x is already 2.",
+        "S3 answers from its own copy, which lacks the newest write. Four ways answer 2.",
+      ],
+      "All is well": [
+        "1, after 21 ms | S1 reads its own copy",
+        "1, after 21 ms | S1 asks nobody else",
+        "1, after 21 ms | S1’s lease still runs",
+        "1, after 48 ms | a majority confirms S1",
+        "1, after 49 ms | a majority stored the read",
+        "All five ways answer 1.",
+        "So far they differ only in time: from 21 ms to 49 ms.",
+      ],
+      "Clocks drift": [
+        "✗ 1, after 2 ms | S1 has only the old value",
+        "✗ 1, after 2 ms | S1 does not know that S2 leads",
+        "✗ 1, after 2 ms | S1’s clock is behind",
+        "waits, never stale | S1 reaches nobody",
+        "waits, never stale | S1 reaches nobody",
+        "S1 answers 1, but x is already 2.",
+        "S1’s clock is behind, so it still trusts its lease after S2 has replaced it as leader. Two ways wait for a majority instead.",
+      ],
+      "Leader cut off": [
+        "✗ 1, after 21 ms | S1 has only the old value",
+        "✗ 1, after 21 ms | S1 does not know that S4 leads",
+        "waits | no lease: S1 reaches only S2",
+        "waits, never stale | S1 reaches only S2",
+        "waits, never stale | S1 reaches only S2",
+        "S1 answers 1, but x is already 2.",
+        "S1 is cut off, and does not know that S4 has replaced it as leader. Three ways wait for a majority instead.",
+      ],
+    }
+  `);
   page.dispatch({ type: 'readPlayed', way: 'lease' });
   page.dispatch({ type: 'readCaseChosen', name: null });
   expect(await shown(page, ({ readCase }) => readCase === null)).toEqual(own);
@@ -88,21 +123,52 @@ test('each prepared case makes one more way fail, and the reader can return to t
 
 test('a busy client gets a new one at its side, which asks the leader that was replaced', () => {
   const reads = asked(SPLIT, 1_500_000);
-  expect(reads).toMatchObject({
-    question: { client: 'C3', server: 'S1', key: 'x' },
-    obstacle: 'S1 reaches no majority',
-  });
-  expect(reads.rows.slice(1, 3).map(({ read }) => answerText(read, reads.question))).toEqual([
-    ['x is 1', 'stale: x is 2'],
-    ['no answer', 'for 2 s'],
-  ]);
+  expect(reads.question).toEqual({ client: 'C3', server: 'S1', key: 'x' });
+  expect(verdicts(reads)).toBe('stale stale unanswered unanswered unanswered');
 });
 
-test('until the new leader has written, the old one has fresh data, and the panel says what to try', () => {
-  const reads = asked(SPLIT, 1_190_000);
-  expect(verdicts(reads)).toBe('fresh fresh unanswered unanswered unanswered');
-  expect(reads.hint).toMatch(/^S1 has been replaced\. See what it answers after S[345] has written x\.$/);
-  expect([asked(SPLIT, 500_000).hint, asked(SPLIT, 1_500_000).hint]).toEqual([null, null]);
+test('until the new leader has written, the old one is right by luck, and gets no tick', () => {
+  expect(words(asked(SPLIT, 1_190_000))).toMatchInlineSnapshot(`
+    [
+      "1, after 21 ms | by luck: x has not changed",
+      "1, after 21 ms | by luck: x has not changed",
+      "waits | no lease: S1 reaches only S2",
+      "waits, never stale | S1 reaches only S2",
+      "waits, never stale | S1 reaches only S2",
+      "Two ways answer 1, and three get no answer.",
+      "S1 reaches only S2, so it has no majority. Its answer is right only because x has not changed yet.",
+    ]
+  `);
+});
+
+test('without a leader, only one way answers before the election', () => {
+  expect(
+    words(asked('raft 1\n@0ms timeout S1\n@400ms C1 put x=1\n@600ms crash S1', 601_000)),
+  ).toMatchInlineSnapshot(`
+    [
+      "1, after 25 ms | S2 reads its own copy",
+      "1, after 473 ms | from S5, after an election",
+      "1, after 473 ms | from S5, after an election",
+      "1, after 327 ms | from S2, after an election",
+      "1, after 498 ms | from S5, after an election",
+      "All five ways answer 1.",
+      "Nobody leads now, so four of them must wait for an election.",
+    ]
+  `);
+});
+
+test('with three of five servers down, a follower has only its own copy', () => {
+  expect(words(asked('raft 1\n@0ms timeout S1\n@600ms crash S1 S2 S3', 601_000))).toMatchInlineSnapshot(`
+    [
+      "no x, after 24 ms | by luck: x has not changed",
+      "waits | no leader: S4 reaches only S5",
+      "waits | no leader: S4 reaches only S5",
+      "waits, never stale | no leader: S4 reaches only S5",
+      "waits, never stale | no leader: S4 reaches only S5",
+      "One way finds no x, and four get no answer.",
+      "S4 reaches only S5, so it has no majority. Its answer is right only because x has not changed yet.",
+    ]
+  `);
 });
 
 const FRESH = 'fresh fresh fresh fresh fresh';
@@ -127,8 +193,8 @@ test.each([
 });
 
 test('two-phase commit gets a sentence instead of rows', () => {
-  const { rows, text } = asked('raft 1\nprotocol two-phase-commit', 0);
-  expect([rows, text]).toEqual([[], expect.stringContaining('only one way to read')]);
+  const { rows, comparison } = asked('raft 1\nprotocol two-phase-commit', 0);
+  expect([rows, comparison.text]).toEqual([[], expect.stringContaining('only one way to read')]);
 });
 
 test.each(scenarioTexts())('$name: a played row gives the answer that it showed', ({ name, text }) => {
@@ -162,7 +228,7 @@ test.each(scenarioTexts())('$name: a played row gives the answer that it showed'
 test('the rows stay while one is played, the next one replaces it, and one undo removes it', async () => {
   const page = await opened(SPLIT, 1_500_000);
   const [{ rows }, text] = [await shown(page), page.text()];
-  for (const { way } of WAYS) {
+  for (const way of WAYS) {
     page.dispatch({ type: 'readPlayed', way });
     page.dispatch({ type: 'scrubbed', atUs: 1_700_000 });
     await Promise.resolve();

@@ -85,6 +85,7 @@ test('stepping through the evidence starts again after the last event', () => {
     events: [2, 5, 9],
     at: 2,
     isSteppedThrough: false,
+    stale: null,
   };
   expect(stepEvidence(violation, 1)).toMatchObject({ at: 0, seq: 2 });
   expect(stepEvidence(violation, -1)).toMatchObject({ at: 1, seq: 5 });

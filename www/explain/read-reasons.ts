@@ -1,0 +1,192 @@
+// Finds out why a way to read gave its answer, or none. A reason is data first, so that a test can hold it against the run.
+
+import type { Frame, ReadMessage, ServerFrame, TriedRead } from '../generated/engine.ts';
+import { list } from './format.ts';
+import { canDecide, leaderOf } from './quorum.ts';
+import { rulesOffIn } from './rules-off.ts';
+import { type StaleCause, staleCause } from './stale-answer.ts';
+import type { Way } from './ways-to-read.ts';
+
+/** A client asks a server for the value of a key. */
+export interface ReadQuestion {
+  readonly client: string;
+  readonly server: string;
+  readonly key: string;
+}
+
+/** Why the asked server did not answer. */
+export type Silence = 'down' | 'paused' | 'apart' | 'refuses' | 'silent';
+
+/** `server` is the one that answered, or else the one that should have. */
+export type Reason = { readonly server: string } & (
+  | { readonly kind: 'stale'; readonly cause: StaleCause | null }
+  /** It answered from its own data. */
+  | { readonly kind: 'alone' }
+  /** The same without a majority. The answer is right only because nobody has a newer value. */
+  | { readonly kind: 'lucky' }
+  /** A majority confirmed the leader, or stored the read. `isRelayed`: the server asked its leader for that. */
+  | { readonly kind: 'majority'; readonly isRelayed: boolean }
+  /** It asked others, but a rule is off, so they may be too few. */
+  | { readonly kind: 'rule-off' }
+  /** Nobody led when the client asked. */
+  | { readonly kind: 'election' }
+  /** The client went on to another server. */
+  | { readonly kind: 'detour'; readonly silence: Silence }
+  | NoAnswer
+);
+
+type NoAnswer =
+  /** The client never began the read. */
+  | { readonly kind: 'busy' }
+  /** The client reaches no running server. */
+  | { readonly kind: 'no-server' }
+  /** No server that the client reaches has a majority. `reached` are the other running servers that `server` reaches. */
+  | { readonly kind: 'no-majority'; readonly reached: readonly string[]; readonly leads: boolean }
+  /** Servers refused, because they do not lead. */
+  | { readonly kind: 'no-leader' }
+  | { readonly kind: 'unheard'; readonly silence: Silence };
+
+/** A read that was tried at a moment. */
+export interface Trial {
+  readonly way: Way;
+  readonly read: TriedRead;
+  readonly question: ReadQuestion;
+  readonly frame: Frame;
+  /** The frame of the copy at a later time. It takes a simulation. */
+  frameAt(atUs: number): Frame;
+}
+
+/** The message that brought the client its answer. */
+export const answerOf = ({ messages, endedUs }: TriedRead, client: string): ReadMessage | undefined =>
+  messages.find(
+    ({ to, success, lost, arrivesUs }) => to === client && success && !lost && arrivesUs <= endedUs,
+  );
+
+/** The value that a server has for a key. */
+export const valueOn = ({ state }: ServerFrame, key: string): string | null =>
+  state.find((pair) => pair.key === key)?.value ?? null;
+
+export function reasonOf(trial: Trial): Reason {
+  const { way, read, question, frame } = trial;
+  const answer = answerOf(read, question.client);
+  if (!answer || read.outcome?.type !== 'Ok') return whyNoAnswer(trial);
+  const server = answer.from;
+  const isConfirmed = read.messages.some(({ to, kind }) => to === server && kind === 'AppendEntriesReply');
+  const isAlone = way === 'lease' ? !isConfirmed : way === 'stale' || way === 'leader-local';
+  if (read.missed !== null) {
+    const then = isAlone ? trial.frameAt(answer.sentUs) : null;
+    return { kind: 'stale', server, cause: then && staleCause(server, way, then, then.servers) };
+  }
+  if (way !== 'stale' && !leaderOf(frame)) return { kind: 'election', server };
+  if (server !== question.server) return { kind: 'detour', server, silence: silenceOf(trial) };
+  if (isAlone)
+    return { kind: way !== 'lease' && isLucky(trial, read.outcome.value) ? 'lucky' : 'alone', server };
+  if (rulesOffIn(frame).size > 0) return { kind: 'rule-off', server };
+  const isRelayed = read.messages.some(({ from, kind }) => from === server && kind === 'ReadIndex');
+  return { kind: 'majority', server, isRelayed };
+}
+
+function isLucky({ frame, question: { server, key } }: Trial, value: string | null): boolean {
+  const newest = frame.servers.reduce((a, b) => (b.lastApplied > a.lastApplied ? b : a));
+  return !hasMajority(frame, server) && valueOn(newest, key) === value;
+}
+
+function whyNoAnswer(trial: Trial): Reason {
+  const { way, read, question, frame } = trial;
+  const { client, server } = question;
+  if (read.beganUs === null) return { kind: 'busy', server };
+  const near = reachedBy(frame, client);
+  if (near.length === 0) return { kind: 'no-server', server };
+  const silence = silenceOf(trial);
+  const named = near.includes(server) ? server : (near[0] ?? server);
+  const leads = frame.servers.some(({ id, role }) => id === named && role === 'leader');
+  const needsMajority = way !== 'stale' && (way !== 'leader-local' || !leads);
+  if (needsMajority && !near.some((id) => hasMajority(frame, id))) {
+    const reached = reachedBy(frame, named).filter((id) => id !== named);
+    return { kind: 'no-majority', server: named, reached, leads };
+  }
+  return refusalsOf(trial).length > 0 ? { kind: 'no-leader', server } : { kind: 'unheard', server, silence };
+}
+
+const refusalsOf = ({ read, question }: Trial): readonly ReadMessage[] =>
+  read.messages.filter(({ to, success }) => to === question.client && success === false);
+
+function silenceOf(trial: Trial): Silence {
+  const { frame, question } = trial;
+  const asked = frame.servers.find(({ id }) => id === question.server);
+  if (refusalsOf(trial).some(({ from }) => from === question.server)) return 'refuses';
+  if (!asked?.up) return 'down';
+  if (asked.paused) return 'paused';
+  return canTalk(frame, question.client, asked.id) ? 'silent' : 'apart';
+}
+
+function canTalk({ groups, cuts }: Frame, a: string, b: string): boolean {
+  const [here, there] = [a, b].map((name) => groups?.find((group) => group.includes(name)));
+  const isCut = cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+  return (!here || !there || here === there) && !isCut;
+}
+
+/** The running servers that a server or client reaches in both directions. A server reaches itself. */
+export const reachedBy = (frame: Frame, name: string): readonly string[] =>
+  frame.servers.filter(({ id, up, paused }) => up && !paused && canTalk(frame, name, id)).map(({ id }) => id);
+
+export const hasMajority = (frame: Frame, server: string): boolean =>
+  canDecide(frame, reachedBy(frame, server), 'commit-majority');
+
+/** A reason in a few words. */
+export function reasonText(reason: Reason, way: Way, question: ReadQuestion): string {
+  const { server } = reason;
+  const { client, key } = question;
+  switch (reason.kind) {
+    case 'stale':
+      return staleText(server, reason.cause);
+    case 'alone':
+      if (way === 'lease') return `${server}’s lease still runs`;
+      return way === 'stale' ? `${server} reads its own copy` : `${server} asks nobody else`;
+    case 'lucky':
+      return `by luck: ${key} has not changed`;
+    case 'majority':
+      if (way === 'log') return 'a majority stored the read';
+      if (way === 'lease') return `no lease, so ${server} asks first`;
+      return reason.isRelayed ? `${server} asks its leader first` : `a majority confirms ${server}`;
+    case 'rule-off':
+      return 'a rule of Raft is off';
+    case 'election':
+      return `from ${server}, after an election`;
+    case 'detour':
+      return `${silenceText(reason.silence, question)}; ${server} answers`;
+    case 'busy':
+      return `${client} stays busy`;
+    case 'no-server':
+      return `${client} reaches no running server`;
+    case 'no-majority': {
+      const lacks = !reason.leads ? 'no leader: ' : way === 'lease' ? 'no lease: ' : '';
+      return `${lacks}${reachText(server, reason.reached)}`;
+    }
+    case 'no-leader':
+      return `${client} finds no leader that answers`;
+    case 'unheard':
+      return silenceText(reason.silence, question);
+  }
+}
+
+function staleText(server: string, cause: StaleCause | null): string {
+  if (cause?.kind === 'lease')
+    return cause.isClockBehind ? `${server}’s clock is behind` : `${server}’s lease lasts too long`;
+  if (cause?.kind === 'replaced')
+    return `${server} does not know ${cause.successor === null ? 'it was replaced' : `that ${cause.successor} leads`}`;
+  return `${server} has only the old value`;
+}
+
+function silenceText(silence: Silence, { client, server }: ReadQuestion): string {
+  if (silence === 'apart') return `${client} cannot reach ${server}`;
+  return `${server} ${silence === 'refuses' ? 'does not lead' : `is ${silence}`}`;
+}
+
+/** More names than this are counted. */
+const MOST_NAMED = 2;
+
+export function reachText(server: string, reached: readonly string[]): string {
+  if (reached.length === 0) return `${server} reaches nobody`;
+  return `${server} reaches only ${reached.length > MOST_NAMED ? `${reached.length} others` : list(reached)}`;
+}

@@ -1,0 +1,52 @@
+// Asks one question in five copies of the present moment, one for each way to read.
+
+import { isRefusal, type Session } from '../../engine/engine.ts';
+import { comparisonOf, type ReadRow, whyNoWays } from '../../explain/five-reads.ts';
+import { type ReadQuestion, reasonOf } from '../../explain/read-reasons.ts';
+import { WAYS, type Way } from '../../explain/ways-to-read.ts';
+import type { Frame } from '../../generated/engine.ts';
+import { askers, keysOf, questionAt, readLines } from '../../scenario/read-question.ts';
+import type { FiveReads, StagePanels } from '../../state/stage-panels.ts';
+
+/** The five answers to a question at the playhead. The session does not change. */
+export function askFiveWays(
+  session: Session,
+  wish: StagePanels['wish'],
+): Omit<FiveReads, 'played' | 'readCase' | 'canReturn'> {
+  const frame = session.frame(1, 0);
+  const question = questionAt(frame, wish);
+  const asked = { atUs: frame.atUs, question, clients: askers(frame), keys: keysOf(frame) };
+  const none = (text: string) => ({ ...asked, rows: [], comparison: { text, aside: null } });
+  const why = whyNoWays(frame, session.text()) ?? frame.limit;
+  if (why !== null) return none(why);
+  try {
+    // The copy finds the moment in the history once for all five.
+    const rows = inCopy(session, (moment) => WAYS.map((way) => ask(moment, frame, question, way)));
+    return { ...asked, rows, comparison: comparisonOf(rows, question) };
+  } catch (thrown) {
+    if (!isRefusal(thrown)) throw thrown;
+    return none(thrown.message);
+  }
+}
+
+function ask(moment: Session, frame: Frame, question: ReadQuestion, way: Way): ReadRow {
+  const lines = readLines(frame, question, way);
+  const read = moment.tryRead(lines);
+  const frameAt = (atUs: number) =>
+    inCopy(moment, (copy) => {
+      copy.branchWith(lines);
+      copy.seek(atUs);
+      return copy.frame(1, 0, true);
+    });
+  return { way, lines, read, reason: reasonOf({ way, read, question, frame, frameAt }) };
+}
+
+/** Does something with a copy of the present moment, and frees the copy. */
+export function inCopy<Result>(session: Session, use: (copy: Session) => Result): Result {
+  const copy = session.copy();
+  try {
+    return use(copy);
+  } finally {
+    copy.free();
+  }
+}
