@@ -31,7 +31,7 @@ export interface StaleAnswer {
 /** The cluster at the time of an answer. */
 export interface Standing {
   readonly servers: readonly Pick<ServerFrame, 'id' | 'up' | 'role' | 'term'>[];
-  readonly groups: Frame['groups'];
+  readonly groups: readonly (readonly string[])[] | null;
 }
 
 /** The cause of an old value that a server gave without asking the others. */
@@ -131,4 +131,4 @@ function causeSentence({ client, server, key, current, cause }: StaleAnswer): st
 }
 
 const replacement = (successor: string | null): string =>
-  successor === null ? 'it has been replaced' : `${successor} has replaced it as leader`;
+  successor === null ? 'it has been replaced' : `${successor} has replaced it`;

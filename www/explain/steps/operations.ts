@@ -1,10 +1,11 @@
 // Tells what clients want, how their writes become committed, and what they learn. The first write is told in more detail. Requests
 // that a client sends one after another are one step. After an incident, one request of a slow load is told, to show what has changed.
 
-import type { Event, Operation, TraceEvent } from '../../generated/engine.ts';
+import type { Event, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement } from '../claims.ts';
 import { clientName, list, serverName, verb } from '../format.ts';
 import { isRead, writtenValue } from '../operation.ts';
+import { type StaleCause, staleCause, staleSentence } from '../stale-answer.ts';
 import { inWords } from './cluster.ts';
 import type { Narration } from './narration.ts';
 
@@ -32,6 +33,8 @@ interface Request {
   isCommitted: boolean;
   /** The event with which the client learned that it is done. */
   doneSeq: number | null;
+  /** Why the answer to a read would be old, if its server gave it without asking the others. */
+  staleCause: StaleCause | null;
 }
 
 /** A write whose entry is in a leader's log and not committed yet. */
@@ -107,6 +110,7 @@ export class Operations {
       asked: [],
       isCommitted: false,
       doneSeq: null,
+      staleCause: null,
     };
     this.#requests.set(op, request);
     this.#last.set(client, request);
@@ -129,9 +133,19 @@ export class Operations {
       if (request) this.#asked(traceEvent, event, request, serverName(packet.to));
     } else if (packet.type === 'Response') {
       const request = this.#requests.get(packet.op);
-      if (request && !request.isRepetition) this.#story.watch(traceEvent.atUs, event);
+      if (!request || request.isRepetition) return;
+      this.#story.watch(traceEvent.atUs, event);
+      request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
     } else if (packet.type === 'Raft' && this.#isAboutOpenEntry(packet.message))
       this.#story.watch(traceEvent.atUs, event);
+  }
+
+  #staleCause(response: TraceEvent, server: string): StaleCause | null {
+    const query = this.#story.packetOf(response);
+    if (query?.type !== 'Query') return null;
+    const { servers, groups } = this.#story.cluster;
+    const standing = servers.map(({ name, isUp, role, term }) => ({ id: name, up: isUp, role, term }));
+    return staleCause(server, query.mode, { servers: standing, groups });
   }
 
   /** Whether a message carries or acknowledges the entry of a told write for the first time. */
@@ -366,30 +380,37 @@ export class Operations {
         text: `${client} stops waiting for an answer.`,
         aside: isRead(operation) ? null : `It cannot know whether ${entryName(operation)} will be written.`,
       };
-    if (isRead(operation))
-      return {
-        text: `${client} reads ${operation.key} and ${outcome.value === null ? 'finds no value' : `gets ${outcome.value}`}.`,
-        ...this.#aboutRead(request, outcome.tag),
-      };
+    if (isRead(operation)) return this.#aboutRead(request, outcome);
     return {
       text: `${client} has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${entryName(operation)} is written`}.`,
       aside: operation.type === 'LeaderWrite' ? 'It did not wait for a majority.' : null,
     };
   }
 
-  /** What is special about the result of a read. `tag` is the write whose value it returned. */
-  #aboutRead({ operation, confirmed, asked }: Request, tag: number | null): Omit<Statement, 'text'> {
+  /** The result of a read. `tag` is the write whose value it returned. */
+  #aboutRead(request: Request, { value, tag }: Extract<Outcome, { type: 'Ok' }>): Statement {
+    const { client, operation, confirmed, asked, staleCause: cause } = request;
+    const [{ key }, server = ''] = [operation, asked.at(-1)];
     const source = tag === null ? undefined : this.#requests.get(tag);
-    const names = asked.slice(-1);
     const mode = operation.type === 'Read' ? operation.mode : null;
-    const claims: Claim[] = [{ type: 'value', names, key: operation.key }];
-    if (mode === 'lease') claims.push({ type: 'lease', names });
+    const claims: Claim[] = [{ type: 'value', names: [server], key }];
+    if (mode === 'lease') claims.push({ type: 'lease', names: [server] });
     // It is old if its write was done before the confirmed one began, or if it knows of no write at all.
     const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
-    if (confirmed !== null && isOld)
-      return { aside: `That is stale: ${entryName(confirmed.operation)} was confirmed before.`, claims };
+    const current = confirmed && isOld ? writtenValue(confirmed.operation) : value;
+    if (confirmed && current !== value) {
+      const knowers = mentions(confirmed.client, ...confirmed.asked.slice(-1));
+      return {
+        ...staleSentence({ client, server, key, value, current, cause }),
+        claims: [...claims, knowers],
+      };
+    }
     const isAlone = mode !== null && mode !== 'read-index';
-    return { aside: isAlone ? `${list(names)} has answered without asking the others.` : null, claims };
+    return {
+      text: `${client} reads ${key} and ${value === null ? 'finds no value' : `gets ${value}`}.`,
+      aside: isAlone ? `${server} has answered without asking the others.` : null,
+      claims,
+    };
   }
 }
 

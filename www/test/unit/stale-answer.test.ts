@@ -34,15 +34,15 @@ test.each([
   ],
   [
     'leader-local-read',
-    'S1 answers 1, but x is already 2. S1 is cut off, and does not know that S4 has replaced it as leader.',
+    'S1 answers 1, but x is already 2. S1 is cut off, and does not know that S4 has replaced it.',
   ],
   [
     'lease-beyond-drift',
-    'S1 answers 1, but x is already 2. S1’s clock is behind, so it still trusts its lease after S2 has replaced it as leader.',
+    'S1 answers 1, but x is already 2. S1’s clock is behind, so it still trusts its lease after S2 has replaced it.',
   ],
   [
     'frozen-leader',
-    'S1 answers 1, but x is already 2. S1’s clock is behind, so it still trusts its lease after S3 has replaced it as leader.',
+    'S1 answers 1, but x is already 2. S1’s clock is behind, so it still trusts its lease after S3 has replaced it.',
   ],
 ])('%s: the stage says what was answered, and why', (name, sentence) => {
   expect(toldAbout(scenario(name))).toEqual([sentence]);

@@ -215,6 +215,10 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     /^(C\d) reads \S+ and (?:gets (\S+)|finds no value)\./,
     (frame, id, value) => client(frame, id)?.last?.value === (value ?? null),
   ],
+  [
+    /^S\d (?:answers (\S+)|finds no \S+), but /,
+    ({ clients }, value) => clients.some(({ last }) => last?.stale && last.value === (value ?? null)),
+  ],
   [/^(C\d) stops waiting for an answer\./, (frame, id) => client(frame, id)?.last?.outcome === 'unknown'],
   [/^(C\d) learns that it could not/, (frame, id) => client(frame, id)?.last?.outcome === 'failed'],
   [/^(.+) (?:crashed|lost power)\./, each(({ up }) => !up)],
@@ -325,7 +329,7 @@ const sidesWithMajority = (frame: Frame): number => majoritySides(frame).length;
 
 /** Reasons and consequences that leave no trace in the state. */
 const PASSING_ASIDES =
-  /lacks entries|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so alike|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^That is stale|^Any server may answer|voted no|no decision/;
+  /lacks entries|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so alike|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [
@@ -334,6 +338,11 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
   [/^(S\d) was the leader\./, each(({ up }) => !up)],
   [/^(S\d) votes for itself\./, each(({ id, up, votedFor }) => !up || votedFor === id)],
   [/^(S\d) has already voted/, each(({ votedFor }) => votedFor !== null)],
+  [
+    /^(S\d) .+ (S\d) has replaced it\./,
+    (frame, old = '', successor = '') => server(frame, successor).term > server(frame, old).term,
+  ],
+  [/^(S\d) is cut off from the leader (S\d)/, (frame, id = '', leader = '') => isBlocked(id, leader, frame)],
   [/^(.+) still believes? that/, each(({ role }) => role === 'leader')],
   [/^(?:No majority: )?a rule is off\./i, hasRuleOff],
   [
