@@ -4,10 +4,12 @@ import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { tookUs, verdictOf } from '../explain/five-reads.ts';
 import { answerOf, type ReadQuestion } from '../explain/read-reasons.ts';
 import type { ReadMessage, TriedRead } from '../generated/engine.ts';
-import { round } from './geometry.ts';
+import { type Point, round } from './geometry.ts';
 
 /** The heights of the lanes, each in the middle of a third. The drawing is 100 units wide and high, and is stretched to its place. */
 const [OTHERS, ASKED, CLIENT] = [17, 50, 83];
+/** Crosses that are closer than this would cover each other. */
+const NEAR = 8;
 
 /** The length of the axis that some reads share. It shows every answer, and that the reads without one wait much longer. */
 export function axisUs(reads: readonly TriedRead[]): number {
@@ -28,24 +30,39 @@ export function readCourse(
   const beganUs = read.beganUs ?? 0;
   const x = (us: number) => round((100 * (us - beganUs)) / lengthUs);
   const y = (name: string) => (name === client ? CLIENT : name === server ? ASKED : OTHERS);
-  const endOf = ({ from, to, arrivesUs, lost }: ReadMessage) =>
-    `${x(arrivesUs)} ${lost ? (y(from) + y(to)) / 2 : y(to)}`;
+  const endOf = ({ from, to, arrivesUs, lost }: ReadMessage): Point => ({
+    x: x(arrivesUs),
+    y: lost ? (y(from) + y(to)) / 2 : y(to),
+  });
+  const line = (message: ReadMessage) => {
+    const end = endOf(message);
+    return `M${x(message.sentUs)} ${y(message.from)}L${end.x} ${end.y}`;
+  };
   const shown = read.messages.filter(({ sentUs }) => sentUs - beganUs < lengthUs);
   const lines = (look: string, is: (message: ReadMessage) => boolean) =>
-    svg`<path class=${look} d=${shown
-      .filter(is)
-      .map((message) => `M${x(message.sentUs)} ${y(message.from)}L${endOf(message)}`)
-      .join('')} />`;
+    svg`<path class=${look} d=${shown.filter(is).map(line).join('')} />`;
   const answer = answerOf(read, client);
-  const losses = shown.filter(({ lost }) => lost).map((message) => `M${endOf(message)}h0`);
+  const losses = shown.filter(({ lost }) => lost).map(endOf);
   const isAnswered = verdictOf(read) !== 'unanswered';
-  return html`<svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-    <path class="lanes" d="M0 ${OTHERS}H100M0 ${ASKED}H100M0 ${CLIENT}H100" />
-    ${read.beganUs === null || isAnswered ? nothing : svg`<path class="waits" d="M0 ${CLIENT}H${Math.min(100, x(read.endedUs))}" />`}
-    ${lines('sent', (message) => !message.lost && message !== answer)}
-    ${lines('lost', ({ lost }) => lost)}
-    <path class="losses" d=${losses.join('')} />
-    ${lines('answer', (message) => message === answer)}
-    ${isAnswered ? svg`<path class="end" d="M${x(read.endedUs)} ${CLIENT}h0" />` : nothing}
+  return html`<svg aria-hidden="true">
+    <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+      <path class="lanes" d="M0 ${OTHERS}H100M0 ${ASKED}H100M0 ${CLIENT}H100" />
+      ${read.beganUs === null || isAnswered ? nothing : svg`<path class="waits" d="M0 ${CLIENT}H${Math.min(100, x(read.endedUs))}" />`}
+      ${lines('sent', (message) => !message.lost && message !== answer)}
+      ${lines('lost', ({ lost }) => lost)}
+      ${lines('answer', (message) => message === answer)}
+      ${isAnswered ? svg`<path class="end" d="M${x(read.endedUs)} ${CLIENT}h0" />` : nothing}
+    </svg>
+    ${crosses(losses)}
   </svg>`;
+}
+
+/** One cross for the lost messages that end near each other. It stands outside of the stretched drawing, so it keeps its shape. */
+function crosses(places: readonly Point[]): TemplateResult[] {
+  const shown: Point[] = [];
+  for (const place of places)
+    if (!shown.some(({ x, y }) => y === place.y && Math.abs(x - place.x) < NEAR)) shown.push(place);
+  return shown.map(
+    ({ x, y }) => svg`<svg x="${x}%" y="${y}%"><path class="loss" d="M-4 -4L4 4M4 -4L-4 4" /></svg>`,
+  );
 }

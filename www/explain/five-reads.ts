@@ -44,13 +44,14 @@ export const roughly = (us: number): string => duration(us < 10_000 ? us : Math.
 
 const valueIn = ({ outcome }: TriedRead): string | null => (outcome?.type === 'Ok' ? outcome.value : null);
 
-/** What the client got: `10, after 27 ms`. */
+/** What the client got: `x is 10, after 27 ms`. */
 export function answerText({ way, read }: ReadRow, { key }: ReadQuestion): string {
   if (read.beganUs === null) return 'not asked';
   if (read.outcome?.type === 'Failed') return 'refused';
-  if (verdictOf(read) !== 'unanswered')
-    return `${valueIn(read) ?? `no ${key}`}, after ${roughly(tookUs(read))}`;
-  return way === 'read-index' || way === 'log' ? 'waits, never stale' : 'waits';
+  if (verdictOf(read) === 'unanswered')
+    return way === 'read-index' || way === 'log' ? 'waits, never stale' : 'waits';
+  const value = valueIn(read);
+  return `${value === null ? `no ${key}` : `${key} is ${value}`}, after ${roughly(tookUs(read))}`;
 }
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'all five'];
@@ -91,7 +92,7 @@ export function comparisonOf(rows: readonly ReadRow[], question: ReadQuestion): 
   if (others.length === 0) return { text, aside };
   const wait = others.every(({ reason }) => reason.kind === 'no-majority');
   const rest = wait
-    ? `${NUMBERS[others.length]} ${others.length > 1 ? 'ways wait' : 'way waits'} for a majority instead`
+    ? `${NUMBERS[others.length]} ${others.length > 1 ? 'ways wait' : 'way waits'} for a majority`
     : tally(others, question.key);
   return { text, aside: `${aside} ${capitalized(rest)}.` };
 }

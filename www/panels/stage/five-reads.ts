@@ -12,7 +12,6 @@ import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import type { PageProps } from '../card.ts';
-import { choiceButton } from './choice.ts';
 
 export function fiveReadsPanel(props: PageProps): TemplateResult {
   const reads = props.state.stagePanels.fiveReads;
@@ -53,13 +52,18 @@ function heading({ question, clients, keys }: FiveReads, { viewModel, dispatch }
     ${list('key', 'Key', keys)}<span class="if-wide"> in five ways</span></h2>`;
 }
 
+/** The way to the prepared cases, and back. */
 function cases({ readCase, canReturn }: FiveReads, { state, dispatch }: PageProps): TemplateResult {
-  const button = (words: string, name: string | null) =>
-    choiceButton(words, name === readCase, () => dispatch({ type: 'readCaseChosen', name }));
+  const option = (words: string, name: string | null) =>
+    html`<option value=${name ?? ''} .selected=${live(name === readCase)}>${words}</option>`;
+  const choose = ({ target }: Event) =>
+    dispatch({ type: 'readCaseChosen', name: (target as HTMLSelectElement).value || null });
   const openTable = () => dispatch({ type: 'viewChosen', view: 'reads' });
-  return html`<div class="choices" role="group" aria-label="Case">
-    ${readCase === null || canReturn ? button('Your run', null) : nothing}
-    ${READ_CASES.map(({ name }) => button(name, name))}
+  return html`<div class="read-tools">
+    <select class="choice ${readCase === null ? '' : 'chosen'}" aria-label="Case" @change=${choose}>
+      ${readCase === null ? option('More cases', null) : canReturn ? option('Back to your run', null) : nothing}
+      ${READ_CASES.map(({ name }) => option(name, name))}
+    </select>
     ${state.chrome === 'all' ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}
   </div>`;
 }

@@ -19,13 +19,13 @@ async function openPanel(page: Page, name: string) {
 
 test('a case of Compare reads is played, shared and left again @main', async ({ page, context }) => {
   const panel = await openPanel(page, 'Compare reads');
-  await expect(panel.getByRole('button', { name: / 10, after \d+ ms / })).toHaveCount(5);
-  await button(page, 'Leader cut off').click();
+  await expect(panel.getByRole('button', { name: / x is 10, after \d+ ms / })).toHaveCount(5);
+  await panel.getByRole('combobox', { name: 'Case' }).selectOption('Leader cut off');
   await expect(page.locator('.stage-text')).toContainText(
-    'S1 answers 1, but x is already 2. S1 is cut off, and does not know that S4 has replaced it as leader.',
+    'S1 answers 1, but x is already 2. S1 is cut off, and does not know that S4 has replaced it.',
   );
   expect([...(await accessibilityProblems(page)), ...(await smallTexts(page))]).toEqual([]);
-  const stale = /^Leader alone .* stale: 1, after 21 ms S1 does not know that S4 leads$/;
+  const stale = /^Leader alone .* stale: x is 1, after 21 ms S1 does not know that S4 leads$/;
   await button(page, stale).press('Enter');
   await expect(button(page, stale)).toHaveAttribute('aria-pressed', 'true');
   await expect(page).toHaveURL(/C1\+get\+x\+leader-local\+via\+S1\/.*panel=reads\/ask=C1\.S1\.x/);
@@ -37,8 +37,8 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await embedded.goto(/src="(.*?)"/.exec(await frame.inputValue())?.[1]?.replaceAll('&amp;', '&') ?? '');
   await expect(button(embedded, stale)).toBeVisible();
   await page.keyboard.press('Escape');
-  await button(page, 'Your run').click();
-  await expect(panel.getByRole('button', { name: / 10, after \d+ ms / })).toHaveCount(5);
+  await panel.getByRole('combobox', { name: 'Case' }).selectOption('Back to your run');
+  await expect(panel.getByRole('button', { name: / x is 10, after \d+ ms / })).toHaveCount(5);
   await button(page, 'Table of many reads').click();
   await expect(page.getByText('No client reads in this scenario.')).toBeVisible();
 });
