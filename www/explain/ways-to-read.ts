@@ -24,5 +24,5 @@ export const WAYS_TO_READ: Readonly<Record<Way, WayToRead>> = {
 /** The ways, those with the weakest guarantee first. */
 export const WAYS = Object.keys(WAYS_TO_READ) as readonly Way[];
 
-/** The name of a way that the engine gives as a word. */
+/** The name of a way that the engine gives as a word. Any other word stays as it is. */
 export const wayName = (word: string): string => WAYS_TO_READ[word as Way]?.name ?? word;

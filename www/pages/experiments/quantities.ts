@@ -1,5 +1,7 @@
 // Numbers of an experiment, as text for the reader, and the varied values of a scenario as numbers.
 
+import { wayName } from '../../explain/ways-to-read.ts';
+
 /** What a measured value counts. Times are in µs, shares in percent. */
 export type Unit = 'us' | 'count' | 'bytes' | 'per-second' | 'share';
 
@@ -42,7 +44,9 @@ export function wholePercent(part: number, whole: number): string {
 export function shownValue(value: string): string {
   const [, from, fromUnit, to, toUnit] = /^([\d.]+)([a-z%]*)\.\.([\d.]+)([a-z%]*)$/.exec(value) ?? [];
   if (from !== undefined && fromUnit === toUnit) return `${from}–${to} ${toUnit}`.trim();
-  return value.replaceAll('..', '–').replace(/(\d)(us|ms|s|min|%)(?![a-z])/g, '$1 $2');
+  return wayName(value)
+    .replaceAll('..', '–')
+    .replace(/(\d)(us|ms|s|min|%)(?![a-z])/g, '$1 $2');
 }
 
 /** A varied value as a number, if it is one: a time in µs, a percentage, or a plain number. A range has no single number. */

@@ -145,7 +145,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   await settled(page);
   const reads = page.getByRole('tab', { name: 'Reads', exact: true });
   if ((await reads.count()) > 0) await reads.click();
-  await expect(page.getByRole('row', { name: /^read-index/ })).toContainText('11.1');
+  await expect(page.getByRole('row', { name: /^ReadIndex/ })).toContainText('11.1');
   yield 'read modes';
   await page.getByRole('button', { name: '82 stale: list them' }).click();
   await page.getByRole('slider', { name: 'Answered within' }).focus();

@@ -210,7 +210,7 @@ test('quantities have the digits that matter', () => {
   expect(['150ms..300ms', '10ms', 'read-index', '0.5%'].map(shownValue)).toEqual([
     '150–300 ms',
     '10 ms',
-    'read-index',
+    'ReadIndex',
     '0.5 %',
   ]);
   expect(['10ms', '2s', '5', '5ms..10ms', 'lease'].map(numberOf)).toEqual([10_000, 2_000_000, 5, null, null]);
