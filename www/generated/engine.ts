@@ -1036,6 +1036,8 @@ votes: Array<string>,
 leader: string | null,
 /** `commitIndex`. */
 commitIndex: Index,
+/** Only while it is down: the last entry of its log that it knew to be committed when it stopped. */
+committedAtStop?: number,
 /** `lastApplied`. */
 lastApplied: Index,
 /** The index of the last entry in its log; 0 for an empty log. */
@@ -1056,6 +1058,8 @@ progress: Array<ProgressFrame>,
 configuration: ConfigurationFrame,
 /** The server to which a leader is transferring leadership. */
 transfer: string | null,
+/** Only for a leader that holds a lease: how many percent of it are left by its own clock, from 1 to 100. */
+leaseLeft?: number,
 /** The snapshot that has replaced the start of its log. */
 snapshot: SnapshotFrame | null,
 /** The number of writes that are not durable. A write contains entries, or a term and a vote. */

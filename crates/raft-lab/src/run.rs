@@ -27,6 +27,9 @@ pub struct Run<O = Totals> {
 pub trait Observer {
     /// Gets the events of one step of the world. Some steps have none.
     fn observe(&mut self, moment: &[TraceEvent]);
+
+    /// Gets the world after these events, for what no event reports.
+    fn inspect(&mut self, _: &World) {}
 }
 
 impl Observer for () {
@@ -81,6 +84,7 @@ impl<O: Observer> Run<O> {
             self.moment.iter().for_each(|event| self.monitor.observe(event));
         }
         self.observer.observe(&self.moment);
+        self.observer.inspect(&self.world);
     }
 
     /// Makes a run that has not begun record the steps of its servers, like [`World::record_steps`].

@@ -128,3 +128,72 @@ fn a_frame_without_messages_still_counts_them_for_each_follower() {
     }
     assert!(all > 0, "no message carried entries");
 }
+
+#[test]
+fn a_lease_runs_out_by_the_leaders_own_clock() {
+    let text = "raft 1;servers 3;set stickiness on;set election-timeout 200ms..300ms;set drift-bound 0ppm\n\
+        set heartbeat 50ms;set latency 1ms;set fsync 0ms\n@210ms timeout S1\n@1s partition S1 | S2 S3\n\
+        @1400ms clock-jump S1 -1s\n@3s end";
+    let mut session = run_to(text, ms(3_000));
+    let leader = {
+        session.seek(ms(999));
+        frame(&session)
+            .servers
+            .iter()
+            .position(|s| s.lease_left.is_some())
+    };
+    assert_eq!(leader, Some(0));
+    let mut left_at = |at| {
+        session.seek(ms(at));
+        frame(&session).servers[0].lease_left
+    };
+    let at_split = left_at(1_005).expect("a lease");
+    assert!(at_split > 70, "{at_split}");
+    assert_eq!(left_at(1_105), Some(at_split - 50));
+    assert_eq!(left_at(1_399), None);
+    assert_eq!(left_at(1_401), Some(100));
+    assert_eq!(left_at(2_300), None);
+}
+
+#[test]
+fn without_stickiness_there_is_no_lease() {
+    let frame = frame(&run_to(CHANGING, ms(400)));
+    assert!(frame.servers.iter().all(|s| s.lease_left.is_none()));
+}
+
+#[test]
+fn a_server_that_is_down_shows_what_it_knew_to_be_committed() {
+    let text = "raft 1;servers 3\n@0ms timeout S1\n@100ms C1 put x=1\n@200ms partition S1 C1 | S2 S3\n\
+        @210ms C1 put x=2\n@250ms crash S1\n@300ms restart S1\n@310ms crash S1\n@1s end";
+    let known_at = |at| {
+        let server = frame(&run_to(text, ms(at))).servers.remove(0);
+        (server.last_index, server.committed_at_stop)
+    };
+    assert_eq!(known_at(249), (Index(3), None));
+    assert_eq!(known_at(260), (Index(3), Some(Index(2))));
+    assert_eq!(known_at(320), (Index(3), Some(Index(0))));
+}
+
+#[test]
+fn a_replaced_entry_that_a_power_failure_brings_back_is_not_committed() {
+    let text = "raft 1;servers 3;set latency 1ms\n@0ms timeout S1\n@100ms partition S1 C1 | S2 S3\n\
+        @110ms C1 put x=1 via S1\n@120ms timeout S2\n@300ms set disk S1 lies\n@310ms heal\n@450ms power-off S1\n@1s end";
+    let server = |at| frame(&run_to(text, ms(at))).servers.remove(0);
+    let (before, after) = (server(449), server(451));
+    assert!(before.commit_index >= Index(2) && before.log[1].text == "no-op");
+    assert_eq!(
+        (&*after.log[1].text, after.committed_at_stop),
+        ("x=1", Some(Index(1)))
+    );
+}
+
+#[test]
+fn a_stale_read_involves_the_client_that_read_and_not_the_one_that_wrote() {
+    let session = run_to(
+        include_str!("../../../scenarios/clock-jump-lease.raft"),
+        ms(1_600),
+    );
+    let context = session.violation_context(session.violations()[0].seq);
+    assert_eq!(context.names, ["S1", "C1"]);
+    assert_eq!(context.ops.len(), 2);
+}

@@ -3,7 +3,7 @@
 
 use crate::rounds::Round;
 use crate::types::number;
-use crate::{Body, Index, NodeId, Output, Raft, Role, Rule, Term};
+use crate::{Body, Duration, Index, Instant, NodeId, Output, Raft, Role, Rule, Term};
 use alloc::vec::Vec;
 
 number! {
@@ -195,10 +195,18 @@ impl Raft {
 
     /// Whether a majority confirmed this leader so recently that none of those servers can have voted for another candidate since.
     fn has_lease(&self) -> bool {
+        self.lease()
+            .is_some_and(|(start, length)| self.now.since(start) < length)
+    }
+
+    /// The start and the length of this leader's latest lease, on its own clock (thesis 6.4.1). The lease may have run out since.
+    #[must_use]
+    pub fn lease(&self) -> Option<(Instant, Duration)> {
         let rounds = &self.rounds;
-        rounds.confirmed > rounds.no_lease_through
+        let is_granted = self.role == Role::Leader
+            && rounds.confirmed > rounds.no_lease_through
             && !rounds.lease_lost
-            && self.config.stickiness
-            && self.now.since(rounds.confirmed_started_at) < self.lease_duration()
+            && self.config.stickiness;
+        is_granted.then(|| (rounds.confirmed_started_at, self.lease_duration()))
     }
 }

@@ -53,6 +53,11 @@ impl Clock {
         self.world_duration(shown.since(self.read(now)))
     }
 
+    /// The simulated time at which this clock shows `shown`, but none before its last jump or change of drift.
+    pub(crate) fn time_of(&self, shown: Instant) -> WorldTime {
+        self.since + self.until(self.since, shown)
+    }
+
     /// The clock's current reading.
     pub(crate) fn read(&self, now: WorldTime) -> Instant {
         let passed = now - self.since;

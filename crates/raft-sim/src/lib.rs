@@ -34,4 +34,5 @@ pub use packet_size::{HEADER, bytes_of};
 pub use random::{
     BrokenAssumption, ScenarioRng, random_scenario, random_scenario_without, scenario_breaking,
 };
+pub use server::Lease;
 pub use world::World;

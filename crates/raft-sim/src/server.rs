@@ -5,6 +5,7 @@ mod faults;
 mod forwarding;
 mod halt;
 mod hosted;
+mod lease;
 mod letters;
 mod outputs;
 mod own;
@@ -14,6 +15,8 @@ mod state_machine;
 mod storage;
 mod two_phase;
 mod work;
+
+pub use lease::Lease;
 
 use crate::alarms::Alarms;
 use crate::clock::Clock;

@@ -47,7 +47,7 @@ test('a stale read is highlighted together with the write that it missed', () =>
   const violation = violationAt(session.frame(1, 0));
   const context = session.violationContext(violation?.seq ?? 0);
   const highlight = highlightOf(context, new TraceReader(session));
-  expect([...highlight.names]).toEqual(['C1', 'C2']);
+  expect([...highlight.names]).toEqual(['C2']); // the client that wrote has done nothing wrong
   expect(highlight.ops.has(highlight.stale ?? -1)).toBe(true);
   expect(highlight.places.map(({ name }) => name)).toEqual(['C1', 'C1', 'C2']);
   expect(highlight.places.at(-1)).toMatchObject({ seq: violation?.seq, atUs: violation?.atUs });

@@ -3,6 +3,7 @@
 use crate::run::{Observer, Run};
 use crate::view::Timeline;
 use raft_scenario::Timed;
+use raft_sim::World;
 use raft_trace::{ClusterState, Seq, TraceEvent};
 
 /// A run between two moments, with the index of its trace for diagrams. Clones are cheap, so a history keeps some of them as checkpoints, from
@@ -12,6 +13,10 @@ pub(crate) type Simulation = Run<Timeline>;
 impl Observer for Timeline {
     fn observe(&mut self, moment: &[TraceEvent]) {
         moment.iter().for_each(|event| self.push(event));
+    }
+
+    fn inspect(&mut self, world: &World) {
+        self.leases.inspect(world);
     }
 }
 

@@ -172,7 +172,7 @@ pub struct ViolationFrame {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct ViolationContext {
-    /// The servers, and the clients of the operations.
+    /// The servers, and the clients of the operations. Of a stale read, only the client that read.
     pub names: Vec<String>,
     /// The log entries.
     pub entries: Vec<EntryFrame>,

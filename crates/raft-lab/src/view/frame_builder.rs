@@ -9,7 +9,7 @@ use super::frame::{
 use super::labels;
 use super::source::View;
 use crate::expected::is_true;
-use raft_core::{Configuration, Duration, Entry, Index, NodeId, Payload, Term};
+use raft_core::{Configuration, Duration, Entry, Index, NodeId, Payload, Role, Term};
 use raft_scenario::{Command, ParseError, Scenario};
 use raft_trace::linearizability::Verdict;
 use raft_trace::{
@@ -100,6 +100,8 @@ impl<'a> View<'a> {
         let frame = |s: &'a ServerState| {
             let mut frame = ServerFrame {
                 clock_ahead_us: self.clock_ahead(s.id),
+                committed_at_stop: self.committed_at_stop(s),
+                lease_left: self.lease_left(s),
                 ..server(s, log_from, log_count)
             };
             let members = last.take().filter(|(known, _)| **known == s.configuration);
@@ -123,6 +125,15 @@ impl<'a> View<'a> {
             }
         }
         servers
+    }
+
+    fn committed_at_stop(&self, server: &ServerState) -> Option<Index> {
+        (!server.up).then(|| self.timeline.stops.committed(server.id, self.seq))?
+    }
+
+    fn lease_left(&self, server: &ServerState) -> Option<u32> {
+        let lease = (server.role == Role::Leader).then(|| self.timeline.leases.at(server.id, self.seq))??;
+        Some(lease.percent_left(self.at)).filter(|left| *left > 0)
     }
 
     /// The messages that were lost shortly before the playhead.
@@ -185,6 +196,7 @@ fn server(server: &ServerState, log_from: Index, log_count: u32) -> ServerFrame 
         votes: names(server.votes.keys()),
         leader: server.leader.map(|id| id.to_string()),
         commit_index: server.commit_index,
+        committed_at_stop: None,
         last_applied: server.last_applied,
         last_index: server.log.last_index(),
         synced_index: server.synced_index(),
@@ -195,6 +207,7 @@ fn server(server: &ServerState, log_from: Index, log_count: u32) -> ServerFrame 
         progress: server.progress.iter().map(progress).collect(),
         configuration: Arc::default(),
         transfer: server.transfer.map(|id| id.to_string()),
+        lease_left: None,
         snapshot: (server.log.base().0 > Index(0)).then(|| SnapshotFrame {
             last_index: server.log.base().0,
             last_term: server.log.base().1,

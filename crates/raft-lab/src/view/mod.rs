@@ -1,18 +1,20 @@
 //! What the page and the terminal show of a run.
 //!
-//! The trace is the single source. [`Timeline`] indexes it event by event. [`View`] combines the index with a position in the trace and
+//! The trace is the source of everything but leases. [`Timeline`] indexes it event by event. [`View`] combines the index with a position in the trace and
 //! computes the plain data in [`frame`]. [`TextDiagram`] draws a trace for the terminal.
 
 mod arrows;
 pub mod frame;
 mod frame_builder;
 mod labels;
+mod leases;
 mod operations;
 mod orders;
 mod refusals;
 mod server_faults;
 mod settings;
 mod source;
+mod stops;
 mod text_diagram;
 mod timeline;
 mod violation_context;

@@ -3,8 +3,10 @@
 
 use super::arrows::Arrows;
 use super::frame::{MarkKind, Outage};
+use super::leases::Leases;
 use super::operations::{Op, Operations};
 use super::server_faults::ServerFault;
+use super::stops::Stops;
 use raft_core::{Index, NodeId, Note, Role, SharedVec, Term, Timer, Write, WriteId};
 use raft_scenario::limits;
 use raft_trace::{Endpoint, Event, OpId, Seq, TraceEvent, WorldTime};
@@ -25,6 +27,8 @@ pub(crate) struct Timeline {
     /// Clock jumps: the server, and the size of the jump in µs.
     clock_jumps: Vec<(Seq, NodeId, i64)>,
     partitions: Vec<Partition>,
+    pub(crate) leases: Leases,
+    pub(super) stops: Stops,
 }
 
 /// The partition and the cut links from one time until the next change.
@@ -85,6 +89,8 @@ impl Timeline {
     pub(crate) fn push(&mut self, event: &TraceEvent) {
         let (seq, at) = (event.seq, event.at);
         self.arrows.push(event);
+        self.leases.push(&event.event);
+        self.stops.push(event);
         match &event.event {
             Event::Began { servers, clients, .. } => self.begin(at, *servers, *clients),
             Event::ClientsAdded { clients } => {
@@ -341,6 +347,7 @@ impl Timeline {
             + self.commits.len() * size_of::<Commit>() as u64
             + self.ops.all.len() * (size_of::<Op>() + size_of::<OpId>()) as u64
             + self.arrows.heap_bytes()
+            + self.leases.heap_bytes()
     }
 }
 

@@ -296,7 +296,11 @@ impl ContextBuilder {
         self.ops.retain(|op| op.0 < OpId::BEFORE_RUN);
         sort_and_dedup(&mut self.servers, |server| server.0);
         let servers = self.servers.iter().map(ToString::to_string);
-        let clients = self.ops.iter().map(|op| view.timeline.op(*op).client.to_string());
+        let harmed = self
+            .ops
+            .iter()
+            .filter(|op| self.stale.is_none_or(|stale| stale == **op));
+        let clients = harmed.map(|op| view.timeline.op(*op).client.to_string());
         let entries = self.entries.iter().map(|&(server, index)| EntryFrame {
             server: server.to_string(),
             index,

@@ -38,6 +38,10 @@ pub struct ServerFrame {
     pub leader: Option<String>,
     /// `commitIndex`.
     pub commit_index: Index,
+    /// Only while it is down: the last entry of its log that it knew to be committed when it stopped.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub committed_at_stop: Option<Index>,
     /// `lastApplied`.
     pub last_applied: Index,
     /// The index of the last entry in its log; 0 for an empty log.
@@ -58,6 +62,10 @@ pub struct ServerFrame {
     pub configuration: Arc<ConfigurationFrame>,
     /// The server to which a leader is transferring leadership.
     pub transfer: Option<String>,
+    /// Only for a leader that holds a lease: how many percent of it are left by its own clock, from 1 to 100.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub lease_left: Option<u32>,
     /// The snapshot that has replaced the start of its log.
     pub snapshot: Option<SnapshotFrame>,
     /// The number of writes that are not durable. A write contains entries, or a term and a vote.
