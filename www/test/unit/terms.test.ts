@@ -95,14 +95,14 @@ for (const theme of ['light', 'dark'] as const) {
       }
   });
 
-  test(`consecutive terms are distinguishable on a ${theme} page with any colour vision`, () => {
+  test(`terms that are at most three apart are distinguishable on a ${theme} page with any colour vision`, () => {
     for (const [vision, matrix] of Object.entries(VISIONS)) {
-      for (const i of terms) {
-        const [here, next] = [i, (i + 1) % TERM_COLOURS].map((n) =>
-          simulate(matrix, colour(`term-${n}`, theme)),
-        );
-        expect(distance(here as Rgb, next as Rgb), `${i} and the next, ${vision}`).toBeGreaterThan(0.1);
-      }
+      const seen = (n: number) => simulate(matrix, colour(`term-${n % TERM_COLOURS}`, theme));
+      for (const i of terms)
+        for (const apart of [1, 2, 3])
+          expect(distance(seen(i), seen(i + apart)), `${i} and ${i + apart}, ${vision}`).toBeGreaterThan(
+            apart === 1 ? 0.1 : 0.08,
+          );
     }
   });
 }
