@@ -4,6 +4,7 @@
 import { type Frame, type LaneSpan, type Lanes, ONE_BY_ONE, type ServerFrame } from '../generated/engine.ts';
 import { sitesOf } from './cluster/sites.ts';
 import { ROW_LENGTH } from './message-rows.ts';
+import type { Spotlight } from './spotlight.ts';
 import type { Name, SpaceTimeData, Ui } from './types.ts';
 
 /** How many of them are drawn because they matter, such as leaders. The others are examples of the rest. */
@@ -85,7 +86,8 @@ const summaryOf = (frame: Frame, ui: Ui, most: number): Frame => {
 };
 
 /** The servers at which the reader looks. */
-const namesInFocus = (frame: Frame, { selection, highlight, gesture, partitionChoice, site }: Ui): Name[] => {
+const namesInFocus = (frame: Frame, ui: Ui): Name[] => {
+  const { selection, highlight, gesture, partitionChoice, site, spotlight } = ui;
   const names: Name[] = [];
   if (selection?.type === 'server') names.push(selection.id);
   if (selection?.type === 'entry') names.push(selection.server);
@@ -96,14 +98,26 @@ const namesInFocus = (frame: Frame, { selection, highlight, gesture, partitionCh
   if (link) names.push(link.from, link.to);
   if (gesture?.type === 'timer') names.push(gesture.server);
   const chosen = partitionChoice ?? site ?? [];
-  return [...names, ...highlight.names, ...(chosen.length < MOST_CHOSEN ? chosen : [])];
+  return [
+    ...names,
+    ...subjectsOf(spotlight),
+    ...highlight.names,
+    ...(chosen.length < MOST_CHOSEN ? chosen : []),
+  ];
 };
+
+const subjectsOf = ({ names = [], removed = [], nextIndexOf = [], votesOf = [] }: Spotlight = {}): Name[] => [
+  ...votesOf,
+  ...removed.map(({ server }) => server),
+  ...nextIndexOf,
+  ...names,
+];
 
 /** Chooses the servers to draw: those in focus, leaders, candidates, and one for all others of each state. */
 const choose = (frame: Frame, focus: readonly Name[], most = ONE_BY_ONE): ServerFrame[] => {
   const newest = Math.max(...frame.servers.filter(({ up }) => up).map(({ term }) => term), 0);
   const weight = ({ id, up, role, term }: ServerFrame): number => {
-    if (focus.includes(id)) return 3;
+    if (focus.includes(id)) return up && role === 'leader' ? 4 : 3;
     if (!up || role === 'follower') return 0;
     return role === 'leader' ? 2 : term === newest ? 1 : 0;
   };

@@ -1,17 +1,13 @@
 // What a picture must show, so that the sentence beside it can be seen. A step of a story, a screen of a lesson and a panel each have one.
 
+import type { Thing } from '../explain/claims.ts';
 import type { LogCell } from '../generated/engine.ts';
-
-/** Whether a sentence is about this entry of a server's log. */
-export type Mark = (server: string, entry: Pick<LogCell, 'index' | 'text'>) => boolean;
+import type { Mark } from '../lessons/screen.ts';
 
 /** An entry that a server has just removed from its log. */
 export interface RemovedEntry extends Pick<LogCell, 'index' | 'term' | 'text'> {
   readonly server: string;
 }
-
-/** The things that the first story brings in one at a time. */
-export type Thing = 'clients' | 'logs' | 'timers' | 'terms';
 
 export interface Spotlight {
   /** These servers and clients stand out. If there are any, the others fade. */
@@ -31,3 +27,19 @@ export interface Spotlight {
   /** These things have not been named yet, so they are not drawn. All else keeps its place. */
   readonly unnamed?: readonly Thing[];
 }
+
+export const isNamed = (thing: Thing, spotlight: Spotlight | undefined): boolean =>
+  !spotlight?.unnamed?.includes(thing);
+
+/** The class of a part that stands out or fades; `undefined` if no part of its kind stands out. */
+export type Emphasis = 'marked' | 'faded' | undefined;
+
+export const emphasisOf = (name: string, { names = [] }: Spotlight = {}): Emphasis =>
+  names.length === 0 ? undefined : names.includes(name) ? 'marked' : 'faded';
+
+export const emphasisOfEntry = (server: string, cell: LogCell, { entries }: Spotlight = {}): Emphasis =>
+  entries && (entries(server, cell) ? 'marked' : 'faded');
+
+/** What the description of a part for screen readers ends with. */
+export const spokenEmphasis = (emphasis: Emphasis): string =>
+  emphasis === 'marked' ? ', in the spotlight' : '';

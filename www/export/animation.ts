@@ -3,8 +3,9 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import { clusterDiagram, layoutOf } from '../diagrams/cluster/cluster.ts';
-import { lossOf, message, progressOf } from '../diagrams/cluster/message.ts';
+import { lossOf, message } from '../diagrams/cluster/message.ts';
 import { pathOf } from '../diagrams/cluster/message-paths.ts';
+import { placedHalfWay, progressOf } from '../diagrams/cluster/message-places.ts';
 import { clamp, type Path, pointOnPath, round } from '../diagrams/geometry.ts';
 import { GLIDE_MS } from '../diagrams/glide.ts';
 import { summarizeBySide } from '../diagrams/large-clusters.ts';
@@ -169,9 +170,7 @@ export class Animation {
   #addPart(element: Element, scale: string, name?: Name): void {
     const classes = element.getAttribute('class')?.split(' ') ?? [];
     if (classes.includes('message')) return; // messages and timers are animated separately
-    const lines = svgLines(element, this.#renderer, ['timer', 'title']).map(
-      (line) => line.replace(/^( *<circle[^>]*) transform="rotate[^"]*"/, '$1'), // a candidate's dashed ring does not rotate in the animation
-    );
+    const lines = svgLines(element, this.#renderer, ['timer', 'title']);
     if (lines.length === 0) return;
     const layer = Math.max(
       0,
@@ -367,14 +366,7 @@ export class Animation {
   }
 
   #shapeId(m: MessageFrame, path: Path): string {
-    const halfWay = (m.sentUs + m.arrivesUs) / 2;
-    const drawing = message(
-      { ...m, heldUs: m.heldUs === null ? null : halfWay },
-      path,
-      halfWay,
-      { ...this.#ui, selection: null },
-      () => {},
-    );
+    const drawing = message(placedHalfWay(m, path, this.#ui), { ...this.#ui, selection: null }, () => {});
     const drawn = this.#renderer.draw(svg`<svg class="picture cluster">${drawing}</svg>`);
     const shape = [...(drawn.firstElementChild?.children ?? [])]
       .flatMap((child) => svgLines(child, this.#renderer, ['title', 'focus']))

@@ -383,7 +383,8 @@ var pictures = (function(exports) {
 		return lastFrame.summary;
 	};
 	/** The servers at which the reader looks. */
-	var namesInFocus = (frame, { selection, highlight, gesture, partitionChoice, site }) => {
+	var namesInFocus = (frame, ui) => {
+		const { selection, highlight, gesture, partitionChoice, site, spotlight } = ui;
 		const names = [];
 		if (selection?.type === "server") names.push(selection.id);
 		if (selection?.type === "entry") names.push(selection.server);
@@ -393,15 +394,22 @@ var pictures = (function(exports) {
 		const chosen = partitionChoice ?? site ?? [];
 		return [
 			...names,
+			...subjectsOf(spotlight),
 			...highlight.names,
 			...chosen.length < MOST_CHOSEN ? chosen : []
 		];
 	};
+	var subjectsOf = ({ names = [], removed = [], nextIndexOf = [], votesOf = [] } = {}) => [
+		...votesOf,
+		...removed.map(({ server }) => server),
+		...nextIndexOf,
+		...names
+	];
 	/** Chooses the servers to draw: those in focus, leaders, candidates, and one for all others of each state. */
 	var choose = (frame, focus, most = 9) => {
 		const newest = Math.max(...frame.servers.filter(({ up }) => up).map(({ term }) => term), 0);
 		const weight = ({ id, up, role, term }) => {
-			if (focus.includes(id)) return 3;
+			if (focus.includes(id)) return up && role === "leader" ? 4 : 3;
 			if (!up || role === "follower") return 0;
 			return role === "leader" ? 2 : term === newest ? 1 : 0;
 		};
@@ -1309,6 +1317,12 @@ var pictures = (function(exports) {
 	var sortedByLook = (looks) => [...looks].sort(([a], [b]) => a < b ? -1 : 1);
 	/** The selected server, if it is a leader. The diagrams then show what it knows about its followers. */
 	var selectedLeader = (frame, ui) => frame.servers.find((s) => s.up && s.role === "leader" && isSelected(ui.selection, s.id));
+	// www/diagrams/spotlight.ts
+	var isNamed = (thing, spotlight) => !spotlight?.unnamed?.includes(thing);
+	var emphasisOf = (name, { names = [] } = {}) => names.length === 0 ? void 0 : names.includes(name) ? "marked" : "faded";
+	var emphasisOfEntry = (server, cell, { entries } = {}) => entries && (entries(server, cell) ? "marked" : "faded");
+	/** What the description of a part for screen readers ends with. */
+	var spokenEmphasis = (emphasis) => emphasis === "marked" ? ", in the spotlight" : "";
 	/** The class that sets a term's colours. Term 0 is grey, because nothing happens in it. */
 	var termClass = (n) => n === 0 ? "term-none" : `term-${(n - 1) % 8}`;
 	/** The newest term in the cluster. It sets the colour of legends. */
@@ -1320,16 +1334,87 @@ var pictures = (function(exports) {
 	};
 	/** The class that sets a server's colour: the colour of its term. */
 	var serverColour = (server) => termClass(server.twoPhase ? 1 : server.term);
-	// www/explain/operation-result.ts
-	/** An operation with its result: `get x → 1`, `put x=1 ✓`, `del x ✗`. */
-	var operationResult = (op) => {
-		if (op.outcome === "waiting") return `${op.text} …`;
-		if (op.outcome === "failed") return `${op.text} ✗`;
-		if (op.outcome === "unknown") return `${op.text} ?`;
-		return op.text.startsWith("get") ? `${op.text} → ${op.value ?? "none"}` : `${op.text} ✓`;
-	};
-	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
-	var shortened = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
+	// www/diagrams/keep-clear.ts
+	/** The part of the line from `a` to `b` that is inside a box; `undefined` if there is none. */
+	function stretchIn(box, a, b) {
+		const [dx, dy] = [b.x - a.x || 1e-9, b.y - a.y || 1e-9];
+		const [x1, x2] = [(box.x - a.x) / dx, (box.x + box.width - a.x) / dx];
+		const [y1, y2] = [(box.y - a.y) / dy, (box.y + box.height - a.y) / dy];
+		const from = Math.max(0, Math.min(x1, x2), Math.min(y1, y2));
+		const to = Math.min(1, Math.max(x1, x2), Math.max(y1, y2));
+		return from < to ? [from, to] : void 0;
+	}
+	/** The parts of the line from `a` to `b` that are outside all boxes, in order. */
+	function freeStretches(a, b, boxes) {
+		const hidden = boxes.map((box) => stretchIn(box, a, b)).filter((one) => one !== void 0);
+		const free = [];
+		let reached = 0;
+		for (const [from, to] of hidden.sort(([one], [other]) => one - other)) {
+			if (from > reached) free.push([reached, from]);
+			reached = Math.max(reached, to);
+		}
+		return reached < 1 ? [...free, [reached, 1]] : free;
+	}
+	/** The path data of a line through these points, with a gap at each box. */
+	function lineWithGaps(points, boxes) {
+		const written = ({ x, y }) => `${round(x)} ${round(y)}`;
+		return points.slice(1).flatMap((b, i) => {
+			const a = points[i];
+			const at = (share) => written(interpolate(a, b, share));
+			return freeStretches(a, b, boxes).map(([from, to]) => `M${at(from)}L${at(to)}`);
+		}).join("");
+	}
+	/** How far a line can go from a point before it meets a box, up to `most`. `turn` is its direction in degrees. */
+	function freeLength(from, turn, most, boxes) {
+		const angle = turn * Math.PI / 180;
+		const to = {
+			x: from.x + most * Math.cos(angle),
+			y: from.y + most * Math.sin(angle)
+		};
+		return most * Math.min(1, ...boxes.map((box) => stretchIn(box, from, to)?.[0] ?? 1));
+	}
+	var boxAround = ({ x, y }, { width, height }) => ({
+		x: x - width / 2,
+		y: y - height / 2,
+		width,
+		height
+	});
+	/** The places that are tried: so far apart along a path, and so far beside it. */
+	var STEP = 3;
+	var ASIDE = [
+		0,
+		10,
+		-10,
+		20,
+		-20,
+		32,
+		-32,
+		46,
+		-46
+	];
+	/**
+	* The place nearest to the share `wanted` of a path at which a shape covers no box and stays inside the area; `undefined` if there is none.
+	* The other places are fixed, so that a moving shape waits calmly in front of a box.
+	*/
+	function freePlace(path, wanted, shape, boxes, area) {
+		const isFree = (at) => {
+			const box = boxAround(at, shape);
+			return box.x >= 0 && box.y >= 0 && box.x + box.width <= area.width && box.y + box.height <= area.height && !boxes.some((other) => overlap(box, other));
+		};
+		const best = pointOnPath(path, wanted);
+		if (isFree(best)) return best;
+		const steps = Math.ceil(Math.hypot(path.end.x - path.start.x, path.end.y - path.start.y) / STEP) || 1;
+		const places = Array.from({ length: steps + 1 }, (_, i) => i / steps).sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted)).map((share) => pointOnPath(path, share));
+		for (const aside of ASIDE) for (const { x, y, turn } of places) {
+			const angle = turn * Math.PI / 180;
+			const at = {
+				x: x - aside * Math.sin(angle),
+				y: y + aside * Math.cos(angle),
+				turn
+			};
+			if (isFree(at)) return at;
+		}
+	}
 	// www/diagrams/cluster/message-shapes.ts
 	var plain = {
 		entries: 1,
@@ -1553,7 +1638,7 @@ var pictures = (function(exports) {
 			case "InstallSnapshot": return request(square(7.5), LETTER_S);
 			case "Prepare": return request(hexagon(8.5), QUESTION_MARK);
 			case "Vote": return reply(hexagon(8), success);
-			case "Decision": return request(hexagon(8.5), success ? TICK : CROSS);
+			case "Decision": return request(hexagon(8.5), success ? TICK : CROSS$1);
 			case "Uncertain": return {
 				...request(circle(7), QUESTION_MARK),
 				solid: false
@@ -1576,7 +1661,7 @@ var pictures = (function(exports) {
 	var reply = (body, accepts) => ({
 		solid: false,
 		body,
-		signs: accepts === null ? [] : [[accepts ? TICK : CROSS, 0]]
+		signs: accepts === null ? [] : [[accepts ? TICK : CROSS$1, 0]]
 	});
 	var diamond = (r) => `m${-r} 0l${r} ${-r}l${r} ${r}l${-r} ${r}z`;
 	var circle = (r) => `m${-r} 0a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0z`;
@@ -1586,7 +1671,7 @@ var pictures = (function(exports) {
 	};
 	var square = (r) => `m${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}z`;
 	var TICK = "m-3 0.2l2.1 2.2l4.1 -4.8";
-	var CROSS = "m-2.5 -2.5l5 5m0 -5l-5 5";
+	var CROSS$1 = "m-2.5 -2.5l5 5m0 -5l-5 5";
 	var QUESTION_MARK = "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4";
 	var EXCLAMATION_MARK = "m0 -4.2v5m0 2.8v0.4";
 	var LETTER_S = "m2.4 -2.9c-1.5 -1.3 -5 -1 -5 0.8c0 2.3 5 1.6 5 3.9c0 1.9 -3.6 2 -5 0.6";
@@ -1611,71 +1696,50 @@ var pictures = (function(exports) {
 		return n < 10 ? [[digit(n), 0]] : [[digit(Math.floor(n / 10)), -2.7], [digit(n), 2.7]];
 	};
 	// www/diagrams/cluster/message.ts
-	/** How far from both ends a held message is drawn, as a share of its path. */
-	var HELD_MARGIN = .3;
 	/** The radius of the area that reacts to a click or touch. */
 	var HIT_RADIUS = 13;
-	/**
-	* The share of its path that a message has covered. A held message stays clear of both ends, where a server would hide
-	* it.
-	*/
-	var progressOf = ({ sentUs, arrivesUs, heldUs }, atUs) => {
-		const done = clamp(((heldUs ?? atUs) - sentUs) / Math.max(1, arrivesUs - sentUs), 0, 1);
-		return heldUs === null ? done : clamp(done, HELD_MARGIN, .7);
-	};
-	var message = (m, path, atUs, ui, dispatch) => {
-		const at = pointOnPath(path, progressOf(m, atUs));
-		const covered = Math.hypot(at.x - path.start.x, at.y - path.start.y);
+	var message = (placed, ui, dispatch) => {
+		const { message: m, at, words, tailLength } = placed;
 		const isSelected = ui.selection?.type === "message" && ui.selection.id === m.id;
 		const select = dispatching(dispatch, {
 			type: "messageSelected",
 			id: m.id,
 			seq: m.seq
 		});
-		const [tailLength, halfWidth] = m.kind === "Heartbeat" ? [16, 2] : [26, 3.2];
 		const description = describe(m, ui);
 		return b`<g class=${classes("message", messageColour(m), m.heldUs !== null && "held", isSelected && "selected")} role="button" tabindex="0"
       aria-label=${description} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    <path class="tail" d=${tail$1(Math.min(covered, tailLength), halfWidth)} transform="rotate(${round(at.turn)})" />
+    <path class="tail" d=${tail$1(tailLength, m.kind === "Heartbeat" ? 2 : 3.2)} transform="rotate(${round(at.turn)})" />
     <circle class="hit" r=${HIT_RADIUS} />
-    <circle class="focus" r="11" />
-    ${ui.isOnStage ? labelled(m) : glyph(m)}
+    ${words === "" ? b`<circle class="focus" r="12" />${glyph(m)}` : labelled(placed)}
     <title>${description}</title>
   </g>`;
 	};
-	/** A message with its content in words, for the stage. Small messages such as heartbeats have none. */
-	var labelled = (m) => {
-		const text = contentOf(m);
-		if (text === "") return glyph(m);
-		const width = Math.max(22, 8 + text.length * 6.6);
+	/** A message with its content in words. */
+	var labelled = ({ message: m, words, size: { width } }) => {
 		const isRequest = m.success === null;
-		return b`<rect class=${classes("glyph", !isRequest && "answer")} x=${-width / 2} y="-9" width=${width} height="18" rx="9" />
-    <text class=${classes("content", isRequest && "on-solid", m.success === false && "no")} y="4">${text}</text>
-    ${m.heldUs === null ? A : b`<path class="held-mark" d="M0 0${HELD_MARK}" />`}`;
-	};
-	var LONGEST_CONTENT = 16;
-	var contentOf = ({ kind, success, text }) => {
-		switch (kind) {
-			case "RequestVote":
-			case "PreVote": return "vote?";
-			case "RequestVoteReply":
-			case "PreVoteReply": return success ? "yes" : "no";
-			case "AppendEntries":
-				if (/^S\d+( |$)/.test(text)) return text.includes("→") ? "joint" : "members";
-				return shortened(text, LONGEST_CONTENT);
-			case "Request":
-			case "Query": return shortened(text.replace(/^put /, "").replace(/^(get \S+) .*/, "$1"), LONGEST_CONTENT);
-			default: return success === false ? "no" : "";
-		}
+		return b`<rect class="focus" x=${-width / 2 - 3} y="-12" width=${width + 6} height="24" rx="12" />
+    <rect class=${classes("glyph", !isRequest && "answer")} x=${-width / 2} y="-9" width=${width} height="18" rx="9" />
+    <text class=${classes("content", isRequest && "on-solid", m.success === false && "no")} y="4">${words}</text>
+    ${m.heldUs === null ? A : b`<path class="held-mark" d="M${-width / 2 - 1} -10v20m${width + 2} -20v20" />`}`;
 	};
 	/** How long the cross of a lost message takes to fade, in µs of simulated time. */
 	var FADE_US = 3e4;
+	var CROSS = {
+		width: 11,
+		height: 11
+	};
 	/** The share of its path after which a message was lost. */
 	var lossOf = ({ onArrival }, { endsAtShore }) => onArrival || endsAtShore ? 1 : .5;
 	/** Draws a cross where a message was lost a moment ago. A trail leads from the sender to a cross at the shore. */
-	var lostMessage = (m, path, atUs, ui, dispatch) => {
-		const at = pointOnPath(path, lossOf(m, path));
-		const back = ({ x, y }) => `${round(x - at.x)} ${round(y - at.y)}`;
+	var lostMessage = (m, path, texts, { frame: { atUs }, layout, ui, dispatch }) => {
+		const share = lossOf(m, path);
+		const at = freePlace(path, share, CROSS, texts, layout.size) ?? pointOnPath(path, share);
+		const trail = () => lineWithGaps([...[
+			0,
+			.25,
+			.5
+		].map((t) => pointOnPath(path, t)), at], texts);
 		const opacity = clamp(1 - (atUs - m.lostUs) / FADE_US, 0, 1);
 		const select = dispatching(dispatch, {
 			type: "messageSelected",
@@ -1686,9 +1750,9 @@ var pictures = (function(exports) {
 		return b`<g class=${classes("message lost", messageColour(m), isSelected && "selected")} role="button" tabindex="-1"
       aria-label="${m.from} to ${m.to}, lost" opacity=${round(opacity)}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    ${path.endsAtShore ? b`<path class="trail" d="M0 0Q${back(path.control)} ${back(path.start)}" />` : b`<path class="tail" d=${tail$1(20, 2.5)} transform="rotate(${round(at.turn)})" />`}
+    ${path.endsAtShore ? b`<path class="trail" d=${trail()} transform="translate(${round(-at.x)} ${round(-at.y)})" />` : b`<path class="tail" d=${tail$1(freeLength(at, at.turn + 180, 20, texts), 2.5)} transform="rotate(${round(at.turn)})" />`}
     <circle class="hit" r=${HIT_RADIUS} />
-    <circle class="focus" r="11" />
+    <circle class="focus" r="12" />
     <path class="lost-mark" d="M-5 -5L5 5M5 -5L-5 5" />
   </g>`;
 	};
@@ -1761,6 +1825,16 @@ var pictures = (function(exports) {
       <text class="caption start" x=${round(at + halfWidth(item.shape) + 2)} y=${y}>${item.text}</text>`;
 		})}</g>`;
 	};
+	// www/explain/operation-result.ts
+	/** An operation with its result: `get x → 1`, `put x=1 ✓`, `del x ✗`. */
+	var operationResult = (op) => {
+		if (op.outcome === "waiting") return `${op.text} …`;
+		if (op.outcome === "failed") return `${op.text} ✗`;
+		if (op.outcome === "unknown") return `${op.text} ?`;
+		return op.text.startsWith("get") ? `${op.text} → ${op.value ?? "none"}` : `${op.text} ✓`;
+	};
+	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
+	var shortened = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
 	// www/diagrams/cluster/server-room.ts
 	var sizes = (largest, smallest, lines) => Array.from({ length: largest - smallest + 1 }, (_, i) => ({
 		r: largest - i,
@@ -1795,9 +1869,21 @@ var pictures = (function(exports) {
 			text: 88
 		}
 	];
+	function marginsOf({ lines, notes = 0 }) {
+		const margins = MARGINS[lines];
+		if (notes === 0) return margins;
+		const below = Math.max(margins.below, 9) + notes * 14;
+		return {
+			...margins,
+			below,
+			text: Math.max(margins.text, MARGINS[1].text)
+		};
+	}
+	/** How wide the text below a server may be. */
+	var textRoom = (look) => cellOf(look).width;
 	/** The size of a server with all that belongs to it, and how far below its top the centre of the circle is. */
-	function cellOf({ r, lines }) {
-		const { above, below, beside, text } = MARGINS[lines];
+	function cellOf(look) {
+		const [{ r }, { above, below, beside, text }] = [look, marginsOf(look)];
 		return {
 			width: Math.max(2 * (r + beside), text),
 			height: 2 * r + above + below,
@@ -1805,15 +1891,15 @@ var pictures = (function(exports) {
 		};
 	}
 	/** The boxes that a server covers: its circle with the marks around it, and its text. */
-	function boxesOf({ x, y }, { r, lines }) {
-		const { above, below, beside, text } = MARGINS[lines];
+	function boxesOf({ x, y }, look) {
+		const [{ r }, { above, below, beside, text }] = [look, marginsOf(look)];
 		const circle = {
 			x: x - r - beside,
 			y: y - r - above,
 			width: 2 * (r + beside),
 			height: 2 * r + above + 8
 		};
-		return lines === 0 ? [circle] : [circle, {
+		return text === 0 ? [circle] : [circle, {
 			x: x - text / 2,
 			y: y + r + 8,
 			width: text,
@@ -2110,15 +2196,18 @@ var pictures = (function(exports) {
 	var cache$1 = /* @__PURE__ */ new Map();
 	var MOST_CACHED = 32;
 	/** Places the zones in rows, with servers as large as possible. Nothing overlaps. An enlarged diagram has no caption. */
-	function layOutCluster(zones, size, isEnlarged = false) {
+	function layOutCluster(zones, size, isEnlarged = false, notes = 0) {
 		const arrangement = arrangementOf(zones);
-		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged}`;
+		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${notes}`;
 		const known = cache$1.get(key);
 		if (known) return known;
 		if (cache$1.size >= MOST_CACHED) cache$1.clear();
 		const hasCaption = !isEnlarged && size.height >= LOWEST_WITH_CAPTION;
 		const layout = {
-			...search(zones, size, hasCaption, SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS)),
+			...search(zones, size, hasCaption, SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
+				...look,
+				notes
+			}))),
 			arrangement,
 			hasCaption
 		};
@@ -2287,7 +2376,7 @@ var pictures = (function(exports) {
 		};
 	}
 	// www/diagrams/cluster/client.ts
-	var LETTER$2 = 6.3;
+	var LETTER$1 = 6.3;
 	var PADDING = 14;
 	var ONE_LINE = 24;
 	/** The letters that the name takes, with the space after it. */
@@ -2327,13 +2416,19 @@ var pictures = (function(exports) {
 			"✓"
 		];
 	}
+	/** The current operation, or else the last one. A stale answer stays in sight while the operation that was queued behind it runs. */
+	var shownOp = ({ current, last }) => last?.stale && current?.invokedUs === last.returnedUs ? last : current ?? last;
 	/** The text after the name, and the second line if the room has one. The value is the last thing to be shortened. */
-	function clientLines({ current, last, waiting }, room) {
-		const op = current ?? last;
+	function clientLines(client, room) {
+		const op = shownOp(client);
 		if (!op) return ["idle"];
 		const [subject, word, sign] = partsOf(op);
-		const letters = (room.width - PADDING) / LETTER$2;
-		const words = waiting > 0 ? [`${word} +${waiting}`, word] : [word];
+		const letters = (room.width - PADDING) / LETTER$1;
+		const words = client.waiting > 0 ? [
+			`${word}, ${client.waiting} more to do`,
+			`${word}, ${client.waiting} more`,
+			word
+		] : [word];
 		if (room.height > 30) return subject.length <= letters - NAME ? [subject, firstFitting(words, letters)] : [firstFitting([word, sign], letters - NAME), shortened(subject, Math.floor(letters))];
 		const brief = subject.replace(" is ", "→");
 		return [firstFitting([...[
@@ -2342,7 +2437,7 @@ var pictures = (function(exports) {
 			`${brief} ${sign}`
 		], `${shortened(brief, Math.floor(letters - NAME - 1))}${sign}`], letters - NAME)];
 	}
-	var widthOf = ([first = "", second = ""], room) => Math.floor(clamp(Math.max(first.length + NAME, second.length) * LETTER$2 + PADDING + 4, 60, room.width));
+	var widthOf = ([first = "", second = ""], room) => Math.floor(clamp(Math.max(first.length + NAME, second.length) * LETTER$1 + PADDING + 4, 60, room.width));
 	/** The part of its room that a client covers. */
 	function clientBounds(client, room) {
 		const width = widthOf(clientLines(client, room), room);
@@ -2353,9 +2448,10 @@ var pictures = (function(exports) {
 		};
 	}
 	/** The name stands on the left. The rest of the first line is centred in the room beside it. */
-	function client({ client: c, room, at, ground, ui, dispatch }) {
-		const op = c.current ?? c.last;
-		const result = op ? `${operationResult(op)}${op.stale ? ", stale" : ""}${c.waiting > 0 ? ` +${c.waiting}` : ""}` : "idle";
+	function client({ client: c, room, at, isInMinority, ui, dispatch }) {
+		const op = shownOp(c);
+		const emphasis = emphasisOf(c.id, ui.spotlight);
+		const result = op ? `${operationResult(op)}${op.stale ? ", stale" : ""}${c.waiting > 0 ? `, ${c.waiting} more to do` : ""}` : "idle";
 		const lines = clientLines(c, room);
 		const [first, second] = lines;
 		const [width, height] = [widthOf(lines, room), second ? room.height : Math.min(ONE_LINE, room.height)];
@@ -2369,8 +2465,8 @@ var pictures = (function(exports) {
 			type: "clientSelected",
 			id: c.id
 		});
-		return b`<g class=${classes("client", op?.stale ? "stale" : op?.outcome ?? "idle", ground, selected && "selected")}
-      role="button" tabindex="0" aria-label="Client ${c.id}, ${result}" aria-pressed=${selected}
+		return b`<g class=${classes("client", op?.stale ? "stale" : op?.outcome ?? "idle", isInMinority && "minority", emphasis, selected && "selected")}
+      role="button" tabindex="0" aria-label="Client ${c.id}, ${result}${spokenEmphasis(emphasis)}" aria-pressed=${selected}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />
     <rect class="body" x=${x} y=${y} width=${width} height=${height} rx=${radius} />
@@ -2393,6 +2489,238 @@ var pictures = (function(exports) {
 	}
 	/** Servers before clients, each by number. */
 	var inOrder = (names) => [...names].sort((a, b) => b.charCodeAt(0) - a.charCodeAt(0) || Number(a.slice(1)) - Number(b.slice(1)));
+	// www/diagrams/cluster/gestures.ts
+	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
+	var CLICK_TOLERANCE$2 = 6;
+	/** How far outside a server's circle its timer can be grabbed. */
+	var TIMER_REACH = 11;
+	/** The distance between the points of a loop. */
+	var POINT_DISTANCE = 5;
+	var drags$2 = /* @__PURE__ */ new WeakMap();
+	var gestureListeners$1 = (context) => {
+		return {
+			down: (event) => down(event, context),
+			move: (event) => move(event, context),
+			up: (event) => up(event, context),
+			/** Keeps the page still while a finger draws. Chromium ignores `touch-action` within an SVG. */
+			hold: (event) => {
+				if (drags$2.has(event.currentTarget)) event.preventDefault();
+			},
+			/** Whether a click only ends a drag. */
+			endsDrag: (event) => {
+				const drag = drags$2.get(event.currentTarget);
+				drags$2.delete(event.currentTarget);
+				return drag?.moved ?? false;
+			}
+		};
+	};
+	var down = (event, context) => {
+		const diagram = event.currentTarget;
+		drags$2.delete(diagram);
+		if (event.button !== 0 || !event.isPrimary) return;
+		const start = localPoint$1(event, context.layout);
+		const gesture = gestureAt(start, context);
+		const scrolls = event.pointerType === "touch" && !context.ui.isEnlarged && context.ui.partitionChoice === null;
+		if (gesture.type === "loop" && scrolls) return;
+		drags$2.set(diagram, {
+			start,
+			gesture,
+			moved: false
+		});
+	};
+	var gestureAt = (at, { frame, layout }) => {
+		const nearest = nearestServer(at, layout);
+		const server = frame.servers[nearest.i];
+		if (server && nearest.distance < layout.r) return {
+			type: "line",
+			from: server.id,
+			to: null,
+			at
+		};
+		if (server?.up && server.electionTimer && nearest.distance < layout.r + TIMER_REACH) return {
+			type: "timer",
+			server: server.id,
+			left: 1
+		};
+		const client = frame.clients[layout.clients.findIndex((box) => isInBox(at, box))];
+		return client ? {
+			type: "line",
+			from: client.id,
+			to: null,
+			at
+		} : {
+			type: "loop",
+			points: [at]
+		};
+	};
+	var move = (event, context) => {
+		const diagram = event.currentTarget;
+		const drag = drags$2.get(diagram);
+		if (!drag || event.buttons === 0) return;
+		const at = localPoint$1(event, context.layout);
+		if (!drag.moved && Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < CLICK_TOLERANCE$2) return;
+		if (event.isTrusted && !diagram.hasPointerCapture(event.pointerId)) diagram.setPointerCapture(event.pointerId);
+		drag.moved = true;
+		drag.gesture = follow(drag.gesture, at, context);
+		context.dispatch({
+			type: "gestured",
+			gesture: drag.gesture
+		});
+	};
+	var follow = (gesture, at, context) => {
+		switch (gesture.type) {
+			case "timer": return {
+				...gesture,
+				left: timerLeftAt(gesture, at, context)
+			};
+			case "line": {
+				const to = targetOf(gesture.from, at, context);
+				return {
+					...gesture,
+					at,
+					to: to !== null && areApart(gesture.from, to, context.layout) ? null : to
+				};
+			}
+			case "loop": {
+				const last = gesture.points[gesture.points.length - 1];
+				return Math.hypot(at.x - last.x, at.y - last.y) >= POINT_DISTANCE ? {
+					...gesture,
+					points: [...gesture.points, at]
+				} : gesture;
+			}
+		}
+	};
+	/** The share of a timer that is left when its end is dragged to `at`. It cannot jump over the top. */
+	var timerLeftAt = ({ server, left }, at, { frame, layout }) => {
+		const middle = layout.servers[frame.servers.findIndex(({ id }) => id === server)];
+		const turn = Math.atan2(at.x - middle.x, middle.y - at.y) / (2 * Math.PI);
+		const share = turn < 0 ? turn + 1 : turn;
+		if (left < .4 && share > .6) return 0;
+		return left > .7 && share < .2 && left < 1 ? 1 : share;
+	};
+	/** The server or client at which a line from `from` may end here. Clients are linked to servers only. */
+	var targetOf = (from, at, { frame, layout }) => {
+		const nearest = nearestServer(at, layout);
+		const server = nearest.distance < layout.r + TIMER_REACH ? frame.servers[nearest.i]?.id : void 0;
+		if (server !== void 0) return server === from ? null : server;
+		if (from.startsWith("C")) return null;
+		return frame.clients[layout.clients.findIndex((box) => isInBox(at, box))]?.id ?? null;
+	};
+	var up = (event, context) => {
+		const drag = drags$2.get(event.currentTarget);
+		if (!drag?.moved) return;
+		context.dispatch({
+			type: "gestured",
+			gesture: null
+		});
+		const effect = event.type === "pointercancel" ? null : effectOf(drag.gesture, context);
+		if (effect) context.dispatch(effect.action);
+	};
+	var giving = (line, hint = line) => ({
+		action: {
+			type: "gestureDone",
+			line
+		},
+		hint
+	});
+	var effectOf = (gesture, scene) => {
+		const { frame, layout, ui } = scene;
+		switch (gesture.type) {
+			case "timer": return gesture.left < .07 ? giving(`timeout ${gesture.server}`) : null;
+			case "line": {
+				const { from, to, at } = gesture;
+				if (to === null) return moveTo$1(at, from, scene);
+				return giving(`${frame.cuts.some((cut) => cut.from === from && cut.to === to) ? "mend" : "cut"} ${from}->${to}`);
+			}
+			case "loop": {
+				const line = partitionCommand(gesture.points, frame, layout);
+				if (line === null) return null;
+				const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
+				const names = [...servers, ...clients];
+				if (ui.partitionChoice !== null) return giving(line, `split off ${namesOrCount(names)}`);
+				return {
+					action: {
+						type: "siteChosen",
+						names
+					},
+					hint: `${namesOrCount(names)}: split off, or far away?`
+				};
+			}
+		}
+	};
+	/** What happens to a server or client that is dropped here. In the water a server is alone, and a client reaches all sides. */
+	var moveTo$1 = (at, name, { whole, frame, layout }) => {
+		const server = frame.servers.find(({ id }) => id === name);
+		const who = server ? alikeOf(server) : [name];
+		const island = layout.grounds.find((ground) => isLand(ground) && isInBox(at, ground.box));
+		if (whole.groups === null && (island || isWithinRing(at, layout))) return null;
+		const line = moveCommand(whole, who, island ? sideOf(membersOf(island)[0], whole) : server ? "alone" : "between");
+		if (line === null) return null;
+		const names = namesOrCount(who);
+		return {
+			...giving(line, island ? `move ${names} here` : server ? `split off ${names}` : `${names} reaches all sides`),
+			island
+		};
+	};
+	/** Whether a point is among the servers of a whole cluster or next to one. The water begins beyond. */
+	var isWithinRing = (at, layout) => {
+		const { servers, grounds, r } = layout;
+		const [first = at, second = first] = servers;
+		const middle = interpolate(first, second, .5);
+		const isNear = nearestServer(at, layout).distance < 2 * r || Math.hypot(at.x - middle.x, at.y - middle.y) < 2 * r;
+		return grounds.length === 1 && (isNear || isWithin(at, servers));
+	};
+	/**
+	* A partition between the servers inside the loop and all others. Clients are included only if the loop holds one:
+	* otherwise they reach every server.
+	*/
+	var partitionCommand = (loop, frame, layout) => {
+		const { inside, outside } = splitByLoop(loop, frame, layout);
+		return inside.servers.length === 0 || outside.servers.length === 0 ? null : partition([...inside.servers, ...inside.clients], [...outside.servers, ...inside.clients.length > 0 ? outside.clients : []]);
+	};
+	/** The servers and clients inside a loop and outside of it. */
+	var splitByLoop = (loop, frame, layout) => {
+		const middle = ({ x, y, width, height }) => ({
+			x: x + width / 2,
+			y: y + height / 2
+		});
+		const servers = frame.servers.map((server, i) => ({
+			names: alikeOf(server),
+			isInside: isWithin(layout.servers[i], loop)
+		}));
+		const clients = frame.clients.map(({ id }, i) => ({
+			names: [id],
+			isInside: isWithin(middle(layout.clients[i]), loop)
+		}));
+		const of = (all, isInside) => all.filter((one) => one.isInside === isInside).flatMap(({ names }) => names);
+		return {
+			inside: {
+				servers: of(servers, true),
+				clients: of(clients, true)
+			},
+			outside: {
+				servers: of(servers, false),
+				clients: of(clients, false)
+			}
+		};
+	};
+	var nearestServer = (at, { servers }) => {
+		const distances = servers.map((p) => Math.hypot(at.x - p.x, at.y - p.y));
+		const distance = Math.min(...distances);
+		return {
+			i: distances.indexOf(distance),
+			distance
+		};
+	};
+	/** The position of the pointer in the units of the diagram, which may be enlarged and centred in its element. */
+	var localPoint$1 = (event, { size }) => {
+		const box = event.currentTarget.getBoundingClientRect();
+		const { zoom, left, top } = centredIn(box.width > 0 ? box : size, size);
+		return {
+			x: (event.clientX - box.left - left) / zoom,
+			y: (event.clientY - box.top - top) / zoom
+		};
+	};
 	// www/generated/rules.ts
 	/** For each rule: its name, its section in the paper, the property that it protects, and its text. */
 	var RULES$1 = [
@@ -2768,6 +3096,199 @@ var pictures = (function(exports) {
 		if (outgoing.includes(id)) return "leaves";
 		return learners.includes(id) ? "learner" : "not a member";
 	}
+	// www/diagrams/text-size.ts
+	/** The widths of letters, as shares of the font size. */
+	var WIDTHS = [
+		[/[ijlI.,:;'!|/· ]/, .32],
+		[/[frt()-]/, .4],
+		[/[cksvxyz?]/, .56],
+		[/[a-ln-v\d]/, .64],
+		[/[A-LN-VX-Z]/, .74],
+		[/[w=+−→×≤✓✗]/, .84]
+	];
+	var BOLD = 1.14;
+	var known$1 = /* @__PURE__ */ new Map();
+	function letterWidth(letter) {
+		const width = known$1.get(letter) ?? WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? 1;
+		known$1.set(letter, width);
+		return width;
+	}
+	function textWidth(text, size = 11, isBold = false) {
+		let width = 0;
+		for (const letter of text) width += letterWidth(letter);
+		return width * size * (isBold ? BOLD : 1);
+	}
+	/** The box of a centred line of text, with a little space around it. `y` is its baseline. */
+	var lineBox = ({ x, y }, width) => ({
+		x: x - width / 2 - 2,
+		y: y - 11,
+		width: width + 4,
+		height: 15
+	});
+	/** The first text that is at most this wide, or else the last one with an ellipsis for what does not fit. */
+	function fitted(texts, room, size = 11, isBold = false) {
+		const fits = (text) => textWidth(text, size, isBold) <= room;
+		const letters = [...texts.at(-1) ?? ""];
+		const whole = texts.find(fits);
+		if (whole !== void 0) return whole;
+		while (letters.length > 1 && !fits(`${letters.join("")}…`)) letters.pop();
+		return `${letters.join("")}…`;
+	}
+	// www/diagrams/cluster/islands.ts
+	/**
+	* The frame with only those servers from which one side of a partition can know the members of the cluster. During a change of members
+	* the sides may disagree, and each acts on what it knows.
+	*/
+	function asKnownTo(name, frame) {
+		const side = sideOf(name, frame);
+		if (side < 0) return frame;
+		const servers = frame.servers.filter(({ id, up, configuration }) => up && configuration.voters.length > 0 && [side, -1].includes(sideOf(id, frame)));
+		return servers.length > 0 ? {
+			...frame,
+			servers
+		} : frame;
+	}
+	/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `3 of 5, with S3`. */
+	function censusOf(group, frame) {
+		const isBetween = (id) => frame.groups?.every((one) => !one.includes(id)) ?? false;
+		const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
+		if (reached.length === 0) return {
+			counts: ["no servers", "0"],
+			verdicts: [""],
+			isMinority: true
+		};
+		const running = reached.filter(({ up }) => up);
+		const isRaft = frame.protocol === "raft";
+		const configuration = isRaft ? currentConfiguration(asKnownTo(group[0] ?? "", frame)) : {
+			voters: frame.servers.map(({ id }) => id),
+			outgoing: [],
+			learners: []
+		};
+		const ids = running.map(({ id }) => id);
+		const sets = majorities(configuration, ids);
+		const count = (of, words) => sets.map(({ counted, voters }, i) => `${counted.length}${of}${voters.length}${words[i] ?? ""}`).join(", ");
+		const shared = ids.filter((id) => isBetween(id) && sets.some(({ counted }) => counted.includes(id)));
+		const withShared = `, with ${shared.length > 2 ? `${shared.length} in between` : shared.join(" and ")}`;
+		const noun = configuration.voters.length < frame.servers.length ? " voters" : "";
+		const up = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id))) ? " up" : "";
+		const [long, short] = sets.length > 1 ? [[" new", ` old${up}`], [" new", " old"]] : [[noun + up], [up]];
+		const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
+		const [yes, no] = isRaft ? ["a majority", "no majority"] : ["everybody", "needs all"];
+		return {
+			counts: [
+				...shared.length > 0 ? [count(" of ", long) + withShared] : [],
+				count(" of ", long),
+				count(sets.length > 1 ? "/" : " of ", short),
+				count("/", [])
+			],
+			verdicts: isEnough ? [yes, "✓"] : [no, "✗"],
+			isMinority: !isEnough
+		};
+	}
+	/** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
+	function censuses({ grounds }, whole) {
+		const sites = whole.groups ? null : sitesOf(whole);
+		const groups = whole.groups ?? sites?.groups ?? [];
+		return new Map(grounds.filter(isLand).map((ground) => {
+			const [name = ""] = membersOf(ground);
+			const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole);
+			if (!sites) return [ground, census];
+			return [ground, {
+				...census,
+				verdicts: [
+					`${sites.latency} away`,
+					"far away",
+					""
+				],
+				isMinority: false
+			}];
+		}));
+	}
+	/** The height of a line in a heading. */
+	var LINE = 13;
+	/** The lines of a heading, as detailed as its size allows. */
+	function headingLines({ counts, verdicts }, { width, height }) {
+		const fitting = (texts) => fitted(texts, width + 4, 11, true);
+		if (height >= 26) return [fitting(counts), fitting(verdicts)];
+		return [fitting([...verdicts.flatMap((verdict) => counts.map((count) => `${count}${verdict.length > 1 ? " · " : " "}${verdict}`.trim())), verdicts.at(-1) ?? ""])];
+	}
+	var lineAt = ({ x, y, width }, line) => ({
+		x: round(x + width / 2),
+		y: round(y + 11 + line * LINE)
+	});
+	var headingBoxes = (all) => [...all].flatMap(([{ heading }, census]) => headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))));
+	/** The islands. `target` is the one on which a dragged server or client would land. */
+	var islands = (all, target) => [...all].map(([ground, census]) => {
+		const { box, heading, kind } = ground;
+		const said = [census.counts[0], census.verdicts[0]].filter(Boolean).join(", ");
+		return b`<g class=${classes("island", kind === "site" && "distant", census.isMinority && "minority", ground === target && "target")}
+        role="img" aria-label="${kind === "site" ? "Site" : "Side"} of ${membersOf(ground).join(" ")}: ${said}">
+      <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
+      ${headingLines(census, heading).map((line, i) => b`<text x=${lineAt(heading, i).x} y=${lineAt(heading, i).y}>${line}</text>`)}
+    </g>`;
+	});
+	/** A line from each client between the islands to each of them. A server there has its links instead. */
+	function bridges(layout, texts) {
+		const lines = layout.grounds.find(({ kind }) => kind === "between")?.clients.flatMap((name) => {
+			const { x, y } = centreOf(name, layout);
+			return layout.grounds.filter(isLand).map(({ box }) => {
+				const shore = {
+					x: clamp(x, box.x, box.x + box.width),
+					y: clamp(y, box.y, box.y + box.height)
+				};
+				return `${lineWithGaps([{
+					x,
+					y
+				}, shore], texts)}M${round(shore.x)} ${round(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
+			});
+		});
+		return lines && b`<path class="bridge" d=${lines.join("")} />`;
+	}
+	// www/diagrams/cluster/marks.ts
+	var cutMarks = ({ cuts }, layout, texts) => cuts.map((cut) => cutMark(pathOf(layout, cut), layout, texts));
+	/** The room for the head of the arrow and the cross, in any direction. */
+	var CUT_SIGN = {
+		width: 22,
+		height: 22
+	};
+	/** Marks one direction of a cut link by an arrow that ends at a cross. Between islands nothing passes anyway. */
+	var cutMark = (path, { size }, texts) => {
+		if (!path || path.endsAtShore) return void 0;
+		const near = .36;
+		const at = freePlace(path, near, CUT_SIGN, texts, size) ?? pointOnPath(path, near);
+		const shaft = shorten(path.start, at, 0, 5);
+		return b`<g class="cut-mark"><path d=${Math.hypot(at.x - path.start.x, at.y - path.start.y) > 5 ? lineWithGaps(shaft, texts) : ""} />
+    <path transform="translate(${round(at.x)} ${round(at.y)}) rotate(${round(at.turn)})" d="M-11 -4.5L-5 0L-11 4.5M0 -5L10 5M0 5L10 -5" /></g>`;
+	};
+	/** Draws the line of a gesture. It is effective if the gesture would give a command now. */
+	var drawGesture = (gesture, isEffective, layout) => {
+		if (gesture === null || gesture.type === "timer") return void 0;
+		const path = `M${(gesture.type === "line" ? [centreOf(gesture.from, layout), gesture.at] : gesture.points).map((p) => `${round(p.x)} ${round(p.y)}`).join("L")}${gesture.type === "loop" ? "Z" : ""}`;
+		return b`<path class=${classes("gesture", isEffective && "effective")} d=${path} />`;
+	};
+	/** The place of the button that ends partitions and cuts: the corner, if no server or client is there. */
+	function healBox(frame, layout) {
+		if (!isPartitioned(frame)) return void 0;
+		const { width, height } = layout.size;
+		const box = {
+			x: width - HEAL_BUTTON.width,
+			y: height - HEAL_BUTTON.height,
+			...HEAL_BUTTON
+		};
+		return [...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))].some((one) => overlap(one, box)) ? void 0 : box;
+	}
+	var healButton = (frame, layout, dispatch) => {
+		const box = healBox(frame, layout);
+		if (!box) return void 0;
+		const activate = dispatching(dispatch, {
+			type: "gestureDone",
+			line: "heal"
+		});
+		return b`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${round(box.x)} ${round(box.y)})" @click=${activate} @keydown=${activate}>
+    <title>Reconnect all servers and clients (H)</title>
+    <rect class="focus" width="52" height="24" rx="8" /><rect class="body" x="2" y="2" width="48" height="20" rx="6" /><text x="26" y="16">Heal</text>
+  </g>`;
+	};
 	// www/explain/server-down.ts
 	/** Why a server is down. */
 	var downReason = ({ unpowered }) => unpowered ? "no power" : "crashed";
@@ -2839,280 +3360,75 @@ var pictures = (function(exports) {
 	}
 	/** Shortens a log record so that it fits into a cell: `prepared x=1` becomes `x=1?`. */
 	var recordText = (text) => text.replace(/^prepared (.*)/, "$1?").replace(/^committed .*/, "commit").replace(/^aborted .*/, "abort").replace(/^ended .*/, "end");
-	// www/diagrams/cluster/disk.ts
-	/**
-	* The place of a badge at a corner of the circle. `x` is -1 for left and 1 for right, `y` is -1 for top and 1 for
-	* bottom.
-	*/
-	var cornerTransform = (x, y, { r }) => {
-		const out = r * .71 + (r < 20 ? 3 : 4);
-		return `translate(${round(x * out)} ${round(y * out)})${r < 26 ? " scale(0.8)" : ""}`;
-	};
-	/**
-	* A drum, filled if everything is synced. An outlined drum holds the number of entries that are only in the page cache.
-	*/
-	var DRUM$1 = "M-7 -4.5c0 -3.2 14 -3.2 14 0v9c0 3.2 -14 3.2 -14 0z";
-	var LID = "M-7 -4.5c0 3.2 14 3.2 14 0";
-	var diskIcon = (s, layout, fault = null) => {
-		const unsynced = s.lastIndex - s.syncedIndex;
-		if (layout.r < 18 && fault === null && s.unsynced === 0 && unsynced <= 0) return A;
-		const isCached = unsynced > 0 || s.unsynced > 0;
-		const description = [unsynced > 0 ? `${unsynced === 1 ? "one entry is" : `${unsynced} entries are`} not on disk yet` : isCached ? "term or vote is not on disk yet" : "all data is on disk", ...fault ? [fault.description] : []].join("; ");
-		const digits = unsynced > 0 ? signsAt({ signs: strokesOf(unsynced) }, fault ? 14 : 0, 1.6) : "";
-		return b`<g class=${classes("disk", fault?.name, isCached && "cached")} transform=${cornerTransform(-1, 1, layout)}>
-    ${fault && digits ? b`<rect class="tag" x="6" y="-5" width=${unsynced > 9 ? 16 : 13} height="13" rx="3" />` : A}
-    <path class="drum" d=${DRUM$1} /><path class="lid" d=${LID} />
-    ${fault ? b`<path class="sign" d="M0 0.5${fault.sign}" />` : A}${digits && b`<path class="sign count" d=${digits} />`}
-    <title>${s.id}: ${description}</title></g>`;
-	};
-	// www/diagrams/cluster/badges.ts
-	var badges = (s, frame, layout) => b`${diskIcon(s, layout, diskMarkOf(s, frame))}${clockBadge(s, frame, layout)}${powerBadge(s, layout)}`;
-	var DISK_SIGNS = {
-		lies: "m0 -1.5v4m0 2.6v0.4",
-		full: "m-4 5.5h8m-8 -2.7h8m-8 -2.7h8",
-		blocks: "m-2.2 -2.4h4.4l-4.4 6h4.4z",
-		stalls: "m-3.6 2.8h0.01m3.6 0h0.01m3.6 0h0.01",
-		torn: "m-1 -5.5l3 3.8l-4.5 2l3.6 4.8"
-	};
-	var diskMarkOf = (s, frame) => {
-		const name = diskFault(s, frame);
-		return name && {
-			name,
-			sign: DISK_SIGNS[name],
-			description: DISK_FAULT_TEXTS[name][1]
+	// www/diagrams/cluster/server-labels.ts
+	/** How many lines the spotlight needs below each server. */
+	var noteCount = ({ key, hasLeases } = {}) => (key === void 0 ? 0 : 1) + (hasLeases ? 1 : 0);
+	function labelsOf$1(subject) {
+		const { server: s, layout, ui } = subject;
+		const words = alikeOf(s).length > 1 ? [inPlural(roleOf(subject))] : textBelow(subject);
+		const top = layout.r + (layout.lines < 2 ? 19 : 21);
+		const lines = words.filter((text) => text !== "follower").slice(0, layout.lines).map((text, i) => wordLine(text, text === words[0], top + 13 * i, subject));
+		const spoken = [...s.twoPhase && s.up ? [] : [roleOf(subject)], ...words];
+		const add = (note) => {
+			const last = lines.at(-1);
+			const { said, ...line } = note(subject, last ? last.y + 14 : top);
+			lines.push(line);
+			spoken.push(said);
 		};
-	};
-	/** A clock face. Its hand leans right if the clock is fast, left if it is slow. */
-	var clockBadge = (s, frame, layout) => {
-		const errors = clockError(s, frame);
-		if (errors === null) return A;
-		const isFast = (driftOf(s, frame) || s.clockAheadUs) > 0;
-		return b`<g class="wrong-clock" transform=${cornerTransform(-1, -1, layout)}>
-    <circle class="face" r="7" /><path class="sign" d="M${isFast ? "3.6 -2.4" : "-3.6 -2.4"}L0 0V-4.6" />
-    <title>${s.id}: its clock is wrong: ${errors.join(", ")}</title></g>`;
-	};
-	/** Two bars for a paused process, a power switch for a machine without power. */
-	var powerBadge = (s, layout) => {
-		if (!s.paused && !s.unpowered) return A;
-		const [d, description] = s.paused ? ["M-2.6 -3.5V3.5M2.6 -3.5V3.5", "its process is paused"] : ["M-3 -2.6a4.3 4.3 0 1 0 6 0M0 -5V-0.5", "its machine has no power"];
-		return b`<g class=${classes("power", s.paused && "paused")} transform=${cornerTransform(1, -1, layout)}>
-    <circle class="face" r="8" /><path class="sign" d=${d} /><title>${s.id}: ${description}</title></g>`;
-	};
-	// www/diagrams/cluster/islands.ts
-	/**
-	* The frame with only those servers from which one side of a partition can know the members of the cluster. During a change of members
-	* the sides may disagree, and each acts on what it knows.
-	*/
-	function asKnownTo(name, frame) {
-		const side = sideOf(name, frame);
-		if (side < 0) return frame;
-		const servers = frame.servers.filter(({ id, up, configuration }) => up && configuration.voters.length > 0 && [side, -1].includes(sideOf(id, frame)));
-		return servers.length > 0 ? {
-			...frame,
-			servers
-		} : frame;
-	}
-	/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `2+1 of 5`. */
-	function censusOf(group, frame) {
-		const isBetween = (id) => frame.groups?.every((one) => !one.includes(id)) ?? false;
-		const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
-		if (reached.length === 0) return {
-			counts: ["no servers", "0"],
-			verdicts: [""],
-			isMinority: true
-		};
-		const running = reached.filter(({ up }) => up);
-		const isRaft = frame.protocol === "raft";
-		const configuration = isRaft ? currentConfiguration(asKnownTo(group[0] ?? "", frame)) : {
-			voters: frame.servers.map(({ id }) => id),
-			outgoing: [],
-			learners: []
-		};
-		const sets = majorities(configuration, running.map(({ id }) => id));
-		const count = (of, words) => sets.map(({ counted, voters }, i) => {
-			const shared = counted.filter(isBetween).length;
-			return `${counted.length - shared}${shared > 0 ? `+${shared}` : ""}${of}${voters.length}${words[i] ?? ""}`;
-		}).join(", ");
-		const noun = configuration.voters.length < frame.servers.length ? " voters" : "";
-		const up = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id))) ? " up" : "";
-		const [long, short] = sets.length > 1 ? [[" new", ` old${up}`], [" new", " old"]] : [[noun + up], [up]];
-		const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
-		const [yes, no] = isRaft ? ["a majority", "no majority"] : ["everybody", "needs all"];
+		if (ui.spotlight?.hasLeases && s.up && s.role === "leader") add(leaseNote);
+		if (ui.spotlight?.key !== void 0 && s.up) add(valueNote);
 		return {
-			counts: [
-				count(" of ", long),
-				count(sets.length > 1 ? "/" : " of ", short),
-				count("/", [])
-			],
-			verdicts: isEnough ? [yes, "✓"] : [no, "✗"],
-			isMinority: !isEnough
+			lines,
+			spoken
 		};
 	}
-	/** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
-	function censuses({ grounds }, whole) {
-		const sites = whole.groups ? null : sitesOf(whole);
-		const groups = whole.groups ?? sites?.groups ?? [];
-		return new Map(grounds.filter(isLand).map((ground) => {
-			const [name = ""] = membersOf(ground);
-			const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole);
-			if (!sites) return [ground, census];
-			return [ground, {
-				...census,
-				verdicts: [
-					`${sites.latency} away`,
-					"far away",
-					""
-				],
-				isMinority: false
-			}];
-		}));
+	function wordLine(text, isRole, y, { server: s, layout }) {
+		return {
+			y,
+			width: textWidth(text, isRole && layout.lines === 2 ? 12 : 11, isRole && (!s.up || s.role === "leader")),
+			drawn: b`<text class=${isRole ? "role" : "detail"} y=${y}>${text}</text>`
+		};
 	}
-	/** The width of a letter in a heading, and the height of a line. */
-	var LETTER$1 = 6.4;
-	var LINE = 13;
-	/** The lines of a heading, as detailed as its size allows. */
-	function headingLines({ counts, verdicts }, { width, height }) {
-		const letters = width / LETTER$1;
-		if (height >= 26) return [firstFitting(counts, letters), firstFitting(verdicts, letters)];
-		return [firstFitting([...verdicts.flatMap((verdict) => counts.map((count) => `${count}${verdict.length > 1 ? " · " : " "}${verdict}`.trim())), verdicts.at(-1) ?? ""], letters)];
+	/** The word, and beside it a bar that runs out. */
+	function leaseNote({ server: { leaseLeft }, layout }, y) {
+		const word = leaseLeft ? "lease" : "no lease";
+		const wordWidth = textWidth(word);
+		const width = Math.min(textRoom(layout) - 2, 86);
+		const [x, length] = [round(wordWidth + 3 - width / 2), round(width - wordWidth - 3)];
+		const said = leaseLeft ? `${leaseLeft} % of its lease left by its own clock` : "no lease";
+		return {
+			y,
+			width,
+			drawn: b`<g class=${classes("lease", !leaseLeft && "over")}><title>${said}</title>
+    <text x=${x - 3} y=${y}>${word}</text>
+    <rect class="track" x=${x} y=${y - 7} width=${length} height="7" rx="3.5" />
+    <rect class="left" x=${x} y=${y - 7} width=${round(length * (leaseLeft ?? 0) / 100)} height="7" rx="3.5" /></g>`,
+			said
+		};
 	}
-	/** The islands. `target` is the one on which a dragged server or client would land. */
-	var islands = (all, target) => [...all].map(([ground, census]) => {
-		const { box, heading, kind } = ground;
-		const said = [census.counts[0], census.verdicts[0]].filter(Boolean).join(", ");
-		return b`<g class=${classes("island", kind === "site" && "distant", census.isMinority && "minority", ground === target && "target")}
-        role="img" aria-label="${kind === "site" ? "Site" : "Side"} of ${membersOf(ground).join(" ")}: ${said}">
-      <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
-      ${headingLines(census, heading).map((line, i) => b`<text x=${round(heading.x + heading.width / 2)} y=${round(heading.y + 11 + i * LINE)}>${line}</text>`)}
-    </g>`;
-	});
-	/** A line from each client between the islands to each of them. A server there has its links instead. */
-	function bridges(layout) {
-		const lines = layout.grounds.find(({ kind }) => kind === "between")?.clients.flatMap((name) => {
-			const { x, y } = centreOf(name, layout);
-			return layout.grounds.filter(isLand).map(({ box }) => {
-				const shore = {
-					x: clamp(x, box.x, box.x + box.width),
-					y: clamp(y, box.y, box.y + box.height)
-				};
-				return `M${round(x)} ${round(y)}L${round(shore.x)} ${round(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
-			});
-		});
-		return lines && b`<path class="bridge" d=${lines.join("")} />`;
+	/** The server's value of the key. It is old if a server that has applied more entries has another one. */
+	function valueNote({ server: s, frame, layout, ui }, y) {
+		const key = ui.spotlight?.key;
+		const valueAt = ({ state }) => state.find((pair) => pair.key === key)?.value;
+		const newest = frame.servers.reduce((a, b) => b.lastApplied > a.lastApplied ? b : a, s);
+		const value = valueAt(s);
+		const isOld = value !== valueAt(newest);
+		const said = value === void 0 ? `no ${key}` : `${key} is ${value}`;
+		const text = fitted(isOld ? [
+			`${said} (old)`,
+			`${said} ✗`,
+			`${value ?? "none"} ✗`
+		] : [said, value ?? "none"], textRoom(layout), 12, true);
+		const drawn = b`<text class=${classes("value", isOld && "old")} y=${y}>${text}</text>`;
+		return {
+			y,
+			width: textWidth(text, 12, true),
+			drawn,
+			said: isOld ? `${said}, an old value` : said
+		};
 	}
-	/** The distance between the circle and the election timer around it. */
-	var RING_DISTANCE = 5.5;
-	var server = (props) => {
-		const { server: s, at, ground, layout, frame, ui, dispatch } = props;
-		const lines = alikeOf(s).length > 1 ? [inPlural(roleOf(props))] : textBelow(props);
-		const isTarget = ui.gesture?.type === "line" && ui.gesture.to === s.id;
-		const isMarked = isSelected(ui.selection, s.id) || isTarget || (ui.partitionChoice ?? ui.site ?? []).includes(s.id);
-		const select = dispatching(dispatch, {
-			type: "serverSelected",
-			id: s.id
-		});
-		const memberRole = membership(s, asKnownTo(s.id, frame));
-		const isNonVoter = memberRole === "learner" || memberRole === "not a member";
-		const r = isNonVoter ? round(layout.r * .8) : layout.r;
-		const role = !s.up ? "crashed" : s.twoPhase?.prepared.some(({ blocked }) => blocked) ? "blocked" : s.role;
-		const label = [.../* @__PURE__ */ new Set([
-			spokenName(s),
-			...s.twoPhase ? [] : [`term ${s.term}`],
-			...s.twoPhase && s.up ? [] : [roleOf(props)],
-			...lines,
-			...allFaults(s, frame),
-			...s.lastIndex > s.syncedIndex ? [`${s.lastIndex - s.syncedIndex} not on disk`] : []
-		])].join(", ");
-		const shownLines = lines.filter((line) => line !== "follower");
-		return b`<g class=${classes("server", role, s.up && s.twoPhase?.coordinates && "coordinator", ground, s.unpowered && "unpowered", s.paused && "paused", isNonVoter && "non-voter", serverColour(s), layout.lines < 2 && "compact", isMarked && "selected")}
-      role="button" tabindex="0" aria-label=${label} aria-pressed=${isMarked}
-      transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    <circle class="focus" r=${layout.r + 9.5} />
-    ${isNonVoter ? b`<circle class="border" r=${layout.r} />` : A}
-    ${alikeOf(s).length > 1 ? pile(r) : A}
-    <circle class="body" r=${r} />
-    ${s.up ? marksAround(props) : s.unpowered ? A : crossedOut(round(r * .71))}
-    ${nameAndTerm(s, r, ui.isEnlarged ? 11 : 10)}
-    ${ui.isRecorded ? A : badges(s, frame, layout)}
-    ${shownLines.slice(0, layout.lines).map((line, i) => {
-			const y = layout.r + (layout.lines < 2 ? 19 : 21) + 13 * i;
-			return b`<text class=${line === lines[0] ? "role" : "detail"} y=${y}>${line}</text>`;
-		})}
-  </g>`;
-	};
-	/**
-	* The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
-	*/
-	var nameAndTerm = (s, r, smallest) => {
-		if (r < 15) {
-			const size = round(Math.max(smallest, r * .85));
-			const out = round(r * .86);
-			const name = b`<text class="name" font-size=${size} y=${round(size * .36)}>${shownName(s)}</text>`;
-			if (s.twoPhase) return name;
-			return b`${name}<circle class="term-dot" r="6.5" cx=${out} cy=${out} /><text class="term-number" x=${out} y=${out + 3.2}>${s.term}</text>`;
-		}
-		const under = s.twoPhase ? lockedKeys(s.twoPhase) : `${r < 22 ? "t" : "term "}${s.term}`;
-		const [name, small] = [round(clamp(r * .5, 12, 19)), round(clamp(r * .33, smallest, 13))];
-		return b`<text class="name" font-size=${name} y=${under ? r < 18 ? -2 : -1 : round(name * .36)}>${shownName(s)}</text>
-    ${under && b`<text class="in-term" font-size=${small} y=${round(clamp(r * .42, 11, 17))}>${under}</text>`}`;
-	};
-	/** More circles behind the first one, because it stands for many servers. */
-	var pile = (r) => b`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
-	var crossedOut = (d) => b`<path class="crossed" d="M${-d} ${-d}L${d} ${d}M${d} ${-d}L${-d} ${d}" />`;
-	/** The marks around the circle: crown, lock, election timer or votes. */
-	var marksAround = (props) => {
-		const { server: s, layout, frame, ui } = props;
-		if (s.role === "leader" || s.twoPhase?.coordinates) return crown(layout);
-		if (s.twoPhase) return s.twoPhase.prepared.length > 0 ? lock(layout) : b``;
-		const dragged = ui.gesture?.type === "timer" && ui.gesture.server === s.id ? ui.gesture.left : null;
-		const timer = alikeOf(s).length === 1 && s.electionTimer && timerArc(s.electionTimer, layout.r, frame.atUs, dragged);
-		if (s.role === "follower") return b`${timer || A}`;
-		const turn = round(frame.atUs / 1e3 % 360);
-		return b`${timer || A}<circle class="dashes" r=${layout.r - 4} transform="rotate(${turn})" />${voteDots(props)}`;
-	};
-	var crown = ({ r, lines }) => b`<path class="crown" d="M-9 0L-10.5 -10L-4.5 -5.5L0 -12L4.5 -5.5L10.5 -10L9 0Z"
-      transform="translate(0 ${-r - 4}) scale(${lines < 2 ? .75 : 1})" />`;
-	/** The keys that prepared transactions have locked. */
-	var lockedKeys = ({ prepared }) => prepared.map(({ key }) => key).join(" ");
-	/** A lock in place of the crown: the server has voted yes and may not decide on its own. */
-	var lock = ({ r, lines }) => b`<path class="lock" d="M-6 -7H6V2H-6ZM-4.5 -7V-10A4.5 4.5 0 0 1 4.5 -10V-7H2.5V-10A2.5 2.5 0 0 0 -2.5 -10V-7Z"
-    transform="translate(0 ${-r - RING_DISTANCE - 3}) scale(${lines < 2 ? .75 : 1})" />`;
-	/** The election timer as a shrinking arc, with a handle at its end. */
-	var timerArc = (timer, r, atUs, dragged) => {
-		const remaining = clamp((timer.deadlineUs - atUs) / Math.max(1, timer.deadlineUs - timer.setUs), 0, 1);
-		const left = Math.min(dragged ?? 1, remaining);
-		const angle = left * 2 * Math.PI;
-		const [x, y] = [round((r + RING_DISTANCE) * Math.sin(angle)), round(-(r + RING_DISTANCE) * Math.cos(angle))];
-		return b`<circle class="timer-hit" r=${r + RING_DISTANCE}><title>Election timer: drag its end back to the top to let it fire</title></circle><circle class="timer-track" r=${r + RING_DISTANCE} />
-    <path class=${classes("timer", (left < .25 || dragged !== null) && "soon")} d=${arc(r + RING_DISTANCE, left)} />
-    <circle class=${classes("timer-grip", dragged !== null && "held")} r="4.5" cx=${x} cy=${y} />`;
-	};
-	/** With more voters than this, an arc shows the share of the votes. */
-	var MOST_DOTS = 9;
-	/** The votes of a candidate above its circle: one dot per voter. */
-	var voteDots = ({ server: s, layout }) => {
-		const [dotDistance, out, r] = layout.lines < 2 ? [
-			8,
-			13,
-			2.8
-		] : [
-			10,
-			15,
-			3.4
-		];
-		const distance = layout.r + out;
-		const { voters, outgoing } = s.configuration;
-		const all = [.../* @__PURE__ */ new Set([...outgoing, ...voters])].sort();
-		if (all.length > MOST_DOTS) {
-			const given = all.filter((id) => s.votes.includes(id)).length;
-			return b`<circle class="votes" r=${distance - 4} /><path class="votes given" d=${arc(distance - 4, given / all.length)} />`;
-		}
-		return b`${all.map((id, i) => {
-			const angle = (i - (all.length - 1) / 2) * dotDistance / distance;
-			const [x, y] = [round(distance * Math.sin(angle)), round(-distance * Math.cos(angle))];
-			return b`<circle class=${classes("vote", s.votes.includes(id) && "given")} r=${r} cx=${x} cy=${y} />`;
-		})}`;
-	};
+	/** Whether a leader shows the votes that elected it. */
+	var showsVotes = ({ id, up, role }, { spotlight }) => up && role === "leader" && (spotlight?.votesOf?.includes(id) ?? false);
 	/** The text below the circle: the role, and the most important detail. */
 	var textBelow = (props) => {
 		const { server: s, frame, ui, layout } = props;
@@ -3128,6 +3444,7 @@ var pictures = (function(exports) {
 		if (progress && s.up && layout.lines === 1) return [`m ${progress.matchIndex}  n ${progress.nextIndex}`];
 		const fault = worstFault(s, frame);
 		if (fault !== null && layout.lines === 1 && s.role === "follower" && s.up) return [fault];
+		if (showsVotes(s, ui)) return [role, votesText(s, frame)];
 		const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(s, frame);
 		return detail === null ? [role] : [role, detail];
 	};
@@ -3152,275 +3469,160 @@ var pictures = (function(exports) {
 		const sets = majorities(s.configuration, s.votes);
 		return sets.length > 1 ? sets.map(({ counted, voters }) => `${counted.length} of ${voters.length}`).join(", ") : `${countText(sets, frame).split(" ").slice(0, 3).join(" ")} votes`;
 	};
-	// www/diagrams/cluster/gestures.ts
-	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
-	var CLICK_TOLERANCE$2 = 6;
-	/** How far outside a server's circle its timer can be grabbed. */
-	var TIMER_REACH = 11;
-	/** The distance between the points of a loop. */
-	var POINT_DISTANCE = 5;
-	var drags$2 = /* @__PURE__ */ new WeakMap();
-	var gestureListeners$1 = (context) => {
+	// www/diagrams/cluster/lettering.ts
+	function letteringOf({ whole, frame, layout, ui }) {
+		const labels = frame.servers.map((server) => labelsOf$1({
+			server,
+			layout,
+			frame: whole,
+			ui
+		}));
+		const lands = censuses(layout, whole);
+		const side = layout.r < 15 ? 1.72 * layout.r + 13 : 1.8 * layout.r;
+		const ofServer = (at, i) => [boxAround(at, {
+			width: side,
+			height: side
+		}), ...(labels[i]?.lines ?? []).map(({ y, width }) => lineBox({
+			x: at.x,
+			y: at.y + y
+		}, width))];
 		return {
-			down: (event) => down(event, context),
-			move: (event) => move(event, context),
-			up: (event) => up(event, context),
-			/** Keeps the page still while a finger draws. Chromium ignores `touch-action` within an SVG. */
-			hold: (event) => {
-				if (drags$2.has(event.currentTarget)) event.preventDefault();
-			},
-			/** Whether a click only ends a drag. */
-			endsDrag: (event) => {
-				const drag = drags$2.get(event.currentTarget);
-				drags$2.delete(event.currentTarget);
-				return drag?.moved ?? false;
-			}
+			labels,
+			lands,
+			boxes: [
+				...layout.servers.flatMap(ofServer),
+				...frame.clients.map((client, i) => clientBounds(client, layout.clients[i])),
+				...headingBoxes(lands),
+				...[healBox(frame, layout) ?? []].flat()
+			]
 		};
-	};
-	var down = (event, context) => {
-		const diagram = event.currentTarget;
-		drags$2.delete(diagram);
-		if (event.button !== 0 || !event.isPrimary) return;
-		const start = localPoint$1(event, context.layout);
-		const gesture = gestureAt(start, context);
-		const scrolls = event.pointerType === "touch" && !context.ui.isEnlarged && context.ui.partitionChoice === null;
-		if (gesture.type === "loop" && scrolls) return;
-		drags$2.set(diagram, {
-			start,
-			gesture,
-			moved: false
-		});
-	};
-	var gestureAt = (at, { frame, layout }) => {
-		const nearest = nearestServer(at, layout);
-		const server = frame.servers[nearest.i];
-		if (server && nearest.distance < layout.r) return {
-			type: "line",
-			from: server.id,
-			to: null,
-			at
-		};
-		if (server?.up && server.electionTimer && nearest.distance < layout.r + TIMER_REACH) return {
-			type: "timer",
-			server: server.id,
-			left: 1
-		};
-		const client = frame.clients[layout.clients.findIndex((box) => isInBox(at, box))];
-		return client ? {
-			type: "line",
-			from: client.id,
-			to: null,
-			at
-		} : {
-			type: "loop",
-			points: [at]
-		};
-	};
-	var move = (event, context) => {
-		const diagram = event.currentTarget;
-		const drag = drags$2.get(diagram);
-		if (!drag || event.buttons === 0) return;
-		const at = localPoint$1(event, context.layout);
-		if (!drag.moved && Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < CLICK_TOLERANCE$2) return;
-		if (event.isTrusted && !diagram.hasPointerCapture(event.pointerId)) diagram.setPointerCapture(event.pointerId);
-		drag.moved = true;
-		drag.gesture = follow(drag.gesture, at, context);
-		context.dispatch({
-			type: "gestured",
-			gesture: drag.gesture
-		});
-	};
-	var follow = (gesture, at, context) => {
-		switch (gesture.type) {
-			case "timer": return {
-				...gesture,
-				left: timerLeftAt(gesture, at, context)
-			};
-			case "line": {
-				const to = targetOf(gesture.from, at, context);
-				return {
-					...gesture,
-					at,
-					to: to !== null && areApart(gesture.from, to, context.layout) ? null : to
-				};
-			}
-			case "loop": {
-				const last = gesture.points[gesture.points.length - 1];
-				return Math.hypot(at.x - last.x, at.y - last.y) >= POINT_DISTANCE ? {
-					...gesture,
-					points: [...gesture.points, at]
-				} : gesture;
-			}
-		}
-	};
-	/** The share of a timer that is left when its end is dragged to `at`. It cannot jump over the top. */
-	var timerLeftAt = ({ server, left }, at, { frame, layout }) => {
-		const middle = layout.servers[frame.servers.findIndex(({ id }) => id === server)];
-		const turn = Math.atan2(at.x - middle.x, middle.y - at.y) / (2 * Math.PI);
-		const share = turn < 0 ? turn + 1 : turn;
-		if (left < .4 && share > .6) return 0;
-		return left > .7 && share < .2 && left < 1 ? 1 : share;
-	};
-	/** The server or client at which a line from `from` may end here. Clients are linked to servers only. */
-	var targetOf = (from, at, { frame, layout }) => {
-		const nearest = nearestServer(at, layout);
-		const server = nearest.distance < layout.r + TIMER_REACH ? frame.servers[nearest.i]?.id : void 0;
-		if (server !== void 0) return server === from ? null : server;
-		if (from.startsWith("C")) return null;
-		return frame.clients[layout.clients.findIndex((box) => isInBox(at, box))]?.id ?? null;
-	};
-	var up = (event, context) => {
-		const drag = drags$2.get(event.currentTarget);
-		if (!drag?.moved) return;
-		context.dispatch({
-			type: "gestured",
-			gesture: null
-		});
-		const effect = event.type === "pointercancel" ? null : effectOf(drag.gesture, context);
-		if (effect) context.dispatch(effect.action);
-	};
-	var giving = (line, hint = line) => ({
-		action: {
-			type: "gestureDone",
-			line
-		},
-		hint
-	});
-	var effectOf = (gesture, scene) => {
-		const { frame, layout, ui } = scene;
-		switch (gesture.type) {
-			case "timer": return gesture.left < .07 ? giving(`timeout ${gesture.server}`) : null;
-			case "line": {
-				const { from, to, at } = gesture;
-				if (to === null) return moveTo$1(at, from, scene);
-				return giving(`${frame.cuts.some((cut) => cut.from === from && cut.to === to) ? "mend" : "cut"} ${from}->${to}`);
-			}
-			case "loop": {
-				const line = partitionCommand(gesture.points, frame, layout);
-				if (line === null) return null;
-				const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
-				const names = [...servers, ...clients];
-				if (ui.partitionChoice !== null) return giving(line, `split off ${namesOrCount(names)}`);
-				return {
-					action: {
-						type: "siteChosen",
-						names
-					},
-					hint: `${namesOrCount(names)}: split off, or far away?`
-				};
-			}
-		}
-	};
-	/** What happens to a server or client that is dropped here. In the water a server is alone, and a client reaches all sides. */
-	var moveTo$1 = (at, name, { whole, frame, layout }) => {
-		const server = frame.servers.find(({ id }) => id === name);
-		const who = server ? alikeOf(server) : [name];
-		const island = layout.grounds.find((ground) => isLand(ground) && isInBox(at, ground.box));
-		if (whole.groups === null && (island || isWithinRing(at, layout))) return null;
-		const line = moveCommand(whole, who, island ? sideOf(membersOf(island)[0], whole) : server ? "alone" : "between");
-		if (line === null) return null;
-		const names = namesOrCount(who);
-		return {
-			...giving(line, island ? `move ${names} here` : server ? `split off ${names}` : `${names} reaches all sides`),
-			island
-		};
-	};
-	/** Whether a point is among the servers of a whole cluster or next to one. The water begins beyond. */
-	var isWithinRing = (at, layout) => {
-		const { servers, grounds, r } = layout;
-		const [first = at, second = first] = servers;
-		const middle = interpolate(first, second, .5);
-		const isNear = nearestServer(at, layout).distance < 2 * r || Math.hypot(at.x - middle.x, at.y - middle.y) < 2 * r;
-		return grounds.length === 1 && (isNear || isWithin(at, servers));
-	};
+	}
+	// www/diagrams/cluster/links.ts
+	/** Describes a link: whole, cut in this direction, cut in the other one, cut in both. */
+	var CUT_TEXTS = [
+		"",
+		", cut in this direction",
+		", cut in the other direction",
+		", cut"
+	];
+	var joins = ({ from, to }, a, b) => from === a && to === b || from === b && to === a;
+	var leads = (leader, other) => leader.up && other.up && leader.role === "leader" && other.leader === leader.id && other.term === leader.term;
 	/**
-	* A partition between the servers inside the loop and all others. Clients are included only if the loop holds one:
-	* otherwise they reach every server.
+	* Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
+	* the selected server are in the tab order. On the stage, an idle link shows only when the reader points at it.
 	*/
-	var partitionCommand = (loop, frame, layout) => {
-		const { inside, outside } = splitByLoop(loop, frame, layout);
-		return inside.servers.length === 0 || outside.servers.length === 0 ? null : partition([...inside.servers, ...inside.clients], [...outside.servers, ...inside.clients.length > 0 ? outside.clients : []]);
-	};
-	/** The servers and clients inside a loop and outside of it. */
-	var splitByLoop = (loop, frame, layout) => {
-		const middle = ({ x, y, width, height }) => ({
-			x: x + width / 2,
-			y: y + height / 2
+	var links = ({ frame, layout, ui: { selection, isOnStage }, dispatch }, texts) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).flatMap((other, j) => {
+		if (areApart(one.id, other.id, layout)) return [];
+		const [a, b$1] = [layout.servers[i], layout.servers[i + 1 + j]];
+		const [start, end] = shorten(a, b$1, layout.r + 10, layout.r + 10);
+		const isNear = selection?.type === "server" && (selection.id === one.id || selection.id === other.id);
+		const [from, to] = isNear && selection.id === other.id ? [other.id, one.id] : [one.id, other.id];
+		const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
+		const isChosen = selection?.type === "link" && joins(selection, from, to);
+		const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
+		const isIdle = isOnStage && cutState === 0 && !frame.messages.some((m) => joins(m, from, to));
+		const select = dispatching(dispatch, {
+			type: "linkSelected",
+			from,
+			to
 		});
-		const servers = frame.servers.map((server, i) => ({
-			names: alikeOf(server),
-			isInside: isWithin(layout.servers[i], loop)
-		}));
-		const clients = frame.clients.map(({ id }, i) => ({
-			names: [id],
-			isInside: isWithin(middle(layout.clients[i]), loop)
-		}));
-		const of = (all, isInside) => all.filter((one) => one.isInside === isInside).flatMap(({ names }) => names);
+		return b`<g class=${classes("link", isIdle && "idle", cutState === 3 && "cut", !(one.up && other.up) && "down", isLed && `led ${serverColour(one)}`, isChosen && "selected")} role="button"
+          tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${from} to ${to}${CUT_TEXTS[cutState]}" @click=${select} @keydown=${select}>
+        <line class="hit" x1=${start.x} y1=${start.y} x2=${end.x} y2=${end.y} />
+        <path class="wire" d=${lineWithGaps([start, end], texts)} />
+      </g>`;
+	}));
+	// www/diagrams/cluster/message-places.ts
+	/** How far from both ends a held message is drawn, as a share of its path. */
+	var HELD_MARGIN = .3;
+	/** The share of its path that a message has covered. A held message stays clear of both ends, where a server would hide it. */
+	var progressOf = ({ sentUs, arrivesUs, heldUs }, atUs) => {
+		const done = clamp(((heldUs ?? atUs) - sentUs) / Math.max(1, arrivesUs - sentUs), 0, 1);
+		return heldUs === null ? done : clamp(done, HELD_MARGIN, .7);
+	};
+	/** Nobody reads the words of more messages than this. */
+	var MOST_WORDED = 16;
+	/** On the stage, messages say what they contain. Those choose their places first, and one that finds none becomes a shape. */
+	function placeMessages({ frame, layout, ui }, lettering) {
+		const texts = [...lettering];
+		const flying = frame.messages.flatMap((message) => {
+			const path = pathOf(layout, message);
+			return path ? {
+				message,
+				path,
+				progress: progressOf(message, frame.atUs)
+			} : [];
+		});
+		const worded = /* @__PURE__ */ new Map();
+		const speaking = ui.isOnStage ? flying.filter(({ message }) => contentOf(message, frame.clients) !== "") : [];
+		for (const { message, path, progress } of speaking.slice(0, MOST_WORDED)) {
+			const words = contentOf(message, frame.clients);
+			const { width, height } = sizeOf(message, words);
+			const room = {
+				width: width + 2,
+				height: height + 2
+			};
+			const at = freePlace(path, progress, room, texts, layout.size);
+			if (!at) continue;
+			const box = boxAround(at, room);
+			texts.push(box);
+			worded.set(message, {
+				at,
+				words,
+				box
+			});
+		}
+		const avoided = ui.labels ? [] : texts;
 		return {
-			inside: {
-				servers: of(servers, true),
-				clients: of(clients, true)
-			},
-			outside: {
-				servers: of(servers, false),
-				clients: of(clients, false)
+			messages: flying.map(({ message, path, progress }) => {
+				const own = worded.get(message);
+				const words = own?.words ?? "";
+				const size = sizeOf(message, words);
+				const at = own?.at ?? freePlace(path, progress, size, avoided, layout.size) ?? pointOnPath(path, progress);
+				const others = own ? texts.filter((box) => box !== own.box) : texts;
+				return {
+					message,
+					at,
+					size,
+					words,
+					tailLength: freeLength(at, at.turn + 180, longestTail(message, path, at), others)
+				};
+			}),
+			texts
+		};
+	}
+	var longestTail = ({ kind }, { start }, at) => Math.min(Math.hypot(at.x - start.x, at.y - start.y), kind === "Heartbeat" ? 16 : 26);
+	function sizeOf({ kind, heldUs, copy }, words) {
+		if (words !== "") return {
+			width: Math.max(22, Math.ceil(textWidth(words, 11, true)) + 9),
+			height: 18
+		};
+		const side = heldUs !== null || copy ? 24 : kind === "Heartbeat" ? 9 : 17;
+		return {
+			width: side,
+			height: side
+		};
+	}
+	var LONGEST_CONTENT = 16;
+	/** Small messages such as heartbeats have no words. */
+	function contentOf({ kind, success, text, to }, clients) {
+		switch (kind) {
+			case "RequestVote":
+			case "PreVote": return "vote?";
+			case "RequestVoteReply":
+			case "PreVoteReply": return success ? "yes" : "no";
+			case "AppendEntries":
+				if (/^S\d+( |$)/.test(text)) return text.includes("→") ? "joint" : "members";
+				return shortened(text, LONGEST_CONTENT);
+			case "Request":
+			case "Query": return shortened(text.replace(/^put /, "").replace(/^(get \S+) .*/, "$1"), LONGEST_CONTENT);
+			case "Response": {
+				const [verb, key] = clients.find(({ id }) => id === to)?.current?.text.split(" ") ?? [];
+				return success && verb === "get" && text !== "done" ? shortened(`${key} is ${text}`, LONGEST_CONTENT) : success === false ? "no" : "";
 			}
-		};
-	};
-	var nearestServer = (at, { servers }) => {
-		const distances = servers.map((p) => Math.hypot(at.x - p.x, at.y - p.y));
-		const distance = Math.min(...distances);
-		return {
-			i: distances.indexOf(distance),
-			distance
-		};
-	};
-	/** The position of the pointer in the units of the diagram, which may be enlarged and centred in its element. */
-	var localPoint$1 = (event, { size }) => {
-		const box = event.currentTarget.getBoundingClientRect();
-		const { zoom, left, top } = centredIn(box.width > 0 ? box : size, size);
-		return {
-			x: (event.clientX - box.left - left) / zoom,
-			y: (event.clientY - box.top - top) / zoom
-		};
-	};
-	// www/diagrams/cluster/marks.ts
-	var cutMarks = ({ cuts }, layout) => cuts.map((cut) => cutMark(pathOf(layout, cut)));
-	/** Marks one direction of a cut link by an arrow that ends at a cross. Between islands nothing passes anyway. */
-	var cutMark = (path) => {
-		if (!path || path.endsAtShore) return void 0;
-		const { start, end } = path;
-		const length = Math.hypot(end.x - start.x, end.y - start.y);
-		const { turn } = pointOnPath(path, 0);
-		const x = round(length * .36);
-		return b`<path class="cut-mark" transform="translate(${start.x} ${start.y}) rotate(${round(turn)})"
-    d="M0 0H${x - 6}M${x - 12} -4.5L${x - 6} 0L${x - 12} 4.5M${x} -5L${x + 10} 5M${x} 5L${x + 10} -5" />`;
-	};
-	/** Draws the line of a gesture. It is effective if the gesture would give a command now. */
-	var drawGesture = (gesture, isEffective, layout) => {
-		if (gesture === null || gesture.type === "timer") return void 0;
-		const path = `M${(gesture.type === "line" ? [centreOf(gesture.from, layout), gesture.at] : gesture.points).map((p) => `${round(p.x)} ${round(p.y)}`).join("L")}${gesture.type === "loop" ? "Z" : ""}`;
-		return b`<path class=${classes("gesture", isEffective && "effective")} d=${path} />`;
-	};
-	/** The button that ends partitions and cuts, in the corner if no server or client is there. */
-	var healButton = (frame, layout, dispatch) => {
-		if (!isPartitioned(frame)) return void 0;
-		const { width, height } = layout.size;
-		const box = {
-			x: width - HEAL_BUTTON.width,
-			y: height - HEAL_BUTTON.height,
-			...HEAL_BUTTON
-		};
-		if ([...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))].some((one) => overlap(one, box))) return void 0;
-		const activate = dispatching(dispatch, {
-			type: "gestureDone",
-			line: "heal"
-		});
-		return b`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${round(box.x)} ${round(box.y)})" @click=${activate} @keydown=${activate}>
-    <title>Reconnect all servers and clients (H)</title>
-    <rect class="focus" width="52" height="24" rx="8" /><rect class="body" x="2" y="2" width="48" height="20" rx="6" /><text x="26" y="16">Heal</text>
-  </g>`;
-	};
+			default: return success === false ? "no" : "";
+		}
+	}
 	// www/diagrams/cluster/moving-messages.ts
 	/** How near to a message a click must be, in pixels. */
 	var CLICK_REACH = 13;
@@ -3496,40 +3698,211 @@ var pictures = (function(exports) {
 		];
 		return `m${round(sy)} ${round(-sx)}l${round(-bx - sy)} ${round(-by + sx)}l${round(bx - sy)} ${round(by + sx)}z`;
 	});
+	// www/diagrams/cluster/disk.ts
+	/**
+	* The place of a badge at a corner of the circle. `x` is -1 for left and 1 for right, `y` is -1 for top and 1 for
+	* bottom.
+	*/
+	var cornerTransform = (x, y, { r }) => {
+		const out = r * .71 + (r < 20 ? 3 : 4);
+		return `translate(${round(x * out)} ${round(y * out)})${r < 26 ? " scale(0.8)" : ""}`;
+	};
+	/**
+	* A drum, filled if everything is synced. An outlined drum holds the number of entries that are only in the page cache.
+	*/
+	var DRUM$1 = "M-7 -4.5c0 -3.2 14 -3.2 14 0v9c0 3.2 -14 3.2 -14 0z";
+	var LID = "M-7 -4.5c0 3.2 14 3.2 14 0";
+	var diskIcon = (s, layout, fault = null) => {
+		const unsynced = s.lastIndex - s.syncedIndex;
+		if (layout.r < 18 && fault === null && s.unsynced === 0 && unsynced <= 0) return A;
+		const isCached = unsynced > 0 || s.unsynced > 0;
+		const description = [unsynced > 0 ? `${unsynced === 1 ? "one entry is" : `${unsynced} entries are`} not on disk yet` : isCached ? "term or vote is not on disk yet" : "all data is on disk", ...fault ? [fault.description] : []].join("; ");
+		const digits = unsynced > 0 ? signsAt({ signs: strokesOf(unsynced) }, fault ? 14 : 0, 1.6) : "";
+		return b`<g class=${classes("disk", fault?.name, isCached && "cached")} transform=${cornerTransform(-1, 1, layout)}>
+    ${fault && digits ? b`<rect class="tag" x="6" y="-5" width=${unsynced > 9 ? 16 : 13} height="13" rx="3" />` : A}
+    <path class="drum" d=${DRUM$1} /><path class="lid" d=${LID} />
+    ${fault ? b`<path class="sign" d="M0 0.5${fault.sign}" />` : A}${digits && b`<path class="sign count" d=${digits} />`}
+    <title>${s.id}: ${description}</title></g>`;
+	};
+	// www/diagrams/cluster/badges.ts
+	var badges = (s, frame, layout) => b`${diskIcon(s, layout, diskMarkOf(s, frame))}${clockBadge(s, frame, layout)}${powerBadge(s, layout)}`;
+	var DISK_SIGNS = {
+		lies: "m0 -1.5v4m0 2.6v0.4",
+		full: "m-4 5.5h8m-8 -2.7h8m-8 -2.7h8",
+		blocks: "m-2.2 -2.4h4.4l-4.4 6h4.4z",
+		stalls: "m-3.6 2.8h0.01m3.6 0h0.01m3.6 0h0.01",
+		torn: "m-1 -5.5l3 3.8l-4.5 2l3.6 4.8"
+	};
+	var diskMarkOf = (s, frame) => {
+		const name = diskFault(s, frame);
+		return name && {
+			name,
+			sign: DISK_SIGNS[name],
+			description: DISK_FAULT_TEXTS[name][1]
+		};
+	};
+	/** A clock face. Its hand leans right if the clock is fast, left if it is slow. */
+	var clockBadge = (s, frame, layout) => {
+		const errors = clockError(s, frame);
+		if (errors === null) return A;
+		const isFast = (driftOf(s, frame) || s.clockAheadUs) > 0;
+		return b`<g class="wrong-clock" transform=${cornerTransform(-1, -1, layout)}>
+    <circle class="face" r="7" /><path class="sign" d="M${isFast ? "3.6 -2.4" : "-3.6 -2.4"}L0 0V-4.6" />
+    <title>${s.id}: its clock is wrong: ${errors.join(", ")}</title></g>`;
+	};
+	/** Two bars for a paused process, a power switch for a machine without power. */
+	var powerBadge = (s, layout) => {
+		if (!s.paused && !s.unpowered) return A;
+		const [d, description] = s.paused ? ["M-2.6 -3.5V3.5M2.6 -3.5V3.5", "its process is paused"] : ["M-3 -2.6a4.3 4.3 0 1 0 6 0M0 -5V-0.5", "its machine has no power"];
+		return b`<g class=${classes("power", s.paused && "paused")} transform=${cornerTransform(1, -1, layout)}>
+    <circle class="face" r="8" /><path class="sign" d=${d} /><title>${s.id}: ${description}</title></g>`;
+	};
+	// www/diagrams/cluster/server.ts
+	/** The distance between the circle and the election timer around it. */
+	var RING_DISTANCE = 5.5;
+	var server = (props) => {
+		const { server: s, at, labels, layout, frame, ui, dispatch } = props;
+		const emphasis = emphasisOf(s.id, ui.spotlight);
+		const isTarget = ui.gesture?.type === "line" && ui.gesture.to === s.id;
+		const isMarked = isSelected(ui.selection, s.id) || isTarget || (ui.partitionChoice ?? ui.site ?? []).includes(s.id);
+		const select = dispatching(dispatch, {
+			type: "serverSelected",
+			id: s.id
+		});
+		const memberRole = membership(s, asKnownTo(s.id, frame));
+		const isNonVoter = memberRole === "learner" || memberRole === "not a member";
+		const r = isNonVoter ? round(layout.r * .8) : layout.r;
+		const role = !s.up ? "crashed" : s.twoPhase?.prepared.some(({ blocked }) => blocked) ? "blocked" : s.role;
+		const label = [.../* @__PURE__ */ new Set([
+			spokenName(s),
+			...s.twoPhase ? [] : [`term ${s.term}`],
+			...labels.spoken,
+			...allFaults(s, frame),
+			...s.lastIndex > s.syncedIndex ? [`${s.lastIndex - s.syncedIndex} not on disk`] : []
+		])].join(", ") + spokenEmphasis(emphasis);
+		return b`<g class=${classes("server", role, s.up && s.twoPhase?.coordinates && "coordinator", s.unpowered && "unpowered", s.paused && "paused", isNonVoter && "non-voter", serverColour(s), layout.lines < 2 && "compact", emphasis, isMarked && "selected")}
+      role="button" tabindex="0" aria-label=${label} aria-pressed=${isMarked}
+      transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
+    <circle class="focus" r=${layout.r + 9.5} />
+    ${isNonVoter ? b`<circle class="border" r=${layout.r} />` : A}
+    ${alikeOf(s).length > 1 ? pile(r) : A}
+    <circle class="body" r=${r} />
+    ${s.up ? marksAround(props) : s.unpowered ? A : cross$2(layout)}
+    ${nameAndTerm(props, r)}
+    ${ui.isRecorded ? A : badges(s, frame, layout)}
+    ${labels.lines.map(({ drawn }) => drawn)}
+  </g>`;
+	};
+	/**
+	* The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
+	*/
+	var nameAndTerm = ({ server: s, ui }, r) => {
+		const smallest = ui.isEnlarged ? 11 : 10;
+		const hasTerm = isNamed("terms", ui.spotlight);
+		if (r < 15) {
+			const size = round(Math.max(smallest, r * .85));
+			const out = round(r * .86);
+			const name = b`<text class="name" font-size=${size} y=${round(size * .36)}>${shownName(s)}</text>`;
+			if (s.twoPhase || !hasTerm) return name;
+			return b`${name}<circle class="term-dot" r="6.5" cx=${out} cy=${out} /><text class="term-number" x=${out} y=${out + 3.2}>${s.term}</text>`;
+		}
+		const [name, small] = [round(clamp(r * .5, 12, 19)), round(clamp(r * .33, smallest, 13))];
+		const under = s.twoPhase ? lockedKeys(s.twoPhase) : termText$1(s.term, r, small);
+		return b`<text class=${classes("name", !hasTerm && "alone")} font-size=${name} y=${under ? r < 18 ? -2 : -1 : round(name * .36)}>${shownName(s)}</text>
+    ${under && hasTerm ? b`<text class="in-term" font-size=${small} y=${round(clamp(r * .42, 11, 17))}>${under}</text>` : A}`;
+	};
+	/** The word is left out if the lower half of the circle has no room for it. */
+	var termText$1 = (term, r, size) => textWidth(`term ${term}`, size) <= 1.72 * r ? `term ${term}` : `t${term}`;
+	/** More circles behind the first one, because it stands for many servers. */
+	var pile = (r) => b`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
+	/** A cross in place of the crown. Across the circle, it would run through the name. */
+	var cross$2 = ({ r }) => b`<path class="crossed" d="M-4.5 ${-r - 14}l9 9m0 -9l-9 9" />`;
+	/** The marks around the circle: crown, lock, election timer or votes. */
+	var marksAround = (props) => {
+		const { server: s, layout, frame, ui } = props;
+		if (showsVotes(s, ui)) return b`${crown(layout)}${voteDots(props)}`;
+		if (s.role === "leader" || s.twoPhase?.coordinates) return crown(layout);
+		if (s.twoPhase) return s.twoPhase.prepared.length > 0 ? lock(layout) : b``;
+		const dragged = ui.gesture?.type === "timer" && ui.gesture.server === s.id ? ui.gesture.left : null;
+		return b`${alikeOf(s).length === 1 && isNamed("timers", ui.spotlight) && s.electionTimer && timerArc(s.electionTimer, layout.r, frame.atUs, dragged) || A}${s.role === "follower" ? A : voteDots(props)}`;
+	};
+	var crown = ({ r, lines }) => b`<path class="crown" d="M-9 0L-10.5 -10L-4.5 -5.5L0 -12L4.5 -5.5L10.5 -10L9 0Z"
+      transform="translate(0 ${-r - 4}) scale(${lines < 2 ? .75 : 1})" />`;
+	/** The keys that prepared transactions have locked. */
+	var lockedKeys = ({ prepared }) => prepared.map(({ key }) => key).join(" ");
+	/** A lock in place of the crown: the server has voted yes and may not decide on its own. */
+	var lock = ({ r, lines }) => b`<path class="lock" d="M-6 -7H6V2H-6ZM-4.5 -7V-10A4.5 4.5 0 0 1 4.5 -10V-7H2.5V-10A2.5 2.5 0 0 0 -2.5 -10V-7Z"
+    transform="translate(0 ${-r - RING_DISTANCE - 3}) scale(${lines < 2 ? .75 : 1})" />`;
+	/** The election timer as a shrinking arc, with a handle at its end. */
+	var timerArc = (timer, r, atUs, dragged) => {
+		const remaining = clamp((timer.deadlineUs - atUs) / Math.max(1, timer.deadlineUs - timer.setUs), 0, 1);
+		const left = Math.min(dragged ?? 1, remaining);
+		const angle = left * 2 * Math.PI;
+		const [x, y] = [round((r + RING_DISTANCE) * Math.sin(angle)), round(-(r + RING_DISTANCE) * Math.cos(angle))];
+		return b`<circle class="timer-hit" r=${r + RING_DISTANCE}><title>Election timer: drag its end back to the top to let it fire</title></circle><circle class="timer-track" r=${r + RING_DISTANCE} />
+    <path class=${classes("timer", (left < .25 || dragged !== null) && "soon")} d=${arc(r + RING_DISTANCE, left)} />
+    <circle class=${classes("timer-grip", dragged !== null && "held")} r="4.5" cx=${x} cy=${y} />`;
+	};
+	/** With more voters than this, an arc shows the share of the votes. */
+	var MOST_DOTS = 9;
+	/** One dot per voter. A candidate has them above its circle, a leader on the right of its crown. */
+	var voteDots = ({ server: s, layout }) => {
+		const [dotDistance, out, r] = layout.lines < 2 ? [
+			8,
+			13,
+			2.8
+		] : [
+			10,
+			15,
+			3.4
+		];
+		const isLeader = s.role === "leader";
+		const distance = layout.r + (isLeader ? 7 : out);
+		const { voters, outgoing } = s.configuration;
+		const all = [.../* @__PURE__ */ new Set([...outgoing, ...voters])].sort();
+		if (all.length > MOST_DOTS) {
+			const given = all.filter((id) => s.votes.includes(id)).length;
+			return b`<circle class="votes" r=${distance - 4} /><path class="votes given" d=${arc(distance - 4, given / all.length)} />`;
+		}
+		return b`${all.map((id, i) => {
+			const angle = (isLeader ? i + 2 : i - (all.length - 1) / 2) * dotDistance / distance;
+			const [x, y] = [round(distance * Math.sin(angle)), round(-distance * Math.cos(angle))];
+			return b`<circle class=${classes("vote", s.votes.includes(id) && "given")} r=${r} cx=${x} cy=${y} />`;
+		})}`;
+	};
 	// www/diagrams/cluster/violation.ts
-	var violationMarks = (frame, layout, ui, positionOf) => {
+	var violationMarks = (frame, layout, ui, messages) => {
 		const { names, events } = ui.highlight;
 		if (events.size === 0) return [];
 		const mark = (name, outline, x, y) => b`<g class="in-violation inert" role="img" aria-label="${name}: involved in the violation">${outline}<g transform="translate(${round(x)} ${round(y)})"><circle class="badge" r="8" /><path class="sign" d="M-3.2 -3.2L3.2 3.2M3.2 -3.2L-3.2 3.2" /></g></g>`;
-		const r = layout.r + 11;
-		const [dx, dy] = [round(r * .5), round(r * .866)];
+		const r = layout.r + 9;
+		const [top, bottom] = [round(-r * .866), layout.r + 5];
+		const side = (sign) => `M${round(sign * r * .5)} ${top}A${r} ${r} 0 0 ${sign > 0 ? 1 : 0} ${round(sign * Math.sqrt(r * r - bottom * bottom))} ${bottom}`;
 		return [
 			...frame.servers.map(({ id }, i) => {
 				const { x, y } = layout.servers[i];
-				return names.has(id) ? mark(id, b`<path class="outline" transform="translate(${round(x)} ${round(y)})" d="M${dx} ${-dy}A${r} ${r} 0 1 1 ${-dx} ${-dy}" />`, x + r * .71, y - r * .71) : null;
+				return names.has(id) ? mark(id, b`<path class="outline" transform="translate(${round(x)} ${round(y)})" d="${side(1)}${side(-1)}" />`, x + r * .71, y - r * .71) : null;
 			}),
 			...frame.clients.map((client, i) => {
 				const { id } = client;
 				const { x, y, width, height } = clientBounds(client, layout.clients[i]);
 				const box = b`<rect class="outline" x=${round(x - 4)} y=${round(y - 4)} width=${round(width + 8)} height=${height + 8} rx="16" />`;
-				return names.has(id) ? mark(id, box, x + width - 4, y - 1) : null;
+				return names.has(id) ? mark(id, box, x + width, y) : null;
 			}),
-			...frame.messages.map((message) => {
-				const position = events.has(message.seq) ? positionOf(message) : void 0;
-				return position ? b`<circle class="in-violation outline inert" cx=${round(position.x)} cy=${round(position.y)} r="13" />` : null;
-			})
+			...messages.map(({ message, at, size: { width, height } }) => events.has(message.seq) ? b`<rect class="in-violation outline inert" x=${round(at.x - width / 2 - 2)} y=${round(at.y - height / 2 - 2)} width=${width + 4} height=${height + 4} rx="11" />` : null)
 		].filter((drawn) => drawn !== null);
 	};
 	// www/diagrams/cluster/cluster.ts
 	/** Where the diagram has the servers and clients of this frame. */
-	var layoutOf = (whole, ui) => layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged);
+	var layoutOf = (whole, ui) => layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, noteCount(ui.spotlight));
 	var clusterDiagram = (whole, wholeUi, dispatch) => {
-		const frame = summarizeBySide(whole, wholeUi);
-		const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, frame);
+		const summary = summarizeBySide(whole, wholeUi);
+		const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, summary);
 		const ui = {
 			...wholeUi,
 			flights
 		};
+		const frame = isNamed("clients", ui.spotlight) ? summary : withoutClients(summary);
 		const layout = layoutOf(whole, ui);
 		const scene = {
 			whole,
@@ -3538,6 +3911,8 @@ var pictures = (function(exports) {
 			ui,
 			dispatch
 		};
+		const lettering = once(() => letteringOf(scene));
+		const traffic = once(() => placeMessages(scene, lettering().boxes));
 		const listeners = gestureListeners$1(scene);
 		const { width, height } = ui.size.cluster;
 		const inputs = [
@@ -3547,7 +3922,8 @@ var pictures = (function(exports) {
 			ui.partitionChoice,
 			ui.site,
 			ui.gesture,
-			ui.highlight
+			ui.highlight,
+			ui.spotlight
 		];
 		return b`<svg class=${classes("picture cluster", ui.isEnlarged && "enlarged", ui.partitionChoice && "choosing-sides", ui.gesture && "gesturing")} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
       role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up} @touchmove=${listeners.hold}
@@ -3555,32 +3931,46 @@ var pictures = (function(exports) {
 			handleEvent: clickListener(listeners.endsDrag, scene),
 			capture: true
 		}} .glides=${glide$1(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === "line")} >
-    ${i$2(inputs, () => belowMessages(scene))}
-    ${flights ? movingMessages(flights, layout, ui.atUs) : c(frame.messages, (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => message(m, path, frame.atUs, ui, dispatch)))}
-    ${i$2(inputs, () => aboveMessages(scene))}
+    ${i$2(inputs, () => belowMessages(scene, lettering(), traffic()))}
+    ${flights ? movingMessages(flights, layout, ui.atUs) : c(traffic().messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}
+    ${i$2(inputs, () => aboveMessages(scene, traffic()))}
   </svg>`;
 	};
-	function belowMessages(scene) {
+	/** Computes a value when it is first needed. */
+	function once(compute) {
+		let value;
+		return () => {
+			value ??= compute();
+			return value;
+		};
+	}
+	function withoutClients(frame) {
+		const isBetweenServers = ({ from, to }) => from.startsWith("S") && to.startsWith("S");
+		const [messages, lost] = [frame.messages.filter(isBetweenServers), frame.lost.filter(isBetweenServers)];
+		return {
+			...frame,
+			clients: [],
+			messages,
+			lost,
+			cuts: frame.cuts.filter(isBetweenServers)
+		};
+	}
+	function belowMessages(scene, { labels, lands, boxes }, { texts }) {
 		const { whole, frame, layout, ui, dispatch } = scene;
 		const { gesture } = ui;
-		const lands = censuses(layout, whole);
 		const effect = gesture && effectOf(gesture, scene);
 		const placeOf = (name) => gesture?.type === "line" && gesture.from === name && gesture.to === null ? within(layout.size, gesture.at, layout.r) : centreOf(name, layout);
-		const groundClasses = (name) => {
-			const ground = groundOf(name, layout);
-			const census = ground && lands.get(ground);
-			return classes(census && "ashore", census?.isMinority && "minority");
-		};
+		const isInMinority = (name) => lands.get(groundOf(name, layout))?.isMinority ?? false;
 		return b`<rect class="ground" width=${layout.size.width} height=${layout.size.height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
-    ${bridges(layout)}
+    ${frame.clients.length > 0 ? bridges(layout, boxes) : A}
     ${islands(lands, effect?.island)}
-    ${ui.isRecorded ? A : links(scene)}
-    ${cutMarks(frame, layout)}
+    ${ui.isRecorded ? A : links(scene, boxes)}
+    ${cutMarks(frame, layout, boxes)}
     ${drawGesture(gesture, effect !== null, layout)}
-    ${frame.servers.map((s) => server({
+    ${frame.servers.map((s, i) => server({
 			server: s,
 			at: placeOf(s.id),
-			ground: groundClasses(s.id),
+			labels: labels[i],
 			layout,
 			frame: whole,
 			ui,
@@ -3589,16 +3979,16 @@ var pictures = (function(exports) {
     ${frame.clients.map((c, i) => client({
 			client: c,
 			at: placeOf(c.id),
-			ground: groundClasses(c.id),
+			isInMinority: isInMinority(c.id),
 			room: layout.clients[i],
 			ui,
 			dispatch
 		}))}
-    ${c(frame.lost, (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, frame.atUs, ui, dispatch)))}`;
+    ${c(frame.lost, (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene)))}`;
 	}
-	function aboveMessages(scene) {
+	function aboveMessages(scene, { messages }) {
 		const { frame, layout, ui, dispatch } = scene;
-		return b`${violationMarks(frame, layout, ui, (m) => mapIfPresent(pathOf(layout, m), (path) => pointOnPath(path, progressOf(m, frame.atUs))))}
+		return b`${violationMarks(frame, layout, ui, messages)}
     ${caption(frame, layout, ui, (ui.gesture && effectOf(ui.gesture, scene)?.hint) ?? null)}
     ${ui.isRecorded ? ui.labels?.cluster(scene.whole, ui) : ui.isEnlarged ? A : healButton(frame, layout, dispatch)}`;
 	}
@@ -3618,42 +4008,16 @@ var pictures = (function(exports) {
 		});
 		if (isDragEnd || message) event.stopPropagation();
 	};
-	/** Describes a link: whole, cut in this direction, cut in the other one, cut in both. */
-	var CUT_TEXTS = [
-		"",
-		", cut in this direction",
-		", cut in the other direction",
-		", cut"
-	];
-	var leads = (leader, other) => leader.up && other.up && leader.role === "leader" && other.leader === leader.id && other.term === leader.term;
-	/**
-	* Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
-	* the selected server are in the tab order.
-	*/
-	var links = ({ frame, layout, ui: { selection }, dispatch }) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).flatMap((other, j) => {
-		if (areApart(one.id, other.id, layout)) return [];
-		const [a, b$1] = [layout.servers[i], layout.servers[i + 1 + j]];
-		const [start, end] = shorten(a, b$1, layout.r + 10, layout.r + 10);
-		const isNear = selection?.type === "server" && (selection.id === one.id || selection.id === other.id);
-		const [from, to] = isNear && selection.id === other.id ? [other.id, one.id] : [one.id, other.id];
-		const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
-		const isChosen = selection?.type === "link" && [selection.from, selection.to].every((id) => id === from || id === to);
-		const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
-		const select = dispatching(dispatch, {
-			type: "linkSelected",
-			from,
-			to
-		});
-		return b`<g class=${classes("link", cutState === 3 && "cut", !(one.up && other.up) && "down", isLed && `led ${serverColour(one)}`, isChosen && "selected")} role="button"
-          tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${from} to ${to}${CUT_TEXTS[cutState]}" @click=${select} @keydown=${select}>
-        <line class="hit" x1=${start.x} y1=${start.y} x2=${end.x} y2=${end.y} />
-        <line class="wire" x1=${start.x} y1=${start.y} x2=${end.x} y2=${end.y} />
-      </g>`;
-	}));
 	/** The width of a letter in an entry. */
 	var LETTER = 6.7;
+	/** From this height on, an entry has its term above its content. A lower one has it on the right. */
+	var TWO_LEVELS = 25;
 	/** The width of an entry that its content cannot use. */
-	var paddingOf = (isPlain = false) => isPlain ? 6 : 12;
+	function paddingOf(term, { cell, isStaged }) {
+		const digits = String(term).length;
+		return MARGIN + (cell >= TWO_LEVELS ? 0 : isStaged ? 7 * digits + 5 : 5.7 * digits + 1);
+	}
+	var MARGIN = 6;
 	var CROWN = "M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z";
 	/** An entry in a legend. */
 	var sample = (look) => b`<rect class="sample ${look}" x="2" y="-9" width="13" height="10" rx="2" />`;
@@ -3662,15 +4026,23 @@ var pictures = (function(exports) {
 	var entry = (cell, s, layout, reachable, ui, dispatch) => {
 		const { index } = cell;
 		const disk = index <= s.syncedIndex ? "on disk" : index <= (s.claimedIndex ?? 0) ? "relied on, but not on disk" : index <= s.writtenIndex ? "only in the page cache" : "only in memory";
+		const committed = s.twoPhase ? disk === "on disk" : index <= (s.committedAtStop ?? s.commitIndex);
+		const applied = index <= s.lastApplied;
+		const selected = ui.selection?.type === "entry" && ui.selection.server === s.id && ui.selection.index === index;
+		const inViolation = ui.highlight.entries.has(`${s.id} ${index}`);
+		const isDown = !s.up && !s.twoPhase;
+		const showsDisk = !ui.isRecorded;
 		const look = {
-			committed: s.twoPhase ? disk === "on disk" : index <= s.commitIndex,
-			applied: index <= s.lastApplied,
+			committed,
+			applied,
 			disk,
-			selected: ui.selection?.type === "entry" && ui.selection.server === s.id && ui.selection.index === index,
+			selected,
 			reachable,
-			inViolation: ui.highlight.entries.has(`${s.id} ${index}`),
-			isDown: !s.up && !s.twoPhase,
-			showsDisk: !ui.isRecorded
+			inViolation,
+			isDown,
+			emphasis: layout.isStaged ? emphasisOfEntry(s.id, cell, ui.spotlight) : void 0,
+			hasTerm: !s.twoPhase && isNamed("terms", ui.spotlight),
+			showsDisk
 		};
 		const { text, term } = cell;
 		return b`${i$2([[
@@ -3680,10 +4052,12 @@ var pictures = (function(exports) {
 			...Object.values(look),
 			layout.column,
 			layout.cell,
+			layout.isPlain,
+			layout.isNarrow,
 			s.id
 		].join()], () => drawEntry(cell, s, layout, look, dispatch))}`;
 	};
-	var drawEntry = (cell, s, layout, { committed, applied, disk, selected, reachable, inViolation, isDown, showsDisk }, dispatch) => {
+	var drawEntry = (cell, s, layout, { committed, applied, disk, selected, reachable, inViolation, isDown, emphasis, hasTerm, showsDisk }, dispatch) => {
 		const [width, height] = [round(layout.column - 4), layout.cell];
 		const select = dispatching(dispatch, {
 			type: "entrySelected",
@@ -3691,25 +4065,35 @@ var pictures = (function(exports) {
 			index: cell.index
 		});
 		const isConfiguration = cell.kind === "configuration";
-		const letters = Math.floor(isConfiguration ? (width - 6) / 5.8 : (width - paddingOf(layout.isPlain)) / LETTER + .05);
-		const shownText = s.twoPhase ? recordText(cell.text) : isConfiguration ? votersText(cell.text, letters) : cell.text;
 		const text = isConfiguration ? `voters ${cell.text}` : cell.text;
-		const knowledge = `, ${committed ? "committed" : "not known to be committed"}${committed && !applied ? ", not applied yet" : ""}`;
-		const state = s.twoPhase ? "" : `, term ${cell.term}${isDown ? "" : knowledge}`;
-		const hasTerm = !s.twoPhase && !layout.isPlain && !(isConfiguration && shownText.length * 5.8 + 26 > width);
+		const knowledge = !committed ? "not known to be committed" : applied || isDown ? "committed" : "committed, not applied yet";
+		const state = s.twoPhase ? "" : `, term ${cell.term}, ${knowledge}`;
 		const description = `${cell.index}: ${text}${state}${showsDisk ? `, ${disk}` : ""}`;
-		return b`<g class=${classes("entry", isConfiguration && "config", s.twoPhase ? serverColour(s) : termClass(cell.term), isDown ? "down" : committed ? "committed" : "open", selected && "selected")} role="button" tabindex=${reachable ? 0 : -1}
-      aria-label=${`${s.id} entry ${description}${inViolation ? ", involved in the violation" : ""}`}
+		return b`<g class=${classes("entry", isConfiguration && "config", s.twoPhase ? serverColour(s) : termClass(cell.term), committed ? "committed" : "open", selected && "selected")} role="button" tabindex=${reachable ? 0 : -1}
+      aria-label=${`${s.id} entry ${description}${inViolation ? ", involved in the violation" : ""}${spokenEmphasis(emphasis)}`}
       @click=${select} @keydown=${select}>
-    <rect class="body" width=${width} height=${height} rx=${isConfiguration ? Math.min(12, height / 2) : 4} />
-    <text class="content" x=${round(width / 2 - (hasTerm && !isConfiguration ? 2 : 0))} y=${round(height / 2 + (hasTerm && height > 24 ? 5.5 : 4))}>${shortened(shownText, letters)}</text>
-    ${!hasTerm ? A : b`<text class="of-term" x=${width - (isConfiguration ? 7 : 3)} y=${height > 24 ? 10 : 9}>${cell.term}</text>`}
+    <rect class="body" width=${width} height=${height} rx=${isConfiguration ? Math.min(9, height / 2) : 4} />
+    ${layout.isNarrow ? termAlone(cell, layout) : inscription(cell, s, layout, hasTerm)}
     ${showsDisk && !layout.isPlain ? durabilityMark(disk, width, height + 3) : A}
-    ${inViolation ? b`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM3 3l6 6M9 3l-6 6" />` : A}
+    ${inViolation ? b`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM-4.5 -4.5l6 6m0 -6l-6 6" />` : A}
     <rect class="focus" x="-1.5" y="-1.5" width=${width + 3} height=${height + 3} rx="5" />
     <title>${description}</title>
   </g>`;
 	};
+	var termAlone = ({ term }, { column, cell }) => b`<text class="of-term alone" x=${round((column - 4) / 2)} y=${round(cell / 2 + 4)}>${term}</text>`;
+	/** The content of an entry, and the number of its term. The content stands in the same place without the number. */
+	function inscription(cell, s, layout, hasTerm) {
+		const [width, height] = [round(layout.column - 4), layout.cell];
+		const room = width - (s.twoPhase ? MARGIN : paddingOf(cell.term, layout));
+		const text = cell.kind === "configuration" ? votersText(cell.text, room) : shortened(s.twoPhase ? recordText(cell.text) : cell.text, Math.floor(room / LETTER + .05));
+		const isAbove = height >= TWO_LEVELS && !s.twoPhase;
+		const y = round(isAbove ? Math.max(21, height / 2 + 5.5) : height / 2 + 4);
+		const termY = isAbove ? layout.isStaged ? 11 : 10 : layout.isStaged ? y : Math.min(9, y);
+		const hasDivider = hasTerm && layout.isStaged && !isAbove;
+		return b`<text class="content" x=${round((room + MARGIN) / 2)} y=${y}>${text}</text>
+    ${hasDivider ? b`<path class="before-term" d="M${round(room + MARGIN - .5)} 1v${round(height - 2)}" />` : A}
+    ${hasTerm ? b`<text class="of-term" x=${width - (isAbove ? 4 : 3)} y=${termY}>${cell.term}</text>` : A}`;
+	}
 	/**
 	* The line under an entry shows where it is stored: solid on disk, dotted in the page cache, wavy if a lying disk
 	* claims it. An entry in memory has none.
@@ -3727,11 +4111,9 @@ var pictures = (function(exports) {
 		return b`<path class=${line} d="M2 ${y}${line === "claimed" ? wave : `H${width - 2}`}" />`;
 	};
 	/** The voters, in full if they fit, otherwise their number. */
-	var votersText = (text, letters) => {
-		if (text.length * 1.12 <= letters) return text;
-		if (text.includes("→")) return "joint";
+	var votersText = (text, room) => {
 		const n = text.split(" (")[0]?.split(" ").length ?? 0;
-		return firstFitting([n === 1 ? "1 voter" : `${n} voters`, `${n}×S`], letters);
+		return fitted([text, ...text.includes("→") ? ["joint"] : [n === 1 ? "1 voter" : `${n} voters`, `${n}×S`]], room + 2, 11, true);
 	};
 	/** The places without an entry, as one path. */
 	var emptyPlaces = (cells, snapshot, layout) => {
@@ -3761,7 +4143,7 @@ var pictures = (function(exports) {
 	var MATCH_SHAPE = "M-5.5 4.5H5.5L0 -4Z";
 	/** Marks what the leader knows about a follower: its match index and next index. */
 	var progressMarks = (progress, leader, isSelected, layout) => {
-		const top = (layout.row - layout.cell) / 2;
+		const top = (layout.row - layout.cell) / 2 - (layout.isStaged ? 2 : 0);
 		const size = isSelected ? "" : " scale(0.72)";
 		const mark = (index, name, d, y, description) => {
 			const x = round(columnAt(index, layout) + layout.column / 2);
@@ -5634,9 +6016,9 @@ ${lines.join("\n")}
 		return resolved(new Class({ type }).render(...values), type);
 	}
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --ground: var(--card);\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .ashore {\n  --ground: var(--island);\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server .in-term {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server :is(.role, .detail) {\n  stroke: var(--ground);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .dashes {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 6;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  opacity: 0;\n  pointer-events: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  opacity: 1;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term) {\n  fill: var(--ink-soft);\n  stroke: var(--quiet);\n  stroke-width: 4px;\n  paint-order: stroke;\n}\n\nsvg.cluster .server.unpowered :is(.name, .in-term) {\n  stroke: none;\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .message .focus {\n  r: 12px;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 3px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server .in-term {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .name.alone {\n  translate: 0 .43em;\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  opacity: 0;\n  pointer-events: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  opacity: 1;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server .value {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .faded > .timer-grip {\n  opacity: 0;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term), svg.cluster .server.faded :is(.name, .in-term, .role, .detail), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
 	// www/style/logs.css?inline
-	var logs_default = "svg.logs {\n  touch-action: pan-y;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .log-index {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.logs .row-ground {\n  fill: none;\n}\n\nsvg.logs .log-row.selected .row-ground, svg.logs .column-ground {\n  fill: var(--quiet);\n}\n\nsvg.logs .log-row .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.logs .log-row .in-term {\n  fill: var(--term-text);\n  font-size: 10.5px;\n}\n\nsvg.logs .log-row .crown {\n  fill: var(--term);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs .log-row.crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .before {\n  fill: var(--ink-faint);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.logs.plain .log-row.leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs.plain .log-row .name {\n  font-size: 12px;\n}\n\nsvg.logs .entry .body {\n  fill: var(--term);\n}\n\nsvg.logs .entry:hover:not(.selected, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .entry.open .body, svg.logs .sample.open {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .entry.down .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .entry .content {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--on-term);\n  font-size: 11px;\n}\n\nsvg.logs .entry .of-term {\n  text-anchor: end;\n  fill: var(--on-term);\n  font-size: 9px;\n}\n\nsvg.logs .entry:is(.open, .down) :is(.content, .of-term) {\n  fill: var(--term-text);\n}\n\nsvg.logs .entry.config .body {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .entry.config .content {\n  font-family: var(--font);\n  font-size: 10.5px;\n  font-weight: 600;\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n  stroke: var(--term);\n}\n\nsvg.logs .snapshot .pile {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .snapshot .content {\n  text-anchor: middle;\n  fill: var(--ink);\n  font-size: 11px;\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending path {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .sending text {\n  fill: var(--term-text);\n  font-size: 9.5px;\n}\n\nsvg.logs .sample {\n  fill: var(--term);\n}\n\nsvg.logs.staged .log-legend {\n  --term: var(--ink-faint);\n}\n\nsvg.logs.staged .log-row .in-term, svg.logs.staged .entry .of-term, svg.logs.staged .entry.config .content {\n  font-size: 11px;\n}\n\nsvg.logs.staged .of-term {\n  translate: -1px 1px;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  fill: var(--card);\n  stroke: var(--line-strong);\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  text-anchor: middle;\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
+	var logs_default = "svg.logs {\n  touch-action: pan-y;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .log-index {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.logs .row-ground {\n  fill: none;\n}\n\nsvg.logs .log-row.selected .row-ground, svg.logs .column-ground {\n  fill: var(--quiet);\n}\n\nsvg.logs .log-row .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.logs .log-row .in-term {\n  fill: var(--term-text);\n  font-size: 10.5px;\n}\n\nsvg.logs .log-row .crown {\n  fill: var(--term);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs .log-row.crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs :is(.before, .after) {\n  fill: var(--ink-faint);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.logs.plain .log-row.leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs.plain .log-row .name {\n  font-size: 12px;\n}\n\nsvg.logs .entry .body {\n  fill: var(--term);\n}\n\nsvg.logs .entry:hover:not(.selected, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .entry.open .body, svg.logs .sample.open {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .entry .content {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--on-term);\n  font-size: 11px;\n}\n\nsvg.logs .entry .of-term {\n  text-anchor: end;\n  fill: var(--on-term);\n  font-size: 9px;\n}\n\nsvg.logs .entry .of-term.alone {\n  text-anchor: middle;\n}\n\nsvg.logs .entry .before-term {\n  stroke: var(--on-term);\n  opacity: .5;\n}\n\nsvg.logs .entry.open :is(.content, .of-term) {\n  fill: var(--term-text);\n}\n\nsvg.logs .entry.open .before-term {\n  stroke: var(--term);\n}\n\nsvg.logs .entry.config .body {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .entry.config .content {\n  font-family: var(--font);\n  font-size: 10.5px;\n  font-weight: 600;\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n  stroke: var(--term);\n}\n\nsvg.logs .snapshot .pile {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .snapshot .content {\n  text-anchor: middle;\n  fill: var(--ink);\n  font-size: 11px;\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .faded .entry.committed .body, svg.logs .faded .entry.only-term .body, svg.logs .faded .entry .on-disk {\n  opacity: .22;\n}\n\nsvg.logs .faded .entry.open .body {\n  opacity: .5;\n}\n\nsvg.logs .faded .entry :is(.content, .of-term) {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.logs .removed rect {\n  fill: var(--card);\n  stroke: var(--bad);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs .removed text {\n  font: 11px var(--mono);\n  fill: var(--bad);\n  text-anchor: middle;\n  text-decoration: line-through;\n}\n\nsvg.logs .next-index {\n  fill: var(--term-text);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 700;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending path {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .sending text {\n  fill: var(--term-text);\n  font-size: 9.5px;\n}\n\nsvg.logs .sample {\n  fill: var(--term);\n}\n\nsvg.logs.staged .log-legend {\n  --term: var(--ink-faint);\n}\n\nsvg.logs.staged .log-row .in-term, svg.logs.staged .entry .of-term, svg.logs.staged .entry.config .content {\n  font-size: 11px;\n}\n\nsvg.logs .term-sample {\n  font-weight: 700;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  fill: var(--card);\n  stroke: var(--line-strong);\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  text-anchor: middle;\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
 	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n";
 	// www/style/reads.css?inline
@@ -5644,7 +6026,7 @@ ${lines.join("\n")}
 	// www/style/space-time.css?inline
 	var space_time_default = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.space-time .tick.start {\n  text-anchor: start;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .not-yet {\n  fill: var(--quiet);\n  opacity: .7;\n  pointer-events: none;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  text-anchor: start;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane.leader {\n  stroke-width: 6px;\n}\n\nsvg.space-time .lane.candidate {\n  stroke-width: 4px;\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-size: 12px;\n  font-weight: 400;\n}\n\nsvg.space-time .lane.down {\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1 5;\n}\n\nsvg.space-time .hatching {\n  fill: none;\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .hatching.paused {\n  stroke: var(--ink-faint);\n}\n\nsvg.space-time .hatching.doubt {\n  stroke: var(--warn);\n  opacity: .55;\n}\n\nsvg.space-time .outage {\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .outage.paused {\n  fill: url(\"#bars\");\n}\n\nsvg.space-time .outage.unpowered {\n  fill: none;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .outage.prepared {\n  fill: url(\"#doubt\");\n}\n\nsvg.space-time .outage.blocked {\n  fill: url(\"#stuck\");\n  stroke: var(--warn);\n}\n\nsvg.space-time .outage-label {\n  fill: var(--ink-soft);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n  font-size: 10.5px;\n}\n\nsvg.space-time .outage-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .wall.below {\n  stroke-dasharray: none;\n  opacity: .5;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.faint {\n  opacity: .65;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .label {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .mark .label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .poweredOff, .violation) .label {\n  font-weight: 700;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--term-text);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .paused, .cut, .healed, .decided, .committed) .sign {\n  fill: none;\n  stroke-width: 2.4px;\n}\n\nsvg.space-time .mark .across {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 4;\n}\n\nsvg.space-time .mark.blocked .sign, svg.space-time .mark.blocked .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .truncated, .violation) .sign {\n  stroke: var(--bad);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .violation) .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.restarted .sign {\n  stroke: var(--good);\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark:is(.restarted, .healed) .label {\n  fill: var(--good);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped, .setting) :is(.across, .sign) {\n  stroke: var(--cut);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped) .label {\n  fill: var(--cut);\n}\n\nsvg.space-time .mark.resumed .sign {\n  fill: var(--good);\n}\n\nsvg.space-time .mark.healed :is(.across, .sign) {\n  stroke: var(--good);\n}\n\nsvg.space-time .mark.setting .sign {\n  fill: var(--card);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 10.5px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op .label.beside {\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  paint-order: stroke;\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--bad-soft);\n  stroke: var(--bad);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead :is(.grip, .flag) {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 10.5px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
 	// www/style/terms.css?inline
-	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#9867d6, #b583f0);\n  --on-term: #141412;\n  --term-text: light-dark(#7c54af, #c18ffc);\n}\n\n.term-3 {\n  --term: light-dark(#4a6d12, #a8ce4c);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#4a6d12, #a8ce4c);\n}\n\n.term-4 {\n  --term: light-dark(#a08a20, #9f9a30);\n  --on-term: #141412;\n  --term-text: light-dark(#796818, #b3ae44);\n}\n\n.term-5 {\n  --term: light-dark(#5b2c83, #d9b8ff);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5b2c83, #d9b8ff);\n}\n\n.term-6 {\n  --term: light-dark(#2799a8, #2fa3bd);\n  --on-term: #141412;\n  --term-text: light-dark(#1d737f, #3fb3cd);\n}\n\n.term-7 {\n  --term: light-dark(#34426b, #bccbf5);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#34426b, #bccbf5);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
+	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#a79301, #d0b405);\n  --on-term: #141412;\n  --term-text: light-dark(#7c6700, #d0b405);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--card)), color-mix(in srgb, var(--term) 22%, var(--card)));\n}\n";
 	// www/style/timeline.css?inline
 	var timeline_default = "svg.timeline {\n  cursor: ew-resize;\n  touch-action: none;\n  outline: none;\n}\n\nsvg.timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.timeline .band rect {\n  fill: var(--term-soft);\n}\n\nsvg.timeline .band.led rect {\n  fill: var(--term);\n}\n\nsvg.timeline .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 10px;\n  font-weight: 600;\n}\n\nsvg.timeline .band.led text {\n  fill: var(--on-term);\n}\n\nsvg.timeline .tick-mark {\n  stroke-width: 2px;\n}\n\nsvg.timeline .tick-mark.bad {\n  stroke: var(--bad);\n}\n\nsvg.timeline .tick-mark.good {\n  stroke: var(--good);\n}\n\nsvg.timeline .tick-mark.cut {\n  stroke: var(--cut);\n}\n\nsvg.timeline .window {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\nsvg.timeline .line {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.timeline .grip {\n  fill: var(--ink);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.timeline:focus-visible .focus {\n  stroke: var(--accent);\n}\n";
 	// www/style/tokens.css?inline

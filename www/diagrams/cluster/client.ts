@@ -5,6 +5,7 @@ import { operationResult, shortened } from '../../explain/operation-result.ts';
 import type { ClientFrame, OpFrame } from '../../generated/engine.ts';
 import { type Box, clamp, firstFitting, type Point, round } from '../geometry.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
+import { emphasisOf, spokenEmphasis } from '../spotlight.ts';
 import type { Dispatch, Ui } from '../types.ts';
 import { NARROWEST_CLIENT } from './message-paths.ts';
 
@@ -26,13 +27,20 @@ function partsOf({ text, outcome, value, stale }: OpFrame): [subject: string, wo
   return stale ? [answer, 'stale', '✗'] : [answer, 'read', '✓'];
 }
 
+/** The current operation, or else the last one. A stale answer stays in sight while the operation that was queued behind it runs. */
+const shownOp = ({ current, last }: ClientFrame): OpFrame | null =>
+  last?.stale && current?.invokedUs === last.returnedUs ? last : (current ?? last);
+
 /** The text after the name, and the second line if the room has one. The value is the last thing to be shortened. */
-export function clientLines({ current, last, waiting }: ClientFrame, room: Box): string[] {
-  const op = current ?? last;
+export function clientLines(client: ClientFrame, room: Box): string[] {
+  const op = shownOp(client);
   if (!op) return ['idle'];
   const [subject, word, sign] = partsOf(op);
   const letters = (room.width - PADDING) / LETTER;
-  const words = waiting > 0 ? [`${word} +${waiting}`, word] : [word];
+  const words =
+    client.waiting > 0
+      ? [`${word}, ${client.waiting} more to do`, `${word}, ${client.waiting} more`, word]
+      : [word];
   if (room.height > 30)
     return subject.length <= letters - NAME
       ? [subject, firstFitting(words, letters)]
@@ -59,17 +67,18 @@ export interface ClientProps {
   readonly client: ClientFrame;
   readonly room: Box;
   readonly at: Point;
-  /** The classes of the ground on which it stands. */
-  readonly ground: string;
+  /** Whether its island has too few servers to commit anything. */
+  readonly isInMinority: boolean;
   readonly ui: Ui;
   readonly dispatch: Dispatch;
 }
 
 /** The name stands on the left. The rest of the first line is centred in the room beside it. */
-export function client({ client: c, room, at, ground, ui, dispatch }: ClientProps): TemplateResult {
-  const op = c.current ?? c.last;
+export function client({ client: c, room, at, isInMinority, ui, dispatch }: ClientProps): TemplateResult {
+  const op = shownOp(c);
+  const emphasis = emphasisOf(c.id, ui.spotlight);
   const result = op
-    ? `${operationResult(op)}${op.stale ? ', stale' : ''}${c.waiting > 0 ? ` +${c.waiting}` : ''}`
+    ? `${operationResult(op)}${op.stale ? ', stale' : ''}${c.waiting > 0 ? `, ${c.waiting} more to do` : ''}`
     : 'idle';
   const lines = clientLines(c, room);
   const [first, second] = lines;
@@ -77,8 +86,8 @@ export function client({ client: c, room, at, ground, ui, dispatch }: ClientProp
   const [x, y, radius] = [-width / 2, -height / 2, Math.min(ONE_LINE, height) / 2];
   const selected = isSelected(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
   const select = dispatching(dispatch, { type: 'clientSelected', id: c.id });
-  return svg`<g class=${classes('client', op?.stale ? 'stale' : (op?.outcome ?? 'idle'), ground, selected && 'selected')}
-      role="button" tabindex="0" aria-label="Client ${c.id}, ${result}" aria-pressed=${selected}
+  return svg`<g class=${classes('client', op?.stale ? 'stale' : (op?.outcome ?? 'idle'), isInMinority && 'minority', emphasis, selected && 'selected')}
+      role="button" tabindex="0" aria-label="Client ${c.id}, ${result}${spokenEmphasis(emphasis)}" aria-pressed=${selected}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />
     <rect class="body" x=${x} y=${y} width=${width} height=${height} rx=${radius} />

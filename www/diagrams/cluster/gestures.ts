@@ -10,7 +10,6 @@ import { alikeOf, namesOrCount } from '../large-clusters.ts';
 import type { DiagramAction, Dispatch, Gesture, Name, Ui } from '../types.ts';
 import { areApart, type ClusterLayout, centredIn, type Ground } from './layout.ts';
 import { sideOf } from './partition-sides.ts';
-import { FIRES_BELOW } from './server.ts';
 import { isLand, membersOf } from './zones.ts';
 
 /** A pointer that moves less than this, in pixels, is a click and not a drag. */
@@ -19,6 +18,9 @@ const CLICK_TOLERANCE = 6;
 const TIMER_REACH = 11;
 /** The distance between the points of a loop. */
 const POINT_DISTANCE = 5;
+
+/** A timer released with less than this share left fires. */
+export const FIRES_BELOW = 0.07;
 
 /** What the cluster diagram is drawn from. */
 export interface Scene {

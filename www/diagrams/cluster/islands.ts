@@ -4,8 +4,10 @@
 import { svg, type TemplateResult } from 'lit-html';
 import { currentConfiguration, isMajority, majorities } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { clamp, firstFitting, round } from '../geometry.ts';
+import { type Box, clamp, type Point, round } from '../geometry.ts';
+import { lineWithGaps } from '../keep-clear.ts';
 import { classes } from '../selectable.ts';
+import { fitted, lineBox, textWidth } from '../text-size.ts';
 import type { Name } from '../types.ts';
 import { type ClusterLayout, centreOf, type Ground } from './layout.ts';
 import { sideOf } from './partition-sides.ts';
@@ -34,7 +36,7 @@ export function asKnownTo(name: Name, frame: Frame): Frame {
   return servers.length > 0 ? { ...frame, servers } : frame;
 }
 
-/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `2+1 of 5`. */
+/** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `3 of 5, with S3`. */
 export function censusOf(group: readonly Name[], frame: Frame): Census {
   const isBetween = (id: Name) => frame.groups?.every((one) => !one.includes(id)) ?? false;
   const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
@@ -48,11 +50,10 @@ export function censusOf(group: readonly Name[], frame: Frame): Census {
   const sets = majorities(configuration, ids);
   const count = (of: string, words: readonly string[]) =>
     sets
-      .map(({ counted, voters }, i) => {
-        const shared = counted.filter(isBetween).length;
-        return `${counted.length - shared}${shared > 0 ? `+${shared}` : ''}${of}${voters.length}${words[i] ?? ''}`;
-      })
+      .map(({ counted, voters }, i) => `${counted.length}${of}${voters.length}${words[i] ?? ''}`)
       .join(', ');
+  const shared = ids.filter((id) => isBetween(id) && sets.some(({ counted }) => counted.includes(id)));
+  const withShared = `, with ${shared.length > 2 ? `${shared.length} in between` : shared.join(' and ')}`;
   const noun = configuration.voters.length < frame.servers.length ? ' voters' : '';
   const up = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id))) ? ' up' : '';
   const [long, short] =
@@ -65,7 +66,12 @@ export function censusOf(group: readonly Name[], frame: Frame): Census {
   const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
   const [yes, no] = isRaft ? ['a majority', 'no majority'] : ['everybody', 'needs all'];
   return {
-    counts: [count(' of ', long), count(sets.length > 1 ? '/' : ' of ', short), count('/', [])],
+    counts: [
+      ...(shared.length > 0 ? [count(' of ', long) + withShared] : []),
+      count(' of ', long),
+      count(sets.length > 1 ? '/' : ' of ', short),
+      count('/', []),
+    ],
     verdicts: isEnough ? [yes, '✓'] : [no, '✗'],
     isMinority: !isEnough,
   };
@@ -85,19 +91,28 @@ export function censuses({ grounds }: ClusterLayout, whole: Frame): ReadonlyMap<
   );
 }
 
-/** The width of a letter in a heading, and the height of a line. */
-const LETTER = 6.4;
+/** The height of a line in a heading. */
 const LINE = 13;
 
 /** The lines of a heading, as detailed as its size allows. */
 function headingLines({ counts, verdicts }: Census, { width, height }: Ground['heading']): string[] {
-  const letters = width / LETTER;
-  if (height >= 2 * LINE) return [firstFitting(counts, letters), firstFitting(verdicts, letters)];
+  const fitting = (texts: readonly string[]) => fitted(texts, width + 4, 11, true); // the island has a margin
+  if (height >= 2 * LINE) return [fitting(counts), fitting(verdicts)];
   const joined = verdicts.flatMap((verdict) =>
     counts.map((count) => `${count}${verdict.length > 1 ? ' · ' : ' '}${verdict}`.trim()),
   );
-  return [firstFitting([...joined, verdicts.at(-1) ?? ''], letters)];
+  return [fitting([...joined, verdicts.at(-1) ?? ''])];
 }
+
+const lineAt = ({ x, y, width }: Box, line: number): Point => ({
+  x: round(x + width / 2),
+  y: round(y + 11 + line * LINE),
+});
+
+export const headingBoxes = (all: ReadonlyMap<Ground, Census>): Box[] =>
+  [...all].flatMap(([{ heading }, census]) =>
+    headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))),
+  );
 
 /** The islands. `target` is the one on which a dragged server or client would land. */
 export const islands = (all: ReadonlyMap<Ground, Census>, target: Ground | undefined): TemplateResult[] =>
@@ -107,18 +122,18 @@ export const islands = (all: ReadonlyMap<Ground, Census>, target: Ground | undef
     return svg`<g class=${classes('island', kind === 'site' && 'distant', census.isMinority && 'minority', ground === target && 'target')}
         role="img" aria-label="${kind === 'site' ? 'Site' : 'Side'} of ${membersOf(ground).join(' ')}: ${said}">
       <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
-      ${headingLines(census, heading).map((line, i) => svg`<text x=${round(heading.x + heading.width / 2)} y=${round(heading.y + 11 + i * LINE)}>${line}</text>`)}
+      ${headingLines(census, heading).map((line, i) => svg`<text x=${lineAt(heading, i).x} y=${lineAt(heading, i).y}>${line}</text>`)}
     </g>`;
   });
 
 /** A line from each client between the islands to each of them. A server there has its links instead. */
-export function bridges(layout: ClusterLayout): TemplateResult | undefined {
+export function bridges(layout: ClusterLayout, texts: readonly Box[]): TemplateResult | undefined {
   const between = layout.grounds.find(({ kind }) => kind === 'between');
   const lines = between?.clients.flatMap((name) => {
     const { x, y } = centreOf(name, layout);
     return layout.grounds.filter(isLand).map(({ box }) => {
       const shore = { x: clamp(x, box.x, box.x + box.width), y: clamp(y, box.y, box.y + box.height) };
-      return `M${round(x)} ${round(y)}L${round(shore.x)} ${round(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
+      return `${lineWithGaps([{ x, y }, shore], texts)}M${round(shore.x)} ${round(shore.y)}m-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
     });
   });
   return lines && svg`<path class="bridge" d=${lines.join('')} />`;

@@ -37,14 +37,22 @@ const cache = new Map<string, ClusterLayout>();
 const MOST_CACHED = 32;
 
 /** Places the zones in rows, with servers as large as possible. Nothing overlaps. An enlarged diagram has no caption. */
-export function layOutCluster(zones: readonly Zone[], size: Size, isEnlarged = false): ClusterLayout {
+export function layOutCluster(
+  zones: readonly Zone[],
+  size: Size,
+  isEnlarged = false,
+  notes = 0,
+): ClusterLayout {
   const arrangement = arrangementOf(zones);
-  const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged}`;
+  const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${notes}`;
   const known = cache.get(key);
   if (known) return known;
   if (cache.size >= MOST_CACHED) cache.clear();
   const hasCaption = !isEnlarged && size.height >= LOWEST_WITH_CAPTION;
-  const looks = SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS);
+  const looks = SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
+    ...look,
+    notes,
+  }));
   const layout = { ...search(zones, size, hasCaption, looks), arrangement, hasCaption };
   cache.set(key, layout);
   return layout;

@@ -2,7 +2,8 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
-import { overlap, pointOnPath, round } from '../geometry.ts';
+import { type Box, overlap, pointOnPath, round, shorten } from '../geometry.ts';
+import { freePlace, lineWithGaps } from '../keep-clear.ts';
 import { classes, dispatching } from '../selectable.ts';
 import type { Dispatch, Gesture } from '../types.ts';
 import { type ClusterLayout, centreOf } from './layout.ts';
@@ -10,18 +11,25 @@ import { type MessagePath, pathOf } from './message-paths.ts';
 import { HEAL_BUTTON, isPartitioned } from './partition-sides.ts';
 import { boxesOf } from './server-room.ts';
 
-export const cutMarks = ({ cuts }: Frame, layout: ClusterLayout) =>
-  cuts.map((cut) => cutMark(pathOf(layout, cut)));
+export const cutMarks = ({ cuts }: Frame, layout: ClusterLayout, texts: readonly Box[]) =>
+  cuts.map((cut) => cutMark(pathOf(layout, cut), layout, texts));
+
+/** The room for the head of the arrow and the cross, in any direction. */
+const CUT_SIGN = { width: 22, height: 22 };
 
 /** Marks one direction of a cut link by an arrow that ends at a cross. Between islands nothing passes anyway. */
-const cutMark = (path: MessagePath | null): TemplateResult | undefined => {
+const cutMark = (
+  path: MessagePath | null,
+  { size }: ClusterLayout,
+  texts: readonly Box[],
+): TemplateResult | undefined => {
   if (!path || path.endsAtShore) return undefined;
-  const { start, end } = path;
-  const length = Math.hypot(end.x - start.x, end.y - start.y);
-  const { turn } = pointOnPath(path, 0);
-  const x = round(length * 0.36); // nearer to the sender, so that the marks of both directions and of crossing links stay apart
-  return svg`<path class="cut-mark" transform="translate(${start.x} ${start.y}) rotate(${round(turn)})"
-    d="M0 0H${x - 6}M${x - 12} -4.5L${x - 6} 0L${x - 12} 4.5M${x} -5L${x + 10} 5M${x} 5L${x + 10} -5" />`;
+  const near = 0.36; // to the sender, so that the marks of both directions and of crossing links stay apart
+  const at = freePlace(path, near, CUT_SIGN, texts, size) ?? pointOnPath(path, near);
+  const shaft = shorten(path.start, at, 0, 5);
+  const isLong = Math.hypot(at.x - path.start.x, at.y - path.start.y) > 5;
+  return svg`<g class="cut-mark"><path d=${isLong ? lineWithGaps(shaft, texts) : ''} />
+    <path transform="translate(${round(at.x)} ${round(at.y)}) rotate(${round(at.turn)})" d="M-11 -4.5L-5 0L-11 4.5M0 -5L10 5M0 5L10 -5" /></g>`;
 };
 
 /** Draws the line of a gesture. It is effective if the gesture would give a command now. */
@@ -36,13 +44,18 @@ export const drawGesture = (
   return svg`<path class=${classes('gesture', isEffective && 'effective')} d=${path} />`;
 };
 
-/** The button that ends partitions and cuts, in the corner if no server or client is there. */
-export const healButton = (frame: Frame, layout: ClusterLayout, dispatch: Dispatch) => {
+/** The place of the button that ends partitions and cuts: the corner, if no server or client is there. */
+export function healBox(frame: Frame, layout: ClusterLayout): Box | undefined {
   if (!isPartitioned(frame)) return undefined;
   const { width, height } = layout.size;
   const box = { x: width - HEAL_BUTTON.width, y: height - HEAL_BUTTON.height, ...HEAL_BUTTON };
   const occupied = [...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))];
-  if (occupied.some((one) => overlap(one, box))) return undefined;
+  return occupied.some((one) => overlap(one, box)) ? undefined : box;
+}
+
+export const healButton = (frame: Frame, layout: ClusterLayout, dispatch: Dispatch) => {
+  const box = healBox(frame, layout);
+  if (!box) return undefined;
   const activate = dispatching(dispatch, { type: 'gestureDone', line: 'heal' });
   return svg`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${round(box.x)} ${round(box.y)})" @click=${activate} @keydown=${activate}>
     <title>Reconnect all servers and clients (H)</title>

@@ -85,7 +85,7 @@ export const drawParts = (parts: readonly string[]): readonly TemplateResult[] =
   parts.map((path, i) => svg`<path class=${PARTS[i] as string} d=${path} />`);
 
 /** Two bars that stop a held message. */
-export const HELD_MARK = 'm-11 -11v22m22 -22v22';
+const HELD_MARK = 'm-11 -11v22m22 -22v22';
 /** The offset of the outline behind a copy. */
 const COPY_OFFSET = 'm3.5 -3.5';
 

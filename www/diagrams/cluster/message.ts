@@ -2,88 +2,45 @@
 // direction.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { shortened } from '../../explain/operation-result.ts';
 import { type LostFrame, MESSAGES, type MessageFrame } from '../../generated/engine.ts';
-import { clamp, type Path, type Point, pointOnPath, round } from '../geometry.ts';
+import { type Box, clamp, pointOnPath, round } from '../geometry.ts';
+import { freeLength, freePlace, lineWithGaps } from '../keep-clear.ts';
 import { classes, dispatching } from '../selectable.ts';
 import { type Dispatch, messageColour, type Ui } from '../types.ts';
+import type { Scene } from './gestures.ts';
 import type { MessagePath } from './message-paths.ts';
-import { addParts, type DrawnFields, drawParts, glyphOf, HELD_MARK, noParts } from './message-shapes.ts';
+import type { PlacedMessage } from './message-places.ts';
+import { addParts, type DrawnFields, drawParts, glyphOf, noParts } from './message-shapes.ts';
 
-/** How far from both ends a held message is drawn, as a share of its path. */
-const HELD_MARGIN = 0.3;
 /** The radius of the area that reacts to a click or touch. */
 const HIT_RADIUS = 13;
 
-/**
- * The share of its path that a message has covered. A held message stays clear of both ends, where a server would hide
- * it.
- */
-export const progressOf = (
-  { sentUs, arrivesUs, heldUs }: Pick<MessageFrame, 'sentUs' | 'arrivesUs' | 'heldUs'>,
-  atUs: number,
-): number => {
-  const done = clamp(((heldUs ?? atUs) - sentUs) / Math.max(1, arrivesUs - sentUs), 0, 1);
-  return heldUs === null ? done : clamp(done, HELD_MARGIN, 1 - HELD_MARGIN);
-};
-
-export const message = (
-  m: MessageFrame,
-  path: Path,
-  atUs: number,
-  ui: Ui,
-  dispatch: Dispatch,
-): TemplateResult => {
-  const at = pointOnPath(path, progressOf(m, atUs));
-  const covered = Math.hypot(at.x - path.start.x, at.y - path.start.y);
+export const message = (placed: PlacedMessage, ui: Ui, dispatch: Dispatch): TemplateResult => {
+  const { message: m, at, words, tailLength } = placed;
   const isSelected = ui.selection?.type === 'message' && ui.selection.id === m.id;
   const select = dispatching(dispatch, { type: 'messageSelected', id: m.id, seq: m.seq });
-  const [tailLength, halfWidth] = m.kind === 'Heartbeat' ? [16, 2] : [26, 3.2];
   const description = describe(m, ui);
   return svg`<g class=${classes('message', messageColour(m), m.heldUs !== null && 'held', isSelected && 'selected')} role="button" tabindex="0"
       aria-label=${description} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    <path class="tail" d=${tail(Math.min(covered, tailLength), halfWidth)} transform="rotate(${round(at.turn)})" />
+    <path class="tail" d=${tail(tailLength, m.kind === 'Heartbeat' ? 2 : 3.2)} transform="rotate(${round(at.turn)})" />
     <circle class="hit" r=${HIT_RADIUS} />
-    <circle class="focus" r="11" />
-    ${ui.isOnStage ? labelled(m) : glyph(m)}
+    ${words === '' ? svg`<circle class="focus" r="12" />${glyph(m)}` : labelled(placed)}
     <title>${description}</title>
   </g>`;
 };
 
-/** A message with its content in words, for the stage. Small messages such as heartbeats have none. */
-const labelled = (m: MessageFrame): TemplateResult | readonly TemplateResult[] => {
-  const text = contentOf(m);
-  if (text === '') return glyph(m);
-  const width = Math.max(22, 8 + text.length * 6.6);
+/** A message with its content in words. */
+const labelled = ({ message: m, words, size: { width } }: PlacedMessage): TemplateResult => {
   const isRequest = m.success === null;
-  return svg`<rect class=${classes('glyph', !isRequest && 'answer')} x=${-width / 2} y="-9" width=${width} height="18" rx="9" />
-    <text class=${classes('content', isRequest && 'on-solid', m.success === false && 'no')} y="4">${text}</text>
-    ${m.heldUs === null ? nothing : svg`<path class="held-mark" d="M0 0${HELD_MARK}" />`}`;
-};
-
-const LONGEST_CONTENT = 16;
-
-const contentOf = ({ kind, success, text }: MessageFrame): string => {
-  switch (kind) {
-    case 'RequestVote':
-    case 'PreVote':
-      return 'vote?';
-    case 'RequestVoteReply':
-    case 'PreVoteReply':
-      return success ? 'yes' : 'no';
-    case 'AppendEntries':
-      if (/^S\d+( |$)/.test(text)) return text.includes('→') ? 'joint' : 'members';
-      return shortened(text, LONGEST_CONTENT);
-    case 'Request':
-    case 'Query':
-      return shortened(text.replace(/^put /, '').replace(/^(get \S+) .*/, '$1'), LONGEST_CONTENT);
-    default:
-      return success === false ? 'no' : '';
-  }
+  return svg`<rect class="focus" x=${-width / 2 - 3} y="-12" width=${width + 6} height="24" rx="12" />
+    <rect class=${classes('glyph', !isRequest && 'answer')} x=${-width / 2} y="-9" width=${width} height="18" rx="9" />
+    <text class=${classes('content', isRequest && 'on-solid', m.success === false && 'no')} y="4">${words}</text>
+    ${m.heldUs === null ? nothing : svg`<path class="held-mark" d="M${-width / 2 - 1} -10v20m${width + 2} -20v20" />`}`;
 };
 
 /** How long the cross of a lost message takes to fade, in µs of simulated time. */
 const FADE_US = 30_000;
+const CROSS = { width: 11, height: 11 };
 
 /** The share of its path after which a message was lost. */
 export const lossOf = ({ onArrival }: LostFrame, { endsAtShore }: MessagePath): number =>
@@ -93,21 +50,21 @@ export const lossOf = ({ onArrival }: LostFrame, { endsAtShore }: MessagePath): 
 export const lostMessage = (
   m: LostFrame,
   path: MessagePath,
-  atUs: number,
-  ui: Ui,
-  dispatch: Dispatch,
+  texts: readonly Box[],
+  { frame: { atUs }, layout, ui, dispatch }: Scene,
 ): TemplateResult => {
-  const at = pointOnPath(path, lossOf(m, path));
-  const back = ({ x, y }: Point) => `${round(x - at.x)} ${round(y - at.y)}`;
+  const share = lossOf(m, path);
+  const at = freePlace(path, share, CROSS, texts, layout.size) ?? pointOnPath(path, share);
+  const trail = () => lineWithGaps([...[0, 0.25, 0.5].map((t) => pointOnPath(path, t)), at], texts);
   const opacity = clamp(1 - (atUs - m.lostUs) / FADE_US, 0, 1);
   const select = dispatching(dispatch, { type: 'messageSelected', id: m.id, seq: m.seq });
   const isSelected = ui.selection?.type === 'message' && ui.selection.id === m.id;
   return svg`<g class=${classes('message lost', messageColour(m), isSelected && 'selected')} role="button" tabindex="-1"
       aria-label="${m.from} to ${m.to}, lost" opacity=${round(opacity)}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
-    ${path.endsAtShore ? svg`<path class="trail" d="M0 0Q${back(path.control)} ${back(path.start)}" />` : svg`<path class="tail" d=${tail(20, 2.5)} transform="rotate(${round(at.turn)})" />`}
+    ${path.endsAtShore ? svg`<path class="trail" d=${trail()} transform="translate(${round(-at.x)} ${round(-at.y)})" />` : svg`<path class="tail" d=${tail(freeLength(at, at.turn + 180, 20, texts), 2.5)} transform="rotate(${round(at.turn)})" />`}
     <circle class="hit" r=${HIT_RADIUS} />
-    <circle class="focus" r="11" />
+    <circle class="focus" r="12" />
     <path class="lost-mark" d="M-5 -5L5 5M5 -5L-5 5" />
   </g>`;
 };

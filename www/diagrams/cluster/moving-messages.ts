@@ -9,8 +9,8 @@ import { type Arrow, arrowAt, arrowCount } from '../message-rows.ts';
 import { sortedByLook } from '../selectable.ts';
 import { messageColour } from '../types.ts';
 import type { ClusterLayout } from './layout.ts';
-import { progressOf } from './message.ts';
 import { messagePath } from './message-paths.ts';
+import { progressOf } from './message-places.ts';
 import { addParts, drawParts, glyphOf, noParts } from './message-shapes.ts';
 
 /** How near to a message a click must be, in pixels. */

@@ -7,6 +7,8 @@ import type { Size } from '../types.ts';
 export interface ServerLayout {
   readonly r: number;
   readonly lines: 0 | 1 | 2;
+  /** How many further lines the spotlight needs, for a lease and a value. They are never dropped. */
+  readonly notes?: number;
 }
 
 const sizes = (largest: number, smallest: number, lines: ServerLayout['lines']): ServerLayout[] =>
@@ -29,17 +31,29 @@ const MARGINS = [
   { above: 19, below: 38, beside: 11, text: 88 },
 ] as const;
 
+export const NOTE_HEIGHT = 14;
+
+function marginsOf({ lines, notes = 0 }: ServerLayout): Record<keyof (typeof MARGINS)[0], number> {
+  const margins = MARGINS[lines];
+  if (notes === 0) return margins;
+  const below = Math.max(margins.below, 9) + notes * NOTE_HEIGHT;
+  return { ...margins, below, text: Math.max(margins.text, MARGINS[1].text) };
+}
+
+/** How wide the text below a server may be. */
+export const textRoom = (look: ServerLayout): number => cellOf(look).width;
+
 /** The size of a server with all that belongs to it, and how far below its top the centre of the circle is. */
-export function cellOf({ r, lines }: ServerLayout): Size & { readonly top: number } {
-  const { above, below, beside, text } = MARGINS[lines];
+export function cellOf(look: ServerLayout): Size & { readonly top: number } {
+  const [{ r }, { above, below, beside, text }] = [look, marginsOf(look)];
   return { width: Math.max(2 * (r + beside), text), height: 2 * r + above + below, top: r + above };
 }
 
 /** The boxes that a server covers: its circle with the marks around it, and its text. */
-export function boxesOf({ x, y }: Point, { r, lines }: ServerLayout): Box[] {
-  const { above, below, beside, text } = MARGINS[lines];
+export function boxesOf({ x, y }: Point, look: ServerLayout): Box[] {
+  const [{ r }, { above, below, beside, text }] = [look, marginsOf(look)];
   const circle = { x: x - r - beside, y: y - r - above, width: 2 * (r + beside), height: 2 * r + above + 8 };
-  return lines === 0 ? [circle] : [circle, { x: x - text / 2, y: y + r + 8, width: text, height: below - 8 }];
+  return text === 0 ? [circle] : [circle, { x: x - text / 2, y: y + r + 8, width: text, height: below - 8 }];
 }
 
 /** Whether no servers overlap and, for large circles, enough of the links between them is visible. */

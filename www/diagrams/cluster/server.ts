@@ -1,41 +1,34 @@
 // Draws one server. A leader is filled and has a crown. A follower is an outline and needs no label. A candidate has a dashed outline and
-// one dot per possible vote. A crashed server is grey and crossed out, a server without power is an empty outline, and a server without a
+// one dot per possible vote. A crashed server is grey and has a cross, a server without power is an empty outline, and a server without a
 // vote is small inside a wider, dashed ring.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { countText, isDeposed, majorities, membership } from '../../explain/quorum.ts';
-import { downReason } from '../../explain/server-down.ts';
-import { allFaults, clockError, worstFault } from '../../explain/server-health.ts';
-import { twoPhaseState } from '../../explain/two-phase.ts';
-import type { Frame, ServerFrame, TwoPhaseFrame } from '../../generated/engine.ts';
+import { membership } from '../../explain/quorum.ts';
+import { allFaults } from '../../explain/server-health.ts';
+import type { TwoPhaseFrame } from '../../generated/engine.ts';
 import { arc, clamp, type Point, round } from '../geometry.ts';
 import { alikeOf, shownName, spokenName } from '../large-clusters.ts';
-import { classes, dispatching, isSelected, selectedLeader } from '../selectable.ts';
-import { type Dispatch, serverColour, type Ui } from '../types.ts';
+import { classes, dispatching, isSelected } from '../selectable.ts';
+import { emphasisOf, isNamed, spokenEmphasis } from '../spotlight.ts';
+import { textWidth } from '../text-size.ts';
+import { type Dispatch, serverColour } from '../types.ts';
 import { badges } from './badges.ts';
 import { asKnownTo } from './islands.ts';
+import { type ServerLabels, type Subject, showsVotes } from './server-labels.ts';
 import type { ServerLayout } from './server-room.ts';
-
-/** A timer released with less than this share left fires. */
-export const FIRES_BELOW = 0.07;
 
 /** The distance between the circle and the election timer around it. */
 const RING_DISTANCE = 5.5;
 
-export interface ServerProps {
-  readonly server: ServerFrame;
+export interface ServerProps extends Subject {
   readonly at: Point;
-  /** The classes of the ground on which it stands. */
-  readonly ground: string;
-  readonly layout: ServerLayout;
-  readonly frame: Frame;
-  readonly ui: Ui;
+  readonly labels: ServerLabels;
   readonly dispatch: Dispatch;
 }
 
 export const server = (props: ServerProps): TemplateResult => {
-  const { server: s, at, ground, layout, frame, ui, dispatch } = props;
-  const lines = alikeOf(s).length > 1 ? [inPlural(roleOf(props))] : textBelow(props);
+  const { server: s, at, labels, layout, frame, ui, dispatch } = props;
+  const emphasis = emphasisOf(s.id, ui.spotlight);
   const isTarget = ui.gesture?.type === 'line' && ui.gesture.to === s.id;
   const isMarked =
     isSelected(ui.selection, s.id) || isTarget || (ui.partitionChoice ?? ui.site ?? []).includes(s.id);
@@ -47,66 +40,70 @@ export const server = (props: ServerProps): TemplateResult => {
   const details = new Set([
     spokenName(s),
     ...(s.twoPhase ? [] : [`term ${s.term}`]),
-    ...(s.twoPhase && s.up ? [] : [roleOf(props)]),
-    ...lines,
+    ...labels.spoken,
     ...allFaults(s, frame),
     ...(s.lastIndex > s.syncedIndex ? [`${s.lastIndex - s.syncedIndex} not on disk`] : []),
   ]);
-  const label = [...details].join(', ');
-  const shownLines = lines.filter((line) => line !== 'follower');
-  return svg`<g class=${classes('server', role, s.up && s.twoPhase?.coordinates && 'coordinator', ground, s.unpowered && 'unpowered', s.paused && 'paused', isNonVoter && 'non-voter', serverColour(s), layout.lines < 2 && 'compact', isMarked && 'selected')}
+  const label = [...details].join(', ') + spokenEmphasis(emphasis);
+  return svg`<g class=${classes('server', role, s.up && s.twoPhase?.coordinates && 'coordinator', s.unpowered && 'unpowered', s.paused && 'paused', isNonVoter && 'non-voter', serverColour(s), layout.lines < 2 && 'compact', emphasis, isMarked && 'selected')}
       role="button" tabindex="0" aria-label=${label} aria-pressed=${isMarked}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <circle class="focus" r=${layout.r + 9.5} />
     ${isNonVoter ? svg`<circle class="border" r=${layout.r} />` : nothing}
     ${alikeOf(s).length > 1 ? pile(r) : nothing}
     <circle class="body" r=${r} />
-    ${s.up ? marksAround(props) : s.unpowered ? nothing : crossedOut(round(r * 0.71))}
-    ${nameAndTerm(s, r, ui.isEnlarged ? 11 : 10)}
+    ${s.up ? marksAround(props) : s.unpowered ? nothing : cross(layout)}
+    ${nameAndTerm(props, r)}
     ${ui.isRecorded ? nothing : badges(s, frame, layout)}
-    ${shownLines.slice(0, layout.lines).map((line, i) => {
-      const y = layout.r + (layout.lines < 2 ? 19 : 21) + 13 * i;
-      return svg`<text class=${line === lines[0] ? 'role' : 'detail'} y=${y}>${line}</text>`;
-    })}
+    ${labels.lines.map(({ drawn }) => drawn)}
   </g>`;
 };
 
 /**
  * The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
  */
-const nameAndTerm = (s: ServerFrame, r: number, smallest: number): TemplateResult => {
+const nameAndTerm = ({ server: s, ui }: ServerProps, r: number): TemplateResult => {
+  const smallest = ui.isEnlarged ? 11 : 10;
+  const hasTerm = isNamed('terms', ui.spotlight);
   if (r < 15) {
     const size = round(Math.max(smallest, r * 0.85));
     const out = round(r * 0.86);
     const name = svg`<text class="name" font-size=${size} y=${round(size * 0.36)}>${shownName(s)}</text>`;
-    if (s.twoPhase) return name;
+    if (s.twoPhase || !hasTerm) return name;
     return svg`${name}<circle class="term-dot" r="6.5" cx=${out} cy=${out} /><text class="term-number" x=${out} y=${out + 3.2}>${s.term}</text>`;
   }
-  const under = s.twoPhase ? lockedKeys(s.twoPhase) : `${r < 22 ? 't' : 'term '}${s.term}`;
   const [name, small] = [round(clamp(r * 0.5, 12, 19)), round(clamp(r * 0.33, smallest, 13))];
-  return svg`<text class="name" font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s)}</text>
-    ${under && svg`<text class="in-term" font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>`}`;
+  const under = s.twoPhase ? lockedKeys(s.twoPhase) : termText(s.term, r, small);
+  return svg`<text class=${classes('name', !hasTerm && 'alone')} font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s)}</text>
+    ${under && hasTerm ? svg`<text class="in-term" font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>` : nothing}`;
 };
+
+/** The word is left out if the lower half of the circle has no room for it. */
+const termText = (term: number, r: number, size: number): string =>
+  textWidth(`term ${term}`, size) <= 1.72 * r ? `term ${term}` : `t${term}`;
 
 /** More circles behind the first one, because it stands for many servers. */
 const pile = (r: number): TemplateResult =>
   svg`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
 
-const crossedOut = (d: number): TemplateResult =>
-  svg`<path class="crossed" d="M${-d} ${-d}L${d} ${d}M${d} ${-d}L${-d} ${d}" />`;
+/** A cross in place of the crown. Across the circle, it would run through the name. */
+const cross = ({ r }: ServerLayout): TemplateResult =>
+  svg`<path class="crossed" d="M-4.5 ${-r - 14}l9 9m0 -9l-9 9" />`;
 
 /** The marks around the circle: crown, lock, election timer or votes. */
 const marksAround = (props: ServerProps): TemplateResult => {
   const { server: s, layout, frame, ui } = props;
+  if (showsVotes(s, ui)) return svg`${crown(layout)}${voteDots(props)}`;
   if (s.role === 'leader' || s.twoPhase?.coordinates) return crown(layout);
   if (s.twoPhase) return s.twoPhase.prepared.length > 0 ? lock(layout) : svg``;
   const dragged = ui.gesture?.type === 'timer' && ui.gesture.server === s.id ? ui.gesture.left : null;
   // Servers that are drawn as one have different timers.
   const timer =
-    alikeOf(s).length === 1 && s.electionTimer && timerArc(s.electionTimer, layout.r, frame.atUs, dragged);
-  if (s.role === 'follower') return svg`${timer || nothing}`;
-  const turn = round((frame.atUs / 1000) % 360); // follows simulated time, so that the dashes stop when it does
-  return svg`${timer || nothing}<circle class="dashes" r=${layout.r - 4} transform="rotate(${turn})" />${voteDots(props)}`;
+    alikeOf(s).length === 1 &&
+    isNamed('timers', ui.spotlight) &&
+    s.electionTimer &&
+    timerArc(s.electionTimer, layout.r, frame.atUs, dragged);
+  return svg`${timer || nothing}${s.role === 'follower' ? nothing : voteDots(props)}`;
 };
 
 const crown = ({ r, lines }: ServerLayout): TemplateResult =>
@@ -143,10 +140,11 @@ const timerArc = (
 /** With more voters than this, an arc shows the share of the votes. */
 const MOST_DOTS = 9;
 
-/** The votes of a candidate above its circle: one dot per voter. */
+/** One dot per voter. A candidate has them above its circle, a leader on the right of its crown. */
 const voteDots = ({ server: s, layout }: ServerProps): TemplateResult => {
   const [dotDistance, out, r] = layout.lines < 2 ? [8, 13, 2.8] : [10, 15, 3.4];
-  const distance = layout.r + out;
+  const isLeader = s.role === 'leader';
+  const distance = layout.r + (isLeader ? 7 : out);
   const { voters, outgoing } = s.configuration;
   const all = [...new Set([...outgoing, ...voters])].sort();
   if (all.length > MOST_DOTS) {
@@ -154,57 +152,8 @@ const voteDots = ({ server: s, layout }: ServerProps): TemplateResult => {
     return svg`<circle class="votes" r=${distance - 4} /><path class="votes given" d=${arc(distance - 4, given / all.length)} />`;
   }
   return svg`${all.map((id, i) => {
-    const angle = ((i - (all.length - 1) / 2) * dotDistance) / distance;
+    const angle = ((isLeader ? i + 2 : i - (all.length - 1) / 2) * dotDistance) / distance;
     const [x, y] = [round(distance * Math.sin(angle)), round(-distance * Math.cos(angle))];
     return svg`<circle class=${classes('vote', s.votes.includes(id) && 'given')} r=${r} cx=${x} cy=${y} />`;
   })}`;
-};
-
-/** The text below the circle: the role, and the most important detail. */
-const textBelow = (props: ServerProps): string[] => {
-  const { server: s, frame, ui, layout } = props;
-  if (s.up && s.twoPhase) return twoPhaseState(s.twoPhase, frame);
-  const role = roleOf(props);
-  if (ui.isRecorded && s.role !== 'follower' && s.votes.length === 0) return [role]; // the trace shows no votes
-  const { gesture } = ui;
-  if (gesture?.type === 'timer' && gesture.server === s.id) {
-    const hint = gesture.left < FIRES_BELOW ? 'times out now' : 'drag to the top';
-    return layout.lines === 1 ? [hint] : [role, hint];
-  }
-  const progress = (ui.isOnStage ? undefined : selectedLeader(frame, ui))?.progress.find(
-    ({ server }) => server === s.id,
-  );
-  if (progress && s.up && layout.lines === 1) return [`m ${progress.matchIndex}  n ${progress.nextIndex}`];
-  const fault = worstFault(s, frame);
-  if (fault !== null && layout.lines === 1 && s.role === 'follower' && s.up) return [fault];
-  const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(s, frame);
-  return detail === null ? [role] : [role, detail];
-};
-
-const inPlural = (role: string): string =>
-  /^(follower|learner|candidate|pre-candidate)$/.test(role) ? `${role}s` : role;
-
-const roleOf = ({ server: s, frame }: ServerProps): string => {
-  if (!s.up) return downReason(s);
-  if (s.role === 'leader') return isDeposed(s, frame) ? 'stale leader' : 'leader';
-  if (s.role === 'follower') return membership(s, asKnownTo(s.id, frame)) ?? s.role;
-  return s.role === 'preCandidate' ? 'pre-candidate' : s.role;
-};
-
-const detailOf = (s: ServerFrame, frame: Frame): string | null => {
-  const fault = worstFault(s, frame);
-  if (fault !== null || !s.up) return fault;
-  if (s.role === 'candidate' || s.role === 'preCandidate') return votesText(s, frame);
-  const error = clockError(s, frame)?.[0];
-  if (error) return `clock ${error}`;
-  if (s.transfer) return `transfers to ${s.transfer}`;
-  return s.role === 'follower' && s.votedFor && !s.leader ? `voted for ${s.votedFor}` : null;
-};
-
-/** The votes received and needed, according to the candidate's own configuration. */
-const votesText = (s: ServerFrame, frame: Frame): string => {
-  const sets = majorities(s.configuration, s.votes);
-  return sets.length > 1
-    ? sets.map(({ counted, voters }) => `${counted.length} of ${voters.length}`).join(', ')
-    : `${countText(sets, frame).split(' ').slice(0, 3).join(' ')} votes`;
 };

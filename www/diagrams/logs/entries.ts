@@ -5,8 +5,10 @@ import { guard } from 'lit-html/directives/guard.js';
 import { shortened } from '../../explain/operation-result.ts';
 import { recordText } from '../../explain/two-phase.ts';
 import type { LogCell, ProgressFrame, ServerFrame } from '../../generated/engine.ts';
-import { clamp, firstFitting, round } from '../geometry.ts';
+import { clamp, round } from '../geometry.ts';
 import { classes, dispatching } from '../selectable.ts';
+import { type Emphasis, emphasisOfEntry, isNamed, spokenEmphasis } from '../spotlight.ts';
+import { fitted } from '../text-size.ts';
 import { type Dispatch, serverColour, termClass, type Ui } from '../types.ts';
 
 /** Positions and sizes in the diagram. */
@@ -18,15 +20,26 @@ export interface LogsLayout {
   readonly column: number;
   readonly row: number;
   readonly cell: number;
-  /** Whether an entry shows only its content: neither the number of its term nor where it is stored. */
+  /** Whether the logs are on a stage, where the number of a term is as large as other text. */
+  readonly isStaged?: boolean;
+  /** Whether an entry does not show where it is stored. */
   readonly isPlain?: boolean;
+  /** Whether the columns are so narrow that an entry shows only its term. */
+  readonly isNarrow?: boolean;
 }
 
 export const GAP = 4;
 /** The width of a letter in an entry. */
 export const LETTER = 6.7;
+/** From this height on, an entry has its term above its content. A lower one has it on the right. */
+const TWO_LEVELS = 25;
+
 /** The width of an entry that its content cannot use. */
-export const paddingOf = (isPlain = false): number => (isPlain ? 6 : 12);
+export function paddingOf(term: number, { cell, isStaged }: Pick<LogsLayout, 'cell' | 'isStaged'>): number {
+  const digits = String(term).length;
+  return MARGIN + (cell >= TWO_LEVELS ? 0 : isStaged ? 7 * digits + 5 : 5.7 * digits + 1);
+}
+const MARGIN = 6;
 
 export const CROWN = 'M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z';
 /** An entry in a legend. */
@@ -45,8 +58,9 @@ interface EntryLook {
   readonly reachable: boolean;
   /** Whether the entry is involved in a violation. */
   readonly inViolation: boolean;
-  /** A server that is down knows nothing about what is committed. */
   readonly isDown: boolean;
+  readonly emphasis: Emphasis;
+  readonly hasTerm: boolean;
   /** A trace does not say where an entry is stored. */
   readonly showsDisk: boolean;
 }
@@ -69,16 +83,39 @@ export const entry = (
           ? 'only in the page cache'
           : 'only in memory';
   // A two-phase commit record is final once it is on disk.
-  const committed = s.twoPhase ? disk === 'on disk' : index <= s.commitIndex;
+  const committed = s.twoPhase ? disk === 'on disk' : index <= (s.committedAtStop ?? s.commitIndex);
   const applied = index <= s.lastApplied;
   const selected =
     ui.selection?.type === 'entry' && ui.selection.server === s.id && ui.selection.index === index;
   const inViolation = ui.highlight.entries.has(`${s.id} ${index}`);
   const isDown = !s.up && !s.twoPhase;
   const showsDisk = !ui.isRecorded;
-  const look = { committed, applied, disk, selected, reachable, inViolation, isDown, showsDisk } as const;
+  const emphasis = layout.isStaged ? emphasisOfEntry(s.id, cell, ui.spotlight) : undefined;
+  const hasTerm = !s.twoPhase && isNamed('terms', ui.spotlight);
+  const look = {
+    committed,
+    applied,
+    disk,
+    selected,
+    reachable,
+    inViolation,
+    isDown,
+    emphasis,
+    hasTerm,
+    showsDisk,
+  } as const;
   const { text, term } = cell;
-  const drawn = [index, text, term, ...Object.values(look), layout.column, layout.cell, s.id].join();
+  const drawn = [
+    index,
+    text,
+    term,
+    ...Object.values(look),
+    layout.column,
+    layout.cell,
+    layout.isPlain,
+    layout.isNarrow,
+    s.id,
+  ].join();
   return svg`${guard([drawn], () => drawEntry(cell, s, layout, look, dispatch))}`;
 };
 
@@ -86,38 +123,63 @@ const drawEntry = (
   cell: LogCell,
   s: ServerFrame,
   layout: LogsLayout,
-  { committed, applied, disk, selected, reachable, inViolation, isDown, showsDisk }: EntryLook,
+  {
+    committed,
+    applied,
+    disk,
+    selected,
+    reachable,
+    inViolation,
+    isDown,
+    emphasis,
+    hasTerm,
+    showsDisk,
+  }: EntryLook,
   dispatch: Dispatch,
 ): TemplateResult => {
   const [width, height] = [round(layout.column - GAP), layout.cell];
   const select = dispatching(dispatch, { type: 'entrySelected', server: s.id, index: cell.index });
   const isConfiguration = cell.kind === 'configuration';
-  const letters = Math.floor(
-    isConfiguration ? (width - 6) / 5.8 : (width - paddingOf(layout.isPlain)) / LETTER + 0.05,
-  );
-  const shownText = s.twoPhase
-    ? recordText(cell.text)
-    : isConfiguration
-      ? votersText(cell.text, letters)
-      : cell.text;
   const text = isConfiguration ? `voters ${cell.text}` : cell.text;
-  const knowledge = `, ${committed ? 'committed' : 'not known to be committed'}${committed && !applied ? ', not applied yet' : ''}`;
-  const state = s.twoPhase ? '' : `, term ${cell.term}${isDown ? '' : knowledge}`;
-  const hasTerm = !s.twoPhase && !layout.isPlain && !(isConfiguration && shownText.length * 5.8 + 26 > width);
+  const knowledge = !committed
+    ? 'not known to be committed'
+    : applied || isDown
+      ? 'committed'
+      : 'committed, not applied yet';
+  const state = s.twoPhase ? '' : `, term ${cell.term}, ${knowledge}`;
   const description = `${cell.index}: ${text}${state}${showsDisk ? `, ${disk}` : ''}`;
   // Only one row's cells are in the tab order: all of them would be too many stops.
-  return svg`<g class=${classes('entry', isConfiguration && 'config', s.twoPhase ? serverColour(s) : termClass(cell.term), isDown ? 'down' : committed ? 'committed' : 'open', selected && 'selected')} role="button" tabindex=${reachable ? 0 : -1}
-      aria-label=${`${s.id} entry ${description}${inViolation ? ', involved in the violation' : ''}`}
+  return svg`<g class=${classes('entry', isConfiguration && 'config', s.twoPhase ? serverColour(s) : termClass(cell.term), committed ? 'committed' : 'open', selected && 'selected')} role="button" tabindex=${reachable ? 0 : -1}
+      aria-label=${`${s.id} entry ${description}${inViolation ? ', involved in the violation' : ''}${spokenEmphasis(emphasis)}`}
       @click=${select} @keydown=${select}>
-    <rect class="body" width=${width} height=${height} rx=${isConfiguration ? Math.min(12, height / 2) : 4} />
-    <text class="content" x=${round(width / 2 - (hasTerm && !isConfiguration ? 2 : 0))} y=${round(height / 2 + (hasTerm && height > 24 ? 5.5 : 4))}>${shortened(shownText, letters)}</text>
-    ${!hasTerm ? nothing : svg`<text class="of-term" x=${width - (isConfiguration ? 7 : 3)} y=${height > 24 ? 10 : 9}>${cell.term}</text>`}
+    <rect class="body" width=${width} height=${height} rx=${isConfiguration ? Math.min(9, height / 2) : 4} />
+    ${layout.isNarrow ? termAlone(cell, layout) : inscription(cell, s, layout, hasTerm)}
     ${showsDisk && !layout.isPlain ? durabilityMark(disk, width, height + 3) : nothing}
-    ${inViolation ? svg`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM3 3l6 6M9 3l-6 6" />` : nothing}
+    ${inViolation ? svg`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM-4.5 -4.5l6 6m0 -6l-6 6" />` : nothing}
     <rect class="focus" x="-1.5" y="-1.5" width=${width + 3} height=${height + 3} rx="5" />
     <title>${description}</title>
   </g>`;
 };
+
+const termAlone = ({ term }: Pick<LogCell, 'term'>, { column, cell }: LogsLayout): TemplateResult =>
+  svg`<text class="of-term alone" x=${round((column - GAP) / 2)} y=${round(cell / 2 + 4)}>${term}</text>`;
+
+/** The content of an entry, and the number of its term. The content stands in the same place without the number. */
+function inscription(cell: LogCell, s: ServerFrame, layout: LogsLayout, hasTerm: boolean): TemplateResult {
+  const [width, height] = [round(layout.column - GAP), layout.cell];
+  const room = width - (s.twoPhase ? MARGIN : paddingOf(cell.term, layout));
+  const text =
+    cell.kind === 'configuration'
+      ? votersText(cell.text, room)
+      : shortened(s.twoPhase ? recordText(cell.text) : cell.text, Math.floor(room / LETTER + 0.05));
+  const isAbove = height >= TWO_LEVELS && !s.twoPhase;
+  const y = round(isAbove ? Math.max(21, height / 2 + 5.5) : height / 2 + 4);
+  const termY = isAbove ? (layout.isStaged ? 11 : 10) : layout.isStaged ? y : Math.min(9, y);
+  const hasDivider = hasTerm && layout.isStaged && !isAbove; // without it, x=1 of term 2 would read as x=12
+  return svg`<text class="content" x=${round((room + MARGIN) / 2)} y=${y}>${text}</text>
+    ${hasDivider ? svg`<path class="before-term" d="M${round(room + MARGIN - 0.5)} 1v${round(height - 2)}" />` : nothing}
+    ${hasTerm ? svg`<text class="of-term" x=${width - (isAbove ? 4 : 3)} y=${termY}>${cell.term}</text>` : nothing}`;
+}
 
 /**
  * The line under an entry shows where it is stored: solid on disk, dotted in the page cache, wavy if a lying disk
@@ -138,15 +200,18 @@ export const durabilityMark = (disk: EntryLook['disk'], width: number, y: number
 };
 
 /** The voters, in full if they fit, otherwise their number. */
-const votersText = (text: string, letters: number): string => {
-  if (text.length * 1.12 <= letters) return text; // capitals and digits are wide
-  if (text.includes('→')) return 'joint';
+const votersText = (text: string, room: number): string => {
   const n = text.split(' (')[0]?.split(' ').length ?? 0;
-  return firstFitting([n === 1 ? '1 voter' : `${n} voters`, `${n}×S`], letters);
+  const ways = text.includes('→') ? ['joint'] : [n === 1 ? '1 voter' : `${n} voters`, `${n}×S`];
+  return fitted([text, ...ways], room + 2, 11, true);
 };
 
 /** The places without an entry, as one path. */
-export const emptyPlaces = (cells: readonly LogCell[], snapshot: number, layout: LogsLayout): string => {
+export const emptyPlaces = (
+  cells: readonly Pick<LogCell, 'index'>[],
+  snapshot: number,
+  layout: LogsLayout,
+): string => {
   const taken = new Set(cells.map(({ index }) => index));
   const [width, r] = [round(layout.column - GAP - 8), 4];
   const [top, side] = [round((layout.row - layout.cell) / 2), round(layout.cell - 2 * r)];
@@ -185,7 +250,7 @@ export const progressMarks = (
   isSelected: boolean,
   layout: LogsLayout,
 ): TemplateResult => {
-  const top = (layout.row - layout.cell) / 2;
+  const top = (layout.row - layout.cell) / 2 - (layout.isStaged ? 2 : 0);
   const size = isSelected ? '' : ' scale(0.72)';
   const mark = (index: number, name: string, d: string, y: number, description: string) => {
     const x = round(columnAt(index, layout) + layout.column / 2);

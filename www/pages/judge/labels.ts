@@ -2,8 +2,8 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import { layoutOf } from '../../diagrams/cluster/cluster.ts';
-import { progressOf } from '../../diagrams/cluster/message.ts';
 import { pathOf } from '../../diagrams/cluster/message-paths.ts';
+import { progressOf } from '../../diagrams/cluster/message-places.ts';
 import { boxesOf } from '../../diagrams/cluster/server-room.ts';
 import { type Box, overlap, type Point, pointOnPath, round, xOf } from '../../diagrams/geometry.ts';
 import type { Arrow } from '../../diagrams/message-rows.ts';

@@ -3,8 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { layoutOf } from '../../diagrams/cluster/cluster.ts';
 import { type ClusterLayout, centredIn, centreOf } from '../../diagrams/cluster/layout.ts';
-import { progressOf } from '../../diagrams/cluster/message.ts';
 import { pathOf } from '../../diagrams/cluster/message-paths.ts';
+import { progressOf } from '../../diagrams/cluster/message-places.ts';
 import { clamp, type Point, pointOnPath } from '../../diagrams/geometry.ts';
 import type { Name, Selection, Size, Ui } from '../../diagrams/types.ts';
 import { isDeposed } from '../../explain/quorum.ts';

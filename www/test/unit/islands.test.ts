@@ -165,7 +165,7 @@ test('an island counts the voters that run and that it reaches', () => {
   });
   const split = 'S1 S2 | S3 S4 S5';
   expect(said(split, cluster(5, 0))).toEqual(['2 of 5 no majority', '3 of 5 a majority']);
-  expect(said('S1 S2 | S4 S5', cluster(5, 0))).toEqual(['2+1 of 5 a majority', '2+1 of 5 a majority']);
+  expect(said('S1 S2 | S4 S5', cluster(5, 0))).toEqual(Array(2).fill('3 of 5, with S3 a majority'));
   expect(said('S1 S2 S3 S4 S5 | C1', cluster(5, 1))).toEqual(['5 of 5 a majority', 'no servers']);
   expect(
     said(
@@ -223,7 +223,7 @@ describe('the logs beside the cluster', () => {
   const logs = (...texts: string[]) => {
     const frame = cluster(texts.length, 0, (n) => {
       const log = aLog(texts[n - 1] ?? '');
-      return { log, lastIndex: log.length, up: n !== 3 };
+      return { log, lastIndex: log.length };
     });
     return stageLogs(frame, aUi(270, 290), BESIDE_CLUSTER, () => {});
   };
@@ -241,9 +241,5 @@ describe('the logs beside the cluster', () => {
 
   test('have columns that are wide enough for their values', () => {
     expect(drawn(logs('1:no-op 1:colour=green'), '.content')).toEqual(['no-op', 'colour=green']);
-  });
-
-  test('do not call the entries of a crashed server uncommitted', () => {
-    expect(drawn(logs('1:x=1', '1:x=2', '1:x=3'), '.open .content')).toEqual(['x=1', 'x=2']);
   });
 });

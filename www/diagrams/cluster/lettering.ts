@@ -1,0 +1,37 @@
+// Finds the texts of the cluster diagram and their boxes. Everything else is drawn around them.
+
+import type { Box, Point } from '../geometry.ts';
+import { boxAround } from '../keep-clear.ts';
+import { lineBox } from '../text-size.ts';
+import { clientBounds } from './client.ts';
+import type { Scene } from './gestures.ts';
+import { type Census, censuses, headingBoxes } from './islands.ts';
+import type { Ground } from './layout.ts';
+import { healBox } from './marks.ts';
+import { labelsOf, type ServerLabels } from './server-labels.ts';
+
+export interface Lettering {
+  /** The labels of each server. */
+  readonly labels: readonly ServerLabels[];
+  readonly lands: ReadonlyMap<Ground, Census>;
+  /** The servers with their labels, the clients, the headings of the islands, and the button. */
+  readonly boxes: readonly Box[];
+}
+
+export function letteringOf({ whole, frame, layout, ui }: Scene): Lettering {
+  const labels = frame.servers.map((server) => labelsOf({ server, layout, frame: whole, ui }));
+  const lands = censuses(layout, whole);
+  // A small circle has its term outside.
+  const side = layout.r < 15 ? 1.72 * layout.r + 13 : 1.8 * layout.r;
+  const ofServer = (at: Point, i: number): Box[] => [
+    boxAround(at, { width: side, height: side }),
+    ...(labels[i]?.lines ?? []).map(({ y, width }) => lineBox({ x: at.x, y: at.y + y }, width)),
+  ];
+  const boxes = [
+    ...layout.servers.flatMap(ofServer),
+    ...frame.clients.map((client, i) => clientBounds(client, layout.clients[i] as Box)),
+    ...headingBoxes(lands),
+    ...[healBox(frame, layout) ?? []].flat(),
+  ];
+  return { labels, lands, boxes };
+}

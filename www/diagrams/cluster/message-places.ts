@@ -1,0 +1,118 @@
+// Decides where each message stands and what it says, so that it covers no text and no other message covers its own.
+
+import { shortened } from '../../explain/operation-result.ts';
+import type { ClientFrame, MessageFrame } from '../../generated/engine.ts';
+import { type Box, clamp, type Path, pointOnPath } from '../geometry.ts';
+import { boxAround, freeLength, freePlace, type Place } from '../keep-clear.ts';
+import { textWidth } from '../text-size.ts';
+import type { Size, Ui } from '../types.ts';
+import type { Scene } from './gestures.ts';
+import { pathOf } from './message-paths.ts';
+
+export interface PlacedMessage {
+  readonly message: MessageFrame;
+  readonly at: Place;
+  readonly size: Size;
+  /** Its content in words; empty if it is drawn as a shape. */
+  readonly words: string;
+  readonly tailLength: number;
+}
+
+export interface Traffic {
+  readonly messages: readonly PlacedMessage[];
+  /** The texts of the diagram, with those on the messages. */
+  readonly texts: readonly Box[];
+}
+
+/** How far from both ends a held message is drawn, as a share of its path. */
+const HELD_MARGIN = 0.3;
+
+/** The share of its path that a message has covered. A held message stays clear of both ends, where a server would hide it. */
+export const progressOf = (
+  { sentUs, arrivesUs, heldUs }: Pick<MessageFrame, 'sentUs' | 'arrivesUs' | 'heldUs'>,
+  atUs: number,
+): number => {
+  const done = clamp(((heldUs ?? atUs) - sentUs) / Math.max(1, arrivesUs - sentUs), 0, 1);
+  return heldUs === null ? done : clamp(done, HELD_MARGIN, 1 - HELD_MARGIN);
+};
+
+/** Nobody reads the words of more messages than this. */
+const MOST_WORDED = 16;
+
+/** On the stage, messages say what they contain. Those choose their places first, and one that finds none becomes a shape. */
+export function placeMessages({ frame, layout, ui }: Scene, lettering: readonly Box[]): Traffic {
+  const texts = [...lettering];
+  const flying = frame.messages.flatMap((message) => {
+    const path = pathOf(layout, message);
+    return path ? { message, path, progress: progressOf(message, frame.atUs) } : [];
+  });
+  const worded = new Map<MessageFrame, { at: Place; words: string; box: Box }>();
+  const speaking = ui.isOnStage
+    ? flying.filter(({ message }) => contentOf(message, frame.clients) !== '')
+    : [];
+  for (const { message, path, progress } of speaking.slice(0, MOST_WORDED)) {
+    const words = contentOf(message, frame.clients);
+    const { width, height } = sizeOf(message, words);
+    const room = { width: width + 2, height: height + 2 };
+    const at = freePlace(path, progress, room, texts, layout.size);
+    if (!at) continue;
+    const box = boxAround(at, room);
+    texts.push(box);
+    worded.set(message, { at, words, box });
+  }
+  // The messages of a trace stay on their paths, beside which their names are written.
+  const avoided = ui.labels ? [] : texts;
+  const messages = flying.map(({ message, path, progress }): PlacedMessage => {
+    const own = worded.get(message);
+    const words = own?.words ?? '';
+    const size = sizeOf(message, words);
+    const at =
+      own?.at ?? freePlace(path, progress, size, avoided, layout.size) ?? pointOnPath(path, progress);
+    const others = own ? texts.filter((box) => box !== own.box) : texts;
+    const tailLength = freeLength(at, at.turn + 180, longestTail(message, path, at), others);
+    return { message, at, size, words, tailLength };
+  });
+  return { messages, texts };
+}
+
+/** A message in the middle of its path, with nothing in its way. */
+export function placedHalfWay(message: MessageFrame, path: Path, { isOnStage }: Ui): PlacedMessage {
+  const [at, words] = [pointOnPath(path, 0.5), isOnStage ? contentOf(message, []) : ''];
+  return { message, at, words, size: sizeOf(message, words), tailLength: longestTail(message, path, at) };
+}
+
+const longestTail = ({ kind }: MessageFrame, { start }: Path, at: Place): number =>
+  Math.min(Math.hypot(at.x - start.x, at.y - start.y), kind === 'Heartbeat' ? 16 : 26);
+
+function sizeOf({ kind, heldUs, copy }: MessageFrame, words: string): Size {
+  if (words !== '') return { width: Math.max(22, Math.ceil(textWidth(words, 11, true)) + 9), height: 18 };
+  const side = heldUs !== null || copy ? 24 : kind === 'Heartbeat' ? 9 : 17;
+  return { width: side, height: side };
+}
+
+const LONGEST_CONTENT = 16;
+
+/** Small messages such as heartbeats have no words. */
+function contentOf({ kind, success, text, to }: MessageFrame, clients: readonly ClientFrame[]): string {
+  switch (kind) {
+    case 'RequestVote':
+    case 'PreVote':
+      return 'vote?';
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return success ? 'yes' : 'no';
+    case 'AppendEntries':
+      if (/^S\d+( |$)/.test(text)) return text.includes('→') ? 'joint' : 'members';
+      return shortened(text, LONGEST_CONTENT);
+    case 'Request':
+    case 'Query':
+      return shortened(text.replace(/^put /, '').replace(/^(get \S+) .*/, '$1'), LONGEST_CONTENT);
+    case 'Response': {
+      const [verb, key] = clients.find(({ id }) => id === to)?.current?.text.split(' ') ?? [];
+      const hasValue = success && verb === 'get' && text !== 'done';
+      return hasValue ? shortened(`${key} is ${text}`, LONGEST_CONTENT) : success === false ? 'no' : '';
+    }
+    default:
+      return success === false ? 'no' : '';
+  }
+}

@@ -1,0 +1,155 @@
+// The lines below a server's circle: its role, the most important detail, and what the spotlight asks for.
+
+import { svg, type TemplateResult } from 'lit-html';
+import { countText, isDeposed, majorities, membership } from '../../explain/quorum.ts';
+import { downReason } from '../../explain/server-down.ts';
+import { clockError, worstFault } from '../../explain/server-health.ts';
+import { twoPhaseState } from '../../explain/two-phase.ts';
+import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { round } from '../geometry.ts';
+import { alikeOf } from '../large-clusters.ts';
+import { classes, selectedLeader } from '../selectable.ts';
+import type { Spotlight } from '../spotlight.ts';
+import { fitted, textWidth } from '../text-size.ts';
+import type { Ui } from '../types.ts';
+import { FIRES_BELOW } from './gestures.ts';
+import { asKnownTo } from './islands.ts';
+import { NOTE_HEIGHT, type ServerLayout, textRoom } from './server-room.ts';
+
+/** A server and what its picture depends on. */
+export interface Subject {
+  readonly server: ServerFrame;
+  readonly layout: ServerLayout;
+  readonly frame: Frame;
+  readonly ui: Ui;
+}
+
+/** One line. It is centred, and `y` is its baseline below the centre of the circle. */
+interface Line {
+  readonly y: number;
+  readonly width: number;
+  readonly drawn: TemplateResult;
+}
+
+export interface ServerLabels {
+  readonly lines: readonly Line[];
+  /** The same for screen readers, with the lines for which there is no room. */
+  readonly spoken: readonly string[];
+}
+
+/** How many lines the spotlight needs below each server. */
+export const noteCount = ({ key, hasLeases }: Spotlight = {}): number =>
+  (key === undefined ? 0 : 1) + (hasLeases ? 1 : 0);
+
+export function labelsOf(subject: Subject): ServerLabels {
+  const { server: s, layout, ui } = subject;
+  const words = alikeOf(s).length > 1 ? [inPlural(roleOf(subject))] : textBelow(subject);
+  const top = layout.r + (layout.lines < 2 ? 19 : 21);
+  const lines = words
+    .filter((text) => text !== 'follower')
+    .slice(0, layout.lines)
+    .map((text, i) => wordLine(text, text === words[0], top + 13 * i, subject));
+  const spoken = [...(s.twoPhase && s.up ? [] : [roleOf(subject)]), ...words];
+  const add = (note: (subject: Subject, y: number) => Note) => {
+    const last = lines.at(-1);
+    const { said, ...line } = note(subject, last ? last.y + NOTE_HEIGHT : top);
+    lines.push(line);
+    spoken.push(said);
+  };
+  if (ui.spotlight?.hasLeases && s.up && s.role === 'leader') add(leaseNote);
+  if (ui.spotlight?.key !== undefined && s.up) add(valueNote);
+  return { lines, spoken };
+}
+
+function wordLine(text: string, isRole: boolean, y: number, { server: s, layout }: Subject): Line {
+  const isLarge = isRole && layout.lines === 2;
+  const width = textWidth(text, isLarge ? 12 : 11, isRole && (!s.up || s.role === 'leader'));
+  return { y, width, drawn: svg`<text class=${isRole ? 'role' : 'detail'} y=${y}>${text}</text>` };
+}
+
+interface Note extends Line {
+  readonly said: string;
+}
+
+/** The word, and beside it a bar that runs out. */
+function leaseNote({ server: { leaseLeft }, layout }: Subject, y: number): Note {
+  const word = leaseLeft ? 'lease' : 'no lease';
+  const wordWidth = textWidth(word);
+  const width = Math.min(textRoom(layout) - 2, 86);
+  const [x, length] = [round(wordWidth + 3 - width / 2), round(width - wordWidth - 3)];
+  const said = leaseLeft ? `${leaseLeft} % of its lease left by its own clock` : 'no lease';
+  const drawn = svg`<g class=${classes('lease', !leaseLeft && 'over')}><title>${said}</title>
+    <text x=${x - 3} y=${y}>${word}</text>
+    <rect class="track" x=${x} y=${y - 7} width=${length} height="7" rx="3.5" />
+    <rect class="left" x=${x} y=${y - 7} width=${round((length * (leaseLeft ?? 0)) / 100)} height="7" rx="3.5" /></g>`;
+  return { y, width, drawn, said };
+}
+
+/** The server's value of the key. It is old if a server that has applied more entries has another one. */
+function valueNote({ server: s, frame, layout, ui }: Subject, y: number): Note {
+  const key = ui.spotlight?.key;
+  const valueAt = ({ state }: ServerFrame) => state.find((pair) => pair.key === key)?.value;
+  const newest = frame.servers.reduce((a, b) => (b.lastApplied > a.lastApplied ? b : a), s);
+  const value = valueAt(s);
+  const isOld = value !== valueAt(newest);
+  const said = value === undefined ? `no ${key}` : `${key} is ${value}`;
+  // Colour alone does not say that a value is old.
+  const ways = isOld ? [`${said} (old)`, `${said} ✗`, `${value ?? 'none'} ✗`] : [said, value ?? 'none'];
+  const text = fitted(ways, textRoom(layout), 12, true);
+  const drawn = svg`<text class=${classes('value', isOld && 'old')} y=${y}>${text}</text>`;
+  return { y, width: textWidth(text, 12, true), drawn, said: isOld ? `${said}, an old value` : said };
+}
+
+/** Whether a leader shows the votes that elected it. */
+export const showsVotes = ({ id, up, role }: ServerFrame, { spotlight }: Ui): boolean =>
+  up && role === 'leader' && (spotlight?.votesOf?.includes(id) ?? false);
+
+/** The text below the circle: the role, and the most important detail. */
+const textBelow = (props: Subject): string[] => {
+  const { server: s, frame, ui, layout } = props;
+  if (s.up && s.twoPhase) return twoPhaseState(s.twoPhase, frame);
+  const role = roleOf(props);
+  if (ui.isRecorded && s.role !== 'follower' && s.votes.length === 0) return [role]; // the trace shows no votes
+  const { gesture } = ui;
+  if (gesture?.type === 'timer' && gesture.server === s.id) {
+    const hint = gesture.left < FIRES_BELOW ? 'times out now' : 'drag to the top';
+    return layout.lines === 1 ? [hint] : [role, hint];
+  }
+  const progress = (ui.isOnStage ? undefined : selectedLeader(frame, ui))?.progress.find(
+    ({ server }) => server === s.id,
+  );
+  if (progress && s.up && layout.lines === 1) return [`m ${progress.matchIndex}  n ${progress.nextIndex}`];
+  const fault = worstFault(s, frame);
+  if (fault !== null && layout.lines === 1 && s.role === 'follower' && s.up) return [fault];
+  if (showsVotes(s, ui)) return [role, votesText(s, frame)];
+  const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(s, frame);
+  return detail === null ? [role] : [role, detail];
+};
+
+const inPlural = (role: string): string =>
+  /^(follower|learner|candidate|pre-candidate)$/.test(role) ? `${role}s` : role;
+
+const roleOf = ({ server: s, frame }: Subject): string => {
+  if (!s.up) return downReason(s);
+  if (s.role === 'leader') return isDeposed(s, frame) ? 'stale leader' : 'leader';
+  if (s.role === 'follower') return membership(s, asKnownTo(s.id, frame)) ?? s.role;
+  return s.role === 'preCandidate' ? 'pre-candidate' : s.role;
+};
+
+const detailOf = (s: ServerFrame, frame: Frame): string | null => {
+  const fault = worstFault(s, frame);
+  if (fault !== null || !s.up) return fault;
+  if (s.role === 'candidate' || s.role === 'preCandidate') return votesText(s, frame);
+  const error = clockError(s, frame)?.[0];
+  if (error) return `clock ${error}`;
+  if (s.transfer) return `transfers to ${s.transfer}`;
+  return s.role === 'follower' && s.votedFor && !s.leader ? `voted for ${s.votedFor}` : null;
+};
+
+/** The votes received and needed, according to the candidate's own configuration. */
+const votesText = (s: ServerFrame, frame: Frame): string => {
+  const sets = majorities(s.configuration, s.votes);
+  return sets.length > 1
+    ? sets.map(({ counted, voters }) => `${counted.length} of ${voters.length}`).join(', ')
+    : `${countText(sets, frame).split(' ').slice(0, 3).join(' ')} votes`;
+};
