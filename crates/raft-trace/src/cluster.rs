@@ -115,6 +115,7 @@ impl ClusterState {
     ///
     /// # Panics
     /// If the event names a server or client that does not exist in this run.
+    #[expect(clippy::too_many_lines, reason = "one arm for each event")]
     pub fn apply(&mut self, event: &TraceEvent) {
         let at = event.at;
         match &event.event {
@@ -180,17 +181,7 @@ impl ClusterState {
             Event::Restored { server, .. } => self.server_mut(*server).restore(),
             Event::Applied { server, index } => self.server_mut(*server).apply_entry(*index),
             Event::Noted { server, note } => self.server_mut(*server).note(note),
-            Event::ProtocolChosen { .. }
-            | Event::ReminderSet { .. }
-            | Event::ReminderFired { .. }
-            | Event::TwoPhaseNoted { .. } => self.apply_two_phase(event),
-            _ => self.apply_outside(event),
-        }
-    }
-
-    /// Applies events that only occur with two-phase commit.
-    fn apply_two_phase(&mut self, event: &TraceEvent) {
-        match &event.event {
+            // Two-phase commit.
             Event::ProtocolChosen { protocol } => {
                 self.protocol = *protocol;
                 self.servers
@@ -198,7 +189,7 @@ impl ClusterState {
                     .for_each(|server| server.choose(*protocol));
             }
             Event::ReminderSet { server, deadline } => {
-                let (set_at, deadline) = (event.at, *deadline);
+                let (set_at, deadline) = (at, *deadline);
                 self.set_reminder(*server, Some(TimerState { set_at, deadline }));
             }
             Event::ReminderFired { server } => self.set_reminder(*server, None),
@@ -207,19 +198,7 @@ impl ClusterState {
                     two_phase.note(note);
                 }
             }
-            _ => {}
-        }
-    }
-
-    fn set_reminder(&mut self, server: NodeId, reminder: Option<TimerState>) {
-        if let Some(two_phase) = &mut self.server_mut(server).two_phase {
-            two_phase.reminder = reminder;
-        }
-    }
-
-    /// Applies events that happen outside the servers, mostly on the network.
-    fn apply_outside(&mut self, event: &TraceEvent) {
-        match &event.event {
+            // The network.
             Event::Sent {
                 message,
                 packet,
@@ -251,10 +230,10 @@ impl ClusterState {
                 from: *from,
                 to: *to,
             }),
-            Event::Held { message } => self.reschedule(*message, |m| m.held = Some(event.at)),
+            Event::Held { message } => self.reschedule(*message, |m| m.held = Some(at)),
             Event::Hastened { message } => self.reschedule(*message, |m| {
                 m.held = None;
-                m.arrives = event.at;
+                m.arrives = at;
             }),
             Event::Partitioned { groups } => self.groups = groups.clone(),
             Event::Healed => {
@@ -267,13 +246,7 @@ impl ClusterState {
             Event::LinkMended { from, to } => {
                 self.cuts.remove(&(*from, *to));
             }
-            _ => self.apply_beyond(event),
-        }
-    }
-
-    /// Applies events that happen outside the servers and the network: clients and the scenario's author.
-    fn apply_beyond(&mut self, event: &TraceEvent) {
-        match &event.event {
+            // The clients and the scenario's author.
             Event::ClientsAdded { clients } => {
                 let new = (self.clients.len() as u32 + 1..=*clients).map(ClientId);
                 self.clients.extend(new.map(ClientState::new));
@@ -285,14 +258,13 @@ impl ClusterState {
                 operation,
             } => {
                 let (op, operation) = (*op, operation.clone());
-                let (seq, at) = (event.seq, event.at);
                 let client = self.client_mut(*client);
                 // Queued operations come first: a client begins no other operation while one is queued.
                 client.waiting = client.waiting.saturating_sub(1);
                 let begun = Invocation {
                     op,
                     operation,
-                    seq,
+                    seq: event.seq,
                     at,
                 };
                 match client.current {
@@ -311,9 +283,21 @@ impl ClusterState {
             }
             Event::Said { text } => self.said = Some(text.clone()),
             Event::Ended => self.ended = true,
-            // `SettingChanged` changes only settings, which are no part of this state. All remaining events concern
-            // servers.
-            _ => {}
+            // These change nothing that this state has, or only through the events that follow them.
+            Event::Recovered { .. }
+            | Event::ClockJumped { .. }
+            | Event::DiskFull { .. }
+            | Event::Ordered { .. }
+            | Event::OrderLost { .. }
+            | Event::SettingChanged { .. }
+            | Event::Frozen { .. }
+            | Event::BackedUp { .. } => {}
+        }
+    }
+
+    fn set_reminder(&mut self, server: NodeId, reminder: Option<TimerState>) {
+        if let Some(two_phase) = &mut self.server_mut(server).two_phase {
+            two_phase.reminder = reminder;
         }
     }
 

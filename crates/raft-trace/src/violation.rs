@@ -307,6 +307,7 @@ fn logs_differ([server, other]: [NodeId; 2], index: u64, term: u64) -> String {
 }
 
 impl fmt::Display for Evidence {
+    #[expect(clippy::too_many_lines, reason = "one arm for each kind of evidence")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Evidence::TwoPhase { what } => what.fmt(f),
@@ -363,14 +364,6 @@ impl fmt::Display for Evidence {
                     None => f.write_str("that index without having written an entry there."),
                 }
             }
-            other => other.of_promises(f),
-        }
-    }
-}
-
-impl Evidence {
-    fn of_promises(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
             Evidence::ReadStale {
                 server,
                 client,
@@ -420,13 +413,6 @@ impl Evidence {
                 "{server} applied an operation of {client} at index {}, although it had already taken effect at index {}.",
                 second.0, first.0
             ),
-            other => other.of_servers(f),
-        }
-    }
-
-    /// Formats violations by a single server.
-    fn of_servers(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
             Evidence::TermForgotten {
                 server,
                 told,
@@ -479,13 +465,6 @@ impl Evidence {
                 "{server} removed its log entries from index {} on, although it knew that all entries up to index {} were committed.",
                 from.0, committed.0
             ),
-            other => other.of_majorities(f),
-        }
-    }
-
-    /// Formats violations that concern the whole cluster.
-    fn of_majorities(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
             Evidence::NotOnDisks {
                 server,
                 index,
@@ -535,7 +514,6 @@ impl Evidence {
                 }
             }
             Evidence::NotLinearizable { because } => write!(f, "{because}"),
-            _ => Ok(()),
         }
     }
 }

@@ -7,6 +7,7 @@ import {
   type Frame,
   type Note,
   ONE_BY_ONE,
+  type Refusal,
   type ServerFrame,
   type TraceEvent,
 } from '../../generated/engine.ts';
@@ -115,7 +116,7 @@ function wordsFor(note: Note, server: number, order: readonly Name[]): [verb: st
     case 'VoteGranted':
       return note.candidate === server ? null : ['vote', `for ${order[note.candidate - 1]}`];
     case 'VoteRefused':
-      return ['refuse', `to vote for ${order[note.candidate - 1]}${REASONS[note.because.type] ?? ''}`];
+      return ['refuse', `to vote for ${order[note.candidate - 1]}${REASONS[note.because.type]}`];
     case 'Truncated':
       return ['replace', 'entries that conflict with the leader’s log (§5.3)'];
     default:
@@ -123,8 +124,13 @@ function wordsFor(note: Note, server: number, order: readonly Name[]): [verb: st
   }
 }
 
-const REASONS: Readonly<Record<string, string>> = {
+const REASONS: Readonly<Record<Refusal['type'], string>> = {
   LogBehind: ', whose log is less up to date (§5.4.1)',
   AlreadyVoted: ', because a server has one vote in a term (§5.2)',
   StaleTerm: ', whose term is over (§5.1)',
+  NoVote: ', because a learner has no vote (thesis 4.2.1)',
+  HearsLeader: ', because a leader has just been heard (§6)',
+  // These refuse entries, not votes.
+  LogTooShort: '',
+  TermMismatch: '',
 };

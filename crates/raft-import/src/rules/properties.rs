@@ -77,7 +77,20 @@ impl JudgedRun {
             | Evidence::CommittedDiffers {
                 server, other, index, ..
             } => (vec![server, other], Some(index.0)),
-            _ => (Vec::new(), None),
+            // A trace cannot show these.
+            Evidence::TermForgotten { .. }
+            | Evidence::VoteForgotten { .. }
+            | Evidence::EntryForgotten { .. }
+            | Evidence::ReadStale { .. }
+            | Evidence::NoProgress { .. }
+            | Evidence::NoLastingLeader { .. }
+            | Evidence::AppliedTwice { .. }
+            | Evidence::NotOnDisks { .. }
+            | Evidence::LostFromDisk { .. }
+            | Evidence::MajoritiesApart { .. }
+            | Evidence::ChangedTooEarly { .. }
+            | Evidence::TwoPhase { .. }
+            | Evidence::NotLinearizable { .. } => (Vec::new(), None),
         };
         let election = match violation.evidence {
             Evidence::TwoLeaders { term, first, second }

@@ -91,7 +91,8 @@ pub(crate) fn misnamed(missing: Shown, unknown: &BTreeMap<String, String>) -> Op
                     && !has(&["votes", "count", "num", "grant", "term"])
                     && !value.starts_with(['[', '{', 't', 'f'])
             }
-            _ => has(&["log", "entr", "journal"]) && value.starts_with('['),
+            Shown::Logs => has(&["log", "entr", "journal"]) && value.starts_with('['),
+            Shown::Roles | Shown::Majorities | Shown::Reads | Shown::Order => false,
         }
     };
     let names: Vec<String> = unknown
@@ -102,7 +103,8 @@ pub(crate) fn misnamed(missing: Shown, unknown: &BTreeMap<String, String>) -> Op
     let what = match missing {
         Shown::Commits => "Commits",
         Shown::Votes => "Votes",
-        _ => "Logs",
+        Shown::Logs => "Logs",
+        Shown::Roles | Shown::Majorities | Shown::Reads | Shown::Order => return None,
     };
     let field = missing.words();
     (!names.is_empty()).then(|| {

@@ -169,6 +169,6 @@ fn refused(candidate: NodeId, voter: NodeId, because: &Refusal) -> Option<Cause>
         Refusal::AlreadyVoted { .. } => Some(Cause::SplitVotes),
         Refusal::LogBehind { .. } | Refusal::StaleTerm { .. } => Some(Cause::CandidateBehind { candidate }),
         Refusal::HearsLeader { .. } => Some(Cause::VoterHearsLeader { voter }),
-        _ => None,
+        Refusal::NoVote | Refusal::LogTooShort { .. } | Refusal::TermMismatch { .. } => None,
     }
 }

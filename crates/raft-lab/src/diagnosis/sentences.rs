@@ -8,77 +8,12 @@ use raft_core::NodeId;
 impl Cause {
     /// One or two sentences. `now`: it still has its effect.
     #[must_use]
+    #[expect(clippy::too_many_lines, reason = "one arm for each cause")]
     pub fn text(&self, measured: &Measured, now: bool) -> String {
-        self.plain_text()
-            .or_else(|| self.text_with_times(measured))
-            .or_else(|| self.text_about_leader(now))
-            .or_else(|| self.text_about_majority(now))
-            .or_else(|| self.text_about_election(measured, now))
-            .unwrap_or_else(|| "The events do not show why.".into())
-    }
-
-    /// The causes that are told in the same way, whether they last or not.
-    fn plain_text(&self) -> Option<String> {
-        Some(match self {
-            Cause::Removed { server } => format!(
-                "{server} is not a voter of this cluster, but does not know it. It hears no leader, so it asks for votes, and its higher term deposes the leader."
-            ),
-            Cause::Returned { server } => format!(
-                "{server} had been cut off from the leader and had raised its term. When it was back, its higher term deposed the leader."
-            ),
-            Cause::Deaf { server } => format!(
-                "{server} does not hear the leader, so it asks for votes. The others hear it, and its higher term deposes the leader."
-            ),
-            Cause::Apart { a, b } => format!(
-                "{a} and {b} do not hear each other. If one of them leads, the other asks for votes and deposes it."
-            ),
-            Cause::StoodStill { server } => format!(
-                "{server} had stood still for longer than its election timeout. When it went on, it asked for votes and deposed the leader."
-            ),
-            Cause::LostMessages => "The network lost heartbeats or votes.".into(),
-            Cause::SplitVotes => {
-                "Several servers asked for votes at the same time, and none got a majority.".into()
-            }
-            Cause::NeverCatchesUp { server } => format!(
-                "{server} gets one snapshot after the other. When one has arrived, the leader has already removed the entries that follow it."
-            ),
-            Cause::NoLeaderYet => {
-                "No leader had been elected yet. A server waits for an election timeout before it asks for votes.".into()
-            }
-            Cause::NotAsked { leader } => format!(
-                "Their requests did not reach {leader}, the leader. A client that gets no reply waits for its `client-retry` before it asks another server."
-            ),
-            Cause::LateReplies { leader } => format!(
-                "{leader}, the leader, heard from no majority for an election timeout, so it stepped down."
-            ),
-            _ => return None,
-        })
-    }
-
-    /// The causes that are a matter of time.
-    fn text_with_times(&self, measured: &Measured) -> Option<String> {
         let (disk, link, timeout) = (ms(measured.disk), ms(measured.link), ms(measured.timeout));
-        Some(match self {
-            Cause::SilentDisk { leader } => format!(
-                "{leader}, the leader, waited for its disk, up to {disk}, and sent no heartbeats meanwhile. The shortest election timeout was {timeout}."
-            ),
-            Cause::RareHeartbeats => format!(
-                "A heartbeat came later than an election timeout after the one before it. The shortest election timeout was {timeout}."
-            ),
-            Cause::SlowLinks => format!(
-                "A message took up to {link}. To get a vote takes two messages and two writes to disk, and the shortest election timeout was {timeout}."
-            ),
-            Cause::SlowDisks => format!(
-                "A disk took up to {disk}. To get a vote takes two writes to disk and two messages, and the shortest election timeout was {timeout}."
-            ),
-            _ => return None,
-        })
-    }
-
-    /// What the leader does or cannot do.
-    fn text_about_leader(&self, now: bool) -> Option<String> {
         let verb = |present: &'static str, past: &'static str| if now { present } else { past };
-        Some(match self {
+        match self {
+            // What the leader does or cannot do.
             Cause::LeaderStopped { leader } => format!("{leader}, the leader, went down."),
             Cause::LeaderPaused { leader } => {
                 format!("{leader}, the leader, {} still.", verb("stands", "stood"))
@@ -131,13 +66,7 @@ impl Cause {
                 "{leader}, the leader, {} messages more slowly than they arrive.",
                 verb("handles", "handled")
             ),
-            _ => return None,
-        })
-    }
-
-    /// Who is missing.
-    fn text_about_majority(&self, now: bool) -> Option<String> {
-        Some(match self {
+            // Who is missing.
             Cause::NoMajority { quorum } => {
                 let missing = missing_text(&quorum.missing, now);
                 let old = quorum.outgoing.len();
@@ -168,33 +97,25 @@ impl Cause {
             ),
             Cause::CatchingUp { server } => format!(
                 "The majority {} {server}, which must first get the entries that it lacks.",
-                if now { "needs" } else { "needed" }
+                verb("needs", "needed")
             ),
             Cause::AskedServer { server, why } => format!(
                 "The requests {} to {server}, which {}.",
-                if now { "go" } else { "went" },
+                verb("go", "went"),
                 why.text(now)
             ),
             Cause::Snapshot { server } => format!(
                 "The majority {} {server}, which must receive and restore a snapshot first.",
-                if now { "needs" } else { "needed" }
+                verb("needs", "needed")
             ),
-            _ => return None,
-        })
-    }
-
-    /// Why an election fails.
-    fn text_about_election(&self, measured: &Measured, now: bool) -> Option<String> {
-        let timeout = ms(measured.timeout);
-        Some(match self {
+            // Why an election fails.
             Cause::VotersAway { candidate, away } => format!(
                 "{candidate} asked for votes while {}. The next election had to wait for an election timeout, at least {timeout}.",
                 missing_text(away, false)
             ),
             Cause::VotersDisks { servers } => format!(
-                "{}, up to {}. A vote must be on disk before it counts, and the others are no majority.",
-                wait_for_disks(servers, now),
-                ms(measured.disk)
+                "{}, up to {disk}. A vote must be on disk before it counts, and the others are no majority.",
+                wait_for_disks(servers, now)
             ),
             Cause::CandidateStopped { candidate } => format!(
                 "{candidate} asked for votes, and stopped before a majority followed it. The next election had to wait for an election timeout, at least {timeout}."
@@ -205,8 +126,53 @@ impl Cause {
             Cause::VoterHearsLeader { voter } => format!(
                 "{voter} refused its vote, because it led itself, had just heard from a leader or had just started."
             ),
-            _ => return None,
-        })
+            // What takes too long.
+            Cause::SilentDisk { leader } => format!(
+                "{leader}, the leader, waited for its disk, up to {disk}, and sent no heartbeats meanwhile. The shortest election timeout was {timeout}."
+            ),
+            Cause::RareHeartbeats => format!(
+                "A heartbeat came later than an election timeout after the one before it. The shortest election timeout was {timeout}."
+            ),
+            Cause::SlowLinks => format!(
+                "A message took up to {link}. To get a vote takes two messages and two writes to disk, and the shortest election timeout was {timeout}."
+            ),
+            Cause::SlowDisks => format!(
+                "A disk took up to {disk}. To get a vote takes two writes to disk and two messages, and the shortest election timeout was {timeout}."
+            ),
+            // These are told in the same way, whether they last or not.
+            Cause::Removed { server } => format!(
+                "{server} is not a voter of this cluster, but does not know it. It hears no leader, so it asks for votes, and its higher term deposes the leader."
+            ),
+            Cause::Returned { server } => format!(
+                "{server} had been cut off from the leader and had raised its term. When it was back, its higher term deposed the leader."
+            ),
+            Cause::Deaf { server } => format!(
+                "{server} does not hear the leader, so it asks for votes. The others hear it, and its higher term deposes the leader."
+            ),
+            Cause::Apart { a, b } => format!(
+                "{a} and {b} do not hear each other. If one of them leads, the other asks for votes and deposes it."
+            ),
+            Cause::StoodStill { server } => format!(
+                "{server} had stood still for longer than its election timeout. When it went on, it asked for votes and deposed the leader."
+            ),
+            Cause::LostMessages => "The network lost heartbeats or votes.".into(),
+            Cause::SplitVotes => {
+                "Several servers asked for votes at the same time, and none got a majority.".into()
+            }
+            Cause::NeverCatchesUp { server } => format!(
+                "{server} gets one snapshot after the other. When one has arrived, the leader has already removed the entries that follow it."
+            ),
+            Cause::NoLeaderYet => {
+                "No leader had been elected yet. A server waits for an election timeout before it asks for votes.".into()
+            }
+            Cause::NotAsked { leader } => format!(
+                "Their requests did not reach {leader}, the leader. A client that gets no reply waits for its `client-retry` before it asks another server."
+            ),
+            Cause::LateReplies { leader } => format!(
+                "{leader}, the leader, heard from no majority for an election timeout, so it stepped down."
+            ),
+            Cause::Unknown => "The events do not show why.".into(),
+        }
     }
 }
 

@@ -39,6 +39,7 @@ impl View<'_> {
 
 /// Evidence of each kind.
 impl ContextBuilder {
+    #[expect(clippy::too_many_lines, reason = "one arm for each kind of evidence")]
     fn add_evidence(&mut self, evidence: &Evidence, view: &View) {
         match *evidence {
             Evidence::TwoLeaders { term, first, second } => {
@@ -108,51 +109,6 @@ impl ContextBuilder {
             }
             Evidence::TwoPhase { ref what } => self.add_transaction(what),
             Evidence::NotLinearizable { ref because } => self.add_anomaly(because),
-            ref other => self.add_single_server(other),
-        }
-    }
-
-    /// A committed entry can be missing because the operator wiped a disk, or gave up a majority of the servers.
-    fn add_lost_disks(&mut self, evidence: &Evidence, view: &View) {
-        let is_missing = matches!(
-            evidence,
-            Evidence::LeaderLacks { .. } | Evidence::CommittedDiffers { .. }
-        );
-        let loses = |command: &Command| {
-            matches!(
-                command,
-                Command::Fault(Fault::Wipe | Fault::RestoreBackup, _) | Command::Recover(_)
-            )
-        };
-        if is_missing && view.scenario.script.iter().any(|timed| loses(&timed.command)) {
-            self.add_first(|event| {
-                matches!(
-                    event,
-                    Event::Wiped { .. } | Event::BackupRestored { .. } | Event::Recovered { .. }
-                )
-            });
-        }
-    }
-
-    /// A read that misses an acknowledged write. The write is added if a log still contains it.
-    fn add_stale_read(&mut self, server: NodeId, op: OpId, acknowledged: Index, view: &View) {
-        self.add_entry(server, acknowledged);
-        let mut logs = view.cluster.servers.iter().map(|server| &server.log);
-        let write = match logs
-            .find_map(|log| log.get(acknowledged))
-            .map(|entry| &entry.payload)
-        {
-            Some(Payload::Command(command)) => Request::decode(command),
-            _ => None,
-        };
-        self.stale = Some(op);
-        self.add_operations(&[op]);
-        self.add_operations(write.map(|request| request.op).as_slice());
-    }
-
-    /// Evidence in which a server contradicts its own earlier state.
-    fn add_single_server(&mut self, evidence: &Evidence) {
-        match *evidence {
             Evidence::TermForgotten {
                 server, told: term, ..
             }
@@ -199,8 +155,45 @@ impl ContextBuilder {
                     move |event| matches!(event, Event::Committed { through, .. } if *through >= index),
                 );
             }
-            _ => {}
         }
+    }
+
+    /// A committed entry can be missing because the operator wiped a disk, or gave up a majority of the servers.
+    fn add_lost_disks(&mut self, evidence: &Evidence, view: &View) {
+        let is_missing = matches!(
+            evidence,
+            Evidence::LeaderLacks { .. } | Evidence::CommittedDiffers { .. }
+        );
+        let loses = |command: &Command| {
+            matches!(
+                command,
+                Command::Fault(Fault::Wipe | Fault::RestoreBackup, _) | Command::Recover(_)
+            )
+        };
+        if is_missing && view.scenario.script.iter().any(|timed| loses(&timed.command)) {
+            self.add_first(|event| {
+                matches!(
+                    event,
+                    Event::Wiped { .. } | Event::BackupRestored { .. } | Event::Recovered { .. }
+                )
+            });
+        }
+    }
+
+    /// A read that misses an acknowledged write. The write is added if a log still contains it.
+    fn add_stale_read(&mut self, server: NodeId, op: OpId, acknowledged: Index, view: &View) {
+        self.add_entry(server, acknowledged);
+        let mut logs = view.cluster.servers.iter().map(|server| &server.log);
+        let write = match logs
+            .find_map(|log| log.get(acknowledged))
+            .map(|entry| &entry.payload)
+        {
+            Some(Payload::Command(command)) => Request::decode(command),
+            _ => None,
+        };
+        self.stale = Some(op);
+        self.add_operations(&[op]);
+        self.add_operations(write.map(|request| request.op).as_slice());
     }
 
     fn add_transaction(&mut self, what: &TwoPhaseEvidence) {

@@ -28,9 +28,49 @@ pub(super) fn actions(trouble: &Trouble, voters: &Quorum) -> Vec<Vec<Command>> {
             WhyUnanswered::CutOff | WhyUnanswered::NoLeader | WhyUnanswered::Replaced => {
                 vec![vec![Command::Heal]]
             }
-            _ => Vec::new(),
+            WhyUnanswered::SlowLink
+            | WhyUnanswered::LossyLink
+            | WhyUnanswered::Disk
+            | WhyUnanswered::Busy
+            | WhyUnanswered::Applies
+            | WhyUnanswered::Behind
+            | WhyUnanswered::WaitsForLeader
+            | WhyUnanswered::Refuses => Vec::new(),
         },
-        _ => Vec::new(),
+        Cause::NoMajority { .. }
+        | Cause::LeaderStopped { .. }
+        | Cause::LeaderPaused { .. }
+        | Cause::LeaderCutOff { .. }
+        | Cause::Returned { .. }
+        | Cause::Deaf { .. }
+        | Cause::Apart { .. }
+        | Cause::StoodStill { .. }
+        | Cause::SilentDisk { .. }
+        | Cause::RareHeartbeats
+        | Cause::LostMessages
+        | Cause::SlowLinks
+        | Cause::SlowDisks
+        | Cause::SplitVotes
+        | Cause::LateReplies { .. }
+        | Cause::SlowFollowers { .. }
+        | Cause::Snapshot { .. }
+        | Cause::NeverCatchesUp { .. }
+        | Cause::SlowApply { .. }
+        | Cause::Overloaded { .. }
+        | Cause::HandingOver { .. }
+        | Cause::NotAsked { .. }
+        | Cause::SilentFollowers { .. }
+        | Cause::VotersAway { .. }
+        | Cause::VotersDisks { .. }
+        | Cause::CandidateStopped { .. }
+        | Cause::CandidateBehind { .. }
+        | Cause::VoterHearsLeader { .. }
+        | Cause::NoLeaderYet
+        | Cause::CatchingUp { .. }
+        | Cause::LostEntries { .. }
+        | Cause::SlowReplication { .. }
+        | Cause::NoOwnEntry { .. }
+        | Cause::Unknown => Vec::new(),
     }
 }
 

@@ -7,11 +7,29 @@ use raft_scenario::{Scenario, Scope, Setting, Settings, Storage};
 /// The settings that may remove this cause, the smallest change first. Some only help together.
 pub(super) fn settings(scenario: &Scenario, trouble: &Trouble) -> Vec<Vec<Setting>> {
     let now = Settings::of(scenario);
+    // Each of them must change something.
+    let changes = |setting: &Setting| {
+        let mut with = now.clone();
+        with.apply(setting);
+        with != now
+    };
+    helpful(trouble, &now)
+        .into_iter()
+        .filter(|settings| settings.iter().all(changes))
+        .collect()
+}
+
+/// For each cause, the settings that can help.
+fn helpful(trouble: &Trouble, now: &Settings) -> Vec<Vec<Setting>> {
     let longer = longer_timeout(now.election_timeouts(), &trouble.measured);
     let (pre_vote, check_quorum) = (Setting::PreVote(true), Setting::CheckQuorum(true));
     let parallel = Setting::Storage(Storage::Parallel);
-    let helpful = match &trouble.cause {
-        cause if cause.is_disturbance() => vec![vec![pre_vote], vec![pre_vote, check_quorum]],
+    match &trouble.cause {
+        Cause::Removed { .. }
+        | Cause::Returned { .. }
+        | Cause::Deaf { .. }
+        | Cause::Apart { .. }
+        | Cause::StoodStill { .. } => vec![vec![pre_vote], vec![pre_vote, check_quorum]],
         Cause::SlowLinks
         | Cause::SlowDisks
         | Cause::VotersDisks { .. }
@@ -38,18 +56,25 @@ pub(super) fn settings(scenario: &Scenario, trouble: &Trouble) -> Vec<Vec<Settin
                 .map(|every| every.saturating_mul(10).min(1_000_000));
             vec![vec![Setting::SnapshotEvery(rarer)]]
         }
-        _ => Vec::new(),
-    };
-    // Each of them must change something.
-    let changes = |setting: &Setting| {
-        let mut with = now.clone();
-        with.apply(setting);
-        with != now
-    };
-    helpful
-        .into_iter()
-        .filter(|settings| settings.iter().all(changes))
-        .collect()
+        Cause::NoMajority { .. }
+        | Cause::LeaderStopped { .. }
+        | Cause::LeaderPaused { .. }
+        | Cause::LeaderCutOff { .. }
+        | Cause::SlowFollowers { .. }
+        | Cause::Snapshot { .. }
+        | Cause::ClientsCutOff { .. }
+        | Cause::SlowApply { .. }
+        | Cause::Overloaded { .. }
+        | Cause::HandingOver { .. }
+        | Cause::VotersAway { .. }
+        | Cause::CandidateStopped { .. }
+        | Cause::CandidateBehind { .. }
+        | Cause::VoterHearsLeader { .. }
+        | Cause::NoLeaderYet
+        | Cause::CatchingUp { .. }
+        | Cause::LostEntries { .. }
+        | Cause::Unknown => Vec::new(),
+    }
 }
 
 /// An election timeout in which a vote can be asked for and counted twice.

@@ -2,7 +2,7 @@
 
 use super::Sample;
 use super::leaderless::Leaderless;
-use crate::experiments::{Figures, OperationStats, RunFigures};
+use crate::experiments::{OperationStats, RunFigures};
 use raft_core::{NodeId, Payload};
 use raft_scenario::{Measure, Scenario};
 use raft_sim::World;
@@ -10,32 +10,56 @@ use raft_trace::{ClientId, Event, OpId, Outcome, Packet, Request, ServerState, T
 
 /// What this measure gives for one run of the scenario. `None`: the run has more events than `most`.
 pub(super) fn measure(measure: Measure, scenario: &Scenario, most: u64) -> Option<Vec<Sample>> {
-    Some(match measure {
+    let end = scenario.ends_at();
+    let figures = || {
+        let mut figures = RunFigures::default();
+        run(scenario, most, |event| {
+            figures.observe(event);
+            false
+        })?;
+        Some(figures)
+    };
+    let value = match measure {
         Measure::Leaderless => {
             let mut leaderless = Leaderless::default();
             run(scenario, most, |event| leaderless.observe(event))?;
-            leaderless.samples()
+            return Some(leaderless.samples());
         }
         Measure::WriteLatency | Measure::ReadLatency => {
-            latencies(scenario, most, measure == Measure::ReadLatency)?
+            return latencies(scenario, most, measure == Measure::ReadLatency);
         }
-        Measure::LostWrites => vec![whole_run(Some(lost_writes(scenario, most)?))],
-        _ => {
-            let mut figures = RunFigures::default();
-            run(scenario, most, |event| {
-                figures.observe(event);
-                false
-            })?;
-            vec![whole_run(figure(measure, &figures, scenario.ends_at()))]
+        Measure::LostWrites => Some(lost_writes(scenario, most)?),
+        Measure::StaleReads => Some(figures()?.until(end).stale_reads),
+        Measure::Elections => figures()?.until(end).raft.map(|raft| raft.elections),
+        Measure::MessagesPerCommit => {
+            let all = figures()?.until(end);
+            (all.raft).and_then(|raft| ratio(1_000 * all.server_messages, raft.committed_entries))
         }
-    })
+        Measure::BytesPerCommit => {
+            let all = figures()?.until(end);
+            (all.raft).and_then(|raft| ratio(all.server_bytes, raft.committed_entries))
+        }
+        Measure::Availability => {
+            let raft = figures()?.until(end).raft;
+            raft.and_then(|raft| ratio(1_000_000 * (end.0 - raft.without_leader_us), end.0))
+        }
+        Measure::Throughput => ratio(1_000 * 1_000_000 * succeeded(&figures()?), end.0),
+    };
+    let at = WorldTime(0);
+    Some(vec![Sample { at, value }])
 }
 
-fn whole_run(value: Option<u64>) -> Sample {
-    Sample {
-        at: WorldTime(0),
-        value,
-    }
+/// The rounded quotient. `None` if there is nothing to divide by.
+fn ratio(of: u64, by: u64) -> Option<u64> {
+    (2 * of + by).checked_div(2 * by)
+}
+
+/// How many reads and writes succeeded.
+fn succeeded(figures: &RunFigures) -> u64 {
+    let stats = figures.reads();
+    let reads = stats.reads().iter().map(|(_, reads)| &reads.operations);
+    let ok = |operations: &OperationStats| u64::from(operations.ok);
+    ok(stats.writes()) + reads.map(ok).sum::<u64>()
 }
 
 /// Runs the scenario until its end, or until `observe` returns true. Returns the world at that time, or `None` after `most` events.
@@ -54,36 +78,6 @@ fn run(scenario: &Scenario, most: u64, mut observe: impl FnMut(&TraceEvent) -> b
         }
     }
     Some(world)
-}
-
-/// A figure of the whole run. `None` if nothing was committed that it could be divided by.
-fn figure(measure: Measure, figures: &RunFigures, end: WorldTime) -> Option<u64> {
-    let Figures {
-        raft,
-        server_messages,
-        server_bytes,
-        stale_reads,
-        ..
-    } = figures.until(end);
-    let raft = raft.as_ref();
-    let ratio = |of: u64, by: u64| (2 * of + by).checked_div(2 * by); // rounded
-    match measure {
-        Measure::Elections => raft.map(|raft| raft.elections),
-        Measure::MessagesPerCommit => ratio(1_000 * server_messages, raft?.committed_entries),
-        Measure::BytesPerCommit => ratio(server_bytes, raft?.committed_entries),
-        Measure::Availability => {
-            let with_leader = end.0 - raft?.without_leader_us;
-            ratio(1_000_000 * with_leader, end.0)
-        }
-        Measure::Throughput => {
-            let stats = figures.reads();
-            let reads = stats.reads().iter().map(|(_, reads)| &reads.operations);
-            let ok = |operations: &OperationStats| u64::from(operations.ok);
-            let succeeded = ok(stats.writes()) + reads.map(ok).sum::<u64>();
-            ratio(1_000 * 1_000_000 * succeeded, end.0)
-        }
-        _ => Some(stale_reads),
-    }
 }
 
 /// The latency of each read or each write that has ended.
