@@ -11,6 +11,7 @@ mod expected;
 pub mod experiments;
 mod run;
 pub mod session;
+mod stale_read;
 pub mod view;
 
 pub use run::{MAX_EVENTS, Observer, Run, Totals};

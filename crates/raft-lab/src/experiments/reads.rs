@@ -1,5 +1,6 @@
 //! Statistics about the operations of a run: results and latencies for each read mode, and stale reads.
 
+use crate::stale_read::{NewestWrite, NewestWrites, is_stale};
 use raft_core::{ReadMode, SortedMap};
 use raft_trace::{
     ClientId, Event, OpId, Operation, Outcome, Seq, Text, TraceEvent, WorldTime, read_mode_name,
@@ -37,9 +38,6 @@ pub struct ReadModeStats {
 }
 
 /// A stale read: it returned an older value although a newer write was acknowledged before the read started.
-///
-/// The value counts as older if its own write was acknowledged before the newer write started, or if the key had no value. A run with a
-/// stale read is not linearizable. A run without one can still be not linearizable.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -99,8 +97,7 @@ pub struct ReadStats {
     pending: SortedMap<OpId, Pending>,
     /// For each acknowledged write, the event that acknowledged it.
     acknowledged: SortedMap<OpId, Seq>,
-    /// For each key, the acknowledged write that started last.
-    newest: SortedMap<Text, AcknowledgedWrite>,
+    newest: NewestWrites<AcknowledgedWrite>,
 }
 
 /// An operation in progress.
@@ -110,14 +107,13 @@ struct Pending {
     seq: Seq,
     at: WorldTime,
     /// For a read, the newest acknowledged write at its start. Without it, the result is stale.
-    newest_write: Option<AcknowledgedWrite>,
+    newest_write: Option<NewestWrite<AcknowledgedWrite>>,
 }
 
 #[derive(Clone, Debug)]
 struct AcknowledgedWrite {
     op: OpId,
     operation: Operation,
-    invoked: Seq,
     acknowledged_at: WorldTime,
 }
 
@@ -145,12 +141,11 @@ impl ReadStats {
 
     fn invoked(&mut self, op: OpId, operation: &Operation, event: &TraceEvent) {
         self.stats_of(operation).asked += 1;
-        let newest_write = self.newest.get(key(operation)).filter(|_| operation.reads());
         let pending = Pending {
             operation: operation.clone(),
             seq: event.seq,
             at: event.at,
-            newest_write: newest_write.cloned(),
+            newest_write: self.newest.owed_to(operation).cloned(),
         };
         self.pending.insert(op, pending);
     }
@@ -180,20 +175,13 @@ impl ReadStats {
 
     fn acknowledge(&mut self, op: OpId, pending: &Pending, event: &TraceEvent) {
         self.acknowledged.insert(op, event.seq);
-        let key = key(&pending.operation);
-        if self
-            .newest
-            .get(key)
-            .is_none_or(|newest| newest.invoked < pending.seq)
-        {
-            let newest = AcknowledgedWrite {
-                op,
-                invoked: pending.seq,
-                acknowledged_at: event.at,
-                operation: pending.operation.clone(),
-            };
-            self.newest.insert(key.clone(), newest);
-        }
+        let write = AcknowledgedWrite {
+            op,
+            operation: pending.operation.clone(),
+            acknowledged_at: event.at,
+        };
+        self.newest
+            .acknowledge(pending.operation.key(), pending.seq, write);
     }
 
     /// Records a read that was stale.
@@ -205,23 +193,20 @@ impl ReadStats {
         read: &Pending,
         event: &TraceEvent,
     ) {
-        let Some(missed) = &read.newest_write else {
+        let Some(NewestWrite {
+            invoked,
+            details: missed,
+        }) = &read.newest_write
+        else {
             return;
         };
-        let older = match tag {
-            None => true,
-            Some(tag) => self
-                .acknowledged
-                .get(&tag)
-                .is_some_and(|seq| *seq < missed.invoked),
-        };
-        if !older {
+        if !is_stale(*invoked, tag, |write| self.acknowledged.get(&write).copied()) {
             return;
         }
         let stale = StaleRead {
             op,
             client: client.to_string(),
-            key: key(&read.operation).clone(),
+            key: read.operation.key().clone(),
             value: value.cloned(),
             invoked: read.seq,
             seq: event.seq,
@@ -299,16 +284,6 @@ pub(super) fn mode_of(operation: &Operation) -> &'static str {
     match operation {
         Operation::Read { mode, .. } => mode_name(Some(*mode)),
         _ => mode_name(None),
-    }
-}
-
-fn key(operation: &Operation) -> &Text {
-    match operation {
-        Operation::Put { key, .. }
-        | Operation::Del { key }
-        | Operation::LeaderWrite { key, .. }
-        | Operation::Get { key }
-        | Operation::Read { key, .. } => key,
     }
 }
 

@@ -1,7 +1,8 @@
 //! The operations of the clients, with their results, for the [`Timeline`](super::Timeline).
 
-use raft_core::{SharedVec, SortedMap};
-use raft_trace::{ClientId, OpId, Operation, Outcome, Seq, Text, TraceEvent, WorldTime};
+use crate::stale_read::{self, NewestWrites};
+use raft_core::SharedVec;
+use raft_trace::{ClientId, OpId, Operation, Outcome, Seq, TraceEvent, WorldTime};
 
 /// An operation of a client.
 #[derive(Clone, Debug)]
@@ -15,7 +16,7 @@ pub(crate) struct Op {
     pub(crate) stale: bool,
     /// The event that told the client of its success.
     acknowledged: Option<Seq>,
-    /// Of the writes to its key that were acknowledged at its start: when the last one started.
+    /// For a read: when the write began that it must not miss.
     pub(crate) newest_write: Option<Seq>,
 }
 
@@ -23,8 +24,7 @@ pub(crate) struct Op {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Operations {
     pub(super) all: SharedVec<Op>,
-    /// For each key, when the last of its acknowledged writes started.
-    newest_writes: SortedMap<Text, Seq>,
+    newest_writes: NewestWrites<()>,
 }
 
 impl Operations {
@@ -37,7 +37,7 @@ impl Operations {
             returned: None,
             stale: false,
             acknowledged: None,
-            newest_write: self.newest_writes.get(operation.key()).copied(),
+            newest_write: self.newest_writes.owed_to(operation).map(|write| write.invoked),
         });
     }
 
@@ -50,23 +50,15 @@ impl Operations {
         op.stale = stale;
         if matches!(outcome, Outcome::Ok { .. }) && !op.operation.reads() {
             op.acknowledged = Some(event.seq);
-            let newest = self
-                .newest_writes
-                .or_insert_with(op.operation.key(), || op.invoked_seq);
-            *newest = op.invoked_seq.max(*newest);
+            self.newest_writes
+                .acknowledge(op.operation.key(), op.invoked_seq, ());
         }
     }
 
-    /// Whether a read is stale if it returns the value of the write `tag`. The definition is that of the table of reads.
+    /// Whether an operation is a stale read if it returns the value of the write `tag`.
     fn is_stale(&self, id: OpId, tag: Option<OpId>) -> bool {
         let op = |id: OpId| self.all.get(id.0.into());
-        let read = op(id).filter(|read| read.operation.reads());
-        read.and_then(|read| read.newest_write).is_some_and(|missed| {
-            tag.is_none_or(|tag| {
-                op(tag)
-                    .and_then(|write| write.acknowledged)
-                    .is_some_and(|seq| seq < missed)
-            })
-        })
+        let owed = op(id).and_then(|read| read.newest_write);
+        owed.is_some_and(|owed| stale_read::is_stale(owed, tag, |write| op(write)?.acknowledged))
     }
 }
