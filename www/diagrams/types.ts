@@ -132,6 +132,8 @@ export interface SpaceTimeData {
   readonly frame: Frame;
   /** Rows of ten numbers, as `Session.arrows` returns them. */
   readonly arrows: Float64Array;
+  /** Whether the frame has no setting for the latency, as in a recording. Then only the arrows show whether they are wide enough. */
+  readonly lacksLatency?: boolean;
   readonly lanes: Lanes;
   /** The events of sending of the selected message and of all messages that led to it. */
   readonly chain: ReadonlySet<number>;

@@ -71,13 +71,14 @@ interface Strokes {
 }
 
 export const drawArrows = (
-  { arrows: rows, frame }: SpaceTimeData,
+  { arrows: rows, frame, lacksLatency }: SpaceTimeData,
   layout: SpaceTimeLayout,
 ): TemplateResult => {
   const shown = visibleArrows(rows, layout);
   const { left, right } = layout.scale;
   const { arrows } = shown;
-  const hint = areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT;
+  const isWideEnough = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings);
+  const hint = isWideEnough ? shown.hint : ZOOM_HINT;
   const looks = new Map<string, Strokes>();
   let [crosses, bars] = ['', ''];
   for (const arrow of arrows) {

@@ -128,7 +128,7 @@ const REASONS: Readonly<Record<Refusal['type'], string>> = {
   LogBehind: ', whose log is less up to date (§5.4.1)',
   AlreadyVoted: ', because a server has one vote in a term (§5.2)',
   StaleTerm: ', whose term is over (§5.1)',
-  NoVote: ', because a learner has no vote (thesis 4.2.1)',
+  NoVote: ', because only voters vote (§6)',
   HearsLeader: ', because a leader has just been heard (§6)',
   // These refuse entries, not votes.
   LogTooShort: '',

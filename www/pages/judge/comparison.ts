@@ -50,7 +50,7 @@ function happened(props: Props, failure: RecordedFinding | undefined): TemplateR
   return html`<div class="told"><h2>What happened${failure ? '' : ' next'}</h2>
       <ol>${steps.map((step) => html`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
       ${steps.length === 0 ? html`<p class="soft">No later ${replay.unit} changes a server.</p>` : nothing}
-      ${failure ? outcome(false, `${checkName(failure.property)} is violated.`) : nothing}</div>
+      ${failure ? outcome(false, `${checkName(replay, failure.property)} is violated.`) : nothing}</div>
     ${replay.showsLogs(last) ? logs({ ...props, at: last }, 'happened', momentAt(replay, last)) : nothing}`;
 }
 

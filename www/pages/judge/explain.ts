@@ -82,8 +82,8 @@ export const demandOf = ({ run }: Replay, check: string): string | undefined =>
   run.demands.find(([name]) => name === check)?.[1];
 
 /** `Election Safety`, `The rule vote-stands` */
-export const checkName = (check: string): string =>
-  check.includes('-') ? `The rule ${check}` : withSpaces(check);
+export const checkName = (replay: Replay, check: string): string =>
+  demandOf(replay, check) ? `The rule ${check}` : withSpaces(check);
 
 /** The votes in the election of a failure that Raft forbids. They are usually the bug. */
 export function wrongVotes(replay: Replay, { election, step }: RecordedFinding): number[] {

@@ -43,7 +43,7 @@ const UNTOLD = {
   twoPhase: null,
 } satisfies Partial<ServerFrame>;
 
-/** A frame without servers. Its latency is so long that the space-time diagram goes by the arrows alone to decide whether they are visible. */
+/** A frame without servers. */
 const EMPTY: Frame = {
   atUs: 0,
   seq: 0,
@@ -55,7 +55,7 @@ const EMPTY: Frame = {
   title: '',
   protocol: 'raft',
   seed: '',
-  settings: [{ target: 'latency', value: '60s', atStart: null }],
+  settings: [],
   servers: [],
   clients: [],
   messages: [],

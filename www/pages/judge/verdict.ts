@@ -105,11 +105,11 @@ function failureNote(props: Props, failure: RecordedFinding): TemplateResult {
     (gaps.length > 0 || question) && 'Not all was judged.',
   ].filter(Boolean);
   return html`<div class="fall">
-    <p><b>${icons.bad} ${checkName(failure.property)} is violated in ${link(failure)}${simulation ? `, at ${time(replay.timeOf(failure.step))}` : ''}:</b>
+    <p><b>${icons.bad} ${checkName(replay, failure.property)} is violated in ${link(failure)}${simulation ? `, at ${time(replay.timeOf(failure.step))}` : ''}:</b>
       ${withFields(failure.text)} ${demand}
       ${failure.contradicts === null ? nothing : html`This contradicts ${lineLink(props, failure.contradicts)}.`}
       ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`}
-      ${harm ? html`Later, ${checkName(harm.property)} is violated in ${link(harm)}.` : nothing}
+      ${harm ? html`Later, ${checkName(replay, harm.property)} is violated in ${link(harm)}.` : nothing}
       ${limits.length === 0 ? nothing : toChecks(props, limits.join(' '))} ${toScenario(props)}</p>
     ${NOT_REPEATED.includes(failure.property) ? nothing : html`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>`}
     ${question ? asked(props, question) : nothing}

@@ -141,6 +141,6 @@ function spaceTime(props: Props): TemplateResult {
   } = props;
   const chain = new Set(selection?.type === 'message' ? [selection.seq] : []);
   return diagram(props, 'space-time', (frame, ui) =>
-    spaceTimeDiagram({ ...lanes.within(window), frame, chain }, ui, dispatch),
+    spaceTimeDiagram({ ...lanes.within(window), frame, chain, lacksLatency: true }, ui, dispatch),
   );
 }

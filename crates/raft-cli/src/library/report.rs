@@ -52,8 +52,7 @@ pub(super) fn text(name: &str, outcome: &Outcome) -> String {
 
 /// What `expect no-violation` does not cover in this run.
 pub(super) fn not_checked(name: &str, outcome: &Outcome) -> String {
-    let all_but_the_checked = coverage(&Coverage::of(outcome)).into_iter().skip(1);
-    with_margin(&format!("{name}: "), all_but_the_checked)
+    with_margin(&format!("{name}: "), limits(&Coverage::of(outcome)))
 }
 
 /// The result of `raft run` as one object.
@@ -156,15 +155,24 @@ fn progress(search: &Search) -> String {
     )
 }
 
-fn coverage(
+/// What was checked in all runs, and then what was not.
+fn coverage(coverage: &Coverage) -> Vec<String> {
+    let always = (coverage.checked.keys()).filter(|check| !coverage.lacking.contains_key(check));
+    let names: Vec<&str> = always.map(|check| check.name()).collect();
+    [format!("Checked: {}", names.join(", "))]
+        .into_iter()
+        .chain(limits(coverage))
+        .collect()
+}
+
+/// What was not checked, in some runs or in all.
+fn limits(
     Coverage {
         checked,
         lacking,
         gaps,
     }: &Coverage,
 ) -> Vec<String> {
-    let always = checked.keys().filter(|check| !lacking.contains_key(check));
-    let names: Vec<&str> = always.map(|check| check.name()).collect();
     let mut lacks: BTreeMap<(u64, &str), Vec<&str>> = BTreeMap::new();
     for (check, needs) in lacking {
         // The reads of a library are no field that an adapter could add.
@@ -186,10 +194,5 @@ fn coverage(
         .iter()
         .map(|(sentence, runs)| format!("Not all was judged in {runs} of the runs. {sentence}"));
     let never_at_all = "Not checked: changes of the members, and the values that clients get".into();
-    [format!("Checked: {}", names.join(", "))]
-        .into_iter()
-        .chain(lacks)
-        .chain(gaps)
-        .chain([never_at_all])
-        .collect()
+    lacks.chain(gaps).chain([never_at_all]).collect()
 }

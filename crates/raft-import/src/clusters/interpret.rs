@@ -21,6 +21,15 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::mem;
 
+/// The properties of the paper's Figure 3.
+const FIGURE_3: [Property; 5] = [
+    Property::ElectionSafety,
+    Property::LeaderAppendOnly,
+    Property::LogMatching,
+    Property::LeaderCompleteness,
+    Property::StateMachineSafety,
+];
+
 /// Interprets the tests of one file.
 #[derive(Debug, Default)]
 pub(crate) struct Interpreter {
@@ -224,7 +233,7 @@ impl Test<'_> {
                     let mut candidates = found.election.iter().flat_map(|(_, candidates)| candidates);
                     candidates.all(|candidate| !found.servers.contains(candidate))
                 }
-                Check::Property(property) => Property::ALL[..5].contains(&property),
+                Check::Property(property) => FIGURE_3.contains(&property),
                 Check::Step(_) => false,
             };
             if let Some(found) = other

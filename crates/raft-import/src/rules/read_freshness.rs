@@ -59,12 +59,11 @@ impl Reads {
         self.acknowledge(applied, seq);
         if let Some((index, told)) = needed.filter(|(index, _)| applied < *index && self.stale.is_none()) {
             let known = match self.has_acks {
-                true => "A client knew of entry {index} before the read began.",
-                false => {
+                true => format!("A client knew of entry {index} before the read began."),
+                false => format!(
                     "Entry {index} was committed before the read began. If no client knew that yet, print `acked`."
-                }
+                ),
             };
-            let known = known.replace("{index}", &index.to_string());
             let why = format!("{server} answered a read from its state at index {applied}. {known}");
             self.stale = Some(TraceFinding {
                 contradicts: Some(told),

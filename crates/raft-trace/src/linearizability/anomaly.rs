@@ -2,7 +2,7 @@
 //! sentence.
 
 use super::history::Record;
-use crate::{OpId, Text, WorldTime};
+use crate::{OpId, Operation, Text, WorldTime};
 use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
@@ -56,10 +56,15 @@ impl fmt::Display for Anomaly {
         }
         match although {
             Contradiction::Acknowledged { write } => {
-                let text = write.operation.to_string();
-                let (what, by) = match text.split_once(" acknowledged-by ") {
-                    Some((what, leader)) => (what, format!(" by the {leader} alone")),
-                    None => (&*text, String::new()),
+                let (what, by) = match write.operation.clone() {
+                    Operation::LeaderWrite { key, value } => {
+                        let plain = match value {
+                            Some(value) => Operation::Put { key, value },
+                            None => Operation::Del { key },
+                        };
+                        (plain, " by the leader alone")
+                    }
+                    other => (other, ""),
                 };
                 write!(f, ", although {what} was acknowledged{by} at {}", ended(write))?;
                 if let Some(value) = found.filter(|_| left(write) == found) {
