@@ -4,8 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-/// The largest number of lines in a source file.
+/// A source file with more lines probably has two jobs. If it has one, such as a long table, its first comment says so after [`LONG`].
 const MAX_LINES: usize = 600;
+const LONG: &str = "This file is long because ";
 
 /// The dependencies that each crate may have. Crates depend only on crates above them in this list.
 /// `ts-rs` is optional everywhere. Only the tests that generate the page's types use it.
@@ -222,13 +223,18 @@ fn crates_have_only_the_allowed_dependencies() {
 }
 
 #[test]
-fn no_file_is_too_long() {
+fn a_long_file_gives_its_reason() {
     let mut long = Vec::new();
     for folder in ["crates", "www", "scripts", "xtask", "bench", "fuzz"] {
         for file in files(&root().join(folder), &["rs", "ts", "css", "mjs"]) {
-            let lines = read(&file).lines().count();
-            if lines > MAX_LINES {
-                long.push(format!("{} has {lines} lines, {MAX_LINES} at most", shown(&file)));
+            let source = read(&file);
+            let lines = source.lines().count();
+            let first_paragraph = source.split("\n\n").next().unwrap_or_default();
+            if lines > MAX_LINES && !first_paragraph.contains(LONG) {
+                let file = shown(&file);
+                long.push(format!(
+                    "{file} has {lines} lines. Split it by its jobs, or write in its first comment: {LONG}…"
+                ));
             }
         }
     }
