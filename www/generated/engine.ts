@@ -429,17 +429,6 @@ serverBytes: number,
 /** How many reads missed a write that was acknowledged before they began. */
 staleReads: number, };
 
-/** Something that went wrong. */
-export type TroubleFrame = {
-/** What happened and when. */
-effect: string,
-/** Why. */
-cause: string,
-/** When it happened first. */
-firstUs: number,
-/** Whether it lasts. */
-lasts: boolean, };
-
 /** Everything that the page shows of one moment. */
 export type Frame = {
 /** The time of the playhead. */
@@ -1100,10 +1089,7 @@ lastIndex: Index,
 /** The term of that entry. */
 lastTerm: Term, };
 
-/** A stale read: it returned an older value although a newer write was acknowledged before the read started.
- *
- * The value counts as older if its own write was acknowledged before the newer write started, or if the key had no value. A run with a
- * stale read is not linearizable. A run without one can still be not linearizable. */
+/** A stale read: it returned an older value although a newer write was acknowledged before the read started. */
 export type StaleRead = {
 /** The number of the read. */
 op: OpId,
@@ -1181,6 +1167,17 @@ outcome: Outcome | null,
 missed: Operation | null,
 /** The messages that the read caused, and those that led to its answer, in the order in which they were sent. */
 messages: Array<ReadMessage>, };
+
+/** Something that went wrong. */
+export type TroubleFrame = {
+/** What happened and when. */
+effect: string,
+/** Why. */
+cause: string,
+/** When it happened first. */
+firstUs: number,
+/** Whether it lasts. */
+lasts: boolean, };
 
 /** The content of a message. */
 export type TwoPhaseBody = { "type": "Prepare",

@@ -8,16 +8,14 @@ export const TRACE_TOO_LARGE = 'expected at most 1000 MB. Run fewer tests at onc
 /** An election that went wrong. */
 export type Election = { term: number, candidates: Array<string>, };
 
-/** A violation in a trace. */
-export type RecordedFinding = {
-/** The name of the property or of the step rule. */
-property: string, text: string, step: number,
-/** The earlier step that this one contradicts. */
-contradicts: number | null, servers: Array<string>,
-/** The index of the entry that it is about. */
-index: number | null,
-/** The election that it is about. */
-election: Election | null, };
+/** A test that failed, or a program that crashed. */
+export type FailedTest = {
+/** The test, if the output names it. */
+test: string | null,
+/** The line that tells of it. */
+line: number,
+/** What the program printed there. */
+output: Array<string>, };
 
 /** Why a server does not get a message. */
 export type FateKind = "underway" | "held" | "lost" | "cut" | "receiverDown" | "unread";
@@ -62,6 +60,17 @@ groups: Array<Array<string>>,
 /** The sender and the receiver of each cut link. */
 cuts: Array<[string, string]>, };
 
+/** A violation or a wrong step in a trace. */
+export type RecordedFinding = {
+/** The name of the property or of the step rule. */
+property: string, text: string, step: number,
+/** The earlier step that this one contradicts. */
+contradicts: number | null, servers: Array<string>,
+/** The index of the entry that it is about. */
+index: number | null,
+/** The election that it is about. */
+election: Election | null, };
+
 /** A message in a trace. */
 export type RecordedMessage = { from: string, to: string,
 /** Missing if only its label is known. */
@@ -94,6 +103,19 @@ log: number | null,
 base: [number, number] | null,
 /** Without a list, all servers vote. */
 voters: Array<string> | null, };
+
+/** A line that changes a server or tells of a message. */
+export type RecordedStep = { line: number,
+/** The line itself. A long one lacks its middle. */
+text: string,
+/** Later than that of the step before, and later than 0. */
+atUs: number, server: string,
+/** The server after this step, if it has changed. */
+state: RecordedState | null, restarts: boolean,
+/** What the server sends or receives. */
+message: MessageId | null,
+/** What it does for a client: `begins read 7`. */
+service?: string, };
 
 /** The run of one cluster. */
 export type Recording = {
@@ -138,27 +160,5 @@ endUs: number,
 /** The faults and their ends, in order. */
 faults: Array<RecordedFault>, };
 
-/** A line that changes a server or tells of a message. */
-export type RecordedStep = { line: number,
-/** The line itself. A long one lacks its middle. */
-text: string,
-/** Later than that of the step before, and later than 0. */
-atUs: number, server: string,
-/** The server after this step, if it has changed. */
-state: RecordedState | null, restarts: boolean,
-/** What the server sends or receives. */
-message: MessageId | null,
-/** What it does for a client: `begins read 7`. */
-service?: string, };
-
-/** A test that failed, or a program that crashed. */
-export type FailedTest = {
-/** The test, if the output names it. */
-test: string | null,
-/** The line that tells of it. */
-line: number,
-/** What the program printed there. */
-output: Array<string>, };
-
-/** The result. The worst one of several counts. */
+/** The result of a run or a file in one word. The worst one of several counts. */
 export type TraceVerdict = "holds" | "incomplete" | "failed" | "broken";
