@@ -1,7 +1,6 @@
 // Decodes the rows of numbers in which the engine lists messages.
 
-import type { Settings } from '../engine/settings.ts';
-import { rangeOf } from '../scenario/setting-values.ts';
+import { type Settings, settingValue } from '../engine/settings.ts';
 
 /** A message, decoded from one row of `Session.arrows`. */
 export interface Arrow {
@@ -65,4 +64,4 @@ export const areArrowsVisible = (
   width: number,
   settings: Settings,
 ): boolean =>
-  (rangeOf(settings, 'latency')[1] * width) / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;
+  (settingValue(settings, 'latency').maxUs * width) / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;

@@ -11,6 +11,7 @@
 import type { TemplateResult } from 'lit-html';
 import type { Highlight } from '../explain/violations.ts';
 import {
+  type Command,
   type Frame,
   type Lanes,
   MESSAGES,
@@ -110,7 +111,7 @@ export type DiagramAction =
   | { readonly type: 'eventSelected'; readonly seq: number }
   | { readonly type: 'gestured'; readonly gesture: Gesture | null }
   /** A gesture ended. `line` is the scenario command that it stands for. */
-  | { readonly type: 'gestureDone'; readonly line: string }
+  | { readonly type: 'gestureDone'; readonly commands: readonly Command[] }
   /** Opens the menu of a group of servers, or adds servers to the group. */
   | { readonly type: 'siteChosen'; readonly names: readonly Name[] }
   /** The reader clicked on the background. */

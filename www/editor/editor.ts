@@ -16,13 +16,13 @@ import {
 } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type Engine, engine } from '../engine/engine.ts';
-import { offsetOf } from '../scenario/header-edits.ts';
 import { completion } from './completion.ts';
 import { decorations, highlightLines, setErrors, setPlayhead, timeAt, timedCommands } from './decorations.ts';
 import { diffLines, type Hunk, mergeLines } from './diff.ts';
 import css from './editor.css?inline';
 import { mergeEdits } from './merge-edits.ts';
 import type { EditorModel } from './model.ts';
+import { offsetOf } from './position.ts';
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(css);

@@ -2,7 +2,7 @@
 // limits and their descriptions come from the tables in scenario/; this file adds only their order, as in docs/SCENARIO.md. The engine's
 // parser decides what is correct. This grammar may accept too much, but a test checks that it accepts every shipped scenario.
 
-import { scenarioTime } from '../explain/format.ts';
+import { valueText } from '../engine/engine.ts';
 import { propertiesOf } from '../explain/properties.ts';
 import { KINDS, type Protocol } from '../generated/engine.ts';
 import { FAULTS } from '../generated/faults.ts';
@@ -14,11 +14,10 @@ import {
   canBeRare,
   EXPERIMENT_WORDS,
   HEADERS,
-  isAvailable,
   OPERATIONS,
   SETTINGS,
 } from '../scenario/language.ts';
-import { kindsOf } from '../scenario/vocabulary.ts';
+import { isAvailable, kindsOf } from '../scenario/vocabulary.ts';
 import { parseStatements } from './merge-edits.ts';
 
 /** A word with its explanation. */
@@ -311,7 +310,9 @@ function optionsFor(
   const clientIds = names('C', clients);
   switch (expected) {
     case 'AT':
-      return [{ label: `@${scenarioTime(atUs)}`, detail: 'the playhead', description: description ?? '' }];
+      return [
+        { label: `@${valueText('time', atUs)}`, detail: 'the playhead', description: description ?? '' },
+      ];
     case 'SERVER':
       return withHelp(serverIds);
     case 'CLIENT':

@@ -43,7 +43,7 @@ export function timeOf(statement: string): number | null {
  * canonical spelling, if the author has used another one.
  */
 export function mergeEdits(
-  { text: written, canonical, canonicalAtOpening }: ScenarioText,
+  { text: written, canonical, canonicalAtOpening }: Omit<ScenarioText, 'opened'>,
   current: string,
   format: (text: string) => string = (text) => text,
 ): string {

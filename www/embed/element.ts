@@ -164,7 +164,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground says why. */
   async command(line: string): Promise<void> {
     await this.ready();
-    this.act({ type: 'commandGiven', line });
+    this.act({ type: 'commandsWritten', lines: line });
   }
 
   protected override shown({ frame, text, trace }: ViewModel, { playing }: State, run: object): void {

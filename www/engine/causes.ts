@@ -1,14 +1,14 @@
 // Finds earlier events. Explanations need them, because an event names a message or an operation only by its number.
 
-import type { Event, Operation, Packet, TraceEvent } from '../generated/engine.ts';
+import type { Event, Operation, Packet, Scenario, TraceEvent } from '../generated/engine.ts';
 
 export interface EventLookup {
   /** The event with this number; `null` if it is not known. */
   event(seq: number): TraceEvent | null;
   /** The client operation with this number. */
   operation(op: number): Operation | null;
-  /** The text of the scenario as it runs. It names the rules that are off. */
-  scenario(): string;
+  /** The scenario as it runs. It names the rules that are off. */
+  scenario(): Scenario;
 }
 
 type SentEvent = TraceEvent & { readonly event: Extract<Event, { type: 'Sent' }> };

@@ -2,19 +2,28 @@
 
 import type { ParseErrorFrame } from '../generated/engine.ts';
 import init, {
+  commandText,
   decodeFile,
+  editScenario,
   formatScenario,
   freshSeed,
   linkOf,
+  parseCommands,
+  parseScenario,
+  parseValue,
   ReadModes,
   readLink,
   Session,
+  valueText,
   version,
 } from '../pkg/raft_wasm.js';
 import wasm from '../pkg/raft_wasm_bg.wasm?url';
 import { unpacked } from './compiled.ts';
 
+export type { Field, ScenarioChanges } from '../pkg/raft_wasm.js';
 export type { ReadModes, Session };
+// The page's only ways between the text of the scenario language and typed values. They work as soon as `engine()` has resolved.
+export { commandText, editScenario, parseCommands, parseScenario, parseValue, valueText };
 
 const FUNCTIONS = {
   /** Starts a run of a scenario. Throws a {@link ParseErrorFrame}. */

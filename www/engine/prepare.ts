@@ -1,15 +1,21 @@
 // What the page loads before the engine opens a scenario.
 
-import type { Session } from './engine.ts';
-
-/** The line between a scenario and its program. */
-const PROGRAM = /^[^\S\n]*program[^\S\n]*$/m;
+import { isRefusal, parseScenario, type Session } from './engine.ts';
 
 let programs: typeof import('./programs.ts') | null = null;
 
 /** Loads what runs programs if this scenario has one. `null`: the engine can open the scenario now. */
 export function prepare(text: string): Promise<void> | null {
-  return programs !== null || !PROGRAM.test(text) ? null : load();
+  return programs !== null || !hasProgram(text) ? null : load();
+}
+
+function hasProgram(text: string): boolean {
+  try {
+    return parseScenario(text).program !== null;
+  } catch (thrown) {
+    if (!isRefusal(thrown)) throw thrown;
+    return false; // whoever opens the text reports its errors
+  }
 }
 
 async function load(): Promise<void> {
@@ -20,7 +26,7 @@ async function load(): Promise<void> {
 
 /** Calls `refused` with the reason if the program of this run takes too long, or has already. Returns a function that ends this. */
 export function watchProgram(session: Session, refused: (sentence: string) => void): () => void {
-  if (programs === null || !PROGRAM.test(session.text())) return () => {};
+  if (programs === null || session.scenario().program === null) return () => {};
   let isWatching = true;
   const check = () =>
     queueMicrotask(() => {

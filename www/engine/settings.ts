@@ -1,32 +1,67 @@
-// The settings at the playhead. The engine lists those that the scenario or a command has given. All others have their defaults.
+// Reads settings. A frame lists those that the scenario or a command has given. All others have their defaults.
 
-import { DEFAULTS } from '../generated/defaults.ts';
-import type { SettingFrame } from '../generated/engine.ts';
+import type { Scope, Setting, Value } from '../generated/engine.ts';
+import { DEFAULTS, type SettingValues } from '../generated/settings.ts';
 
-export type Settings = readonly SettingFrame[];
+export type Settings = readonly Setting[];
+export type SettingName = keyof SettingValues;
+export type Link = Extract<Scope, { from: string }>;
 
-/** The default of a setting. Rules are on by default. */
-export const defaultOf = (name: string): string => DEFAULTS[name] ?? 'on';
+export const isLink = (scope: Setting['scope']): scope is Link =>
+  typeof scope === 'object' && scope !== null && 'from' in scope;
 
-const nameOf = (target: string): string => target.split(' ', 1)[0] ?? '';
-
-const indexes = new WeakMap<Settings, ReadonlyMap<string, SettingFrame>>();
-
-/** What was given for a target such as `latency`, `latency S1->S2` or `rule one-vote`, or else for all links or servers. */
-export function givenFor(settings: Settings, target: string): SettingFrame | undefined {
-  const index = indexes.get(settings) ?? new Map(settings.map((one) => [one.target, one]));
-  indexes.set(settings, index);
-  return index.get(target) ?? index.get(nameOf(target));
+/** A scope for the reader: `S1`, `S1 → S2`, `europe ↔ us`. Empty for all servers and links. */
+export function scopeText(scope: Setting['scope']): string {
+  if (!scope || typeof scope === 'string') return scope ?? '';
+  return isLink(scope) ? `${scope.from} → ${scope.to}` : scope.regions.join(' ↔ ');
 }
 
-/** The value of a target. For a disk or link that is sometimes slower, the usual one. */
-export const settingValue = (settings: Settings, target: string): string =>
-  givenFor(settings, target)?.value.split(' sometimes ')[0] ?? defaultOf(nameOf(target));
+/** Tells what a setting is for from all that others are for. */
+export const targetOf = ({ name, scope }: Pick<Setting, 'name' | 'scope'>): string =>
+  `${name} ${scopeText(scope)}`;
 
-/** How slow a disk or link sometimes is, and how often, such as `2000ms..5000ms 0.1%`; otherwise an empty text. */
-export const rareValue = (settings: Settings, target: string): string =>
-  givenFor(settings, target)?.value.split(' sometimes ')[1] ?? '';
+const indexes = new WeakMap<Settings, ReadonlyMap<string, Setting>>();
 
-/** A setting as in a scenario, without `set`: `latency S1->S2 80ms`, `off one-vote`. */
-export const lineOf = ({ target, value }: SettingFrame): string =>
-  target.startsWith('rule ') ? `${value} ${target.slice('rule '.length)}` : `${target} ${value}`;
+/** What was given for a server, link or rule, or else for all of them. */
+export function givenFor(
+  settings: Settings,
+  name: SettingName,
+  scope: Scope | null = null,
+): Setting | undefined {
+  const index = indexes.get(settings) ?? new Map(settings.map((one) => [targetOf(one), one]));
+  indexes.set(settings, index);
+  return index.get(targetOf({ name, scope })) ?? index.get(targetOf({ name }));
+}
+
+/** The value of a setting: `settingValue(settings, 'latency', { from: 'S1', to: 'S2' }).maxUs`. */
+export const settingValue = <N extends SettingName>(
+  settings: Settings,
+  name: N,
+  scope: Scope | null = null,
+): SettingValues[N] => (givenFor(settings, name, scope)?.value ?? DEFAULTS[name]) as SettingValues[N];
+
+/** Whether a rule of the protocol is on. */
+export const isOn = (settings: Settings, rule: string): boolean =>
+  settingValue(settings, 'rule', rule) === 'on';
+
+/** The servers, links or rules that have their own value of a setting. */
+export const exceptions = <N extends SettingName>(
+  settings: Settings,
+  name: N,
+): { readonly scope: Scope; readonly value: SettingValues[N] }[] =>
+  settings.flatMap((one) =>
+    one.name === name && one.scope ? [{ scope: one.scope, value: one.value as SettingValues[N] }] : [],
+  );
+
+const partsOf = (value: Value): unknown[] =>
+  typeof value === 'object'
+    ? [value.minUs, value.maxUs, value.rare?.minUs, value.rare?.maxUs, value.rare?.ppm]
+    : [value];
+
+export const isSameValue = (a: Value, b: Value): boolean => String(partsOf(a)) === String(partsOf(b));
+
+/** The value to which a setting can be reset: the one at the start if a command has changed it, otherwise the default. `null` if it has it. */
+export function resetValue(settings: Settings, name: SettingName, scope: Scope | null = null): Value | null {
+  const resetTo = givenFor(settings, name, scope)?.atStart ?? DEFAULTS[name];
+  return isSameValue(settingValue(settings, name, scope), resetTo) ? null : resetTo;
+}

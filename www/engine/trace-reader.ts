@@ -1,7 +1,15 @@
 // Reads the trace from the engine in chunks and caches them, and selects events by level of detail.
 
-import { type Event, type Note, ONE_BY_ONE, type Operation, type TraceEvent } from '../generated/engine.ts';
+import {
+  type Event,
+  type Note,
+  ONE_BY_ONE,
+  type Operation,
+  type Scenario,
+  type TraceEvent,
+} from '../generated/engine.ts';
 import type { EventLookup } from './causes.ts';
+import { NO_SCENARIO } from './scenario.ts';
 
 /** The level of detail of the event list. Each level includes the events of the levels before it. */
 export type EventLevel = 'story' | 'messages' | 'everything';
@@ -11,7 +19,7 @@ export interface TraceSource {
   events(fromSeq: number, count: number): TraceEvent[];
   eventCount(): number;
   operation(op: number): Operation | null;
-  text(): string;
+  scenario(): Scenario;
 }
 
 /** The number of events that are cached. The oldest chunks are dropped first. */
@@ -26,8 +34,8 @@ export class TraceReader implements EventLookup {
   readonly #source: TraceSource;
   readonly #chunkSize: number;
   readonly #chunks = new Map<number, readonly TraceEvent[]>();
-  /** The text of the scenario when so many events were known. Each command of the reader adds events. */
-  #scenario = { events: -1, text: '' };
+  /** The scenario when so many events were known. Each command of the reader adds events. */
+  #known = { events: -1, scenario: NO_SCENARIO };
 
   /** Larger chunks are faster for a reader that needs every event. */
   constructor(source: TraceSource, chunkSize = 16) {
@@ -44,10 +52,10 @@ export class TraceReader implements EventLookup {
     return this.#source.operation(op);
   }
 
-  scenario(): string {
+  scenario(): Scenario {
     const events = this.#source.eventCount();
-    if (events !== this.#scenario.events) this.#scenario = { events, text: this.#source.text() };
-    return this.#scenario.text;
+    if (events !== this.#known.events) this.#known = { events, scenario: this.#source.scenario() };
+    return this.#known.scenario;
   }
 
   /** The event by which a message arrived or was lost; `null` if it is not known. `seq` is the event that sent the message. */

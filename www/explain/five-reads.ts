@@ -1,6 +1,6 @@
 // What the page says about the five answers to one question.
 
-import type { Frame, TriedRead } from '../generated/engine.ts';
+import type { Command, Scenario, TriedRead } from '../generated/engine.ts';
 import { capitalized, duration } from './format.ts';
 import { writtenValue } from './operation.ts';
 import { type ReadQuestion, type Reason, reachText, reasonText } from './read-reasons.ts';
@@ -11,7 +11,7 @@ import { WAYS_TO_READ, type Way } from './ways-to-read.ts';
 export interface ReadRow {
   readonly way: Way;
   /** The commands that ask it. */
-  readonly lines: string;
+  readonly commands: readonly Command[];
   readonly read: TriedRead;
   readonly reason: Reason;
 }
@@ -114,11 +114,11 @@ function whyNoneIsStale(rows: readonly ReadRow[], question: ReadQuestion): strin
     : `So far they differ only in time: from ${fastest} to ${slowest}.`;
 }
 
-/** Why a scenario has no ways to compare; `null` if its servers run the built-in Raft. `text` is canonical. */
-export function whyNoWays({ protocol }: Frame, text: string): string | null {
+/** Why a scenario has no ways to compare; `null` if its servers run the built-in Raft. */
+export function whyNoWays({ protocol, program }: Scenario): string | null {
   if (protocol !== 'raft')
     return 'Two-phase commit has only one way to read, so there is nothing to compare.';
-  return /^protocol own/m.test(text)
+  return program !== null
     ? 'These servers run a program, which decides for itself how it reads. The five ways belong to the built-in Raft.'
     : null;
 }

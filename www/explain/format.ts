@@ -1,4 +1,4 @@
-// Formats names, times and numbers for the reader and for the scenario language.
+// Formats names, times and numbers for the reader.
 
 const THIN = '\u202f'; // narrow no-break space, between groups of three digits
 
@@ -19,13 +19,6 @@ export function duration(us: number): string {
   if (us < 1000) return `${us} µs`;
   if (us < 1_000_000) return `${withoutZeros(us / 1000)} ms`;
   return `${withoutZeros(us / 1_000_000)} s`;
-}
-
-/** An exact duration in the scenario language: `50ms`, `2s`, `1500us`. */
-export function scenarioTime(us: number): string {
-  if (us % 1_000_000 === 0 && us > 0) return `${us / 1_000_000}s`;
-  if (us % 1000 === 0) return `${us / 1000}ms`;
-  return `${us}us`;
 }
 
 /** Parts per million as a percentage for the reader: `2.5 %`. */

@@ -1,8 +1,8 @@
 // Finds the rules of the protocol that are switched off. An explanation must not claim what such a rule would guarantee.
 
 import type { EventLookup } from '../engine/causes.ts';
-import { lineOf, settingValue } from '../engine/settings.ts';
-import type { Frame, TraceEvent } from '../generated/engine.ts';
+import { hasCommand, timedSettings } from '../engine/scenario.ts';
+import type { Command, Frame, Scenario, Setting, TraceEvent } from '../generated/engine.ts';
 import { RULES } from '../generated/rules.ts';
 
 export type RuleName = (typeof RULES)[number][0];
@@ -11,51 +11,64 @@ export type RulesOff = ReadonlySet<string>;
 
 export const ALL_ON: RulesOff = new Set();
 
+/** The rule that a setting switches, and whether it is off then. Empty for other settings. */
+function switchOf({ name, scope, value }: Setting): { rule: string; isOff: boolean }[] {
+  if (name === 'sync-every') return [{ rule: name, isOff: value !== 0 }];
+  return name === 'rule' ? [{ rule: String(scope), isOff: value === 'off' }] : [];
+}
+
 /** The rules that are off at the time of a frame. */
 export const rulesOffIn = ({ settings }: Frame): RulesOff =>
-  new Set([
-    ...settings.flatMap((one) => /^off (\S+)/.exec(lineOf(one))?.[1] ?? []),
-    ...(settingValue(settings, 'sync-every') === '0ms' ? [] : ['sync-every']),
-  ]);
+  new Set(settings.flatMap(switchOf).flatMap(({ rule, isOff }) => (isOff ? [rule] : [])));
 
-const SWITCH = /^(?:@(\d+)(ms|us) +)?(?:(off|on) (\S+)|set sync-every (\S+))$/gm;
-let cached: { text: string; switches: readonly (readonly [atUs: number, isOn: boolean, rule: string])[] } = {
-  text: '',
-  switches: [],
-};
+/** What a scenario does to the promises of Raft. */
+interface Breaches {
+  /** In the order of time. */
+  readonly switches: readonly { readonly atUs: number; readonly rule: string; readonly isOff: boolean }[];
+  readonly isSound: boolean;
+}
+
+const known = new WeakMap<Scenario, Breaches>();
+
+const losesData = (command: Command): boolean =>
+  command.type === 'recover' ||
+  (command.type === 'fault' && ['wipe', 'restore-backup'].includes(command.fault));
+
+function breachesOf(scenario: Scenario): Breaches {
+  let breaches = known.get(scenario);
+  if (!breaches) {
+    const settings = timedSettings(scenario);
+    const switches = settings.flatMap(({ atUs, setting }) =>
+      switchOf(setting).map((one) => ({ atUs, ...one })),
+    );
+    const lies = settings.some(({ setting }) => setting.name === 'disk' && setting.value === 'lies');
+    breaches = {
+      switches,
+      isSound: !lies && !switches.some(({ isOff }) => isOff) && !hasCommand(scenario, losesData),
+    };
+    known.set(scenario, breaches);
+  }
+  return breaches;
+}
 
 /** The rules that were off when an event happened. At equal times, commands come first. */
-export function rulesOffAt({ atUs }: Pick<TraceEvent, 'atUs'>, lookup: EventLookup): RulesOff {
-  const text = lookup.scenario();
-  if (text !== cached.text) {
-    const switches = [...text.matchAll(SWITCH)].map(
-      ([, digits, unit, word, rule = 'sync-every', time]) =>
-        [
-          digits === undefined ? 0 : Number(digits) * (unit === 'ms' ? 1000 : 1),
-          word === 'on' || time === '0ms',
-          rule,
-        ] as const,
-    );
-    cached = { text, switches };
-  }
-  if (cached.switches.length === 0) return ALL_ON;
+export function rulesOffAt(event: Pick<TraceEvent, 'atUs'>, lookup: EventLookup): RulesOff {
+  const { switches } = breachesOf(lookup.scenario());
+  if (switches.length === 0) return ALL_ON;
   const off = new Set<string>();
-  for (const [sinceUs, isOn, rule] of cached.switches) {
-    if (sinceUs > atUs) break; // the text lists commands in the order of time
-    if (isOn) off.delete(rule);
-    else off.add(rule);
+  for (const { atUs, rule, isOff } of switches) {
+    if (atUs > event.atUs) break;
+    if (isOff) off.add(rule);
+    else off.delete(rule);
   }
   return off;
 }
-
-const BROKEN =
-  /^(@\S+ +)?(off \S+|set disk S\d+ lies|set sync-every [1-9]\S*|(?:wipe|recover|restore-backup) .+)$/m;
 
 /**
  * Whether Raft keeps its promises in the whole run: no rule is ever switched off, servers rely only on synced data, no disk is wiped, and
  * no majority is given up.
  */
-export const isSound = (lookup: EventLookup): boolean => !BROKEN.test(lookup.scenario());
+export const isSound = (lookup: EventLookup): boolean => breachesOf(lookup.scenario()).isSound;
 
 /** Replaces sentences about what a server syncs first. */
 export const SYNCS_LATER =

@@ -10,7 +10,7 @@ export type DiskFault = 'full' | 'lies' | 'blocks' | 'stalls' | 'torn';
 export function diskFault(server: ServerFrame, frame: Frame): DiskFault | null {
   const { id, stalled, torn } = server;
   if (torn) return 'torn';
-  const mode = settingValue(frame.settings, `disk ${id}`);
+  const mode = settingValue(frame.settings, 'disk', id);
   if (mode === 'full' || mode === 'lies') return mode;
   if (waitsForDisk(server, frame)) return 'blocks';
   return stalled ? 'stalls' : null;
@@ -52,7 +52,7 @@ export function worstFault(server: ServerFrame, frame: Frame): string | null {
 
 /** How much faster a server's clock runs than real time, in ppm. */
 export const driftOf = ({ id }: ServerFrame, { settings }: Frame): number =>
-  Number.parseInt(settingValue(settings, `drift ${id}`), 10);
+  settingValue(settings, 'drift', id);
 
 /** The labels of all faults of a server. */
 export function allFaults(server: ServerFrame, frame: Frame): string[] {

@@ -2,7 +2,7 @@
 // that follow from the events, so they are true whatever the reader has done. Heartbeats and other repetition are no steps.
 
 import { TraceReader, type TraceSource } from '../engine/trace-reader.ts';
-import type { Event, Frame, Lanes, TraceEvent } from '../generated/engine.ts';
+import type { Event, Frame, Lanes, Setting, TraceEvent } from '../generated/engine.ts';
 import { capitalized } from './format.ts';
 import { outcome } from './outcome.ts';
 import { inWords } from './steps/cluster.ts';
@@ -23,7 +23,10 @@ export interface Story {
 }
 
 /** The part of a session that a story is made from. */
-type Run = TraceSource & { lanes(fromUs: number, toUs: number): Lanes };
+type Run = TraceSource & {
+  lanes(fromUs: number, toUs: number): Lanes;
+  changedSetting(seq: number): Setting | null;
+};
 
 /** Reads a run and tells its story so far. When more of the run is known, it reads on. After a command, another teller is needed. */
 export class StoryTeller implements Story {
@@ -42,7 +45,7 @@ export class StoryTeller implements Story {
   constructor(run: Run, from?: Frame) {
     this.#run = run;
     this.#trace = new TraceReader(run, 128);
-    this.#narration = new Narration(this.#trace, run.text());
+    this.#narration = new Narration(this.#trace, (seq) => run.changedSetting(seq));
     this.seq = from?.seq ?? 0;
     this.knownUs = from?.atUs ?? 0;
     if (from) this.#resume(from);

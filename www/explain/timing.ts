@@ -2,7 +2,6 @@
 
 import { type Settings, settingValue } from '../engine/settings.ts';
 import { duration } from './format.ts';
-import { usOf } from './steps/settings.ts';
 
 export interface BadTiming {
   /** Whether a leader can last once it is elected. */
@@ -11,15 +10,10 @@ export interface BadTiming {
   readonly cause: string;
 }
 
-const rangeOf = (settings: Settings, name: string) => {
-  const [min = '', max = min] = settingValue(settings, name).split('..');
-  return { minUs: usOf(min), maxUs: usOf(max) };
-};
-
 export function badTiming(settings: Settings): BadTiming | null {
-  const timeout = rangeOf(settings, 'election-timeout');
-  const latency = rangeOf(settings, 'latency');
-  const heartbeatUs = rangeOf(settings, 'heartbeat').maxUs;
+  const timeout = settingValue(settings, 'election-timeout');
+  const latency = settingValue(settings, 'latency');
+  const heartbeatUs = settingValue(settings, 'heartbeat');
   if (timeout.maxUs < heartbeatUs)
     return {
       doLeadersLast: false,

@@ -1,5 +1,8 @@
 // Generated from the Rust types by `cargo test -p raft-lab`. Do not edit.
 
+import type { FaultName } from './faults.ts';
+import type { SettingValues } from './settings.ts';
+
 /** The servers of larger clusters are not shown one by one, but those of the same state together. */
 export const ONE_BY_ONE = 9;
 
@@ -157,6 +160,18 @@ last: OpFrame | null, };
 
 /** A client. `ClientId(1)` is shown as `C1`. */
 export type ClientId = number;
+
+/** What a scenario or a reader does to the cluster. `docs/SCENARIO.md` describes each command. */
+export type Command = { "type": "fault", fault: FaultName, servers: readonly string[], } | { "type": "stall", server: string, us: number, } | { "type": "clockJump", server: string, us: number, } | { "type": "timeout", server: string, } | { "type": "transfer", from: string, to: string, } | { "type": "change",
+/** Only `voters` takes more than one server. */
+change: 'add' | 'learner' | 'remove' | 'voters', servers: readonly string[], via?: string | null, } | { "type": "recover", servers: readonly string[], } | { "type": "snapshot", server: string, } | { "type": "partition", groups: readonly (readonly string[])[], } | { "type": "heal" } | { "type": "cut", from: string, to: string, } | { "type": "mend", from: string, to: string, } | { "type": "plan", handling: Handling,
+/** `null` for a message of any kind. */
+kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "clients", count: number, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null, } | { "type": "load", client: string, load: Load, } | { "type": "stopLoad", client: string, } | { "type": "set", setting: Setting, } | { "type": "say", text: string,
+/** What must hold for the caption to be true. Only the engine reads it. */
+condition?: string | null, } | { "type": "end" } | { "type": "wait",
+/** The commands after this one happen so much later, rounded up to milliseconds. The page can give one `wait` between other
+ * commands. A script has none. */
+us: number, };
 
 /** The servers of a cluster. Each list is sorted by id. */
 export type Configuration = {
@@ -451,8 +466,8 @@ title: string,
 protocol: Protocol,
 /** The seed of the scenario, as text because it may exceed the range of exact JavaScript numbers. */
 seed: string,
-/** The settings in effect at the playhead. */
-settings: Array<SettingFrame>,
+/** The settings that were given until the playhead, without those that later ones have replaced. */
+settings: Array<Setting>,
 /** The servers S1…Sn. */
 servers: Array<ServerFrame>,
 /** The clients C1…Cn. */
@@ -559,6 +574,19 @@ export type LinkFrame = {
 text: string,
 /** Further names and values in the link. */
 notes: Array<[string, string]>, };
+
+/** A continuous series of operations by one client. */
+export type Load = { kind: 'put' | 'get' | 'del' | 'mixed',
+/** For `mixed`: the share of gets. */
+getsPpm?: number | null,
+/** An operation begins `every` so many µs, or so long `after` the previous one ended. */
+pace: 'every' | 'after', us: number,
+/** For `every`: how many operations may wait. One if this is missing. */
+queue?: number | null,
+/** The only key. */
+key?: string | null,
+/** The number of random keys. Without this and `key`, the keys are x, y and z in turn. */
+keys?: number | null, acknowledgedByLeader?: boolean | null, via?: string | null, withinUs?: number | null, };
 
 /** One entry of a log. It is committed up to the server's `commitIndex` and durable up to its `syncedIndex`. */
 export type LogCell = {
@@ -712,7 +740,9 @@ export type OpFrame = {
 op: OpId,
 /** The client. */
 client: string,
-/** The operation as in a scenario: `put x=1`. */
+/** What the client asks for. */
+operation: Operation,
+/** The same as in a scenario, to show it: `put x=1`. */
 text: string,
 /** The event that started it. */
 seq: Seq,
@@ -902,6 +932,9 @@ messagesPerEntry: number | null,
 /** The size of these messages for each committed entry. */
 bytesPerEntry: number | null, };
 
+/** How long a disk or link sometimes takes, and in which share of the cases. */
+export type RareTime = { minUs: number, maxUs: number, ppm: number, };
+
 /** The caller's id for a read, which is returned with the answer. Ids must be unique for a server, even across crashes, because an
  * answer may arrive late. */
 export type ReadId = number;
@@ -995,6 +1028,28 @@ export type Role = "follower" | "preCandidate" | "candidate" | "leader";
 /** The number of a round of heartbeats. The first round of a term is 1. */
 export type Round = number;
 
+/** A scenario, without its regions, its experiment and the disks at its start. */
+export type Scenario = { title: string, protocol: Protocol,
+/** The program that the servers run instead of the built-in Raft. */
+program: string | null, servers: number,
+/** How many servers vote at first; `null` if all do. */
+voters: number | null,
+/** The number of clients at the start. */
+clients: number,
+/** As text, because it may exceed the range of exact JavaScript numbers. */
+seed: string,
+/** The settings at the start. */
+settings: readonly Setting[],
+/** The commands, in the order of time. */
+script: readonly TimedCommand[],
+/** The first violation that the author expects. */
+expectedViolation: Property | null,
+/** When `raft run` stops: at the command `end`, or else 5 s after the last command or expectation. */
+endUs: number, };
+
+/** What a setting is for: a server or a rule by its name, one direction of a link, or all links between two regions. */
+export type Scope = string | { from: string, to: string, } | { regions: Array<string>, };
+
 /** The position of an event in the trace, from 0. */
 export type Seq = number;
 
@@ -1062,14 +1117,16 @@ log: Array<LogCell>,
 /** The state of two-phase commit; `null` in Raft. */
 twoPhase: TwoPhaseFrame | null, };
 
-/** A setting that the scenario or a command has given, and that no later one has replaced. */
-export type SettingFrame = {
-/** What is set: `heartbeat`, `latency S1->S2`, `rule own-term-commit`. */
-target: string,
-/** Its value, as in a scenario: `50ms`, `off`, `1ms..3ms sometimes 2000ms..5000ms 0.1%`. */
-value: string,
-/** The value at the start of the run, if it was another one. */
-atStart: string | null, };
+/** The value of a setting, or whether a rule is on. */
+export type Setting = {
+/** The word after `set`, or `rule`. */
+name: keyof SettingValues,
+/** Missing if the setting is for all servers and links. */
+scope?: Scope | null,
+/** `SettingValues` has its type for each name. */
+value: Value,
+/** Only in a frame: the value at the start of the run, if that was another one. */
+atStart?: Value | null, };
 
 /** The state machine after one entry was applied, with the part of Raft's state that is needed to continue from there (§7, Figure 12). */
 export type Snapshot = {
@@ -1114,6 +1171,14 @@ missedUs: number, };
 
 /** A term: Raft's logical clock (§5.1). A server's term never decreases. */
 export type Term = number;
+
+/** How long something takes. */
+export type TimeRange = { minUs: number, maxUs: number, rare?: RareTime | null, };
+
+/** A command of a scenario, and its time. */
+export type TimedCommand = { atUs: number,
+/** If this is later than `atUs`, the seed chooses a time between the two. */
+latestUs: number, command: Command, };
 
 /** The two timers of a server. Setting a timer that is running replaces it. */
 export type Timer = "election" | "heartbeat";
@@ -1246,6 +1311,9 @@ because: TwoPhaseRefusal, } | { "type": "TimeIsUp" } | { "type": "Presumed" };
 export type TwoPhaseRefusal = { "type": "Locked",
 /** That transaction. */
 by: TransactionId, } | { "type": "Over" };
+
+/** The value of any setting: a number, a word such as `on` or `never`, or a range of times. */
+export type Value = number | string | TimeRange;
 
 /** The servers, entries, operations and events that the violations at one event involve. */
 export type ViolationContext = {

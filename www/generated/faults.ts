@@ -13,3 +13,5 @@ export const FAULTS = [
   ['backup', 'disk', 'raft', 'Back up', 'Copies what the server’s disk has synced.'],
   ['restore-backup', 'disk', 'raft', 'Restore backup', 'The server starts again with the last copy of its disk. It has forgotten what it promised since then (Figure 2).'],
 ] as const;
+
+export type FaultName = (typeof FAULTS)[number][0];

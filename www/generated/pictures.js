@@ -112,60 +112,89 @@ var pictures = (function(exports) {
 	};
 	/** The kinds of messages, in the order in which the engine numbers them. */
 	var KINDS = Object.keys(MESSAGES);
-	// www/generated/defaults.ts
+	// www/generated/settings.ts
 	/** The default of each setting. */
 	var DEFAULTS = {
-		"election-timeout": "150ms..300ms",
-		"heartbeat": "50ms",
-		"max-entries": "64",
-		"inflight": "1",
+		"election-timeout": {
+			minUs: 15e4,
+			maxUs: 3e5
+		},
+		"heartbeat": 5e4,
+		"max-entries": 64,
+		"inflight": 1,
 		"repair": "step-back",
 		"pre-vote": "off",
-		"apply": "0ms",
+		"apply": {
+			minUs: 0,
+			maxUs: 0
+		},
 		"snapshot-every": "never",
-		"snapshot-keep": "0",
-		"restore": "0ms",
+		"snapshot-keep": 0,
+		"restore": 0,
 		"check-quorum": "off",
 		"stickiness": "off",
-		"promote-at": "100%",
+		"promote-at": 1e6,
 		"membership": "when-appended",
 		"no-op": "on",
-		"drift-bound": "0%",
+		"drift-bound": 0,
 		"reads": "log",
-		"message-cost": "0ms",
-		"vote-timeout": "300ms",
-		"ask-again": "100ms",
+		"message-cost": 0,
+		"vote-timeout": 3e5,
+		"ask-again": 1e5,
 		"cooperative-termination": "on",
-		"client-timeout": "2s",
-		"client-retry": "400ms",
-		"client-window": "1",
+		"client-timeout": 2e6,
+		"client-retry": 4e5,
+		"client-window": 1,
 		"contact": "leader",
 		"forwarding": "off",
-		"latency": "10ms..15ms",
-		"loss": "0%",
-		"duplicate": "0%",
+		"latency": {
+			minUs: 1e4,
+			maxUs: 15e3
+		},
+		"loss": 0,
+		"duplicate": 0,
 		"bandwidth": "unlimited",
-		"write": "100us..200us",
-		"fsync": "1ms..3ms",
+		"write": {
+			minUs: 100,
+			maxUs: 200
+		},
+		"fsync": {
+			minUs: 1e3,
+			maxUs: 3e3
+		},
 		"disk": "honest",
 		"torn-writes": "off",
 		"storage": "parallel",
-		"sync-every": "0ms",
-		"drift": "0%"
+		"sync-every": 0,
+		"drift": 0,
+		"rule": "on"
 	};
 	// www/engine/settings.ts
-	/** The default of a setting. Rules are on by default. */
-	var defaultOf = (name) => DEFAULTS[name] ?? "on";
-	var nameOf$1 = (target) => target.split(" ", 1)[0] ?? "";
-	var indexes = /* @__PURE__ */ new WeakMap();
-	/** What was given for a target such as `latency`, `latency S1->S2` or `rule one-vote`, or else for all links or servers. */
-	function givenFor(settings, target) {
-		const index = indexes.get(settings) ?? new Map(settings.map((one) => [one.target, one]));
-		indexes.set(settings, index);
-		return index.get(target) ?? index.get(nameOf$1(target));
+	var isLink = (scope) => typeof scope === "object" && scope !== null && "from" in scope;
+	/** A scope for the reader: `S1`, `S1 → S2`, `europe ↔ us`. Empty for all servers and links. */
+	function scopeText(scope) {
+		if (!scope || typeof scope === "string") return scope ?? "";
+		return isLink(scope) ? `${scope.from} → ${scope.to}` : scope.regions.join(" ↔ ");
 	}
-	/** The value of a target. For a disk or link that is sometimes slower, the usual one. */
-	var settingValue = (settings, target) => givenFor(settings, target)?.value.split(" sometimes ")[0] ?? defaultOf(nameOf$1(target));
+	/** Tells what a setting is for from all that others are for. */
+	var targetOf$1 = ({ name, scope }) => `${name} ${scopeText(scope)}`;
+	var indexes = /* @__PURE__ */ new WeakMap();
+	/** What was given for a server, link or rule, or else for all of them. */
+	function givenFor(settings, name, scope = null) {
+		const index = indexes.get(settings) ?? new Map(settings.map((one) => [targetOf$1(one), one]));
+		indexes.set(settings, index);
+		return index.get(targetOf$1({
+			name,
+			scope
+		})) ?? index.get(targetOf$1({ name }));
+	}
+	/** The value of a setting: `settingValue(settings, 'latency', { from: 'S1', to: 'S2' }).maxUs`. */
+	var settingValue = (settings, name, scope = null) => givenFor(settings, name, scope)?.value ?? DEFAULTS[name];
+	/** The servers, links or rules that have their own value of a setting. */
+	var exceptions = (settings, name) => settings.flatMap((one) => one.name === name && one.scope ? [{
+		scope: one.scope,
+		value: one.value
+	}] : []);
 	// www/explain/format.ts
 	var THIN = " ";
 	/** The name of a server: `S3`. */
@@ -210,62 +239,17 @@ var pictures = (function(exports) {
 		const spaced = whole.replace(/\B(?=(\d{3})+$)/g, THIN);
 		return fraction === void 0 ? spaced : `${spaced}.${fraction}`;
 	}
-	// www/scenario/units.ts
-	/** The value of each unit in µs, ppm or bytes per second. */
-	var UNITS = {
-		us: 1,
-		ms: 1e3,
-		s: 1e6,
-		h: 36e8,
-		ppm: 1,
-		"%": 1e4,
-		"B/s": 1,
-		"kB/s": 1e3,
-		"MB/s": 1e6
-	};
-	/** The unit of a number that a reader enters without one. */
-	var DEFAULT_UNITS = {
-		range: "ms",
-		time: "ms",
-		share: "%",
-		drift: "%",
-		rate: "kB/s"
-	};
-	/** Adds the default unit to a number without one: `50` becomes `50ms`. Other texts do not change. */
-	function withUnit(kind, text) {
-		const value = text.trim().replace(/\s+|^\+/g, "");
-		return /^-?[\d.]+$/.test(value) ? value + (DEFAULT_UNITS[kind] ?? "") : value;
-	}
-	/** A value as a number, in µs, ppm or bytes per second if it has a unit. A word such as `never` is infinity. */
-	function parseQuantity(kind, text) {
-		const [, digits, unit = ""] = withUnit(kind, text).match(/^(-?[\d.]+)(.*)$/) ?? [];
-		return digits === void 0 ? Infinity : Math.round(Number(digits) * (unit === "" ? 1 : UNITS[unit] ?? NaN));
-	}
-	// www/scenario/setting-values.ts
-	/** The least and the greatest time of a setting, in µs. */
-	function rangeOf(settings, target) {
-		const [min = "", max = min] = settingValue(settings, target).split("..");
-		return [parseQuantity("range", min), parseQuantity("range", max)];
-	}
-	/** The links or servers that have their own value of a setting. */
-	var exceptions = (settings, name) => settings.flatMap(({ target }) => target.startsWith(`${name} `) ? [{
-		target: target.slice(name.length + 1),
-		value: settingValue(settings, target)
-	}] : []);
 	// www/diagrams/cluster/sites.ts
 	/** With more sites than this, a picture of them says nothing. */
 	var MOST_SITES = 3;
 	/** The sites of the servers; `null` if all servers are at one. */
 	var sitesOf = ({ servers, clients, settings }) => {
 		const distances = /* @__PURE__ */ new Map();
-		const [, usual] = rangeOf(settings, "latency");
-		for (const { target, value: text } of exceptions(settings, "latency")) {
-			const [us] = rangeOf(settings, `latency ${target}`);
-			if (us > usual && target.includes("->")) distances.set(target.replace("->", " "), {
-				text,
-				us
-			});
-		}
+		const usual = settingValue(settings, "latency").maxUs;
+		for (const { scope, value } of exceptions(settings, "latency")) if (value.minUs > usual && isLink(scope)) distances.set(`${scope.from} ${scope.to}`, {
+			...scope,
+			...value
+		});
 		if (distances.size === 0) return null;
 		const isNear = (a, b) => !distances.has(`${a} ${b}`) || !distances.has(`${b} ${a}`);
 		const groups = [];
@@ -276,13 +260,13 @@ var pictures = (function(exports) {
 		}
 		if (groups.length < 2 || groups.length > MOST_SITES) return null;
 		const siteOf = (id) => groups.findIndex((group) => group.includes(id));
-		const between = [...distances].filter(([link]) => !link.includes("C") && new Set(link.split(" ").map(siteOf)).size > 1).map(([, distance]) => distance).sort((a, b) => a.us - b.us);
-		const texts = [.../* @__PURE__ */ new Set([between[0]?.text ?? "", between.at(-1)?.text ?? ""])];
+		const between = [...distances.values()].filter(({ from, to }) => Math.min(siteOf(from), siteOf(to)) >= 0 && siteOf(from) !== siteOf(to));
+		const ends = [Math.min(...between.map(({ minUs }) => minUs)), Math.max(...between.map(({ maxUs }) => maxUs))];
 		const isAt = (client, site) => groups.every((group) => group.some((server) => isNear(client, server)) === (group === site));
 		return {
 			groups,
 			clients: groups.map((site) => clients.map(({ id }) => id).filter((id) => isAt(id, site))),
-			latency: texts.join(" to ").replace(/(\d)([mu]?s)/g, "$1 $2")
+			latency: [...new Set(ends)].map(duration).join(" to ")
 		};
 	};
 	/** Added to the kind of a reply that refuses, and to the kind of a copy. */
@@ -315,7 +299,7 @@ var pictures = (function(exports) {
 	};
 	var arrowCount = (rows) => Math.floor(rows.length / 10);
 	/** Whether messages are wide enough to be visible in a window of time. */
-	var areArrowsVisible = ({ fromUs, toUs }, width, settings) => rangeOf(settings, "latency")[1] * width / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;
+	var areArrowsVisible = ({ fromUs, toUs }, width, settings) => settingValue(settings, "latency").maxUs * width / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;
 	// www/diagrams/large-clusters.ts
 	/** How many of them are drawn because they matter, such as leaders. The others are examples of the rest. */
 	var MOST_CHOSEN = 6;
@@ -777,6 +761,10 @@ var pictures = (function(exports) {
 		if ("message" in packet) return serverName(packet.message.from);
 		return packet.type === "Request" || packet.type === "Query" ? clientName(packet.from) : serverName(packet.from);
 	}
+	// www/explain/operation.ts
+	/** What an operation writes: a value, or `null` if it deletes or reads. */
+	var writtenValue = (op) => "value" in op ? op.value : null;
+	var isRead = ({ type }) => type === "Get" || type === "Read";
 	// www/explain/violations.ts
 	var NO_HIGHLIGHT = {
 		names: /* @__PURE__ */ new Set(),
@@ -1808,7 +1796,7 @@ var pictures = (function(exports) {
     <text class="caption cut-text" x=${x} y=${y}>${hint}</text>`;
 	}
 	/** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */
-	var activeMarks = ({ messages, settings }, flights) => [messages.some(({ heldUs }) => heldUs !== null) || (flights?.some((value, i) => i % 10 === 8 && value >= 0) ?? false), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") !== "0%"];
+	var activeMarks = ({ messages, settings }, flights) => [messages.some(({ heldUs }) => heldUs !== null) || (flights?.some((value, i) => i % 10 === 8 && value >= 0) ?? false), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") > 0];
 	var legend$1 = (frame, flights, x, y) => {
 		const newest = newestTerm(frame);
 		const all = legendOf(frame.protocol, ...activeMarks(frame, flights));
@@ -1831,7 +1819,7 @@ var pictures = (function(exports) {
 		if (op.outcome === "waiting") return `${op.text} …`;
 		if (op.outcome === "failed") return `${op.text} ✗`;
 		if (op.outcome === "unknown") return `${op.text} ?`;
-		return op.text.startsWith("get") ? `${op.text} → ${op.value ?? "none"}` : `${op.text} ✓`;
+		return isRead(op.operation) ? `${op.text} → ${op.value ?? "none"}` : `${op.text} ✓`;
 	};
 	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
 	var shortened = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
@@ -2382,9 +2370,9 @@ var pictures = (function(exports) {
 	/** The letters that the name takes, with the space after it. */
 	var NAME = 3.4;
 	/** What the operation is about, and its state as a word and as a sign. */
-	function partsOf({ text, outcome, value, stale }) {
-		const [verb, operand = ""] = text.split(" ");
-		const subject = verb === "put" ? operand : verb === "del" ? `del ${operand}` : `${operand}?`;
+	function partsOf({ operation, outcome, value, stale }) {
+		const [{ key }, written] = [operation, writtenValue(operation)];
+		const subject = isRead(operation) ? `${key}?` : written === null ? `del ${key}` : `${key}=${written}`;
 		if (outcome === "waiting") return [
 			subject,
 			"waits",
@@ -2400,12 +2388,12 @@ var pictures = (function(exports) {
 			"unknown",
 			"?"
 		];
-		if (verb !== "get") return [
+		if (!isRead(operation)) return [
 			subject,
-			verb === "put" ? "written" : "done",
+			written === null ? "done" : "written",
 			"✓"
 		];
-		const answer = value === null ? `no ${operand}` : `${operand} is ${value}`;
+		const answer = value === null ? `no ${key}` : `${key} is ${value}`;
 		return stale ? [
 			answer,
 			"stale",
@@ -2475,17 +2463,25 @@ var pictures = (function(exports) {
     ${second && b`<text class="operation" y="11">${second}</text>`}
   </g>`;
 	}
+	// www/scenario/commands.ts
+	var HEAL = { type: "heal" };
+	var partition = (...groups) => ({
+		type: "partition",
+		groups
+	});
 	// www/scenario/partition.ts
-	var partition = (...groups) => `partition ${groups.map((group) => group.join(" ")).join(" | ")}`;
-	/** The command that moves servers or clients to another side of the network; `null` if nothing would change. */
+	/** The commands that move servers or clients to another side of the network; `null` if nothing would change. */
 	function moveCommand({ groups, cuts, servers, clients }, who, to) {
 		const before = groups ?? [[...servers, ...clients].map(({ id }) => id)];
 		const stays = (name) => !who.includes(name);
 		const after = before.map((group, i) => [...group.filter(stays), ...i === to ? who : []]).concat(to === "alone" ? [[...who]] : []).filter((group) => group.length > 0).map(inOrder);
 		const sides = (all) => String(all.map((group) => inOrder(group).join(" ")).sort());
 		if (sides(after) === sides(before)) return null;
-		if (after.length > 1) return partition(...after);
-		return groups && ["heal", ...cuts.map(({ from, to }) => `cut ${from}->${to}`)].join("\n");
+		if (after.length > 1) return [partition(...after)];
+		return groups && [HEAL, ...cuts.map((link) => ({
+			type: "cut",
+			...link
+		}))];
 	}
 	/** Servers before clients, each by number. */
 	var inOrder = (names) => [...names].sort((a, b) => b.charCodeAt(0) - a.charCodeAt(0) || Number(a.slice(1)) - Number(b.slice(1)));
@@ -2616,28 +2612,36 @@ var pictures = (function(exports) {
 		const effect = event.type === "pointercancel" ? null : effectOf(drag.gesture, context);
 		if (effect) context.dispatch(effect.action);
 	};
-	var giving = (line, hint = line) => ({
+	var giving = (commands, hint) => ({
 		action: {
 			type: "gestureDone",
-			line
+			commands
 		},
 		hint
 	});
 	var effectOf = (gesture, scene) => {
 		const { frame, layout, ui } = scene;
 		switch (gesture.type) {
-			case "timer": return gesture.left < .07 ? giving(`timeout ${gesture.server}`) : null;
+			case "timer": return gesture.left < .07 ? giving([{
+				type: "timeout",
+				server: gesture.server
+			}], `time out ${gesture.server}`) : null;
 			case "line": {
 				const { from, to, at } = gesture;
 				if (to === null) return moveTo$1(at, from, scene);
-				return giving(`${frame.cuts.some((cut) => cut.from === from && cut.to === to) ? "mend" : "cut"} ${from}->${to}`);
+				const type = frame.cuts.some((cut) => cut.from === from && cut.to === to) ? "mend" : "cut";
+				return giving([{
+					type,
+					from,
+					to
+				}], `${type} ${from} → ${to}`);
 			}
 			case "loop": {
-				const line = partitionCommand(gesture.points, frame, layout);
-				if (line === null) return null;
+				const split = partitionCommand(gesture.points, frame, layout);
+				if (split === null) return null;
 				const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
 				const names = [...servers, ...clients];
-				if (ui.partitionChoice !== null) return giving(line, `split off ${namesOrCount(names)}`);
+				if (ui.partitionChoice !== null) return giving([split], `split off ${namesOrCount(names)}`);
 				return {
 					action: {
 						type: "siteChosen",
@@ -2654,11 +2658,11 @@ var pictures = (function(exports) {
 		const who = server ? alikeOf(server) : [name];
 		const island = layout.grounds.find((ground) => isLand(ground) && isInBox(at, ground.box));
 		if (whole.groups === null && (island || isWithinRing(at, layout))) return null;
-		const line = moveCommand(whole, who, island ? sideOf(membersOf(island)[0], whole) : server ? "alone" : "between");
-		if (line === null) return null;
+		const commands = moveCommand(whole, who, island ? sideOf(membersOf(island)[0], whole) : server ? "alone" : "between");
+		if (commands === null) return null;
 		const names = namesOrCount(who);
 		return {
-			...giving(line, island ? `move ${names} here` : server ? `split off ${names}` : `${names} reaches all sides`),
+			...giving(commands, island ? `move ${names} here` : server ? `split off ${names}` : `${names} reaches all sides`),
 			island
 		};
 	};
@@ -3282,7 +3286,7 @@ var pictures = (function(exports) {
 		if (!box) return void 0;
 		const activate = dispatching(dispatch, {
 			type: "gestureDone",
-			line: "heal"
+			commands: [HEAL]
 		});
 		return b`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${round(box.x)} ${round(box.y)})" @click=${activate} @keydown=${activate}>
     <title>Reconnect all servers and clients (H)</title>
@@ -3297,7 +3301,7 @@ var pictures = (function(exports) {
 	function diskFault(server, frame) {
 		const { id, stalled, torn } = server;
 		if (torn) return "torn";
-		const mode = settingValue(frame.settings, `disk ${id}`);
+		const mode = settingValue(frame.settings, "disk", id);
 		if (mode === "full" || mode === "lies") return mode;
 		if (waitsForDisk(server, frame)) return "blocks";
 		return stalled ? "stalls" : null;
@@ -3326,7 +3330,7 @@ var pictures = (function(exports) {
 		return disk && (server.up || disk === "torn") ? DISK_FAULT_TEXTS[disk][0] : null;
 	}
 	/** How much faster a server's clock runs than real time, in ppm. */
-	var driftOf = ({ id }, { settings }) => Number.parseInt(settingValue(settings, `drift ${id}`), 10);
+	var driftOf = ({ id }, { settings }) => settingValue(settings, "drift", id);
 	/** The labels of all faults of a server. */
 	function allFaults(server, frame) {
 		const disk = diskFault(server, frame);
@@ -4533,7 +4537,7 @@ var pictures = (function(exports) {
 		}
 	};
 	Object.keys(WAYS_TO_READ);
-	/** The name of a way that the engine gives as a word. */
+	/** The name of a way that the engine gives as a word. Any other word stays as it is. */
 	var wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
 	// www/diagrams/read-latencies.ts
 	/** The columns of the comparison: heading, explanation and formatted value. */
@@ -4702,11 +4706,11 @@ var pictures = (function(exports) {
 			y1 + (y2 - y1) * covered
 		];
 	};
-	var drawArrows = ({ arrows: rows, frame }, layout) => {
+	var drawArrows = ({ arrows: rows, frame, lacksLatency }, layout) => {
 		const shown = visibleArrows(rows, layout);
 		const { left, right } = layout.scale;
 		const { arrows } = shown;
-		const hint = areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT$1;
+		const hint = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT$1;
 		const looks = /* @__PURE__ */ new Map();
 		let [crosses, bars] = ["", ""];
 		for (const arrow of arrows) {
@@ -4831,7 +4835,10 @@ var pictures = (function(exports) {
 		const start = Math.max(scale.left, from);
 		const maxLetters = Math.floor((Math.min(scale.right, to) - start - 10) / LETTER_WIDTH$3);
 		const isStale = op.stale || ui.highlight.stale === op.op;
-		const result = isStale ? `${operationResult(op).replace(/^(get \S+) \S+ →/, "$1 →")} ✗ stale` : operationResult(op);
+		const result = isStale ? `${operationResult({
+			...op,
+			text: `get ${op.operation.key}`
+		})} ✗ stale` : operationResult(op);
 		const fits = result.length <= maxLetters && height >= MIN_TEXT_HEIGHT;
 		const shownText = fits || inViolation ? result : maxLetters > 4 && height >= MIN_TEXT_HEIGHT ? shortened(result, maxLetters) : "";
 		const x = round(fits || !inViolation ? start + 6 : Math.min(scale.right, to) + 6);
@@ -4943,15 +4950,7 @@ var pictures = (function(exports) {
 			text: "blocked"
 		}
 	};
-	/** Settings of a single server's disk or clock are marked on its lane. */
-	var SERVER_SETTING = /^(disk|write|fsync|drift) (S\d+)\b/;
-	/** The server on whose lane a mark stands; `null` for the whole cluster. */
-	var laneOf = ({ server, kind, text }) => server ?? (kind === "setting" ? SERVER_SETTING.exec(text)?.[2] ?? null : null);
-	var signOf = ({ kind, text }) => {
-		const [, setting] = kind === "setting" && SERVER_SETTING.exec(text) || [];
-		return setting === void 0 ? kind : setting === "drift" ? "clockJumped" : "disk";
-	};
-	var drawSign = (mark) => drawShape(SIGNS$1[signOf(mark)]);
+	var drawSign = (mark) => drawShape(SIGNS$1[mark.kind]);
 	var drawShape = ({ path, isHollow }) => b`<path class=${classes("sign", isHollow && "hollow")} d=${path} />`;
 	var OUTAGES = {
 		paused: "paused",
@@ -4961,7 +4960,7 @@ var pictures = (function(exports) {
 	};
 	var outageLabel = (outage) => OUTAGES[outage];
 	/** Whether writes are long enough to be visible. */
-	var areWritesVisible = ({ settings }, pixelsPerUs) => (rangeOf(settings, "fsync")[1] + rangeOf(settings, "write")[1]) * pixelsPerUs >= 3;
+	var areWritesVisible = ({ settings }, pixelsPerUs) => (settingValue(settings, "fsync").maxUs + settingValue(settings, "write").maxUs) * pixelsPerUs >= 3;
 	// www/diagrams/space-time/disk-writes.ts
 	/** The x coordinate of a time, limited to the window. */
 	var xWithinWindow = ({ scale }, us) => round(Math.min(scale.right, Math.max(scale.left, xOf(scale, us))));
@@ -5289,7 +5288,7 @@ var pictures = (function(exports) {
 			...mark,
 			text: withSpaces(mark.text)
 		} : mark).map((mark) => {
-			const lane = frame.servers.findIndex(({ id }) => id === laneOf(mark));
+			const lane = frame.servers.findIndex(({ id }) => id === mark.server);
 			const at = round(xOf(scale, mark.atUs));
 			const x = lane < 0 && at < nextFree && nextFree <= Math.min(at + MIN_SIGN_DISTANCE, scale.right) ? nextFree : at;
 			if (lane < 0) nextFree = x + MIN_SIGN_DISTANCE;
@@ -5336,7 +5335,7 @@ var pictures = (function(exports) {
 			const span = data.lanes.spans.findLast((s) => s.server === mark.server && s.fromUs <= mark.atUs);
 			const width = textSide === "right" ? mark.text.length * LETTER_WIDTH$1 + 20 : 16;
 			return b`<g class=${classes("mark", mark.kind, termClass(span?.term ?? 0), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
-        aria-label="${laneOf(mark) ?? "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
+        aria-label="${mark.server ?? "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
       ${lane < 0 ? b`<path class="across" d="M${-offset} -14V${round(layout.lanes[0] - layout.notesY - 12)}" />` : A}
       <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round(width)} height="24" />
       <circle class="focus" r="8" />
@@ -6516,7 +6515,7 @@ ${lines.join("\n")}
 	/** What a step rule demands. A property has no such sentence. */
 	var demandOf = ({ run }, check) => run.demands.find(([name]) => name === check)?.[1];
 	/** `Election Safety`, `The rule vote-stands` */
-	var checkName = (check) => check.includes("-") ? `The rule ${check}` : withSpaces(check);
+	var checkName = (replay, check) => demandOf(replay, check) ? `The rule ${check}` : withSpaces(check);
 	/** The votes in the election of a failure that Raft forbids. They are usually the bug. */
 	function wrongVotes(replay, { election, step }) {
 		return (election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? []).filter((at) => at < step && deedsOf(replay, at).some(({ isWrong }) => isWrong)).sort((a, b) => a - b);
@@ -6915,7 +6914,7 @@ ${lines.join("\n")}
 		state: [],
 		twoPhase: null
 	};
-	/** A frame without servers. Its latency is so long that the space-time diagram goes by the arrows alone to decide whether they are visible. */
+	/** A frame without servers. */
 	var EMPTY = {
 		atUs: 0,
 		seq: 0,
@@ -6927,11 +6926,7 @@ ${lines.join("\n")}
 		title: "",
 		protocol: "raft",
 		seed: "",
-		settings: [{
-			target: "latency",
-			value: "60s",
-			atStart: null
-		}],
+		settings: [],
 		servers: [],
 		clients: [],
 		messages: [],
@@ -7348,7 +7343,7 @@ ${lines.join("\n")}
 		return T`<div class="told"><h2>What happened${failure ? "" : " next"}</h2>
       <ol>${steps.map((step) => T`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
       ${steps.length === 0 ? T`<p class="soft">No later ${replay.unit} changes a server.</p>` : A}
-      ${failure ? outcome(false, `${checkName(failure.property)} is violated.`) : A}</div>
+      ${failure ? outcome(false, `${checkName(replay, failure.property)} is violated.`) : A}</div>
     ${replay.showsLogs(last) ? logs$1({
 			...props,
 			at: last
@@ -8090,11 +8085,11 @@ ${lines.join("\n")}
 			(gaps.length > 0 || question) && "Not all was judged."
 		].filter(Boolean);
 		return T`<div class="fall">
-    <p><b>${icons.bad} ${checkName(failure.property)} is violated in ${link(failure)}${simulation ? `, at ${time(replay.timeOf(failure.step))}` : ""}:</b>
+    <p><b>${icons.bad} ${checkName(replay, failure.property)} is violated in ${link(failure)}${simulation ? `, at ${time(replay.timeOf(failure.step))}` : ""}:</b>
       ${withFields(failure.text)} ${demand}
       ${failure.contradicts === null ? A : T`This contradicts ${lineLink(props, failure.contradicts)}.`}
       ${vote === void 0 ? A : T`Raft forbids the vote in ${lineLink(props, vote)}.`}
-      ${harm ? T`Later, ${checkName(harm.property)} is violated in ${link(harm)}.` : A}
+      ${harm ? T`Later, ${checkName(replay, harm.property)} is violated in ${link(harm)}.` : A}
       ${limits.length === 0 ? A : toChecks(props, limits.join(" "))} ${toScenario(props)}</p>
     ${NOT_REPEATED.includes(failure.property) ? A : T`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>`}
     ${question ? asked(props, question) : A}
@@ -8212,7 +8207,8 @@ ${lines.join("\n")}
 		return diagram(props, "space-time", (frame, ui) => spaceTimeDiagram({
 			...lanes.within(window),
 			frame,
-			chain
+			chain,
+			lacksLatency: true
 		}, ui, dispatch));
 	}
 	// www/pages/judge/viewer.ts

@@ -1,8 +1,8 @@
 // Parses and checks the conditions that end the steps of a lesson. They are checked at the playhead.
 // The engine judges the expectations of the scenario language. This file has what lessons add: lessons/README.md lists it.
 
-import type { Session } from '../engine/engine.ts';
-import { lineOf, settingValue } from '../engine/settings.ts';
+import { commandText, type Session } from '../engine/engine.ts';
+import { settingValue } from '../engine/settings.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { EXPECTATIONS } from '../generated/language.ts';
 import type { Since } from './since.ts';
@@ -87,12 +87,21 @@ const GLOBAL_CONDITIONS: Readonly<Record<string, (words: Words) => FrameConditio
       .some((one) => one.lastIndex > one.commitIndex),
   split: () => (frame) => frame.groups !== null,
   whole: () => (frame) => frame.groups === null && frame.cuts.length === 0,
-  setting: (words) => (frame) => frame.settings.map(lineOf).includes(words.join(' ')),
+  setting: (words) => (frame) =>
+    frame.settings.some(
+      (setting) =>
+        // A lesson writes a setting as a scenario does, without the word `set`.
+        commandText({ type: 'set', setting }) ===
+        (setting.name === 'rule' ? words : ['set', ...words]).join(' '),
+    ),
   at: (words) => {
     const wanted = parseTime(words[0]);
     return (frame) => frame.atUs >= wanted;
   },
-  'equal-timeouts': () => (frame) => !settingValue(frame.settings, 'election-timeout').includes('..'),
+  'equal-timeouts': () => (frame) => {
+    const { minUs, maxUs } = settingValue(frame.settings, 'election-timeout');
+    return minUs === maxUs;
+  },
 };
 
 /** The conditions on what has changed since the step began. A reader can meet them with any key, value or server. */

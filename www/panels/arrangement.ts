@@ -8,7 +8,7 @@ import { minSpaceTimeHeight } from '../diagrams/space-time/layout.ts';
 import { legend } from '../diagrams/space-time/markers.ts';
 import { spaceTimeDiagram } from '../diagrams/space-time/space-time.ts';
 import type { Ui } from '../diagrams/types.ts';
-import type { Frame } from '../generated/engine.ts';
+import type { Frame, Scenario } from '../generated/engine.ts';
 import { hasReads } from '../scenario/read-modes.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { VIEW_NAMES, type View } from '../state/layout.ts';
@@ -87,16 +87,16 @@ function wideLayout(parts: PageProps): TemplateResult {
 }
 
 /** Whether the page compares the read modes. A lesson shows the comparison only in the step that explains it. */
-function comparesReads(text: string, { lesson, lessonProgress }: State): boolean {
+function comparesReads(scenario: Scenario, { lesson, lessonProgress }: State): boolean {
   const learns = lesson !== null && lessonProgress?.isOriginalRun;
   const step = learns ? lessonProgress.lesson?.steps[lessonProgress.step] : undefined;
-  return hasReads(text) && (step?.screens.some(({ pictures }) => pictures.includes('reads')) ?? true);
+  return hasReads(scenario) && (step?.screens.some(({ pictures }) => pictures.includes('reads')) ?? true);
 }
 
 /** The logs. If the read modes are compared, the comparison is below them, or in a tab if there is no room for both. */
 function logsAndReads({ viewModel, state, dispatch }: PageProps): TemplateResult {
   const ownLogs = diagramCard('logs', viewContent('logs', viewModel, state, dispatch));
-  if (!comparesReads(viewModel.text, state)) return ownLogs;
+  if (!comparesReads(viewModel.scenario, state)) return ownLogs;
   if (!readsFitBelowLogs(state)) {
     const chosen = state.tab === 'reads' ? 'reads' : 'logs';
     const items: { id: Tab; label: string }[] = [
@@ -186,7 +186,7 @@ function detailsCard({ viewModel, state, dispatch }: PageProps): TemplateResult 
     { id: 'controls', label: 'Controls' },
     { id: 'events', label: 'Events' },
   ];
-  if (comparesReads(viewModel.text, state)) items.push({ id: 'reads', label: 'Reads' });
+  if (comparesReads(viewModel.scenario, state)) items.push({ id: 'reads', label: 'Reads' });
   if (isInspecting(state)) items.push({ id: 'inspector', label: 'Inspector' });
   const chosen = items.some(({ id }) => id === state.tab) ? state.tab : 'logs';
   return html`<section class="card side" aria-label="Details">

@@ -1,6 +1,7 @@
 // Who votes, why there was no leader or no progress, and what helps.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { parseCommands } from '../engine/engine.ts';
 import { capitalized, duration } from '../explain/format.ts';
 import type { RemedyFrame, TroubleFrame } from '../generated/engine.ts';
 import { withSettings } from '../scenario/with-settings.ts';
@@ -12,7 +13,7 @@ import type { ViewModel } from '../state/view-model.ts';
 const MOST_FINDINGS = 4;
 
 export function diagnosisOf(
-  { text, frame }: ViewModel,
+  viewModel: ViewModel,
   state: State,
   dispatch: Dispatch,
 ): TemplateResult | typeof nothing {
@@ -22,7 +23,7 @@ export function diagnosisOf(
   if (result === undefined || diagnosis.moves !== state.moves)
     return html`<h3>Leaders and voters</h3><p class="soft" role="status">${state.playing ? 'Pause to see what goes wrong and what helps.' : 'Looking for causes …'}</p>`;
   if (result === null)
-    return frame.protocol !== 'raft' || /^protocol own/m.test(text)
+    return viewModel.scenario.protocol !== 'raft' || viewModel.scenario.program !== null
       ? nothing
       : html`<h3>Leaders and voters</h3><p class="soft">No causes were looked for. Either the run has more than 2 million events until here, or this part of the page could not be loaded.</p>`;
   const { voters, findings, remedies, longestChangeUs } = result;
@@ -33,7 +34,7 @@ export function diagnosisOf(
         ? nothing
         : html`<ul class="verdict-properties">${findings.slice(0, MOST_FINDINGS).map((one) => finding(one, dispatch))}</ul>`
     }
-    ${remedies.length === 0 ? nothing : html`<h3>What helps</h3><ul class="remedies">${remedies.map((one) => remedy(one, text, dispatch))}</ul>`}
+    ${remedies.length === 0 ? nothing : html`<h3>What helps</h3><ul class="remedies">${remedies.map((one) => remedy(one, viewModel, dispatch))}</ul>`}
     ${
       findings.length === 0 || longestChangeUs === null
         ? nothing
@@ -48,15 +49,17 @@ const finding = ({ effect, cause, firstUs, lasts }: TroubleFrame, dispatch: Disp
 /** A setting opens the run again from its start. An action is taken now. */
 function remedy(
   { commands, isSetting, result, risk }: RemedyFrame,
-  text: string,
+  { text, scenario }: ViewModel,
   dispatch: Dispatch,
 ): TemplateResult {
   const apply = () => {
+    const given = parseCommands(text, commands);
+    const settings = given.flatMap((command) => (command.type === 'set' ? [command.setting] : []));
     dispatch({ type: 'overlayClosed' });
     dispatch(
       isSetting
-        ? { type: 'startChanged', text: withSettings(text, commands) }
-        : { type: 'commandGiven', line: commands },
+        ? { type: 'startChanged', changes: withSettings(scenario, settings) }
+        : { type: 'commandGiven', commands: given },
     );
   };
   return html`<li><code>${commands}</code>

@@ -3,14 +3,18 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isPartitioned } from '../diagrams/cluster/partition-sides.ts';
+import { hasCommand } from '../engine/scenario.ts';
 import { canDecide, leaderOf } from '../explain/quorum.ts';
-import type { Frame } from '../generated/engine.ts';
+import type { Command, Frame } from '../generated/engine.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { HINT_COUNT, type State } from '../state/state.ts';
 import { icons } from './icons.ts';
 
-/** A line of a scenario that does what the hints ask the visitor to do. */
-const FAULT = /^@\S+ +(crash|power-off|partition|isolate|cut)\b/m;
+/** Whether a command does what the hints ask the visitor to do. */
+const isFault = (command: Command): boolean =>
+  command.type === 'fault'
+    ? command.fault === 'crash' || command.fault === 'power-off'
+    : command.type === 'partition' || command.type === 'cut';
 
 const HINT_TEXTS: readonly ((frame: Frame, state: State) => string | null)[] = [
   (frame, state) => {
@@ -40,7 +44,7 @@ const HINT_TEXTS: readonly ((frame: Frame, state: State) => string | null)[] = [
 export function hintText(frame: Frame, state: State): string | null {
   const text = HINT_TEXTS[state.nextHint];
   if (!text || frame.protocol !== 'raft' || state.lesson !== null) return null;
-  const tellsItsOwn = state.nextHint === 0 && !frame.ended && FAULT.test(state.written.canonicalAtOpening);
+  const tellsItsOwn = state.nextHint === 0 && !frame.ended && hasCommand(state.written.opened, isFault);
   if (!tellsItsOwn) return text(frame, state);
   return `This run has faults of its own. ${state.playing ? 'Watch' : `Press Play${keyHint(state)('Space')} and watch`} how the servers react.`;
 }

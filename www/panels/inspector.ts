@@ -6,12 +6,14 @@ import { sendingOf } from '../engine/causes.ts';
 import { describeEvent } from '../explain/events.ts';
 import { duration, time } from '../explain/format.ts';
 import { plainCommand } from '../explain/messages.ts';
+import { isRead } from '../explain/operation.ts';
 import { transactionName } from '../explain/two-phase.ts';
 import { whyNotDone, whyRefused } from '../explain/why-not.ts';
 import type {
   ClientFrame,
   Entry,
   Frame,
+  Handling,
   Message,
   OpFrame,
   Packet,
@@ -21,7 +23,7 @@ import type {
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
-import { commandButton } from './controls/controls.ts';
+import { commandButton } from './controls/panel.ts';
 import { answer, type Fact, facts, notAvailable } from './facts.ts';
 import { icons } from './icons.ts';
 import { aboutEntry } from './inspector-entry.ts';
@@ -101,8 +103,8 @@ function aboutClient(
     ${answer(current ? 'Why is it not done?' : 'Why was it not done?', why, dispatch)}`;
 }
 
-function operation({ text, outcome, value }: OpFrame): TemplateResult {
-  const result = outcome === 'ok' && text.startsWith('get') ? ` → ${value ?? 'no such key'}` : '';
+function operation({ operation: asked, text, outcome, value }: OpFrame): TemplateResult {
+  const result = outcome === 'ok' && isRead(asked) ? ` → ${value ?? 'no such key'}` : '';
   return html`<span class="mono">${text}${result}</span> (${outcome})`;
 }
 
@@ -254,8 +256,8 @@ function aboutLink(frame: Frame, from: string, to: string, dispatch: Dispatch): 
 
 /** Buttons that change the fate of the next message on a link. */
 function nextMessageButtons(from: string, to: string, dispatch: Dispatch): TemplateResult {
-  const can = (words: string, verb: string) =>
-    commandButton(words, `${verb} message ${from}->${to}`, dispatch, {
+  const can = (words: string, handling: Handling) =>
+    commandButton(words, [{ type: 'plan', handling, kind: null, from, to }], dispatch, {
       kind: 'small',
       label: `${words} the next message from ${from} to ${to}`,
     });

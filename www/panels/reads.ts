@@ -17,23 +17,25 @@ import {
   percentage,
 } from '../diagrams/read-latencies.ts';
 import { classes } from '../diagrams/selectable.ts';
+import { commandText } from '../engine/engine.ts';
+import { settingValue } from '../engine/settings.ts';
 import { duration, time } from '../explain/format.ts';
 import { readModeSummary } from '../explain/messages.ts';
 import { type RulesOff, rulesOffIn } from '../explain/rules-off.ts';
 import { wayName } from '../explain/ways-to-read.ts';
-import type { ReadMode, ReadTable, StaleRead, WayRow } from '../generated/engine.ts';
-import { hasReads, initialReadMode } from '../scenario/read-modes.ts';
+import type { Command, ReadMode, ReadTable, StaleRead, WayRow } from '../generated/engine.ts';
+import { hasReads } from '../scenario/read-modes.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 
 export function reads(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const { text, frame } = viewModel;
-  if (!hasReads(text)) return noReads(frame.protocol === 'raft', frame.clients.length, dispatch);
+  const { scenario, frame } = viewModel;
+  if (!hasReads(scenario)) return noReads(frame.protocol === 'raft', frame.clients.length, dispatch);
   const { table } = state.reads;
   if (table === null)
     return html`${progress(state.reads)}<p class="soft pad">Running the scenario once for each way to read…</p>`;
-  return html`${guard([state.reads, state.selection, text], () => comparisonTable(table, viewModel, state, dispatch))}`;
+  return html`${guard([state.reads, state.selection, scenario], () => comparisonTable(table, viewModel, state, dispatch))}`;
 }
 
 /** The progress of the runs; nothing after they have ended. */
@@ -46,7 +48,11 @@ function progress({ table, running }: State['reads']): TemplateResult | typeof n
 
 /** Shown if no client reads. If there is a client, a button lets it read and write. */
 function noReads(raft: boolean, clients: number, dispatch: Dispatch): TemplateResult {
-  const line = `load C${clients} mixed 80% every 20ms`;
+  const load: Command = {
+    type: 'load',
+    client: `C${clients}`,
+    load: { kind: 'mixed', getsPpm: 800_000, pace: 'every', us: 20_000 },
+  };
   return html`<div class="pad none"><p class="soft">${
     raft
       ? 'No client reads in this scenario. Raft has five ways to read. The fast ones may return old values. When clients read, this table compares the ways.'
@@ -54,14 +60,14 @@ function noReads(raft: boolean, clients: number, dispatch: Dispatch): TemplateRe
   }</p>
   ${
     raft && clients > 0
-      ? html`<button type="button" class="button" @click=${() => dispatch({ type: 'commandGiven', line })}>Let C${clients} read and write: <span class="mono">${line}</span></button>`
+      ? html`<button type="button" class="button" @click=${() => dispatch({ type: 'commandGiven', commands: [load] })}>Let C${clients} read and write: <span class="mono">${commandText(load)}</span></button>`
       : nothing
   }</div>`;
 }
 
 function comparisonTable(
   table: ReadTable,
-  { text, frame }: ViewModel,
+  { scenario, frame }: ViewModel,
   state: State,
   dispatch: Dispatch,
 ): TemplateResult {
@@ -69,7 +75,7 @@ function comparisonTable(
   const axis = latencyAxis(table.ways);
   const { pointUs } = state.reads;
   const at = (us: number) => axis.x(us);
-  const current = initialReadMode(text);
+  const current = settingValue(scenario.settings, 'reads');
   const point = (event: PointerEvent) => {
     const box = (event.currentTarget as Element).getBoundingClientRect();
     dispatch({ type: 'latencyPointed', us: axis.us((event.clientX - box.left) / box.width) });

@@ -3,8 +3,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { EditorModel } from '../editor/model.ts';
+import { offsetOf } from '../editor/position.ts';
 import type { ParseErrorFrame } from '../generated/engine.ts';
-import { offsetOf } from '../scenario/header-edits.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';

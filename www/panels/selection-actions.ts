@@ -9,12 +9,14 @@ import type { Name } from '../diagrams/types.ts';
 import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
 import { uncommittedEntry } from '../explain/uncommitted-entry.ts';
-import type { Frame, MessageFrame, ServerFrame } from '../generated/engine.ts';
+import type { Command, Frame, Handling, MessageFrame, Operation, ServerFrame } from '../generated/engine.ts';
+import type { FaultName } from '../generated/faults.ts';
+import { ask, fault, HEAL } from '../scenario/commands.ts';
 import { clientsOn, isElecting, mainServer, splitCommand, writeCommand } from '../scenario/instructive.ts';
 import { type Destination, moveCommand } from '../scenario/partition.ts';
 import { FAULTS } from '../scenario/vocabulary.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
-import { findCommand } from './controls/panel.ts';
+import { findCommand, linesOf } from './controls/panel.ts';
 
 /** Something that the reader can do now. */
 export interface Item {
@@ -23,12 +25,12 @@ export interface Item {
   readonly kind?: 'danger' | 'cut' | 'question' | 'primary';
   /** Whether it has an effect now. If this is missing, it has. */
   readonly can?: boolean;
-  /** A command of the scenario language, or another action of the page. */
-  readonly does: string | Action;
+  /** Commands, or another action of the page. */
+  readonly does: readonly Command[] | Action;
 }
 
 export const actionOf = ({ does }: Item): Action =>
-  typeof does === 'string' ? { type: 'commandGiven', line: does } : does;
+  'type' in does ? does : { type: 'commandGiven', commands: does };
 
 export const isPossible = ({ can }: Item): boolean => can !== false;
 
@@ -37,7 +39,7 @@ export const itemButtons = (items: readonly Item[], dispatch: Dispatch): readonl
   items.map(
     (
       item,
-    ) => html`<button type="button" class="button ${item.kind ?? ''}" title=${typeof item.does === 'string' ? item.does : nothing}
+    ) => html`<button type="button" class="button ${item.kind ?? ''}" title=${'type' in item.does ? nothing : linesOf(item.does)}
       ?disabled=${!isPossible(item)} @click=${() => dispatch(actionOf(item))}>${item.label}</button>`,
   );
 
@@ -45,25 +47,25 @@ export const itemButtons = (items: readonly Item[], dispatch: Dispatch): readonl
 export function mainActions(frame: Frame) {
   const down = frame.servers.filter(({ up }) => !up).map(({ id }) => id);
   const [write, main] = [writeCommand(frame), mainServer(frame)?.id];
-  const shows = (line: string): Action => ({ type: 'commandGiven', line, plays: true });
+  const shows = (commands: readonly Command[]): Action => ({ type: 'commandGiven', commands, plays: true });
   const restart = `Restart ${down.length === 1 ? down[0] : 'all'}`;
   return {
-    write: { label: `Write ${write.what}`, key: 'A', does: shows(write.line) },
+    write: { label: `Write ${write.what}`, key: 'A', does: shows(write.commands) },
     crash: {
       label: `Crash ${main ?? ''}`.trim(),
       key: 'C',
       can: main !== undefined,
-      does: shows(`crash ${main}`),
+      does: shows([fault('crash', [main ?? 'leader'])]),
     },
     restart: {
       label: restart,
       key: 'U',
       kind: 'cut',
       can: down.length > 0,
-      does: shows(`restart ${down.join(' ')}`),
+      does: shows([fault('restart', down)]),
     },
     split: isPartitioned(frame)
-      ? { label: 'Heal', key: 'H', kind: 'cut', does: shows('heal') }
+      ? { label: 'Heal', key: 'H', kind: 'cut', does: shows([HEAL]) }
       : {
           label: 'Split',
           key: 'I',
@@ -81,32 +83,32 @@ export function serverActions(server: ServerFrame, frame: Frame) {
   const { id, up, paused, role } = server;
   const [leader, entry] = [leaderOf(frame), uncommittedEntry(server)];
   const hasOthers = frame.servers.length > 1;
-  /** A command that needs only the name of the server. */
-  const fault = (name: string, can: boolean) => ({
+  const item = (name: FaultName, can: boolean) => ({
     label: findCommand(name, FAULTS).label,
     can,
-    does: `${name} ${id}`,
+    does: [fault(name, [id])],
   });
   return {
-    crash: { ...fault('crash', up), key: 'C', kind: 'danger' },
-    restart: { ...fault('restart', !up), key: 'C', kind: 'primary' },
-    'power-off': { ...fault('power-off', !server.unpowered), kind: 'danger' },
-    'power-on': fault('power-on', !up),
-    pause: fault('pause', up && !paused),
-    freeze: fault('freeze', up && !paused),
-    resume: { ...fault('resume', up && paused), kind: 'primary' },
+    crash: { ...item('crash', up), key: 'C', kind: 'danger' },
+    restart: { ...item('restart', !up), key: 'C', kind: 'primary' },
+    'power-off': { ...item('power-off', !server.unpowered), kind: 'danger' },
+    'power-on': item('power-on', !up),
+    pause: item('pause', up && !paused),
+    freeze: item('freeze', up && !paused),
+    resume: { ...item('resume', up && paused), kind: 'primary' },
     timeout: {
-      ...fault('timeout', up && !paused && role !== 'leader' && server.twoPhase === null),
       label: 'Time out now',
+      can: up && !paused && role !== 'leader' && server.twoPhase === null,
+      does: [{ type: 'timeout', server: id }],
       key: 'T',
     },
     transfer: {
       label: 'Hand over to it',
       can: up && role === 'follower' && !!leader && currentConfiguration(frame).voters.includes(id),
-      does: `transfer ${leader?.id}->${id}`,
+      does: [{ type: 'transfer', from: leader?.id ?? 'leader', to: id }],
     },
     splitOff: splitOff(id, frame),
-    heal: { label: 'Heal', key: 'H', can: isPartitioned(frame), does: 'heal' },
+    heal: { label: 'Heal', key: 'H', can: isPartitioned(frame), does: [HEAL] },
     moveAway: {
       label: 'Move far away…',
       key: 'D',
@@ -124,8 +126,8 @@ export function serverActions(server: ServerFrame, frame: Frame) {
 }
 
 function moveItem(label: string, name: Name, to: Destination, frame: Frame) {
-  const line = moveCommand(frame, [name], to);
-  return { label, can: line !== null, does: line ?? '' };
+  const commands = moveCommand(frame, [name], to);
+  return { label, can: commands !== null, does: commands ?? [] };
 }
 
 /** Gives a server or client a side of its own. */
@@ -149,13 +151,21 @@ export function operationItems(frame: Frame, server?: Name, client?: Name): read
   const { clients, setup } = client
     ? { clients: [client], setup: [] }
     : clientsOn([server ? sideOf(server, frame) : -1], frame);
-  const [here, via] = server ? [' here', ` via ${server}`] : ['', ''];
-  const asks = (operation: string) => [...setup, `${clients[0]} ${operation}${via}`].join('\n');
+  const here = server ? ' here' : '';
+  const asks = (operation: Operation) => [...setup, ask(clients[0] ?? '', operation, server)];
   // A reader who asks one particular server wants to see what that server has.
-  const [note, mode] = server && frame.protocol === 'raft' ? [', even if stale', ' stale'] : ['', ''];
+  const isStale = server !== undefined && frame.protocol === 'raft';
   return [
-    { label: `Write ${key}=${value}${here}`, key: 'A', does: asks(`put ${key}=${value}`) },
-    { label: `Read ${key}${here}${note}`, key: 'R', does: asks(`get ${key}${mode}`) },
+    {
+      label: `Write ${key}=${value}${here}`,
+      key: 'A',
+      does: asks({ type: 'Put', key, value: String(value) }),
+    },
+    {
+      label: `Read ${key}${here}${isStale ? ', even if stale' : ''}`,
+      key: 'R',
+      does: asks(isStale ? { type: 'Read', key, mode: 'stale' } : { type: 'Get', key }),
+    },
   ];
 }
 
@@ -167,14 +177,20 @@ export const clientItems = (id: Name, frame: Frame): readonly Item[] =>
 export const linkItems = (a: Name, b: Name, { cuts }: Frame): readonly Item[] =>
   [[a, b] as const, [b, a] as const].map(([from, to]) =>
     cuts.some((cut) => cut.from === from && cut.to === to)
-      ? { label: `Mend ${from} → ${to}`, does: `mend ${from}->${to}` }
-      : { label: `Cut ${from} → ${to}`, does: `cut ${from}->${to}`, kind: 'cut' },
+      ? { label: `Mend ${from} → ${to}`, does: [{ type: 'mend', from, to }] }
+      : { label: `Cut ${from} → ${to}`, does: [{ type: 'cut', from, to }], kind: 'cut' },
   );
 
 /** Changes the fate of a message in flight. */
-export const messageItems = ({ id, heldUs }: MessageFrame): readonly Item[] => [
-  { label: 'Drop', does: `drop m${id}`, kind: 'danger' },
-  ...(heldUs === null ? [{ label: 'Hold', does: `hold m${id}` }] : []),
-  { label: 'Deliver now', does: `deliver m${id}` },
-  { label: 'Duplicate', does: `duplicate m${id}` },
-];
+export function messageItems({ id, heldUs }: MessageFrame): readonly Item[] {
+  const item = (label: string, handling: Handling): Item => ({
+    label,
+    does: [{ type: 'handle', handling, message: id }],
+  });
+  return [
+    { ...item('Drop', 'drop'), kind: 'danger' },
+    ...(heldUs === null ? [item('Hold', 'hold')] : []),
+    item('Deliver now', 'deliver'),
+    item('Duplicate', 'duplicate'),
+  ];
+}

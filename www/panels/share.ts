@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { time } from '../explain/format.ts';
+import type { Scenario } from '../generated/engine.ts';
 import { LINK_PENDING } from '../scenario/links.ts';
 import { readersStartUs } from '../scenario/readers-start.ts';
 import type { Dispatch } from '../state/actions.ts';
@@ -43,10 +44,10 @@ const startsHere = ({ fields, stagePanel }: State): boolean =>
   (fields['share here'] ?? (stagePanel === 'reads' ? 'yes' : '')) !== '';
 
 /** A link shows what its author sees. In place of the workbench, another page gets the stage, which fits into an article. */
-function choiceOf(state: State, text: string): Choice {
+function choiceOf(state: State, scenario: Scenario): Choice {
   const { fields, soloView, speed, hasOwnSpeed, written } = state;
   const format = FORMATS.find((one) => one === fields['share way']) ?? 'Link';
-  const storyUs = readersStartUs(text, written.canonicalAtOpening) ?? 0;
+  const storyUs = readersStartUs(scenario, written.opened) ?? 0;
   const isChecked = (name: string, byDefault: boolean) =>
     fields[name] === undefined ? byDefault : fields[name] !== '';
   return {
@@ -79,8 +80,12 @@ function speedOptions({ view }: Choice): (readonly [value: string, label: string
   return view === STAGE ? [['', 'Adapted to the story'], ...fixed] : fixed;
 }
 
-export function share({ frame, text }: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const choice = choiceOf(state, text);
+export function share(
+  { frame, scenario, text }: ViewModel,
+  state: State,
+  dispatch: Dispatch,
+): TemplateResult {
+  const choice = choiceOf(state, scenario);
   const { fields } = state;
   const title = frame.title || 'Raft Playground';
   const fragment = fields.link === LINK_PENDING ? undefined : fields.link;

@@ -4,8 +4,9 @@
 // and `withoutCaptions` does the same when the reader changes the start of the run. A caption with a condition (`say "…" while leader S1`)
 // stays, and is true while the condition holds.
 
+import { identityOf } from '../engine/scenario.ts';
 import { summary } from '../explain/summary.ts';
-import type { Frame } from '../generated/engine.ts';
+import type { Frame, Scenario, TimedCommand } from '../generated/engine.ts';
 
 /** The sentence for this moment; `null` if the author has not said anything yet. */
 export function captionOf(frame: Frame): string | null {
@@ -14,17 +15,18 @@ export function captionOf(frame: Frame): string | null {
   return said !== '' && saidHolds !== false ? said : summary(frame);
 }
 
-const CAPTION = /^@\S+ +say "(\\.|[^"\\])*"\n/gm;
+const isPlainCaption = ({ command }: TimedCommand): boolean => command.type === 'say' && !command.condition;
 
-/** Whether two scenarios in canonical form differ at most in captions that have no condition. */
-export const isSameRun = (a: string, b: string): boolean => withoutSpaces(a) === withoutSpaces(b);
-const withoutSpaces = (text: string): string => text.replace(CAPTION, '').replace(/ +/g, ' ');
+const withoutPlainCaptions = (script: Scenario['script']) => script.filter((timed) => !isPlainCaption(timed));
 
-/** The same run without the captions that have no condition. `text` is a scenario in canonical form. */
-export function withoutCaptions(text: string): string {
-  const rest = text.replace(CAPTION, '');
-  if (rest === text) return text;
-  const found = rest.search(/^(@|expect )/m);
-  const start = found < 0 ? rest.length : found;
-  return `${rest.slice(0, start)}@0ms say ""\n${rest.slice(start)}`;
+/** Whether two scenarios differ at most in captions that have no condition. */
+export function isSameRun(a: Scenario, b: Scenario): boolean {
+  const run = (one: Scenario) => identityOf({ ...one, script: withoutPlainCaptions(one.script), endUs: 0 });
+  return run(a) === run(b);
 }
+
+/** The same script without the captions that have no condition. */
+export const withoutCaptions = (script: Scenario['script']): Scenario['script'] =>
+  script.some(isPlainCaption)
+    ? [{ atUs: 0, latestUs: 0, command: { type: 'say', text: '' } }, ...withoutPlainCaptions(script)]
+    : script;

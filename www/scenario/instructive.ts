@@ -2,8 +2,8 @@
 
 import { canDecide, currentConfiguration, leaderOf } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
-import type { ClientFrame, Frame, ServerFrame } from '../generated/engine.ts';
-import { partition } from './partition.ts';
+import type { ClientFrame, Command, Frame, ServerFrame } from '../generated/engine.ts';
+import { ask, partition } from './commands.ts';
 
 type Names = readonly string[];
 
@@ -32,7 +32,7 @@ export const isElecting = (frame: Frame): boolean =>
   canDecide(frame, idsOf(frame.servers.filter(({ up }) => up)), 'election-majority');
 
 /** Puts the main server into the largest minority, and a client on each side. A single server is split from its clients. */
-export function splitCommand(frame: Frame): string {
+export function splitCommand(frame: Frame): readonly Command[] {
   const { servers, clients } = frame;
   const count = Math.max(clients.length, Math.min(servers.length, 2));
   const [first = '', ...others] = Array.from({ length: count }, (_, i) => `C${i + 1}`);
@@ -44,18 +44,21 @@ export function splitCommand(frame: Frame): string {
   const company = before.filter(({ id }) => voters.includes(id)).sort((a, b) => Number(a.up) - Number(b.up));
   const minority = [main, ...company.slice(0, Math.max(0, Math.ceil(voters.length / 2) - 2))];
   const side = (isMinority: boolean) => idsOf(servers.filter((one) => minority.includes(one) === isMinority));
-  const line =
+  const split =
     servers.length === 1
       ? partition(side(true), [first, ...others])
       : partition([...side(true), first], [...side(false), ...others]);
-  return count > clients.length ? `clients ${count}\n${line}` : line;
+  return count > clients.length ? [{ type: 'clients', count }, split] : [split];
 }
 
 /**
  * An idle client for each of these sides of the partition, or else a busy one. Side -1 is anywhere. `setup` has the commands that add a
  * client or move it there, if the side has none.
  */
-export function clientsOn(sides: readonly number[], frame: Frame): { clients: Names; setup: Names } {
+export function clientsOn(
+  sides: readonly number[],
+  frame: Frame,
+): { clients: Names; setup: readonly Command[] } {
   const groups = (frame.groups ?? []).map((group) => [...group]);
   const isIdle = ({ current }: ClientFrame) => current === null;
   const [idle, all] = [idsOf(frame.clients.filter(isIdle)), idsOf(frame.clients)];
@@ -72,15 +75,15 @@ export function clientsOn(sides: readonly number[], frame: Frame): { clients: Na
     return client;
   });
   const isMoved = String(groups) !== String(frame.groups ?? []) || count > all.length;
-  const setup = [
-    ...(count > all.length ? [`clients ${count}`] : []),
+  const setup: Command[] = [
+    ...(count > all.length ? [{ type: 'clients', count } as const] : []),
     ...(isMoved && groups.length > 0 ? [partition(...groups.filter((group) => group.length > 0))] : []),
   ];
   return { clients, setup };
 }
 
 /** Writes a new value. While the network is split, a client on each side writes a value of its own. */
-export function writeCommand(frame: Frame): { what: string; line: string } {
+export function writeCommand(frame: Frame): { what: string; commands: readonly Command[] } {
   const { key, value } = suggestWrite(frame);
   const targets = (frame.groups ?? []).flatMap((group, side) => {
     const via = mainServer(
@@ -94,6 +97,8 @@ export function writeCommand(frame: Frame): { what: string; line: string } {
     writes.map(({ side }) => side),
     frame,
   );
-  const puts = writes.map(({ via }, i) => `${clients[i]} put ${key}=${value + i}${via ? ` via ${via}` : ''}`);
-  return { what: puts.length > 1 ? 'on each side' : `${key}=${value}`, line: [...setup, ...puts].join('\n') };
+  const puts = writes.map(({ via }, i) =>
+    ask(clients[i] ?? '', { type: 'Put', key, value: String(value + i) }, via),
+  );
+  return { what: puts.length > 1 ? 'on each side' : `${key}=${value}`, commands: [...setup, ...puts] };
 }

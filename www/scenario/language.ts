@@ -1,28 +1,20 @@
-// The scenario language as tables. The controls, the editor's completion and the tooltips are made from them. The engine's table of
-// settings has those of the settings (raft-scenario/src/setting.rs). A test compares the other names with those of the parser.
-//
-// Each word takes two lines: its columns, separated by at least two spaces, and its description. `-` stands for an empty column.
+// The words of the scenario language, for the controls, the editor's completion and the tooltips. The settings come from the engine's table
+// (raft-scenario/src/setting.rs). A test compares the other names with those of the parser.
 
+import type { SettingName } from '../engine/settings.ts';
 import { MEASURES, SETTINGS as SETTING_ROWS } from '../generated/language.ts';
-import {
-  type Command,
-  FAULTS,
-  type Group,
-  type ProtocolTag,
-  parseCommands,
-  parseTable,
-} from './vocabulary.ts';
+import { type CommandWord, FAULTS, type Group, type ProtocolTag, type Word } from './vocabulary.ts';
 
-export { type Command, GROUPS, type Group, isAvailable, parseTable } from './vocabulary.ts';
-
-export interface Setting {
-  readonly name: string;
+export interface SettingWord {
+  readonly name: SettingName;
   /** What the setting can be limited to: one link or one server. Without brackets, the limit is required. */
   readonly scope: '' | '[link]' | '[server]' | 'server';
   readonly kind: 'range' | 'time' | 'share' | 'drift' | 'rate' | 'number' | 'choice';
   /** For a choice, all its values. Otherwise the minimum, the maximum and a word that can replace the number, such as `never`. */
   readonly values: readonly string[];
-  /** The default. */
+  /** The minimum and the maximum as numbers. Empty for a choice. */
+  readonly limits: readonly number[];
+  /** The default, as the editor offers it. */
   readonly initial: string;
   readonly group: Group;
   readonly protocol: ProtocolTag;
@@ -30,116 +22,307 @@ export interface Setting {
   readonly description: string;
 }
 
-export interface Header {
+/** The first word of a line in the header. */
+export interface HeaderWord {
   readonly name: string;
+  /** The words that can follow, or else the kind of value and its limits. */
   readonly values: readonly string[];
   readonly initial: string;
-  readonly label: string;
+  readonly label?: string;
   readonly description: string;
 }
 
-const COMMAND_TABLE = `
-snapshot    S1                      log      raft  Take a snapshot
-    A snapshot replaces all applied entries of the server’s log (§7).
-stall       S1 300ms                disk     -     Stall
-    The current disk operation, or else the next one, takes this much longer.
-clock-jump  S1 +500ms               clocks   -     Jump
-    The server’s clock jumps forward, or back with a minus sign. Its timers expire earlier or later.
-add         S6                      members  raft  Add
-    The leader makes the server a voter. It is a spare server, or a learner that has caught up (thesis 4.1).
-learner     S6                      members  raft  Add as learner
-    The leader sends the log to the server, but the server has no vote (thesis 4.2.1).
-remove      S2                      members  raft  Remove
-    The leader removes the server from the cluster. The server gets no notice and continues to run (thesis 4.1).
-voters      S1 S2 S6                members  raft  Make these the voters
-    The leader makes these servers the only voters, by joint consensus (§6).
-recover     S1 S2                   members  raft  Recover
-    After a majority is lost for good, these servers become the only voters of a new cluster. Committed entries that only the others had are lost.
-partition   S1 S2 | S3 S4 S5        network  -     Split
-    Messages travel only within a group. A server or client that is in no group reaches all others.
-heal        -                       network  -     Heal
-    Ends the partition and all cuts.
-cut         S1->S2                  network  -     Cut
-    Messages in this direction are lost. The other direction still works.
-mend        S1->S2                  network  -     Mend
-    Messages in this direction arrive again.
-drop        AppendEntries S1->S2    network  -     Drop
-    The next message of this kind on this link is lost.
-hold        AppendEntries S1->S2    network  -     Hold
-    The next message of this kind on this link waits until it is delivered or dropped.
-deliver     AppendEntries S1->S2    network  -     Deliver
-    The oldest held message of this kind on this link arrives now. If none is held, the next one arrives at once.
-duplicate   AppendEntries S1->S2    network  -     Duplicate
-    The next message of this kind on this link arrives twice.
-clients     2                       clients  -     Add clients
-    Adds clients until there are this many.
-load        C1 put every 50ms       clients  -     Start
-    The client starts operations continuously.
-set         loss 10%                -        -     -
-    Changes a setting.
-off         own-term-commit         rules    raft  -
-    Switches a rule of the protocol off.
-on          own-term-commit         rules    raft  -
-    Switches a rule of the protocol on again.
-say         "Who times out first?"  start    -     Say
-    Shows a caption to the reader.
-end         -                       start    -     End the run
-    Ends the run. No command can follow.`;
-
-const HEADER_TABLE = `
-title     text 1 80                      -     Title
-    The name of the scenario.
-protocol  raft two-phase-commit          raft  Protocol
-    The protocol of the servers.
-servers   number 1 101                   5     Servers
-    The number of servers.
-voters    number 1 101                   -     Voters
-    How many servers form the cluster at first. The others are spare: they join only when a command adds them.
-clients   number 0 9                     1     Clients
-    The number of clients.
-seed      number 0 18446744073709551615  1     Seed
-    The source of all random values. The same seed gives the same run.
-region    text 1 80                      -     Region
-    A name and the servers and clients at one place, such as europe S1 S2 C1. Then "set latency europe<->us 45ms" sets the latency between two regions.
-begin     <disks>                        -     Begin
-    What servers have on their disks when the run begins: S1 S2 term 8 voted-for S1 log 1 1 4. The numbers after log are the terms of the entries.`;
-
-/** The lines of an experiment. */
-const EXPERIMENT_TABLE = `
-vary     text                                   -
-    Tries several values of a setting, or of servers or clients: vary latency 1ms, 10ms. There can be two such lines.
-runs     number 1 1000000                       1000
-    How often each case of the experiment runs, each time with another seed.
-measure  ${MEASURES.join(' ')}  -
-    What the experiment measures in each run.`;
-
-/** The operations of a client. They follow its name. */
-const OPERATION_TABLE = `
-put  x=1
-    The client writes a value. With "acknowledged-by leader" it is answered before a majority has the write, so the write can be lost.
-del  x
-    The client deletes a key.
-get  x read-index
-    The client reads a value: stale, leader-local, read-index or lease. Without a mode, the setting "reads" decides.`;
-
 /** Whether a disk or link with this setting can sometimes be slower: `set fsync 1ms..3ms sometimes 2s..5s 0.1%`. */
-export const canBeRare = ({ kind, scope, group }: Pick<Setting, 'kind' | 'scope' | 'group'>): boolean =>
+export const canBeRare = ({ kind, scope, group }: Pick<SettingWord, 'kind' | 'scope' | 'group'>): boolean =>
   kind === 'range' && scope !== '' && group !== 'timing';
 
-export const SETTINGS: readonly Setting[] = SETTING_ROWS;
+export const SETTINGS: readonly SettingWord[] = SETTING_ROWS;
 
-export const COMMANDS: readonly Command[] = [...FAULTS, ...parseCommands(COMMAND_TABLE)];
+export const COMMANDS: readonly CommandWord[] = [
+  ...FAULTS,
+  {
+    name: 'snapshot',
+    example: 'S1',
+    group: 'log',
+    protocol: 'raft',
+    label: 'Take a snapshot',
+    description: 'A snapshot replaces all applied entries of the server’s log (§7).',
+  },
+  {
+    name: 'stall',
+    example: 'S1 300ms',
+    group: 'disk',
+    protocol: '',
+    label: 'Stall',
+    description: 'The current disk operation, or else the next one, takes this much longer.',
+  },
+  {
+    name: 'clock-jump',
+    example: 'S1 +500ms',
+    group: 'clocks',
+    protocol: '',
+    label: 'Jump',
+    description:
+      'The server’s clock jumps forward, or back with a minus sign. Its timers expire earlier or later.',
+  },
+  {
+    name: 'add',
+    example: 'S6',
+    group: 'members',
+    protocol: 'raft',
+    label: 'Add',
+    description:
+      'The leader makes the server a voter. It is a spare server, or a learner that has caught up (thesis 4.1).',
+  },
+  {
+    name: 'learner',
+    example: 'S6',
+    group: 'members',
+    protocol: 'raft',
+    label: 'Add as learner',
+    description: 'The leader sends the log to the server, but the server has no vote (thesis 4.2.1).',
+  },
+  {
+    name: 'remove',
+    example: 'S2',
+    group: 'members',
+    protocol: 'raft',
+    label: 'Remove',
+    description:
+      'The leader removes the server from the cluster. The server gets no notice and continues to run (thesis 4.1).',
+  },
+  {
+    name: 'voters',
+    example: 'S1 S2 S6',
+    group: 'members',
+    protocol: 'raft',
+    label: 'Make these the voters',
+    description: 'The leader makes these servers the only voters, by joint consensus (§6).',
+  },
+  {
+    name: 'recover',
+    example: 'S1 S2',
+    group: 'members',
+    protocol: 'raft',
+    label: 'Recover',
+    description:
+      'After a majority is lost for good, these servers become the only voters of a new cluster. Committed entries that only the others had are lost.',
+  },
+  {
+    name: 'partition',
+    example: 'S1 S2 | S3 S4 S5',
+    group: 'network',
+    protocol: '',
+    label: 'Split',
+    description:
+      'Messages travel only within a group. A server or client that is in no group reaches all others.',
+  },
+  {
+    name: 'heal',
+    example: '',
+    group: 'network',
+    protocol: '',
+    label: 'Heal',
+    description: 'Ends the partition and all cuts.',
+  },
+  {
+    name: 'cut',
+    example: 'S1->S2',
+    group: 'network',
+    protocol: '',
+    label: 'Cut',
+    description: 'Messages in this direction are lost. The other direction still works.',
+  },
+  {
+    name: 'mend',
+    example: 'S1->S2',
+    group: 'network',
+    protocol: '',
+    label: 'Mend',
+    description: 'Messages in this direction arrive again.',
+  },
+  {
+    name: 'drop',
+    example: 'AppendEntries S1->S2',
+    group: 'network',
+    protocol: '',
+    label: 'Drop',
+    description: 'The next message of this kind on this link is lost.',
+  },
+  {
+    name: 'hold',
+    example: 'AppendEntries S1->S2',
+    group: 'network',
+    protocol: '',
+    label: 'Hold',
+    description: 'The next message of this kind on this link waits until it is delivered or dropped.',
+  },
+  {
+    name: 'deliver',
+    example: 'AppendEntries S1->S2',
+    group: 'network',
+    protocol: '',
+    label: 'Deliver',
+    description:
+      'The oldest held message of this kind on this link arrives now. If none is held, the next one arrives at once.',
+  },
+  {
+    name: 'duplicate',
+    example: 'AppendEntries S1->S2',
+    group: 'network',
+    protocol: '',
+    label: 'Duplicate',
+    description: 'The next message of this kind on this link arrives twice.',
+  },
+  {
+    name: 'clients',
+    example: '2',
+    group: 'clients',
+    protocol: '',
+    label: 'Add clients',
+    description: 'Adds clients until there are this many.',
+  },
+  {
+    name: 'load',
+    example: 'C1 put every 50ms',
+    group: 'clients',
+    protocol: '',
+    label: 'Start',
+    description: 'The client starts operations continuously.',
+  },
+  { name: 'set', example: 'loss 10%', group: '', protocol: '', label: '', description: 'Changes a setting.' },
+  {
+    name: 'off',
+    example: 'own-term-commit',
+    group: 'rules',
+    protocol: 'raft',
+    label: '',
+    description: 'Switches a rule of the protocol off.',
+  },
+  {
+    name: 'on',
+    example: 'own-term-commit',
+    group: 'rules',
+    protocol: 'raft',
+    label: '',
+    description: 'Switches a rule of the protocol on again.',
+  },
+  {
+    name: 'say',
+    example: '"Who times out first?"',
+    group: 'start',
+    protocol: '',
+    label: 'Say',
+    description: 'Shows a caption to the reader.',
+  },
+  {
+    name: 'end',
+    example: '',
+    group: 'start',
+    protocol: '',
+    label: 'End the run',
+    description: 'Ends the run. No command can follow.',
+  },
+];
 
-const parseHeaders = (table: string): readonly Header[] =>
-  parseTable(table).map(({ columns, description }) => {
-    const [name = '', values = '', initial = '', label = ''] = columns;
-    return { name, values: values.split(' '), initial, label, description };
-  });
+export const HEADERS: readonly HeaderWord[] = [
+  {
+    name: 'title',
+    values: ['text', '1', '80'],
+    initial: '',
+    label: 'Title',
+    description: 'The name of the scenario.',
+  },
+  {
+    name: 'protocol',
+    values: ['raft', 'two-phase-commit'],
+    initial: 'raft',
+    label: 'Protocol',
+    description: 'The protocol of the servers.',
+  },
+  {
+    name: 'servers',
+    values: ['number', '1', '101'],
+    initial: '5',
+    label: 'Servers',
+    description: 'The number of servers.',
+  },
+  {
+    name: 'voters',
+    values: ['number', '1', '101'],
+    initial: '',
+    label: 'Voters',
+    description:
+      'How many servers form the cluster at first. The others are spare: they join only when a command adds them.',
+  },
+  {
+    name: 'clients',
+    values: ['number', '0', '9'],
+    initial: '1',
+    label: 'Clients',
+    description: 'The number of clients.',
+  },
+  {
+    name: 'seed',
+    values: ['number', '0', '18446744073709551615'],
+    initial: '1',
+    label: 'Seed',
+    description: 'The source of all random values. The same seed gives the same run.',
+  },
+  {
+    name: 'region',
+    values: ['text', '1', '80'],
+    initial: '',
+    label: 'Region',
+    description:
+      'A name and the servers and clients at one place, such as europe S1 S2 C1. Then "set latency europe<->us 45ms" sets the latency between two regions.',
+  },
+  {
+    name: 'begin',
+    values: ['<disks>'],
+    initial: '',
+    label: 'Begin',
+    description:
+      'What servers have on their disks when the run begins: S1 S2 term 8 voted-for S1 log 1 1 4. The numbers after log are the terms of the entries.',
+  },
+];
 
-export const HEADERS = parseHeaders(HEADER_TABLE);
-export const EXPERIMENT_WORDS = parseHeaders(EXPERIMENT_TABLE);
+/** The lines of an experiment. */
+export const EXPERIMENT_WORDS: readonly HeaderWord[] = [
+  {
+    name: 'vary',
+    values: ['text'],
+    initial: '',
+    description:
+      'Tries several values of a setting, or of servers or clients: vary latency 1ms, 10ms. There can be two such lines.',
+  },
+  {
+    name: 'runs',
+    values: ['number', '1', '1000000'],
+    initial: '1000',
+    description: 'How often each case of the experiment runs, each time with another seed.',
+  },
+  {
+    name: 'measure',
+    values: MEASURES,
+    initial: '',
+    description: 'What the experiment measures in each run.',
+  },
+];
 
-export const OPERATIONS = parseTable(OPERATION_TABLE).map(({ columns, description }) => {
-  const [name = '', example = ''] = columns;
-  return { name, example, description };
-});
+/** The operations of a client. They follow its name. */
+export const OPERATIONS: readonly Word[] = [
+  {
+    name: 'put',
+    example: 'x=1',
+    description:
+      'The client writes a value. With "acknowledged-by leader" it is answered before a majority has the write, so the write can be lost.',
+  },
+  { name: 'del', example: 'x', description: 'The client deletes a key.' },
+  {
+    name: 'get',
+    example: 'x read-index',
+    description:
+      'The client reads a value: stale, leader-local, read-index or lease. Without a mode, the setting "reads" decides.',
+  },
+];

@@ -1,6 +1,6 @@
 // Makes links to a run. A link contains the scenario, the first digits of the run's fingerprint, and the state of the page.
 
-import type { Engine } from '../engine/engine.ts';
+import { type Engine, parseScenario } from '../engine/engine.ts';
 import { prepare } from '../engine/prepare.ts';
 import { compress, decompress } from './link-compression.ts';
 
@@ -129,7 +129,7 @@ interface Encoded {
 /** The fingerprint that `raft run` prints for this scenario. It is computed in slices, so that the page stays responsive; `null` if that takes too long. */
 export async function fingerprintOf(engine: Pick<Engine, 'open'>, text: string): Promise<string | null> {
   const run = engine.open(text);
-  const endUs = endOf(run.text());
+  const { endUs } = parseScenario(text); // `engine` may be that of an earlier release
   try {
     for (let before = -1, spent = 0; spent < SEARCH_MS; spent += SLICE_MS) {
       const reached = run.playTo(endUs, SLICE_MS / 4);
@@ -143,15 +143,4 @@ export async function fingerprintOf(engine: Pick<Engine, 'open'>, text: string):
   } finally {
     run.free();
   }
-}
-
-/** The time at which `raft run` stops a scenario: at its `end`, or 5 s after its last command or expectation. `text` is canonical. */
-function endOf(text: string): number {
-  const times = [...text.matchAll(/^@(\d+)([mu])s (.*)|^expect .* at (\d+)([mu])s$/gm)].map(
-    ([, at = '', unit = '', command, by = '', byUnit = '']) => ({
-      us: Number(at || by) * ((unit || byUnit) === 'm' ? 1000 : 1),
-      ends: command?.trim() === 'end',
-    }),
-  );
-  return times.find(({ ends }) => ends)?.us ?? Math.max(0, ...times.map(({ us }) => us)) + 5_000_000;
 }

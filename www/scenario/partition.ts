@@ -1,21 +1,19 @@
-// The commands that divide the network.
+// Moves servers and clients between the sides of a divided network.
 
-import type { Frame } from '../generated/engine.ts';
+import type { Command, Frame } from '../generated/engine.ts';
+import { HEAL, partition } from './commands.ts';
 
 type Names = readonly string[];
-
-export const partition = (...groups: readonly Names[]): string =>
-  `partition ${groups.map((group) => group.join(' ')).join(' | ')}`;
 
 /** Where a server or client can go: to the group with this index, into a new group, or into none, so that it reaches all groups. */
 export type Destination = number | 'alone' | 'between';
 
-/** The command that moves servers or clients to another side of the network; `null` if nothing would change. */
+/** The commands that move servers or clients to another side of the network; `null` if nothing would change. */
 export function moveCommand(
   { groups, cuts, servers, clients }: Pick<Frame, 'groups' | 'cuts' | 'servers' | 'clients'>,
   who: Names,
   to: Destination,
-): string | null {
+): readonly Command[] | null {
   const before = groups ?? [[...servers, ...clients].map(({ id }) => id)];
   const stays = (name: string) => !who.includes(name);
   const after = before
@@ -25,9 +23,9 @@ export function moveCommand(
     .map(inOrder);
   const sides = (all: readonly Names[]) => String(all.map((group) => inOrder(group).join(' ')).sort());
   if (sides(after) === sides(before)) return null;
-  if (after.length > 1) return partition(...after);
+  if (after.length > 1) return [partition(...after)];
   // `heal` also mends the links that were cut one by one.
-  return groups && ['heal', ...cuts.map(({ from, to }) => `cut ${from}->${to}`)].join('\n');
+  return groups && [HEAL, ...cuts.map((link): Command => ({ type: 'cut', ...link }))];
 }
 
 /** Servers before clients, each by number. */

@@ -1,8 +1,15 @@
-// Finds out whether and how a scenario reads.
+// Finds out whether a scenario reads.
 
-/** Whether a scenario has reads whose modes can be compared. `text` is its canonical form. */
-export const hasReads = (text: string): boolean =>
-  /^@\S+ +(C\d get|load C\d (get|mixed))\b/m.test(text) && !/^protocol two-phase-commit$/m.test(text);
+import { hasCommand } from '../engine/scenario.ts';
+import { isRead } from '../explain/operation.ts';
+import type { Command, Scenario } from '../generated/engine.ts';
 
-/** The default read mode at the start of a scenario. */
-export const initialReadMode = (text: string): string => /^set reads (\S+)/m.exec(text)?.[1] ?? 'log';
+/** Whether a command makes a client read. */
+export function makesClientRead(command: Command): boolean {
+  if (command.type === 'load') return command.load.kind === 'get' || command.load.kind === 'mixed';
+  return command.type === 'operation' && isRead(command.operation);
+}
+
+/** Whether a scenario has reads whose modes can be compared. */
+export const hasReads = (scenario: Scenario): boolean =>
+  scenario.protocol === 'raft' && hasCommand(scenario, makesClientRead);

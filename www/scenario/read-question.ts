@@ -4,9 +4,8 @@ import { settingValue } from '../engine/settings.ts';
 import { leaderOf } from '../explain/quorum.ts';
 import type { ReadQuestion } from '../explain/read-reasons.ts';
 import type { Way } from '../explain/ways-to-read.ts';
-import type { Frame } from '../generated/engine.ts';
-import { partition } from './partition.ts';
-import { rangeOf } from './setting-values.ts';
+import type { Command, Frame } from '../generated/engine.ts';
+import { ask, partition, set } from './commands.ts';
 
 /** A moment of a built-in scenario at which some ways to read fail. */
 export interface ReadCase {
@@ -53,7 +52,7 @@ export function keysOf({ clients, servers }: Frame): readonly string[] {
   const used = clients
     .flatMap(({ current, last }) => [current ?? [], last ?? []].flat())
     .sort((a, b) => b.seq - a.seq)
-    .flatMap(({ text }) => /^\w+ ([^ =]+)/.exec(text)?.[1] ?? []);
+    .map(({ operation }) => operation.key);
   const keys = [...new Set([...used, ...servers.flatMap(({ state }) => state.map(({ key }) => key))])];
   return keys.length > 0 ? keys : ['x'];
 }
@@ -78,26 +77,34 @@ export function questionAt(frame: Frame, wish: Partial<ReadQuestion>): ReadQuest
   return { client, server, key: key ?? 'x' };
 }
 
-/** The time in which a leader sends a heartbeat and gets the replies, in whole milliseconds. */
-export function roundMs({ settings }: Frame): number {
-  const [[, heartbeat], [, latency]] = [rangeOf(settings, 'heartbeat'), rangeOf(settings, 'latency')];
-  return Math.ceil((heartbeat + 2 * latency) / 1000);
+/** The time in which a leader sends a heartbeat and gets the replies, rounded up to milliseconds. */
+export function roundUs({ settings }: Frame): number {
+  const us = settingValue(settings, 'heartbeat') + 2 * settingValue(settings, 'latency').maxUs;
+  return Math.ceil(us / 1000) * 1000;
 }
 
 /** The commands that ask a question in one way. */
-export function readLines(frame: Frame, { client, server, key }: ReadQuestion, way: Way): string {
-  const lines = exists(frame, client) ? [] : newClient(frame, client, server);
-  const read = `${client} get ${key}${way === 'log' ? '' : ` ${way}`} via ${server}`;
-  if (way === 'log' && settingValue(frame.settings, 'reads') !== 'log') lines.push('set reads log');
-  if (way !== 'lease' || settingValue(frame.settings, 'stickiness') === 'on')
-    return [...lines, read].join('\n');
-  // A leader gets its first lease with the next round of heartbeats.
-  return [...lines, 'set stickiness on', leaderOf(frame) ? `+${roundMs(frame)}ms ${read}` : read].join('\n');
+export function readCommands(
+  frame: Frame,
+  { client, server, key }: ReadQuestion,
+  way: Way,
+): readonly Command[] {
+  const setup = exists(frame, client) ? [] : newClient(frame, client, server);
+  if (way === 'log' && settingValue(frame.settings, 'reads') !== 'log') setup.push(set('reads', 'log'));
+  if (way === 'lease' && settingValue(frame.settings, 'stickiness') === 'off') {
+    setup.push(set('stickiness', 'on'));
+    // A leader gets its first lease with the next round of heartbeats.
+    if (leaderOf(frame)) setup.push({ type: 'wait', us: roundUs(frame) });
+  }
+  return [
+    ...setup,
+    ask(client, way === 'log' ? { type: 'Get', key } : { type: 'Read', key, mode: way }, server),
+  ];
 }
 
 /** Adds a client on the side of a server. */
-function newClient({ groups }: Frame, client: string, server: string): string[] {
-  const add = `clients ${client.slice(1)}`;
+function newClient({ groups, clients }: Frame, client: string, server: string): Command[] {
+  const add: Command = { type: 'clients', count: clients.length + 1 };
   if (!groups?.some((group) => group.includes(server))) return [add];
   return [add, partition(...groups.map((group) => (group.includes(server) ? [...group, client] : group)))];
 }

@@ -27,7 +27,7 @@ const TOLERANCE = 0.1;
 
 const MOST_NAMED = 8;
 /** The latency of a server that does not answer. No majority waits for it. */
-const NEVER = '3600s';
+const NEVER = { minUs: 3_600_000_000, maxUs: 3_600_000_000 };
 
 const cache: { key: string; report: readonly Finding[] } = { key: '', report: [] };
 
@@ -106,10 +106,10 @@ function timing(frame: Frame): readonly Finding[] {
   const leader = up.find((id) => id === leaderOf(frame)?.id) ?? null;
   const now = frame.settings;
   // Without the latencies of single links, all servers are at one site.
-  const near = now.filter(({ target }) => !target.startsWith('latency '));
+  const near = now.filter(({ name, scope }) => name !== 'latency' || !scope);
   const down = voters.filter((id) => !up.includes(id));
   const silent = down.flatMap((from) =>
-    up.map((to) => ({ target: `latency ${from}->${to}`, value: NEVER, atStart: null })),
+    up.map((to) => ({ name: 'latency', scope: { from, to }, value: NEVER }) as const),
   );
   const [before, after] = [
     [...near, ...silent],

@@ -1,9 +1,8 @@
 // Checks whether the timing settings allow a stable leader: broadcast time ≪ election timeout ≪ time between failures (§5.6).
 
-import { type Settings, settingValue } from '../engine/settings.ts';
+import { exceptions, type Settings, settingValue } from '../engine/settings.ts';
 import { duration, list } from '../explain/format.ts';
-import { exceptions, rangeOf } from './setting-values.ts';
-import { parseQuantity } from './units.ts';
+import type { TimeRange } from '../generated/engine.ts';
 import type { Group } from './vocabulary.ts';
 
 export interface Warning {
@@ -13,6 +12,8 @@ export interface Warning {
 }
 
 type Range = readonly [min: number, max: number];
+
+const endsOf = ({ minUs, maxUs }: TimeRange): Range => [minUs, maxUs];
 
 /** Times that follow from the settings, in µs, with warnings about them. */
 export interface TimingReport {
@@ -37,9 +38,9 @@ export function checkTiming(
   leader: string | null = null,
 ): TimingReport {
   const network = new Network(settings, voters);
-  const timeouts = voters.map((id) => rangeOf(settings, `election-timeout ${id}`));
-  const timeout = voters.length > 0 ? span(timeouts) : rangeOf(settings, 'election-timeout');
-  const heartbeatUs = parseQuantity('time', settingValue(settings, 'heartbeat'));
+  const timeouts = voters.map((id) => endsOf(settingValue(settings, 'election-timeout', id)));
+  const timeout = voters.length > 0 ? span(timeouts) : endsOf(settingValue(settings, 'election-timeout'));
+  const heartbeatUs = settingValue(settings, 'heartbeat');
   const leaders = leader !== null && voters.includes(leader) ? [leader] : voters;
   const roundTrip = span(leaders.map((id) => network.commitTime(id)));
   const successors = voters.filter((id) => voters.length === 1 || id !== leader);
@@ -96,12 +97,15 @@ class Network {
   }
 
   latency(from: string, to: string): Range {
-    return rangeOf(this.#settings, `latency ${from}->${to}`);
+    return endsOf(settingValue(this.#settings, 'latency', { from, to }));
   }
 
   /** A write and a sync. */
   disk(id: string): Range {
-    return sum(rangeOf(this.#settings, `write ${id}`), rangeOf(this.#settings, `fsync ${id}`));
+    return sum(
+      endsOf(settingValue(this.#settings, 'write', id)),
+      endsOf(settingValue(this.#settings, 'fsync', id)),
+    );
   }
 
   /** How long it takes until a majority, with `from` itself, has answered a request that needs the disk. `down` does not answer. */
@@ -161,13 +165,13 @@ function* findWarnings(timing: Timing): Generator<Warning | false> {
   yield heartbeatWarning(timing);
   yield* electionWarnings(timing);
   const { settings, failover } = timing;
-  const lossPpm = parseQuantity('share', settingValue(settings, 'loss'));
+  const lossPpm = settingValue(settings, 'loss');
   yield lossPpm >= 200_000 && {
     group: 'network',
     text: `The network loses ${lossPpm / 10_000} % of all messages. A follower can easily miss every heartbeat of an election timeout.`,
   };
   if (settingValue(settings, 'reads') === 'lease') yield* leaseWarnings(timing);
-  const clientTimeout = parseQuantity('time', settingValue(settings, 'client-timeout'));
+  const clientTimeout = settingValue(settings, 'client-timeout');
   yield clientTimeout < failover[1] && {
     group: 'clients',
     text: `Clients stop trying after ${duration(clientTimeout)}, but the election of a new leader can take up to ${duration(failover[1])}. Operations during a failover can end without a reply.`,
@@ -231,19 +235,19 @@ function* leaseWarnings({
     group: 'reads',
     text: 'Leases need leader stickiness. Without it, a new leader can be elected during the old leader’s lease, and reads can be stale (thesis 6.4.1).',
   };
-  const boundPpm = parseQuantity('share', settingValue(settings, 'drift-bound'));
+  const boundPpm = settingValue(settings, 'drift-bound');
   const leaseUs = timeout[0] * (1 - boundPpm / 1e6);
   const [, slowest] = span(leaders.map((id) => network.majorityRoundTrip(id)));
   yield leaseUs <= slowest + heartbeatUs && {
     group: 'reads',
     text: `A lease lasts at most ${duration(Math.max(0, Math.round(leaseUs)))}, but its renewal can take longer. Leases will often expire. Lower the maximum clock drift, or shorten the heartbeat interval.`,
   };
-  const leases = network.voters.map((id) => rangeOf(settings, `election-timeout ${id}`)[0]);
+  const leases = network.voters.map((id) => settingValue(settings, 'election-timeout', id).minUs);
   yield Math.max(...leases) > timeout[0] && {
     group: 'reads',
     text: 'The servers have different election timeouts. A leader takes its lease from its own, so the others can elect a new leader before it ends, and reads can be stale.',
   };
-  const drifts = exceptions(settings, 'drift').map(({ value }) => Math.abs(parseQuantity('drift', value)));
+  const drifts = exceptions(settings, 'drift').map(({ value }) => Math.abs(value));
   yield Math.max(0, ...drifts) > boundPpm && {
     group: 'reads',
     text: 'The drift of a clock is larger than the maximum that leases allow for. A lease can outlast the election of a new leader, and reads can be stale (thesis 6.4.1).',

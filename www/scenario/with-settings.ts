@@ -1,16 +1,25 @@
 // The same scenario with other settings from the start.
 
+import type { ScenarioChanges } from '../engine/engine.ts';
+import type { Settings } from '../engine/settings.ts';
+import type { Scenario, Setting } from '../generated/engine.ts';
+
 /**
- * Replaces or adds settings in the header. `text` is a scenario in canonical form. `settings` are on one line: `set pre-vote on; on one-vote`.
- * What the author expected was expected without them, so this removes it.
+ * The changes that give a scenario these settings from its start. A rule that is switched on stays on. What the author expected was expected
+ * without them, so it goes.
  */
-export function withSettings(text: string, settings: string): string {
-  const lines = settings.split('; ');
-  const names = lines.map((line) => line.replace(/^(set \S+|on \S+).*/, '$1').replace(/^on /, 'off '));
-  const isReplaced = (line: string) =>
-    names.some((name) => `${line.replace(/^@\S+ +(?=off )/, '')} `.startsWith(`${name} `));
-  const others = text.split('\n').filter((line) => !isReplaced(line) && !line.startsWith('expect '));
-  const script = others.findIndex((line) => line.startsWith('@') || line === '');
-  others.splice(script < 0 ? others.length : script, 0, ...lines.filter((line) => line.startsWith('set ')));
-  return others.join('\n');
+export function withSettings({ settings, script }: Scenario, others: Settings): ScenarioChanges {
+  const isReplaced = (old: Setting) =>
+    others.some(({ name, scope }) => name === old.name && (name !== 'rule' || scope === old.scope));
+  return {
+    settings: [
+      ...settings.filter((old) => !isReplaced(old)),
+      ...others.filter(({ name, value }) => name !== 'rule' || value === 'off'),
+    ],
+    script: script.filter(
+      ({ command }) =>
+        command.type !== 'set' || command.setting.name !== 'rule' || !isReplaced(command.setting),
+    ),
+    expects: [],
+  };
 }

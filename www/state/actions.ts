@@ -1,12 +1,13 @@
 // The actions that change the page's state: what the reader does, and what the engine or the network reports.
 
 import type { DiagramAction, Name, Size, Ui } from '../diagrams/types.ts';
+import type { ScenarioChanges } from '../engine/engine.ts';
 import type { EventLevel } from '../engine/trace-reader.ts';
 import type { Violation } from '../explain/violations.ts';
 import type { Way } from '../explain/ways-to-read.ts';
-import type { DiagnosisFrame, ParseErrorFrame, ReadTable, StaleRead } from '../generated/engine.ts';
+import type { Command, DiagnosisFrame, ParseErrorFrame, ReadTable, StaleRead } from '../generated/engine.ts';
 import type { LessonCommand, LessonProgress } from '../lessons/progress.ts';
-import type { HeaderWord } from '../scenario/header-edits.ts';
+import type { Entered } from '../scenario/entered.ts';
 import type { Group } from '../scenario/vocabulary.ts';
 import type { ExportRequest } from './export-request.ts';
 import type { Chrome, Divider, Layout, View, WorkbenchView } from './layout.ts';
@@ -51,19 +52,20 @@ export type Action =
   | { readonly type: 'lessonCommanded'; readonly command: LessonCommand }
   | { readonly type: 'lessonProgressChanged'; readonly progress: LessonProgress }
   | { readonly type: 'editorLoaded'; readonly available: boolean }
-  | { readonly type: 'headerChanged'; readonly word: HeaderWord; readonly value: string }
   /** Runs the same scenario with another start, for example another protocol. */
-  | { readonly type: 'startChanged'; readonly text: string }
+  | { readonly type: 'startChanged'; readonly changes: ScenarioChanges }
   | { readonly type: 'freshSeedRequested' }
-  /** Gives commands, one a line. If the last command was `insteadOf`, they replace it. With `plays`, the run shows what follows. */
+  /** Gives commands. With `replacesLast`, the last ones are undone first. With `plays`, the run shows what follows. */
   | {
       readonly type: 'commandGiven';
-      readonly line: string;
-      readonly insteadOf?: string;
+      readonly commands: readonly Command[];
+      readonly replacesLast?: boolean;
       readonly plays?: boolean;
       /** Whether the rest of the script is dropped, as for a command in the past. */
       readonly startsBranch?: boolean;
     }
+  /** Gives commands that somebody has written, one a line: in a lesson, or in the page around the element. */
+  | { readonly type: 'commandsWritten'; readonly lines: string }
   /** Moves to the end of the election that is under way, and splits the network there. */
   | { readonly type: 'splitAfterElection' }
   | { readonly type: 'undoRequested' }
@@ -118,7 +120,7 @@ export type Action =
   | { readonly type: 'operationFound'; readonly seq: number }
   | { readonly type: 'partitionStarted' }
   | { readonly type: 'partitionCancelled' }
-  | { readonly type: 'partitionConfirmed'; readonly line: string }
+  | { readonly type: 'partitionConfirmed'; readonly commands: readonly Command[] }
   | {
       readonly type: 'resized';
       readonly layout: Layout;
@@ -152,3 +154,9 @@ export type Action =
   | { readonly type: 'exportRequested'; readonly request: ExportRequest }
   | { readonly type: 'hintRead' }
   | { readonly type: 'hintsSkipped' };
+
+/** Gives these commands, or says why the reader's fields give none. */
+export const giving = (commands: Entered): Action =>
+  typeof commands === 'string'
+    ? { type: 'commandRefused', message: commands }
+    : { type: 'commandGiven', commands };

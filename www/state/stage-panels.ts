@@ -3,6 +3,7 @@
 import type { Comparison, ReadRow } from '../explain/five-reads.ts';
 import type { ReadQuestion } from '../explain/read-reasons.ts';
 import type { Way } from '../explain/ways-to-read.ts';
+import type { Setting } from '../generated/engine.ts';
 
 /** One question, asked in five copies of one moment. */
 export interface FiveReads {
@@ -34,5 +35,5 @@ export interface StagePanels extends PanelResults {
   /** The parts of the question that the reader or a link has chosen. */
   readonly wish: Partial<ReadQuestion>;
   /** The setting whose slider the reader holds, and its value there. */
-  readonly draft: { readonly name: string; readonly value: string } | null;
+  readonly draft: Setting | null;
 }

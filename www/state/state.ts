@@ -1,9 +1,10 @@
 // The state of the page, without the run itself. It is lost on reload. Everything that must survive a reload is in the scenario's text.
 
 import type { Gesture, Name, Selection, Size, Ui } from '../diagrams/types.ts';
+import { NO_SCENARIO } from '../engine/scenario.ts';
 import type { EventLevel } from '../engine/trace-reader.ts';
 import type { Violation } from '../explain/violations.ts';
-import type { DiagnosisFrame, ParseErrorFrame, ReadTable } from '../generated/engine.ts';
+import type { DiagnosisFrame, ParseErrorFrame, ReadTable, Scenario } from '../generated/engine.ts';
 import type { LessonProgress } from '../lessons/progress.ts';
 import type { Group } from '../scenario/vocabulary.ts';
 import type { Chrome, Divider, Layout, View, WorkbenchView } from './layout.ts';
@@ -42,6 +43,8 @@ export interface ScenarioText {
   readonly canonical: string;
   /** The canonical form when the scenario was opened. Lines of `canonical` that are missing here are commands that the reader gave since. */
   readonly canonicalAtOpening: string;
+  /** The scenario in `canonicalAtOpening`. */
+  readonly opened: Scenario;
 }
 
 /** The state of the dialog with the branches. */
@@ -227,7 +230,7 @@ export const INITIAL_STATE: State = {
   nextHint: 0,
   editing: false,
   editor: 'unloaded',
-  written: { text: '', canonical: '', canonicalAtOpening: '' },
+  written: { text: '', canonical: '', canonicalAtOpening: '', opened: NO_SCENARIO },
   draft: null,
   errors: [],
   refusal: null,

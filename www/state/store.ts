@@ -2,7 +2,9 @@
 
 import { clampWindow, followPlayhead } from '../diagrams/geometry.ts';
 import type { Name, Selection } from '../diagrams/types.ts';
+import type { Command } from '../generated/engine.ts';
 import type { LessonCommand } from '../lessons/progress.ts';
+import { makesClientRead } from '../scenario/read-modes.ts';
 import type { Action } from './actions.ts';
 import type { Divider, Layout } from './layout.ts';
 import {
@@ -24,7 +26,11 @@ import {
 const EXTRA_ROWS = 80;
 
 /** The command that completes each hint. */
-const HINT_COMMANDS = [/^(crash|power-off)/, /^partition/m, / get /];
+const HINT_COMMANDS: readonly ((command: Command) => boolean)[] = [
+  (command) => command.type === 'fault' && (command.fault === 'crash' || command.fault === 'power-off'),
+  ({ type }) => type === 'partition',
+  makesClientRead,
+];
 
 /** The tab that replaces the inspector when nothing is selected. */
 const DEFAULT_TAB: Record<Layout, Tab> = { wide: 'events', medium: 'logs', narrow: 'logs' };
@@ -72,7 +78,7 @@ export function update(state: State, action: Action): State {
     case 'gestured':
       return { ...state, gesture: action.gesture };
     case 'gestureDone':
-      return afterCommand({ ...state, partitionChoice: null, site: null }, action.line);
+      return afterCommand({ ...state, partitionChoice: null, site: null }, action.commands);
     case 'siteChosen': {
       const fields = state.site === null ? withoutUnsentSettings(state.fields) : state.fields;
       return { ...update(state, { type: 'selectionCleared' }), site: action.names, fields };
@@ -126,9 +132,14 @@ export function update(state: State, action: Action): State {
       return { ...state, lessonProgress: action.progress };
     case 'editorLoaded':
       return { ...state, editor: action.available ? 'loaded' : 'missing' };
+    case 'commandsWritten':
+      return afterCommand(state, []);
     case 'commandGiven': {
       const playing = state.playing || (action.plays === true && !state.prefersStill);
-      return afterCommand({ ...state, playing, fields: withoutUnsentSettings(state.fields) }, action.line);
+      return afterCommand(
+        { ...state, playing, fields: withoutUnsentSettings(state.fields) },
+        action.commands,
+      );
     }
     case 'splitAfterElection':
       return { ...state, refusal: null, playing: !state.prefersStill };
@@ -166,7 +177,7 @@ export function update(state: State, action: Action): State {
     case 'partitionCancelled':
       return { ...state, partitionChoice: null };
     case 'partitionConfirmed':
-      return afterCommand({ ...state, partitionChoice: null }, action.line);
+      return afterCommand({ ...state, partitionChoice: null }, action.commands);
     case 'resized':
       return { ...state, layout: action.layout, page: action.page, size: { ...state.size, ...action.size } };
     case 'dividerMoved':
@@ -235,7 +246,6 @@ export function update(state: State, action: Action): State {
     case 'readCaseChosen':
     case 'readModeChosen':
     case 'scenarioApplied':
-    case 'headerChanged':
     case 'startChanged':
     case 'freshSeedRequested':
     case 'exportRequested':
@@ -324,9 +334,9 @@ function withFields(state: State, fields: Fields): State {
 }
 
 /** After a command, playback continues if only the end of the run had stopped it. If the command completes the current hint, the next one follows. */
-function afterCommand(state: State, line: string): State {
+function afterCommand(state: State, commands: readonly Command[]): State {
   const { playing, stoppedAtMove, moves, nextHint } = state;
-  const completesHint = HINT_COMMANDS[nextHint]?.test(line) ?? false;
+  const completesHint = commands.some((command) => HINT_COMMANDS[nextHint]?.(command));
   return {
     ...state,
     refusal: null,

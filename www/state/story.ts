@@ -2,13 +2,11 @@
 // stage stands still.
 
 import type { Session } from '../engine/engine.ts';
-import { settingValue } from '../engine/settings.ts';
+import { exceptions, settingValue } from '../engine/settings.ts';
 import { openingSteps } from '../explain/opening.ts';
 import { outcome } from '../explain/outcome.ts';
-import { usOf } from '../explain/steps/settings.ts';
 import { type StoryStep, StoryTeller } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
-import { exceptions } from '../scenario/setting-values.ts';
 import type { Action } from './actions.ts';
 import { type Pace, paceOf } from './pace.ts';
 import type { State } from './state.ts';
@@ -149,10 +147,13 @@ function readAhead(teller: StoryTeller, session: Session, frame: Frame, events: 
 }
 
 /** The value of a setting in µs. Of a range, the end; of several servers, the longest. */
-export const longest = ({ settings }: Frame, name: string): number =>
+export const longest = (
+  { settings }: Frame,
+  name: 'election-timeout' | 'heartbeat' | 'client-timeout',
+): number =>
   Math.max(
     ...[settingValue(settings, name), ...exceptions(settings, name).map(({ value }) => value)].map((value) =>
-      usOf(value.split('..').at(-1) ?? ''),
+      typeof value === 'number' ? value : value.maxUs,
     ),
   );
 

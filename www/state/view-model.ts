@@ -11,7 +11,15 @@ import { TraceReader } from '../engine/trace-reader.ts';
 import { type StaleAnswer, staleAnswerIn } from '../explain/stale-answer.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT, type ShownViolation, violationAt } from '../explain/violations.ts';
-import type { BranchComparison, BranchFrame, Figures, Frame, Lanes } from '../generated/engine.ts';
+import type {
+  BranchComparison,
+  BranchFrame,
+  Command,
+  Figures,
+  Frame,
+  Lanes,
+  Scenario,
+} from '../generated/engine.ts';
 import { OPENING } from '../scenario/catalog.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import { isOwnRun, type State, tellsStory, uiOf } from './state.ts';
@@ -43,7 +51,11 @@ export interface ViewModel extends EventList {
   readonly figures: Figures | null;
   /** The command that undo would remove. */
   readonly undoable: string | null;
+  /** The same as commands. Empty if undo would return to another scenario. */
+  readonly lastCommands: readonly Command[];
   /** The scenario as it runs. */
+  readonly scenario: Scenario;
+  /** The same in canonical form, for links, files and the editor. */
   readonly text: string;
   readonly trace: TraceReader;
 }
@@ -61,6 +73,8 @@ interface SpaceTimeSnapshot extends Omit<SpaceTimeData, 'chain'> {
   readonly madeAtUs: number;
   readonly window: Ui['window'];
 }
+
+type ScenarioParts = Pick<ViewModel, 'scenario' | 'text' | 'lastCommands' | 'branches'>;
 
 /** Builds the view models of one session. Each cached value is stored with a key; it is fetched again when the key changes. */
 export class ViewModelBuilder {
@@ -97,7 +111,7 @@ export class ViewModelBuilder {
   /** For the selected log entry: the event by which each server learned that it is committed. */
   #commits = { index: 0, events: new Map<string, number>() };
   #comparison: { key: string; branch: BranchComparison | null } = { key: '', branch: null };
-  #scenario: { moves: number; text: string; branches: readonly BranchFrame[] } | null = null;
+  #scenario: { moves: number; parts: ScenarioParts } | null = null;
 
   constructor(session: Session) {
     this.session = session;
@@ -123,13 +137,15 @@ export class ViewModelBuilder {
     if (frame.branch !== this.#branch) this.#resetForBranch(frame.branch);
     const violation = this.#shownViolation(state, frame);
     const branchComparison = this.#compareBranch(state, frame); // before the list of branches, because it may extend a branch
-    const { text, branches } = this.#textAndBranches(state);
-    const spaceTime = this.#spaceTimeData(state, frame, text);
+    const parts = this.#scenarioParts(state);
+    const spaceTime = this.#spaceTimeData(state, frame, parts.scenario);
     const isOpening = state.preset === OPENING && !isOwnRun(undoable);
     return {
       frame,
       violation,
-      story: tellsStory(state) ? this.#story.build(this.session, frame, text, { playing, isOpening }) : null,
+      story: tellsStory(state)
+        ? this.#story.build(this.session, frame, parts.text, { playing, isOpening })
+        : null,
       fingerprint: state.overlay === 'verdict' ? this.session.fingerprint() : null,
       figures: state.overlay === 'verdict' ? this.session.figures() : null,
       revisions: this.#schedule.revisions,
@@ -148,8 +164,7 @@ export class ViewModelBuilder {
       entry: this.#selectedEntry(state, frame, logCount),
       outline: this.#runOutline(frame),
       branchComparison,
-      text,
-      branches,
+      ...parts,
       trace: this.#trace,
       ...(playing
         ? this.#eventList.whilePlaying(state.level, frame.seq, this.#schedule)
@@ -178,7 +193,7 @@ export class ViewModelBuilder {
     return logFrom !== null && logFrom > end ? this.session.frame(0, logCount + 1, withoutMessages) : frame;
   }
 
-  #spaceTimeData(state: State, frame: Frame, text: string): SpaceTimeSnapshot {
+  #spaceTimeData(state: State, frame: Frame, scenario: Scenario): SpaceTimeSnapshot {
     const { window, atUs, playing } = state;
     if (this.#nextSpaceTime === null || this.#schedule.isDue('space-time', 1)) {
       const isGrowing = frame.live && atUs > frame.endUs;
@@ -187,7 +202,7 @@ export class ViewModelBuilder {
       const isFast = playing && movedUs > (window.toUs - window.fromUs) / 5;
       this.#nextSpaceTime = {
         ...this.#fetchWindow(state, frame),
-        frame: withLaterClients(isGrowing ? { ...frame, endUs: atUs } : frame, text),
+        frame: withLaterClients(isGrowing ? { ...frame, endUs: atUs } : frame, scenario),
         window,
         madeAtUs: atUs,
         atUs: isFast ? atUs : null,
@@ -284,19 +299,26 @@ export class ViewModelBuilder {
     return this.#comparison.branch;
   }
 
-  /** The scenario's text and the branches. Only commands change them, so while time runs they are fetched after an action of the reader. */
-  #textAndBranches({ playing, moves }: State): Pick<ViewModel, 'text' | 'branches'> {
+  /** The scenario and the branches. Only commands change them, so while time runs they are fetched after an action of the reader. */
+  #scenarioParts({ playing, moves }: State): ScenarioParts {
     const mayHaveChanged = !playing || this.#schedule.followsAction;
-    if (this.#scenario === null || (this.#scenario.moves !== moves && mayHaveChanged))
-      this.#scenario = { moves, text: this.session.text(), branches: this.session.branches() };
-    const { text, branches } = this.#scenario;
-    return { text, branches };
+    if (this.#scenario === null || (this.#scenario.moves !== moves && mayHaveChanged)) {
+      const { session } = this;
+      const parts = {
+        scenario: session.scenario(),
+        text: session.text(),
+        lastCommands: session.lastCommands(),
+        branches: session.branches(),
+      };
+      this.#scenario = { moves, parts };
+    }
+    return this.#scenario.parts;
   }
 }
 
 /** A frame that also has the clients which the scenario adds later. The space-time diagram shows their future. */
-function withLaterClients(frame: Frame, text: string): Frame {
-  const counts = Array.from(text.matchAll(/ clients (\d)$/gm), ([, count]) => Number(count));
+function withLaterClients(frame: Frame, { script }: Scenario): Frame {
+  const counts = script.map(({ command }) => (command.type === 'clients' ? command.count : 0));
   const length = Math.max(0, ...counts);
   if (length <= frame.clients.length) return frame;
   const idle = (i: number) => ({ id: `C${i + 1}`, current: null, waiting: 0, last: null });

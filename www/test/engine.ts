@@ -3,7 +3,9 @@
 import { readFileSync } from 'node:fs';
 import type { Engine } from '../engine/engine.ts';
 import type { Settings } from '../engine/settings.ts';
+import type { Command } from '../generated/engine.ts';
 import * as wasm from '../pkg/raft_wasm.js';
+import type { Action } from '../state/actions.ts';
 
 /** Loads the WebAssembly module. Call it before using the engine. */
 export function startEngine(): void {
@@ -27,3 +29,14 @@ export function settingsOf(text: string, atUs = 0): Settings {
   while (session.playTo(atUs, 100) < atUs) {}
   return session.frame(1, 0).settings;
 }
+
+/** Commands for any cluster, as the engine parses them. */
+export const commandsOf = (lines: string): readonly Command[] =>
+  wasm.parseCommands('raft 1\nservers 101\nclients 9', lines);
+
+/** The action with which the page gives these commands. */
+export const given = (lines: string): Action => ({ type: 'commandGiven', commands: commandsOf(lines) });
+
+/** Commands as in a scenario, one a line. */
+export const linesOf = (commands: readonly Command[] | null): string | null =>
+  commands?.map(wasm.commandText).join('\n') ?? null;

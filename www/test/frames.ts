@@ -9,8 +9,10 @@ import {
   KINDS,
   type LogCell,
   type MessageFrame,
+  type Operation,
   type OpFrame,
   type PacketKind,
+  type ReadMode,
   type ServerFrame,
 } from '../generated/engine.ts';
 
@@ -46,9 +48,18 @@ export const aServer = (n: number, given: Partial<ServerFrame> = {}): ServerFram
   ...given,
 });
 
+/** `put x=1`, `del x`, `get x` or `get x lease` */
+function operationOf(text: string): Operation {
+  const [verb, key = '', rest] = text.split(/[ =]/);
+  if (verb === 'put') return { type: 'Put', key, value: rest ?? '' };
+  if (verb === 'del') return { type: 'Del', key };
+  return rest ? { type: 'Read', key, mode: rest as ReadMode } : { type: 'Get', key };
+}
+
 export const anOp = (client: string, text: string, given: Partial<OpFrame> = {}): OpFrame => ({
   op: 0,
   client,
+  operation: operationOf(text),
   text,
   seq: 0,
   invokedUs: 0,

@@ -4,6 +4,7 @@ import { expect } from 'vitest';
 import { actionOf, isPossible, type MainAction, mainActions } from '../panels/selection-actions.ts';
 import { sentenceOf } from '../panels/stage/sentence.ts';
 import { ViewModelBuilder } from '../state/view-model.ts';
+import { given } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 
 /** Opens a scenario at a time. `onStep` is called at each step that `watch` comes to. */
@@ -44,6 +45,6 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
     page.dispatch(actionOf(mainActions(page.frame())[name]));
     return watch(most);
   };
-  const give = (line: string) => page.dispatch({ type: 'commandGiven', line });
+  const give = (line: string) => page.dispatch(given(line));
   return { ...page, view, sentence, watch, labels, press, give };
 }

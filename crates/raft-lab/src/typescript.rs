@@ -7,6 +7,7 @@ use crate::view::ONE_BY_ONE;
 use crate::view::frame::{
     BranchComparison, BranchFrame, Frame, Lanes, LinkFrame, ParseErrorFrame, ViolationContext,
 };
+use crate::view::scenario::{ScenarioFrame, TimedCommand};
 use raft_core::Entry;
 use raft_trace::typescript::Declarations;
 use raft_trace::{PacketKind, TraceEvent};
@@ -28,9 +29,13 @@ fn the_committed_types_are_up_to_date() {
     types.visit::<Figures>();
     types.visit::<DiagnosisFrame>();
     types.visit::<TraceEvent>();
-    types.visit::<Entry>(); // the generator does not find this type, because only overrides name it
+    types.visit::<ScenarioFrame>();
+    // The generator does not find these types, because only overrides name them.
+    types.visit::<Entry>();
+    types.visit::<TimedCommand>();
+    let imports = "\nimport type { FaultName } from './faults.ts';\nimport type { SettingValues } from './settings.ts';\n";
     let constant = format!(
-        "\n/** The servers of larger clusters are not shown one by one, but those of the same state together. */\nexport const ONE_BY_ONE = {ONE_BY_ONE};\n"
+        "{imports}\n/** The servers of larger clusters are not shown one by one, but those of the same state together. */\nexport const ONE_BY_ONE = {ONE_BY_ONE};\n"
     );
     types.assert_committed("engine.ts", "raft-lab", &(constant + &messages()));
 }

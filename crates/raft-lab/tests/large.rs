@@ -3,6 +3,7 @@
 use raft_core::Index;
 use raft_lab::session::Session;
 use raft_trace::WorldTime;
+use serde_json::json;
 
 /// A cluster of 101 servers with one write per 100 ms, and these commands.
 fn play(commands: &str, until_ms: u64) -> Session {
@@ -70,12 +71,15 @@ fn a_latency_between_regions_is_shown_by_link_if_the_cluster_is_small() {
     let special = |servers: u32| {
         let text = format!("raft 1\nservers {servers}\nregion a S1\nregion b S2 S3\nset latency a<->b 80ms");
         let session = Session::parse(&text).expect("a scenario");
-        let settings = session.frame(Index(0), 1).settings.into_iter();
-        settings
-            .map(|one| format!("{} {}", one.target, one.value))
-            .collect::<Vec<_>>()
+        let settings = session.frame(Index(0), 1).settings;
+        serde_json::to_value(settings).expect("JSON")
     };
-    let links = ["S1->S2", "S2->S1", "S1->S3", "S3->S1"];
-    assert_eq!(special(3), links.map(|link| format!("latency {link} 80ms")));
-    assert_eq!(special(30), ["latency a<->b 80ms"]);
+    let value = json!({ "minUs": 80_000, "maxUs": 80_000, "rare": null });
+    let latency = |scope| json!({ "name": "latency", "scope": scope, "value": value, "atStart": null });
+    let links = [("S1", "S2"), ("S2", "S1"), ("S1", "S3"), ("S3", "S1")];
+    assert_eq!(
+        special(3),
+        json!(links.map(|(from, to)| latency(json!({ "from": from, "to": to }))))
+    );
+    assert_eq!(special(30), json!([latency(json!({ "regions": ["a", "b"] }))]));
 }

@@ -3,8 +3,10 @@
 use raft_core::Index;
 use raft_lab::session::{CommandError, Session};
 use raft_lab::view::frame::Frame;
+use raft_lab::view::scenario::ValueFrame;
 use raft_scenario::Scenario;
 use raft_trace::{Event, Property, Seq, WorldTime};
+use serde_json::json;
 use std::collections::BTreeMap;
 
 const STORY: &str = r#"raft 1
@@ -149,14 +151,14 @@ fn a_frame_contains_nothing_from_the_future() {
     );
     assert_eq!(early.said, None);
     let loss = |frame: &Frame| {
-        let given = frame.settings.iter().find(|one| one.target == "loss");
+        let given = frame.settings.iter().find(|one| one.name == "loss");
         given.map(|one| one.value.clone())
     };
-    assert_eq!(loss(&early), Some("3%".into()));
+    assert_eq!(loss(&early), Some(ValueFrame::Number(30_000)));
     session.seek(ms(1_000));
     let later = frame(&session);
     assert_eq!(later.said.as_deref(), Some("Now the leader crashes."));
-    assert_eq!(loss(&later), Some("20%".into()));
+    assert_eq!(loss(&later), Some(ValueFrame::Number(200_000)));
     assert!(!later.live && !later.ended && !later.servers[0].up);
 }
 
@@ -392,24 +394,26 @@ fn a_frame_lists_the_settings_in_force_and_their_values_at_the_start() {
     let text = "raft 1\nset pre-vote on\noff synced-ack\n@100ms on synced-ack\n@200ms off one-vote\n@200ms set pre-vote off\n@1s end";
     let in_force = |at| {
         let settings = frame(&run_to(text, at)).settings.into_iter();
-        let texts = settings.map(|one| match one.at_start {
-            Some(start) => format!("{} {}, before {start}", one.target, one.value),
-            None => format!("{} {}", one.target, one.value),
-        });
-        texts.collect::<Vec<_>>()
+        json!(
+            settings
+                .map(|one| (one.name, one.scope, one.value, one.at_start))
+                .collect::<Vec<_>>()
+        )
     };
-    assert_eq!(in_force(ms(50)), ["pre-vote on", "rule synced-ack off"]);
+    let pre_vote = json!(["pre-vote", null, "on", null]);
+    let on_again = json!(["rule", "synced-ack", "on", "off"]);
     assert_eq!(
-        in_force(ms(150)),
-        ["pre-vote on", "rule synced-ack on, before off"]
+        in_force(ms(50)),
+        json!([pre_vote, ["rule", "synced-ack", "off", null]])
     );
+    assert_eq!(in_force(ms(150)), json!([pre_vote, on_again]));
     assert_eq!(
         in_force(ms(250)),
-        [
-            "rule synced-ack on, before off",
-            "rule one-vote off",
-            "pre-vote off, before on"
-        ]
+        json!([
+            on_again,
+            ["rule", "one-vote", "off", null],
+            ["pre-vote", null, "off", "on"]
+        ])
     );
 }
 

@@ -469,3 +469,23 @@ fn a_short_window_has_the_writes_and_when_they_became_durable() {
         assert!(writes.iter().any(|[_, _, at]| *at == event.at.0), "{event:?}");
     }
 }
+
+#[test]
+fn a_setting_of_one_disk_or_clock_is_marked_on_the_lane_of_its_server() {
+    let text = "raft 1\n@1ms set disk S3 lies\n@2ms set drift S1 200ppm\n@3ms set loss S1->S2 10%\n@4ms end";
+    let mut session = Session::parse(text).expect("a scenario");
+    session.play_to(WorldTime(4_000));
+    let marks = session.lanes(WorldTime(0), WorldTime(4_000)).marks;
+    let places: Vec<_> = marks
+        .iter()
+        .map(|mark| (mark.kind, mark.server.as_deref()))
+        .collect();
+    assert_eq!(
+        places,
+        [
+            (MarkKind::Disk, Some("S3")),
+            (MarkKind::ClockJumped, Some("S1")),
+            (MarkKind::Setting, None)
+        ]
+    );
+}

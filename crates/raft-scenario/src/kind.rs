@@ -2,6 +2,7 @@
 
 use crate::parse::Parser;
 use crate::print::{Range, Time};
+use crate::value::{AsValue, Value};
 use crate::{Delay, ParseError, Ppm, Rate, values};
 use raft_core::{Duration, Span};
 use std::ops::RangeInclusive;
@@ -11,6 +12,11 @@ pub(crate) trait Kind<T> {
     fn read(&self, parser: &mut Parser<'_>) -> Result<T, ParseError>;
 
     fn write(&self, value: T) -> String;
+
+    fn pack(&self, value: T) -> Value;
+
+    /// `None` if the value is of another kind. This checks no limits.
+    fn unpack(&self, value: &Value) -> Option<T>;
 
     #[cfg(test)]
     fn form(&self) -> Form;
@@ -37,6 +43,14 @@ macro_rules! kinds {
 
             fn write(&self, $value: $type) -> String {
                 $write.to_string()
+            }
+
+            fn pack(&self, value: $type) -> Value {
+                value.into_value()
+            }
+
+            fn unpack(&self, value: &Value) -> Option<$type> {
+                AsValue::from_value(value)
             }
 
             #[cfg(test)]
@@ -74,6 +88,17 @@ impl<T, K: Kind<T>> Kind<Option<T>> for Or<K> {
         value.map_or_else(|| self.0.to_owned(), |value| self.1.write(value))
     }
 
+    fn pack(&self, value: Option<T>) -> Value {
+        value.map_or_else(|| Value::Word(self.0.to_owned()), |value| self.1.pack(value))
+    }
+
+    fn unpack(&self, value: &Value) -> Option<Option<T>> {
+        match value {
+            Value::Word(word) if word == self.0 => Some(None),
+            _ => self.1.unpack(value).map(Some),
+        }
+    }
+
     #[cfg(test)]
     fn form(&self) -> Form {
         let Form(name, mut values) = self.1.form();
@@ -101,6 +126,18 @@ impl<T: Copy + PartialEq> Kind<T> for Choice<T> {
         named.map_or("", |(word, _)| word).to_owned()
     }
 
+    fn pack(&self, value: T) -> Value {
+        Value::Word(self.write(value))
+    }
+
+    fn unpack(&self, value: &Value) -> Option<T> {
+        let Value::Word(word) = value else { return None };
+        self.1
+            .iter()
+            .find(|(one, _)| one == word)
+            .map(|(_, value)| *value)
+    }
+
     #[cfg(test)]
     fn form(&self) -> Form {
         Form("choice", self.words().into_iter().map(str::to_owned).collect())
@@ -109,7 +146,7 @@ impl<T: Copy + PartialEq> Kind<T> for Choice<T> {
 
 impl Parser<'_> {
     /// Parses `1ms..3ms` or `1ms..3ms sometimes 2s..5s 0.1%`. The share can also come first.
-    fn delay(&mut self, range: &Within<Duration>) -> Result<Delay, ParseError> {
+    pub(crate) fn delay(&mut self, range: &Within<Duration>) -> Result<Delay, ParseError> {
         let usual = self.span(range)?;
         if !self.cursor.keyword("sometimes") {
             return Ok(usual.into());

@@ -32,6 +32,7 @@ mod quantity;
 mod region;
 mod scope;
 mod setting;
+mod value;
 mod values;
 #[cfg(test)]
 mod vocabulary;
@@ -57,6 +58,7 @@ pub use program::{
 pub use region::{Region, RegionName, links_between};
 pub use scope::{PerLink, PerServer, Scope, link_position};
 pub use setting::{Setting, Settings};
+pub use value::{Field, Value};
 
 use raft_core::{Change, Duration, NodeId, Role, Span, Term};
 use raft_trace::{

@@ -3,7 +3,7 @@
 
 use crate::cursor::Token;
 use crate::parse::{Keywords, Parser};
-use crate::{Command, Expected, Fact, LEADER, ParseError};
+use crate::{Command, Expected, Fact, LEADER, ParseError, Scenario};
 use raft_trace::{Endpoint, Operation, PacketKind, Plan, Property, Protocol};
 
 /// The protocol of a scenario that comes with a program.
@@ -16,6 +16,23 @@ pub(crate) const PROTOCOLS: &Keywords<Protocol> = &[
     (Protocol::Raft.name(), |_| Ok(Protocol::Raft)),
     (Protocol::TwoPhaseCommit.name(), |_| Ok(Protocol::TwoPhaseCommit)),
 ];
+
+impl Scenario {
+    /// Lets the servers run another protocol. Removes what it does not have, and what was about the other run: expectations, the disks
+    /// and voters at the start, and commands for messages.
+    pub fn change_protocol(&mut self, protocol: Protocol) {
+        let fits = |only: Option<Protocol>| only.is_none_or(|only| only == protocol);
+        (self.protocol, self.program, self.voters) = (protocol, None, None);
+        self.begins.clear();
+        self.expects.clear();
+        self.settings.retain(|setting| fits(setting.protocol()));
+        self.script.retain(|timed| match &timed.command {
+            Command::Plan(_) | Command::Handle(..) => false,
+            Command::Say(_, Some(condition)) => fits(condition.protocol()),
+            command => fits(command.protocol()),
+        });
+    }
+}
 
 impl Command {
     /// The only protocol that has this command. `None` if all have it.

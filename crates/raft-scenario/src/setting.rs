@@ -5,7 +5,7 @@ use crate::kind::{Choice, InPpm, Kind, Or, Share};
 use crate::limits::{self, CLIENT, DISK, LATENCY, RATE, TIMER};
 use crate::parse::Keywords;
 use crate::scope::{PerLink, PerServer, Scopes, Stored};
-use crate::{Contact, Delay, DiskMode, Ppm, Rate, Region, Scenario, Scope, Storage, links_between};
+use crate::{Contact, Delay, DiskMode, Ppm, Rate, Region, Scenario, Scope, Storage, Value, links_between};
 use raft_core::{Duration, ReadMode, Repair, Rule, Rules, Span};
 use raft_trace::Protocol;
 
@@ -41,6 +41,24 @@ macro_rules! settings {
                     $(Setting::$variant(.., value) => Kind::<$type>::write(&$kind, value),)*
                     Setting::Rule(_, on) => ON_OFF.write(on),
                 }
+            }
+
+            /// The value, without its type.
+            #[must_use]
+            pub fn any_value(&self) -> Value {
+                match *self {
+                    $(Setting::$variant(.., value) => Kind::<$type>::pack(&$kind, value),)*
+                    Setting::Rule(_, on) => ON_OFF.pack(on),
+                }
+            }
+
+            /// The setting with this word. `None` if there is none, or if it has another kind of value. This checks no limits.
+            #[must_use]
+            pub fn new(word: &str, scope: Scope, value: &Value) -> Option<Setting> {
+                Some(match word {
+                    $($word => Setting::$variant($({ let scope: $scope = scope; scope },)? Kind::<$type>::unpack(&$kind, value)?),)*
+                    _ => return None,
+                })
             }
 
             /// The only protocol that has this setting. `None` if all have it.
@@ -104,6 +122,7 @@ macro_rules! settings {
                 scopes: [$(Scopes::$scopes)?].first().copied(),
                 form: Kind::<$type>::form(&$kind),
                 initial: Kind::<$type>::write(&$kind, $default),
+                default: Kind::<$type>::pack(&$kind, $default),
                 protocol: $protocol,
                 group: stringify!($group),
                 label: $label,
@@ -229,6 +248,7 @@ pub(crate) struct Row {
     pub(crate) scopes: Option<Scopes>,
     pub(crate) form: crate::kind::Form,
     pub(crate) initial: String,
+    pub(crate) default: Value,
     pub(crate) protocol: Option<Protocol>,
     pub(crate) group: &'static str,
     pub(crate) label: &'static str,
@@ -351,7 +371,7 @@ impl Settings {
 
 #[cfg(test)]
 mod tests {
-    use super::{Settings, rows};
+    use super::{Setting, Settings, rows};
     use crate::kind::Form;
     use crate::scope::Scopes;
     use crate::{Protocol, Scenario};
@@ -376,6 +396,8 @@ mod tests {
                     let printed = scenario.to_string();
                     assert_eq!(Scenario::parse(&printed).as_ref(), Ok(&scenario), "{printed}");
                     let setting = scenario.settings[0];
+                    let again = Setting::new(row.word, setting.scope(), &setting.any_value());
+                    assert_eq!(again, Some(setting));
                     assert_eq!(
                         setting.to_string(),
                         format!("{}{}", text_of(&text), setting.value())

@@ -8,7 +8,7 @@ use crate::manual::manual;
 use crate::parse::{Keywords, LINES};
 use crate::scope::Scopes;
 use crate::setting::rows;
-use crate::{Measure, Protocol};
+use crate::{Field, Measure, Protocol, Value};
 use raft_core::Rule;
 use std::fmt::Write;
 use std::fs;
@@ -21,7 +21,7 @@ fn the_committed_words_are_these() {
     let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap_or_default();
     let mut old = vec![
         ("www/generated/language.ts", language()),
-        ("www/generated/defaults.ts", defaults()),
+        ("www/generated/settings.ts", settings()),
         ("www/generated/rules.ts", rules()),
         ("www/generated/faults.ts", faults()),
         ("docs/SCENARIO.md", manual(&read("docs/SCENARIO.md"))),
@@ -41,7 +41,7 @@ const ORIGIN: &str = "// Generated from the parser's tables by `cargo test -p ra
 
 fn language() -> String {
     let mut text = ORIGIN.to_owned();
-    text += "\n/** The settings. `scope`: what a setting can be limited to; without brackets, the limit is required. `values`: for a choice, all its values; otherwise the least, the greatest, and a word that can replace the number. */\n";
+    text += "\n/** The settings. `scope`: what a setting can be limited to; without brackets, the limit is required. `values`: for a choice, all its values; otherwise the least, the greatest, and a word that can replace the number. `limits`: the least and the greatest as numbers. */\n";
     text += "export const SETTINGS = [\n";
     for row in rows() {
         let Form(kind, values) = &row.form;
@@ -56,11 +56,12 @@ fn language() -> String {
             Some(Protocol::Raft) => "raft",
             Some(Protocol::TwoPhaseCommit) => "2pc",
         };
+        let limits: Vec<i64> = values.iter().filter_map(|value| number(kind, value)).collect();
         let values: Vec<String> = values.iter().map(|value| brief(value)).collect();
         let (name, initial) = (row.word, brief(&row.initial));
         let (group, label, description) = (row.group, row.label, row.sentence);
         text += &format!(
-            "  {{\n    name: {name:?},\n    scope: {scope:?},\n    kind: {kind:?},\n    values: {values:?},\n    initial: {initial:?},\n    \
+            "  {{\n    name: {name:?},\n    scope: {scope:?},\n    kind: {kind:?},\n    values: {values:?},\n    limits: {limits:?},\n    initial: {initial:?},\n    \
              group: {group:?},\n    protocol: {protocol:?},\n    label: {label:?},\n    description: {description:?},\n  }},\n"
         );
     }
@@ -91,13 +92,51 @@ fn language() -> String {
     text
 }
 
+/// The number that a value of this kind stands for. `None` for a word.
+fn number(kind: &str, value: &str) -> Option<i64> {
+    let field = match kind {
+        "time" | "range" => Field::Time,
+        "share" | "drift" => Field::Share,
+        "rate" => Field::Rate,
+        _ => Field::Count,
+    };
+    match field.parse(value)? {
+        Value::Number(number) => Some(number),
+        _ => None,
+    }
+}
+
 /// In a file of its own, because the page needs the defaults from the start.
-fn defaults() -> String {
-    let rows = rows().into_iter();
-    let lines = rows.map(|row| format!("  {:?}: {:?},\n", row.word, brief(&row.initial)));
-    let about =
-        "/** The default of each setting. */\nexport const DEFAULTS: Readonly<Record<string, string>> = {";
-    format!("{ORIGIN}\n{about}\n{}}};\n", lines.collect::<String>())
+fn settings() -> String {
+    let (mut types, mut defaults) = (String::new(), String::new());
+    for row in rows() {
+        let Form(kind, values) = &row.form;
+        let of_kind = match *kind {
+            "choice" => None,
+            "range" => Some("TimeRange".to_owned()),
+            _ => Some("number".to_owned()),
+        };
+        let words = values.iter().filter(|value| number(kind, value).is_none());
+        let all: Vec<String> = of_kind
+            .into_iter()
+            .chain(words.map(|word| format!("{word:?}")))
+            .collect();
+        let default = match row.default {
+            Value::Number(number) => number.to_string(),
+            Value::Word(word) => format!("{word:?}"),
+            Value::Range(delay) => {
+                format!("{{ minUs: {}, maxUs: {} }}", delay.usual.min.0, delay.usual.max.0)
+            }
+        };
+        types += &format!("  {:?}: {};\n", row.word, all.join(" | "));
+        defaults += &format!("  {:?}: {default},\n", row.word);
+    }
+    format!(
+        "{ORIGIN}\nimport type {{ TimeRange }} from './engine.ts';\n\n\
+         /** The type of each setting. Numbers are µs, ppm, bytes per second or counts. The scope of `rule` is the name of a rule. */\n\
+         export interface SettingValues {{\n{types}  \"rule\": \"on\" | \"off\";\n}}\n\n\
+         /** The default of each setting. */\nexport const DEFAULTS: Readonly<SettingValues> = {{\n{defaults}  \"rule\": \"on\",\n}};\n"
+    )
 }
 
 /// In a file of its own, because the page needs the faults from the start.
@@ -109,7 +148,7 @@ fn faults() -> String {
         let (word, of) = (fault.word(), fault.protocol().map_or("", Protocol::name));
         text += &format!("  ['{word}', '{group}', '{of}', '{label}', '{does}'],\n");
     }
-    text + "] as const;\n"
+    text + "] as const;\n\nexport type FaultName = (typeof FAULTS)[number][0];\n"
 }
 
 fn rules() -> String {

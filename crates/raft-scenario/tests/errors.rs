@@ -66,8 +66,8 @@ fn an_error_names_the_position_the_text_and_the_nearest_word() {
         refusal("set hartbeat 5ms"),
         "column 5: found \"hartbeat\", expected a setting; did you mean \"heartbeat\"?"
     );
-    let defaults = include_str!("../../../www/generated/defaults.ts").split('"');
-    let settings: Vec<&str> = defaults.skip(1).step_by(4).collect(); // between them are the defaults
+    let rows = crate::setting::rows();
+    let settings: Vec<&str> = rows.iter().map(|row| row.word).collect();
     let (last, others) = settings.split_last().unwrap();
     assert_eq!(
         refusal("set weather fine"),

@@ -1,6 +1,7 @@
 //! Conversions between Rust and JavaScript values, and the browser's clock.
 
 use js_sys::Reflect;
+use raft_core::Duration;
 use raft_lab::view::frame::{Frame, ParseErrorFrame};
 use raft_scenario::{ParseError, Scenario};
 use raft_trace::WorldTime;
@@ -59,6 +60,55 @@ fn set_shared<T: Serialize>(objects: &JsValue, key: &str, values: &[Arc<T>]) {
         let (_, shared) = last.insert(known.unwrap_or_else(|| (value, to_object(&**value))));
         let is_set = Reflect::get_u32(objects, i).and_then(|object| Reflect::set(&object, &key, shared));
         debug_assert_eq!(is_set, Ok(true));
+    }
+}
+
+/// A value that the page gives. Whatever it lacks is missing, also the fields of what is no object.
+pub(crate) struct Object(pub(crate) JsValue);
+
+impl Object {
+    pub(crate) fn get(&self, field: &str) -> Object {
+        let value = self
+            .0
+            .is_object()
+            .then(|| Reflect::get(&self.0, &field.into()).ok());
+        Object(value.flatten().unwrap_or_default())
+    }
+
+    pub(crate) fn is_missing(&self) -> bool {
+        self.0.is_null_or_undefined()
+    }
+
+    pub(crate) fn number(&self) -> Option<i64> {
+        self.0.as_f64().map(|number| number as i64)
+    }
+
+    pub(crate) fn text(&self, field: &str) -> Option<String> {
+        self.get(field).0.as_string()
+    }
+
+    /// A number that does not fit becomes one that the parser refuses.
+    pub(crate) fn count(&self, field: &str) -> Option<u32> {
+        Some(self.get(field).number()?.try_into().unwrap_or(u32::MAX))
+    }
+
+    pub(crate) fn time(&self, field: &str) -> Option<Duration> {
+        self.get(field).number()?.try_into().ok().map(Duration)
+    }
+
+    /// The items of an array.
+    pub(crate) fn items(&self) -> impl Iterator<Item = Object> {
+        let item = |i| Object(Reflect::get_u32(&self.0, i).unwrap_or_default());
+        (0..self.count("length").unwrap_or(0)).map(item)
+    }
+
+    /// Reads each item of an array. `None` if one of them cannot be read.
+    pub(crate) fn list<T>(&self, read: &dyn Fn(&Object) -> Option<T>) -> Option<Vec<T>> {
+        let mut list = Vec::new();
+        for item in self.items() {
+            list.push(read(&item)?);
+        }
+        Some(list)
     }
 }
 

@@ -3,11 +3,14 @@
 //! Times are whole microseconds of the simulated world, as numbers. `raft_lab::view::frame` describes the objects that functions return;
 //! `www/generated/engine.ts` has the same types for TypeScript.
 
+mod commands;
 mod experiments;
 mod javascript;
+mod language;
 mod session;
 
 pub use experiments::{LongHistory, ReadModes, Run};
+pub use language::{command_text, edit_scenario, parse_commands, parse_value, scenario_in, value_text};
 pub use session::Session;
 
 use javascript::{parse_error, parse_scenario, plain_error, to_object};
@@ -17,7 +20,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = "import type { BranchComparison, BranchFrame, Figures, Frame, ViolationContext, LinkFrame, Lanes, Operation, ReadTable, TraceEvent, TriedRead } from '../generated/engine.ts';";
+const TYPES: &str = "import type { BranchComparison, BranchFrame, Command, Scenario, Setting, Value, Figures, Frame, ViolationContext, LinkFrame, Lanes, Operation, ReadTable, TraceEvent, TriedRead } from '../generated/engine.ts';";
 
 /// How many simulation steps run between two looks at the clock. They take well below a millisecond.
 const STEPS_PER_CLOCK_CHECK: u32 = 200;

@@ -1,10 +1,12 @@
 //! The simulation that the page shows and steers.
 
 use crate::STEPS_PER_CLOCK_CHECK;
+use crate::commands::lines;
 use crate::javascript::{frame_to_object, now, parse_error, plain_error, runnable_scenario, time, to_object};
 use raft_core::{Index, NodeId};
 use raft_lab::experiments::FiguresAtPlayhead;
 use raft_lab::session::CommandError;
+use raft_lab::view::scenario::{CommandFrame, ScenarioFrame, SettingFrame};
 use raft_trace::{OpId, Seq};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -15,6 +17,8 @@ pub struct Session(
     raft_lab::session::Session,
     /// The figures that were asked for last.
     FiguresAtPlayhead,
+    /// The scenario that was asked for last, as text and as an object.
+    (String, JsValue),
 );
 
 #[wasm_bindgen]
@@ -22,7 +26,7 @@ impl Session {
     /// Parses a scenario and starts at its beginning. Throws a `ParseErrorFrame`.
     pub fn open(text: &str) -> Result<Session, JsValue> {
         let session = raft_lab::session::Session::open(runnable_scenario(text)?);
-        Ok(Session(session, FiguresAtPlayhead::default()))
+        Ok(session.into())
     }
 
     /// Moves the playhead forward to a time and simulates what is not known yet, for about `budget_ms` of real time. Stops at the first
@@ -79,28 +83,45 @@ impl Session {
         self.0.to_end();
     }
 
-    /// Executes commands at the playhead, one per line. They are written as in a scenario, but without a time. A command in the past starts
-    /// a new branch. A line can begin with a delay, such as `+80ms`. Throws a `ParseErrorFrame`, or an `Error` if a command is not possible at this moment.
+    /// Executes commands at the playhead. A command in the past starts a new branch. Throws a `ParseErrorFrame`, or an `Error` if a command
+    /// is not possible at this moment.
+    pub fn give(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "readonly Command[]")] commands: JsValue,
+    ) -> Result<(), JsValue> {
+        self.command(&lines(commands, self.0.scenario())?)
+    }
+
+    /// Like `give`, for commands that somebody has written: one per line, as in a scenario but without a time. A line can begin with a
+    /// delay, such as `+80ms`.
     pub fn command(&mut self, lines: &str) -> Result<(), JsValue> {
         self.0.command(lines).map_err(refusal)
     }
 
-    /// Like `command`, but always starts a new branch without the rest of the script.
+    /// Like `give`, but always starts a new branch without the rest of the script.
     #[wasm_bindgen(js_name = branchWith)]
-    pub fn branch_with(&mut self, lines: &str) -> Result<(), JsValue> {
-        self.0.branch_with(lines).map_err(refusal)
+    pub fn branch_with(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "readonly Command[]")] commands: JsValue,
+    ) -> Result<(), JsValue> {
+        let lines = lines(commands, self.0.scenario())?;
+        self.0.branch_with(&lines).map_err(refusal)
     }
 
     /// A session of its own that continues from the playhead as a new branch would. The caller frees it.
     pub fn copy(&self) -> Session {
-        Session(self.0.copy(), FiguresAtPlayhead::default())
+        self.0.copy().into()
     }
 
     /// What becomes of the read with which these commands end, if `branchWith` is given them. The session does not change. Throws as
-    /// `command` does.
+    /// `give` does.
     #[wasm_bindgen(js_name = tryRead, unchecked_return_type = "TriedRead")]
-    pub fn try_read(&self, lines: &str) -> Result<JsValue, JsValue> {
-        Ok(to_object(&self.0.try_read(lines).map_err(refusal)?))
+    pub fn try_read(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "readonly Command[]")] commands: JsValue,
+    ) -> Result<JsValue, JsValue> {
+        let lines = lines(commands, self.0.scenario())?;
+        Ok(to_object(&self.0.try_read(&lines).map_err(refusal)?))
     }
 
     /// Removes the last command of the user. Returns false if there is none. Throws an `Error` if that is not possible at this moment.
@@ -108,7 +129,13 @@ impl Session {
         self.0.undo().map_err(plain_error)
     }
 
-    /// The command that `undo` would remove.
+    /// The commands that `undo` would remove.
+    #[wasm_bindgen(js_name = lastCommands, unchecked_return_type = "Command[]")]
+    pub fn last_commands(&self) -> JsValue {
+        to_object(&self.0.last_commands().map(CommandFrame::from).collect::<Vec<_>>())
+    }
+
+    /// The same commands as text, to show them.
     pub fn undoable(&self) -> Option<String> {
         self.0.undoable()
     }
@@ -220,6 +247,12 @@ impl Session {
         to_object(&self.0.operation(OpId(op)))
     }
 
+    /// The setting that an event has changed, or `null` if it is another kind of event.
+    #[wasm_bindgen(js_name = changedSetting, unchecked_return_type = "Setting | null")]
+    pub fn changed_setting(&self, seq: u32) -> JsValue {
+        to_object(&self.0.changed_setting(Seq(seq)).as_ref().map(SettingFrame::from))
+    }
+
     /// The servers, entries and events involved in the violations of an event.
     #[wasm_bindgen(js_name = violationContext, unchecked_return_type = "ViolationContext")]
     pub fn violation_context(&self, seq: u32) -> JsValue {
@@ -259,6 +292,22 @@ impl Session {
     /// The current branch as scenario text, in canonical form.
     pub fn text(&self) -> String {
         self.0.scenario().to_string()
+    }
+
+    /// The scenario of the current branch. Returns the same object until the scenario changes.
+    #[wasm_bindgen(unchecked_return_type = "Scenario")]
+    pub fn scenario(&mut self) -> JsValue {
+        let text = self.text();
+        if text != self.2.0 {
+            self.2 = (text, to_object(&ScenarioFrame::from(self.0.scenario())));
+        }
+        self.2.1.clone()
+    }
+}
+
+impl From<raft_lab::session::Session> for Session {
+    fn from(session: raft_lab::session::Session) -> Session {
+        Session(session, FiguresAtPlayhead::default(), Default::default())
     }
 }
 

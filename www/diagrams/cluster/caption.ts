@@ -33,7 +33,7 @@ export function caption(
 const activeMarks = ({ messages, settings }: Frame, flights: Ui['flights']): boolean[] => [
   messages.some(({ heldUs }) => heldUs !== null) ||
     (flights?.some((value, i) => i % ROW_LENGTH === FATE_COLUMN && value >= 0) ?? false),
-  messages.some(({ copy }) => copy) || settingValue(settings, 'duplicate') !== '0%',
+  messages.some(({ copy }) => copy) || settingValue(settings, 'duplicate') > 0,
 ];
 
 const legend = (frame: Frame, flights: Ui['flights'], x: number, y: number): TemplateResult => {

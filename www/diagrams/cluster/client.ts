@@ -1,6 +1,7 @@
 // Draws a client and its current or last operation, in words if there is room and else with a sign.
 
 import { svg, type TemplateResult } from 'lit-html';
+import { isRead, writtenValue } from '../../explain/operation.ts';
 import { operationResult, shortened } from '../../explain/operation-result.ts';
 import type { ClientFrame, OpFrame } from '../../generated/engine.ts';
 import { type Box, clamp, firstFitting, type Point, round } from '../geometry.ts';
@@ -16,14 +17,19 @@ const ONE_LINE = 24;
 const NAME = 3.4;
 
 /** What the operation is about, and its state as a word and as a sign. */
-function partsOf({ text, outcome, value, stale }: OpFrame): [subject: string, word: string, sign: string] {
-  const [verb, operand = ''] = text.split(' ');
-  const subject = verb === 'put' ? operand : verb === 'del' ? `del ${operand}` : `${operand}?`;
+function partsOf({
+  operation,
+  outcome,
+  value,
+  stale,
+}: OpFrame): [subject: string, word: string, sign: string] {
+  const [{ key }, written] = [operation, writtenValue(operation)];
+  const subject = isRead(operation) ? `${key}?` : written === null ? `del ${key}` : `${key}=${written}`;
   if (outcome === 'waiting') return [subject, 'waits', '…'];
   if (outcome === 'failed') return [subject, 'failed', '✗'];
   if (outcome === 'unknown') return [subject, 'unknown', '?'];
-  if (verb !== 'get') return [subject, verb === 'put' ? 'written' : 'done', '✓'];
-  const answer = value === null ? `no ${operand}` : `${operand} is ${value}`;
+  if (!isRead(operation)) return [subject, written === null ? 'done' : 'written', '✓'];
+  const answer = value === null ? `no ${key}` : `${key} is ${value}`;
   return stale ? [answer, 'stale', '✗'] : [answer, 'read', '✓'];
 }
 

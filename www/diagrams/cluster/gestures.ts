@@ -3,8 +3,9 @@
 // direction of their link, or mends it. A loop around servers opens the menu of that group. A drag of a few pixels is a click. For the
 // keyboard there are the T key and the menus.
 
-import type { Frame } from '../../generated/engine.ts';
-import { type Destination, moveCommand, partition } from '../../scenario/partition.ts';
+import type { Command, Frame } from '../../generated/engine.ts';
+import { partition } from '../../scenario/commands.ts';
+import { type Destination, moveCommand } from '../../scenario/partition.ts';
 import { type Box, interpolate, isInBox, isWithin, type Point } from '../geometry.ts';
 import { alikeOf, namesOrCount } from '../large-clusters.ts';
 import type { DiagramAction, Dispatch, Gesture, Name, Ui } from '../types.ts';
@@ -152,25 +153,31 @@ interface Effect {
   readonly island?: Ground | undefined;
 }
 
-const giving = (line: string, hint = line): Effect => ({ action: { type: 'gestureDone', line }, hint });
+const giving = (commands: readonly Command[], hint: string): Effect => ({
+  action: { type: 'gestureDone', commands },
+  hint,
+});
 
 export const effectOf = (gesture: Gesture, scene: Scene): Effect | null => {
   const { frame, layout, ui } = scene;
   switch (gesture.type) {
     case 'timer':
-      return gesture.left < FIRES_BELOW ? giving(`timeout ${gesture.server}`) : null;
+      return gesture.left < FIRES_BELOW
+        ? giving([{ type: 'timeout', server: gesture.server }], `time out ${gesture.server}`)
+        : null;
     case 'line': {
       const { from, to, at } = gesture;
       if (to === null) return moveTo(at, from, scene);
       const isCut = frame.cuts.some((cut) => cut.from === from && cut.to === to);
-      return giving(`${isCut ? 'mend' : 'cut'} ${from}->${to}`);
+      const type = isCut ? 'mend' : 'cut';
+      return giving([{ type, from, to }], `${type} ${from} → ${to}`);
     }
     case 'loop': {
-      const line = partitionCommand(gesture.points, frame, layout);
-      if (line === null) return null;
+      const split = partitionCommand(gesture.points, frame, layout);
+      if (split === null) return null;
       const { servers, clients } = splitByLoop(gesture.points, frame, layout).inside;
       const names = [...servers, ...clients];
-      if (ui.partitionChoice !== null) return giving(line, `split off ${namesOrCount(names)}`);
+      if (ui.partitionChoice !== null) return giving([split], `split off ${namesOrCount(names)}`);
       return {
         action: { type: 'siteChosen', names },
         hint: `${namesOrCount(names)}: split off, or far away?`,
@@ -186,11 +193,11 @@ const moveTo = (at: Point, name: Name, { whole, frame, layout }: Scene): Effect 
   const island = layout.grounds.find((ground) => isLand(ground) && isInBox(at, ground.box));
   if (whole.groups === null && (island || isWithinRing(at, layout))) return null;
   const to: Destination = island ? sideOf(membersOf(island)[0] as Name, whole) : server ? 'alone' : 'between';
-  const line = moveCommand(whole, who, to);
-  if (line === null) return null;
+  const commands = moveCommand(whole, who, to);
+  if (commands === null) return null;
   const names = namesOrCount(who);
   const hint = island ? `move ${names} here` : server ? `split off ${names}` : `${names} reaches all sides`;
-  return { ...giving(line, hint), island };
+  return { ...giving(commands, hint), island };
 };
 
 /** Whether a point is among the servers of a whole cluster or next to one. The water begins beyond. */
@@ -207,7 +214,7 @@ const isWithinRing = (at: Point, layout: ClusterLayout): boolean => {
  * A partition between the servers inside the loop and all others. Clients are included only if the loop holds one:
  * otherwise they reach every server.
  */
-const partitionCommand = (loop: readonly Point[], frame: Frame, layout: ClusterLayout): string | null => {
+const partitionCommand = (loop: readonly Point[], frame: Frame, layout: ClusterLayout): Command | null => {
   const { inside, outside } = splitByLoop(loop, frame, layout);
   return inside.servers.length === 0 || outside.servers.length === 0
     ? null

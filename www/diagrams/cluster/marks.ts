@@ -2,6 +2,7 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
+import { HEAL } from '../../scenario/commands.ts';
 import { type Box, overlap, pointOnPath, round, shorten } from '../geometry.ts';
 import { freePlace, lineWithGaps } from '../keep-clear.ts';
 import { classes, dispatching } from '../selectable.ts';
@@ -56,7 +57,7 @@ export function healBox(frame: Frame, layout: ClusterLayout): Box | undefined {
 export const healButton = (frame: Frame, layout: ClusterLayout, dispatch: Dispatch) => {
   const box = healBox(frame, layout);
   if (!box) return undefined;
-  const activate = dispatching(dispatch, { type: 'gestureDone', line: 'heal' });
+  const activate = dispatching(dispatch, { type: 'gestureDone', commands: [HEAL] });
   return svg`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${round(box.x)} ${round(box.y)})" @click=${activate} @keydown=${activate}>
     <title>Reconnect all servers and clients (H)</title>
     <rect class="focus" width="52" height="24" rx="8" /><rect class="body" x="2" y="2" width="48" height="20" rx="6" /><text x="26" y="16">Heal</text>

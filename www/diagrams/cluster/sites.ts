@@ -1,7 +1,8 @@
 // Finds servers that stand at different sites: messages between the sites take longer than elsewhere.
 
-import type { Frame } from '../../generated/engine.ts';
-import { exceptions, rangeOf } from '../../scenario/setting-values.ts';
+import { exceptions, isLink, type Link, settingValue } from '../../engine/settings.ts';
+import { duration } from '../../explain/format.ts';
+import type { Frame, TimeRange } from '../../generated/engine.ts';
 import type { Name } from '../types.ts';
 
 export interface Sites {
@@ -17,12 +18,11 @@ const MOST_SITES = 3;
 
 /** The sites of the servers; `null` if all servers are at one. */
 export const sitesOf = ({ servers, clients, settings }: Frame): Sites | null => {
-  const distances = new Map<string, { text: string; us: number }>();
-  const [, usual] = rangeOf(settings, 'latency');
-  for (const { target, value: text } of exceptions(settings, 'latency')) {
-    const [us] = rangeOf(settings, `latency ${target}`);
-    if (us > usual && target.includes('->')) distances.set(target.replace('->', ' '), { text, us });
-  }
+  const distances = new Map<string, Link & TimeRange>();
+  const usual = settingValue(settings, 'latency').maxUs;
+  for (const { scope, value } of exceptions(settings, 'latency'))
+    if (value.minUs > usual && isLink(scope))
+      distances.set(`${scope.from} ${scope.to}`, { ...scope, ...value });
   if (distances.size === 0) return null;
   const isNear = (a: Name, b: Name) => !distances.has(`${a} ${b}`) || !distances.has(`${b} ${a}`);
   const groups: Name[][] = [];
@@ -33,17 +33,19 @@ export const sitesOf = ({ servers, clients, settings }: Frame): Sites | null => 
   }
   if (groups.length < 2 || groups.length > MOST_SITES) return null;
   const siteOf = (id: Name) => groups.findIndex((group) => group.includes(id));
-  const between = [...distances]
-    .filter(([link]) => !link.includes('C') && new Set(link.split(' ').map(siteOf)).size > 1)
-    .map(([, distance]) => distance)
-    .sort((a, b) => a.us - b.us);
-  const texts = [...new Set([between[0]?.text ?? '', between.at(-1)?.text ?? ''])];
+  const between = [...distances.values()].filter(
+    ({ from, to }) => Math.min(siteOf(from), siteOf(to)) >= 0 && siteOf(from) !== siteOf(to),
+  );
+  const ends = [
+    Math.min(...between.map(({ minUs }) => minUs)),
+    Math.max(...between.map(({ maxUs }) => maxUs)),
+  ];
   const isAt = (client: Name, site: readonly Name[]) =>
     groups.every((group) => group.some((server) => isNear(client, server)) === (group === site));
   return {
     groups,
     clients: groups.map((site) => clients.map(({ id }) => id).filter((id) => isAt(id, site))),
-    latency: texts.join(' to ').replace(/(\d)([mu]?s)/g, '$1 $2'),
+    latency: [...new Set(ends)].map(duration).join(' to '),
   };
 };
 

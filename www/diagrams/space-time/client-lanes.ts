@@ -101,7 +101,7 @@ const drawBar = (
   const maxLetters = Math.floor((Math.min(scale.right, to) - start - 10) / LETTER_WIDTH);
   const isStale = op.stale || ui.highlight.stale === op.op;
   const result = isStale
-    ? `${operationResult(op).replace(/^(get \S+) \S+ →/, '$1 →')} ✗ stale`
+    ? `${operationResult({ ...op, text: `get ${op.operation.key}` })} ✗ stale`
     : operationResult(op);
   const fits = result.length <= maxLetters && height >= MIN_TEXT_HEIGHT;
   const shownText =

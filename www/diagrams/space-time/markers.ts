@@ -1,8 +1,8 @@
 // The signs of the space-time diagram. Each has its own shape, and the legend explains those in sight.
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
+import { settingValue } from '../../engine/settings.ts';
 import type { Frame, LaneMark, Outage } from '../../generated/engine.ts';
-import { rangeOf } from '../../scenario/setting-values.ts';
 import { FATE_COLUMN, HELD_FATE, ROW_LENGTH } from '../message-rows.ts';
 import { classes } from '../selectable.ts';
 import type { SpaceTimeData, Ui } from '../types.ts';
@@ -46,19 +46,7 @@ export const SIGNS: Record<Kind, Sign> = {
   blocked: { path: 'M-4 -1H4V5H-4ZM-2.5 -1V-3A2.5 2.5 0 0 1 2.5 -3V-1', text: 'blocked' },
 };
 
-/** Settings of a single server's disk or clock are marked on its lane. */
-const SERVER_SETTING = /^(disk|write|fsync|drift) (S\d+)\b/;
-
-/** The server on whose lane a mark stands; `null` for the whole cluster. */
-export const laneOf = ({ server, kind, text }: LaneMark): string | null =>
-  server ?? (kind === 'setting' ? (SERVER_SETTING.exec(text)?.[2] ?? null) : null);
-
-const signOf = ({ kind, text }: LaneMark): Kind => {
-  const [, setting] = (kind === 'setting' && SERVER_SETTING.exec(text)) || [];
-  return setting === undefined ? kind : setting === 'drift' ? 'clockJumped' : 'disk';
-};
-
-export const drawSign = (mark: LaneMark): TemplateResult => drawShape(SIGNS[signOf(mark)]);
+export const drawSign = (mark: LaneMark): TemplateResult => drawShape(SIGNS[mark.kind]);
 
 const drawShape = ({ path, isHollow }: Sign): TemplateResult =>
   svg`<path class=${classes('sign', isHollow && 'hollow')} d=${path} />`;
@@ -76,7 +64,8 @@ export const MIN_WRITE_WIDTH = 3;
 
 /** Whether writes are long enough to be visible. */
 export const areWritesVisible = ({ settings }: Frame, pixelsPerUs: number): boolean =>
-  (rangeOf(settings, 'fsync')[1] + rangeOf(settings, 'write')[1]) * pixelsPerUs >= MIN_WRITE_WIDTH;
+  (settingValue(settings, 'fsync').maxUs + settingValue(settings, 'write').maxUs) * pixelsPerUs >=
+  MIN_WRITE_WIDTH;
 
 /** Explains the signs in sight. */
 export const legend = (
@@ -84,7 +73,7 @@ export const legend = (
   frame: Frame,
   ui: Ui,
 ): TemplateResult => {
-  const kinds = new Set([...marks.map(signOf), ...(commits.length > 0 ? ['committed'] : [])]);
+  const kinds = new Set([...marks.map(({ kind }) => kind), ...(commits.length > 0 ? ['committed'] : [])]);
   const isHeld = arrows.some((value, i) => i % ROW_LENGTH === FATE_COLUMN && value === HELD_FATE);
   const outages = new Set(spans.flatMap(({ outage }) => outage ?? []));
   const item = (shape: TemplateResult, classNames: string, text: string) =>

@@ -8,7 +8,7 @@ import { round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { openSpans } from '../open-spans.ts';
 import { classes, dispatching, sortedByLook } from '../selectable.ts';
 import { type Dispatch, type SpaceTimeData, termClass, type Ui } from '../types.ts';
-import { drawSign, laneOf } from './markers.ts';
+import { drawSign } from './markers.ts';
 
 /**
  * Draws a thin line for a follower, a thick one for a leader, a dotted one for a candidate, and a gap while a server is
@@ -57,7 +57,7 @@ const placeMarks = ({ lanes, frame }: SpaceTimeData, { scale }: SpaceTimeLayout)
   const signs = lanes.marks
     .map((mark) => (mark.kind === 'violation' ? { ...mark, text: withSpaces(mark.text) } : mark))
     .map((mark) => {
-      const lane = frame.servers.findIndex(({ id }) => id === laneOf(mark));
+      const lane = frame.servers.findIndex(({ id }) => id === mark.server);
       const at = round(xOf(scale, mark.atUs));
       // Marks of the whole cluster have a line to their time, so they may be moved aside. This keeps a command and a
       // comment on it both visible.
@@ -113,7 +113,7 @@ export const drawMarks = (
     const span = data.lanes.spans.findLast((s) => s.server === mark.server && s.fromUs <= mark.atUs);
     const width = textSide === 'right' ? mark.text.length * LETTER_WIDTH + 20 : 16;
     return svg`<g class=${classes('mark', mark.kind, termClass(span?.term ?? 0), isSelected && 'selected')} role="button" tabindex=${textSide === 'none' ? -1 : 0}
-        aria-label="${laneOf(mark) ?? 'Cluster'}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
+        aria-label="${mark.server ?? 'Cluster'}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
       ${lane < 0 ? svg`<path class="across" d="M${-offset} -14V${round((layout.lanes[0] as number) - layout.notesY - 12)}" />` : nothing}
       <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round(width)} height="24" />
       <circle class="focus" r="8" />

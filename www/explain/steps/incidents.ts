@@ -6,12 +6,13 @@ import { describeEvent } from '../events.ts';
 import { entries, list, serverName, verb } from '../format.ts';
 import { entriesOf, type FollowedServer, type Groups } from './cluster.ts';
 import type { Narration, Say } from './narration.ts';
-import { sayChanges } from './settings.ts';
+import { SettingChanges } from './settings.ts';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
 
 export class Incidents {
   readonly #story: Narration;
+  readonly #settings = new SettingChanges();
   /** Whether the scenario duplicates a message on purpose. */
   #isDuplicating = false;
 
@@ -35,11 +36,12 @@ export class Incidents {
         this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
         break;
       case 'SettingChanged':
+        this.#settings.add(event.setting, this.#story.changedSetting(traceEvent.seq));
         this.#tell(
           traceEvent,
           [event.setting],
           (all) => {
-            const [text, aside = null] = sayChanges(all);
+            const [text, aside = null] = this.#settings.say(all);
             return { text, aside };
           },
           'settings',

@@ -1,17 +1,16 @@
 // Tells the requests of a continuous load from those that somebody asked for one by one. The trace does not, but the scenario does.
 
-/** A line of a scenario in its canonical form that starts or stops a load, or gives a client one operation. */
-const CLIENT_COMMAND = /^@(\d+)(ms|us) +(load )?(C\d) (\w+)/gm;
+import type { Scenario } from '../../generated/engine.ts';
 
 export class Loads {
-  readonly #commands: readonly RegExpExecArray[];
+  readonly #script: Scenario['script'];
   /** The number of commands whose time has come. */
   #passed = 0;
   /** For each client with a load: how many single operations it has not begun yet. */
   readonly #waiting = new Map<string, number>();
 
-  constructor(text: string) {
-    this.#commands = [...text.matchAll(CLIENT_COMMAND)];
+  constructor({ script }: Scenario) {
+    this.#script = script;
   }
 
   /** Whether the request that this client begins now belongs to a load. Must be asked once for each request, in the order of time. */
@@ -23,13 +22,17 @@ export class Loads {
   }
 
   #passTo(atUs: number): void {
-    for (; this.#passed < this.#commands.length; this.#passed += 1) {
-      const [, digits, unit, load, client = '', what] = this.#commands[this.#passed] ?? [];
-      if (Number(digits) * (unit === 'ms' ? 1000 : 1) > atUs) return;
-      const waiting = this.#waiting.get(client);
-      if (what === 'stop') this.#waiting.delete(client);
-      else if (load) this.#waiting.set(client, waiting ?? 0);
-      else if (waiting !== undefined) this.#waiting.set(client, waiting + 1);
+    for (
+      let next = this.#script[this.#passed];
+      next && next.atUs <= atUs;
+      next = this.#script[++this.#passed]
+    ) {
+      const { command } = next;
+      if (!('client' in command)) continue;
+      const waiting = this.#waiting.get(command.client);
+      if (command.type === 'stopLoad') this.#waiting.delete(command.client);
+      else if (command.type === 'load') this.#waiting.set(command.client, waiting ?? 0);
+      else if (waiting !== undefined) this.#waiting.set(command.client, waiting + 1);
     }
   }
 }

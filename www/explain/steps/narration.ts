@@ -1,7 +1,7 @@
 // Collects the steps of a run. Events of one kind that happen at nearly the same time become one step.
 
 import { type EventLookup, packetOf } from '../../engine/causes.ts';
-import type { Event, Packet, TraceEvent } from '../../generated/engine.ts';
+import type { Event, Packet, Setting, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, type Statement, subjectsOf } from '../claims.ts';
 import { Cluster } from './cluster.ts';
 import { Loads } from './loads.ts';
@@ -119,6 +119,8 @@ export class Narration {
   readonly script: Script;
   readonly lookup: EventLookup;
   readonly steps: Draft[] = [];
+  /** The setting that an event has changed. */
+  readonly changedSetting: (seq: number) => Setting | null;
   readonly flights: Flight[] = [];
   /** When the latest incident happened. */
   incidentUs = -1;
@@ -130,11 +132,11 @@ export class Narration {
   /** The messages in flight that a step is about. */
   readonly #inFlight = new Map<number, { sentUs: number; arrivesUs: number }>();
 
-  /** `text` is the scenario in its canonical form. */
-  constructor(lookup: EventLookup, text: string) {
+  constructor(lookup: EventLookup, changedSetting: (seq: number) => Setting | null) {
+    this.changedSetting = changedSetting;
     this.lookup = lookup;
-    this.loads = new Loads(text);
-    this.script = new Script(text);
+    this.loads = new Loads(lookup.scenario());
+    this.script = new Script(lookup.scenario());
   }
 
   /** Adds a step, or adds these names to the last step if that has the same topic. */

@@ -1,37 +1,26 @@
-// Compares the run on the page with the lesson's own run. Both are texts of the scenario language in canonical form.
+// Compares the run on the page with the lesson's own run.
 
-/** Lines that do not influence what the servers do. */
-const WITHOUT_EFFECT = /^(#|title |expect |@\S+ (say |end$)|$)/;
+import { editScenario, parseCommands, parseScenario } from '../../engine/engine.ts';
+import { identityOf, isWithoutEffect } from '../../engine/scenario.ts';
 
-const effectiveLines = (text: string): ReadonlySet<string> =>
-  new Set(
-    text
-      .split('\n')
-      .map((line) => line.replace(/ +/g, ' ').trim())
-      .filter((line) => !WITHOUT_EFFECT.test(line)),
-  );
-
-/** When a line takes effect. Lines without a time hold from the start. */
-function timeOf(line: string): number {
-  const [, digits = '0', unit] = /^@(\d+)(ms|us) /.exec(line) ?? [];
-  return Number(digits) * (unit === 'ms' ? 1000 : 1);
+/** What influences the servers in a scenario, each part with the time from which it does. */
+function effectsOf(text: string): ReadonlyMap<string, number> {
+  const start = editScenario(text, { title: '', script: [], expects: [] });
+  const script = parseScenario(text).script.filter(({ command }) => !isWithoutEffect(command));
+  return new Map([[start, 0], ...script.map((timed) => [identityOf(timed), timed.atUs] as const)]);
 }
 
-/** The time at which two runs begin to differ; infinite if they are the same. */
+/** The time at which the runs of two scenarios begin to differ; infinite if they are the same. */
 export function firstDifferenceUs(one: string, other: string): number {
   if (one === other) return Number.POSITIVE_INFINITY;
-  const [left, right] = [effectiveLines(one), effectiveLines(other)];
-  const different = [...left, ...right].filter((line) => !left.has(line) || !right.has(line));
-  return Math.min(Number.POSITIVE_INFINITY, ...different.map(timeOf));
+  const [left, right] = [effectsOf(one), effectsOf(other)];
+  const different = [...left, ...right].filter(([part]) => !left.has(part) || !right.has(part));
+  return Math.min(Number.POSITIVE_INFINITY, ...different.map(([, atUs]) => atUs));
 }
 
-/** The same scenario with one or more additional commands. */
+/** The same scenario with the commands that a lesson has written. The expectations belong to the run without them. */
 export function withCommands(text: string, atUs: number, lines: string): string {
-  const given = lines.split('\n').map((line) => `@${atUs}us ${line}`);
-  // The expectations belong to the run without these commands.
-  return [
-    ...text.split('\n').filter((line) => line !== '' && !line.startsWith('expect ')),
-    ...given,
-    '',
-  ].join('\n');
+  const given = parseCommands(text, lines).map((command) => ({ atUs, latestUs: atUs, command }));
+  const script = [...parseScenario(text).script, ...given].sort((a, b) => a.atUs - b.atUs);
+  return editScenario(text, { script, expects: [] });
 }

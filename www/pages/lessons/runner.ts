@@ -470,7 +470,7 @@ export class LessonRunner {
   #press(offered: OfferedCommand): void {
     const { step } = this.#progress;
     if (offered.replayFromUs !== null) this.#replay(offered.line, offered.replayFromUs);
-    else this.#host.dispatch({ type: 'commandGiven', line: offered.line });
+    else this.#host.dispatch({ type: 'commandsWritten', lines: offered.line });
     if (this.#progress.step === step && !this.#host.state().playing) this.#runOn();
   }
 

@@ -1,7 +1,14 @@
 // Carries out the effects of actions, which is all that they do beyond the page's state: they control the engine, open scenarios and load
 // parts of the page.
 
-import { type Engine, isRefusal, type Session } from '../../engine/engine.ts';
+import {
+  type Engine,
+  editScenario,
+  isRefusal,
+  parseScenario,
+  type ScenarioChanges,
+  type Session,
+} from '../../engine/engine.ts';
 import { prepare, watchProgram } from '../../engine/prepare.ts';
 import type { ExportedFile } from '../../export/export.ts';
 import type { DiagnosisFrame } from '../../generated/engine.ts';
@@ -11,7 +18,6 @@ import { loadLessons, loadWorkbench } from '../../panels/page.ts';
 import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
 import { catalogNameOf, loadedText, SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
 import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
-import { withHeader } from '../../scenario/header-edits.ts';
 import { makeLink } from '../../scenario/links.ts';
 import type { Action } from '../../state/actions.ts';
 import type { ExportRequest } from '../../state/export-request.ts';
@@ -41,7 +47,12 @@ const SLICE_MS = 40;
 /** An edited scenario runs after a pause in typing of this length. */
 const TYPING_PAUSE_MS = 300;
 /** The actions that do something to the cluster. */
-const COMMANDS: ReadonlySet<Action['type']> = new Set(['commandGiven', 'gestureDone', 'partitionConfirmed']);
+const COMMANDS: ReadonlySet<Action['type']> = new Set([
+  'commandGiven',
+  'commandsWritten',
+  'gestureDone',
+  'partitionConfirmed',
+]);
 const PART_NOT_FETCHED = 'This part of the page could not be loaded. Are you offline?';
 
 /** How a scenario's text is opened. */
@@ -238,18 +249,11 @@ export class Effects {
       case 'restartRequested':
         this.#open(this.#text, state, { preset: state.preset, written: null });
         return true;
-      case 'headerChanged':
-        this.#openChanged(
-          withHeader(this.#canonicalText(), action.word, action.value),
-          state,
-          action.word !== 'title',
-        );
-        return true;
       case 'startChanged':
-        this.#openChanged(action.text, state);
+        this.#openChanged(action.changes, state);
         return true;
       case 'freshSeedRequested':
-        this.#openChanged(withHeader(this.#canonicalText(), 'seed', this.#engine.freshSeed()), state);
+        this.#openChanged({ seed: this.#engine.freshSeed() }, state);
         return true;
       default:
         return false;
@@ -296,14 +300,24 @@ export class Effects {
     const kept = typed || written === null ? { ...state, draft: null } : state;
     if (isUndo) this.#session?.free();
     else this.#history.push(this.#session, this.#text, kept, typed);
-    const shownText = written === undefined ? { text, canonical, canonicalAtOpening: canonical } : written;
+    const shownText =
+      written === undefined
+        ? { text, canonical, canonicalAtOpening: canonical, opened: session.scenario() }
+        : written;
     this.#show(session, text, { preset, written: shownText, typed });
     this.#goTo(session, typed ? state.atUs : 0);
   }
 
   /** Opens the scenario with another start. If that changes the run, the author's captions may be wrong, so they end. */
-  #openChanged(text: string, state: State, isOtherRun = true): void {
-    this.#open(isOtherRun ? withoutCaptions(text) : text, state, SAME_AUTHOR);
+  #openChanged(changes: ScenarioChanges, state: State): void {
+    const text = this.#canonicalText();
+    const isOtherRun = Object.keys(changes).some((part) => part !== 'title');
+    const script = changes.script ?? parseScenario(text).script;
+    this.#open(
+      editScenario(text, { ...changes, script: isOtherRun ? withoutCaptions(script) : script }),
+      state,
+      SAME_AUTHOR,
+    );
   }
 
   #show(
@@ -357,7 +371,8 @@ export class Effects {
     const text = this.reads.text(mode);
     if (text === null) return;
     // The numbers of events are those of the run without captions.
-    const isShown = stale === null ? isSameRun(text, this.#canonicalText()) : text === this.#canonicalText();
+    const shown = this.#canonicalText();
+    const isShown = stale === null ? isSameRun(parseScenario(text), parseScenario(shown)) : text === shown;
     if (!isShown) {
       this.#open(text, state, SAME_AUTHOR);
       this.#dispatch({ type: 'windowMoved', ...window });
@@ -397,7 +412,9 @@ export class Effects {
     if (pauses) {
       this.#unseenFrom = session.seq();
       const { violations } = session.frame(1, 0);
-      pauses = !isMainViolationAhead(session.text(), this.#state.written.canonicalAtOpening, violations);
+      const { opened, canonicalAtOpening } = this.#state.written;
+      // If the reader has changed anything, such as the seed, the expected violation may never come.
+      pauses = session.text() !== canonicalAtOpening || !isMainViolationAhead(opened, violations);
     }
     // If the engine has only used up its time for this frame, playback continues.
     const over = pauses || lesson?.over || (reached < to ? session.isOver() : rests === true);

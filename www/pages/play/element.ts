@@ -341,7 +341,7 @@ export class RaftPlayground extends HTMLElement {
     if (acted && this.#root.querySelector('[data-loading]')) void this.#effects?.loadParts();
     if (this.#viewModel === null) return;
     if (this.#builder) this.shown(this.#viewModel, this.#state, this.#builder);
-    if (acted || !running) this.#compareReads(this.#viewModel.text);
+    if (acted || !running) this.#compareReads(this.#viewModel);
     const { branchComparison, frame, story } = this.#viewModel;
     if (story?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
@@ -371,10 +371,10 @@ export class RaftPlayground extends HTMLElement {
   protected shown(_viewModel: ViewModel, _state: State, _run: object): void {}
 
   /** Compares the read modes only while the result is visible. */
-  #compareReads(text: string): void {
+  #compareReads({ scenario, text }: ViewModel): void {
     const seen =
       this.#isVisible && document.visibilityState === 'visible' && this.#root.querySelector('.reads-card');
-    this.#effects?.reads.follow(seen && hasReads(text) ? text : null);
+    this.#effects?.reads.follow(seen && hasReads(scenario) ? text : null);
   }
 
   /** Measures the areas of the diagrams, which exist only after the first rendering. Each diagram is drawn at the size of its area. */

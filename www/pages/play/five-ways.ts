@@ -5,7 +5,7 @@ import { comparisonOf, type ReadRow, whyNoWays } from '../../explain/five-reads.
 import { type ReadQuestion, reasonOf } from '../../explain/read-reasons.ts';
 import { WAYS, type Way } from '../../explain/ways-to-read.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { askers, keysOf, questionAt, readLines } from '../../scenario/read-question.ts';
+import { askers, keysOf, questionAt, readCommands } from '../../scenario/read-question.ts';
 import type { FiveReads, StagePanels } from '../../state/stage-panels.ts';
 
 /** The five answers to a question at the playhead. The session does not change. */
@@ -17,7 +17,7 @@ export function askFiveWays(
   const question = questionAt(frame, wish);
   const asked = { atUs: frame.atUs, question, clients: askers(frame), keys: keysOf(frame) };
   const none = (text: string) => ({ ...asked, rows: [], comparison: { text, aside: null } });
-  const why = whyNoWays(frame, session.text()) ?? frame.limit;
+  const why = whyNoWays(session.scenario()) ?? frame.limit;
   if (why !== null) return none(why);
   try {
     // The copy finds the moment in the history once for all five.
@@ -30,15 +30,15 @@ export function askFiveWays(
 }
 
 function ask(moment: Session, frame: Frame, question: ReadQuestion, way: Way): ReadRow {
-  const lines = readLines(frame, question, way);
-  const read = moment.tryRead(lines);
+  const commands = readCommands(frame, question, way);
+  const read = moment.tryRead(commands);
   const frameAt = (atUs: number) =>
     inCopy(moment, (copy) => {
-      copy.branchWith(lines);
+      copy.branchWith(commands);
       copy.seek(atUs);
       return copy.frame(1, 0, true);
     });
-  return { way, lines, read, reason: reasonOf({ way, read, question, frame, frameAt }) };
+  return { way, commands, read, reason: reasonOf({ way, read, question, frame, frameAt }) };
 }
 
 /** Does something with a copy of the present moment, and frees the copy. */

@@ -53,17 +53,20 @@ export function navigate(session: Session, action: Action, state: State): boolea
       toEnd(session);
       return true;
     case 'commandGiven':
-      if (action.insteadOf !== undefined && session.undoable() === action.insteadOf) session.undo();
-      if (action.startsBranch) session.branchWith(action.line);
-      else session.command(action.line);
+      if (action.replacesLast) session.undo();
+      if (action.startsBranch) session.branchWith(action.commands);
+      else session.give(action.commands);
+      return true;
+    case 'commandsWritten':
+      session.command(action.lines);
       return true;
     case 'gestureDone':
     case 'partitionConfirmed':
-      session.command(action.line);
+      session.give(action.commands);
       return true;
     case 'splitAfterElection':
       toLeader(session);
-      session.command(splitCommand(session.frame(0, 1, true)));
+      session.give(splitCommand(session.frame(0, 1, true)));
       return true;
     case 'branchChosen':
       session.switchBranch(action.id);

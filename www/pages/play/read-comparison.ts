@@ -1,6 +1,6 @@
 // Runs a scenario once for each read mode, in small slices while the result is visible. While it is hidden, or complete, nothing runs.
 
-import type { ReadModes } from '../../engine/engine.ts';
+import { editScenario, parseScenario, type ReadModes } from '../../engine/engine.ts';
 import type { ReadTable } from '../../generated/engine.ts';
 import { withoutCaptions } from '../../scenario/captions.ts';
 
@@ -24,6 +24,8 @@ export class ReadComparison {
   #compared: string | null = null;
   /** The scenario to compare next. */
   #wanted: string | null = null;
+  /** The last scenario of the page, and what is compared for it. */
+  #followed: { text: string; wanted: string } | null = null;
   #running = false;
   #reportedAt = -Infinity;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -39,7 +41,8 @@ export class ReadComparison {
       this.stop();
       return;
     }
-    const wanted = comparedText(text);
+    if (text !== this.#followed?.text) this.#followed = { text, wanted: comparedText(text) };
+    const { wanted } = this.#followed;
     if (wanted === this.#compared) {
       this.#waitFor(wanted);
       if (this.#running) this.#requestSlice();
@@ -116,5 +119,12 @@ const idle =
  * The scenario without its own read mode, because the comparison runs all modes anyway, and without captions, which may be wrong in another
  * mode.
  */
-const comparedText = (text: string): string =>
-  withoutCaptions(text.replace(/^(@\S+ +)?set reads \S+\n?/gm, '')).replace(/ +/g, ' ');
+function comparedText(text: string): string {
+  const { settings, script } = parseScenario(text);
+  return editScenario(text, {
+    settings: settings.filter(({ name }) => name !== 'reads'),
+    script: withoutCaptions(
+      script.filter(({ command }) => command.type !== 'set' || command.setting.name !== 'reads'),
+    ),
+  });
+}

@@ -12,6 +12,7 @@ import {
   operationItems,
   serverActions,
 } from '../../panels/selection-actions.ts';
+import { HEAL } from '../../scenario/commands.ts';
 import type { Action } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
 import { VIEWS } from '../../state/layout.ts';
@@ -76,7 +77,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   a: (state, frame) =>
     act(operationItems(frame, state.soloView === 'stage' ? selectedServer(state) : undefined)[0]),
   r: (state, frame) => act(operationItems(frame, selectedServer(state))[1]),
-  h: () => ({ type: 'commandGiven', line: 'heal' }),
+  h: () => ({ type: 'commandGiven', commands: [HEAL] }),
   z: 'undoRequested',
   e: 'editorToggled',
   l: 'lessonsToggled',

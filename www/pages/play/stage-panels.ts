@@ -1,9 +1,10 @@
 // Keeps the open panel of the stage up to date with the run, and carries out what the reader chooses in Compare reads.
 
 import { isRefusal, type Session } from '../../engine/engine.ts';
+import { identityOf } from '../../engine/scenario.ts';
 import { whyNoWays } from '../../explain/five-reads.ts';
 import type { Way } from '../../explain/ways-to-read.ts';
-import type { Frame } from '../../generated/engine.ts';
+import type { Frame, Setting } from '../../generated/engine.ts';
 import { SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Action } from '../../state/actions.ts';
@@ -64,8 +65,8 @@ export class StagePanelRunner {
     const { stagePanel, playing, stagePanels } = state;
     if (session === null || stagePanel === null || (stagePanel === 'reads' && this.#isPlaying(session)))
       return;
-    const draft = stagePanels.draft ? `set ${stagePanels.draft.name} ${stagePanels.draft.value}` : '';
-    const subject = `${session.branch()} ${session.undoable()} ${draft}`;
+    const { draft } = stagePanels;
+    const subject = `${session.branch()} ${session.undoable()} ${draft && identityOf(draft)}`;
     const moment = `${session.seq()} ${session.atUs()}`;
     const [shown, realMs] = [this.#shown, performance.now()];
     const isSame = shown?.session === session && shown.subject === subject;
@@ -93,9 +94,9 @@ export class StagePanelRunner {
     this.#tell({ fiveReads: { ...asked, played: null, readCase, canReturn: this.#visit !== null } });
   }
 
-  #report(session: Session, frame: Frame, draft: string): void {
-    let report = frame.protocol !== 'raft' ? '' : draft === '' ? electionsText(session, frame) : null;
-    if (report === null && frame.limit === null && whyNoWays(frame, session.text()) === null) {
+  #report(session: Session, frame: Frame, draft: Setting | null): void {
+    let report = frame.protocol !== 'raft' ? '' : draft === null ? electionsText(session, frame) : null;
+    if (report === null && frame.limit === null && whyNoWays(session.scenario()) === null) {
       // One trial holds until the reader changes something, or the cluster does.
       const subject = frame.servers.map(({ up, term }) => (up ? term : '-')).join() + frame.groups;
       if (subject !== this.#trial.subject) this.#trial = { subject, text: tried(session, draft) };
@@ -118,7 +119,7 @@ export class StagePanelRunner {
     if (session.atUs() !== fiveReads.atUs)
       dispatch({ type: 'stepChosen', atUs: fiveReads.atUs, playing: false });
     const before = session.branch();
-    dispatch({ type: 'commandGiven', line: row.lines, plays: true, startsBranch: true });
+    dispatch({ type: 'commandGiven', commands: row.commands, plays: true, startsBranch: true });
     if (session.branch() === before) return; // refused
     this.#played = session.undoable();
     if (this.#shown) this.#shown.subject = '';
@@ -147,9 +148,9 @@ export class StagePanelRunner {
 }
 
 /** The result of a trial; empty if there is none, as when the scenario can take no more commands. */
-function tried(session: Session, lines: string): string {
+function tried(session: Session, draft: Setting | null): string {
   try {
-    return trialText(session, lines) ?? '';
+    return trialText(session, draft) ?? '';
   } catch (thrown) {
     if (isRefusal(thrown)) return '';
     throw thrown;

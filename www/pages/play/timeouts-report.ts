@@ -1,12 +1,13 @@
 // Says what the timeouts do: what has happened since they were changed, or else what happens in a copy of the cluster.
 
 import type { Session } from '../../engine/engine.ts';
+import { type SettingName, settingValue } from '../../engine/settings.ts';
 import { roughly } from '../../explain/five-reads.ts';
 import { count } from '../../explain/format.ts';
 import { leaderOf } from '../../explain/quorum.ts';
-import type { Frame } from '../../generated/engine.ts';
-import { roundMs } from '../../scenario/read-question.ts';
-import { rangeOf } from '../../scenario/setting-values.ts';
+import type { Frame, Scenario, Setting } from '../../generated/engine.ts';
+import { fault } from '../../scenario/commands.ts';
+import { roundUs } from '../../scenario/read-question.ts';
 
 /** A copy runs for this many election timeouts without a fault, and then waits for a new leader for at most this many. */
 const CALM_TIMEOUTS = 10;
@@ -19,17 +20,17 @@ const highestTerm = (all: readonly { readonly term: number }[]): number =>
 
 const newTerms = (n: number): string => count(n, 'new term');
 
-/** The time of the last change of a timeout or of the latency until now. `text` is canonical. */
-function changedUs(text: string, atUs: number): number | undefined {
-  const changes = text.matchAll(/^@(\d+)(ms|us) +set (?:election-timeout|heartbeat|latency) /gm);
-  return Array.from(changes, ([, n, unit]) => Number(n) * (unit === 'ms' ? 1000 : 1)).findLast(
-    (us) => us <= atUs,
-  );
-}
+const TIMES: readonly SettingName[] = ['election-timeout', 'heartbeat', 'latency'];
+
+/** The time of the last change of a timeout or of the latency until now. */
+const changedUs = ({ script }: Scenario, nowUs: number): number | undefined =>
+  script.findLast(
+    ({ atUs, command }) => atUs <= nowUs && command.type === 'set' && TIMES.includes(command.setting.name),
+  )?.atUs;
 
 /** The elections since the last change; `null` if there was no change, or no election since. */
 export function electionsText(session: Session, frame: Frame): string | null {
-  const sinceUs = changedUs(session.text(), frame.atUs);
+  const sinceUs = changedUs(session.scenario(), frame.atUs);
   if (sinceUs === undefined) return null;
   const before = highestTerm(session.lanes(sinceUs, sinceUs).spans);
   const terms = highestTerm(frame.servers) - before;
@@ -46,20 +47,20 @@ export function electionsText(session: Session, frame: Frame): string | null {
   return `Since the change: ${newTerms(terms)}${failed}. ${now}`;
 }
 
-/** What happens in a copy of the cluster, with these further settings: without a fault, and after a crash of the leader. */
-export function trialText(session: Session, lines: string): string | null {
+/** What happens in a copy of the cluster, perhaps with one more setting: without a fault, and after a crash of the leader. */
+export function trialText(session: Session, setting: Setting | null): string | null {
   const copy = session.copy();
   try {
-    const waitUs = roundMs(copy.frame(1, 0)) * 1000; // until then, timers run with the old settings
-    if (lines !== '') copy.command(lines);
+    const waitUs = roundUs(copy.frame(1, 0)); // until then, timers run with the old settings
+    if (setting) copy.give([{ type: 'set', setting }]);
     const start = copy.frame(1, 0);
-    const [, timeoutUs] = rangeOf(start.settings, 'election-timeout');
+    const timeoutUs = settingValue(start.settings, 'election-timeout').maxUs;
     const calmUs = run(copy, waitUs + CALM_TIMEOUTS * timeoutUs, () => false);
     const calm = copy.frame(1, 0);
     const terms = highestTerm(calm.servers) - highestTerm(start.servers);
     if (terms > 1) return `In a trial without a new fault: ${newTerms(terms)} in ${roughly(calmUs)}.`;
     if (calm.servers.filter(({ up, role }) => up && role === 'leader').length !== 1) return null;
-    copy.command('crash leader');
+    copy.give([fault('crash', ['leader'])]);
     const waited = roughly(run(copy, LEADERLESS_TIMEOUTS * timeoutUs, () => copy.hasLeader()));
     const needed = newTerms(highestTerm(copy.frame(1, 0).servers) - highestTerm(calm.servers));
     return copy.hasLeader()

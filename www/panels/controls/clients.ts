@@ -1,22 +1,25 @@
 // The controls for clients: a single operation, a continuous load, and the settings of all clients.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { scenarioTime } from '../../explain/format.ts';
+import type { Load, Operation, ReadMode } from '../../generated/engine.ts';
+import { type Entered, entered, type ReadNumber } from '../../scenario/entered.ts';
 import { MOST_CLIENTS } from '../../scenario/instructive.ts';
-import { SETTINGS } from '../../scenario/language.ts';
-import { withUnit } from '../../scenario/units.ts';
-import { type Content, field, type Panel, selectField } from './panel.ts';
+import { giving } from '../../state/actions.ts';
+import { type Content, field, linesOf, type Panel, preview, selectField } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 import { textField } from './text-field.ts';
 
 /** Stands for a part of the command that is left out, so that the setting for all clients applies. */
 const DEFAULT = 'default';
-const READ_MODES = [DEFAULT, ...(SETTINGS.find(({ name }) => name === 'reads')?.values.slice(1) ?? [])];
+const READ_MODES: readonly ReadMode[] = ['stale', 'leader-local', 'read-index', 'lease'];
+const LOAD_KINDS: readonly Load['kind'][] = ['put', 'get', 'del', 'mixed'];
 
 export function clients(panel: Panel): TemplateResult {
   const { frame } = panel.viewModel;
   const count = frame.clients.length;
-  const add = commandControl('clients', `${count + 1}`, panel, { text: `Add C${count + 1}` });
+  const add = commandControl('clients', [{ type: 'clients', count: count + 1 }], panel, {
+    text: `Add C${count + 1}`,
+  });
   if (count === 0) return html`<p class="soft">This scenario has no clients.</p>${add}`;
   const names = frame.clients.map(({ id }) => id);
   return html`
@@ -33,43 +36,57 @@ function singleOperation(names: readonly string[], panel: Panel): TemplateResult
   const { frame } = panel.viewModel;
   const client = chosenClient(panel, 'client', names);
   const verb = field(panel, 'verb', 'put');
-  const mode = field(panel, 'mode', DEFAULT);
-  const key = field(panel, 'key', 'x');
   const isPut = verb === 'put';
   const reads = verb === 'get' && frame.protocol === 'raft';
-  const what = isPut ? `${key}=${field(panel, 'value', '1')}` : key;
-  const line = `${client} ${verb} ${what}${reads && mode !== DEFAULT ? ` ${mode}` : ''}${confirmation(verb, panel, '')}${targetAndTimeoutText(panel, '')}`;
+  const commands = entered((read) => [
+    { type: 'operation', client, operation: operationOf(verb, panel), ...howToAsk(panel, '', read) },
+  ]);
   return html`<div class="form" role="group" aria-label="One operation">
       ${selectField(panel, 'client', 'Client', names)}
       ${selectField(panel, 'verb', 'Operation', ['put', 'get', 'del'], { del: 'delete' })}
       ${textField(panel, 'key', 'Key', 'x')}
       ${isPut ? textField(panel, 'value', 'Value', '1') : nothing}
-      ${reads ? selectField(panel, 'mode', 'Mode', READ_MODES) : nothing}
+      ${reads ? selectField(panel, 'mode', 'Mode', [DEFAULT, ...READ_MODES]) : nothing}
       ${confirmationField(verb, panel, '')}
       ${targetAndTimeout(panel, '')}
     </div>
-    ${commandPreview('Send', line, panel)}`;
+    ${commandPreview('Send', commands, panel)}`;
+}
+
+function operationOf(verb: string, panel: Panel): Operation {
+  const [key, value] = [field(panel, 'key', 'x').trim(), field(panel, 'value', '1').trim()];
+  if (isForLeaderAlone(verb, panel, ''))
+    return { type: 'LeaderWrite', key, value: verb === 'put' ? value : null };
+  if (verb !== 'get') return verb === 'put' ? { type: 'Put', key, value } : { type: 'Del', key };
+  const mode = READ_MODES.find((one) => one === field(panel, 'mode', DEFAULT));
+  return mode && panel.viewModel.frame.protocol === 'raft'
+    ? { type: 'Read', key, mode }
+    : { type: 'Get', key };
 }
 
 /** `load C1 mixed 90% every 50ms queue 10 of 10 keys via S3 within 500ms` */
 function load(names: readonly string[], panel: Panel): TemplateResult {
   const client = chosenClient(panel, 'load-client', names);
-  const kind = field(panel, 'load-kind', 'put');
-  const pace = field(panel, 'pace', 'every');
+  const kind = LOAD_KINDS.find((one) => one === field(panel, 'load-kind', '')) ?? 'put';
+  const pace = field(panel, 'pace', '') === 'after' ? 'after' : 'every';
   const keys = field(panel, 'keys', IN_TURN);
   const queue = field(panel, 'queue', '1').trim();
-  const share = kind === 'mixed' ? ` ${withUnit('share', field(panel, 'share', '90%'))}` : '';
-  const waits = pace === 'every' && queue !== '1' && queue !== '' ? ` queue ${queue}` : '';
-  const about = {
-    [IN_TURN]: '',
-    one: ` on ${field(panel, 'on', 'x')}`,
-    many: ` of ${field(panel, 'of', '10')} keys`,
-  }[keys];
-  const time = withUnit('time', field(panel, 'pace-time', '100ms'));
-  const line = `load ${client} ${kind}${share} ${pace} ${time}${waits}${about}${confirmation(kind, panel, 'load-')}${targetAndTimeoutText(panel, 'load-')}`;
+  const loadOf = (read: ReadNumber): Load => ({
+    kind,
+    getsPpm: kind === 'mixed' ? read('share', field(panel, 'share', '90%')) : null,
+    pace,
+    us: read('time', field(panel, 'pace-time', '100ms')),
+    queue: pace === 'every' && queue !== '' ? read('number', queue) : null,
+    key: keys === 'one' ? field(panel, 'on', 'x').trim() : null,
+    keys: keys === 'many' ? read('number', field(panel, 'of', '10')) : null,
+    acknowledgedByLeader: isForLeaderAlone(kind, panel, 'load-'),
+    ...howToAsk(panel, 'load-', read),
+  });
+  const start = entered((read) => [{ type: 'load', client, load: loadOf(read) }]);
+  const stop = [{ type: 'stopLoad', client }] as const;
   return html`<div class="form" role="group" aria-label="Load">
       ${selectField(panel, 'load-client', 'Client', names)}
-      ${selectField(panel, 'load-kind', 'Operation', ['put', 'get', 'del', 'mixed'], { del: 'delete', mixed: 'gets and puts' })}
+      ${selectField(panel, 'load-kind', 'Operation', LOAD_KINDS, { del: 'delete', mixed: 'gets and puts' })}
       ${kind === 'mixed' ? textField(panel, 'share', 'Share of gets', '90%') : nothing}
       ${selectField(panel, 'pace', 'Pace', ['every', 'after'], { every: 'at a fixed interval', after: 'after the last one ended' })}
       ${textField(panel, 'pace-time', 'Time', '100ms')}
@@ -80,8 +97,8 @@ function load(names: readonly string[], panel: Panel): TemplateResult {
       ${confirmationField(kind, panel, 'load-')}
       ${targetAndTimeout(panel, 'load-')}
     </div>
-    ${commandPreview('Start', line, panel)}
-    <button type="button" class="button" title="load ${client} stop" @click=${() => panel.dispatch({ type: 'commandGiven', line: `load ${client} stop` })}>Stop ${client}</button>`;
+    ${commandPreview('Start', start, panel)}
+    <button type="button" class="button" title=${linesOf(stop)} @click=${() => panel.dispatch(giving(stop))}>Stop ${client}</button>`;
 }
 
 const IN_TURN = 'x, y, z in turn';
@@ -98,11 +115,8 @@ const confirmationField = (operation: string, panel: Panel, prefix: string): Con
     ? selectField(panel, `${prefix}confirmed`, 'Acknowledged by', CONFIRMATIONS)
     : nothing;
 
-const confirmation = (operation: string, panel: Panel, prefix: string): string =>
-  canChoose(operation, panel) &&
-  field(panel, `${prefix}confirmed`, CONFIRMATIONS[0] ?? '') === CONFIRMATIONS[1]
-    ? ' acknowledged-by leader'
-    : '';
+const isForLeaderAlone = (operation: string, panel: Panel, prefix: string): boolean =>
+  canChoose(operation, panel) && field(panel, `${prefix}confirmed`, '') === CONFIRMATIONS[1];
 
 /** The fields for the server that a client tries first and for its timeout. Both forms have them. */
 function targetAndTimeout(panel: Panel, prefix: string): Content {
@@ -111,10 +125,10 @@ function targetAndTimeout(panel: Panel, prefix: string): Content {
     ${textField(panel, `${prefix}within`, 'Give up after', '')}`;
 }
 
-function targetAndTimeoutText(panel: Panel, prefix: string): string {
-  const via = field(panel, `${prefix}via`, DEFAULT);
-  const within = withUnit('time', field(panel, `${prefix}within`, ''));
-  return `${via === DEFAULT ? '' : ` via ${via}`}${within === '' ? '' : ` within ${within}`}`;
+/** What these two fields say. */
+function howToAsk(panel: Panel, prefix: string, read: ReadNumber): Pick<Load, 'via' | 'withinUs'> {
+  const [via, within] = [field(panel, `${prefix}via`, DEFAULT), field(panel, `${prefix}within`, '').trim()];
+  return { via: via === DEFAULT ? null : via, withinUs: within === '' ? null : read('time', within) };
 }
 
 /** The client that is chosen in a field, or the first one if it does not exist. */
@@ -124,6 +138,6 @@ function chosenClient(panel: Panel, name: string, names: readonly string[]): str
 }
 
 /** The command that a form gives, and the button for it. */
-const commandPreview = (words: string, line: string, panel: Panel): TemplateResult =>
-  html`<div class="composed"><code>@${scenarioTime(panel.viewModel.frame.atUs)} ${line}</code>
-    <button type="button" class="button primary" @click=${() => panel.dispatch({ type: 'commandGiven', line })}>${words}</button></div>`;
+const commandPreview = (words: string, commands: Entered, panel: Panel): TemplateResult =>
+  html`<div class="composed">${preview(commands, panel)}
+    <button type="button" class="button primary" @click=${() => panel.dispatch(giving(commands))}>${words}</button></div>`;

@@ -2,17 +2,15 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
-import { scenarioTime } from '../../explain/format.ts';
+import { commandText } from '../../engine/engine.ts';
 import { GROUPS, type Group } from '../../scenario/vocabulary.ts';
 import type { Dispatch } from '../../state/actions.ts';
-import { type State, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
+import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { loading, part } from '../on-demand.ts';
 import { type TabItem, tabs } from '../tabs.ts';
 import { faults } from './faults.ts';
-import { type Content, field, type Panel } from './panel.ts';
-
-export { commandButton } from './panel.ts';
+import { type Content, field, type Panel, timeTag } from './panel.ts';
 
 /** The groups that do not apply to two-phase commit. */
 const RAFT_ONLY: readonly Group[] = ['log', 'reads', 'members', 'rules'];
@@ -68,13 +66,12 @@ function groupList(groups: readonly TabItem<Group>[], group: Group, panel: Panel
 }
 
 /** The last command, below all groups. The explanation of a control covers it while the control has the pointer or the focus. */
-function lastCommand({ viewModel, dispatch }: Panel): Content {
-  const { undoable, frame } = viewModel;
-  // If undo would return to the previous scenario, there is no last command in this one.
-  const [first, ...more] = undoable === UNDO_SCENARIO_CHANGE ? [] : (undoable?.split('; ') ?? []);
+function lastCommand(panel: Panel): Content {
+  const { viewModel, dispatch } = panel;
+  const [first, ...more] = viewModel.lastCommands;
   return html`<div class="last">${
     first === undefined
-      ? html`<p class="soft">Each control adds a command to the scenario at the current time: <code>@${scenarioTime(frame.atUs)} …</code></p>`
-      : html`<p class="soft">Added: <code>${first}</code>${more.length > 0 ? ` and ${more.length} more` : nothing}</p><button type="button" class="button small" title="Undo (Z)" @click=${() => dispatch({ type: 'undoRequested' })}>Undo</button>`
+      ? html`<p class="soft">Each control adds a command to the scenario at the current time: <code>${timeTag(panel)} …</code></p>`
+      : html`<p class="soft">Added: <code>${commandText(first)}</code>${more.length > 0 ? ` and ${more.length} more` : nothing}</p><button type="button" class="button small" title="Undo (Z)" @click=${() => dispatch({ type: 'undoRequested' })}>Undo</button>`
   }</div>`;
 }

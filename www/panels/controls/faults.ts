@@ -3,7 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { downReason } from '../../explain/server-down.ts';
 import { twoPhaseState } from '../../explain/two-phase.ts';
-import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import type { Command, Frame, ServerFrame } from '../../generated/engine.ts';
+import { fault } from '../../scenario/commands.ts';
 import { FAULTS } from '../../scenario/vocabulary.ts';
 import { serverActions } from '../selection-actions.ts';
 import {
@@ -16,8 +17,12 @@ import {
   targetRow,
 } from './panel.ts';
 
-const faultButton = (name: string, args: string, panel: Panel, options: ButtonOptions): TemplateResult =>
-  commandWithHelp(findCommand(name, FAULTS), args, panel, options);
+const faultButton = (
+  name: string,
+  commands: readonly Command[],
+  panel: Panel,
+  options: ButtonOptions,
+): TemplateResult => commandWithHelp(findCommand(name, FAULTS), commands, panel, options);
 
 /** The servers that the reader has chosen. If there are none, the leader or all servers. */
 export function targetServers(
@@ -32,7 +37,7 @@ export function targetServers(
 export const isLeading = ({ up, role, twoPhase }: ServerFrame): boolean =>
   up && (role === 'leader' || twoPhase?.coordinates === true);
 
-export const joinIds = (servers: readonly ServerFrame[]): string => servers.map(({ id }) => id).join(' ');
+export const idsOf = (servers: readonly ServerFrame[]): readonly string[] => servers.map(({ id }) => id);
 
 const BUTTONS = ['crash', 'power-off', 'pause', 'restart', 'power-on', 'resume', 'freeze'] as const;
 
@@ -42,17 +47,17 @@ export function faults(panel: Panel): TemplateResult {
   const chosen = targetServers(panel, 'leader');
   /** A button that gives one command for all chosen servers for which it has an effect. */
   const buttonFor = (name: (typeof BUTTONS)[number]) => {
-    const ids = joinIds(chosen.filter((server) => serverActions(server, frame)[name].can));
-    return faultButton(name, ids, panel, {
-      kind: /crash|off/.test(name) ? 'danger' : '',
-      disabled: ids === '',
-      label: `${findCommand(name, FAULTS).label} ${ids || 'no server'}`,
+    const ids = idsOf(chosen.filter((server) => serverActions(server, frame)[name].can));
+    return faultButton(name, [fault(name, ids)], panel, {
+      kind: name === 'crash' || name === 'power-off' ? 'danger' : '',
+      disabled: ids.length === 0,
+      label: `${findCommand(name, FAULTS).label} ${ids.join(' ') || 'no server'}`,
     });
   };
   return html`${targetRow(panel, isRaft ? 'Leader' : 'Coordinator')}
     <p class="soft">${chosen.length === 0 ? 'There is no leader. Select servers.' : chosen.map((server) => `${server.id}: ${stateText(server, frame)}`).join('; ')}</p>
     <div class="buttons three">${BUTTONS.map(buttonFor)}</div>
-    ${allUp(frame) ? nothing : faultButton('restart', joinIds(frame.servers.filter((server) => !server.up)), panel, { text: 'Restart all' })}
+    ${allUp(frame) ? nothing : faultButton('restart', [fault('restart', idsOf(frame.servers.filter((server) => !server.up)))], panel, { text: 'Restart all' })}
     ${isRaft ? leadership(panel, chosen) : nothing}`;
 }
 
@@ -78,7 +83,12 @@ function leadership(panel: Panel, chosen: readonly ServerFrame[]): TemplateResul
   return html`<h3>Leadership</h3>
     <div class="form two">
       ${selectField(panel, 'successor', 'New leader', others)}
-      ${faultButton('transfer', `${leader}->${successor}`, panel, { disabled: leader === undefined || successor === '' })}
+      ${faultButton('transfer', [{ type: 'transfer', from: leader ?? '', to: successor }], panel, { disabled: leader === undefined || successor === '' })}
     </div>
-    ${faultButton('timeout', candidates.join('\n'), panel, { disabled: candidates.length === 0, label: `Time out ${candidates.join(' ')}` })}`;
+    ${faultButton(
+      'timeout',
+      candidates.map((server) => ({ type: 'timeout', server })),
+      panel,
+      { disabled: candidates.length === 0, label: `Time out ${candidates.join(' ')}` },
+    )}`;
 }

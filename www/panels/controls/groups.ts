@@ -1,7 +1,8 @@
 // The groups of controls beyond faults: settings, rules, the start of a scenario, and the search through all of them.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { COMMANDS, type Group, isAvailable, SETTINGS } from '../../scenario/language.ts';
+import { COMMANDS, SETTINGS } from '../../scenario/language.ts';
+import { type Group, isAvailable } from '../../scenario/vocabulary.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
 import { type Panel, withExplanation } from './panel.ts';
@@ -54,7 +55,7 @@ export function searchResults(find: string, panel: Panel): TemplateResult {
         `found-${name}`,
         html`${button}<span class="soft">${group}</span>`,
         description,
-        '',
+        [],
         panel,
         'setting',
       );

@@ -1,18 +1,19 @@
 // Chooses the links to which the controls apply: all links, or those between the chosen servers and clients.
 
 import { html, type TemplateResult } from 'lit-html';
+import type { Link } from '../../engine/settings.ts';
 import { field, type Panel, selectField } from './panel.ts';
 
 const ANY = 'any';
 export const BOTH = '↔';
 
-export function targetLink(from: string, to: string, { dispatch }: Panel): void {
+export function targetLink({ from, to }: Link, { dispatch }: Panel): void {
   for (const [name, value] of Object.entries({ from, to, ways: '→' }))
     dispatch({ type: 'fieldEdited', name, value });
 }
 
-/** The chosen links, one per direction, such as `S1->S2`. `null` means all links. */
-export function linksOf(panel: Panel): readonly string[] | null {
+/** The chosen links, one per direction. `null` means all links. */
+export function linksOf(panel: Panel): readonly Link[] | null {
   const { frame } = panel.viewModel;
   const [from, to] = [field(panel, 'from', ANY), field(panel, 'to', ANY)];
   if (from === ANY && to === ANY) return null;
@@ -21,7 +22,7 @@ export function linksOf(panel: Panel): readonly string[] | null {
   const there = ends(from).flatMap((a) => ends(to).map((b) => [a, b] as const));
   const back = field(panel, 'ways', '→') === BOTH ? there.map(([a, b]) => [b, a] as const) : [];
   const links = [...there, ...back].filter(([a, b]) => a !== b && !(a.startsWith('C') && b.startsWith('C')));
-  return [...new Set(links.map(([a, b]) => `${a}->${b}`))];
+  return [...new Map(links.map(([a, b]) => [`${a} ${b}`, { from: a, to: b }])).values()];
 }
 
 export function linkRow(panel: Panel): TemplateResult {

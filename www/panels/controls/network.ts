@@ -3,11 +3,13 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isPartitioned } from '../../diagrams/cluster/partition-sides.ts';
 import { namesOrCount } from '../../diagrams/large-clusters.ts';
-import type { Frame } from '../../generated/engine.ts';
-import { moveCommand, partition } from '../../scenario/partition.ts';
+import type { Link } from '../../engine/settings.ts';
+import type { Command, Frame, Handling } from '../../generated/engine.ts';
+import { HEAL, partition } from '../../scenario/commands.ts';
+import { moveCommand } from '../../scenario/partition.ts';
 import { kindsOf } from '../../scenario/vocabulary.ts';
 import { linkRow, linksOf } from './links.ts';
-import { type Content, field, type Panel, selectField, withExplanation } from './panel.ts';
+import { type Content, field, linesOf, type Panel, selectField, withExplanation } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 
 export function network(panel: Panel): TemplateResult {
@@ -22,41 +24,70 @@ export function network(panel: Panel): TemplateResult {
     ${messageButtons(panel)}`;
 }
 
-/** Common partitions, each with the commands that create it. */
-export function partitions(names: readonly string[], leader: string): Readonly<Record<string, string>> {
+/** A common way to divide the network. */
+interface PartitionPreset {
+  readonly name: string;
+  readonly description: string;
+  readonly commands: readonly Command[];
+}
+
+/** The common partitions of these servers. `role` is what the protocol calls the `leader`. */
+export function partitions(
+  names: readonly string[],
+  leader: string,
+  role = 'Leader',
+): readonly PartitionPreset[] {
   const others = names.filter((id) => id !== leader);
   const half = [leader, ...others.slice(0, Math.ceil(names.length / 2) - 2)].filter(Boolean);
   const rest = names.filter((id) => !half.includes(id));
-  const middle = others[0] ?? '';
-  const sides = names.filter((id) => id !== middle);
+  const sides = names.filter((id) => id !== others[0]);
   const [left, right] = [sides.slice(0, sides.length / 2), sides.slice(sides.length / 2)];
-  const cuts = (from: readonly string[], to: readonly string[]) =>
-    from.flatMap((a) => to.filter((b) => a !== b).map((b) => `cut ${a}->${b}`));
+  const cuts = (senders: readonly string[], receivers: readonly string[]) =>
+    senders.flatMap((from) => receivers.map((to): Command => ({ type: 'cut', from, to })));
   const apart = (a: number, b: number) =>
     Math.min((a - b + names.length) % names.length, (b - a + names.length) % names.length) > 1;
-  const ring = names.flatMap((a, i) => names.filter((_, j) => apart(i, j)).map((b) => `cut ${a}->${b}`));
-  return {
-    'Leader split off': partition([leader], others),
-    'Leader in minority': partition(half, rest),
-    'Leader cannot receive': cuts(others, [leader]).join('\n'),
-    'Leader cannot send': cuts([leader], others).join('\n'),
-    Bridge: [...cuts(left, right), ...cuts(right, left)].join('\n'),
-    Ring: ring.join('\n'),
-  };
+  return [
+    {
+      name: `${role} split off`,
+      description: 'The leader can reach no other server. The others can reach each other.',
+      commands: [partition([leader], others)],
+    },
+    {
+      name: `${role} in minority`,
+      description:
+        'The leader can reach fewer than half of the servers, so it cannot commit entries. The other side can.',
+      commands: [partition(half, rest)],
+    },
+    {
+      name: `${role} cannot receive`,
+      description: 'The other servers receive its messages, but it receives none of theirs.',
+      commands: cuts(others, [leader]),
+    },
+    {
+      name: `${role} cannot send`,
+      description: 'It receives the messages of the other servers, but they receive none of its own.',
+      commands: cuts([leader], others),
+    },
+    {
+      name: 'Bridge',
+      description: 'Two groups of servers are connected only through one server.',
+      commands: [...cuts(left, right), ...cuts(right, left)],
+    },
+    {
+      name: 'Ring',
+      description: 'Each server can reach only its two neighbours.',
+      commands: names.flatMap((id, i) =>
+        cuts(
+          [id],
+          names.filter((_, j) => apart(i, j)),
+        ),
+      ),
+    },
+  ];
 }
 
-const PARTITION_TEXTS: Readonly<Record<string, string>> = {
-  'Leader split off': 'The leader can reach no other server. The others can reach each other.',
-  'Leader in minority':
-    'The leader can reach fewer than half of the servers, so it cannot commit entries. The other side can.',
-  'Leader cannot receive': 'The other servers receive its messages, but it receives none of theirs.',
-  'Leader cannot send': 'It receives the messages of the other servers, but they receive none of its own.',
-  Bridge: 'Two groups of servers are connected only through one server.',
-  Ring: 'Each server can reach only its two neighbours.',
-};
-
 /** In large clusters, some partitions would need thousands of cuts. */
-const LONGEST_PRESET = 4000;
+const MOST_CUTS = 330;
 
 function partitionButtons(panel: Panel): TemplateResult {
   const { viewModel, dispatch } = panel;
@@ -64,30 +95,32 @@ function partitionButtons(panel: Panel): TemplateResult {
   const names = frame.servers.map(({ id }) => id);
   if (names.length < 2) return html``;
   const leads = frame.servers.find((one) => one.up && (one.role === 'leader' || one.twoPhase?.coordinates));
-  const all = Object.entries(partitions(names, leads?.id ?? names[0] ?? ''));
-  const presets = all.filter(([, line]) => line.length < LONGEST_PRESET);
-  const forProtocol = (name: string) =>
-    frame.protocol === 'raft' ? name : name.replace('Leader', 'Coordinator');
+  const all = partitions(
+    names,
+    leads?.id ?? names[0] ?? '',
+    frame.protocol === 'raft' ? 'Leader' : 'Coordinator',
+  );
+  const presets = all.filter(({ commands }) => commands.length <= MOST_CUTS);
   return html`<div class="buttons">
-    ${presets.map(([name, line]) =>
+    ${presets.map(({ name, description, commands }, i) =>
       withExplanation(
-        name.replace(/ /g, ''),
-        html`<button type="button" class="button" ?disabled=${line === ''} aria-describedby="says-${name.replace(/ /g, '')}"
-        @click=${() => dispatch({ type: 'commandGiven', line })}>${forProtocol(name)}</button>`,
-        PARTITION_TEXTS[name] ?? '',
-        line,
+        `partition-${i}`,
+        html`<button type="button" class="button" ?disabled=${commands.length === 0} aria-describedby="says-partition-${i}"
+        @click=${() => dispatch({ type: 'commandGiven', commands })}>${name}</button>`,
+        description,
+        commands,
         panel,
       ),
     )}
     <button type="button" class="button" title="partition … | …" @click=${() => dispatch({ type: 'partitionStarted' })}>Other…</button>
-    ${commandControl('heal', '', panel, { kind: isPartitioned(frame) ? 'primary' : '', disabled: !isPartitioned(frame) })}
+    ${commandControl('heal', [HEAL], panel, { kind: isPartitioned(frame) ? 'primary' : '', disabled: !isPartitioned(frame) })}
   </div>
   ${frame.groups ? html`<p class="soft">Current split: ${frame.groups.map(namesOrCount).join(' | ')}</p>` : nothing}`;
 }
 
 function partitionForm(frame: Frame, { state, dispatch }: Panel): TemplateResult {
   const side = state.partitionChoice ?? [];
-  const line = moveCommand({ ...frame, groups: null }, side, 'alone') ?? '';
+  const commands = moveCommand({ ...frame, groups: null }, side, 'alone') ?? [];
   return html`<div class="notice" role="group" aria-label="New split">
     <p>Select the servers and clients of one side, here or in the cluster.</p>
     <div class="row wrap">${[...frame.servers, ...frame.clients].map(
@@ -95,8 +128,8 @@ function partitionForm(frame: Frame, { state, dispatch }: Panel): TemplateResult
         html`<button type="button" class="chip toggle" aria-pressed=${side.includes(id)} @click=${() => dispatch({ type: id.startsWith('S') ? 'serverSelected' : 'clientSelected', id })}>${id}</button>`,
     )}</div>
     <div class="row wrap">
-      <button type="button" class="button primary" title=${line} ?disabled=${line === ''}
-        @click=${() => dispatch({ type: 'partitionConfirmed', line })}>Split</button>
+      <button type="button" class="button primary" title=${linesOf(commands)} ?disabled=${commands.length === 0}
+        @click=${() => dispatch({ type: 'partitionConfirmed', commands })}>Split</button>
       <button type="button" class="button" @click=${() => dispatch({ type: 'partitionCancelled' })}>Cancel</button>
     </div>
   </div>`;
@@ -104,30 +137,41 @@ function partitionForm(frame: Frame, { state, dispatch }: Panel): TemplateResult
 
 function cutButtons(panel: Panel): TemplateResult {
   const { frame } = panel.viewModel;
-  const links = linksOf(panel);
-  const isCut = (link: string) => frame.cuts.some(({ from, to }) => link === `${from}->${to}`);
-  const args = (cut: boolean) => (links ?? []).filter((link) => isCut(link) === cut).join('\n');
-  return html`<div class="buttons">
-    ${commandControl('cut', args(false), panel, { disabled: args(false) === '' })}
-    ${commandControl('mend', args(true), panel, { disabled: args(true) === '' })}
-  </div>
+  const isCut = (link: Link) => frame.cuts.some(({ from, to }) => link.from === from && link.to === to);
+  const button = (type: 'cut' | 'mend') => {
+    const links = (linksOf(panel) ?? []).filter((link) => isCut(link) === (type === 'mend'));
+    return commandControl(
+      type,
+      links.map((link) => ({ type, ...link })),
+      panel,
+      { disabled: links.length === 0 },
+    );
+  };
+  return html`<div class="buttons">${button('cut')}${button('mend')}</div>
   ${
     frame.cuts.length === 0
       ? nothing
       : html`<ul class="chips" aria-label="Cut links">${frame.cuts.map(
           ({ from, to }) =>
-            html`<li><button type="button" class="button small" title="mend ${from}->${to}" @click=${() => panel.dispatch({ type: 'commandGiven', line: `mend ${from}->${to}` })}>${from} → ${to}: mend</button></li>`,
+            html`<li><button type="button" class="button small" title=${linesOf([{ type: 'mend', from, to }])} @click=${() => panel.dispatch({ type: 'commandGiven', commands: [{ type: 'mend', from, to }] })}>${from} → ${to}: mend</button></li>`,
         )}</ul>`
   }`;
 }
 
 function messageButtons(panel: Panel): TemplateResult {
   const { frame } = panel.viewModel;
-  const kind = field(panel, 'kind', 'message');
-  const args = (linksOf(panel) ?? []).map((link) => `${kind} ${link}`).join('\n');
+  const kind = kindsOf(frame.protocol).find((one) => one === field(panel, 'kind', '')) ?? null;
+  const links = linksOf(panel) ?? [];
+  const button = (handling: Handling) =>
+    commandControl(
+      handling,
+      links.map((link) => ({ type: 'plan', handling, kind, ...link })),
+      panel,
+      { disabled: links.length === 0 },
+    );
   return html`<div class="form">${selectField(panel, 'kind', 'Kind', ['message', ...kindsOf(frame.protocol)], { message: 'any kind' })}</div>
-    <div class="buttons">${['drop', 'hold', 'deliver', 'duplicate'].map((name) => commandControl(name, args, panel, { disabled: args === '' }))}</div>
-    ${args === '' ? html`<p class="soft">Select a link, above or in the cluster.</p>` : nothing}
+    <div class="buttons">${(['drop', 'hold', 'deliver', 'duplicate'] as const).map(button)}</div>
+    ${links.length === 0 ? html`<p class="soft">Select a link, above or in the cluster.</p>` : nothing}
     ${pendingPlans(frame)}`;
 }
 

@@ -2,9 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { alikeOf, shownName, summarize } from '../../diagrams/large-clusters.ts';
-import { scenarioTime } from '../../explain/format.ts';
-import type { Command } from '../../scenario/vocabulary.ts';
-import type { Dispatch } from '../../state/actions.ts';
+import { commandText, valueText } from '../../engine/engine.ts';
+import type { Command } from '../../generated/engine.ts';
+import type { Entered } from '../../scenario/entered.ts';
+import type { CommandWord } from '../../scenario/vocabulary.ts';
+import { type Dispatch, giving } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 
@@ -27,54 +29,62 @@ export interface ButtonOptions {
   readonly label?: string;
 }
 
-/** A button that gives a command. Its tooltip shows the command. */
+/** Commands as in a scenario, for a tooltip. */
+export const linesOf = (commands: readonly Command[]): string => commands.map(commandText).join('\n');
+
+/** A button that gives commands. Its tooltip shows them. */
 export const commandButton = (
   words: string,
-  line: string,
+  commands: readonly Command[],
   dispatch: Dispatch,
   options: ButtonOptions = {},
 ): TemplateResult =>
-  html`<button type="button" class="button ${options.kind ?? ''}" title=${line} aria-label=${options.label ?? nothing} ?disabled=${options.disabled ?? false}
-    @click=${() => dispatch({ type: 'commandGiven', line })}>${words}</button>`;
+  html`<button type="button" class="button ${options.kind ?? ''}" title=${linesOf(commands)} aria-label=${options.label ?? nothing} ?disabled=${options.disabled ?? false}
+    @click=${() => dispatch({ type: 'commandGiven', commands })}>${words}</button>`;
+
+/** The time of the playhead as a line of a scenario begins with it. */
+export const timeTag = ({ viewModel }: Panel): string => `@${valueText('time', viewModel.frame.atUs)}`;
+
+/** The line that these commands add to the scenario, or why there is none. */
+export function preview(commands: Entered, panel: Panel): Content {
+  if (typeof commands === 'string') return html`<code>${commands}</code>`;
+  const [first] = commands;
+  if (!first) return nothing;
+  const isInitial = panel.viewModel.frame.atUs === 0 && first.type === 'set'; // it joins the header, without a time
+  const more = commands.length > 1 ? `  and ${commands.length - 1} more` : '';
+  return html`<code>${isInitial ? '' : `${timeTag(panel)} `}${commandText(first)}${more}</code>`;
+}
 
 /** Adds an explanation and the resulting command to a control. They appear below the panel while the control has the pointer or the focus. */
 export function withExplanation(
   id: string,
   content: TemplateResult,
   description: string,
-  line: string,
-  { viewModel }: Panel,
+  commands: Entered,
+  panel: Panel,
   className = '',
 ): TemplateResult {
-  const lines = line.split('\n');
-  const more = lines.length > 1 ? `  and ${lines.length - 1} more` : '';
-  const { atUs } = viewModel.frame;
-  const when = atUs === 0 && /^(set|off|on) /.test(line) ? '' : `@${scenarioTime(atUs)} `; // settings at time 0 belong to the start, without a time
   return html`<div class="told ${className}">${content}
-    <div class="says" id="says-${id}"><p>${description}</p>${line === '' ? nothing : html`<code>${when}${lines[0]}${more}</code>`}</div>
+    <div class="says" id="says-${id}"><p>${description}</p>${preview(commands, panel)}</div>
   </div>`;
 }
 
-/** A button for a command of the scenario language, with its explanation. `args` are its arguments. Each line of `args` is one command. */
+/** A button for a command of the scenario language, with its explanation. */
 export function commandWithHelp(
-  { name, label, description }: Command,
-  args: string,
+  { name, label, description }: CommandWord,
+  commands: Entered,
   panel: Panel,
   options: ButtonOptions = {},
 ): TemplateResult {
-  const line = args
-    .split('\n')
-    .map((one) => `${name} ${one}`.trimEnd())
-    .join('\n');
   const words = options.text ?? label;
   const id = `${name}-${words.replace(/\W/g, '')}`;
   const button = html`<button type="button" class="button ${options.kind ?? ''}" aria-describedby="says-${id}" aria-label=${options.label ?? nothing}
-    ?disabled=${options.disabled ?? false} @click=${() => panel.dispatch({ type: 'commandGiven', line })}>${words}</button>`;
-  return withExplanation(id, button, description, options.disabled ? '' : line, panel);
+    ?disabled=${options.disabled ?? false} @click=${() => panel.dispatch(giving(commands))}>${words}</button>`;
+  return withExplanation(id, button, description, options.disabled ? [] : commands, panel);
 }
 
-/** The command with this name. */
-export function findCommand(name: string, commands: readonly Command[]): Command {
+/** The word of a command. */
+export function findCommand(name: string, commands: readonly CommandWord[]): CommandWord {
   const found = commands.find((one) => one.name === name);
   if (!found) throw new Error(`No such command: ${name}`);
   return found;

@@ -1,7 +1,8 @@
 // The rules of the protocol. Each has a switch, and a scenario that shows a violation without the rule.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { settingValue } from '../../engine/settings.ts';
+import { isOn } from '../../engine/settings.ts';
+import { set } from '../../scenario/commands.ts';
 import { RULE_CHAPTERS, type Rule } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
 import { type Panel, withExplanation } from './panel.ts';
@@ -18,13 +19,19 @@ export function rules(panel: Panel, find = ''): readonly TemplateResult[] {
 }
 
 function row({ name, label, description }: Rule, panel: Panel): TemplateResult {
-  const holds = settingValue(panel.viewModel.frame.settings, `rule ${name}`) === 'on';
-  const verb = holds ? 'off' : 'on';
-  const line = `${verb} ${name}`;
+  const holds = isOn(panel.viewModel.frame.settings, name);
+  const commands = [set('rule', holds ? 'off' : 'on', name)];
   const content = html`<span class="setting-name">${label}${holds ? nothing : html` <b class="off-word">off</b>`}</span>
     <button type="button" class="link" aria-label="why? ${label}" title="Open a scenario that shows a violation without this rule"
       @click=${() => panel.dispatch({ type: 'presetChosen', name: `broken/${name}` })}>why?</button>
     ${breakLink(panel.state, 'break it', { rule: name, name: `break it: ${label}` })}
-    ${toggle(label, name, holds, () => panel.dispatch({ type: 'commandGiven', line }))}`;
-  return withExplanation(name, content, description, line, panel, `setting rule ${holds ? '' : 'broken'}`);
+    ${toggle(label, name, holds, () => panel.dispatch({ type: 'commandGiven', commands }))}`;
+  return withExplanation(
+    name,
+    content,
+    description,
+    commands,
+    panel,
+    `setting rule ${holds ? '' : 'broken'}`,
+  );
 }

@@ -1,35 +1,31 @@
 // The controls for the disks, clocks and logs of servers, and for the members of the cluster.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { withUnit } from '../../scenario/units.ts';
-import { joinIds, targetServers } from './faults.ts';
+import { fault } from '../../scenario/commands.ts';
+import { entered } from '../../scenario/entered.ts';
+import { idsOf, targetServers } from './faults.ts';
 import { type Content, field, type Panel, selectField, targetRow } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 import { textField } from './text-field.ts';
 
 export function disk(panel: Panel): TemplateResult {
-  const by = withUnit('time', field(panel, 'stall', '300ms'));
-  const chosen = joinIds(targetServers(panel, 'all'));
+  const chosen = idsOf(targetServers(panel, 'all'));
+  const stall = entered((read) =>
+    chosen.map((server) => ({ type: 'stall', server, us: read('time', field(panel, 'stall', '300ms')) })),
+  );
   return html`${targetRow(panel, 'All')}
     ${settings('disk', panel)}
     <h3>Once</h3>
     <div class="form two">
       ${textField(panel, 'stall', 'For', '300ms')}
-      ${commandControl(
-        'stall',
-        targetServers(panel, 'all')
-          .map(({ id }) => `${id} ${by}`)
-          .join('\n'),
-        panel,
-      )}
+      ${commandControl('stall', stall, panel)}
     </div>
     ${
       panel.viewModel.frame.protocol === 'raft'
-        ? html`<div class="buttons">${commandControl('backup', chosen, panel)}${[
-            'restore-backup',
-            'wipe',
-          ].map((name) =>
-            commandControl(name, chosen, panel, {
+        ? html`<div class="buttons">${commandControl('backup', [fault('backup', chosen)], panel)}${(
+            ['restore-backup', 'wipe'] as const
+          ).map((name) =>
+            commandControl(name, [fault(name, chosen)], panel, {
               kind: 'danger',
               disabled: panel.state.targets.length === 0,
             }),
@@ -39,20 +35,19 @@ export function disk(panel: Panel): TemplateResult {
 }
 
 export function clocks(panel: Panel): TemplateResult {
-  const typed = field(panel, 'jump', '+500ms').trim();
-  const by = (typed.startsWith('-') ? '' : '+') + withUnit('time', typed);
+  const jump = entered((read) =>
+    idsOf(targetServers(panel, 'all')).map((server) => ({
+      type: 'clockJump',
+      server,
+      us: read('time', field(panel, 'jump', '+500ms'), true),
+    })),
+  );
   return html`${targetRow(panel, 'All')}
     ${settings('clocks', panel)}
     <h3>Once</h3>
     <div class="form two">
       ${textField(panel, 'jump', 'By', '+500ms')}
-      ${commandControl(
-        'clock-jump',
-        targetServers(panel, 'all')
-          .map(({ id }) => `${id} ${by}`)
-          .join('\n'),
-        panel,
-      )}
+      ${commandControl('clock-jump', jump, panel)}
     </div>
     <p class="soft">The clock error that leases tolerate is a setting in the group <i>Reading</i>.</p>`;
 }
@@ -65,18 +60,16 @@ export function log(panel: Panel): TemplateResult {
       'snapshot',
       targetServers(panel, 'all')
         .filter(({ up }) => up)
-        .map(({ id }) => id)
-        .join('\n'),
+        .map(({ id }) => ({ type: 'snapshot', server: id })),
       panel,
     )}`;
 }
 
 export function members(panel: Panel): TemplateResult {
   const { frame } = panel.viewModel;
-  const all = targetServers(panel, 'leader');
+  const servers = idsOf(targetServers(panel, 'leader'));
   const receiver = field(panel, 'via', ANYONE);
-  const via = receiver === ANYONE ? '' : ` via ${receiver}`;
-  const args = all.map(({ id }) => id + via).join('\n');
+  const via = receiver === ANYONE ? null : receiver;
   const off = panel.state.targets.length === 0;
   const pick: Content = off
     ? html`<p class="soft">Select the servers to add, to remove or to make voters.</p>`
@@ -84,9 +77,16 @@ export function members(panel: Panel): TemplateResult {
   return html`${targetRow(panel, 'None')}${pick}
     <div class="form">${selectField(panel, 'via', 'Send to', [ANYONE, ...frame.servers.map(({ id }) => id)])}</div>
     <div class="buttons">
-      ${['add', 'learner', 'remove'].map((name) => commandControl(name, args, panel, { disabled: off }))}
-      ${commandControl('voters', joinIds(all) + via, panel, { disabled: off })}
-      ${commandControl('recover', joinIds(all), panel, { kind: 'danger', disabled: off })}
+      ${(['add', 'learner', 'remove'] as const).map((change) =>
+        commandControl(
+          change,
+          servers.map((id) => ({ type: 'change', change, servers: [id], via })),
+          panel,
+          { disabled: off },
+        ),
+      )}
+      ${commandControl('voters', [{ type: 'change', change: 'voters', servers, via }], panel, { disabled: off })}
+      ${commandControl('recover', [{ type: 'recover', servers }], panel, { kind: 'danger', disabled: off })}
     </div>`;
 }
 

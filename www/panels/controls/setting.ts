@@ -2,17 +2,14 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { rareValue, settingValue } from '../../engine/settings.ts';
-import {
-  COMMANDS,
-  canBeRare,
-  type Group,
-  isAvailable,
-  SETTINGS,
-  type Setting,
-} from '../../scenario/language.ts';
-import { exceptions as exceptionsOf, resetValue } from '../../scenario/setting-values.ts';
-import { formatQuantity, nearestStep, parseQuantity, sliderSteps, withUnit } from '../../scenario/units.ts';
+import { type Field, parseValue, valueText } from '../../engine/engine.ts';
+import { exceptions, isLink, resetValue, scopeText, settingValue, targetOf } from '../../engine/settings.ts';
+import type { Command, Scope, TimeRange, Value } from '../../generated/engine.ts';
+import { type Entered, entered, refusalOf } from '../../scenario/entered.ts';
+import { COMMANDS, canBeRare, SETTINGS, type SettingWord } from '../../scenario/language.ts';
+import { nearestStep, sliderSteps } from '../../scenario/slider-steps.ts';
+import { type Group, isAvailable } from '../../scenario/vocabulary.ts';
+import { giving } from '../../state/actions.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
 import { icons } from '../icons.ts';
 import { linksOf, targetLink } from './links.ts';
@@ -28,10 +25,10 @@ import {
 /** A button for the command with this name. */
 export const commandControl = (
   name: string,
-  args: string,
+  commands: Entered,
   panel: Panel,
   look: ButtonOptions = {},
-): TemplateResult => commandWithHelp(findCommand(name, COMMANDS), args, panel, look);
+): TemplateResult => commandWithHelp(findCommand(name, COMMANDS), commands, panel, look);
 
 /** One row per setting of a group. */
 export const settings = (group: Group, panel: Panel): readonly Content[] =>
@@ -39,73 +36,97 @@ export const settings = (group: Group, panel: Panel): readonly Content[] =>
     (one) => settingRow(one, panel),
   );
 
-/** The links or servers to which a setting applies. An empty text stands for all of them. */
-function targetsOfSetting({ scope }: Setting, panel: Panel): readonly string[] {
+/** The links or servers to which a setting applies. `null` stands for all of them. */
+function scopesOf({ scope }: SettingWord, panel: Panel): readonly (Scope | null)[] {
   const { state, viewModel } = panel;
-  if (scope === '[link]') return linksOf(panel) ?? [''];
-  if (scope === '') return [''];
+  if (scope === '[link]') return linksOf(panel) ?? [null];
+  if (scope === '') return [null];
   if (state.targets.length > 0) return state.targets;
-  return scope === 'server' ? viewModel.frame.servers.map(({ id }) => id) : [''];
+  return scope === 'server' ? viewModel.frame.servers.map(({ id }) => id) : [null];
 }
 
-const settingKey = (name: string, targets: string): string => (targets === '' ? name : `${name} ${targets}`);
+/** The kind of field for each kind of setting. A choice has words, which every field shows as they are. */
+const FIELDS: Readonly<Record<SettingWord['kind'], Field>> = {
+  range: 'time',
+  time: 'time',
+  share: 'share',
+  drift: 'share',
+  rate: 'rate',
+  number: 'number',
+  choice: 'number',
+};
 
-export function settingRow(setting: Setting, panel: Panel): TemplateResult {
-  const { name, label, description } = setting;
-  const targets = targetsOfSetting(setting, panel);
-  const first = settingKey(name, targets[0] ?? '');
-  const now = panel.viewModel.frame.settings;
-  const [current, rare] = [settingValue(now, first), rareValue(now, first)];
-  const shown = panel.state.fields[UNSENT_SETTING + first] ?? current;
-  const line = (value: string, sometimes = rare) =>
-    targets
-      .map(
-        (one) => `set ${settingKey(name, one)} ${value}${sometimes === '' ? '' : ` sometimes ${sometimes}`}`,
-      )
-      .join('\n');
-  const apply = (value: string, sometimes = rare) =>
-    panel.dispatch({ type: 'commandGiven', line: line(value, sometimes) });
-  const edit = (value: string) =>
-    panel.dispatch({ type: 'fieldEdited', name: UNSENT_SETTING + first, value });
-  const before = resetValue(now, first);
-  const content = html`<span class="setting-name">${label}${
-    before === null
-      ? nothing
-      : html`<button type="button" class="tool back" title="Reset to ${before}" aria-label="Reset ${label} to ${before}"
-          @click=${() => apply(before, '')}>${icons.undo}</button>`
-  }</span>
-  ${control(setting, { shown, edited: shown !== current, apply, edit })}
-  ${canBeRare(setting) ? sometimesField(setting, rare, (value) => apply(current, value)) : nothing}`;
-  const className = `setting ${before === null ? '' : 'changed'} ${setting.kind}`;
-  return html`${withExplanation(name, content, description, line(shown), panel, className)}${exceptions(setting, targets, panel)}`;
+export function settingRow(word: SettingWord, panel: Panel): TemplateResult {
+  const { name, kind, label, description } = word;
+  const { viewModel, state, dispatch } = panel;
+  const scopes = scopesOf(word, panel);
+  const [scope = null] = scopes;
+  const current: Value = settingValue(viewModel.frame.settings, name, scope);
+  const commandsFor = (value: Value) =>
+    scopes.map((one): Command => ({ type: 'set', setting: { name, scope: one, value } }));
+  const apply = (value: Value) => dispatch(giving(commandsFor(value)));
+  const fieldOf = (end: number) => `${UNSENT_SETTING}${targetOf({ name, scope })} ${end}`;
+  const ends = (typeof current === 'object' ? [current.minUs, current.maxUs] : [current]).map((end) =>
+    valueText(FIELDS[kind], end),
+  );
+  const shown = ends.map((text, end) => state.fields[fieldOf(end)] ?? text);
+  /** The commands for these texts in the fields. A range keeps its rare part. */
+  const commandsIn = (texts: readonly string[]) =>
+    entered((read) => {
+      const [first = '', last = first] = texts;
+      if (typeof current === 'object')
+        return commandsFor({ ...current, minUs: read('time', first), maxUs: read('time', last) });
+      const isWord = word.values.slice(word.limits.length).includes(first.trim());
+      return commandsFor(isWord ? first.trim() : read(FIELDS[kind], first, kind === 'drift'));
+    });
+  const fields: ValueFields = {
+    shown,
+    isEdited: String(shown) !== String(ends),
+    edit: (texts) => {
+      for (const [end, value] of texts.entries())
+        dispatch({ type: 'fieldEdited', name: fieldOf(end), value });
+    },
+    apply: (texts) => dispatch(giving(commandsIn(texts))),
+  };
+  const before = resetValue(viewModel.frame.settings, name, scope);
+  const content = html`<span class="setting-name">${label}${before === null ? nothing : resetButton(word, before, apply)}</span>
+  ${kind === 'choice' ? choice(word, current, apply) : quantity(word, fields)}
+  ${canBeRare(word) && typeof current === 'object' ? sometimesField(word, current, apply, panel) : nothing}`;
+  const className = `setting ${before === null ? '' : 'changed'} ${kind}`;
+  return html`${withExplanation(name, content, description, commandsIn(shown), panel, className)}${exceptionChips(word, scopes, panel)}`;
 }
+
+type Apply = (value: Value) => void;
+
+function resetButton({ kind, label }: SettingWord, value: Value, apply: Apply): TemplateResult {
+  const text = valueText(FIELDS[kind], value);
+  return html`<button type="button" class="tool back" title="Reset to ${text}" aria-label="Reset ${label} to ${text}"
+    @click=${() => apply(value)}>${icons.undo}</button>`;
+}
+
+const inputValue = (event: Event): string => (event.target as HTMLInputElement).value;
 
 /** How slow the disk or link is at times, and how often. */
-const sometimesField = (
-  { label, name }: Setting,
-  rare: string,
-  apply: (value: string) => void,
-): TemplateResult =>
-  html`<label class="sometimes soft">sometimes <input class="field number" aria-label="${label}, sometimes" aria-describedby="says-${name}"
-    autocomplete="off" spellcheck="false" placeholder="500ms 1%" .value=${live(rare)}
-    @change=${(event: Event) => apply((event.target as HTMLInputElement).value.trim())} /></label>`;
-
-/** The value of a setting while the reader edits it. `edit` changes the shown value, `apply` gives the command. */
-interface EditedValue {
-  readonly shown: string;
-  readonly edited: boolean;
-  readonly apply: (value: string) => void;
-  readonly edit: (value: string) => void;
+function sometimesField(
+  { label, name }: SettingWord,
+  range: TimeRange,
+  apply: Apply,
+  { dispatch }: Panel,
+): TemplateResult {
+  const change = (event: Event) => {
+    const text = inputValue(event).trim();
+    const value = parseValue('rare', text);
+    if (text !== '' && value === null) dispatch(giving(refusalOf('rare', text)));
+    else apply({ ...range, rare: (typeof value === 'object' && value?.rare) || null });
+  };
+  return html`<label class="sometimes soft">sometimes <input class="field number" aria-label="${label}, sometimes" aria-describedby="says-${name}"
+    autocomplete="off" spellcheck="false" placeholder="500ms 1%" .value=${live(valueText('rare', range))} @change=${change} /></label>`;
 }
 
-function control(setting: Setting, value: EditedValue): TemplateResult {
-  if (setting.kind !== 'choice') return quantity(setting, value);
-  const { shown, apply } = value;
-  if (setting.values[0] === 'on')
-    return toggle(setting.label, setting.name, shown === 'on', (on) => apply(on ? 'on' : 'off'));
-  const choose = (event: Event) => apply((event.target as HTMLSelectElement).value);
-  return html`<select class="field" aria-label=${setting.label} aria-describedby="says-${setting.name}" @change=${choose}>${setting.values.map(
-    (one) => html`<option .selected=${live(one === shown)}>${one}</option>`,
+function choice({ name, label, values }: SettingWord, current: Value, apply: Apply): TemplateResult {
+  if (values[0] === 'on') return toggle(label, name, current === 'on', (on) => apply(on ? 'on' : 'off'));
+  return html`<select class="field" aria-label=${label} aria-describedby="says-${name}" @change=${(event: Event) => apply(inputValue(event))}>${values.map(
+    (one) => html`<option .selected=${live(one === current)}>${one}</option>`,
   )}</select>`;
 }
 
@@ -119,22 +140,27 @@ export const toggle = (
   html`<button type="button" class="switch" role="switch" aria-checked=${on} aria-label=${label} aria-describedby="says-${id}"
     @click=${() => change(!on)}></button>`;
 
+/** The fields of a number, or of both ends of a range, while the reader edits them. `edit` changes what they show, `apply` gives the command. */
+interface ValueFields {
+  readonly shown: readonly string[];
+  readonly isEdited: boolean;
+  readonly edit: (texts: readonly string[]) => void;
+  readonly apply: (texts: readonly string[]) => void;
+}
+
 /** A number or a range, with a text field and a slider for each end. */
-function quantity(setting: Setting, { shown, edited, apply, edit }: EditedValue): TemplateResult {
-  const { kind, label, name } = setting;
-  const ends = kind === 'range' ? [...shown.split('..'), shown].slice(0, 2) : [shown];
-  const all = sliderSteps(setting);
-  /** The range with one end changed. If the ends would cross, the other end moves too. */
-  const withEnd = (at: number, value: string): string => {
-    if (kind !== 'range') return value;
-    const other = ends[1 - at] ?? value;
-    const [a, b] = [parseQuantity(kind, value), parseQuantity(kind, other)];
-    const crossed = at === 0 ? a > b : a < b;
-    const both = crossed ? [value, value] : at === 0 ? [value, other] : [other, value];
-    return both[0] === both[1] ? (both[0] ?? '') : both.join('..');
+function quantity(word: SettingWord, { shown, isEdited, apply, edit }: ValueFields): TemplateResult {
+  const { kind, label, name } = word;
+  const all = sliderSteps(word);
+  /** On the slider, a word such as `never` is beyond all numbers. */
+  const numberIn = (text: string) => Number(parseValue(FIELDS[kind], text) ?? Infinity);
+  /** The texts with one end changed. If the ends would cross, the other end moves too. */
+  const withEnd = (at: number, text: string): readonly string[] => {
+    const texts = shown.with(at, text);
+    const [min = 0, max = min] = texts.map(numberIn);
+    return min > max ? [text, text] : texts;
   };
-  const names = ends.length === 1 ? [label] : [`${label}, at least`, `${label}, at most`];
-  const inputValue = (event: Event) => (event.target as HTMLInputElement).value;
+  const names = shown.length === 1 ? [label] : [`${label}, at least`, `${label}, at most`];
   // A slider that is moved with keys applies its value on Enter or when it loses the focus, not after each key.
   const dataOf = (event: Event) => (event.target as HTMLElement).dataset;
   const onKey = (event: KeyboardEvent) => {
@@ -142,25 +168,28 @@ function quantity(setting: Setting, { shown, edited, apply, edit }: EditedValue)
     else dataOf(event).keys = 'yes';
   };
   const applyKeyboardChange = (event: Event) => {
-    if (dataOf(event).keys && edited) apply(shown);
+    if (dataOf(event).keys && isEdited) apply(shown);
     delete dataOf(event).keys;
   };
-  const sliderValue = (event: Event) => formatQuantity(setting, all[Number(inputValue(event))] ?? 0);
-  return html`<span class="quantity">${ends.map(
+  const sliderValue = (event: Event) => {
+    const step = all[Number(inputValue(event))] ?? 0;
+    return valueText(FIELDS[kind], step === Infinity ? (word.values[2] ?? '') : step);
+  };
+  return html`<span class="quantity">${shown.map(
     (
       end,
       at,
     ) => html`${at === 1 ? html`<span class="soft" aria-hidden="true">–</span>` : nothing}<input class="field number" aria-label=${names[at] ?? ''}
       aria-describedby="says-${name}" autocomplete="off" spellcheck="false" .value=${live(end)}
-      @input=${(event: Event) => edit(ends.map((other, i) => (i === at ? inputValue(event) : other)).join('..'))}
-      @change=${(event: Event) => apply(withEnd(at, withUnit(kind, inputValue(event))))} />`,
+      @input=${(event: Event) => edit(shown.with(at, inputValue(event)))}
+      @change=${(event: Event) => apply(withEnd(at, inputValue(event)))} />`,
   )}</span>
-  <span class="sliders">${ends.map(
+  <span class="sliders">${shown.map(
     (
       end,
       at,
     ) => html`<input type="range" min="0" max=${all.length - 1} aria-label="${names[at] ?? ''}, slider" aria-valuetext=${end}
-      .value=${live(String(nearestStep(all, parseQuantity(kind, end))))}
+      .value=${live(String(nearestStep(all, numberIn(end))))}
       @keydown=${onKey} @blur=${applyKeyboardChange} @pointerdown=${applyKeyboardChange}
       @input=${(event: Event) => edit(withEnd(at, sliderValue(event)))}
       @change=${(event: Event) => !dataOf(event).keys && apply(withEnd(at, sliderValue(event)))} />`,
@@ -168,18 +197,22 @@ function quantity(setting: Setting, { shown, edited, apply, edit }: EditedValue)
 }
 
 /** Servers or links with another value than the ones that the row shows. A click selects them. */
-function exceptions({ name, scope, label }: Setting, targets: readonly string[], panel: Panel): Content {
-  const single = exceptionsOf(panel.viewModel.frame.settings, name).filter(
-    (one) => !targets.includes(one.target),
+function exceptionChips(
+  { name, kind, label }: SettingWord,
+  scopes: readonly (Scope | null)[],
+  panel: Panel,
+): Content {
+  const chosen = new Set(scopes.map(scopeText));
+  const others = exceptions(panel.viewModel.frame.settings, name).filter(
+    ({ scope }) => !chosen.has(scopeText(scope)),
   );
-  if (scope === '' || single.length === 0) return nothing;
-  const showTarget = (one: string) => {
-    const [from = '', to = ''] = one.split('->');
-    if (scope === '[link]') targetLink(from, to, panel);
-    else panel.dispatch({ type: 'targetsChosen', servers: [from] });
+  if (others.length === 0) return nothing;
+  const choose = (scope: Scope) => {
+    if (isLink(scope)) targetLink(scope, panel);
+    else if (typeof scope === 'string') panel.dispatch({ type: 'targetsChosen', servers: [scope] });
   };
-  return html`<div class="chips others" aria-label="${label}: exceptions">${single.map(
-    ({ target: one, value }) =>
-      html`<button type="button" class="link" @click=${() => showTarget(one)}>${one.replace('->', ' → ')} ${value}</button>`,
+  return html`<div class="chips others" aria-label="${label}: exceptions">${others.map(
+    ({ scope, value }) =>
+      html`<button type="button" class="link" @click=${() => choose(scope)}>${scopeText(scope)} ${valueText(FIELDS[kind], value)}</button>`,
   )}</div>`;
 }

@@ -1,9 +1,12 @@
 // What a lesson says at present: a heading, one large text, and perhaps a smaller line.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { list } from '../../explain/format.ts';
 import { summary } from '../../explain/summary.ts';
 import { type ShownViolation, violationSentence } from '../../explain/violations.ts';
+import type { Command } from '../../generated/engine.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
+import { makesClientRead } from '../../scenario/read-modes.ts';
 import { labelOf } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
 import type { LessonView } from './view.ts';
@@ -17,15 +20,26 @@ interface Words {
 }
 
 /** What the reader did by a command, for the commands that the stage offers. */
-const DEEDS: readonly (readonly [command: RegExp, deed: string])[] = [
-  [/^(crash|restart) (S\d+)$/, 'You $1ed $2.'],
-  [/^timeout (S\d+)$/, 'You let $1 time out.'],
-  [/^partition .*$/, 'You split the network.'],
-  [/^heal$/, 'You healed the network.'],
-  [/^cut (\w+)->(\w+)$/, 'You cut the link from $1 to $2.'],
-  [/^(C\d) put .*$/, 'You let $1 write.'],
-  [/^(C\d) get .*$/, 'You let $1 read.'],
-];
+function deedOf(command: Command): string | undefined {
+  switch (command.type) {
+    case 'fault':
+      return command.fault === 'crash' || command.fault === 'restart'
+        ? `${command.fault}ed ${list(command.servers)}`
+        : undefined;
+    case 'timeout':
+      return `let ${command.server} time out`;
+    case 'cut':
+      return `cut the link from ${command.from} to ${command.to}`;
+    case 'operation':
+      return `let ${command.client} ${makesClientRead(command) ? 'read' : 'write'}`;
+    case 'partition':
+      return 'split the network';
+    case 'heal':
+      return 'healed the network';
+    default:
+      return undefined;
+  }
+}
 
 export function words(view: LessonView): TemplateResult {
   const { heading, text, aside, isBad } = wordsOf(view);
@@ -86,9 +100,8 @@ function toldOf(violation: ShownViolation): string {
 function deed({ progress, viewModel }: LessonView): string {
   if (!progress.isOriginalRun) return 'You opened another scenario.';
   if (!progress.isChanged) return 'You moved to another moment.';
-  const command = viewModel.undoable ?? '';
-  const known = DEEDS.find(([pattern]) => pattern.test(command));
-  return known ? command.replace(...known) : 'You changed the run.';
+  const command = viewModel.lastCommands.at(-1);
+  return `You ${(command && deedOf(command)) ?? 'changed the run'}.`;
 }
 
 /** Where a reader can go on after a lesson. */

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
+import { hasCommand } from '../../engine/scenario.ts';
 import { summary } from '../../explain/summary.ts';
 import { isTold } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
@@ -14,8 +15,6 @@ import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
 
 /** A longer sentence needs more than two lines. */
 const LONG = 80;
-/** A line of a scenario that makes a client do something. */
-const CLIENT_COMMAND = /^@\S+ +(load )?C\d /m;
 
 /** Gives the area of a diagram, with the diagram drawn at some size. */
 export type Area = (name: keyof Shapes, draw: (size: Size) => TemplateResult) => TemplateResult;
@@ -34,7 +33,11 @@ export function articleWith(area: Area, props: PageProps): TemplateResult {
   const { atUs, scenarioEndUs, servers } = viewModel.frame;
   const said = state.refusal === null ? sentenceOf(viewModel) : { text: state.refusal, isBad: true };
   return html`<div class="page stage article">
-    <div class="stage-picture" role="img" aria-label="A cluster of ${servers.length}. ${summary(viewModel.frame)}">${stillPicture(area, viewModel, CLIENT_COMMAND.test(viewModel.text))}</div>
+    <div class="stage-picture" role="img" aria-label="A cluster of ${servers.length}. ${summary(viewModel.frame)}">${stillPicture(
+      area,
+      viewModel,
+      hasCommand(viewModel.scenario, (command) => 'client' in command),
+    )}</div>
     <progress aria-hidden="true" value=${scenarioEndUs ? atUs / scenarioEndUs : 0}></progress>
     <div class="article-caption">${button(props)}${stageText(said, nothing, LONG)}</div>
   </div>`;

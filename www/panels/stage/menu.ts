@@ -53,7 +53,7 @@ export function stageMenu(
   const choose = (item: Item) => {
     dispatch(actionOf(item));
     // The menu would cover what follows from a command.
-    if (typeof item.does === 'string') dispatch({ type: 'selectionCleared' });
+    if (Array.isArray(item.does)) dispatch({ type: 'selectionCleared' });
   };
   // The position is set as a property, because the embedding page may forbid style attributes.
   return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" .style=${`--left:${left}px;--top:${top}px`}>

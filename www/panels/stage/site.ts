@@ -4,12 +4,13 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isBlocked, isPartitioned } from '../../diagrams/cluster/partition-sides.ts';
 import type { Name } from '../../diagrams/types.ts';
-import { type Settings, settingValue } from '../../engine/settings.ts';
+import { parseValue } from '../../engine/engine.ts';
+import { isSameValue, type Settings, settingValue } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
-import type { Frame } from '../../generated/engine.ts';
-import { partition } from '../../scenario/partition.ts';
+import type { Command, Frame, TimeRange } from '../../generated/engine.ts';
+import { HEAL, partition, set } from '../../scenario/commands.ts';
+import { refusalOf } from '../../scenario/entered.ts';
 import { siteReport } from '../../scenario/site-report.ts';
-import { parseQuantity, withUnit } from '../../scenario/units.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
 import { toggleName } from '../../state/store.ts';
 import type { PageProps, SitePlace } from '../card.ts';
@@ -42,12 +43,15 @@ export function sidesOf(site: readonly Name[], { servers, clients }: Frame): Sid
 }
 
 /** The commands that put this distance between two groups, in both directions. */
-export const distanceCommands = ({ inside, outside }: Sides, latency: string): string =>
+export const distanceCommands = ({ inside, outside }: Sides, us: number): readonly Command[] =>
   inside
     .flatMap((a) => outside.map((b) => [a, b] as const))
     .filter(([a, b]) => isServer(a) || isServer(b))
-    .flatMap(([a, b]) => [`set latency ${a}->${b} ${latency}`, `set latency ${b}->${a} ${latency}`])
-    .join('\n');
+    .flatMap(([a, b]) => [
+      { from: a, to: b },
+      { from: b, to: a },
+    ])
+    .map((link) => set('latency', { minUs: us, maxUs: us }, link));
 
 /** The menu of the group `state.site`. */
 export function siteMenu(props: PageProps, place: SitePlace): TemplateResult {
@@ -79,16 +83,16 @@ function actions(sides: Sides, props: PageProps): TemplateResult {
     ? sides
     : { inside: sides.inside.filter(isServer), outside: sides.outside.filter(isServer) };
   const isCutOff = parts.inside.every((a) => parts.outside.every((b) => isBlocked(a, b, frame)));
-  const command = (label: string, line: string, look = '') =>
-    html`<button type="button" class="button ${look}" @click=${() => dispatch({ type: 'commandGiven', line })}>${label}</button>`;
-  const heal = () => command('Heal', 'heal');
+  const button = (label: string, command: Command, look = '') =>
+    html`<button type="button" class="button ${look}" @click=${() => dispatch({ type: 'commandGiven', commands: [command] })}>${label}</button>`;
+  const heal = () => button('Heal', HEAL);
   return html`<div class="buttons">
-      ${isCutOff ? heal() : command('Split off', partition(parts.inside, parts.outside), 'danger')}
+      ${isCutOff ? heal() : button('Split off', partition(parts.inside, parts.outside), 'danger')}
       ${isPartitioned(frame) && !isCutOff ? heal() : nothing}
-      ${distance === '' ? nothing : command('Remove the distance', `set latency ${settingValue(frame.settings, 'latency')}`)}
+      ${distance === null ? nothing : button('Remove the distance', set('latency', settingValue(frame.settings, 'latency')))}
     </div>
     ${distanceForm(sides, distance, props)}
-    <div class="report" role="status">${distance === '' && !isCutOff ? nothing : report(sides, frame)}</div>`;
+    <div class="report" role="status">${distance === null && !isCutOff ? nothing : report(sides, frame)}</div>`;
 }
 
 /** What the distance or the partition means for the cluster. */
@@ -110,40 +114,45 @@ function cornerFor(site: readonly Name[], { viewModel: { frame, ui }, state }: P
   return isOnRight === width >= ROOMY ? 'right' : 'left';
 }
 
-/** The latency that all links between the two groups have, if it differs from the usual one; otherwise an empty text. */
-function currentDistance({ inside, outside }: Sides, settings: Settings): string {
-  const values = new Set(
-    inside.flatMap((a) => outside.map((b) => settingValue(settings, `latency ${a}->${b}`))),
+/** The latency that all links between the two groups have, if it differs from the usual one; otherwise `null`. */
+function currentDistance({ inside, outside }: Sides, settings: Settings): TimeRange | null {
+  const [value, ...others] = inside.flatMap((from) =>
+    outside.map((to) => settingValue(settings, 'latency', { from, to })),
   );
-  const [value = ''] = values;
-  return values.size === 1 && value !== settingValue(settings, 'latency') ? value : '';
+  const isShared = value !== undefined && others.every((other) => isSameValue(other, value));
+  return isShared && !isSameValue(value, settingValue(settings, 'latency')) ? value : null;
 }
 
 /** The distance. It applies to all links between the two groups. If the group has just been cut off, the distance replaces the partition. */
 function distanceForm(
   sides: Sides,
-  current: string,
+  current: TimeRange | null,
   { viewModel, state, dispatch }: PageProps,
 ): TemplateResult {
-  const { frame, undoable } = viewModel;
-  const typed = state.fields[FIELD] ?? current;
-  const latency = withUnit('time', typed);
-  const us = parseQuantity('time', latency);
+  const { frame, lastCommands } = viewModel;
+  const typed = state.fields[FIELD] ?? (current ? String(current.minUs / 1000) : '');
+  const us = parseValue('time', typed);
   const apply = (event: Event) => {
     event.preventDefault();
     if (typed.trim() === '') return;
-    const line = distanceCommands(sides, latency);
-    const replaces = frame.groups !== null && undoable?.startsWith('partition ');
-    if (replaces) dispatch({ type: 'commandGiven', line, insteadOf: undoable ?? '' });
-    else dispatch({ type: 'commandGiven', line: frame.groups === null ? line : `heal\n${line}` });
+    if (typeof us !== 'number' || us < 0)
+      return dispatch({ type: 'commandRefused', message: refusalOf('time', typed) });
+    const commands = distanceCommands(sides, us);
+    const isSplit = frame.groups !== null;
+    const replacesLast = isSplit && lastCommands[0]?.type === 'partition';
+    dispatch({
+      type: 'commandGiven',
+      commands: isSplit && !replacesLast ? [HEAL, ...commands] : commands,
+      replacesLast,
+    });
   };
   const edit = (event: Event) =>
     dispatch({ type: 'fieldEdited', name: FIELD, value: (event.target as HTMLInputElement).value });
-  const isApplied = current !== '' && current === latency;
+  const isApplied = current?.minUs === us;
   return html`<form class="distance" @submit=${apply}>
-      <label for="distance">${current === '' ? 'Or move far away' : 'Distance to the others'}</label>
-      <input id="distance" class="field" data-keys="number" inputmode="decimal" autocomplete="off" aria-describedby="each-way" .value=${typed.replace(/ms$/, '')} @input=${edit} />
-      <span id="each-way">ms each way${us > 0 && us < Infinity ? html` <span class="soft">${duration(2 * us)} round trip</span>` : nothing}</span>
+      <label for="distance">${current === null ? 'Or move far away' : 'Distance to the others'}</label>
+      <input id="distance" class="field" data-keys="number" inputmode="decimal" autocomplete="off" aria-describedby="each-way" .value=${typed} @input=${edit} />
+      <span id="each-way">ms each way${typeof us === 'number' && us > 0 ? html` <span class="soft">${duration(2 * us)} round trip</span>` : nothing}</span>
       <button type="submit" class="button ${isApplied || typed === '' ? '' : 'primary'}">Set</button>
     </form>`;
 }

@@ -2,13 +2,14 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { rareValue, settingValue } from '../../engine/settings.ts';
-import { duration, scenarioTime } from '../../explain/format.ts';
-import { isAvailable, SETTINGS, type Setting } from '../../scenario/language.ts';
-import { exceptions, isSameValue } from '../../scenario/setting-values.ts';
-import { runLike, SYSTEM_PRESETS, systemLike } from '../../scenario/system-presets.ts';
-import { choiceLines, isChosen, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
-import { nearestStep, parseQuantity, sliderSteps } from '../../scenario/units.ts';
+import { exceptions, isSameValue, settingValue } from '../../engine/settings.ts';
+import { duration } from '../../explain/format.ts';
+import type { Command, Value } from '../../generated/engine.ts';
+import { SETTINGS, type SettingWord } from '../../scenario/language.ts';
+import { nearestStep, sliderSteps } from '../../scenario/slider-steps.ts';
+import { runLike, systemLike, systemPresets } from '../../scenario/system-presets.ts';
+import { choiceCommands, isChosen, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
+import { isAvailable } from '../../scenario/vocabulary.ts';
 import type { PageProps } from '../card.ts';
 import { choiceButton } from './choice.ts';
 
@@ -30,32 +31,31 @@ export function timeoutsPanel(props: PageProps): TemplateResult {
   </section>`;
 }
 
-function choices({ viewModel: { frame, text }, dispatch }: PageProps): TemplateResult {
-  const give = (line: string) => dispatch({ type: 'commandGiven', line, plays: true });
+function choices({ viewModel: { frame, scenario }, dispatch }: PageProps): TemplateResult {
+  const give = (commands: readonly Command[]) => dispatch({ type: 'commandGiven', commands, plays: true });
   const current = systemLike(frame.settings) ?? '';
-  const chooseSystem = ({ target }: Event) => give(runLike((target as HTMLSelectElement).value, text, frame));
+  const chooseSystem = ({ target }: Event) =>
+    give(runLike((target as HTMLSelectElement).value, scenario, frame));
   return html`<div class="choices" role="group" aria-label="Choices">
     ${TIMEOUT_CHOICES.map((choice) =>
       choiceButton(
         choice.name,
         isChosen(choice, frame),
-        () => give(choiceLines(choice, frame)),
+        () => give(choiceCommands(choice, frame)),
         `An election timeout of ${rangeText(endsOf(choice.timeout))}${choice.crashes ? ', and the leader crashes' : ''}`,
       ),
     )}
     <select class="choice ${current === '' ? '' : 'chosen'}" aria-label="Settings of" title="Run these servers with the settings of a real system" @change=${chooseSystem}>
       <option value="" disabled .selected=${live(current === '')}>Like etcd, Consul…</option>
-      ${SYSTEM_PRESETS.map(({ name }) => html`<option .selected=${live(name === current)}>${name}</option>`)}
+      ${systemPresets().map(({ name }) => html`<option .selected=${live(name === current)}>${name}</option>`)}
     </select>
   </div>`;
 }
 
 type Ends = readonly [min: number, max: number];
 
-function endsOf(value: string): Ends {
-  const [min = '', max = min] = (value.split(' ', 1)[0] ?? '').split('..');
-  return [parseQuantity('range', min), parseQuantity('range', max)];
-}
+const endsOf = (value: Value): Ends =>
+  typeof value === 'object' ? [value.minUs, value.maxUs] : [Number(value), Number(value)];
 
 /** `150–300 ms`, `800 ms–2 s`, `50 ms` */
 function rangeText([min, max]: Ends): string {
@@ -67,26 +67,27 @@ function rangeText([min, max]: Ends): string {
 
 /** A time, or a range with a thumb for each end. The value follows the thumb, and becomes a command when the reader lets go. */
 function slider(
-  { name, label, kind, description }: Setting,
+  { name, label, kind, description }: SettingWord,
   { viewModel, state, dispatch }: PageProps,
 ): TemplateResult {
   const { settings } = viewModel.frame;
-  const rare = rareValue(settings, name);
   const current = settingValue(settings, name);
   const { draft } = state.stagePanels;
   const ends = endsOf(draft?.name === name ? draft.value : current);
   const [min, max] = ends;
   /** The value with one end at a step. An end pushes the other one along. */
-  const moved = (end: number, { target }: Event): string => {
+  const moved = (end: number, { target }: Event): Value => {
     const us = STEPS[Number((target as HTMLInputElement).value)] ?? min;
-    const both = kind !== 'range' ? [us] : end === 0 ? [us, Math.max(us, max)] : [Math.min(us, min), us];
-    return [...new Set(both)].map(scenarioTime).join('..') + (rare && ` sometimes ${rare}`);
+    if (typeof current !== 'object') return us;
+    return end === 0
+      ? { ...current, minUs: us, maxUs: Math.max(us, max) }
+      : { ...current, minUs: Math.min(us, min), maxUs: us };
   };
-  const edit = (value: string) => dispatch({ type: 'timeDragged', draft: { name, value } });
+  const edit = (value: Value) => dispatch({ type: 'timeDragged', draft: { name, value } });
   const forget = () => dispatch({ type: 'timeDragged', draft: null });
-  const apply = (value: string) => {
+  const apply = (value: Value) => {
     forget();
-    dispatch({ type: 'commandGiven', line: `set ${name} ${value}`, plays: true });
+    dispatch({ type: 'commandGiven', commands: [{ type: 'set', setting: { name, value } }], plays: true });
   };
   // A thumb that is dragged back to its place causes no `change`.
   const thumb = (us: number, end: number) =>
@@ -110,7 +111,7 @@ function holdKey({ target }: Event): void {
   if (target && !held.has(target)) held.set(target, null);
 }
 
-function whenKeyIsUp({ target }: Event, value: string, apply: (value: string) => void): void {
+function whenKeyIsUp({ target }: Event, value: Value, apply: (value: Value) => void): void {
   if (target && held.has(target)) held.set(target, () => apply(value));
   else apply(value);
 }

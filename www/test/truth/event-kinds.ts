@@ -1,7 +1,6 @@
 // The sentences that say what happened in an event, and the reasons that name a server, an entry or a client.
 
 import { packetOf } from '../../engine/causes.ts';
-import { lineOf } from '../../engine/settings.ts';
 import type { Event, Message, ServerFrame, TraceEvent } from '../../generated/engine.ts';
 import {
   always,
@@ -155,7 +154,7 @@ export const ELECTION_KINDS: Kinds = {
     const server = leaderOfEvent(moment);
     const { violations, servers, settings } = moment.frame;
     return (
-      settings.map(lineOf).every((line) => !line.startsWith('off ') && !line.endsWith(' lies')) &&
+      settings.every(({ name, value }) => !(name === 'rule' && value === 'off') && value !== 'lies') &&
       !syncsLater(moment.frame) &&
       violations.every(({ property }) => property !== 'ElectionSafety') &&
       servers.every(({ id, role, term }) => id === server?.id || role !== 'leader' || term !== server?.term)

@@ -1,6 +1,5 @@
 // Sentences that explain Raft or two-phase commit in general. They state what the protocol does, so they are true only while its rules are on.
 
-import { lineOf } from '../../engine/settings.ts';
 import { RULES } from '../../generated/rules.ts';
 import { always, areOn, isOff, type Kinds, type Predicate, syncsLater } from './sentences.ts';
 
@@ -11,7 +10,7 @@ const ROUNDS = ['read-round', 'read-majority', 'read-round-after', 'fresh-rounds
 
 /** Whether no rule was ever off and no data wait for a sync. */
 const isSound: Predicate = (_, { frame }) =>
-  frame.settings.map(lineOf).every((line) => !line.startsWith('off ') && !line.endsWith(' lies')) &&
+  frame.settings.every(({ name, value }) => !(name === 'rule' && value === 'off') && value !== 'lies') &&
   !syncsLater(frame);
 
 export const RAFT_KINDS: Kinds = {

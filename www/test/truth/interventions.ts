@@ -1,9 +1,10 @@
 // Random commands of a reader: the controls and menus of the stage, faults, network changes, writes, reads and switched rules. The same seed gives the same commands.
 
-import type { Frame } from '../../generated/engine.ts';
+import { isRefusal, type Session } from '../../engine/engine.ts';
+import type { Command, Frame } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
 import { isPossible, mainActions, moveItems, operationItems } from '../../panels/selection-actions.ts';
-import { choiceLines, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
+import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 
 /** A generator of random numbers below a limit (mulberry32). */
 export function randomOf(seed: number): (below: number) => number {
@@ -16,8 +17,8 @@ export function randomOf(seed: number): (below: number) => number {
   };
 }
 
-/** A command that a reader could give at this moment. */
-export function randomCommand(frame: Frame, random: (below: number) => number): string {
+/** A command that a reader could write at this moment, or those of a control. */
+export function randomCommand(frame: Frame, random: (below: number) => number): string | readonly Command[] {
   const pick = <T>(items: readonly T[]): T => items[random(items.length)] as T;
   const servers = frame.servers.map(({ id }) => id);
   const down = frame.servers.filter(({ up }) => !up).map(({ id }) => id);
@@ -58,7 +59,19 @@ export function randomCommand(frame: Frame, random: (below: number) => number): 
   const offered = [
     ...Object.values(mainActions(frame)).filter(isPossible),
     pick([...operationItems(frame, one), ...moveItems(client ?? one, frame), ...moveItems(one, frame)]),
-  ].flatMap(({ does }) => (typeof does === 'string' ? does : 'line' in does ? does.line : []));
-  const choices = isRaft ? [choiceLines(pick(TIMEOUT_CHOICES), frame)] : [];
-  return pick(random(3) === 0 ? [...offered, ...choices] : commands);
+  ].flatMap(({ does }) => ('type' in does ? ('commands' in does ? [does.commands] : []) : [does]));
+  const choices = isRaft ? [choiceCommands(pick(TIMEOUT_CHOICES), frame)] : [];
+  return random(3) === 0 ? pick([...offered, ...choices]) : pick(commands);
+}
+
+/** Gives a written command or those of a control. Returns them as text; `null` if they are not possible at this moment. */
+export function tryToGive(session: Session, commands: string | readonly Command[]): string | null {
+  try {
+    if (typeof commands === 'string') session.command(commands);
+    else session.give(commands);
+  } catch (thrown) {
+    if (isRefusal(thrown)) return null;
+    throw thrown;
+  }
+  return session.undoable() ?? '';
 }

@@ -107,14 +107,14 @@ export const sameNames = (a: readonly string[], b: readonly string[]): boolean =
 export const areOn =
   (...rules: readonly string[]): Predicate =>
   (_, { frame }) =>
-    rules.every((rule) => settingValue(frame.settings, `rule ${rule}`) === 'on') &&
+    rules.every((rule) => settingValue(frame.settings, 'rule', rule) === 'on') &&
     !(rules.some((rule) => rule.startsWith('synced-')) && syncsLater(frame));
 
 /** Whether servers rely on writes that they sync later. */
-export const syncsLater = ({ settings }: Frame): boolean => settingValue(settings, 'sync-every') !== '0ms';
+export const syncsLater = ({ settings }: Frame): boolean => settingValue(settings, 'sync-every') !== 0;
 
 export const isOff = ({ frame }: Moment, rule: string): boolean =>
-  settingValue(frame.settings, `rule ${rule}`) === 'off';
+  settingValue(frame.settings, 'rule', rule) === 'off';
 
 /** A sentence that is true of every run, because it repeats a definition or says what something is for. */
 export const always: Predicate = () => true;

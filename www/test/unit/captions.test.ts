@@ -1,7 +1,7 @@
 // Which sentence the page shows about a run: the author's caption or a summary.
 
 import { beforeAll, expect, test } from 'vitest';
-import type { Session } from '../../engine/engine.ts';
+import { editScenario, parseScenario, type Session } from '../../engine/engine.ts';
 import { captionOf, isSameRun, withoutCaptions } from '../../scenario/captions.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 
@@ -67,15 +67,16 @@ test('a caption of the reader stays', () => {
 });
 
 test('a run with another start has no captions except those with a condition', () => {
-  const changed = withoutCaptions(
-    `${TEXT}`.replace('@900ms', '@500ms say "S1 leads." while leader S1\n@900ms'),
-  );
+  const without = (text: string) =>
+    editScenario(text, { script: withoutCaptions(parseScenario(text).script) });
+  const isSame = (a: string, b: string) => isSameRun(parseScenario(a), parseScenario(b));
+  const changed = without(TEXT.replace('@900ms', '@500ms say "S1 leads." while leader S1\n@900ms'));
   expect(changed).toBe(
-    'raft 1\nservers 3\nseed 5\n@0ms say ""\n@0ms timeout S1\n@500ms say "S1 leads." while leader S1\n@900ms end\n',
+    'raft 1\nservers 3\nclients 1\nseed 5\n@0ms   say ""\n@0ms   timeout S1\n@500ms say "S1 leads." while leader S1\n@900ms end\n',
   );
-  expect(withoutCaptions(changed)).toBe(changed);
-  expect(isSameRun(changed, TEXT)).toBe(false);
-  expect(isSameRun(withoutCaptions(TEXT), TEXT)).toBe(true);
-  expect(withoutCaptions('raft 1\n')).toBe('raft 1\n');
+  expect(without(changed)).toBe(changed);
+  expect(isSame(changed, TEXT)).toBe(false);
+  expect(isSame(without(TEXT), TEXT)).toBe(true);
+  expect(withoutCaptions([])).toEqual([]);
   expect(at(ENGINE.open(changed), 300)).toBe('S1 is the leader in term 1.');
 });

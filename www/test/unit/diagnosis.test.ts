@@ -2,10 +2,15 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { editScenario, parseScenario } from '../../engine/engine.ts';
+import type { Settings } from '../../engine/settings.ts';
 import { explain } from '../../pages/play/diagnosis-task.ts';
 import { withSettings } from '../../scenario/with-settings.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import { update } from '../../state/store.ts';
+import { startEngine } from '../engine.ts';
+
+startEngine();
 
 const module = new WebAssembly.Module(readFileSync('www/pkg/raft_worker_wasm_bg.wasm'));
 
@@ -43,13 +48,17 @@ test('the page keeps the explanation with the moment that it is about', () => {
 });
 
 test('a remedy becomes part of the header', () => {
-  const text = 'raft 1\nservers 3\nset storage blocking\noff one-vote\n@1s end\nexpect term 1\n';
-  expect(withSettings(text, 'set storage parallel')).toBe(
-    'raft 1\nservers 3\noff one-vote\nset storage parallel\n@1s end\n',
+  const HEAD = 'raft 1\nservers 3\nclients 1\nseed 1\n';
+  const after = (lines: string, ...settings: Settings) =>
+    editScenario(HEAD + lines, withSettings(parseScenario(HEAD + lines), settings)).replace(HEAD, '');
+  const lines = 'set storage blocking\noff one-vote\n@1s end\nexpect term 1\n';
+  const oneVote = { name: 'rule', scope: 'one-vote', value: 'on' } as const;
+  expect(after(lines, { name: 'storage', value: 'parallel' })).toBe(
+    'off one-vote\nset storage parallel\n@1000ms end\n',
   );
-  expect(withSettings('raft 1\n@1ms off one-vote\n@1s end\n', 'on one-vote')).toBe('raft 1\n@1s end\n');
-  expect(withSettings(text, 'on one-vote')).toBe('raft 1\nservers 3\nset storage blocking\n@1s end\n');
-  expect(withSettings('raft 1\n@1s end\n', 'set check-quorum on; set pre-vote on')).toBe(
-    'raft 1\nset check-quorum on\nset pre-vote on\n@1s end\n',
+  expect(after('@1ms off one-vote\n@1s end\n', oneVote)).toBe('@1000ms end\n');
+  expect(after(lines, oneVote)).toBe('set storage blocking\n@1000ms end\n');
+  expect(after('@1s end\n', { name: 'check-quorum', value: 'on' }, { name: 'pre-vote', value: 'on' })).toBe(
+    'set check-quorum on\nset pre-vote on\n@1000ms end\n',
   );
 });

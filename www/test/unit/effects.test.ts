@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import { scenarioText } from '../../scenario/catalog.ts';
-import { startEngine } from '../engine.ts';
+import { commandsOf, given, startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
 /** Waits until an expectation holds. The limit is long, because the machine may be busy. */
@@ -40,7 +40,7 @@ test('playback pauses at the event that violates a property, and only once', () 
   dispatch({ type: 'pauseAtViolationToggled' });
   expect(play(page), 'after pausing was switched off and on').toBe(pausedAt);
   dispatch({ type: 'scrubbed', atUs: 105_000 });
-  dispatch({ type: 'commandGiven', line: 'C1 get x' });
+  dispatch(given('C1 get x'));
   expect(play(page), 'the violation on another branch').toBe(pausedAt);
   expect(state().playing).toBe(false);
 });
@@ -53,7 +53,7 @@ test('playback does not pause before the violation that the scenario expects, un
   const [earlier, expected] = page.frame().violations;
   expect([earlier?.property, expected?.property]).toEqual(['OneVotePerTerm', 'ElectionSafety']);
   expect(pausedAt).toBe(expected?.atUs);
-  page.dispatch({ type: 'headerChanged', word: 'clients', value: '2' });
+  page.dispatch({ type: 'startChanged', changes: { clients: 2 } });
   expect(page.text()).toContain('expect violation ElectionSafety');
   expect(play(page)).toBe(earlier?.atUs);
 });
@@ -125,7 +125,7 @@ test('a command in the past starts a new branch', () => {
   dispatch({ type: 'presetChosen', name: 'first-value' });
   dispatch({ type: 'jumpedToEnd' });
   dispatch({ type: 'scrubbed', atUs: 500_000 });
-  dispatch({ type: 'commandGiven', line: 'crash S3' });
+  dispatch(given('crash S3'));
   expect(session().branches()).toHaveLength(2);
   expect(frame().servers[2]?.up).toBe(false);
   dispatch({ type: 'branchChosen', id: 0 });
@@ -135,7 +135,7 @@ test('a command in the past starts a new branch', () => {
 test('a partition puts all other servers into the second group', () => {
   const { dispatch, frame } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
-  dispatch({ type: 'partitionConfirmed', line: 'partition S2 S4 | S1 S3 S5' });
+  dispatch({ type: 'partitionConfirmed', commands: commandsOf('partition S2 S4 | S1 S3 S5') });
   expect(frame().groups).toEqual([
     ['S2', 'S4'],
     ['S1', 'S3', 'S5'],
@@ -159,7 +159,7 @@ test('the reader can jump to the next and the previous notable event', () => {
 test('changing a header line restarts the scenario', () => {
   const { dispatch, frame, session } = unrenderedPage();
   dispatch({ type: 'scenarioApplied', text: 'raft 1\ntitle Mine\n' });
-  dispatch({ type: 'headerChanged', word: 'servers', value: '3' });
+  dispatch({ type: 'startChanged', changes: { servers: 3 } });
   expect(frame()).toMatchObject({ title: 'Mine', atUs: 0 });
   expect(frame().servers).toHaveLength(3);
   const { seed } = frame();
@@ -175,7 +175,7 @@ test('a wrong scenario and a wrong command do not change the run', () => {
   dispatch({ type: 'scenarioApplied', text: 'raft 9\n' });
   expect(state().errors).toMatchObject([{ line: 1 }]);
   expect(session()).toBe(before);
-  dispatch({ type: 'commandGiven', line: 'crash S77' });
+  dispatch(given('crash S77'));
   expect(state().refusal).toMatch(/S77/);
   expect(session()).toBe(before);
 });
@@ -251,7 +251,7 @@ test('a failure of the engine is not treated as a refusal, and the engine restar
   const silence = vi.spyOn(console, 'error').mockImplementation(() => {});
   const { dispatch, state, session, frame } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
-  dispatch({ type: 'commandGiven', line: 'crash S2' });
+  dispatch(given('crash S2'));
   vi.spyOn(session(), 'stepForward').mockImplementation(() => {
     throw new WebAssembly.RuntimeError('unreachable');
   });
@@ -269,11 +269,11 @@ test('a failure of the engine is not treated as a refusal, and the engine restar
 test('undo removes the last command, and then returns to the previous scenario', () => {
   const { dispatch, state, frame, effects } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
-  dispatch({ type: 'headerChanged', word: 'servers', value: '7' });
+  dispatch({ type: 'startChanged', changes: { servers: 7 } });
   dispatch({ type: 'jumpedToEnd' });
   dispatch({ type: 'scrubbed', atUs: 500_000 });
-  dispatch({ type: 'commandGiven', line: 'crash S3' });
-  dispatch({ type: 'commandGiven', line: 'crash S2' });
+  dispatch(given('crash S3'));
+  dispatch(given('crash S2'));
   expect(effects.undoable).toBe('crash S2');
   dispatch({ type: 'undoRequested' });
   expect(frame().servers.filter(({ up }) => !up)).toMatchObject([{ id: 'S3' }]);
@@ -291,7 +291,7 @@ test('undoing a change of the scenario restores the branches and the undo histor
   dispatch({ type: 'presetChosen', name: 'first-value' });
   dispatch({ type: 'jumpedToEnd' });
   dispatch({ type: 'scrubbed', atUs: 500_000 });
-  dispatch({ type: 'commandGiven', line: 'crash S3' });
+  dispatch(given('crash S3'));
   dispatch({ type: 'branchNamed', id: 1, name: 'without S3' });
   const before = frame();
   dispatch({ type: 'scenarioApplied', text: 'raft 1\nservers 3\n', typed: true });

@@ -1,8 +1,12 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { EventLookup } from '../../engine/causes.ts';
+import { parseScenario } from '../../engine/engine.ts';
 import { refusal } from '../../explain/event-details.ts';
 import { describeEvent } from '../../explain/events.ts';
 import type { Event, Note, Operation, Packet, Refusal, TraceEvent } from '../../generated/engine.ts';
+import { startEngine } from '../engine.ts';
+
+startEngine();
 
 /** The text of the scenario to which the events belong. */
 let scenario = '';
@@ -20,7 +24,7 @@ function describeLast(...events: Event[]) {
   const recall: EventLookup = {
     event: (seq) => trace[seq] ?? null,
     operation: (op) => operations.get(op) ?? null,
-    scenario: () => scenario,
+    scenario: () => parseScenario(scenario || 'raft 1'),
   };
   return describeEvent(trace[trace.length - 1] as TraceEvent, recall);
 }

@@ -204,8 +204,8 @@ test.each(scenarioTexts())('$name: a played row gives the answer that it showed'
   const before = [session.text(), session.fingerprint()];
   const { rows, question } = askFiveWays(session, {});
   expect([session.text(), session.fingerprint()]).toEqual(before);
-  for (const { lines, read } of rows) {
-    session.branchWith(lines);
+  for (const { commands, read } of rows) {
+    session.branchWith(commands);
     const replay = ENGINE.open(session.text());
     replay.seek(read.endedUs);
     const played = replay
@@ -213,7 +213,7 @@ test.each(scenarioTexts())('$name: a played row gives the answer that it showed'
       .ops.findLast(({ client, invokedUs }) => client === question.client && invokedUs === read.beganUs);
     const { outcome } = read;
     if (read.beganUs !== null)
-      expect(played, lines).toMatchObject({
+      expect(played, JSON.stringify(commands)).toMatchObject({
         outcome: outcome?.type.toLowerCase() ?? 'waiting',
         returnedUs: outcome && read.endedUs,
         value: outcome?.type === 'Ok' ? outcome.value : null,

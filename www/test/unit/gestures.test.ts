@@ -10,9 +10,12 @@ import { logsDiagram } from '../../diagrams/logs/logs.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import { timeline } from '../../diagrams/timeline.ts';
 import type { DiagramAction, Ui } from '../../diagrams/types.ts';
+import { linesOf, startEngine } from '../engine.ts';
 import { aClient, aUi, flightsOf } from '../frames.ts';
 import { handmadeRun } from '../gallery/run.ts';
 import { type State, states } from '../gallery/states.ts';
+
+startEngine();
 
 let actions: DiagramAction[] = [];
 const dispatch = (action: DiagramAction) => void actions.push(action);
@@ -114,7 +117,7 @@ const drawLine = (
   const container = window.document.createElement('div');
   const receive = (action: DiagramAction) => {
     if (action.type === 'gestured') ui = { ...ui, gesture: action.gesture };
-    if (action.type === 'gestureDone') lines.push(action.line);
+    if (action.type === 'gestureDone') lines.push(linesOf(action.commands) ?? '');
     if (action.type === 'siteChosen') dispatch(action);
     redraw();
   };

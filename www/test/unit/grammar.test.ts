@@ -7,6 +7,9 @@ import { parseStatements } from '../../editor/merge-edits.ts';
 import * as engine from '../../generated/language.ts';
 import { RULES } from '../../generated/rules.ts';
 import { kindsOf } from '../../scenario/vocabulary.ts';
+import { startEngine } from '../engine.ts';
+
+startEngine();
 
 const CAST = { servers: 3, clients: 1, atUs: 1_284_500 };
 

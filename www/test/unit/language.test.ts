@@ -5,15 +5,8 @@ import { expect, test } from 'vitest';
 import * as engine from '../../generated/language.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
 import { EXPECTATIONS } from '../../scenario/expectations.ts';
-import {
-  COMMANDS,
-  EXPERIMENT_WORDS,
-  GROUPS,
-  HEADERS,
-  isAvailable,
-  OPERATIONS,
-  SETTINGS,
-} from '../../scenario/language.ts';
+import { COMMANDS, EXPERIMENT_WORDS, HEADERS, OPERATIONS, SETTINGS } from '../../scenario/language.ts';
+import { GROUPS, isAvailable } from '../../scenario/vocabulary.ts';
 
 initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 

@@ -5,7 +5,10 @@ import { layoutOf } from '../../diagrams/cluster/cluster.ts';
 import { effectOf } from '../../diagrams/cluster/gestures.ts';
 import { alikeOf, namesOrCount, shownName, summarize, summarizeRows } from '../../diagrams/large-clusters.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { linesOf, startEngine } from '../engine.ts';
 import { aClient, aFrame, aMessage, aServer, aUi, flightsOf } from '../frames.ts';
+
+startEngine();
 
 const ui = aUi(800, 500);
 const cluster = (
@@ -73,7 +76,7 @@ test('a loop around a summary separates all of its servers', () => {
   ].map(([x = 0, y = 0]) => ({ x: last.x + x, y: last.y + y }));
   const scene = { whole, frame, layout, ui: { ...ui, partitionChoice: [] }, dispatch: () => {} };
   const action = effectOf({ type: 'loop', points }, scene)?.action;
-  const command = action?.type === 'gestureDone' ? action.line : '';
+  const command = action?.type === 'gestureDone' ? (linesOf(action.commands) ?? '') : '';
   expect(command).toMatch(/^partition S9 S10 .* S101 \| S1 S2 S3 S4 S5 S6 S7 S8$/);
   const [large = [], small = []] = command
     .split(' | ')

@@ -47,14 +47,14 @@ test('lets time run after a command in a task, but not in other steps', async ()
   browser.reducesMotion = false;
   const page = await openLesson('01-consensus');
   const { dispatch, state } = page;
-  dispatch({ type: 'commandGiven', line: 'heal' });
+  dispatch({ type: 'commandsWritten', lines: 'heal' });
   expect(state().playing).toBe(false);
   page.act({ type: 'again' });
   browser.reducesMotion = true;
   goToStep(page, 6);
   browser.reducesMotion = false;
   expect(state().playing).toBe(false);
-  dispatch({ type: 'commandGiven', line: 'crash S2 S3' });
+  dispatch({ type: 'commandsWritten', lines: 'crash S2 S3' });
   expect(state().playing).toBe(true);
 });
 
@@ -124,7 +124,7 @@ test('simulates only a little at a time while a task is open, and can start it a
   const { act, expectStep, state, progress, dispatch, session } = page;
   goToStep(page, 6);
   const { atUs } = state();
-  dispatch({ type: 'commandGiven', line: 'crash S1 S2 S3' });
+  dispatch({ type: 'commandsWritten', lines: 'crash S1 S2 S3' });
   act({ type: 'next' });
   expectStep(6);
   expect(Math.abs(state().atUs - atUs - 300_000)).toBeLessThanOrEqual(1);
@@ -140,10 +140,10 @@ test('says that the reader has changed the run, and returns to the lesson’s ow
   const { act, dispatch, expectStep, progress, session, frame } = page;
   goToStep(page, 2);
   const { seq } = frame();
-  dispatch({ type: 'commandGiven', line: 'crash S1' });
+  dispatch({ type: 'commandsWritten', lines: 'crash S1' });
   expect(progress()).toMatchObject({ isChanged: true, isOriginalRun: true, step: 2 });
   // The next step would describe another run, even if its condition held.
-  dispatch({ type: 'commandGiven', line: 'restart S1' });
+  dispatch({ type: 'commandsWritten', lines: 'restart S1' });
   dispatch({ type: 'scrubbed', atUs: 2_000_000 });
   expect([progress().step, page.phase()]).toEqual([2, 'own']);
   act({ type: 'next' });
@@ -175,10 +175,17 @@ test.each(sample(LESSONS, 8))(
     };
     const interventions: (() => void)[] = [
       () =>
-        dispatch({ type: 'commandGiven', line: choose(['crash S1', 'power-off S2 S3', 'restart S1 S2 S3']) }),
+        dispatch({
+          type: 'commandsWritten',
+          lines: choose(['crash S1', 'power-off S2 S3', 'restart S1 S2 S3']),
+        }),
       () =>
-        dispatch({ type: 'commandGiven', line: choose(['partition S1 | S2 S3', 'heal', 'C1 put own=1']) }),
-      () => dispatch({ type: 'commandGiven', line: choose(['set latency 40ms', 'pause S2', 'resume S2']) }),
+        dispatch({
+          type: 'commandsWritten',
+          lines: choose(['partition S1 | S2 S3', 'heal', 'C1 put own=1']),
+        }),
+      () =>
+        dispatch({ type: 'commandsWritten', lines: choose(['set latency 40ms', 'pause S2', 'resume S2']) }),
       () => dispatch({ type: 'scrubbed', atUs: state().atUs + choose([-60_000, -5_000, 5_000, 60_000]) }),
       () => dispatch({ type: choose(['undoRequested', 'steppedBack', 'storyForward']) }),
       () => act({ type: choose(['back', 'again', 'next']) }),
@@ -204,7 +211,7 @@ test('keeps the solution of a task for the steps after it, also after going back
   const page = await openLesson('02-elections');
   const { act, dispatch, expectStep, progress, frame } = page;
   goToStep(page, 4);
-  dispatch({ type: 'commandGiven', line: 'power-off S3' });
+  dispatch({ type: 'commandsWritten', lines: 'power-off S3' });
   act({ type: 'next' });
   expectStep(5);
   expect(progress().isChanged).toBe(false);
@@ -226,11 +233,11 @@ test('offers the controls of a task for the cluster as it is', async () => {
   expect(labels()).toEqual([]);
   goToStep(page, 7);
   expect(labels()).toEqual(['Crash S5']);
-  dispatch({ type: 'commandGiven', line: 'crash S5' });
+  dispatch({ type: 'commandsWritten', lines: 'crash S5' });
   expect(labels()).toEqual(['Crash S4']);
-  dispatch({ type: 'commandGiven', line: 'pause S2' });
+  dispatch({ type: 'commandsWritten', lines: 'pause S2' });
   expect(labels()).toEqual([expect.stringMatching(/^Write x=\d+$/)]);
-  dispatch({ type: 'commandGiven', line: 'crash S3 S4' });
+  dispatch({ type: 'commandsWritten', lines: 'crash S3 S4' });
   expect(labels()).toEqual(['Restart S3 S4 S5']);
   act({ type: 'again' });
   expect(labels()).toEqual(['Crash S5']);

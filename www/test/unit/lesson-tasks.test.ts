@@ -4,6 +4,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vi
 import { LESSONS, type Lesson } from '../../lessons/lesson.ts';
 import { shortcut } from '../../pages/play/shortcuts.ts';
 import { DEFAULT_SPEED, SPEEDS } from '../../state/state.ts';
+import { commandsOf, given } from '../engine.ts';
 import {
   browser,
   goBack,
@@ -185,7 +186,7 @@ function solve({ dispatch, state }: LessonPage, solution: string): void {
     const [, sign, ms, line = ''] = /^(?:([+@])(\d+) )?(.+)$/.exec(part) ?? [];
     if (sign !== undefined)
       dispatch({ type: 'scrubbed', atUs: Number(ms) * 1000 + (sign === '+' ? state().atUs : 0) });
-    dispatch({ type: 'commandGiven', line });
+    dispatch(given(line));
   }
 }
 
@@ -209,7 +210,7 @@ describe('a task is complete when its goal is reached, no matter how', () => {
       const page = await openLesson('01-consensus');
       goToStep(page, 6);
       browser.reducesMotion = reducesMotion;
-      page.dispatch({ type: 'commandGiven', line: 'C2 put a=1' });
+      page.dispatch(given('C2 put a=1'));
       expect(page.state().playing).toBe(!reducesMotion);
       for (let ms = 1; ms < 400 && page.progress().step === 6; ms++) {
         const atUs = page.state().atUs + 1000;
@@ -227,7 +228,7 @@ describe('a task is complete when its goal is reached, no matter how', () => {
     const write = shortcut('a', state(), frame());
     if (write) dispatch(write);
     letTimeRun(page, 6);
-    dispatch({ type: 'partitionConfirmed', line: 'partition S2 S4 | S1 S3 S5' });
+    dispatch({ type: 'partitionConfirmed', commands: commandsOf('partition S2 S4 | S1 S3 S5') });
     const text = `${session().text()}@${frame().atUs + 1000}us C2 put typed=yes\n`;
     dispatch({ type: 'scenarioApplied', text, typed: true });
     expect(progress()).toMatchObject({ step: 7, isOriginalRun: true });

@@ -2,11 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { parseScenario } from '../../engine/engine.ts';
 import { leaderOf } from '../../explain/quorum.ts';
+import type { Command } from '../../generated/engine.ts';
 import { actionOf, isPossible, mainActions, operationItems } from '../../panels/selection-actions.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
 import { runLike } from '../../scenario/system-presets.ts';
-import { choiceLines, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
+import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { stage } from '../stage.ts';
@@ -111,7 +113,7 @@ test.each([
 ])('with the timeouts %s, the story names the cause once, and no term that has passed', (name, cause) => {
   const { dispatch, frame, watch, sentence } = stage(FIRST, 1_200_000);
   const [choice] = TIMEOUT_CHOICES.filter((one) => one.name === name);
-  dispatch({ type: 'commandGiven', line: choice ? choiceLines(choice, frame()) : '', plays: true });
+  dispatch({ type: 'commandGiven', commands: choice ? choiceCommands(choice, frame()) : [], plays: true });
   const said = watch();
   expect(said.filter((text) => text.includes('term')).length, said.join('\n')).toBeLessThanOrEqual(6);
   expect(said.join()).toContain(cause);
@@ -204,7 +206,7 @@ test.each(TIMEOUT_CHOICES)(
   'after the timeouts $name, the stage tells their effect and comes to rest',
   (choice) => {
     const { dispatch, frame, watch } = stage(FIRST, 1_200_000);
-    dispatch({ type: 'commandGiven', line: choiceLines(choice, frame()), plays: true });
+    dispatch({ type: 'commandGiven', commands: choiceCommands(choice, frame()), plays: true });
     const said = watch();
     expect(said[0]).toMatch(/^Servers now wait .+ for a leader\./);
     expect(said.some((text) => text.startsWith('S3 crashed.'))).toBe(choice.crashes);
@@ -257,14 +259,18 @@ test('the caption that all logs are the same does not outlive a split and the se
   const { give, sentence, watch, dispatch, text, frame } = stage(FIRST, 705_000);
   expect(sentence()).toContain('the same log');
   give('partition S1 | S2 S3 S4 S5');
-  dispatch({ type: 'commandGiven', line: runLike('etcd', text(), frame()), plays: true });
+  dispatch({ type: 'commandGiven', commands: runLike('etcd', parseScenario(text()), frame()), plays: true });
   expect(watch().join()).not.toContain('the same log');
 });
 
 test('a write at a server of the minority gets no tick, and no sentence denies what the logs show', () => {
   const { give, dispatch, watch, frame, press } = stage(FIRST, 1_200_000);
   give('partition S2 S3 | S1 S4 S5');
-  dispatch({ type: 'commandGiven', line: String(operationItems(frame(), 'S3')[0]?.does), plays: true });
+  dispatch({
+    type: 'commandGiven',
+    commands: operationItems(frame(), 'S3')[0]?.does as Command[],
+    plays: true,
+  });
   expect(watch().at(-1)).toMatch(/^S3 reaches only two of five servers, so it cannot commit x=11\./);
   expect(frame().clients[0]?.last?.outcome).toBe('unknown');
   expect(press('split').join()).toContain('remove x=11 to match');
@@ -275,7 +281,7 @@ test('the reader’s story begins just before their first command', () => {
     'raft 1;@0ms timeout S1;@100ms..200ms C1 put x=1;@2s C1 put x=2',
     1_000_000,
   );
-  const start = () => readersStartUs(text(), state().written.canonicalAtOpening);
+  const start = () => readersStartUs(parseScenario(text()), state().written.opened);
   expect(start()).toBeNull();
   press('crash');
   press('crash');

@@ -77,7 +77,7 @@ test('a time is parsed to the microsecond', () => {
 function opened(text: string): { session: Session; written: ScenarioText } {
   const session = Session.open(text);
   const canonical = session.text();
-  return { session, written: { text, canonical, canonicalAtOpening: canonical } };
+  return { session, written: { text, canonical, canonicalAtOpening: canonical, opened: session.scenario() } };
 }
 
 /** Expects that a text describes the run of a session, whatever comments it has. */

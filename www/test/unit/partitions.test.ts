@@ -3,13 +3,21 @@
 import { expect, test } from 'vitest';
 import { partitions } from '../../panels/controls/network.ts';
 import { moveCommand } from '../../scenario/partition.ts';
+import { linesOf, startEngine } from '../engine.ts';
 import { aClient, aFrame, aServer } from '../frames.ts';
 
+startEngine();
+
 const names = (n: number) => Array.from({ length: n }, (_, i) => `S${i + 1}`);
+const buttons = (n: number, leader: string) =>
+  Object.fromEntries(
+    partitions(names(n), leader).map(({ name, commands }) => [name, linesOf(commands) ?? '']),
+  );
+const moved = (...args: Parameters<typeof moveCommand>) => linesOf(moveCommand(...args));
 const lines = (text: string | undefined) => (text ? text.split('\n') : []);
 
 test('each button partitions five servers as its label says', () => {
-  const commands = partitions(names(5), 'S3');
+  const commands = buttons(5, 'S3');
   expect(commands['Leader split off']).toBe('partition S3 | S1 S2 S4 S5');
   expect(commands['Leader in minority']).toBe('partition S3 S1 | S2 S4 S5');
   expect(lines(commands['Leader cannot receive'])).toEqual([
@@ -34,7 +42,7 @@ test('each button partitions five servers as its label says', () => {
 
 test('the buttons partition clusters of any size, and do nothing if there is nothing to partition', () => {
   for (let n = 2; n <= 9; n += 1) {
-    const commands = partitions(names(n), 'S1');
+    const commands = buttons(n, 'S1');
     const [few = [], many = []] = (commands['Leader in minority'] ?? '')
       .replace('partition ', '')
       .split(' | ')
@@ -43,8 +51,8 @@ test('the buttons partition clusters of any size, and do nothing if there is not
     expect(new Set([...few, ...many]).size).toBe(n);
     expect(few).toContain('S1');
   }
-  expect(partitions(names(2), 'S1').Bridge).toBe('');
-  expect(partitions(names(3), 'S1').Ring).toBe('');
+  expect(buttons(2, 'S1').Bridge).toBe('');
+  expect(buttons(3, 'S1').Ring).toBe('');
 });
 
 test('a server or client moves to another side, to a side of its own, or between the sides', () => {
@@ -52,14 +60,14 @@ test('a server or client moves to another side, to a side of its own, or between
     [1, 2, 3].map((n) => aServer(n)),
     { clients: [aClient(1)] },
   );
-  expect(moveCommand(whole, ['S2'], 'alone')).toBe('partition S1 S3 C1 | S2');
-  expect(moveCommand(whole, ['C1'], 'between')).toBeNull();
+  expect(moved(whole, ['S2'], 'alone')).toBe('partition S1 S3 C1 | S2');
+  expect(moved(whole, ['C1'], 'between')).toBeNull();
   const split = { ...whole, groups: [['S3', 'C1', 'S1'], ['S2']] };
-  expect(moveCommand(split, ['S1'], 1)).toBe('partition S3 C1 | S1 S2');
-  expect(moveCommand(split, ['S1'], 'alone')).toBe('partition S3 C1 | S2 | S1');
-  expect(moveCommand(split, ['C1'], 'between')).toBe('partition S1 S3 | S2');
-  expect(moveCommand(split, ['S1'], 0)).toBeNull();
-  expect(moveCommand(split, ['S2'], 'alone')).toBeNull();
-  expect(moveCommand(split, ['S2'], 0)).toBe('heal');
-  expect(moveCommand({ ...split, cuts: [{ from: 'S1', to: 'S3' }] }, ['S2'], 0)).toBe('heal\ncut S1->S3');
+  expect(moved(split, ['S1'], 1)).toBe('partition S3 C1 | S1 S2');
+  expect(moved(split, ['S1'], 'alone')).toBe('partition S3 C1 | S2 | S1');
+  expect(moved(split, ['C1'], 'between')).toBe('partition S1 S3 | S2');
+  expect(moved(split, ['S1'], 0)).toBeNull();
+  expect(moved(split, ['S2'], 'alone')).toBeNull();
+  expect(moved(split, ['S2'], 0)).toBe('heal');
+  expect(moved({ ...split, cuts: [{ from: 'S1', to: 'S3' }] }, ['S2'], 0)).toBe('heal\ncut S1->S3');
 });

@@ -5,7 +5,7 @@ import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Effects } from '../../pages/play/effects.ts';
 import { compress, decompress } from '../../scenario/link-compression.ts';
 import { fingerprintOf, LinkMaker } from '../../scenario/links.ts';
-import { ENGINE, startEngine } from '../engine.ts';
+import { ENGINE, given, startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
 const TEXT = 'raft 1\nservers 3\nseed 7\n@100ms timeout S1\n@600ms C1 put x=1\n@2s end\n';
@@ -200,7 +200,7 @@ test('the address follows the reader’s actions at most once a second, but not 
   expect(vi.getTimerCount()).toBe(0);
   dispatch({ type: 'ticked', atUs: 500_000 });
   expect(vi.getTimerCount()).toBe(0);
-  dispatch({ type: 'commandGiven', line: 'crash S2' });
+  dispatch(given('crash S2'));
   await settle();
   expect(address.hash).toMatch(/\/5000\d\dus\+crash\+S2\//);
   expect(historyEntries).toHaveLength(1);
@@ -229,7 +229,7 @@ test('Back and Forward restore the branches and their names', async () => {
   follow(effects);
   dispatch({ type: 'scrubbed', atUs: 700_000 });
   dispatch({ type: 'scrubbed', atUs: 300_000 });
-  dispatch({ type: 'commandGiven', line: 'crash S1' });
+  dispatch(given('crash S1'));
   const { branch } = session().frame(1, 0);
   dispatch({ type: 'branchNamed', id: branch, name: 'what I tried' });
   await settle();

@@ -9,7 +9,7 @@ import type { StaleCause } from '../../explain/stale-answer.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { askFiveWays } from '../../pages/play/five-ways.ts';
 import { actionOf, mainActions } from '../../panels/selection-actions.ts';
-import { choiceLines, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
+import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import { startEngine } from '../engine.ts';
 import { randomOf } from '../truth/interventions.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
@@ -129,7 +129,8 @@ function* randomMoments(seed: number) {
     const actions = Object.values(mainActions(page.frame())).map(actionOf);
     const action = pick(actions.filter(({ type }) => type !== 'stagePanelToggled'));
     if (random(8) > 0) page.dispatch(action);
-    else page.dispatch({ type: 'commandGiven', line: choiceLines(pick(TIMEOUT_CHOICES), page.frame()) });
+    else
+      page.dispatch({ type: 'commandGiven', commands: choiceCommands(pick(TIMEOUT_CHOICES), page.frame()) });
     page.dispatch({ type: 'scrubbed', atUs: page.session().atUs() + pick(PAUSES_US) });
   }
 }
@@ -140,10 +141,10 @@ test('each reason is true of the run in which its row is played', () => {
     for (const { page, wish } of randomMoments(seed)) {
       const { rows, question } = askFiveWays(page.session(), wish);
       for (const row of rows) {
-        const { lines, read, reason } = row;
+        const { commands, read, reason } = row;
         const replay = page.session().copy();
         const asked = replay.frame(1, 0, true);
-        replay.branchWith(lines);
+        replay.branchWith(commands);
         const answer = read.messages.find(({ kind, success }) => kind === 'Response' && success);
         replay.seek(answer?.sentUs ?? read.endedUs);
         const about = `seed ${seed}, ${row.way}: ${JSON.stringify(reason)}\n${replay.text()}`;

@@ -6,15 +6,17 @@ import { readFileSync } from 'node:fs';
 import { render } from 'lit-html';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { readComparisonPicture } from '../../diagrams/read-latencies.ts';
+import { parseScenario } from '../../engine/engine.ts';
 import type { ReadTable } from '../../generated/engine.ts';
 import { ReadComparison } from '../../pages/play/read-comparison.ts';
 import { reads } from '../../panels/reads.ts';
 import { initSync, ReadModes } from '../../pkg/raft_wasm.js';
-import { hasReads, initialReadMode } from '../../scenario/read-modes.ts';
+import { hasReads } from '../../scenario/read-modes.ts';
 import type { Action } from '../../state/actions.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { update } from '../../state/store.ts';
 import type { ViewModel } from '../../state/view-model.ts';
+import { linesOf } from '../engine.ts';
 import { aClient, aFrame, aServer } from '../frames.ts';
 
 const FOUR_WAYS = readFileSync('scenarios/four-ways-to-read.raft', 'utf8');
@@ -29,6 +31,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
+const titled = (title: string) => `raft 1\ntitle ${title}\n`;
+
 /** A comparison that is complete after this number of slices, and the list of its callbacks. */
 function fakeComparison(slices = 3) {
   const calls: string[] = [];
@@ -36,7 +40,7 @@ function fakeComparison(slices = 3) {
   const comparison = new ReadComparison({
     open: (text) => {
       left = slices;
-      calls.push(`open ${text}`);
+      calls.push(`open ${parseScenario(text).title}`);
       return {
         runSome: () => --left > 0,
         table: () => ({}) as ReadTable,
@@ -52,34 +56,34 @@ function fakeComparison(slices = 3) {
 
 test('a scenario is compared once, in slices', () => {
   const { comparison, calls } = fakeComparison();
-  comparison.follow('a');
+  comparison.follow(titled('a'));
   vi.runAllTimers();
   expect(calls).toEqual(['open a', 'some', 'all']);
-  comparison.follow('a');
+  comparison.follow(titled('a'));
   expect(vi.getTimerCount()).toBe(0);
 });
 
 test('the comparison stops while its view is hidden, and then continues', () => {
   const { comparison, calls } = fakeComparison();
-  comparison.follow('a');
+  comparison.follow(titled('a'));
   vi.advanceTimersToNextTimer();
   comparison.follow(null);
   expect(vi.getTimerCount()).toBe(0);
-  comparison.follow('a');
+  comparison.follow(titled('a'));
   vi.runAllTimers();
   expect(calls).toEqual(['open a', 'some', 'all']);
 });
 
 test('a changed scenario is compared again after a pause, but not if only its read mode changed', () => {
   const { comparison, calls } = fakeComparison(1);
-  comparison.follow('a\n');
+  comparison.follow(titled('a'));
   vi.runAllTimers();
-  for (const text of ['a\nset reads lease\n', 'a\n@100ms  set reads stale\n']) comparison.follow(text);
+  for (const text of ['set reads lease', '@100ms set reads stale']) comparison.follow(titled('a') + text);
   expect(vi.getTimerCount()).toBe(0);
-  comparison.follow('b');
-  comparison.follow('c');
+  comparison.follow(titled('b'));
+  comparison.follow(titled('c'));
   vi.runAllTimers();
-  expect(calls).toEqual(['open a\n', 'all', 'free', 'open c', 'all']);
+  expect(calls).toEqual(['open a', 'all', 'free', 'open c', 'all']);
 });
 
 test('a failure of the engine is reported', () => {
@@ -96,26 +100,25 @@ test('a failure of the engine is reported', () => {
     tell: () => {},
     broke: (thrown) => calls.push((thrown as Error).message),
   });
-  broken.follow('a');
+  broken.follow(titled('a'));
   vi.runAllTimers();
   expect(calls).toEqual(['unreachable']);
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test('reads and their mode are recognized in a scenario’s text', () => {
-  expect(hasReads('raft 1\n@100ms  C1 put x=1\n')).toBe(false);
-  expect(hasReads('raft 1\n@100ms  say "C1 get x"\n')).toBe(false);
+test('reads are recognized in a scenario', () => {
+  expect(hasReads(parseScenario('raft 1\n@100ms  C1 put x=1\n'))).toBe(false);
+  expect(hasReads(parseScenario('raft 1\n@100ms  say "C1 get x"\n'))).toBe(false);
   for (const line of [
     'C1 get x',
     'C2 get x lease via S1',
     'load C1 get every 20ms',
     'load C9 mixed 50% after 0ms',
   ]) {
-    expect(hasReads(`raft 1\n@100ms  ${line}\n`)).toBe(true);
-    expect(hasReads(`raft 1\nprotocol two-phase-commit\n@100ms  ${line}\n`)).toBe(false);
+    const scenario = parseScenario(`raft 1\nclients 9\n@100ms ${line}`);
+    expect(hasReads(scenario)).toBe(true);
+    expect(hasReads({ ...scenario, protocol: 'twoPhaseCommit' })).toBe(false);
   }
-  expect(initialReadMode('raft 1\nset reads lease\n')).toBe('lease');
-  expect(initialReadMode('raft 1\n')).toBe('log');
 });
 
 /** Renders the complete comparison for a scenario. Returns it with the actions that its controls dispatch. */
@@ -125,7 +128,10 @@ function renderReads(text: string) {
   const modes = ReadModes.open(text);
   while (modes.runSome(1000)) {}
   const container = document.createElement('div');
-  const viewModel = { text, frame: aFrame([aServer(1)], { clients: [aClient(1)] }) } as ViewModel;
+  const viewModel = {
+    scenario: parseScenario(text),
+    frame: aFrame([aServer(1)], { clients: [aClient(1)] }),
+  } as ViewModel;
   const send = (action: Action) => {
     actions.push(action);
     state = update(state, action);
@@ -206,5 +212,7 @@ test('the latency axis is a slider that shows the share of reads answered within
 test('a scenario without reads offers to add some', () => {
   const { container, actions } = renderReads('raft 1\n');
   container.querySelector('button')?.click();
-  expect(actions.at(-1)).toEqual({ type: 'commandGiven', line: 'load C1 mixed 80% every 20ms' });
+  expect(actions.map((action) => action.type === 'commandGiven' && linesOf(action.commands))).toContain(
+    'load C1 mixed 80% every 20ms',
+  );
 });

@@ -1,12 +1,11 @@
-// The settings in force at a time, their units, and the warnings about them.
+// The settings in force at a time, their sliders, and the warnings about them.
 
 import { beforeAll, expect, test } from 'vitest';
-import { lineOf, rareValue, settingValue } from '../../engine/settings.ts';
-import { SETTINGS, type Setting } from '../../scenario/language.ts';
-import { exceptions, resetValue } from '../../scenario/setting-values.ts';
+import { exceptions, isOn, resetValue, settingValue } from '../../engine/settings.ts';
+import { SETTINGS, type SettingWord } from '../../scenario/language.ts';
+import { nearestStep, sliderSteps } from '../../scenario/slider-steps.ts';
 import { checkTiming } from '../../scenario/timing-checks.ts';
-import { formatQuantity, nearestStep, parseQuantity, sliderSteps, withUnit } from '../../scenario/units.ts';
-import { settingsOf, startEngine } from '../engine.ts';
+import { ENGINE, settingsOf, startEngine } from '../engine.ts';
 
 beforeAll(startEngine);
 
@@ -24,88 +23,75 @@ const TEXT = [
   '@2000ms set client-timeout 2000ms',
 ].join('\n');
 
-const setting = (name: string): Setting => {
+const setting = (name: string): SettingWord => {
   const found = SETTINGS.find((one) => one.name === name);
   if (!found) throw new Error(name);
   return found;
 };
 
+const exactly = (us: number) => ({ minUs: us, maxUs: us, rare: null });
+
 test('a setting has the value that was given last', () => {
+  const link = { from: 'S1', to: 'S2' };
   const start = settingsOf(TEXT);
-  expect(settingValue(start, 'latency')).toBe('5ms');
-  expect(settingValue(start, 'latency S1->S2')).toBe('80ms');
-  expect(settingValue(start, 'latency S2->S1')).toBe('5ms');
-  expect(settingValue(start, 'loss')).toBe('0%');
-  expect(settingValue(start, 'rule one-vote')).toBe('off');
-  expect(settingValue(start, 'rule pre-vote')).toBe('on'); // the rule, not the setting
+  expect(settingValue(start, 'latency')).toEqual(exactly(5_000));
+  expect(settingValue(start, 'latency', link)).toEqual(exactly(80_000));
+  expect(settingValue(start, 'latency', { from: 'S2', to: 'S1' })).toEqual(exactly(5_000));
+  expect(settingValue(start, 'loss')).toBe(0);
+  expect(isOn(start, 'one-vote')).toBe(false);
+  expect(isOn(start, 'pre-vote')).toBe(true); // the rule, not the setting
   expect(settingValue(start, 'pre-vote')).toBe('off');
-  expect(exceptions(start, 'latency')).toEqual([{ target: 'S1->S2', value: '80ms' }]);
-  expect(start.map(lineOf)).toContain('off one-vote');
+  expect(exceptions(start, 'latency')).toEqual([{ scope: link, value: exactly(80_000) }]);
   const later = settingsOf(TEXT, 100_000);
-  expect(settingValue(later, 'latency S1->S2')).toBe('7ms'); // a later value for all links replaces it
+  expect(settingValue(later, 'latency', link)).toEqual(exactly(7_000)); // a later value for all links replaces it
   expect(exceptions(later, 'latency')).toEqual([]);
-  expect(settingValue(settingsOf(TEXT, 99_999), 'latency')).toBe('5ms');
+  expect(settingValue(settingsOf(TEXT, 99_999), 'latency')).toEqual(exactly(5_000));
 });
 
 test('a disk that is sometimes slow keeps its usual value apart', () => {
   const now = settingsOf('raft 1\nset fsync S2 1ms..3ms sometimes 2000ms..5000ms 0.1%\nset contact leader');
-  expect(settingValue(now, 'fsync S2')).toBe('1ms..3ms');
-  expect(rareValue(now, 'fsync S2')).toBe('2000ms..5000ms 0.1%');
-  expect(resetValue(now, 'fsync S2')).toBe('1ms..3ms');
+  const usual = { minUs: 1_000, maxUs: 3_000 };
+  expect(settingValue(now, 'fsync', 'S2')).toEqual({
+    ...usual,
+    rare: { minUs: 2e6, maxUs: 5e6, ppm: 1_000 },
+  });
+  expect(resetValue(now, 'fsync', 'S2')).toEqual(usual);
   expect(settingValue(now, 'contact')).toBe('leader');
 });
 
 test('the engine says whose setting a command for the leader has changed', () => {
   const text = 'raft 1\n@0ms timeout S3\n@1000ms set fsync leader 400ms';
   expect(exceptions(settingsOf(text), 'fsync')).toEqual([]);
-  expect(exceptions(settingsOf(text, 1_000_000), 'fsync')).toEqual([{ target: 'S3', value: '400ms' }]);
+  expect(exceptions(settingsOf(text, 1_000_000), 'fsync')).toEqual([
+    { scope: 'S3', value: exactly(400_000) },
+  ]);
 });
 
 test('a setting is reset to its value at the start, and then to its default', () => {
-  expect(resetValue(settingsOf(TEXT), 'heartbeat')).toBe('50ms');
-  expect(resetValue(settingsOf(TEXT, 2_000), 'heartbeat')).toBe('20ms');
+  expect(resetValue(settingsOf(TEXT), 'heartbeat')).toBe(50_000);
+  expect(resetValue(settingsOf(TEXT, 2_000), 'heartbeat')).toBe(20_000);
   expect(resetValue(settingsOf(TEXT), 'loss')).toBeNull();
   const later = settingsOf(TEXT, 3_000_000);
-  expect(resetValue(later, 'client-timeout')).toBeNull(); // 2000ms is 2s
-  expect(resetValue(later, 'rule one-vote')).toBe('off');
+  expect(resetValue(later, 'client-timeout')).toBeNull();
+  expect(resetValue(later, 'rule', 'one-vote')).toBe('off');
 });
 
-test('quantities are parsed with and without a unit, and formatted as in the language', () => {
-  expect(withUnit('time', ' 50 ')).toBe('50ms');
-  expect(withUnit('time', '1.5 s')).toBe('1.5s');
-  expect(withUnit('share', '10')).toBe('10%');
-  expect(withUnit('number', '64')).toBe('64');
-  expect(withUnit('time', 'soon')).toBe('soon');
-  expect(parseQuantity('time', '1.5s')).toBe(1_500_000);
-  expect(parseQuantity('range', '100us')).toBe(100);
-  expect(parseQuantity('share', '0.5%')).toBe(5_000);
-  expect(parseQuantity('drift', '-200ppm')).toBe(-200);
-  expect(parseQuantity('rate', '1.5MB/s')).toBe(1_500_000);
-  expect(parseQuantity('number', 'never')).toBe(Infinity);
-  expect(formatQuantity(setting('heartbeat'), 1_500)).toBe('1500us');
-  expect(formatQuantity(setting('loss'), 200)).toBe('0.02%');
-  expect(formatQuantity(setting('bandwidth'), 1_500_000)).toBe('1500kB/s');
-  expect(formatQuantity(setting('bandwidth'), 2_000_000)).toBe('2MB/s');
-  expect(formatQuantity(setting('snapshot-every'), Infinity)).toBe('never');
-});
-
-test('a slider covers the whole range in steps that the language can express exactly', () => {
+test('a slider covers the whole range in steps that the engine takes', () => {
   for (const one of SETTINGS.filter(({ kind }) => kind !== 'choice')) {
     const all = sliderSteps(one);
-    const [least = '', most = '', word] = one.values;
-    expect(formatQuantity(one, all[0] ?? NaN), one.name).toBe(
-      formatQuantity(one, parseQuantity(one.kind, least)),
-    );
-    expect(formatQuantity(one, all.at(-1) ?? NaN), one.name).toBe(
-      word ?? formatQuantity(one, parseQuantity(one.kind, most)),
-    );
+    const [least, most] = one.limits;
+    expect([all[0], all.at(-1)], one.name).toEqual([least, one.values[2] ? Infinity : most]);
+    const session = ENGINE.open(`raft 1\nprotocol ${one.protocol === '2pc' ? 'two-phase-commit' : 'raft'}`);
+    const scope = one.scope === 'server' ? 'S1' : null;
     expect(
       [...all].sort((a, b) => a - b),
       one.name,
     ).toEqual(all);
     expect(all.length, one.name).toBeLessThan(120);
     for (const [i, n] of all.entries()) {
-      expect(parseQuantity(one.kind, formatQuantity(one, n)), one.name).toBe(n);
+      const value = one.kind === 'range' ? exactly(n) : n === Infinity ? (one.values[2] ?? '') : n;
+      session.give([{ type: 'set', setting: { name: one.name, scope, value } }]);
+      expect(settingValue(session.frame(1, 0).settings, one.name, scope)).toEqual(value);
       expect(nearestStep(all, n), one.name).toBe(i);
     }
   }

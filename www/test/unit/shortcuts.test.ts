@@ -1,10 +1,16 @@
 // @vitest-environment happy-dom
+
 import { expect, test } from 'vitest';
 import { belongsToFocus, KEYS, shortcut } from '../../pages/play/shortcuts.ts';
 import { SHORTCUTS } from '../../panels/help.ts';
 import { isPossible, mainActions, serverActions } from '../../panels/selection-actions.ts';
+import { fault } from '../../scenario/commands.ts';
+import type { Action } from '../../state/actions.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
+import { linesOf, startEngine } from '../engine.ts';
 import { aClient, aFrame, aServer } from '../frames.ts';
+
+startEngine();
 
 const idleFrame = aFrame([1, 2, 3, 4, 5].map((n) => aServer(n)));
 
@@ -33,16 +39,23 @@ test('a digit selects the server with this number, if there is one', () => {
 test('C crashes the selected server, or restarts it if it is down', () => {
   expect(shortcut('c', INITIAL_STATE, idleFrame)).toBeNull();
   const selected: State = { ...INITIAL_STATE, selection: { type: 'server', id: 'S2' } };
-  expect(shortcut('c', selected, idleFrame)).toEqual({ type: 'commandGiven', line: 'crash S2' });
+  expect(shortcut('c', selected, idleFrame)).toEqual({
+    type: 'commandGiven',
+    commands: [fault('crash', ['S2'])],
+  });
   const down = { ...idleFrame, servers: idleFrame.servers.map((server) => ({ ...server, up: false })) };
-  expect(shortcut('c', selected, down)).toEqual({ type: 'commandGiven', line: 'restart S2' });
+  expect(shortcut('c', selected, down)).toEqual({
+    type: 'commandGiven',
+    commands: [fault('restart', ['S2'])],
+  });
 });
 
 test('I splits off the selected server, A writes, and R reads from the selected server', () => {
   expect(shortcut('i', INITIAL_STATE, idleFrame)).toBeNull();
   const frame = { ...idleFrame, clients: [aClient(1)] };
   const selected: State = { ...INITIAL_STATE, selection: { type: 'server', id: 'S2' } };
-  const line = (key: string, state = selected) => (shortcut(key, state, frame) as { line?: string })?.line;
+  const line = (key: string, state = selected) =>
+    linesOf((shortcut(key, state, frame) as Action & { type: 'commandGiven' }).commands);
   expect(line('i')).toBe('partition S1 S3 S4 S5 C1 | S2');
   expect(line('a')).toBe('C1 put x=1');
   expect(line('r')).toBe('C1 get x stale via S2');

@@ -6,8 +6,8 @@ import { sitesOf, siteWith } from '../../diagrams/cluster/sites.ts';
 import type { Session } from '../../engine/engine.ts';
 import { distanceCommands, sidesOf } from '../../panels/stage/site.ts';
 import { siteReport } from '../../scenario/site-report.ts';
-import { SYSTEM_PRESETS } from '../../scenario/system-presets.ts';
-import { ENGINE, startEngine } from '../engine.ts';
+import { systemPresets } from '../../scenario/system-presets.ts';
+import { ENGINE, linesOf, startEngine } from '../engine.ts';
 import { aClient, aFrame, aServer } from '../frames.ts';
 
 beforeAll(startEngine);
@@ -21,9 +21,9 @@ const runTo = (session: Session, us: number) => {
 
 /** Five servers like etcd, with this leader. C1 writes. */
 function likeEtcd(leader: string): Session {
-  const settings = SYSTEM_PRESETS.find(({ name }) => name === 'etcd')?.settings ?? [];
+  const settings = systemPresets().find(({ name }) => name === 'etcd')?.settings ?? [];
   // A server that starts with leader stickiness refuses its vote at first.
-  const lines = settings.map((line) => `@200ms set ${line}\n`).join('');
+  const lines = settings.map((setting) => `@200ms ${linesOf([{ type: 'set', setting }])}\n`).join('');
   return ENGINE.open(`raft 1\n@0ms timeout ${leader}\n${lines}@1s load C1 put after 10ms\n`);
 }
 
@@ -51,7 +51,7 @@ function reportOf(session: Session, sites = SITES) {
 /** A cluster like etcd whose two sites are 80 ms apart. */
 function twoSites(leader: string): Session {
   const session = likeEtcd(leader);
-  session.command(distanceCommands(sidesOf(['S4', 'S5'], runTo(session, 1_500_000)), '80ms'));
+  session.give(distanceCommands(sidesOf(['S4', 'S5'], runTo(session, 1_500_000)), 80_000));
   return session;
 }
 
@@ -73,10 +73,10 @@ test('a client is with the larger part of the servers, unless the reader places 
 test('a distance applies to both directions of all links between the groups, and the picture shows the sites', () => {
   const session = ENGINE.open('raft 1\nclients 2\n@1s heal\n');
   const sides = sidesOf(['S4', 'S5', 'C2'], session.frame(1, 0));
-  const line = distanceCommands(sides, '80ms');
-  expect(line.split('\n').length).toBe(2 * (2 * 3 + 2 + 3)); // between servers, from S4 and S5 to C1, and from C2 to the others
-  expect(line).not.toContain('C2->C1');
-  session.command(line);
+  const commands = distanceCommands(sides, 80_000);
+  expect(commands.length).toBe(2 * (2 * 3 + 2 + 3)); // between servers, from S4 and S5 to C1, and from C2 to the others
+  expect(linesOf(commands)).not.toContain('C2->C1');
+  session.give(commands);
   const frame = session.frame(1, 0);
   expect(sitesOf(frame)).toEqual({
     groups: [
@@ -87,7 +87,7 @@ test('a distance applies to both directions of all links between the groups, and
     latency: '80 ms',
   });
   expect(siteWith('S5', frame)).toEqual(['S4', 'S5']);
-  session.command(distanceCommands(sidesOf(['S3'], frame), '200ms'));
+  session.give(distanceCommands(sidesOf(['S3'], frame), 200_000));
   expect(sitesOf(session.frame(1, 0))).toEqual({
     groups: [['S1', 'S2'], ['S3'], ['S4', 'S5']],
     clients: [['C1'], [], ['C2']],
@@ -104,7 +104,7 @@ test.each([
 ])('with %s as leader, a write takes as long as the page says, %s', (leader, comparison) => {
   const session = likeEtcd(leader);
   const before = measuredMs(session);
-  session.command(distanceCommands(sidesOf(['S4', 'S5'], session.frame(1, 0)), '80ms'));
+  session.give(distanceCommands(sidesOf(['S4', 'S5'], session.frame(1, 0)), 80_000));
   const [writes, elections] = reportOf(session);
   expect(writes?.text).toContain(comparison);
   const [now = 0, other = 0] = numbers(writes?.text);
@@ -122,7 +122,7 @@ test.each([
 test('the page warns if the round trip is too long for the election timeout', () => {
   const session = ENGINE.open('raft 1\nservers 3\n@0ms timeout S1\n@1s heal\n');
   runTo(session, 500_000);
-  session.command(distanceCommands(sidesOf(['S1'], session.frame(1, 0)), '200ms'));
+  session.give(distanceCommands(sidesOf(['S1'], session.frame(1, 0)), 200_000));
   const [, elections] = reportOf(session, [['S1'], ['S2', 'S3']]);
   expect(elections?.isWarning).toBe(true);
   expect(elections?.text).toContain('election timeout');

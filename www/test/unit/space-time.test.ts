@@ -7,7 +7,7 @@ import { arrowEnds, drawArrows, visibleArrows } from '../../diagrams/space-time/
 import { rowsOf } from '../../diagrams/space-time/client-lanes.ts';
 import { arrowAtPoint } from '../../diagrams/space-time/gestures.ts';
 import { layOutSpaceTime } from '../../diagrams/space-time/layout.ts';
-import { areWritesVisible, laneOf, SIGNS } from '../../diagrams/space-time/markers.ts';
+import { areWritesVisible, SIGNS } from '../../diagrams/space-time/markers.ts';
 import { bandsOf } from '../../diagrams/timeline.ts';
 import type { SpaceTimeData } from '../../diagrams/types.ts';
 import { KINDS, type LaneSpan, type OpFrame, type PacketKind } from '../../generated/engine.ts';
@@ -150,14 +150,6 @@ test('every marker has its own shape and label', () => {
   const signs = Object.values(SIGNS);
   expect(new Set(signs.map(({ path }) => path)).size).toBe(signs.length);
   expect(new Set(signs.map(({ text: words }) => words)).size).toBe(signs.length);
-});
-
-test('a setting of one server is marked on its lane', () => {
-  const setting = { atUs: 0, seq: 0, server: null, kind: 'setting' } as const;
-  expect(laneOf({ ...setting, text: 'disk S3 lies' })).toBe('S3');
-  expect(laneOf({ ...setting, text: 'drift S1 200ppm' })).toBe('S1');
-  expect(laneOf({ ...setting, text: 'loss S1->S2 10%' })).toBeNull();
-  expect(laneOf({ ...setting, kind: 'paused', server: 'S2', text: 'pause' })).toBe('S2');
 });
 
 test('writes and syncs are shown separately only if the difference is visible', () => {

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { censusOf } from '../../diagrams/cluster/islands.ts';
 import { isBlocked } from '../../diagrams/cluster/partition-sides.ts';
-import type { Session } from '../../engine/engine.ts';
-import { settingValue } from '../../engine/settings.ts';
+import { editScenario, parseScenario, type Session } from '../../engine/engine.ts';
+import { isSameValue, type SettingName, settingValue } from '../../engine/settings.ts';
 import { duration, list } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
 import { canDecide, leaderOf } from '../../explain/quorum.ts';
@@ -16,14 +16,13 @@ import { summary } from '../../explain/summary.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { withoutCaptions } from '../../scenario/captions.ts';
-import { runLike, SYSTEM_PRESETS } from '../../scenario/system-presets.ts';
-import { parseQuantity } from '../../scenario/units.ts';
+import { runLike, systemPresets } from '../../scenario/system-presets.ts';
 import { longest } from '../../state/story.ts';
-import { ENGINE, startEngine } from '../engine.ts';
+import { ENGINE, linesOf, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { scenarioTexts } from '../scenarios.ts';
 import { storyOf } from '../stories.ts';
-import { randomCommand, randomOf } from '../truth/interventions.ts';
+import { randomCommand, randomOf, tryToGive } from '../truth/interventions.ts';
 
 beforeAll(startEngine);
 
@@ -32,7 +31,7 @@ const sentence = ({ text, aside }: StoryStep): string => (aside === null ? text 
 const told = (text: string): string[] => storyOf(text).story.steps.map(sentence);
 
 test('the first story is an election and a write', () => {
-  expect(told(withoutCaptions(scenario('first-value')))).toEqual([
+  expect(told(uncaptioned(scenario('first-value')))).toEqual([
     'Five servers start without a leader. Each waits for a random time.',
     'S3 times out first and becomes a candidate in term 1. It votes for itself.',
     'S3 asks the other servers for their votes. Three of five are a majority.',
@@ -58,7 +57,7 @@ test('a caption of the author replaces what the story would say about the same m
 });
 
 test.each(scenarioTexts())('$name: the sentences are short, and each brings something new', ({ text }) => {
-  const { steps } = storyOf(withoutCaptions(text)).story;
+  const { steps } = storyOf(uncaptioned(text)).story;
   expect(steps.length).toBeGreaterThan(2);
   for (const [i, step] of steps.entries()) {
     expect(wordCount(sentence(step)), sentence(step)).toBeLessThanOrEqual(16);
@@ -106,12 +105,16 @@ const reachedBy = (frame: Frame, id: string): string[] =>
 const isAsking: Claim = (frame, ids) =>
   names(ids).every((id) => client(frame, id)?.current ?? client(frame, id)?.last);
 
+const uncaptioned = (text: string) =>
+  editScenario(text, { script: withoutCaptions(parseScenario(text).script) });
+
 /** Whether a setting has the time or range that a sentence names, such as `150 ms to 1.9 s`. */
 const isSetTo =
-  (name: string): Claim =>
+  (name: SettingName): Claim =>
   ({ settings }, time) => {
-    const ends = new Set(settingValue(settings, name).split('..'));
-    return [...ends].map((end) => duration(parseQuantity('time', end))).join(' to ') === time;
+    const value = settingValue(settings, name);
+    const ends = new Set(typeof value === 'object' ? [value.minUs, value.maxUs] : [Number(value)]);
+    return [...ends].map(duration).join(' to ') === time;
   };
 
 /** What each sentence claims about the cluster at the time of its step. */
@@ -161,7 +164,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   [/^The timeout is shorter than the (.+) between heartbeats\./, isSetTo('heartbeat')],
   [
     /^The timeout is over before/,
-    (frame) => longest(frame, 'election-timeout') < 2 * longest(frame, 'latency'),
+    (frame) => longest(frame, 'election-timeout') < 2 * settingValue(frame.settings, 'latency').maxUs,
   ],
   [/^No server runs\./, ({ servers }) => servers.every(({ up }) => !up)],
   [
@@ -249,8 +252,14 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     ({ settings }, group, ms, others) =>
       names(group).every((a) =>
         names(others).every((b) =>
-          [`${a}->${b}`, `${b}->${a}`].every(
-            (link) => settingValue(settings, `latency ${link}`) === `${ms}ms`,
+          [
+            { from: a, to: b },
+            { from: b, to: a },
+          ].every((link) =>
+            isSameValue(settingValue(settings, 'latency', link), {
+              minUs: 1000 * Number(ms),
+              maxUs: 1000 * Number(ms),
+            }),
           ),
         ),
       ),
@@ -352,7 +361,7 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
       return !canDecide(frame, left, 'commit-majority', ALL_ON);
     },
   ],
-  [/^Round trip: /, ({ settings }) => settings.some(({ target }) => target.startsWith('latency S'))],
+  [/^Round trip: /, ({ settings }) => settings.some(({ name, scope }) => name === 'latency' && scope)],
   [
     / left: still a majority\./,
     (frame) =>
@@ -448,7 +457,7 @@ function checkSteps(session: Session, steps: readonly StoryStep[]): void {
 }
 
 test.each(scenarioTexts())('$name: what the steps say is true at their time', ({ text }) => {
-  const { story, session } = storyOf(withoutCaptions(text));
+  const { story, session } = storyOf(uncaptioned(text));
   checkSteps(session, story.steps);
 });
 
@@ -457,7 +466,9 @@ test('a distance between two groups and the settings of a system are told in one
     ['S1', 'S2', 'S3', 'C1'].flatMap((b) => [`${a}->${b}`, `${b}->${a}`]),
   );
   const far = links.map((link) => `@1s set latency ${link} 80ms\n`).join('');
-  const likeEtcd = SYSTEM_PRESETS[0]?.settings.map((line) => `@500ms set ${line}\n`).join('');
+  const likeEtcd = systemPresets()[0]
+    ?.settings.map((setting) => `@500ms ${linesOf([{ type: 'set', setting }])}\n`)
+    .join('');
   const { story, session } = storyOf(`raft 1\n@0ms timeout S1\n${likeEtcd}${far}@2s end\n`);
   checkSteps(session, story.steps);
   expect(
@@ -484,18 +495,13 @@ const SWEEP = Number(process.env.SWEEP ?? 1);
 
 /** Tells a scenario to which a reader has given random commands. */
 function checkWithReader(text: string, seed: number): void {
-  const { session, endUs } = storyOf(withoutCaptions(text));
+  const { session, endUs } = storyOf(uncaptioned(text));
   const random = randomOf(seed);
   const given: string[] = [];
   for (const atUs of Array.from({ length: 3 }, () => random(endUs)).sort((a, b) => a - b)) {
     session.playTo(atUs, 1000);
-    const line = randomCommand(session.frame(1, 0), random);
-    try {
-      session.command(line);
-      given.push(`@${atUs}us ${line}`);
-    } catch {
-      // Not every command is possible at every moment.
-    }
+    const line = tryToGive(session, randomCommand(session.frame(1, 0), random));
+    if (line !== null) given.push(`@${atUs}us ${line}`);
   }
   const story = new StoryTeller(session);
   while (session.lookAhead(endUs, 1000) < endUs) {}
@@ -517,7 +523,7 @@ test.each(sample(scenarioTexts(), 5))(
 
 test('a story that begins in the middle of a run is true too', () => {
   for (const name of ['minority-partition', 'figure-8', 'two-phase-commit-blocks']) {
-    const { session, endUs } = storyOf(withoutCaptions(scenario(name)));
+    const { session, endUs } = storyOf(uncaptioned(scenario(name)));
     for (let part = 1; part < 8; part += 1) {
       session.seek(Math.round((endUs * part) / 8));
       const story = new StoryTeller(session, session.frame(0, 4));
@@ -530,7 +536,7 @@ test('a story that begins in the middle of a run is true too', () => {
 test('after a system is chosen, its writes are one step, until the reader does something', () => {
   const session = ENGINE.open('raft 1\n@0ms timeout S1\n');
   while (session.playTo(500_000, 100) < 500_000) {}
-  session.command(runLike('etcd', session.text(), session.frame(1, 0)));
+  session.give(runLike('etcd', session.scenario(), session.frame(1, 0)));
   const told = (commands: string) =>
     storyOf(`${session.text()}${commands}@9s end\n`)
       .story.steps.filter(({ atUs }) => atUs > 500_000)

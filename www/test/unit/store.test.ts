@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest';
+import { NO_SCENARIO } from '../../engine/scenario.ts';
 import type { Action } from '../../state/actions.ts';
 import { HINT_COUNT, INITIAL_STATE, isEditing, SPEEDS, type State } from '../../state/state.ts';
 import { update } from '../../state/store.ts';
+import { commandsOf, given, startEngine } from '../engine.ts';
+
+startEngine();
 
 const WRITTEN = {
   text: 'raft 1\n',
   canonical: 'raft 1\nservers 5\n',
   canonicalAtOpening: 'raft 1\nservers 5\n',
+  opened: NO_SCENARIO,
 };
 const after = (state: State, ...actions: Action[]): State => actions.reduce(update, state);
 
@@ -50,7 +55,8 @@ test('while a partition is drawn, a click on a server chooses its group', () => 
   expect(chosen.partitionChoice).toEqual(['S1', 'S2']);
   expect(chosen.selection).toBeNull();
   expect(
-    after(chosen, { type: 'partitionConfirmed', line: 'partition S1 S2 | S3' }).partitionChoice,
+    after(chosen, { type: 'partitionConfirmed', commands: commandsOf('partition S1 S2 | S3') })
+      .partitionChoice,
   ).toBeNull();
 });
 
@@ -203,16 +209,19 @@ test('opening a scenario clears the errors of the last text and the last refusal
   expect(next).toMatchObject({ errors: [], refusal: null, draft: null });
 });
 
-const given = (line: string): Action => ({ type: 'commandGiven', line });
-
 test('the next hint appears only after the reader has followed the current one', () => {
   const first = after(INITIAL_STATE, given('heal'), given('partition S1 | S2 S3'));
   expect(first.nextHint).toBe(0);
   const second = after(first, given('crash S3'));
   expect(second.nextHint).toBe(1);
-  const third = after(second, given('crash S2'), { type: 'gestureDone', line: 'partition S1 S2 | S3 S4 S5' });
+  const third = after(second, given('crash S2'), {
+    type: 'gestureDone',
+    commands: commandsOf('partition S1 S2 | S3 S4 S5'),
+  });
   expect(third.nextHint).toBe(2);
-  expect(after(second, { type: 'partitionConfirmed', line: 'partition S1 | S2 S3' }).nextHint).toBe(2);
+  expect(
+    after(second, { type: 'partitionConfirmed', commands: commandsOf('partition S1 | S2 S3') }).nextHint,
+  ).toBe(2);
   expect(after(third, given('C1 put x=11')).nextHint).toBe(2);
   expect(after(third, given('C1 get x stale via S1')).nextHint).toBe(HINT_COUNT);
 });
@@ -222,7 +231,7 @@ test('a command continues playback that had stopped at the end of the run, unles
   const stoppedAtEnd = after(INITIAL_STATE, { type: 'playToggled' }, ended);
   expect(stoppedAtEnd.playing).toBe(false);
   expect(after(stoppedAtEnd, given('crash S1')).playing).toBe(true);
-  expect(after(stoppedAtEnd, { type: 'gestureDone', line: 'cut S1->S2' }).playing).toBe(true);
+  expect(after(stoppedAtEnd, { type: 'gestureDone', commands: commandsOf('cut S1->S2') }).playing).toBe(true);
   const scrubbed = after(stoppedAtEnd, { type: 'scrubbed', atUs: 5 }, { ...ended, atUs: 5, over: false });
   expect(after(scrubbed, given('crash S1')).playing).toBe(false);
   expect(after(INITIAL_STATE, ended, given('crash S1')).playing).toBe(false);

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
-import type { Frame } from '../../generated/engine.ts';
+import type { Command, Frame } from '../../generated/engine.ts';
 import { operationItems } from '../../panels/selection-actions.ts';
+import { linesOf, startEngine } from '../engine.ts';
 import { aClient, aFrame, anOp, aServer } from '../frames.ts';
 
+startEngine();
+
 const offered = (frame: Frame, server?: string, client?: string) =>
-  operationItems(frame, server, client).map(({ label, does }) => `${label}: ${does}`);
+  operationItems(frame, server, client).map(({ label, does }) => `${label}: ${linesOf(does as Command[])}`);
 
 const servers = [aServer(1, { state: [{ key: 'x', value: '12', written: 0 } as never] }), aServer(2)];
 
@@ -24,7 +27,7 @@ test('the suggested write has a new value, and a read from one server says that 
 
 test('in a split, the client that asks a server is on its side', () => {
   const write = (...groups: string[][]) =>
-    operationItems(aFrame(servers, { clients: [aClient(1)], groups }), 'S2')[0]?.does;
+    linesOf(operationItems(aFrame(servers, { clients: [aClient(1)], groups }), 'S2')[0]?.does as Command[]);
   expect(write(['S1'], ['S2', 'C1'])).toBe('C1 put x=13 via S2');
   expect(write(['S1'], ['S2'])).toBe('partition S1 | S2 C1\nC1 put x=13 via S2');
   expect(write(['S1', 'C1'], ['S2'])).toBe('clients 2\npartition S1 C1 | S2 C2\nC2 put x=13 via S2');

@@ -1,14 +1,13 @@
 // The settings of real systems. A cluster with the settings of any of them works, also on a faulty network.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Session } from '../../engine/engine.ts';
 import { settingValue } from '../../engine/settings.ts';
-import { runLike, SYSTEM_PRESETS, systemLike } from '../../scenario/system-presets.ts';
-import { parseQuantity } from '../../scenario/units.ts';
+import { runLike, systemLike, systemPresets } from '../../scenario/system-presets.ts';
 import { ENGINE, settingsOf, startEngine } from '../engine.ts';
 
-beforeAll(startEngine);
+startEngine();
 
 const FOLDER = 'scenarios/systems';
 const FILES = readdirSync(FOLDER)
@@ -29,29 +28,31 @@ const leaderOf = ({ servers }: ReturnType<typeof runTo>) =>
   servers.filter(({ up, role }) => up && role === 'leader').sort((a, b) => b.term - a.term)[0];
 
 test('every file is a scenario with a title and notes, and has a source beside each setting', () => {
-  expect(SYSTEM_PRESETS.map(({ name }) => name).sort()).toEqual(
-    FILES.map(([, text]) => ENGINE.open(text).frame(1, 0).title).sort(),
-  );
-  for (const { name, notes } of SYSTEM_PRESETS) expect(notes, name).toMatch(/^[A-Z].{20,}\.$/);
-  for (const { name, notes } of SYSTEM_PRESETS)
+  expect(
+    systemPresets()
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual(FILES.map(([, text]) => ENGINE.open(text).frame(1, 0).title).sort());
+  for (const { name, notes } of systemPresets()) expect(notes, name).toMatch(/^[A-Z].{20,}\.$/);
+  for (const { name, notes } of systemPresets())
     expect(notes, name).toMatch(/Its protocol differs from the simulated one\. .*\bhere\b/i);
   const settings = FILES.flatMap(([name, text]) =>
     text.split('\n').flatMap((line) => (line.startsWith('set ') ? [`${name}: ${line}`] : [])),
   );
   expect(settings.filter((line) => !/ {2}# .*\w/.test(line))).toEqual([]);
-  expect(SYSTEM_PRESETS.flatMap((system) => system.settings)).toHaveLength(settings.length);
+  expect(systemPresets().flatMap((system) => system.settings)).toHaveLength(settings.length);
+  for (const system of systemPresets()) expect(system.sources).toHaveLength(system.settings.length);
 });
 
-test.each(SYSTEM_PRESETS)('$name: the settings apply to a running cluster', ({ settings }) => {
+test.each(systemPresets())('$name: the settings apply to a running cluster', ({ settings }) => {
   const session = ENGINE.open('raft 1\nset heartbeat 1ms\n@1s heal\n');
-  session.command(settings.map((line) => `set ${line}`).join('\n'));
-  const given = session.frame(1, 0).settings.map(({ target }) => target);
-  for (const line of settings) expect(given).toContain(line.split(' ')[0]);
+  session.give(settings.map((setting) => ({ type: 'set', setting })));
+  for (const { name, value } of settings)
+    expect(settingValue(session.frame(1, 0).settings, name)).toEqual(value);
 });
 
 test.each(FILES)('%s: writes commit, also after a leader crash and with lost messages', (_, text) => {
-  const [, longest = ''] = settingValue(settingsOf(text), 'election-timeout').split('..');
-  const timeoutUs = parseQuantity('time', longest);
+  const timeoutUs = settingValue(settingsOf(text), 'election-timeout').maxUs;
   for (const loss of ['0%', '5%']) {
     const session = open(
       text,
@@ -79,7 +80,7 @@ test('NATS JetStream loses acknowledged writes in a power failure, as its notes 
 
 test('a chosen system keeps the leader, gets a client that writes, and replaces the settings of the previous one', () => {
   const session = ENGINE.open('raft 1\nservers 3\n@1s C1 get x\n@2s end\n');
-  const choose = (name: string) => session.command(runLike(name, session.text(), session.frame(1, 0)));
+  const choose = (name: string) => session.give(runLike(name, session.scenario(), session.frame(1, 0)));
   const now = () => systemLike(session.frame(1, 0).settings);
   expect(now()).toBeNull();
   choose('etcd');
@@ -98,10 +99,10 @@ test('a chosen system keeps the leader, gets a client that writes, and replaces 
 });
 
 test('the page recognises each system by its settings, and no system in a cluster with the defaults', () => {
-  for (const { name } of SYSTEM_PRESETS) {
+  for (const { name } of systemPresets()) {
     const session = ENGINE.open('raft 1\n@1s heal\n');
     expect(systemLike(session.frame(1, 0).settings)).toBeNull();
-    session.command(runLike(name, session.text(), session.frame(1, 0)));
+    session.give(runLike(name, session.scenario(), session.frame(1, 0)));
     expect(systemLike(session.frame(1, 0).settings)).toBe(name);
     session.free();
   }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { NO_SCENARIO } from '../../engine/scenario.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import type { Event, TraceEvent } from '../../generated/engine.ts';
 
@@ -13,7 +14,7 @@ function source(events: Event[]) {
     requests,
     push: (...more: Event[]) => events.push(...more),
     eventCount: () => events.length,
-    text: () => `${events.length} events`,
+    scenario: () => ({ ...NO_SCENARIO, title: `${events.length} events` }),
     operation: (op: number) => (op === 4 ? ({ type: 'Del', key: 'x' } as const) : null),
     events: (fromSeq: number, count: number): TraceEvent[] => {
       requests.push(fromSeq);

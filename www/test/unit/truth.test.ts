@@ -10,13 +10,13 @@ import { TraceReader } from '../../engine/trace-reader.ts';
 import { describeEvent } from '../../explain/events.ts';
 import { summary } from '../../explain/summary.ts';
 import { whyNotCommitted, whyNotDone, whyRefused } from '../../explain/why-not.ts';
-import type { Frame } from '../../generated/engine.ts';
+import type { Command, Frame } from '../../generated/engine.ts';
 import { captionOf } from '../../scenario/captions.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { ELECTION_KINDS, MESSAGE_KINDS, NETWORK_KINDS, SERVER_KINDS } from '../truth/event-kinds.ts';
 import { RAFT_KINDS, TWO_PHASE_KINDS } from '../truth/general-kinds.ts';
-import { randomCommand, randomOf } from '../truth/interventions.ts';
+import { randomCommand, randomOf, tryToGive } from '../truth/interventions.ts';
 import { SentenceChecker } from '../truth/sentences.ts';
 import { ENTRY_KINDS, OPERATION_KINDS, SUMMARY_KINDS, subject } from '../truth/state-kinds.ts';
 
@@ -71,12 +71,9 @@ class Run {
     this.#frame = this.#session.frame(1, 64);
   }
 
-  give(line: string): void {
-    try {
-      this.#session.command(line);
-    } catch {
-      return; // not every command is possible at every moment
-    }
+  give(commands: string | readonly Command[]): void {
+    const line = tryToGive(this.#session, commands);
+    if (line === null) return;
     this.#frame = this.#session.frame(1, 64);
     this.#commands.push(`${this.#frame.atUs} µs ${line}`);
     this.#trace = new TraceReader(this.#session);

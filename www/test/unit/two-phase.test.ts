@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EventLookup } from '../../engine/causes.ts';
+import { NO_SCENARIO } from '../../engine/scenario.ts';
 import { describeEvent } from '../../explain/events.ts';
 import { recordText, twoPhaseState } from '../../explain/two-phase.ts';
 import type { Event, TraceEvent, TwoPhaseFrame } from '../../generated/engine.ts';
@@ -10,7 +11,7 @@ const traceEvent = (event: Event, seq = 9): TraceEvent => ({ seq, atUs: 0, cause
 const lookupWith = (second: Event): EventLookup => ({
   event: (seq) => (seq === 1 ? traceEvent(second, 1) : null),
   operation: () => null,
-  scenario: () => '',
+  scenario: () => NO_SCENARIO,
 });
 
 const raft = lookupWith({ type: 'Healed' });

@@ -45,6 +45,9 @@ test('the module imports only the functions that it needs', () => {
     errors: ['Error', '__wbindgen_throw', 'error', 'stack'],
     objects: ['__wbindgen_generic', '__wbindgen_init_externref_table', 'from', 'get', 'new', 'set'],
     values: ['__wbindgen_debug_string', '__wbindgen_is_undefined'],
+    commands: ['boolean_get', 'number_get', 'string_get', 'is_object', 'is_null_or_undefined'].map(
+      (name) => `__wbindgen_${name}`,
+    ),
     randomSeeds: ['getRandomValues'],
     clock: ['now', ...['GLOBAL', 'GLOBAL_THIS', 'SELF', 'WINDOW'].map((name) => `static_accessor_${name}`)],
     programsOfReaders: ['call', 'end', 'evaluate', 'include', 'isLoaded', 'keep', 'refuse', 'start'],

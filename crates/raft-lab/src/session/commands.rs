@@ -177,6 +177,11 @@ impl Session {
         self.user_commands.last().map(|given| text(&given.commands))
     }
 
+    /// The commands that [`Session::undo`] takes back next.
+    pub fn last_commands(&self) -> impl Iterator<Item = &Command> {
+        asked(self.user_commands.last().map_or(&[], |given| &given.commands))
+    }
+
     /// Takes back the user's last command. The playhead returns to where it was, on a branch without the command.
     ///
     /// If the command started a branch, that is the branch it left. If the command extended a branch, undo starts a new branch without it,
@@ -354,13 +359,14 @@ fn delayed(lines: &str) -> Option<(&str, Duration, &str)> {
     Some((first, Duration::millis(millis.parse::<u32>().ok()?.into()), later))
 }
 
-/// The commands as in a scenario, but on one line. Leaves out the end of a caption, which the user did not ask for.
+/// The commands that the user asked for: all but the end of a caption.
+fn asked(commands: &[Timed]) -> impl Iterator<Item = &Command> {
+    let commands = commands.iter().map(|timed| &timed.command);
+    commands.filter(|command| !matches!(command, Command::Say(text, _) if text.is_empty()))
+}
+
+/// These commands as in a scenario, but on one line.
 pub(super) fn text(commands: &[Timed]) -> String {
-    let asked = |timed: &&Timed| !matches!(&timed.command, Command::Say(text, _) if text.is_empty());
-    let lines: Vec<_> = commands
-        .iter()
-        .filter(asked)
-        .map(|timed| timed.command.to_string())
-        .collect();
+    let lines: Vec<_> = asked(commands).map(ToString::to_string).collect();
     lines.join("; ")
 }

@@ -5,6 +5,7 @@ use crate::expected::is_true;
 use crate::view::View;
 use crate::view::frame::{Frame, Lanes, ViolationContext};
 use raft_core::{Index, NodeId};
+use raft_scenario::Setting;
 use raft_trace::{OpId, Operation, Seq, WorldTime};
 
 impl Session {
@@ -96,6 +97,12 @@ impl Session {
     pub fn operation(&self, id: OpId) -> Option<&Operation> {
         let op = self.history.timeline().get_op(id)?;
         Some(&op.operation)
+    }
+
+    /// The setting that this event has changed.
+    #[must_use]
+    pub fn changed_setting(&self, seq: Seq) -> Option<Setting> {
+        self.view().setting_changed_by(seq)
     }
 
     /// The event with which a server learned that an entry is committed, if that was before the playhead.

@@ -12,8 +12,9 @@ pub use server::{
 pub use timer::TimerFrame;
 pub use two_phase::{BallotFrame, PreparedFrame, TwoPhaseFrame};
 
+use super::scenario::SettingFrame;
 use raft_core::{Index, Role, Term};
-use raft_trace::{MessageId, OpId, PacketKind, Property, Protocol, Seq};
+use raft_trace::{MessageId, OpId, Operation, PacketKind, Property, Protocol, Seq};
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
@@ -43,7 +44,7 @@ pub struct Frame {
     pub protocol: Protocol,
     /// The seed of the scenario, as text because it may exceed the range of exact JavaScript numbers.
     pub seed: String,
-    /// The settings in effect at the playhead.
+    /// The settings that were given until the playhead, without those that later ones have replaced.
     pub settings: Vec<SettingFrame>,
     /// The servers S1…Sn.
     pub servers: Vec<ServerFrame>,
@@ -214,19 +215,6 @@ pub enum LinearizableFrame {
     Unknown,
 }
 
-/// A setting that the scenario or a command has given, and that no later one has replaced.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(TS))]
-pub struct SettingFrame {
-    /// What is set: `heartbeat`, `latency S1->S2`, `rule own-term-commit`.
-    pub target: String,
-    /// Its value, as in a scenario: `50ms`, `off`, `1ms..3ms sometimes 2000ms..5000ms 0.1%`.
-    pub value: String,
-    /// The value at the start of the run, if it was another one.
-    pub at_start: Option<String>,
-}
-
 /// What the space-time diagram shows for a window of time, apart from the messages.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(TS))]
@@ -370,7 +358,9 @@ pub struct OpFrame {
     pub op: OpId,
     /// The client.
     pub client: String,
-    /// The operation as in a scenario: `put x=1`.
+    /// What the client asks for.
+    pub operation: Operation,
+    /// The same as in a scenario, to show it: `put x=1`.
     pub text: String,
     /// The event that started it.
     pub seq: Seq,

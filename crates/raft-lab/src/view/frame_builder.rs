@@ -278,6 +278,7 @@ fn in_progress(client: ClientId, current: &Invocation) -> OpFrame {
     OpFrame {
         op: current.op,
         client: client.to_string(),
+        operation: current.operation.clone(),
         text: current.operation.to_string(),
         seq: current.seq,
         invoked_us: current.at.0,

@@ -11,6 +11,7 @@ mod leases;
 mod operations;
 mod orders;
 mod refusals;
+pub mod scenario;
 mod server_faults;
 mod settings;
 mod source;

@@ -1,12 +1,12 @@
 //! The settings in force at the playhead, and how far they have moved the servers' clocks.
 
 use super::ONE_BY_ONE;
-use super::frame::SettingFrame;
+use super::scenario::SettingFrame;
 use super::source::View;
 use raft_core::NodeId;
 use raft_scenario::{Scope, Setting, links_between};
 use raft_sim::SettingChange;
-use raft_trace::WorldTime;
+use raft_trace::{Seq, WorldTime};
 
 impl View<'_> {
     /// The initial settings of the scenario, with every change before the playhead applied. All others have their defaults.
@@ -18,12 +18,13 @@ impl View<'_> {
         let changes = self.changes().iter();
         changes.for_each(|change| self.give(change.setting, &mut in_force));
         let frame = |setting: &Setting| {
-            let value = setting.value();
-            let at_start = start.iter().rfind(|old| old.replaces(setting));
+            let at_start = start
+                .iter()
+                .rfind(|old| old.replaces(setting))
+                .map(Setting::any_value);
             SettingFrame {
-                target: setting.target(),
-                at_start: at_start.map(Setting::value).filter(|old| *old != value),
-                value,
+                at_start: at_start.filter(|old| *old != setting.any_value()).map(Into::into),
+                ..setting.into()
             }
         };
         in_force.iter().map(frame).collect()
@@ -43,6 +44,13 @@ impl View<'_> {
             in_force.retain(|old| !setting.replaces(old));
             in_force.push(setting);
         }
+    }
+
+    /// The setting that this event has changed.
+    pub(crate) fn setting_changed_by(&self, seq: Seq) -> Option<Setting> {
+        let all = self.setting_changes;
+        let change = all.get(all.partition_point(|change| change.seq < seq))?;
+        (change.seq == seq).then_some(change.setting)
     }
 
     /// The changes before the playhead.

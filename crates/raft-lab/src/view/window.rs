@@ -6,6 +6,7 @@ use super::labels;
 use super::source::View;
 use super::timeline::{Mark, Span};
 use raft_core::{NodeId, WriteId};
+use raft_scenario::{Scope, Setting};
 use raft_trace::linearizability::{Verdict, When};
 use raft_trace::{Endpoint, Event, OpId, Outcome, Property, Seq, Violation, WorldTime};
 
@@ -197,11 +198,22 @@ impl View<'_> {
     }
 
     fn lane_mark(&self, mark: &Mark) -> LaneMark {
+        let lane = mark.lane.map(|lane| NodeId(u32::from(lane) + 1));
+        // A setting of one server's disk or clock is marked as an event of that disk or clock.
+        let (kind, server) = match self.setting_changed_by(mark.seq) {
+            Some(Setting::Drift(Scope::Server(id), _)) => (MarkKind::ClockJumped, Some(id)),
+            Some(
+                Setting::Disk(Scope::Server(id), _)
+                | Setting::Write(Scope::Server(id), _)
+                | Setting::Fsync(Scope::Server(id), _),
+            ) => (MarkKind::Disk, Some(id)),
+            _ => (mark.kind, lane),
+        };
         LaneMark {
             at_us: mark.at.0,
             seq: mark.seq,
-            server: mark.lane.map(|lane| NodeId(u32::from(lane) + 1).to_string()),
-            kind: mark.kind,
+            server: server.map(|id| id.to_string()),
+            kind,
             text: self.mark_text(mark),
         }
     }
@@ -238,6 +250,7 @@ impl View<'_> {
         OpFrame {
             op: id,
             client: op.client.to_string(),
+            operation: op.operation.clone(),
             text: op.operation.to_string(),
             seq: op.invoked_seq,
             invoked_us: op.invoked_at.0,

@@ -1,0 +1,451 @@
+//! A scenario, its commands and its settings as the page gets and gives them. `raft-wasm` reads the same objects back.
+//!
+//! Times are µs, and shares are ppm. Servers and clients appear by their names. In a command, `leader` can stand for a server.
+
+use raft_core::{Change, Duration, NodeId};
+use raft_scenario::{
+    Command, Expected, Keys, LEADER, Link, Load, LoadKind, Pace, Scenario, Scope, Setting, Timed, Value,
+};
+use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, PacketKind, Property, Protocol};
+use serde::Serialize;
+#[cfg(test)]
+use ts_rs::TS;
+
+/// A scenario, without its regions, its experiment and the disks at its start.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS), ts(rename = "Scenario"))]
+pub struct ScenarioFrame {
+    title: String,
+    protocol: Protocol,
+    /// The program that the servers run instead of the built-in Raft.
+    program: Option<String>,
+    servers: u32,
+    /// How many servers vote at first; `null` if all do.
+    voters: Option<u32>,
+    /// The number of clients at the start.
+    clients: u32,
+    /// As text, because it may exceed the range of exact JavaScript numbers.
+    seed: String,
+    /// The settings at the start.
+    #[cfg_attr(test, ts(type = "readonly Setting[]"))]
+    settings: Vec<SettingFrame>,
+    /// The commands, in the order of time.
+    #[cfg_attr(test, ts(type = "readonly TimedCommand[]"))]
+    script: Vec<TimedCommand>,
+    /// The first violation that the author expects.
+    expected_violation: Option<Property>,
+    /// When `raft run` stops: at the command `end`, or else 5 s after the last command or expectation.
+    end_us: u64,
+}
+
+impl From<&Scenario> for ScenarioFrame {
+    fn from(scenario: &Scenario) -> ScenarioFrame {
+        ScenarioFrame {
+            title: scenario.title.clone(),
+            protocol: scenario.protocol,
+            program: scenario
+                .program
+                .as_ref()
+                .map(|program| String::from(&*program.text)),
+            servers: scenario.servers,
+            voters: scenario.voters,
+            clients: scenario.clients,
+            seed: scenario.seed.to_string(),
+            settings: scenario.settings.iter().map(SettingFrame::from).collect(),
+            script: scenario.script.iter().map(TimedCommand::from).collect(),
+            expected_violation: scenario.expects.iter().find_map(|expect| match expect.what {
+                Expected::Violation(property) => Some(property),
+                _ => None,
+            }),
+            end_us: scenario.ends_at().0,
+        }
+    }
+}
+
+/// A command of a scenario, and its time.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS))]
+pub struct TimedCommand {
+    at_us: u64,
+    /// If this is later than `atUs`, the seed chooses a time between the two.
+    latest_us: u64,
+    command: CommandFrame,
+}
+
+impl From<&Timed> for TimedCommand {
+    fn from(timed: &Timed) -> TimedCommand {
+        TimedCommand {
+            at_us: timed.at.0,
+            latest_us: timed.latest().0,
+            command: (&timed.command).into(),
+        }
+    }
+}
+
+/// What a scenario or a reader does to the cluster. `docs/SCENARIO.md` describes each command.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(tag = "type", rename_all = "camelCase", rename_all_fields = "camelCase")]
+#[cfg_attr(test, derive(TS), ts(rename = "Command"))]
+#[allow(missing_docs)] // the variants are those of `Command`
+pub enum CommandFrame {
+    Fault {
+        #[cfg_attr(test, ts(type = "FaultName"))]
+        fault: &'static str,
+        #[cfg_attr(test, ts(type = "readonly string[]"))]
+        servers: Vec<String>,
+    },
+    Stall {
+        server: String,
+        us: u64,
+    },
+    ClockJump {
+        server: String,
+        us: i64,
+    },
+    Timeout {
+        server: String,
+    },
+    Transfer {
+        from: String,
+        to: String,
+    },
+    Change {
+        /// Only `voters` takes more than one server.
+        #[cfg_attr(test, ts(type = "'add' | 'learner' | 'remove' | 'voters'"))]
+        change: &'static str,
+        #[cfg_attr(test, ts(type = "readonly string[]"))]
+        servers: Vec<String>,
+        #[cfg_attr(test, ts(optional = nullable))]
+        via: Option<String>,
+    },
+    Recover {
+        #[cfg_attr(test, ts(type = "readonly string[]"))]
+        servers: Vec<String>,
+    },
+    Snapshot {
+        server: String,
+    },
+    Partition {
+        #[cfg_attr(test, ts(type = "readonly (readonly string[])[]"))]
+        groups: Vec<Vec<String>>,
+    },
+    Heal,
+    Cut {
+        from: String,
+        to: String,
+    },
+    Mend {
+        from: String,
+        to: String,
+    },
+    Plan {
+        handling: Handling,
+        /// `null` for a message of any kind.
+        kind: Option<PacketKind>,
+        from: String,
+        to: String,
+    },
+    Handle {
+        handling: Handling,
+        message: MessageId,
+    },
+    Clients {
+        count: u32,
+    },
+    Operation {
+        client: String,
+        operation: Operation,
+        #[cfg_attr(test, ts(optional = nullable))]
+        via: Option<String>,
+        #[cfg_attr(test, ts(optional = nullable))]
+        within_us: Option<u64>,
+    },
+    Load {
+        client: String,
+        load: LoadFrame,
+    },
+    StopLoad {
+        client: String,
+    },
+    Set {
+        setting: SettingFrame,
+    },
+    Say {
+        text: String,
+        /// What must hold for the caption to be true. Only the engine reads it.
+        #[cfg_attr(test, ts(optional = nullable))]
+        condition: Option<String>,
+    },
+    End,
+    Wait {
+        /// The commands after this one happen so much later, rounded up to milliseconds. The page can give one `wait` between other
+        /// commands. A script has none.
+        us: u64,
+    },
+}
+
+impl From<&Command> for CommandFrame {
+    fn from(command: &Command) -> CommandFrame {
+        match command {
+            Command::Fault(fault, ids) => Self::Fault {
+                fault: fault.word(),
+                servers: servers(ids),
+            },
+            Command::Stall(id, by) => Self::Stall {
+                server: server(*id),
+                us: by.0,
+            },
+            Command::ClockJump(id, us) => Self::ClockJump {
+                server: server(*id),
+                us: *us,
+            },
+            Command::Timeout(id) => Self::Timeout { server: server(*id) },
+            Command::Transfer(from, to) => Self::Transfer {
+                from: server(*from),
+                to: server(*to),
+            },
+            Command::Change { change, via } => change_of_members(change, *via),
+            Command::Recover(ids) => Self::Recover {
+                servers: servers(ids),
+            },
+            Command::Snapshot(id) => Self::Snapshot { server: server(*id) },
+            Command::Partition(groups) => {
+                let names = |group: &Vec<Endpoint>| group.iter().copied().map(name).collect();
+                Self::Partition {
+                    groups: groups.iter().map(names).collect(),
+                }
+            }
+            Command::Heal => Self::Heal,
+            Command::Cut(link) => Self::Cut {
+                from: name(link.from),
+                to: name(link.to),
+            },
+            Command::Mend(link) => Self::Mend {
+                from: name(link.from),
+                to: name(link.to),
+            },
+            Command::Plan(plan) => Self::Plan {
+                handling: plan.handling,
+                kind: plan.kind,
+                from: name(plan.from),
+                to: name(plan.to),
+            },
+            &Command::Handle(handling, message) => Self::Handle { handling, message },
+            &Command::Clients(count) => Self::Clients { count },
+            Command::Client {
+                client: id,
+                operation,
+                via,
+                within,
+            } => Self::Operation {
+                client: client(*id),
+                operation: operation.clone(),
+                via: via.map(server),
+                within_us: within.map(|Duration(us)| us),
+            },
+            Command::Load { client: id, load } => Self::Load {
+                client: client(*id),
+                load: load.into(),
+            },
+            Command::LoadStop(id) => Self::StopLoad { client: client(*id) },
+            Command::Set(setting) => Self::Set {
+                setting: setting.into(),
+            },
+            Command::Say(text, condition) => Self::Say {
+                text: String::from(&**text),
+                condition: condition.as_ref().map(ToString::to_string),
+            },
+            Command::End => Self::End,
+        }
+    }
+}
+
+fn change_of_members(change: &Change, via: Option<NodeId>) -> CommandFrame {
+    let (change, ids) = match change {
+        Change::AddVoter(id) => ("add", std::slice::from_ref(id)),
+        Change::AddLearner(id) => ("learner", std::slice::from_ref(id)),
+        Change::Remove(id) => ("remove", std::slice::from_ref(id)),
+        Change::Voters(ids) => ("voters", &ids[..]),
+    };
+    CommandFrame::Change {
+        change,
+        servers: servers(ids),
+        via: via.map(server),
+    }
+}
+
+/// A continuous series of operations by one client.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS), ts(rename = "Load", optional_fields = nullable))]
+pub struct LoadFrame {
+    #[cfg_attr(test, ts(type = "'put' | 'get' | 'del' | 'mixed'"))]
+    kind: &'static str,
+    /// For `mixed`: the share of gets.
+    gets_ppm: Option<u32>,
+    /// An operation begins `every` so many µs, or so long `after` the previous one ended.
+    #[cfg_attr(test, ts(type = "'every' | 'after'"))]
+    pace: &'static str,
+    us: u64,
+    /// For `every`: how many operations may wait. One if this is missing.
+    queue: Option<u32>,
+    /// The only key.
+    key: Option<String>,
+    /// The number of random keys. Without this and `key`, the keys are x, y and z in turn.
+    keys: Option<u32>,
+    acknowledged_by_leader: Option<bool>,
+    via: Option<String>,
+    within_us: Option<u64>,
+}
+
+impl From<&Load> for LoadFrame {
+    fn from(load: &Load) -> LoadFrame {
+        let (kind, gets_ppm) = match load.kind {
+            LoadKind::Put => ("put", None),
+            LoadKind::Get => ("get", None),
+            LoadKind::Del => ("del", None),
+            LoadKind::Mixed(gets) => ("mixed", Some(gets.0)),
+        };
+        let (pace, Duration(us), queue) = match load.pace {
+            Pace::Every { time, queue } => ("every", time, Some(queue)),
+            Pace::After(time) => ("after", time, None),
+        };
+        let (key, keys) = match &load.keys {
+            Keys::InTurn => (None, None),
+            Keys::One(key) => (Some(String::from(&**key)), None),
+            Keys::Of(count) => (None, Some(*count)),
+        };
+        LoadFrame {
+            kind,
+            gets_ppm,
+            pace,
+            us,
+            queue,
+            key,
+            keys,
+            acknowledged_by_leader: Some(load.acknowledged_by_leader),
+            via: load.via.map(server),
+            within_us: load.within.map(|Duration(us)| us),
+        }
+    }
+}
+
+/// The value of a setting, or whether a rule is on.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS), ts(rename = "Setting", optional_fields = nullable))]
+pub struct SettingFrame {
+    /// The word after `set`, or `rule`.
+    #[cfg_attr(test, ts(type = "keyof SettingValues"))]
+    pub name: &'static str,
+    /// Missing if the setting is for all servers and links.
+    pub scope: Option<ScopeFrame>,
+    /// `SettingValues` has its type for each name.
+    pub value: ValueFrame,
+    /// Only in a frame: the value at the start of the run, if that was another one.
+    pub at_start: Option<ValueFrame>,
+}
+
+impl From<&Setting> for SettingFrame {
+    fn from(setting: &Setting) -> SettingFrame {
+        let scope = match (setting, setting.scope()) {
+            (Setting::Rule(rule, _), _) => Some(ScopeFrame::Name(rule.name().into())),
+            (_, Scope::All) => None,
+            (_, Scope::Server(id)) => Some(ScopeFrame::Name(server(id))),
+            (_, Scope::Link(Link { from, to })) => Some(ScopeFrame::Link {
+                from: name(from),
+                to: name(to),
+            }),
+            (_, Scope::Regions(a, b)) => Some(ScopeFrame::Regions {
+                regions: vec![a.to_string(), b.to_string()],
+            }),
+        };
+        SettingFrame {
+            name: setting.word(),
+            scope,
+            value: setting.any_value().into(),
+            at_start: None,
+        }
+    }
+}
+
+/// What a setting is for: a server or a rule by its name, one direction of a link, or all links between two regions.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(untagged)]
+#[cfg_attr(test, derive(TS), ts(rename = "Scope"))]
+#[allow(missing_docs)]
+pub enum ScopeFrame {
+    Name(String),
+    Link { from: String, to: String },
+    Regions { regions: Vec<String> },
+}
+
+/// The value of any setting: a number, a word such as `on` or `never`, or a range of times.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(untagged)]
+#[cfg_attr(test, derive(TS), ts(rename = "Value"))]
+#[allow(missing_docs)]
+pub enum ValueFrame {
+    Number(i64),
+    Word(String),
+    Range(TimeRange),
+}
+
+impl From<Value> for ValueFrame {
+    fn from(value: Value) -> ValueFrame {
+        match value {
+            Value::Number(number) => ValueFrame::Number(number),
+            Value::Word(word) => ValueFrame::Word(word),
+            Value::Range(delay) => ValueFrame::Range(TimeRange {
+                min_us: delay.usual.min.0,
+                max_us: delay.usual.max.0,
+                rare: delay.rare.map(|(span, share)| RareTime {
+                    min_us: span.min.0,
+                    max_us: span.max.0,
+                    ppm: share.0,
+                }),
+            }),
+        }
+    }
+}
+
+/// How long something takes.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS), ts(optional_fields = nullable))]
+pub struct TimeRange {
+    min_us: u64,
+    max_us: u64,
+    rare: Option<RareTime>,
+}
+
+/// How long a disk or link sometimes takes, and in which share of the cases.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS))]
+pub struct RareTime {
+    min_us: u64,
+    max_us: u64,
+    ppm: u32,
+}
+
+fn name(endpoint: Endpoint) -> String {
+    match endpoint {
+        Endpoint::Server(LEADER) => "leader".into(),
+        _ => endpoint.to_string(),
+    }
+}
+
+fn server(id: NodeId) -> String {
+    name(Endpoint::Server(id))
+}
+
+fn servers(ids: &[NodeId]) -> Vec<String> {
+    ids.iter().copied().map(server).collect()
+}
+
+fn client(id: ClientId) -> String {
+    name(Endpoint::Client(id))
+}

@@ -1,0 +1,245 @@
+//! Reads the commands and settings that the page gives. `raft_lab::view::scenario` defines these objects.
+//!
+//! The reader is written by hand, because a derived one would make the engine much larger. It checks only the form of an object. The
+//! parser checks names and limits, as it does for every scenario: so the page cannot give a command that a link cannot restore.
+
+use crate::javascript::{Object, plain_error};
+use raft_core::{Change, Duration, NodeId, ReadMode, Rule, Span};
+use raft_scenario::{
+    Command, Delay, Fault, Keys, LEADER, Link, Load, LoadKind, Pace, Ppm, RegionName, Scenario, Scope,
+    Setting, Timed, Value,
+};
+use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, PacketKind, Plan, Text, WorldTime};
+use wasm_bindgen::JsValue;
+
+/// The commands of a list as the lines that a session takes. `scenario` is the one that they are for.
+pub(crate) fn lines(commands: JsValue, scenario: &Scenario) -> Result<String, JsValue> {
+    let mut lines = String::new();
+    for one in Object(commands).items() {
+        lines += &match one.text("type").as_deref() {
+            Some("wait") => format!("+{}ms ", one.time("us").ok_or_else(malformed)?.0.div_ceil(1_000)),
+            _ => format!("{}\n", command(&one, scenario).ok_or_else(malformed)?),
+        };
+    }
+    Ok(lines)
+}
+
+/// The error for an object that is no command or value.
+pub(crate) fn malformed() -> JsValue {
+    plain_error("This value is not possible here.")
+}
+
+pub(crate) fn timed(timed: &Object, scenario: &Scenario) -> Option<Timed> {
+    let at = timed.time("atUs")?.0;
+    Some(Timed {
+        at: WorldTime(at),
+        spread: Duration(timed.time("latestUs")?.0.checked_sub(at)?),
+        command: command(&timed.get("command"), scenario)?,
+    })
+}
+
+pub(crate) fn command(it: &Object, scenario: &Scenario) -> Option<Command> {
+    Some(match &*it.text("type")? {
+        "fault" => {
+            let word = it.text("fault")?;
+            Command::Fault(
+                *Fault::ALL.iter().find(|fault| fault.word() == word)?,
+                servers(it)?,
+            )
+        }
+        "stall" => Command::Stall(server(it, "server")?, it.time("us")?),
+        "clockJump" => Command::ClockJump(server(it, "server")?, it.get("us").number()?),
+        "timeout" => Command::Timeout(server(it, "server")?),
+        "transfer" => Command::Transfer(server(it, "from")?, server(it, "to")?),
+        "change" => Command::Change {
+            change: change(it)?,
+            via: server(it, "via"),
+        },
+        "recover" => Command::Recover(servers(it)?),
+        "snapshot" => Command::Snapshot(server(it, "server")?),
+        "partition" => Command::Partition(it.get("groups").list(&|group| group.list(&endpoint))?),
+        "heal" => Command::Heal,
+        "cut" => Command::Cut(link(it)?),
+        "mend" => Command::Mend(link(it)?),
+        "plan" => {
+            let (Link { from, to }, name) = (link(it)?, it.text("kind"));
+            let kind = PacketKind::ALL
+                .iter()
+                .copied()
+                .find(|kind| Some(kind.name()) == name.as_deref());
+            Command::Plan(Plan {
+                handling: handling(it)?,
+                kind,
+                from,
+                to,
+            })
+        }
+        "handle" => Command::Handle(handling(it)?, MessageId(it.count("message")?)),
+        "clients" => Command::Clients(it.count("count")?),
+        "operation" => Command::Client {
+            client: client(it)?,
+            operation: operation(&it.get("operation"))?,
+            via: server(it, "via"),
+            within: it.time("withinUs"),
+        },
+        "load" => Command::Load {
+            client: client(it)?,
+            load: load(&it.get("load"))?,
+        },
+        "stopLoad" => Command::LoadStop(client(it)?),
+        "set" => Command::Set(setting(&it.get("setting"))?),
+        "say" => {
+            let condition = match it.text("condition") {
+                Some(condition) => Some(scenario.parse_expected(&condition).ok()?),
+                None => None,
+            };
+            Command::Say(word(it, "text")?, condition)
+        }
+        "end" => Command::End,
+        _ => return None,
+    })
+}
+
+fn change(it: &Object) -> Option<Change> {
+    let ids = servers(it)?;
+    Some(match (&*it.text("change")?, &ids[..]) {
+        ("add", [id]) => Change::AddVoter(*id),
+        ("learner", [id]) => Change::AddLearner(*id),
+        ("remove", [id]) => Change::Remove(*id),
+        ("voters", _) => Change::Voters(ids),
+        _ => return None,
+    })
+}
+
+fn handling(it: &Object) -> Option<Handling> {
+    let name = it.text("handling")?;
+    Handling::ALL
+        .into_iter()
+        .find(|handling| handling.to_string() == name)
+}
+
+fn operation(it: &Object) -> Option<Operation> {
+    let (key, value) = (word(it, "key")?, word(it, "value"));
+    Some(match &*it.text("type")? {
+        "Put" => Operation::Put { key, value: value? },
+        "Del" => Operation::Del { key },
+        "LeaderWrite" => Operation::LeaderWrite { key, value },
+        "Get" => Operation::Get { key },
+        "Read" => {
+            let mode = match &*it.text("mode")? {
+                "stale" => ReadMode::Stale,
+                "leader-local" => ReadMode::LeaderLocal,
+                "read-index" => ReadMode::ReadIndex,
+                "lease" => ReadMode::Lease,
+                _ => return None,
+            };
+            Operation::Read { key, mode }
+        }
+        _ => return None,
+    })
+}
+
+fn load(it: &Object) -> Option<Load> {
+    let kind = match &*it.text("kind")? {
+        "put" => LoadKind::Put,
+        "get" => LoadKind::Get,
+        "del" => LoadKind::Del,
+        "mixed" => LoadKind::Mixed(Ppm(it.count("getsPpm")?)),
+        _ => return None,
+    };
+    let (time, queue) = (it.time("us")?, it.count("queue").unwrap_or(1));
+    let pace = match &*it.text("pace")? {
+        "every" => Pace::Every { time, queue },
+        "after" => Pace::After(time),
+        _ => return None,
+    };
+    Some(Load {
+        kind,
+        pace,
+        keys: word(it, "key").map_or(it.count("keys").map_or(Keys::InTurn, Keys::Of), Keys::One),
+        acknowledged_by_leader: it.get("acknowledgedByLeader").0.as_bool() == Some(true),
+        via: server(it, "via"),
+        within: it.time("withinUs"),
+    })
+}
+
+pub(crate) fn setting(it: &Object) -> Option<Setting> {
+    let (name, scope) = (it.text("name")?, it.get("scope"));
+    if name == "rule" {
+        let name = it.text("scope")?;
+        let rule = Rule::ALL.iter().find(|rule| rule.name() == name)?;
+        return Some(Setting::Rule(*rule, it.text("value")? == "on"));
+    }
+    let region = |name: &Object| RegionName::new(&name.0.as_string()?);
+    let scope = if let Some(server) = server(it, "scope") {
+        Scope::Server(server)
+    } else if let Some(link) = link(&scope) {
+        Scope::Link(link)
+    } else if let [a, b] = scope.get("regions").list(&region)?[..] {
+        Scope::Regions(a, b)
+    } else if scope.is_missing() {
+        Scope::All
+    } else {
+        return None;
+    };
+    Setting::new(&name, scope, &value(&it.get("value"))?)
+}
+
+pub(crate) fn value(it: &Object) -> Option<Value> {
+    let span = |it: &Object| {
+        Some(Span {
+            min: it.time("minUs")?,
+            max: it.time("maxUs")?,
+        })
+    };
+    if let Some(usual) = span(it) {
+        let rare = it.get("rare");
+        let rare = span(&rare).zip(rare.count("ppm").map(Ppm));
+        return Some(Value::Range(Delay { usual, rare }));
+    }
+    it.number()
+        .map(Value::Number)
+        .or_else(|| it.0.as_string().map(Value::Word))
+}
+
+fn word(it: &Object, field: &str) -> Option<Text> {
+    it.text(field).map(|text| text.as_str().into())
+}
+
+fn endpoint(name: &Object) -> Option<Endpoint> {
+    let name = name.0.as_string()?;
+    match name.split_at_checked(1)? {
+        ("S", number) => Some(Endpoint::Server(NodeId(number.parse().ok()?))),
+        ("C", number) => Some(Endpoint::Client(ClientId(number.parse().ok()?))),
+        _ => (name == "leader").then_some(Endpoint::Server(LEADER)),
+    }
+}
+
+fn link(it: &Object) -> Option<Link> {
+    Some(Link {
+        from: endpoint(&it.get("from"))?,
+        to: endpoint(&it.get("to"))?,
+    })
+}
+
+fn server_named(name: &Object) -> Option<NodeId> {
+    match endpoint(name)? {
+        Endpoint::Server(id) => Some(id),
+        Endpoint::Client(_) => None,
+    }
+}
+
+fn server(it: &Object, field: &str) -> Option<NodeId> {
+    server_named(&it.get(field))
+}
+
+fn servers(it: &Object) -> Option<Vec<NodeId>> {
+    it.get("servers").list(&server_named)
+}
+
+fn client(it: &Object) -> Option<ClientId> {
+    match endpoint(&it.get("client"))? {
+        Endpoint::Client(id) => Some(id),
+        Endpoint::Server(_) => None,
+    }
+}
