@@ -17,6 +17,7 @@ mod settings;
 mod source;
 mod stops;
 mod text_diagram;
+mod time_text;
 mod timeline;
 mod violation_context;
 mod window;

@@ -1,7 +1,7 @@
 //! How faults of servers look in the diagrams. All of them read this table.
 
 use super::frame::MarkKind;
-use super::text_diagram::ms;
+use super::time_text::ms;
 use raft_core::NodeId;
 use raft_trace::Event;
 

@@ -3,6 +3,7 @@
 use super::ONE_BY_ONE;
 use super::refusals::Refusals;
 use super::server_faults::ServerFault;
+use super::time_text::ms;
 use super::{labels, orders};
 use raft_core::{Body, NodeId, Note, Role, Timer};
 use raft_trace::{
@@ -517,9 +518,4 @@ fn reason(because: LostBecause) -> &'static str {
         LostBecause::LinkFull => "link full",
         LostBecause::Dropped => "dropped",
     }
-}
-
-/// Microseconds as milliseconds with three decimals.
-pub(super) fn ms(us: u64) -> String {
-    format!("{}.{:03}", us / 1000, us % 1000)
 }
