@@ -129,10 +129,6 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// Crates whose modules may import each other. In `raft-scenario`, the tables of the grammar refer to the parser, and the parser to the
-/// tables.
-const MAY_HAVE_CYCLES: &[&str] = &["raft-scenario"];
-
 /// The crates that compute a run, in the order of their dependencies.
 const ENGINE: &[&str] = &[
     "raft-playground-core",
@@ -346,8 +342,7 @@ fn folders_of_the_page_import_only_from_folders_below() {
 
 #[test]
 fn modules_of_a_crate_have_no_import_cycles() {
-    let crates = MAY_DEPEND_ON.iter().map(|(name, _)| *name);
-    for name in crates.filter(|name| !MAY_HAVE_CYCLES.contains(name)) {
+    for (name, _) in MAY_DEPEND_ON {
         let source = root().join("crates").join(name).join("src");
         let mut imports: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for file in files(&source, &["rs"]) {

@@ -1,306 +1,184 @@
-//! Parses commands: what follows a time.
+//! What a scenario or a person can do to the cluster, and when.
 
-use crate::kind::Kind;
-use crate::nearest::synonym;
-use crate::parse::{Keywords, NO_COMMAND, OPERATION, Parser, limited, names};
-use crate::setting::{READS, SETTINGS};
-use crate::values::{self, Participants, is_client};
-use crate::{Command, Fault, Keys, Link, Load, LoadKind, Pace, ParseError, Setting, limits};
+use crate::{Expected, Fault, Link, Ppm, Setting};
 use raft_core::{Change, Duration, NodeId};
-use raft_trace::{Endpoint, Handling, Operation, PacketKind, Plan};
-
-/// Why some commands cannot name the leader.
-const RUNS: &str = "whoever leads is already running";
-
-/// The commands other than faults.
-const COMMANDS: &Keywords<Command> = &[
-    ("stall", |p| {
-        Ok(Command::Stall(p.server()?, p.time(&limits::DISK)?))
-    }),
-    ("clock-jump", |p| {
-        Ok(Command::ClockJump(p.server()?, values::jump(p.token())?))
-    }),
-    ("timeout", |p| Ok(Command::Timeout(p.server()?))),
-    ("transfer", |p| p.transfer()),
-    ("add", |p| {
-        p.server().and_then(|id| p.change(Change::AddVoter(id)))
-    }),
-    ("learner", |p| {
-        p.server().and_then(|id| p.change(Change::AddLearner(id)))
-    }),
-    ("remove", |p| {
-        p.server().and_then(|id| p.change(Change::Remove(id)))
-    }),
-    ("voters", |p| {
-        p.server_list().and_then(|ids| p.change(Change::Voters(ids)))
-    }),
-    ("recover", |p| Ok(Command::Recover(p.server_list()?))),
-    ("snapshot", |p| Ok(Command::Snapshot(p.server()?))),
-    ("partition", |p| Ok(Command::Partition(p.groups()?))),
-    ("heal", |_| Ok(Command::Heal)),
-    ("cut", |p| Ok(Command::Cut(p.link()?))),
-    ("mend", |p| Ok(Command::Mend(p.link()?))),
-    ("drop", |p| p.handle(Handling::Drop)),
-    ("hold", |p| p.handle(Handling::Hold)),
-    ("deliver", |p| p.handle(Handling::Deliver)),
-    ("duplicate", |p| p.handle(Handling::Duplicate)),
-    ("clients", |p| p.add_clients()),
-    ("load", |p| p.load()),
-    ("set", |p| Ok(Command::Set(p.choose("a setting:", SETTINGS)?))),
-    ("off", |p| Ok(Command::Set(Setting::Rule(p.rule()?, false)))),
-    ("on", |p| Ok(Command::Set(Setting::Rule(p.rule()?, true)))),
-    ("say", |p| p.say()),
-    ("end", |_| Ok(Command::End)),
-];
-
-/// The words that can follow a time.
-pub(crate) fn command_words() -> Vec<&'static str> {
-    let faults = Fault::ALL.iter().map(|fault| fault.word());
-    faults.chain(names(COMMANDS)).collect()
-}
-
-pub(crate) const OPERATIONS: &Keywords<Operation> = &[
-    ("put", |p| {
-        let (key, value) = values::pair(p.token())?;
-        Ok(match p.acknowledged_by_leader()? {
-            true => Operation::LeaderWrite {
-                key,
-                value: Some(value),
-            },
-            false => Operation::Put { key, value },
-        })
-    }),
-    ("del", |p| {
-        let key = p.key()?;
-        Ok(match p.acknowledged_by_leader()? {
-            true => Operation::LeaderWrite { key, value: None },
-            false => Operation::Del { key },
-        })
-    }),
-    ("get", |p| p.get()),
-];
-
-pub(crate) const LOADS: &Keywords<Option<LoadKind>> = &[
-    ("put", |_| Ok(Some(LoadKind::Put))),
-    ("get", |_| Ok(Some(LoadKind::Get))),
-    ("del", |_| Ok(Some(LoadKind::Del))),
-    ("mixed", |p| Ok(Some(LoadKind::Mixed(values::share(p.token())?)))),
-    ("stop", |_| Ok(None)),
-];
+use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, Plan, Text, WorldTime};
 
 /// Stands for a message of any kind.
 pub(crate) const ANY_MESSAGE: &str = "message";
 
-const PACES: &Keywords<Pace> = &[
-    ("every", |p| {
-        Ok(Pace::Every {
-            time: p.time(&limits::CLIENT)?,
-            queue: p.queue()?,
-        })
-    }),
-    ("after", |p| Ok(Pace::After(p.time(&limits::PAUSE)?))),
-];
+/// A command and its time.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Timed {
+    /// When it is carried out, or the earliest time.
+    pub at: WorldTime,
+    /// `@1000ms..1075ms crash S1`: the command is carried out up to this much later. The seed decides when.
+    pub spread: Duration,
+    /// The command.
+    pub command: Command,
+}
 
-impl Parser<'_> {
-    pub(crate) fn command(&mut self) -> Result<Command, ParseError> {
-        let token = self.cursor.peek();
-        self.no_leader = None;
-        let command = if is_client(token) {
-            self.operation()?
-        } else {
-            let word = self.cursor.peek_word();
-            let chosen = self.name("a client such as C1, or a command:", &command_words());
-            let chosen = chosen.map_err(|error| match synonym(&error.found, &["put", "get", "del"]) {
-                Some(_) if error.found == word.text => word.unexpected(OPERATION),
-                _ => error,
-            })?;
-            match Fault::ALL.get(chosen) {
-                Some(fault) => self.fault(*fault)?,
-                None => (COMMANDS[chosen - Fault::ALL.len()].1)(self)?,
-            }
-        };
-        self.no_leader = Some(NO_COMMAND);
-        self.check_protocol(token, command, Command::protocol)
-    }
-
-    fn fault(&mut self, fault: Fault) -> Result<Command, ParseError> {
-        self.no_leader = fault.ends_another().then_some(RUNS);
-        Ok(Command::Fault(fault, self.server_list()?))
-    }
-
-    pub(crate) fn operation(&mut self) -> Result<Command, ParseError> {
-        let token = self.token();
-        let client = self.participants().client(token)?;
-        let operation = self.choose("an operation:", OPERATIONS)?;
-        let (via, within) = (self.via()?, self.within()?);
-        Ok(Command::Client {
-            client,
-            operation,
-            via,
-            within,
-        })
-    }
-
-    /// Parses what follows `drop`: `m17`, `AppendEntries S1->S2` or `message S1->S2`.
-    pub(crate) fn handle(&mut self, handling: Handling) -> Result<Command, ParseError> {
-        if let Some(message) = values::message(self.cursor.peek()) {
-            self.token();
-            return Ok(Command::Handle(handling, message));
+impl Timed {
+    /// A command at exactly this time.
+    #[must_use]
+    pub fn new(at: WorldTime, command: Command) -> Timed {
+        Timed {
+            at,
+            spread: Duration(0),
+            command,
         }
-        let protocol = self.scenario().protocol;
-        let is_possible = |kind: &PacketKind| kind.protocol().is_none_or(|only| only == protocol);
-        let kinds: Vec<PacketKind> = PacketKind::ALL.iter().copied().filter(is_possible).collect();
-        let mut names: Vec<&str> = kinds.iter().map(|kind| kind.name()).collect();
-        names.push(ANY_MESSAGE);
-        let chosen = self.name("a message such as m17, or its kind:", &names)?;
-        let Link { from, to } = self.link()?;
-        Ok(Command::Plan(Plan {
-            handling,
-            kind: kinds.get(chosen).copied(),
-            from,
-            to,
-        }))
     }
 
-    /// Parses `get x` or `get x lease`.
-    pub(crate) fn get(&mut self) -> Result<Operation, ParseError> {
-        let key = self.key()?;
-        let mut modes = READS.words();
-        modes.retain(|name| *name != "log");
-        if self.cursor.clone().name(&modes).is_some()
-            && let Some(mode) = READS.read(self)?
-        {
-            return Ok(Operation::Read { key, mode });
-        }
-        self.cursor.possible(&modes);
-        Ok(Operation::Get { key })
+    /// The latest time at which it is carried out.
+    #[must_use]
+    pub fn latest(&self) -> WorldTime {
+        self.at + self.spread
     }
 
-    /// Parses `clients 2`. The lines below can name the new clients from this time on.
-    fn add_clients(&mut self) -> Result<Command, ParseError> {
-        let count = values::small_number(self.token(), 1..=limits::CLIENTS)?;
-        self.added_clients.push((self.time, count));
-        Ok(Command::Clients(count))
+    /// Adds the command to a script that is sorted by time, after the others of its time. Returns its position.
+    pub fn add_to(self, script: &mut Vec<Timed>) -> usize {
+        let place = script.partition_point(|timed| timed.at <= self.at);
+        script.insert(place, self);
+        place
     }
+}
 
-    pub(crate) fn load(&mut self) -> Result<Command, ParseError> {
-        let token = self.token();
-        let client = self.participants().client(token)?;
-        let Some(kind) = self.choose("an operation:", LOADS)? else {
-            return Ok(Command::LoadStop(client));
-        };
-        let load = Load {
+/// What a scenario or a person can do to the cluster. Where a command names a server, it can also name the [`LEADER`](crate::LEADER).
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Command {
+    /// `crash S1 S2`, `power-off S1`: something happens to each of these servers.
+    Fault(Fault, Vec<NodeId>),
+    /// `stall S1 300ms`: the current batch of writes of this disk takes longer by this time, or the next batch if the
+    /// disk is idle.
+    Stall(NodeId, Duration),
+    /// `clock-jump S1 +500ms`, `clock-jump S1 -500ms`: the server's clock jumps by this many µs.
+    ClockJump(NodeId, i64),
+    /// `timeout S1`: the server's election timer fires now.
+    Timeout(NodeId),
+    /// `transfer S1->S2`: the first server transfers leadership to the second.
+    Transfer(NodeId, NodeId),
+    /// `add S6`, `learner S6`, `remove S2`, `voters S1 S2 S6`: the members of the cluster change.
+    Change {
+        /// The change.
+        change: Change,
+        /// The server that receives the command. `None`: the leader.
+        via: Option<NodeId>,
+    },
+    /// `recover S1 S2`: these servers restart as the only voters of a new cluster.
+    Recover(Vec<NodeId>),
+    /// `snapshot S1`: the server replaces all applied entries of its log by a snapshot.
+    Snapshot(NodeId),
+    /// `partition S1 S2 C1 | S3 S4 S5`: messages only reach receivers in the sender's group. An endpoint that is in no
+    /// group can reach everyone.
+    Partition(Vec<Vec<Endpoint>>),
+    /// `heal`: ends the partition and all cuts.
+    Heal,
+    /// `cut S1->S2`: messages in this direction are lost.
+    Cut(Link),
+    /// `mend S1->S2`: messages in this direction arrive again.
+    Mend(Link),
+    /// `drop AppendEntries S1->S2`, `hold message S1->S2`: what will be done to the next message of this kind on this
+    /// link.
+    Plan(Plan),
+    /// `drop m17`: what is done to this message, if it is on its way.
+    Handle(Handling, MessageId),
+    /// `clients 2`: adds clients until there are this many.
+    Clients(u32),
+    /// `C1 put x=1 via S3`: a client begins an operation, or queues it if it is busy.
+    Client {
+        /// The client.
+        client: ClientId,
+        /// The operation.
+        operation: Operation,
+        /// The server that the client asks first. `None`: the server that it believes to be the leader.
+        via: Option<NodeId>,
+        /// How long the client tries. `None`: as long as [`Settings::client_timeout`](crate::Settings::client_timeout).
+        within: Option<Duration>,
+    },
+    /// `load C1 put every 50ms`: a client begins operations continuously. Replaces an earlier load of this client.
+    Load {
+        /// The client.
+        client: ClientId,
+        /// The load.
+        load: Load,
+    },
+    /// `load C1 stop`: ends the load.
+    LoadStop(ClientId),
+    /// `set loss 10%`: changes a setting from now on.
+    Set(Setting),
+    /// `say "…"`: shows a comment of the author, at most 280 characters without control characters. An empty text ends the comment.
+    /// `say "…" while leader S1`: the comment is true only while this holds.
+    Say(Text, Option<Expected>),
+    /// `end`: ends the scenario.
+    End,
+}
+
+/// A continuous series of operations by one client.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Load {
+    /// The kind of operations.
+    pub kind: LoadKind,
+    /// When the operations begin.
+    pub pace: Pace,
+    /// The keys that the operations use.
+    pub keys: Keys,
+    /// `acknowledged-by leader`: whether a write counts as done as soon as the leader alone has it.
+    pub acknowledged_by_leader: bool,
+    /// The server that the client asks first for each operation. `None`: the server that it believes to be the leader.
+    pub via: Option<NodeId>,
+    /// How long the client tries each operation. `None`: as long as [`Settings::client_timeout`](crate::Settings::client_timeout).
+    pub within: Option<Duration>,
+}
+
+impl Load {
+    /// The simplest load: `put every 50ms`.
+    #[must_use]
+    pub fn every(kind: LoadKind, time: Duration) -> Load {
+        Load {
             kind,
-            pace: self.choose("a pace:", PACES)?,
-            keys: self.keys()?,
-            acknowledged_by_leader: kind != LoadKind::Get && self.acknowledged_by_leader()?,
-            via: self.via()?,
-            within: self.within()?,
-        };
-        Ok(Command::Load { client, load })
+            pace: Pace::Every { time, queue: 1 },
+            keys: Keys::InTurn,
+            acknowledged_by_leader: false,
+            via: None,
+            within: None,
+        }
     }
+}
 
-    /// Parses the optional `acknowledged-by leader` after a write.
-    fn acknowledged_by_leader(&mut self) -> Result<bool, ParseError> {
-        if !self.cursor.keyword("acknowledged-by") {
-            return Ok(false);
-        }
-        match self.token() {
-            token if token.text == "leader" => Ok(true),
-            token => Err(token.unknown("leader: without this, a majority acknowledges", &["leader"])),
-        }
-    }
+/// When the operations of a load begin.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Pace {
+    /// `every 50ms`, `every 50ms queue 100`: at fixed intervals, regardless of how long operations take.
+    Every {
+        /// The interval, at least 1 ms.
+        time: Duration,
+        /// How many operations may wait while one is running, 1 to 1,000. Further operations are left out.
+        queue: u32,
+    },
+    /// `after 10ms`: this long after the previous operation ended, and at least 1 ms after it began.
+    After(Duration),
+}
 
-    /// Parses the optional `queue 100`.
-    fn queue(&mut self) -> Result<u32, ParseError> {
-        match self.cursor.keyword("queue") {
-            true => values::small_number(self.token(), 1..=limits::QUEUE),
-            false => Ok(1),
-        }
-    }
+/// The keys that a load uses.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Keys {
+    /// `x`, `y` and `z` in turn.
+    InTurn,
+    /// `on x`: this key.
+    One(Text),
+    /// `of 10 keys`: a random one of k1…k10 for each operation. 1 to 1,000 keys.
+    Of(u32),
+}
 
-    /// Parses the optional `on x` or `of 10 keys`.
-    fn keys(&mut self) -> Result<Keys, ParseError> {
-        if self.cursor.keyword("on") {
-            return self.key().map(Keys::One);
-        }
-        if !self.cursor.keyword("of") {
-            return Ok(Keys::InTurn);
-        }
-        let count = values::small_number(self.token(), 1..=limits::KEYS)?;
-        match self.cursor.keyword("keys") {
-            true => Ok(Keys::Of(count)),
-            false => Err(self.token().unexpected("the word keys, as in \"of 10 keys\"")),
-        }
-    }
-
-    pub(crate) fn say(&mut self) -> Result<Command, ParseError> {
-        let (text, token) = self.cursor.quoted()?;
-        if text.is_empty() {
-            return Ok(Command::Say(text.into(), None)); // ends the comment
-        }
-        let text = limited(token, &text, limits::SAY)?.into();
-        let condition = match self.cursor.keyword("while") {
-            true => Some(self.expected()?),
-            false => None,
-        };
-        Ok(Command::Say(text, condition))
-    }
-
-    pub(crate) fn groups(&mut self) -> Result<Vec<Vec<Endpoint>>, ParseError> {
-        let participants = self.participants();
-        let mut named = Vec::new();
-        let mut groups = Vec::new();
-        loop {
-            groups.push(self.list(&mut named, |token| participants.endpoints(token))?);
-            match self.cursor.peek().text {
-                "|" => {
-                    while self.cursor.peek().text == "|" {
-                        self.token();
-                    }
-                }
-                _ if groups.len() == 1 => {
-                    return Err(self.token().unexpected("| and the other group, as in S1 S2 | S3"));
-                }
-                _ => return Ok(groups),
-            }
-        }
-    }
-
-    /// Parses `transfer S1->S2`.
-    pub(crate) fn transfer(&mut self) -> Result<Command, ParseError> {
-        let token = self.token();
-        let participants = Participants {
-            clients: 0,
-            ..self.participants()
-        };
-        match participants.link(token)? {
-            Link {
-                from: Endpoint::Server(from),
-                to: Endpoint::Server(to),
-            } => Ok(Command::Transfer(from, to)),
-            _ => Err(token.unexpected("two servers, such as S1->S2")),
-        }
-    }
-
-    /// Parses the optional `via S1` after a membership change.
-    pub(crate) fn change(&mut self, change: Change) -> Result<Command, ParseError> {
-        let via = self.via()?;
-        Ok(Command::Change { change, via })
-    }
-
-    pub(crate) fn via(&mut self) -> Result<Option<NodeId>, ParseError> {
-        match self.cursor.keyword("via") {
-            true => self.server().map(Some),
-            false => Ok(None),
-        }
-    }
-
-    /// Parses the optional `within 500ms` after an operation.
-    fn within(&mut self) -> Result<Option<Duration>, ParseError> {
-        match self.cursor.keyword("within") {
-            true => self.time(&limits::CLIENT).map(Some),
-            false => Ok(None),
-        }
-    }
+/// The kind of operations in a load.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum LoadKind {
+    /// Puts, each with a value that was never used before.
+    Put,
+    /// Gets.
+    Get,
+    /// Deletes.
+    Del,
+    /// A mix of gets and puts. The number is the share of gets.
+    Mixed(Ppm),
 }

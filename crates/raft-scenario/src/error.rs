@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// The first mistake in a scenario text.
+/// The first error in a scenario text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParseError {
     /// The line, from 1.

@@ -1,140 +1,76 @@
-//! Parses expectations: what follows `expect`.
+//! What a scenario can expect of its run.
 
-use crate::cursor::Token;
-use crate::parse::{Keywords, Parser};
-use crate::{Ending, Expected, Fact, ParseError, limits, values};
-use raft_core::{Role, Term};
-use raft_trace::Property;
+use raft_core::{NodeId, Role, Term};
+use raft_trace::{ClientId, Property, Text, WorldTime};
 
-pub(crate) const EXPECTS: &Keywords<Expected> = &[
-    ("violation", |p| {
-        Ok(Expected::Violation(p.choose("a property:", PROPERTIES)?))
-    }),
-    ("no-violation", |_| Ok(Expected::NoViolation)),
-    ("linearizable", |_| Ok(Expected::Linearizable(true))),
-    ("not-linearizable", |_| Ok(Expected::Linearizable(false))),
-    ("leader", |p| Ok(Expected::Leader(p.server()?))),
-    ("no-leader", |_| Ok(Expected::NoLeader)),
-    ("role", |p| {
-        p.choose("a role:", ROLES)
-            .and_then(|role| p.servers_with(Fact::Role(role)))
-    }),
-    ("term", |p| {
-        p.term().and_then(|term| p.servers_with(Fact::Term(term)))
-    }),
-    ("voted-for", |p| p.vote().and_then(|fact| p.servers_with(fact))),
-    ("log", |p| {
-        let terms = p.terms(&["on", "at"])?;
-        p.servers_with(Fact::Log(terms.into_iter().map(|(term, _)| term).collect()))
-    }),
-    ("committed", |p| {
-        values::number(p.token(), 0..=u64::MAX).and_then(|n| p.servers_with(Fact::Committed(n)))
-    }),
-    ("state", |p| {
-        values::pair(p.token()).and_then(|(key, value)| p.servers_with(Fact::State(key, value)))
-    }),
-    ("no-state", |p| {
-        p.key().and_then(|key| p.servers_with(Fact::NoState(key)))
-    }),
-    ("blocked", |p| p.servers_with(Fact::Blocked)),
-    ("not-blocked", |p| p.servers_with(Fact::NotBlocked)),
-];
+/// An expectation.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Expect {
+    /// What is expected.
+    pub what: Expected,
+    /// The time at which it is checked, after all events of that time. `None`: at the end of the run.
+    pub at: Option<WorldTime>,
+}
 
-pub(crate) const PROPERTIES: &Keywords<Property> = &[
-    (Property::ElectionSafety.name(), |_| Ok(Property::ElectionSafety)),
-    (Property::LeaderAppendOnly.name(), |_| {
-        Ok(Property::LeaderAppendOnly)
-    }),
-    (Property::LogMatching.name(), |_| Ok(Property::LogMatching)),
-    (Property::LeaderCompleteness.name(), |_| {
-        Ok(Property::LeaderCompleteness)
-    }),
-    (Property::StateMachineSafety.name(), |_| {
-        Ok(Property::StateMachineSafety)
-    }),
-    (Property::Durability.name(), |_| Ok(Property::Durability)),
-    (Property::ReadFreshness.name(), |_| Ok(Property::ReadFreshness)),
-    (Property::Progress.name(), |_| Ok(Property::Progress)),
-    (Property::ExactlyOnce.name(), |_| Ok(Property::ExactlyOnce)),
-    (Property::MonotonicTerm.name(), |_| Ok(Property::MonotonicTerm)),
-    (Property::OneVotePerTerm.name(), |_| Ok(Property::OneVotePerTerm)),
-    (Property::MonotonicCommit.name(), |_| {
-        Ok(Property::MonotonicCommit)
-    }),
-    (Property::QuorumDurability.name(), |_| {
-        Ok(Property::QuorumDurability)
-    }),
-    (Property::ConfigurationOverlap.name(), |_| {
-        Ok(Property::ConfigurationOverlap)
-    }),
-    (Property::Atomicity.name(), |_| Ok(Property::Atomicity)),
-    (Property::Linearizability.name(), |_| {
-        Ok(Property::Linearizability)
-    }),
-];
+/// What can be expected.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Expected {
+    /// `violation ElectionSafety`: this property was violated by then.
+    Violation(Property),
+    /// `no-violation`: no property was violated by then.
+    NoViolation,
+    /// `linearizable`, `not-linearizable`: whether the observations of all clients are linearizable, in all read modes.
+    Linearizable(bool),
+    /// `leader S3`: of the running servers that consider themselves leader, S3 has the highest term.
+    Leader(NodeId),
+    /// `no-leader`: no running server considers itself leader.
+    NoLeader,
+    /// `C1 ok`: the outcome of the last operation of this client that ended.
+    Client(ClientId, Ending),
+    /// `term 3`, `term 3 on S1 S2`: a fact that is true for each of these servers. Without `on`, it must be true for
+    /// every server that is up.
+    Servers {
+        /// The fact.
+        fact: Fact,
+        /// The servers. Empty: every server that is up.
+        on: Vec<NodeId>,
+    },
+}
 
-const ROLES: &Keywords<Role> = &[
-    ("follower", |_| Ok(Role::Follower)),
-    ("pre-candidate", |_| Ok(Role::PreCandidate)),
-    ("candidate", |_| Ok(Role::Candidate)),
-    ("leader", |_| Ok(Role::Leader)),
-];
+/// The expected outcome of an operation.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Ending {
+    /// `ok`: it succeeded.
+    Ok,
+    /// `failed`: it had no effect.
+    Failed,
+    /// `unknown`: it may have taken effect.
+    Unknown,
+    /// `read 1`: a get returned this value.
+    Read(Text),
+    /// `read-nothing`: a get returned no value.
+    ReadNothing,
+}
 
-const ENDINGS: &Keywords<Ending> = &[
-    ("ok", |_| Ok(Ending::Ok)),
-    ("failed", |_| Ok(Ending::Failed)),
-    ("unknown", |_| Ok(Ending::Unknown)),
-    ("read", |p| Ok(Ending::Read(values::key(p.token(), "a value")?))),
-    ("read-nothing", |_| Ok(Ending::ReadNothing)),
-];
-
-impl<'a> Parser<'a> {
-    /// Parses `C1 ok`.
-    pub(crate) fn ending(&mut self) -> Result<Expected, ParseError> {
-        let token = self.token();
-        let client = self.participants().client(token)?;
-        Ok(Expected::Client(client, self.choose("an outcome:", ENDINGS)?))
-    }
-
-    /// Parses the optional `on S1 S2` after a fact.
-    fn servers_with(&mut self, fact: Fact) -> Result<Expected, ParseError> {
-        let on = if self.cursor.keyword("on") {
-            self.server_list()?
-        } else {
-            Vec::new()
-        };
-        Ok(Expected::Servers { fact, on })
-    }
-
-    fn term(&mut self) -> Result<Term, ParseError> {
-        values::number(self.token(), 0..=u64::MAX).map(Term)
-    }
-
-    fn vote(&mut self) -> Result<Fact, ParseError> {
-        match self.cursor.keyword("nobody") {
-            true => Ok(Fact::VotedFor(None)),
-            false => Ok(Fact::VotedFor(Some(self.server()?))),
-        }
-    }
-
-    /// Parses `1 1 2` or `empty`, up to one of these keywords or the end of the line.
-    pub(crate) fn terms(&mut self, ends: &[&str]) -> Result<Vec<(Term, Token<'a>)>, ParseError> {
-        let mut terms = Vec::new();
-        if self.cursor.keyword("empty") {
-            return Ok(terms);
-        }
-        while terms.is_empty() || !self.cursor.comes(ends) {
-            if terms.len() == limits::LOG {
-                return Err(self.token().unexpected(format!("at most {} terms", limits::LOG)));
-            }
-            let mut rest = Some(self.token());
-            while let Some(token) = rest {
-                let parts = token.split_once(","); // as in `1,1,2`
-                rest = parts.map(|(_, others)| others);
-                let term = parts.map_or(token, |(first, _)| first);
-                terms.push((Term(values::number(term, 0..=u64::MAX)?), term));
-            }
-        }
-        Ok(terms)
-    }
+/// A fact about one server. A server that is down has the term, vote and log that its disk holds.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Fact {
+    /// `role leader`
+    Role(Role),
+    /// `term 3`: its current term.
+    Term(Term),
+    /// `voted-for S1`, `voted-for nobody`: its vote in its current term.
+    VotedFor(Option<NodeId>),
+    /// `log 1 1 2`, `log empty`: the terms of its log entries, from the first.
+    Log(Vec<Term>),
+    /// `committed 4`: its commit index.
+    Committed(u64),
+    /// `state x=2`: its state machine has this value at this key.
+    State(Text, Text),
+    /// `no-state x`: its state machine has no value at this key.
+    NoState(Text),
+    /// `blocked`: it voted for a transaction and has timed out waiting for the decision.
+    Blocked,
+    /// `not-blocked`: no transaction blocks it.
+    NotBlocked,
 }

@@ -1,11 +1,6 @@
 //! Experiments: a scenario that runs many times, with other values and seeds, and what is measured in each run.
 
-use crate::cursor::Token;
-use crate::kind::Kind;
-use crate::parse::{Keywords, Parser, names};
-use crate::setting::{ON_OFF, SETTINGS};
-use crate::{ParseError, Scenario, Scope, Setting, limits, values};
-use raft_core::Rule;
+use crate::{Scope, Setting};
 use raft_trace::Protocol;
 use std::fmt::{self, Display, Formatter};
 
@@ -130,22 +125,11 @@ impl Varied {
             Varied::Setting(setting) => setting.value(),
         }
     }
-
-    /// Gives a scenario this value.
-    pub fn apply(&self, scenario: &mut Scenario) {
-        match self {
-            Varied::Servers(count) => scenario.servers = *count,
-            Varied::Clients(count) => scenario.clients = *count,
-            Varied::Voters(count) => scenario.voters = Some(*count),
-            Varied::Protocol(protocol) => scenario.protocol = *protocol,
-            Varied::Setting(setting) => set(setting, &mut scenario.settings),
-        }
-    }
 }
 
 /// Replaces the setting with the same target. If there is none, a value for all links or servers comes first, because it
 /// would replace the values of single ones; a value for a single one comes last.
-fn set(setting: &Setting, settings: &mut Vec<Setting>) {
+pub(crate) fn set(setting: &Setting, settings: &mut Vec<Setting>) {
     let target = setting.target();
     match settings.iter_mut().find(|one| one.target() == target) {
         Some(known) => *known = *setting,
@@ -156,7 +140,7 @@ fn set(setting: &Setting, settings: &mut Vec<Setting>) {
 
 impl Experiment {
     /// Gives each setting that varies its first value, unless a line sets it. So what plays is one of the cases.
-    fn complete(&self, settings: &mut Vec<Setting>) {
+    pub(crate) fn complete(&self, settings: &mut Vec<Setting>) {
         for values in &self.vary {
             if let Some(Varied::Setting(first)) = values.first()
                 && !settings.iter().any(|one| one.target() == first.target())
@@ -194,146 +178,5 @@ impl Display for Experiment {
             writeln!(f, "vary {target} {}", values.join(", "))?;
         }
         write!(f, "runs {}\nmeasure {}", self.runs, self.measure.name())
-    }
-}
-
-/// What the parser knows about the `vary` line that it reads.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct VaryLine {
-    /// The link or server that the first value names. It counts for the other values too.
-    pub(crate) scope: Scope,
-    /// The rule that the line names.
-    rule: Option<Rule>,
-    /// Whether the parser reads one of the other values.
-    pub(crate) is_known: bool,
-}
-
-/// What the parser knows about all cases of the experiment.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Cases {
-    /// The fewest servers and clients.
-    pub(crate) servers: u32,
-    pub(crate) clients: u32,
-    /// Whether the cases have different protocols.
-    pub(crate) has_both_protocols: bool,
-}
-
-impl Default for Cases {
-    fn default() -> Self {
-        Cases {
-            servers: u32::MAX,
-            clients: u32::MAX,
-            has_both_protocols: false,
-        }
-    }
-}
-
-impl Cases {
-    fn add(&mut self, value: &Varied) {
-        match value {
-            Varied::Servers(count) => self.servers = self.servers.min(*count),
-            Varied::Clients(count) => self.clients = self.clients.min(*count),
-            Varied::Voters(_) | Varied::Protocol(_) | Varied::Setting(_) => {}
-        }
-    }
-}
-
-/// What can vary beside the settings.
-const HEADER: &Keywords<Varied> = &[
-    ("servers", |p| p.server_count().map(Varied::Servers)),
-    ("clients", |p| p.client_count().map(Varied::Clients)),
-    ("voters", |p| p.voter_count().map(Varied::Voters)),
-    ("protocol", |p| p.protocol_name().map(Varied::Protocol)),
-    ("rule", |p| {
-        let rule = p.varied.rule.map_or_else(|| p.rule(), Ok)?;
-        p.varied.rule = Some(rule);
-        Ok(Varied::Setting(Setting::Rule(rule, ON_OFF.read(p)?)))
-    }),
-];
-
-impl<'a> Parser<'a> {
-    /// Parses `election-timeout 150ms, 150ms..300ms`.
-    pub(crate) fn vary(&mut self) -> Result<(), ParseError> {
-        let token = self.cursor.peek();
-        self.cursor.lists = true; // `3,5` are two values, not a number with a comma
-        let values = self.varied_values(token)?;
-        self.cursor.lists = false;
-        let target = values[0].target();
-        self.only_once(token, format!("vary {target}"))?;
-        if self.experiment(token).vary.len() == limits::VARY {
-            return Err(token.unexpected(format!("at most {} vary lines", limits::VARY)));
-        }
-        if !matches!(values[0], Varied::Setting(_)) && !self.has_seen(&target) {
-            values[0].apply(&mut self.scenario);
-        }
-        let own = self.scenario.protocol;
-        let is_other = |value: &Varied| matches!(value, Varied::Protocol(protocol) if *protocol != own);
-        self.cases.has_both_protocols |= values.iter().any(is_other);
-        self.experiment(token).vary.push(values);
-        Ok(())
-    }
-
-    fn varied_values(&mut self, start: Token<'a>) -> Result<Vec<Varied>, ParseError> {
-        let chosen = self.name("what to vary:", &[&names(HEADER)[..], &names(SETTINGS)].concat())?;
-        let mut values: Vec<Varied> = Vec::new();
-        self.varied = VaryLine::default();
-        while values.is_empty() || !self.cursor.peek().text.is_empty() {
-            let token = self.cursor.peek();
-            let value = match HEADER.get(chosen) {
-                Some((_, read)) => read(self)?,
-                None => Varied::Setting((SETTINGS[chosen - HEADER.len()].1)(self)?),
-            };
-            if let Varied::Setting(setting) = value {
-                self.check_protocol(start, setting, Setting::protocol)?;
-            }
-            if values.iter().any(|one| one.value() == value.value()) {
-                return Err(token.unexpected("each value only once"));
-            }
-            if values.len() == limits::VALUES {
-                return Err(token.unexpected(format!("at most {} values", limits::VALUES)));
-            }
-            self.cases.add(&value);
-            values.push(value);
-            self.varied.is_known = true;
-        }
-        self.varied = VaryLine::default();
-        Ok(values)
-    }
-
-    /// Parses the number after `runs`.
-    pub(crate) fn runs(&mut self) -> Result<(), ParseError> {
-        let token = self.token();
-        self.experiment(token).runs = values::small_number(token, 1..=limits::RUNS)?;
-        Ok(())
-    }
-
-    /// Parses what follows `measure`.
-    pub(crate) fn measure(&mut self) -> Result<(), ParseError> {
-        let token = self.cursor.peek();
-        let measure = Measure::ALL[self.name("a measure:", &Measure::ALL.map(Measure::name))?];
-        self.experiment(token).measure = self.check_protocol(token, measure, Measure::protocol)?;
-        Ok(())
-    }
-
-    /// The experiment, which begins with its first line.
-    fn experiment(&mut self, token: Token<'a>) -> &mut Experiment {
-        self.experiment_at.get_or_insert(token);
-        self.scenario.experiment.get_or_insert_with(|| Experiment {
-            vary: Vec::new(),
-            runs: limits::USUAL_RUNS,
-            measure: Measure::Leaderless,
-        })
-    }
-
-    /// Checks the experiment once the whole text is known, and completes the settings.
-    pub(crate) fn finish_experiment(&mut self) -> Result<(), ParseError> {
-        let Some(experiment) = &self.scenario.experiment else {
-            return Ok(());
-        };
-        if let Some(token) = self.experiment_at.filter(|_| !self.has_seen("measure")) {
-            return Err(token.unexpected("a line that says what to measure, such as measure leaderless"));
-        }
-        experiment.complete(&mut self.scenario.settings);
-        Ok(())
     }
 }

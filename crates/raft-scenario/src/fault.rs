@@ -1,6 +1,6 @@
 //! The faults of servers, and what ends them. Parser, printer, simplification and the page's controls follow this table.
 
-use crate::Protocol;
+use raft_trace::Protocol;
 
 macro_rules! faults {
     ($($fault:ident $word:literal $role:ident $group:ident [$($protocol:ident)?] $label:literal $does:literal;)*) => {

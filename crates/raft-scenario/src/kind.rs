@@ -1,15 +1,17 @@
 //! The kinds of values that settings have. Each reads and writes them, and knows their limits.
 
-use crate::parse::Parser;
-use crate::print::{Range, Time};
+use crate::text::choice::choice;
+use crate::text::cursor::Cursor;
+use crate::text::spelling::{Range, Time};
+use crate::text::values;
 use crate::value::{AsValue, Value};
-use crate::{Delay, ParseError, Ppm, Rate, values};
+use crate::{Delay, ParseError, Ppm, Rate};
 use raft_core::{Duration, Span};
 use std::ops::RangeInclusive;
 
 /// Reads and writes values of this type.
 pub(crate) trait Kind<T> {
-    fn read(&self, parser: &mut Parser<'_>) -> Result<T, ParseError>;
+    fn read(&self, cursor: &mut Cursor<'_>) -> Result<T, ParseError>;
 
     fn write(&self, value: T) -> String;
 
@@ -35,9 +37,9 @@ pub(crate) struct Share;
 pub(crate) struct InPpm;
 
 macro_rules! kinds {
-    ($($name:literal $type:ty, $kind:ty, |$self:ident, $parser:ident| $read:expr, |$value:ident| $write:expr, $ends:expr;)*) => {$(
+    ($($name:literal $type:ty, $kind:ty, |$self:ident, $cursor:ident| $read:expr, |$value:ident| $write:expr, $ends:expr;)*) => {$(
         impl Kind<$type> for $kind {
-            fn read(&$self, $parser: &mut Parser<'_>) -> Result<$type, ParseError> {
+            fn read(&$self, $cursor: &mut Cursor<'_>) -> Result<$type, ParseError> {
                 $read
             }
 
@@ -63,24 +65,24 @@ macro_rules! kinds {
 
 // The columns: the name, the type, and the kind with its limits; how it is read and written; the least and the greatest value.
 kinds! {
-    "time" Duration, Within<Duration>, |self, parser| parser.time(self), |value| Time(value), [self.start(), self.end()].map(|end| Time(*end));
-    "range" Span, Within<Duration>, |self, parser| parser.span(self), |value| Range(value), [self.start(), self.end()].map(|end| Time(*end));
-    "range" Delay, Within<Duration>, |self, parser| parser.delay(self), |value| value, [self.start(), self.end()].map(|end| Time(*end));
-    "number" u32, Within<u32>, |self, parser| values::small_number(parser.token(), self.clone()), |value| value, [self.start(), self.end()];
-    "rate" Rate, Within<Rate>, |self, parser| values::rate(parser.token(), self), |value| value, [self.start(), self.end()];
-    "share" Ppm, Share, |self, parser| values::share(parser.token()), |value| value, [Ppm(0), Ppm::ALL];
-    "share" Ppm, InPpm, |self, parser| values::share(parser.token()), |value| format_args!("{}ppm", value.0), [Ppm(0), Ppm::ALL];
-    "drift" i32, InPpm, |self, parser| values::drift(parser.token()), |value| format_args!("{value}ppm"), ["-", ""].map(|sign| format!("{sign}{}", Ppm(crate::limits::DRIFT as u32)));
+    "time" Duration, Within<Duration>, |self, cursor| values::time(cursor.token(), self), |value| Time(value), [self.start(), self.end()].map(|end| Time(*end));
+    "range" Span, Within<Duration>, |self, cursor| values::span(cursor.token(), self), |value| Range(value), [self.start(), self.end()].map(|end| Time(*end));
+    "range" Delay, Within<Duration>, |self, cursor| values::delay(cursor, self), |value| value, [self.start(), self.end()].map(|end| Time(*end));
+    "number" u32, Within<u32>, |self, cursor| values::small_number(cursor.token(), self.clone()), |value| value, [self.start(), self.end()];
+    "rate" Rate, Within<Rate>, |self, cursor| values::rate(cursor.token(), self), |value| value, [self.start(), self.end()];
+    "share" Ppm, Share, |self, cursor| values::share(cursor.token()), |value| value, [Ppm(0), Ppm::ALL];
+    "share" Ppm, InPpm, |self, cursor| values::share(cursor.token()), |value| format_args!("{}ppm", value.0), [Ppm(0), Ppm::ALL];
+    "drift" i32, InPpm, |self, cursor| values::drift(cursor.token()), |value| format_args!("{value}ppm"), ["-", ""].map(|sign| format!("{sign}{}", Ppm(crate::limits::DRIFT as u32)));
 }
 
 /// A value or this word: `never`, `unlimited`.
 pub(crate) struct Or<K>(pub(crate) &'static str, pub(crate) K);
 
 impl<T, K: Kind<T>> Kind<Option<T>> for Or<K> {
-    fn read(&self, parser: &mut Parser<'_>) -> Result<Option<T>, ParseError> {
-        match parser.cursor.keyword(self.0) {
+    fn read(&self, cursor: &mut Cursor<'_>) -> Result<Option<T>, ParseError> {
+        match cursor.keyword(self.0) {
             true => Ok(None),
-            false => self.1.read(parser).map(Some),
+            false => self.1.read(cursor).map(Some),
         }
     }
 
@@ -117,8 +119,8 @@ impl<T> Choice<T> {
 }
 
 impl<T: Copy + PartialEq> Kind<T> for Choice<T> {
-    fn read(&self, parser: &mut Parser<'_>) -> Result<T, ParseError> {
-        Ok(self.1[parser.name(self.0, &self.words())?].1)
+    fn read(&self, cursor: &mut Cursor<'_>) -> Result<T, ParseError> {
+        Ok(self.1[choice(cursor, self.0, &self.words())?].1)
     }
 
     fn write(&self, value: T) -> String {
@@ -141,26 +143,5 @@ impl<T: Copy + PartialEq> Kind<T> for Choice<T> {
     #[cfg(test)]
     fn form(&self) -> Form {
         Form("choice", self.words().into_iter().map(str::to_owned).collect())
-    }
-}
-
-impl Parser<'_> {
-    /// Parses `1ms..3ms` or `1ms..3ms sometimes 2s..5s 0.1%`. The share can also come first.
-    pub(crate) fn delay(&mut self, range: &Within<Duration>) -> Result<Delay, ParseError> {
-        let usual = self.span(range)?;
-        if !self.cursor.keyword("sometimes") {
-            return Ok(usual.into());
-        }
-        let first = self.cursor.peek().text;
-        let share = match first.ends_with('%') || first.ends_with("ppm") {
-            true => Some(values::share(self.token())?),
-            false => None,
-        };
-        let span = self.span(range)?;
-        let share = share.map_or_else(|| values::share(self.token()), Ok)?;
-        Ok(Delay {
-            usual,
-            rare: Some((span, share)),
-        })
     }
 }

@@ -1,11 +1,8 @@
 //! `leader` in place of a server: whoever leads when the command is carried out.
 
-use crate::{Command, Link, Scope};
+use crate::{Command, LEADER, Link, Scope};
 use raft_core::{Change, NodeId};
 use raft_trace::{ClientId, Endpoint, Plan};
-
-/// Stands in a command for the server that leads when the command is carried out.
-pub const LEADER: NodeId = NodeId(u32::MAX);
 
 impl Command {
     /// Whether the command names this server or client. `LEADER` is found only where the command says `leader`.

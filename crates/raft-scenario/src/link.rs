@@ -9,8 +9,8 @@
 //! * A link always ends in a letter or digit.
 //! * Additional parameters have lines of their own, such as `at=1500ms`. No scenario has such lines.
 
-use crate::cursor::printable;
 use crate::protocol::PROGRAM;
+use crate::text::plain::printable;
 use crate::{ParseError, Scenario};
 
 /// Characters with an escape of their own. In addition, `->` becomes `.t`.
@@ -55,7 +55,7 @@ impl Scenario {
     /// Parses a scenario text like [`Scenario::parse`], or a [link](Permalink::read) to a scenario.
     ///
     /// # Errors
-    /// Returns the first mistake and its position. For a link, the position refers to the decoded text.
+    /// Returns the first error and its position. For a link, the position refers to the decoded text.
     pub fn parse_text_or_link(text: &str) -> Result<Scenario, ParseError> {
         match Permalink::read(text)? {
             Some(link) => Scenario::parse(&link.text),

@@ -3,7 +3,6 @@
 use crate::kind::Form;
 use crate::scope::Scopes;
 use crate::setting::{Row, rows};
-use crate::vocabulary::brief;
 
 /// The manual with the table of settings and the grammar for them.
 pub(crate) fn manual(page: &str) -> String {
@@ -112,4 +111,21 @@ fn grammar() -> String {
     });
     let lines: Vec<String> = lines.collect();
     format!("\nset       = {} ;", lines.join("\n          | "))
+}
+
+/// A value with a larger unit if that is exact: `2s` for `2000ms`.
+pub(crate) fn brief(value: &str) -> String {
+    let larger = [
+        ("ms", 1_000, "s"),
+        ("s", 3_600, "h"),
+        ("kB/s", 1_000, "MB/s"),
+        ("ppm", 10_000, "%"),
+    ];
+    let (number, unit) = value.split_at(value.find(|c: char| !c.is_ascii_digit()).unwrap_or(value.len()));
+    let found = larger.iter().find(|(small, ..)| *small == unit);
+    match (found, number.parse::<u64>()) {
+        (Some((_, 10_000, large)), Ok(0)) => format!("0{large}"),
+        (Some((_, many, large)), Ok(n)) if n > 0 && n % many == 0 => brief(&format!("{}{large}", n / many)),
+        _ => value.to_owned(),
+    }
 }

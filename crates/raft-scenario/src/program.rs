@@ -1,9 +1,6 @@
 //! A Raft that a user has written, and the seam to what runs it. Neither the language nor the simulation knows how such a program runs:
 //! whoever reads the scenario brings an engine.
 
-use crate::parse::Parser;
-use crate::protocol::{OWN, PROGRAM};
-use crate::{ParseError, Scenario, limits};
 use raft_core::{
     Append, Durable, HardState, Index, Input, Message, NodeId, ReadId, Role, Snapshot, Term, Timer,
 };
@@ -46,62 +43,6 @@ impl Program {
 
     fn identity(&self) -> (&str, bool) {
         (&self.text, self.auto_save)
-    }
-}
-
-impl Scenario {
-    /// Parses a scenario like [`Scenario::parse`]. With `protocol own`, the text of a program follows the last line, below a line `program`.
-    /// The engine runs it.
-    ///
-    /// # Errors
-    /// Returns the first mistake in the scenario and its position. Mistakes in the program show when it runs.
-    pub fn parse_with(text: &str, engine: MakeEngine) -> Result<Scenario, ParseError> {
-        match split(text) {
-            (lines, Some(program)) => Scenario::parse_from(lines, Scenario::of(program, engine)),
-            (lines, None) => Scenario::parse(lines),
-        }
-    }
-
-    /// The scenario before its first line, if this program follows the last one.
-    pub(crate) fn of(program: &str, engine: MakeEngine) -> Scenario {
-        Scenario {
-            program: Some(Program::new(program, false, engine)),
-            ..Scenario::default()
-        }
-    }
-}
-
-/// The lines of a scenario, and the program below the line `program`.
-pub(crate) fn split(text: &str) -> (&str, Option<&str>) {
-    let mut before = 0;
-    for line in text.split_inclusive('\n') {
-        let behind = before + line.len();
-        if line.trim() == PROGRAM && text.len() <= limits::TEXT {
-            return (&text[..before], Some(&text[behind..]));
-        }
-        before = behind;
-    }
-    (text, None)
-}
-
-impl Parser<'_> {
-    /// Parses `own` or `own auto-save`, if the protocol is that of a program.
-    pub(crate) fn own_protocol(&mut self) -> Result<bool, ParseError> {
-        let word = self.cursor.peek();
-        let is_own = word.text.eq_ignore_ascii_case(OWN);
-        match &mut self.scenario.program {
-            Some(program) if is_own => {
-                self.cursor.token();
-                program.auto_save = self.cursor.keyword("auto-save");
-                Ok(true)
-            }
-            Some(_) => Err(word.unexpected("own, because a program follows the last line")),
-            None if is_own => {
-                Err(word
-                    .unexpected("raft or two-phase-commit, because own and own auto-save need a last line program, with the program below it"))
-            }
-            None => Ok(false),
-        }
     }
 }
 
@@ -160,7 +101,7 @@ pub trait Engine: Debug {
     /// The world needs this state no longer.
     fn forget(&self, state: u32);
 
-    /// What the program has printed so far, and its mistakes.
+    /// What the program has printed so far, and its errors.
     fn console(&self) -> Vec<ConsoleLine>;
 }
 
@@ -169,7 +110,7 @@ pub trait Engine: Debug {
 pub enum NoChanges {
     /// Programs have no function for this input. The server refuses it, if it is a request.
     Ignored,
-    /// The program has made a mistake. The server's process ends, as after a crash.
+    /// The program has made an error. The server's process ends, as after a crash.
     Mistake,
     /// The engine runs the program no longer, for a reason outside the run, such as a deadline. The sentence says why. The world stops, and no
     /// event tells of it.
@@ -185,7 +126,7 @@ pub struct Moment {
     pub cause: Seq,
 }
 
-/// A line that the program has printed, or a mistake in it.
+/// A line that the program has printed, or an error in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConsoleLine {
     /// When.
@@ -198,9 +139,9 @@ pub struct ConsoleLine {
     pub function: String,
     /// What it printed, or what is wrong.
     pub text: String,
-    /// Whether it is a mistake. It has ended the server's process.
+    /// Whether it is an error. It has ended the server's process.
     pub is_mistake: bool,
-    /// The line of the program with the mistake, if it is known.
+    /// The line of the program with the error, if it is known.
     pub line: Option<u32>,
 }
 

@@ -1,9 +1,7 @@
 //! Determines which parts of the language belong to a single protocol. The parser rejects them in scenarios of the
 //! other protocol.
 
-use crate::cursor::Token;
-use crate::parse::{Keywords, Parser};
-use crate::{Command, Expected, Fact, LEADER, ParseError, Scenario};
+use crate::{Command, Expected, Fact, LEADER, Scenario};
 use raft_trace::{Endpoint, Operation, PacketKind, Plan, Property, Protocol};
 
 /// The protocol of a scenario that comes with a program.
@@ -11,11 +9,6 @@ pub(crate) const OWN: &str = "own";
 
 /// The line before the program, after the last line of the scenario.
 pub(crate) const PROGRAM: &str = "program";
-
-pub(crate) const PROTOCOLS: &Keywords<Protocol> = &[
-    (Protocol::Raft.name(), |_| Ok(Protocol::Raft)),
-    (Protocol::TwoPhaseCommit.name(), |_| Ok(Protocol::TwoPhaseCommit)),
-];
 
 impl Scenario {
     /// Lets the servers run another protocol. Removes what it does not have, and what was about the other run: expectations, the disks
@@ -76,43 +69,5 @@ impl Expected {
             },
             _ => None,
         }
-    }
-}
-
-impl Parser<'_> {
-    /// Returns `read`, which was parsed at this token, unless it belongs to the other protocol.
-    pub(crate) fn check_protocol<T>(
-        &self,
-        token: Token<'_>,
-        read: T,
-        protocol: fn(&T) -> Option<Protocol>,
-    ) -> Result<T, ParseError> {
-        self.check_only(token, protocol(&read)).map(|()| read)
-    }
-
-    /// Checks a part of the language that only this protocol has.
-    pub(crate) fn check_only(&self, token: Token<'_>, only: Option<Protocol>) -> Result<(), ParseError> {
-        let own = self.scenario().protocol;
-        match only {
-            Some(only) if only != own => Err(wrong_protocol(token, own)),
-            Some(only) if self.cases.has_both_protocols => Err(wrong_protocol(token, other_than(only))),
-            _ => Ok(()),
-        }
-    }
-}
-
-/// The error that this token does not exist in scenarios of this protocol.
-fn wrong_protocol(token: Token<'_>, protocol: Protocol) -> ParseError {
-    let other = other_than(protocol).name();
-    let name = protocol.name();
-    token.unexpected(format!(
-        "something that exists in protocol {name}; this exists only in protocol {other}"
-    ))
-}
-
-const fn other_than(protocol: Protocol) -> Protocol {
-    match protocol {
-        Protocol::Raft => Protocol::TwoPhaseCommit,
-        Protocol::TwoPhaseCommit => Protocol::Raft,
     }
 }

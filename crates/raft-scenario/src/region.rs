@@ -1,9 +1,6 @@
 //! Regions: groups of servers and clients with a latency between them.
 
-use crate::cursor::Token;
-use crate::parse::Parser;
-use crate::values::is_endpoint;
-use crate::{Link, ParseError, limits};
+use crate::{Link, limits};
 use raft_trace::Endpoint;
 use std::fmt::{self, Display, Formatter};
 
@@ -67,30 +64,3 @@ pub fn links_between(regions: &[Region], a: RegionName, b: RegionName) -> Vec<Li
 
 /// Between the two regions of a latency, as in `latency europe<->us 45ms`.
 pub(crate) const BETWEEN: &str = "<->";
-
-impl Parser<'_> {
-    /// Parses what follows `region`.
-    pub(crate) fn region(&mut self) -> Result<(), ParseError> {
-        let token = self.token();
-        let known = &self.scenario().regions;
-        let is_new = |name: &RegionName| known.iter().all(|region| region.name != *name);
-        let name = RegionName::new(token.text)
-            .filter(|name| is_new(name) && !is_endpoint(token.text))
-            .ok_or_else(|| {
-                let expected = format!("a new name of up to {} letters, digits or \"-\"", limits::REGION);
-                token.unexpected(expected)
-            })?;
-        let mut taken: Vec<Endpoint> = known.iter().flat_map(|region| region.members.clone()).collect();
-        let participants = self.participants();
-        let members = self.list(&mut taken, |token| participants.endpoints(token))?;
-        self.add_region(Region { name, members });
-        Ok(())
-    }
-
-    pub(crate) fn known_region(&self, token: Token<'_>) -> Result<RegionName, ParseError> {
-        let name = RegionName::new(token.text);
-        let is_known = |name: &RegionName| self.scenario().regions.iter().any(|region| region.name == *name);
-        name.filter(is_known)
-            .ok_or_else(|| token.unexpected("a region that a line such as region europe S1 S2 names"))
-    }
-}

@@ -1,10 +1,8 @@
 //! For which links or servers a setting is.
 
-use crate::parse::Parser;
-use crate::print::Name;
 use crate::region::BETWEEN;
-use crate::values::{is_endpoint, is_leader};
-use crate::{Link, ParseError, RegionName};
+use crate::text::spelling::Name;
+use crate::{Link, RegionName};
 use raft_core::NodeId;
 use raft_trace::Endpoint;
 use std::fmt::{self, Display, Formatter};
@@ -45,32 +43,6 @@ pub(crate) enum Scopes {
     Servers,
     /// A server.
     OneServer,
-}
-
-impl Parser<'_> {
-    /// Parses the link or server of a setting. In a `vary` line, the one before the first value counts for all values.
-    pub(crate) fn scope(&mut self, allowed: Scopes) -> Result<Scope, ParseError> {
-        let next = self.cursor.peek();
-        let between = next.split_once(BETWEEN).filter(|(a, _)| !is_endpoint(a.text));
-        if let Some((a, b)) = between.filter(|_| allowed == Scopes::LinksOrRegions) {
-            let (a, b) = (self.known_region(a)?, self.known_region(b)?);
-            self.token();
-            self.varied.scope = Scope::Regions(a.min(b), a.max(b));
-        } else if !self.varied.is_known {
-            let word = next.text;
-            self.varied.scope = match allowed {
-                Scopes::Links | Scopes::LinksOrRegions
-                    if word.starts_with(['S', 's', 'C', 'c']) || word.contains("->") =>
-                {
-                    Scope::Link(self.link()?)
-                }
-                Scopes::Servers if is_endpoint(word) || is_leader(word) => Scope::Server(self.server()?),
-                Scopes::OneServer => Scope::Server(self.server()?),
-                _ => Scope::All,
-            };
-        }
-        Ok(self.varied.scope)
-    }
 }
 
 /// How [`Settings`](crate::Settings) stores a value: as it is, or once for each server or link.

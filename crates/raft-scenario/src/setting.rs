@@ -3,11 +3,19 @@
 
 use crate::kind::{Choice, InPpm, Kind, Or, Share};
 use crate::limits::{self, CLIENT, DISK, LATENCY, RATE, TIMER};
-use crate::parse::Keywords;
 use crate::scope::{PerLink, PerServer, Scopes, Stored};
-use crate::{Contact, Delay, DiskMode, Ppm, Rate, Region, Scenario, Scope, Storage, Value, links_between};
+use crate::text::cursor::Cursor;
+use crate::{Contact, Delay, DiskMode, ParseError, Ppm, Rate, Region, Scope, Storage, Value, links_between};
 use raft_core::{Duration, ReadMode, Repair, Rule, Rules, Span};
 use raft_trace::Protocol;
+
+/// What follows the word of a setting.
+pub(crate) struct Syntax {
+    /// What can stand before the value.
+    pub(crate) scopes: Option<Scopes>,
+    /// Reads the value for this link or server.
+    pub(crate) read: fn(Scope, &mut Cursor<'_>) -> Result<Setting, ParseError>,
+}
 
 macro_rules! settings {
     ($(
@@ -23,8 +31,9 @@ macro_rules! settings {
         }
 
         /// The words that can follow `set`.
-        pub(crate) const SETTINGS: &Keywords<Setting> = &[$(($word, |parser| {
-            Ok(Setting::$variant($(parser.scope(Scopes::$scopes)?,)? Kind::<$type>::read(&$kind, parser)?))
+        pub(crate) const SETTINGS: &[(&str, Syntax)] = &[$(($word, Syntax {
+            scopes: [$(Scopes::$scopes)?].first().copied(),
+            read: |_scope, cursor| Ok(Setting::$variant($({ let scope: $scope = _scope; scope },)? Kind::<$type>::read(&$kind, cursor)?)),
         }),)*];
 
         impl Setting {
@@ -81,7 +90,7 @@ macro_rules! settings {
             $(#[doc = $sentence] pub $field: stored!($type $(, $scopes)?),)*
             /// The rules of the protocol that are enforced.
             pub rules: Rules,
-            regions: Vec<Region>,
+            pub(crate) regions: Vec<Region>,
         }
 
         impl Settings {
@@ -348,18 +357,6 @@ impl Setting {
 }
 
 impl Settings {
-    /// The initial settings of a scenario.
-    #[must_use]
-    pub fn of(scenario: &Scenario) -> Settings {
-        let mut settings = Settings::new(scenario.servers);
-        settings.regions.clone_from(&scenario.regions);
-        scenario
-            .settings
-            .iter()
-            .for_each(|setting| settings.apply(setting));
-        settings
-    }
-
     /// From the shortest to the longest election timeout of any server.
     #[must_use]
     pub fn election_timeouts(&self) -> Span {
@@ -372,9 +369,10 @@ impl Settings {
 #[cfg(test)]
 mod tests {
     use super::{Setting, Settings, rows};
+    use crate::Scenario;
     use crate::kind::Form;
     use crate::scope::Scopes;
-    use crate::{Protocol, Scenario};
+    use raft_trace::Protocol;
 
     #[test]
     fn every_setting_is_written_as_it_is_read() {

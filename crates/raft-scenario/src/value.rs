@@ -1,9 +1,12 @@
 //! Values without their Rust types, as the page has them, and the text of a field in which a reader enters one.
 
-use crate::parse::read;
-use crate::print::{Limit, Range};
-use crate::quantity::{RATES, SHARES, TIMES, quantity, split_unit};
-use crate::{Delay, Ppm, Rate, Scenario, limits};
+use crate::text::cursor::Cursor;
+use crate::text::plain::plain;
+use crate::text::quantity::{quantity, split_unit};
+use crate::text::spelling::{Limit, Range};
+use crate::text::units::{RATES, SHARES, TIMES};
+use crate::text::values;
+use crate::{Delay, Ppm, Rate, limits};
 use raft_core::{Duration, Span};
 
 /// The value of any setting.
@@ -131,15 +134,10 @@ impl Field {
 
 /// A delay with this rare part, which usually takes no time.
 fn rare(text: &str) -> Option<Delay> {
-    let delay = read(
-        &format!("0 sometimes {text}"),
-        Scenario::default(),
-        |mut parser| {
-            let delay = parser.delay(&limits::TIME)?;
-            parser.cursor.end_of_line().map(|()| delay)
-        },
-    );
-    delay.ok()
+    let text = plain(&format!("0 sometimes {text}"));
+    let mut cursor = Cursor::new(&text);
+    let delay = values::delay(&mut cursor, &limits::TIME).ok()?;
+    cursor.end_of_line().is_ok().then_some(delay)
 }
 
 #[cfg(test)]

@@ -1,15 +1,17 @@
 //! Writes the words of the language to files for the page and the editors.
 
-use crate::command::{OPERATIONS, command_words};
-use crate::expect::{EXPECTS, PROPERTIES};
 use crate::fault::CONTROLS;
 use crate::kind::Form;
-use crate::manual::manual;
-use crate::parse::{Keywords, LINES};
+use crate::manual::{brief, manual};
+use crate::parse::command::{OPERATIONS, command_words};
+use crate::parse::expect::{EXPECTS, PROPERTIES};
+use crate::parse::line::LINES;
+use crate::parse::parser::Keywords;
 use crate::scope::Scopes;
 use crate::setting::rows;
-use crate::{Field, Measure, Protocol, Value};
+use crate::{Field, Measure, Value};
 use raft_core::Rule;
+use raft_trace::Protocol;
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
@@ -179,21 +181,4 @@ fn list(text: &mut String, about: &str, name: &str, words: impl Iterator<Item = 
         "\n/** {about} */\nexport const {name} = [\n{words}] as const;\n"
     )
     .expect("writing to a string succeeds");
-}
-
-/// A value with a larger unit if that is exact: `2s` for `2000ms`.
-pub(crate) fn brief(value: &str) -> String {
-    let larger = [
-        ("ms", 1_000, "s"),
-        ("s", 3_600, "h"),
-        ("kB/s", 1_000, "MB/s"),
-        ("ppm", 10_000, "%"),
-    ];
-    let (number, unit) = value.split_at(value.find(|c: char| !c.is_ascii_digit()).unwrap_or(value.len()));
-    let found = larger.iter().find(|(small, ..)| *small == unit);
-    match (found, number.parse::<u64>()) {
-        (Some((_, 10_000, large)), Ok(0)) => format!("0{large}"),
-        (Some((_, many, large)), Ok(n)) if n > 0 && n % many == 0 => brief(&format!("{}{large}", n / many)),
-        _ => value.to_owned(),
-    }
 }

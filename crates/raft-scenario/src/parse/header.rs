@@ -1,9 +1,10 @@
 //! The header: the lines that are neither commands nor expectations. They can stand in any order, also below commands. The parser reads each
 //! after those that it depends on, and all of them before the first command.
 
+use super::line::{LINES, is_time};
+use super::parser::{Parser, names};
 use crate::ParseError;
-use crate::cursor::Cursor;
-use crate::parse::{LINES, Parser, is_time, names};
+use crate::text::cursor::Cursor;
 
 /// The lines that others depend on, in the order of reading: each with its first word, and for `vary` with its second one. All other lines
 /// follow in the order of the text.
@@ -67,7 +68,7 @@ impl<'a> Parser<'a> {
 }
 
 /// The lines of the header, each with its first word and its place in the order of reading. They end before a line of an unknown kind, so
-/// that this mistake is reported and not what follows from it.
+/// that this error is reported and not what follows from it.
 fn header_lines(mut ahead: Cursor<'_>) -> Vec<(&'static str, usize, Cursor<'_>)> {
     let words = names(LINES);
     let (mut lines, mut has_begun) = (Vec::new(), false);
@@ -101,7 +102,7 @@ fn rank(word: &str, rest: &Cursor<'_>) -> usize {
 fn skip_quotation(command: &mut Cursor<'_>) {
     while !command.token().text.is_empty() {
         if command.name(&["say"]).is_some() {
-            return drop(command.quoted()); // a mistake shows when the command is read
+            return drop(command.quoted()); // an error shows when the command is read
         }
     }
 }

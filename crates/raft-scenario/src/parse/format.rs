@@ -1,7 +1,7 @@
 //! Writes the lines of a text in their canonical spelling, and keeps everything else that the author wrote.
 
-use crate::parse::read;
-use crate::program::split;
+use super::parser::{Parser, read};
+use super::whole::split;
 use crate::protocol::PROGRAM;
 use crate::{ParseError, Scenario};
 
@@ -9,7 +9,7 @@ impl Scenario {
     /// Spells each line of a text as `Display` does, and aligns the commands. Keeps the order, comments, empty lines and a program.
     ///
     /// # Errors
-    /// Returns the first mistake and its position.
+    /// Returns the first error and its position.
     pub fn format(text: &str) -> Result<String, ParseError> {
         let (text, program) = split(text);
         let begin = || {
@@ -62,5 +62,26 @@ fn keep(between: &str, written: &mut String) {
         if line.ends_with('\n') && !written.is_empty() {
             written.push('\n');
         }
+    }
+}
+
+impl Parser<'_> {
+    /// Parses a line of a valid text. Returns its canonical spelling, with at least this width for the time of a command.
+    fn spelled(&mut self, width: usize) -> Result<String, ParseError> {
+        if self.cursor.clone().name(&["raft"]).is_some() {
+            return self.first_line().map(|()| "raft 1".into());
+        }
+        let word = self.line()?;
+        let mut lines = self.scenario.lines(width);
+        // So that the next command, setting or expectation is the last line again.
+        self.scenario.script.clear();
+        self.scenario.settings.clear();
+        self.scenario.expects.clear();
+        self.scenario.experiment = None;
+        let line = match word {
+            "@" | "set" | "off" | "on" | "expect" => lines.pop(),
+            _ => lines.into_iter().rfind(|line| line.starts_with(word)),
+        };
+        Ok(line.unwrap_or_else(|| "protocol raft".into())) // which the canonical form leaves out
     }
 }

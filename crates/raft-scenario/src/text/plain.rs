@@ -2,7 +2,6 @@
 //! by similar characters, and put marks of their own around a text.
 
 use crate::ParseError;
-use crate::cursor::printable;
 
 /// Characters of the language, each with those that people and programs write instead.
 const SIMILAR: &[(char, &str)] = &[
@@ -111,8 +110,8 @@ pub(crate) fn similar(c: char) -> char {
         '\n' => c,
         _ => {
             let found = SIMILAR.iter().find(|(_, similar)| similar.contains(c));
-            let is_blank = c.is_whitespace() && !matches!(c, '\t' | '\r');
-            found.map_or(if is_blank { ' ' } else { c }, |(plain, _)| *plain)
+            let is_space = c.is_whitespace() && !matches!(c, '\t' | '\r');
+            found.map_or(if is_space { ' ' } else { c }, |(plain, _)| *plain)
         }
     }
 }
@@ -137,4 +136,9 @@ pub(crate) fn in_original(text: &str, mut error: ParseError) -> ParseError {
     });
     error.found = found.collect();
     error
+}
+
+/// Replaces control characters, so that an error message can quote the text.
+pub(crate) fn printable(c: char) -> char {
+    if c.is_control() { '\u{fffd}' } else { c }
 }

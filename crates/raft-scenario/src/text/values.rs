@@ -1,10 +1,11 @@
 //! Parses single tokens: times, ranges, shares, numbers, names, links and keys.
 
-use crate::cursor::Token;
+use super::cursor::{Cursor, Token};
+use super::quantity::{quantity, split_unit, whole, within};
+use super::spelling::{Limit, Name};
+use super::units::{RATES, SHARES, TIMES};
 use crate::limits;
-use crate::print::{Limit, Name};
-use crate::quantity::{RATES, SHARES, TIMES, quantity, split_unit, whole, within};
-use crate::{LEADER, Link, ParseError, Ppm, Rate};
+use crate::{Delay, LEADER, Link, ParseError, Ppm, Rate};
 use raft_core::{Duration, NodeId, Span};
 use raft_trace::{ClientId, Endpoint, MessageId};
 use std::fmt::Display;
@@ -274,4 +275,23 @@ fn names(letter: char, count: u32) -> String {
 
 fn from_to(from: impl Display, to: impl Display) -> String {
     format!("from {from} to {to}")
+}
+
+/// Parses `1ms..3ms` or `1ms..3ms sometimes 2s..5s 0.1%`. The share can also come first.
+pub(crate) fn delay(cursor: &mut Cursor<'_>, range: &RangeInclusive<Duration>) -> Result<Delay, ParseError> {
+    let usual = span(cursor.token(), range)?;
+    if !cursor.keyword("sometimes") {
+        return Ok(usual.into());
+    }
+    let first = cursor.peek().text;
+    let part = match first.ends_with('%') || first.ends_with("ppm") {
+        true => Some(share(cursor.token())?),
+        false => None,
+    };
+    let times = span(cursor.token(), range)?;
+    let part = part.map_or_else(|| share(cursor.token()), Ok)?;
+    Ok(Delay {
+        usual,
+        rare: Some((times, part)),
+    })
 }

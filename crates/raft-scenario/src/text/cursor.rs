@@ -1,9 +1,9 @@
 //! Splits the text into tokens. Each token knows its position, so that errors can name it.
 
+use super::plain::{is_letter, printable, quotation, similar};
+use super::units::continues;
 use crate::ParseError;
 use crate::nearest::{nearest, synonym};
-use crate::plain::{is_letter, quotation, similar};
-use crate::quantity::continues;
 
 /// How many characters of the wrong text an error quotes.
 const SHOWN: usize = 40;
@@ -352,9 +352,4 @@ fn shown(text: &str) -> String {
         shown.push('…');
     }
     shown
-}
-
-/// Replaces control characters, so that an error message can quote the text.
-pub(crate) fn printable(c: char) -> char {
-    if c.is_control() { '\u{fffd}' } else { c }
 }

@@ -1,0 +1,153 @@
+//! Parses expectations: what follows `expect`.
+
+use super::parser::{Keywords, NO_COMMAND, Parser};
+use crate::text::cursor::Token;
+use crate::text::values::{self, is_client};
+use crate::{Ending, Expected, Fact, ParseError, limits};
+use raft_core::{Role, Term};
+use raft_trace::Property;
+
+pub(crate) const EXPECTS: &Keywords<Expected> = &[
+    ("violation", |p| {
+        Ok(Expected::Violation(p.choose("a property:", PROPERTIES)?))
+    }),
+    ("no-violation", |_| Ok(Expected::NoViolation)),
+    ("linearizable", |_| Ok(Expected::Linearizable(true))),
+    ("not-linearizable", |_| Ok(Expected::Linearizable(false))),
+    ("leader", |p| Ok(Expected::Leader(p.server()?))),
+    ("no-leader", |_| Ok(Expected::NoLeader)),
+    ("role", |p| {
+        p.choose("a role:", ROLES)
+            .and_then(|role| p.servers_with(Fact::Role(role)))
+    }),
+    ("term", |p| {
+        p.term().and_then(|term| p.servers_with(Fact::Term(term)))
+    }),
+    ("voted-for", |p| p.vote().and_then(|fact| p.servers_with(fact))),
+    ("log", |p| {
+        let terms = p.terms(&["on", "at"])?;
+        p.servers_with(Fact::Log(terms.into_iter().map(|(term, _)| term).collect()))
+    }),
+    ("committed", |p| {
+        values::number(p.token(), 0..=u64::MAX).and_then(|n| p.servers_with(Fact::Committed(n)))
+    }),
+    ("state", |p| {
+        values::pair(p.token()).and_then(|(key, value)| p.servers_with(Fact::State(key, value)))
+    }),
+    ("no-state", |p| {
+        p.key().and_then(|key| p.servers_with(Fact::NoState(key)))
+    }),
+    ("blocked", |p| p.servers_with(Fact::Blocked)),
+    ("not-blocked", |p| p.servers_with(Fact::NotBlocked)),
+];
+
+pub(crate) const PROPERTIES: &Keywords<Property> = &[
+    (Property::ElectionSafety.name(), |_| Ok(Property::ElectionSafety)),
+    (Property::LeaderAppendOnly.name(), |_| {
+        Ok(Property::LeaderAppendOnly)
+    }),
+    (Property::LogMatching.name(), |_| Ok(Property::LogMatching)),
+    (Property::LeaderCompleteness.name(), |_| {
+        Ok(Property::LeaderCompleteness)
+    }),
+    (Property::StateMachineSafety.name(), |_| {
+        Ok(Property::StateMachineSafety)
+    }),
+    (Property::Durability.name(), |_| Ok(Property::Durability)),
+    (Property::ReadFreshness.name(), |_| Ok(Property::ReadFreshness)),
+    (Property::Progress.name(), |_| Ok(Property::Progress)),
+    (Property::ExactlyOnce.name(), |_| Ok(Property::ExactlyOnce)),
+    (Property::MonotonicTerm.name(), |_| Ok(Property::MonotonicTerm)),
+    (Property::OneVotePerTerm.name(), |_| Ok(Property::OneVotePerTerm)),
+    (Property::MonotonicCommit.name(), |_| {
+        Ok(Property::MonotonicCommit)
+    }),
+    (Property::QuorumDurability.name(), |_| {
+        Ok(Property::QuorumDurability)
+    }),
+    (Property::ConfigurationOverlap.name(), |_| {
+        Ok(Property::ConfigurationOverlap)
+    }),
+    (Property::Atomicity.name(), |_| Ok(Property::Atomicity)),
+    (Property::Linearizability.name(), |_| {
+        Ok(Property::Linearizability)
+    }),
+];
+
+const ROLES: &Keywords<Role> = &[
+    ("follower", |_| Ok(Role::Follower)),
+    ("pre-candidate", |_| Ok(Role::PreCandidate)),
+    ("candidate", |_| Ok(Role::Candidate)),
+    ("leader", |_| Ok(Role::Leader)),
+];
+
+const ENDINGS: &Keywords<Ending> = &[
+    ("ok", |_| Ok(Ending::Ok)),
+    ("failed", |_| Ok(Ending::Failed)),
+    ("unknown", |_| Ok(Ending::Unknown)),
+    ("read", |p| Ok(Ending::Read(values::key(p.token(), "a value")?))),
+    ("read-nothing", |_| Ok(Ending::ReadNothing)),
+];
+
+impl<'a> Parser<'a> {
+    /// Parses what is expected, such as `term 3 on S1`.
+    pub(crate) fn expected(&mut self) -> Result<Expected, ParseError> {
+        let token = self.cursor.peek();
+        self.no_leader = Some(NO_COMMAND);
+        let what = if is_client(token) {
+            self.ending()?
+        } else {
+            self.choose("an expectation:", EXPECTS)?
+        };
+        self.check_protocol(token, what, Expected::protocol)
+    }
+
+    /// Parses `C1 ok`.
+    pub(crate) fn ending(&mut self) -> Result<Expected, ParseError> {
+        let token = self.token();
+        let client = self.participants().client(token)?;
+        Ok(Expected::Client(client, self.choose("an outcome:", ENDINGS)?))
+    }
+
+    /// Parses the optional `on S1 S2` after a fact.
+    fn servers_with(&mut self, fact: Fact) -> Result<Expected, ParseError> {
+        let on = if self.cursor.keyword("on") {
+            self.server_list()?
+        } else {
+            Vec::new()
+        };
+        Ok(Expected::Servers { fact, on })
+    }
+
+    fn term(&mut self) -> Result<Term, ParseError> {
+        values::number(self.token(), 0..=u64::MAX).map(Term)
+    }
+
+    fn vote(&mut self) -> Result<Fact, ParseError> {
+        match self.cursor.keyword("nobody") {
+            true => Ok(Fact::VotedFor(None)),
+            false => Ok(Fact::VotedFor(Some(self.server()?))),
+        }
+    }
+
+    /// Parses `1 1 2` or `empty`, up to one of these keywords or the end of the line.
+    pub(crate) fn terms(&mut self, ends: &[&str]) -> Result<Vec<(Term, Token<'a>)>, ParseError> {
+        let mut terms = Vec::new();
+        if self.cursor.keyword("empty") {
+            return Ok(terms);
+        }
+        while terms.is_empty() || !self.cursor.comes(ends) {
+            if terms.len() == limits::LOG {
+                return Err(self.token().unexpected(format!("at most {} terms", limits::LOG)));
+            }
+            let mut rest = Some(self.token());
+            while let Some(token) = rest {
+                let parts = token.split_once(","); // as in `1,1,2`
+                rest = parts.map(|(_, others)| others);
+                let term = parts.map_or(token, |(first, _)| first);
+                terms.push((Term(values::number(term, 0..=u64::MAX)?), term));
+            }
+        }
+        Ok(terms)
+    }
+}

@@ -1,0 +1,195 @@
+//! Parses a line by its first word, and checks what needs the whole text.
+
+use super::command::{OPERATIONS, command_words};
+use super::parser::{Keywords, LAST, Parser, limited, names};
+use crate::protocol::PROGRAM;
+use crate::text::cursor::Token;
+use crate::text::spelling::Time;
+use crate::text::values::{self, is_client};
+use crate::{Command, Expect, ParseError, Scenario, Setting, Timed, limits};
+use raft_core::{Duration, Span};
+use raft_trace::{Protocol, WorldTime};
+
+/// The words that can start a line. Each line of the header may occur only once. Their order is free, but `set`, `off` and `on` must come
+/// before commands and expectations.
+pub(crate) const LINES: &Keywords<()> = &[
+    ("title", |p| p.title()),
+    ("protocol", |p| p.choose_protocol()),
+    ("servers", |p| p.servers()),
+    ("voters", |p| p.voters()),
+    ("clients", |p| p.clients()),
+    ("seed", |p| p.seed()),
+    ("region", |p| p.region()),
+    ("begin", |p| p.begin()),
+    ("vary", |p| p.vary()),
+    ("runs", |p| p.runs()),
+    ("measure", |p| p.measure()),
+    ("set", |p| p.set()),
+    ("off", |p| p.switch(false)),
+    ("on", |p| p.switch(true)),
+    ("expect", |p| p.expect()),
+];
+
+/// Whether a line that begins with this word is a command.
+pub(crate) fn is_time(word: Token<'_>) -> bool {
+    word.text.starts_with(|c: char| c == '@' || c.is_ascii_digit())
+}
+
+impl<'a> Parser<'a> {
+    /// Parses a command that takes a whole line.
+    pub(super) fn only_command(&mut self) -> Result<Command, ParseError> {
+        let command = self.command()?;
+        self.cursor.end_of_line()?;
+        Ok(command)
+    }
+
+    /// Parses `raft 1`.
+    pub(crate) fn first_line(&mut self) -> Result<(), ParseError> {
+        self.cursor.next_line();
+        if self.cursor.name(&["raft"]).is_none() {
+            let word = self.cursor.peek_word();
+            return Err(word.unknown("\"raft 1\" as the first line", &["raft"]));
+        }
+        let version = self.token();
+        match version.text {
+            "1" => self.cursor.end_of_line(),
+            _ => Err(version.unexpected("version 1, as in \"raft 1\"")),
+        }
+    }
+
+    /// Parses a line. Returns its first word, or `@` for a command.
+    pub(super) fn line(&mut self) -> Result<&'static str, ParseError> {
+        let word = self.cursor.peek_word();
+        let name = if self.cursor.name(&["at"]).is_some() || is_time(word) {
+            let token = self.token();
+            self.timed(token.strip_prefix('@').unwrap_or(token))?;
+            "@"
+        } else {
+            let start = self.cursor.clone();
+            let commands = [command_words(), names(OPERATIONS)].concat();
+            let names = names(LINES);
+            let name = self.cursor.name(&names).map_or("", |n| names[n]);
+            match name {
+                "" if is_client(word) || start.clone().name(&commands).is_some() => {
+                    return Err(word.unexpected("a time before a command, such as @100ms"));
+                }
+                "" => {
+                    self.name(
+                        "a time such as @100ms, or a keyword:",
+                        &[&names[..], &[PROGRAM]].concat(),
+                    )?;
+                    return Err(word.unexpected("program on a line of its own, with the program below it"));
+                }
+                "expect" => {}
+                "set" | "off" | "on" if !self.is_beginning() => {
+                    let expected =
+                        format!("{name} earlier, before the first @ or expect line, or a time before it");
+                    return Err(word.unexpected(expected));
+                }
+                "set" | "off" | "on" | "vary" | "region" => {} // what follows the word may occur only once
+                "begin" => self.check_only(word, Some(Protocol::Raft))?,
+                _ => self.only_once(word, name.to_owned())?,
+            }
+            self.cursor = start;
+            self.choose("a keyword:", LINES)?;
+            name
+        };
+        self.cursor.end_of_line()?;
+        Ok(name)
+    }
+
+    fn title(&mut self) -> Result<(), ParseError> {
+        let token = self.cursor.rest_of_line();
+        self.scenario.title = limited(token, token.text, limits::TITLE)?;
+        Ok(())
+    }
+
+    fn seed(&mut self) -> Result<(), ParseError> {
+        self.scenario.seed = values::number(self.token(), 0..=u64::MAX)?;
+        Ok(())
+    }
+
+    fn set(&mut self) -> Result<(), ParseError> {
+        let token = self.cursor.peek();
+        let setting = self.setting()?;
+        let setting = self.check_protocol(token, setting, Setting::protocol)?;
+        self.only_once(token, setting.target())?;
+        self.scenario.settings.push(setting);
+        Ok(())
+    }
+
+    /// Parses `off own-term-commit`.
+    fn switch(&mut self, holds: bool) -> Result<(), ParseError> {
+        let token = self.cursor.peek();
+        let setting = Setting::Rule(self.rule()?, holds);
+        let setting = self.check_protocol(token, setting, Setting::protocol)?;
+        self.only_once(token, setting.target())?;
+        self.scenario.settings.push(setting);
+        Ok(())
+    }
+
+    fn is_beginning(&self) -> bool {
+        self.scenario.script.is_empty() && self.scenario.expects.is_empty()
+    }
+
+    fn timed(&mut self, time: Token<'a>) -> Result<(), ParseError> {
+        let Span { min, max } = values::span(time, &limits::TIME)?;
+        if self.scenario.script.len() == limits::COMMANDS {
+            return Err(time.unexpected(format!("at most {} commands", limits::COMMANDS)));
+        }
+        self.time = WorldTime(min.0);
+        let timed = Timed {
+            at: self.time,
+            spread: Duration(max.0 - min.0),
+            command: self.command()?,
+        };
+        self.time = LAST;
+        match timed.command {
+            Command::End if min < max => return Err(time.unexpected("one time for the end, not a range")),
+            Command::Clients(_) if min < max => return Err(time.unexpected("one time, not a range")),
+            _ => {}
+        }
+        let place = timed.add_to(&mut self.scenario.script);
+        self.command_times.insert(place, time);
+        Ok(())
+    }
+
+    fn expect(&mut self) -> Result<(), ParseError> {
+        if self.scenario.expects.len() == limits::EXPECTS {
+            let expected = format!("at most {} expectations", limits::EXPECTS);
+            return Err(self.cursor.peek().unexpected(expected));
+        }
+        let what = self.expected()?;
+        let mut at = None;
+        if self.cursor.keyword("at") {
+            let token = self.token();
+            let time = WorldTime(values::time(token, &limits::TIME)?.0);
+            self.expect_times.push((time, token));
+            at = Some(time);
+        }
+        self.scenario.expects.push(Expect { what, at });
+        Ok(())
+    }
+
+    /// Checks what needs the whole text: no command and no expectation may come after the `end` command.
+    pub(super) fn finish(mut self) -> Result<Scenario, ParseError> {
+        self.finish_experiment()?;
+        let mut script = self.scenario.script.iter();
+        if let Some(end) = script.position(|timed| matches!(timed.command, Command::End)) {
+            let at = self.scenario.script[end].at;
+            let commands = self.scenario.script.iter().zip(&self.command_times);
+            let commands = (0..)
+                .zip(commands)
+                .filter(|(n, (timed, _))| *n > end || timed.latest() > at);
+            let expects = self.expect_times.iter().filter(|(time, _)| *time > at);
+            let mut late = commands
+                .map(|(_, (_, token))| token)
+                .chain(expects.map(|(_, token)| token));
+            if let Some(token) = late.next() {
+                let end = Time(Duration(at.0));
+                return Err(token.unexpected(format!("a time before the end of the scenario at {end}")));
+            }
+        }
+        Ok(self.scenario)
+    }
+}

@@ -1,0 +1,14 @@
+//! Turns text into a scenario. `whole` goes through the lines, the `header` first. `line` chooses by the first word which of the other
+//! files reads the rest. All of them add methods to the `parser`.
+
+mod begin;
+mod cluster;
+pub(crate) mod command;
+pub(crate) mod expect;
+mod experiment;
+mod format;
+mod header;
+pub(crate) mod line;
+pub(crate) mod parser;
+mod setting;
+mod whole;

@@ -1,0 +1,249 @@
+//! What the parser knows, and the parts that several kinds of lines share. Each table of keywords serves three purposes: parsing,
+//! listing the alternatives in errors, and finding the most similar word.
+
+use crate::text::choice::choice;
+use crate::text::cursor::{Cursor, Token};
+use crate::text::plain::{in_original, plain};
+use crate::text::values::{self, Participants};
+use crate::{Link, ParseError, Scenario, Scope, limits};
+use raft_core::{Duration, NodeId, Rule};
+use raft_trace::{Protocol, WorldTime};
+use std::ops::RangeInclusive;
+
+/// Keywords, each with the function that parses what follows it.
+pub(crate) type Keywords<T> = [(&'static str, fn(&mut Parser<'_>) -> Result<T, ParseError>)];
+
+/// Why a setting before the first command, or an expectation, cannot name the leader.
+pub(crate) const NO_COMMAND: &str = "only a command with a time can name the leader";
+
+/// The time of a line that has none.
+pub(crate) const LAST: WorldTime = WorldTime(u64::MAX);
+
+/// Parses a text. Positions of errors refer to the text as its author sees it.
+pub(crate) fn read<T>(
+    text: &str,
+    world: Scenario,
+    parse: impl FnOnce(Parser<'_>) -> Result<T, ParseError>,
+) -> Result<T, ParseError> {
+    if text.len() > limits::TEXT {
+        let expected = format!("a text of at most {} bytes", limits::TEXT);
+        return Err(Cursor::new(text).rest_of_line().unexpected(expected));
+    }
+    parse(Parser::new(&plain(text), world)).map_err(|error| in_original(text, error))
+}
+
+/// The text that is being parsed, and the scenario so far.
+pub(crate) struct Parser<'a> {
+    pub(crate) cursor: Cursor<'a>,
+    pub(crate) scenario: Scenario,
+    /// Header words and settings that have occurred. Each may occur only once.
+    seen: Vec<String>,
+    /// The tokens with the times of commands and expectations, for error messages. Both have the order of the scenario.
+    pub(crate) command_times: Vec<Token<'a>>,
+    pub(crate) expect_times: Vec<(WorldTime, Token<'a>)>,
+    /// The first line of the experiment.
+    pub(crate) experiment_at: Option<Token<'a>>,
+    pub(crate) varied: VaryLine,
+    pub(crate) cases: Cases,
+    /// Why `leader` cannot stand for a server here. `None`: it can.
+    pub(crate) no_leader: Option<&'static str>,
+    /// The time of the line that is being parsed.
+    pub(crate) time: WorldTime,
+    /// The commands `clients` so far, with their times.
+    pub(crate) added_clients: Vec<(WorldTime, u32)>,
+}
+
+/// What the parser knows about the `vary` line that it reads.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct VaryLine {
+    /// The link or server that the first value names. It counts for the other values too.
+    pub(crate) scope: Scope,
+    /// The rule that the line names.
+    pub(crate) rule: Option<Rule>,
+    /// Whether the parser reads one of the other values.
+    pub(crate) is_known: bool,
+}
+
+/// What the parser knows about all cases of the experiment.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Cases {
+    /// The fewest servers and clients.
+    pub(crate) servers: u32,
+    pub(crate) clients: u32,
+    /// Whether the cases have different protocols.
+    pub(crate) has_both_protocols: bool,
+}
+
+impl Default for Cases {
+    fn default() -> Self {
+        Cases {
+            servers: u32::MAX,
+            clients: u32::MAX,
+            has_both_protocols: false,
+        }
+    }
+}
+
+impl<'a> Parser<'a> {
+    fn new(text: &'a str, scenario: Scenario) -> Parser<'a> {
+        let cursor = Cursor::new(text);
+        Parser {
+            cursor,
+            scenario,
+            seen: Vec::new(),
+            command_times: Vec::new(),
+            expect_times: Vec::new(),
+            experiment_at: None,
+            varied: VaryLine::default(),
+            cases: Cases::default(),
+            no_leader: Some(NO_COMMAND),
+            time: LAST,
+            added_clients: Vec::new(),
+        }
+    }
+
+    pub(crate) fn has_seen(&self, name: &str) -> bool {
+        self.seen.iter().any(|seen| seen == name)
+    }
+
+    pub(crate) fn only_once(&mut self, token: Token<'_>, name: String) -> Result<(), ParseError> {
+        if self.has_seen(&name) {
+            return Err(token.unexpected(format!("{name} only once, but it is already set above")));
+        }
+        self.seen.push(name);
+        Ok(())
+    }
+
+    pub(crate) fn token(&mut self) -> Token<'a> {
+        self.cursor.token()
+    }
+
+    /// The servers and clients that exist in every case of the experiment.
+    pub(crate) fn participants(&self) -> Participants {
+        let first = self.cases.clients.min(self.scenario.clients);
+        let added = self.added_clients.iter().filter(|(at, _)| *at <= self.time);
+        Participants {
+            servers: self.cases.servers.min(self.scenario.servers),
+            clients: added.map(|(_, count)| *count).fold(first, u32::max),
+            no_leader: self.no_leader,
+        }
+    }
+
+    /// Returns `read`, which was parsed at this token, unless it belongs to the other protocol.
+    pub(crate) fn check_protocol<T>(
+        &self,
+        token: Token<'_>,
+        read: T,
+        protocol: fn(&T) -> Option<Protocol>,
+    ) -> Result<T, ParseError> {
+        self.check_only(token, protocol(&read)).map(|()| read)
+    }
+
+    /// Checks a part of the language that only this protocol has.
+    pub(crate) fn check_only(&self, token: Token<'_>, only: Option<Protocol>) -> Result<(), ParseError> {
+        let own = self.scenario.protocol;
+        match only {
+            Some(only) if only != own => Err(wrong_protocol(token, own)),
+            Some(only) if self.cases.has_both_protocols => Err(wrong_protocol(token, other_than(only))),
+            _ => Ok(()),
+        }
+    }
+
+    /// Parses one of these keywords and what follows it.
+    pub(crate) fn choose<T>(&mut self, what: &str, words: &Keywords<T>) -> Result<T, ParseError> {
+        let chosen = self.name(what, &names(words))?;
+        (words[chosen].1)(self)
+    }
+
+    /// Parses one of these names. Returns its position.
+    pub(crate) fn name(&mut self, what: &str, names: &[&'static str]) -> Result<usize, ParseError> {
+        choice(&mut self.cursor, what, names)
+    }
+
+    /// Parses one or more items, or ranges of them, up to a keyword, `|` or the end of the line. No item may occur in `named`, which
+    /// collects them.
+    pub(crate) fn list<T: PartialEq + Copy>(
+        &mut self,
+        named: &mut Vec<T>,
+        read: impl Fn(Token<'_>) -> Result<Vec<T>, ParseError>,
+    ) -> Result<Vec<T>, ParseError> {
+        let mut list = Vec::new();
+        while list.is_empty() || !self.cursor.comes(&["at", "via", "term", "log"]) {
+            if !list.is_empty() {
+                self.cursor.name(&["and"]); // as in `S1, S2 and S3`
+            }
+            let token = self.token();
+            for item in read(token)? {
+                if named.contains(&item) {
+                    return Err(token.unexpected("each name only once"));
+                }
+                named.push(item);
+                list.push(item);
+            }
+        }
+        Ok(list)
+    }
+
+    pub(crate) fn server_list(&mut self) -> Result<Vec<NodeId>, ParseError> {
+        let participants = self.participants();
+        self.list(&mut Vec::new(), |token| participants.servers(token))
+    }
+
+    pub(crate) fn server(&mut self) -> Result<NodeId, ParseError> {
+        let token = self.token();
+        self.participants().server(token)
+    }
+
+    pub(crate) fn rule(&mut self) -> Result<Rule, ParseError> {
+        let names: Vec<&str> = Rule::ALL.iter().map(|rule| rule.name()).collect();
+        match self.cursor.name(&names) {
+            Some(n) => Ok(Rule::ALL[n]),
+            None => Err(self
+                .cursor
+                .peek_word()
+                .unknown("a rule such as own-term-commit", &names)),
+        }
+    }
+
+    pub(crate) fn link(&mut self) -> Result<Link, ParseError> {
+        let token = self.token();
+        self.participants().link(token)
+    }
+
+    pub(crate) fn key(&mut self) -> Result<raft_trace::Text, ParseError> {
+        values::key(self.token(), "a key")
+    }
+
+    pub(crate) fn time(&mut self, range: &RangeInclusive<Duration>) -> Result<Duration, ParseError> {
+        values::time(self.token(), range)
+    }
+}
+
+/// Checks a text that will be shown to readers: its length, and that it has no control characters.
+pub(crate) fn limited(token: Token<'_>, text: &str, most: usize) -> Result<String, ParseError> {
+    let length = text.chars().count();
+    if length == 0 || length > most || text.chars().any(char::is_control) {
+        return Err(token.unexpected(format!("1 to {most} characters without control characters")));
+    }
+    Ok(text.to_owned())
+}
+
+pub(crate) fn names<T>(words: &[(&'static str, T)]) -> Vec<&'static str> {
+    words.iter().map(|(name, _)| *name).collect()
+}
+
+/// The error that this token does not exist in scenarios of this protocol.
+fn wrong_protocol(token: Token<'_>, protocol: Protocol) -> ParseError {
+    let other = other_than(protocol).name();
+    let name = protocol.name();
+    token.unexpected(format!(
+        "something that exists in protocol {name}; this exists only in protocol {other}"
+    ))
+}
+
+const fn other_than(protocol: Protocol) -> Protocol {
+    match protocol {
+        Protocol::Raft => Protocol::TwoPhaseCommit,
+        Protocol::TwoPhaseCommit => Protocol::Raft,
+    }
+}

@@ -1,0 +1,104 @@
+//! Parses a whole text: a scenario, commands, or an expectation.
+
+use super::parser::{Parser, read};
+use crate::protocol::PROGRAM;
+use crate::{Command, Expected, MakeEngine, ParseError, Program, Scenario, limits};
+
+impl Scenario {
+    /// Parses a scenario.
+    ///
+    /// # Errors
+    /// Returns the first error and its position.
+    pub fn parse(text: &str) -> Result<Scenario, ParseError> {
+        Scenario::parse_from(text, Scenario::default())
+    }
+
+    pub(crate) fn parse_from(text: &str, start: Scenario) -> Result<Scenario, ParseError> {
+        read(text, start, |mut parser| {
+            parser.first_line()?;
+            let header = parser.header(Parser::line)?;
+            while parser.cursor.next_line() {
+                if parser.skip_header_line(&header).is_none() {
+                    parser.line()?;
+                }
+            }
+            parser.finish()
+        })
+    }
+
+    /// Parses one command without a time, such as `crash S1`, for the servers and clients of this scenario.
+    ///
+    /// # Errors
+    /// Returns the first error and its position.
+    pub fn parse_command(&self, line: &str) -> Result<Command, ParseError> {
+        read(line, self.world(), |mut parser| {
+            let command = parser.only_command()?;
+            if parser.cursor.next_line() {
+                return Err(parser.token().unexpected("only one command"));
+            }
+            Ok(command)
+        })
+    }
+
+    /// Parses commands without times, one per line, that will be carried out together.
+    ///
+    /// # Errors
+    /// Returns the first error and its position.
+    pub fn parse_commands(&self, lines: &str) -> Result<Vec<Command>, ParseError> {
+        read(lines, self.world(), |mut parser| {
+            let mut commands = vec![parser.only_command()?];
+            while parser.cursor.next_line() {
+                if matches!(commands.last(), Some(Command::End)) {
+                    return Err(parser.token().unexpected("no command after end"));
+                }
+                commands.push(parser.only_command()?);
+            }
+            Ok(commands)
+        })
+    }
+
+    /// Parses what follows `expect`, such as `leader S1`, for the servers and clients of this scenario.
+    ///
+    /// # Errors
+    /// Returns the first error and its position.
+    pub fn parse_expected(&self, line: &str) -> Result<Expected, ParseError> {
+        read(line, self.world(), |mut parser| {
+            let expected = parser.expected()?;
+            parser.cursor.end_of_line()?;
+            Ok(expected)
+        })
+    }
+
+    /// Parses a scenario like [`Scenario::parse`]. With `protocol own`, the text of a program follows the last line, below a line `program`.
+    /// The engine runs it.
+    ///
+    /// # Errors
+    /// Returns the first error in the scenario and its position. Errors in the program show when it runs.
+    pub fn parse_with(text: &str, engine: MakeEngine) -> Result<Scenario, ParseError> {
+        match split(text) {
+            (lines, Some(program)) => Scenario::parse_from(lines, Scenario::of(program, engine)),
+            (lines, None) => Scenario::parse(lines),
+        }
+    }
+
+    /// The scenario before its first line, if this program follows the last one.
+    pub(crate) fn of(program: &str, engine: MakeEngine) -> Scenario {
+        Scenario {
+            program: Some(Program::new(program, false, engine)),
+            ..Scenario::default()
+        }
+    }
+}
+
+/// The lines of a scenario, and the program below the line `program`.
+pub(crate) fn split(text: &str) -> (&str, Option<&str>) {
+    let mut before = 0;
+    for line in text.split_inclusive('\n') {
+        let behind = before + line.len();
+        if line.trim() == PROGRAM && text.len() <= limits::TEXT {
+            return (&text[..before], Some(&text[behind..]));
+        }
+        before = behind;
+    }
+    (text, None)
+}

@@ -1,0 +1,131 @@
+//! A whole scenario.
+
+use crate::experiment::set;
+use crate::{Begin, Command, Expect, Experiment, Program, Region, Setting, Settings, Timed, Varied};
+use raft_core::{Duration, Term};
+use raft_trace::{Protocol, WorldTime};
+
+/// A cluster, what is done to it, and what is expected of it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Scenario {
+    /// The title, without control characters, `;` and `#`. May be empty.
+    pub title: String,
+    /// The protocol that the servers run.
+    pub protocol: Protocol,
+    /// The program that the servers run instead of the built-in Raft. The protocol is then Raft.
+    pub program: Option<Program>,
+    /// The number of servers, S1…Sn: 1 to 101.
+    pub servers: u32,
+    /// The first `voters` servers are the initial voters. The others are spare until they are added. `None`: all
+    /// servers are voters.
+    pub voters: Option<u32>,
+    /// The number of clients at the start, C1…Cn: 0 to 9. The command `clients` adds more.
+    pub clients: u32,
+    /// The seed of all random choices.
+    pub seed: u64,
+    /// The regions. No server or client is in two of them.
+    pub regions: Vec<Region>,
+    /// What is on the disks at the start of the run. The disks of all other servers are empty.
+    pub begins: Vec<Begin>,
+    /// What to vary and measure in many runs. Has no effect on a single run.
+    pub experiment: Option<Experiment>,
+    /// Initial settings in the order written. If several apply to the same link or server, the last one counts.
+    pub settings: Vec<Setting>,
+    /// The commands, sorted by time. Commands at the same time stay in the order written.
+    pub script: Vec<Timed>,
+    /// The expectations.
+    pub expects: Vec<Expect>,
+}
+
+/// Five servers and one client, without any command.
+impl Default for Scenario {
+    fn default() -> Self {
+        Scenario {
+            title: String::new(),
+            protocol: Protocol::Raft,
+            program: None,
+            servers: 5,
+            voters: None,
+            clients: 1,
+            seed: 1,
+            regions: Vec::new(),
+            begins: Vec::new(),
+            experiment: None,
+            settings: Vec::new(),
+            script: Vec::new(),
+            expects: Vec::new(),
+        }
+    }
+}
+
+impl Scenario {
+    /// The number of clients after all commands up to this time.
+    #[must_use]
+    pub fn clients_at(&self, at: WorldTime) -> u32 {
+        let counts = self.script.iter().filter_map(|timed| match timed.command {
+            Command::Clients(count) if timed.at <= at => Some(count),
+            _ => None,
+        });
+        counts.fold(self.clients, u32::max)
+    }
+
+    /// The end of the run: the time of the `end` command, or else 5 s after the last command or expectation.
+    #[must_use]
+    pub fn ends_at(&self) -> WorldTime {
+        if let Some(end) = self.script.last()
+            && matches!(end.command, Command::End)
+        {
+            return end.at;
+        }
+        let commanded = self.script.iter().map(Timed::latest).max();
+        let expected = self.expects.iter().filter_map(|expect| expect.at).max();
+        commanded.max(expected).unwrap_or_default() + Duration::secs(5)
+    }
+
+    /// The latest term in any log at the start of the run. Every server begins at least in this term. So no later leader has the term of an
+    /// earlier one, whose entries are in these logs.
+    #[must_use]
+    pub fn latest_term(&self) -> Term {
+        let last = self.begins.iter().filter_map(|begin| begin.log.last());
+        last.max().copied().unwrap_or_default()
+    }
+
+    /// The same cluster, with all clients that it will have, without settings and commands.
+    #[must_use]
+    pub fn world(&self) -> Scenario {
+        Scenario {
+            protocol: self.protocol,
+            servers: self.servers,
+            clients: self.clients_at(WorldTime(u64::MAX)),
+            regions: self.regions.clone(),
+            ..Scenario::default()
+        }
+    }
+}
+
+impl Settings {
+    /// The initial settings of a scenario.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Settings {
+        let mut settings = Settings::new(scenario.servers);
+        settings.regions.clone_from(&scenario.regions);
+        scenario
+            .settings
+            .iter()
+            .for_each(|setting| settings.apply(setting));
+        settings
+    }
+}
+
+impl Varied {
+    /// Gives a scenario this value.
+    pub fn apply(&self, scenario: &mut Scenario) {
+        match self {
+            Varied::Servers(count) => scenario.servers = *count,
+            Varied::Clients(count) => scenario.clients = *count,
+            Varied::Voters(count) => scenario.voters = Some(*count),
+            Varied::Protocol(protocol) => scenario.protocol = *protocol,
+            Varied::Setting(setting) => set(setting, &mut scenario.settings),
+        }
+    }
+}

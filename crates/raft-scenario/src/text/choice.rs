@@ -1,0 +1,37 @@
+//! Parses one of several words.
+
+use super::cursor::Cursor;
+use super::values::is_endpoint;
+use crate::ParseError;
+
+/// What a client's operation looks like, for errors.
+pub(crate) const OPERATION: &str = "a client before the operation, such as C1 put x=1";
+
+/// Explains the order of words in `S1 crash` and `expect S1 leader`, where one of many words could come first.
+const ORDER: &str = "the server after another word, as in crash S1 or leader S1";
+const MANY: usize = 9;
+
+/// Parses one of these names. Returns its position.
+pub(crate) fn choice(
+    cursor: &mut Cursor<'_>,
+    what: &str,
+    names: &[&'static str],
+) -> Result<usize, ParseError> {
+    cursor.name(names).ok_or_else(|| {
+        let word = cursor.peek_word();
+        let error = word.unknown(format!("{what} {}", list(names)), names);
+        match error.nearest {
+            None if cursor.peek().text.contains('=') => word.unexpected(OPERATION),
+            None if is_endpoint(word.text) && names.len() > MANY => word.unexpected(ORDER),
+            _ => error,
+        }
+    })
+}
+
+/// Joins names as `a, b or c`.
+fn list(names: &[&str]) -> String {
+    match names.split_last() {
+        Some((last, others)) if !others.is_empty() => format!("{} or {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}
