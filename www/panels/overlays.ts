@@ -8,7 +8,7 @@ import { branches } from './branches.ts';
 import { diagnosisOf } from './diagnosis.ts';
 import { exportSheet } from './export.ts';
 import { runFigures } from './figures.ts';
-import { gallery } from './gallery.ts';
+import { gallery } from './gallery/gallery.ts';
 import { help } from './help.ts';
 import { icons } from './icons.ts';
 import { lessonList } from './lessons/list.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { scenariosWith } from '../../panels/gallery.ts';
+import { scenariosWith } from '../../panels/gallery/gallery.ts';
 
 const cards = (search: string) => scenariosWith(search).flatMap((group) => group.cards);
 const names = (search: string) => cards(search).map(({ name }) => name);

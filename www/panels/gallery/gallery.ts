@@ -1,9 +1,9 @@
 // The gallery of the built-in scenarios: grouped by the question that they answer, with a search.
 
 import { html, type TemplateResult } from 'lit-html';
-import { TEXTS } from '../scenario/catalog-files.ts';
-import { type CatalogEntry, SCENARIO_GROUPS } from '../scenario/catalog-titles.ts';
-import type { PageProps } from './card.ts';
+import { TEXTS } from '../../scenario/catalog-files.ts';
+import { type CatalogEntry, SCENARIO_GROUPS } from '../../scenario/catalog-titles.ts';
+import type { PageProps } from '../card.ts';
 
 const SEARCH = 'find scenario';
 
