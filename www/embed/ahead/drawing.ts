@@ -1,11 +1,8 @@
 // Draws the cluster and its logs ahead of time, in every shape that a stage may choose. A style sheet shows the one that fits.
 
 import { html } from 'lit-html';
-import { engine, isRefusal } from '../../engine/engine.ts';
 import type { Area } from '../../panels/stage/article.ts';
 import type { Shape, Shapes } from '../../panels/stage/shapes.ts';
-import { INITIAL_STATE } from '../../state/state.ts';
-import { type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import arrangement from '../../style/arrangement.css?inline';
 import cluster from '../../style/cluster.css?inline';
 import controls from '../../style/controls.css?inline';
@@ -15,27 +12,6 @@ import stage from '../../style/stage.css?inline';
 import stagePicture from '../../style/stage-picture.css?inline';
 import terms from '../../style/terms.css?inline';
 import tokens from '../../style/tokens.css?inline';
-
-/** The sentence at a time depends on the events just after it. They must be known however slow the machine is. */
-const AHEAD_US = 100_000;
-
-/** What the stage shows of a scenario at a time. Throws an error that names the line if the scenario is wrong. */
-export async function momentOf(text: string, atUs: number, preset: string | null = null): Promise<ViewModel> {
-  const { open } = await engine();
-  try {
-    const session = open(text);
-    session.seek(atUs);
-    session.lookAhead(atUs + AHEAD_US, Infinity);
-    const viewModel = new ViewModelBuilder(session).build(
-      { ...INITIAL_STATE, soloView: 'stage', preset },
-      null,
-    );
-    session.free();
-    return viewModel;
-  } catch (thrown) {
-    throw isRefusal(thrown) ? new Error(`This scenario cannot be drawn ahead. ${thrown.message}`) : thrown;
-  }
-}
 
 export const inAllShapes =
   (shapes: Shapes): Area =>

@@ -7,12 +7,13 @@ import { articleWith } from '../../panels/stage/article.ts';
 import { ARTICLE_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { ARTICLE_HEIGHT } from '../../state/layout.ts';
+import { momentOf } from '../../state/moment.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import article from '../../style/article.css?inline';
 import embed from '../embed.css?inline';
 import inArticle from '../in-article.css?inline';
 import type { FirstPictureOptions } from '../types/first-picture.d.ts';
-import { inAllShapes, momentOf, stylesFor } from './drawing.ts';
+import { inAllShapes, stylesFor } from './drawing.ts';
 import { markupOf } from './markup.ts';
 
 /** The picture is as high as the element will be. Its link only holds the place of the real one. */

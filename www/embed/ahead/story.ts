@@ -6,10 +6,11 @@ import { footerWith } from '../../panels/stage/footer.ts';
 import { sentenceOf, stageText } from '../../panels/stage/sentence.ts';
 import { STORY_SHAPES } from '../../panels/stage/shapes.ts';
 import { loadedText, OPENING } from '../../scenario/catalog.ts';
+import { momentOf } from '../../state/moment.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import footer from '../../style/footer.css?inline';
 import titleRow from '../../style/title-row.css?inline';
-import { inAllShapes, momentOf, stylesFor } from './drawing.ts';
+import { inAllShapes, stylesFor } from './drawing.ts';
 import { markupOf } from './markup.ts';
 import story from './story.css?inline';
 

@@ -1,0 +1,26 @@
+// One moment of a run that the page does not play, for a still picture.
+
+import { engine, isRefusal } from '../engine/engine.ts';
+import { INITIAL_STATE } from './state.ts';
+import { type ViewModel, ViewModelBuilder } from './view-model.ts';
+
+/** The sentence at a time depends on the events just after it. They must be known however slow the machine is. */
+const AHEAD_US = 100_000;
+
+/** What the stage shows of a scenario at a time. Throws an error that names the line if the scenario is wrong. */
+export async function momentOf(text: string, atUs: number, preset: string | null = null): Promise<ViewModel> {
+  const { open } = await engine();
+  try {
+    const session = open(text);
+    session.seek(atUs);
+    session.lookAhead(atUs + AHEAD_US, Infinity);
+    const viewModel = new ViewModelBuilder(session).build(
+      { ...INITIAL_STATE, soloView: 'stage', preset },
+      null,
+    );
+    session.free();
+    return viewModel;
+  } catch (thrown) {
+    throw isRefusal(thrown) ? new Error(`This scenario cannot be drawn ahead. ${thrown.message}`) : thrown;
+  }
+}
