@@ -4,7 +4,7 @@
 import type { Session } from '../../engine/engine.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { ConditionContext } from '../../lessons/conditions.ts';
-import { fetchLesson, type Goal, type LessonStep } from '../../lessons/lesson.ts';
+import { fetchLesson, type Goal, LESSONS, type LessonStep } from '../../lessons/lesson.ts';
 import type { LessonCommand, LessonProgress, OfferedCommand } from '../../lessons/progress.ts';
 import { Since } from '../../lessons/since.ts';
 import type { Action } from '../../state/actions.ts';
@@ -61,6 +61,8 @@ const SKIP_US = 300_000;
 const HELP_PAUSE_US = 150_000;
 const HELP_REPEAT_US = 600_000;
 const NOT_FETCHED = 'This lesson could not be loaded. Are you offline?';
+const unknownLesson = (name: string): string =>
+  `There is no lesson named “${name.slice(0, 40)}”. Choose one of these.`;
 
 const NO_PROGRESS: LessonProgress = {
   completed: [],
@@ -240,7 +242,8 @@ export class LessonRunner {
       this.#host.moved(session);
     } catch {
       if (this.#host.state().lesson !== name) return;
-      this.#update({ name: null, error: NOT_FETCHED });
+      const exists = LESSONS.some((lesson) => lesson.name === name);
+      this.#update({ name: null, error: exists ? NOT_FETCHED : unknownLesson(name) });
       this.#host.dispatch({ type: 'lessonCommanded', command: { type: 'leave' } });
       this.#host.dispatch({ type: 'lessonsToggled' });
     }

@@ -184,8 +184,8 @@ test('an embedded lesson has the same button and keys', async ({ page }) => {
   await expect(told(page)).toContainText('This is called consensus.');
 });
 
-test('if a lesson cannot be loaded or does not exist, the list opens with a message', async ({ page }) => {
+test('if a lesson does not exist, the list opens and says so', async ({ page }) => {
   await page.goto('./?lesson=no-such');
-  await expect(page.getByRole('alert')).toContainText('could not be loaded');
+  await expect(page.getByRole('alert')).toContainText('There is no lesson named “no-such”.');
   await expect(page.getByRole('link', { name: /^Consensus/ })).toBeVisible();
 });

@@ -299,10 +299,10 @@ test('keeps the lessons that a reader has completed earlier', async () => {
   expect(browser.stored['raft-playground.lessons-done']).toBe('["06-figure-8","13-transfer"]');
 });
 
-test('reports a lesson that cannot be loaded, and works without storage', async () => {
+test('reports a lesson that does not exist, and works without storage', async () => {
   vi.stubGlobal('localStorage', undefined);
   const { progress } = await requestLesson('no-such');
   await vi.dynamicImportSettled();
-  expect(progress().error).toContain('could not be loaded');
+  expect(progress().error).toBe('There is no lesson named “no-such”. Choose one of these.');
   expect(progress()).toMatchObject({ name: null, completed: [] });
 });
