@@ -367,3 +367,9 @@ test('the event at the playhead is completely visible', async ({ page }) => {
       .toBe(true);
   }
 });
+
+test('at 1280×720 the workbench shows two whole rows of faults', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page);
+  await expect(page.getByRole('button', { name: /^Resume / })).toBeInViewport({ ratio: 1 });
+});
