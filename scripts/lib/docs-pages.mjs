@@ -6,6 +6,8 @@ import { Marked, Renderer } from 'marked';
 import { escaped, htmlPage, summary } from './html.mjs';
 
 const DECISIONS = 'docs/decisions';
+/** The first page. It is for readers of the website, who have nothing to install. */
+const FIRST = 'docs/README.md';
 
 /** A link or a picture in HTML within Markdown. */
 const ADDRESS_IN_HTML = /\b(src|srcset|href)="([^"]+)"/g;
@@ -44,7 +46,7 @@ ${navigation(menu, path)}
   }
 }
 
-/** The README first, then its table of documentation from top to bottom, then all others. */
+/** The first page, then the README's table of documentation from top to bottom, then the README and all others. */
 function markdownFiles() {
   const readme = readFileSync('README.md', 'utf8');
   const linked = [...readme.matchAll(/^\| \[.*?\]\((?<file>[^)]+\.md)\)/gm)].map(({ groups }) => groups.file);
@@ -54,18 +56,19 @@ function markdownFiles() {
       .sort()
       .map((name) => `${folder}/${name}`),
   );
-  return [...new Set(['README.md', ...linked, 'bench/README.md', 'CHANGELOG.md', ...others])];
+  return [...new Set([FIRST, ...linked, 'README.md', 'bench/README.md', 'CHANGELOG.md', ...others])];
 }
 
 /** `docs/CLI.md` becomes `docs/cli.html`, and the README of a folder gets the folder's name. */
 function pathOf(source) {
-  if (source === 'README.md') return 'docs/index.html';
+  if (source === FIRST) return 'docs/index.html';
+  if (source === 'README.md') return 'docs/project.html';
   const name = source.replace(/^docs\//, '').replace(/\/README\.md$/, '.md');
   return `docs/${name.replace(/\.md$/, '.html').toLowerCase()}`;
 }
 
 const titleOf = (source, text) =>
-  source === 'README.md' ? 'Overview' : plain(/^# (?<title>.+)/m.exec(text).groups.title);
+  source === 'README.md' ? 'About the project' : plain(/^# (?<title>.+)/m.exec(text).groups.title);
 
 function listOfDecisions(texts) {
   const entries = [...texts]

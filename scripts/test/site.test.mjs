@@ -103,6 +103,13 @@ test('the repository has only pictures that a page of the website shows', () => 
   expect(pictures.filter((name) => !html.includes(`pictures/${posix.basename(name)}"`))).toEqual([]);
 });
 
+test('the docs begin with the page, not with a command to install it', () => {
+  const first = readFileSync(join(sites.elsewhere, 'docs/index.html'), 'utf8');
+  expect(first).toContain('<h1>Start here</h1>');
+  expect(first).not.toContain('npm ');
+  expect(readFileSync(join(sites.elsewhere, 'docs/project.html'), 'utf8')).toContain('npm start');
+});
+
 test('every page has the bar', () => {
   const without = pagesOf(sites.elsewhere).filter(({ html }) => !html.includes('<header class="site-bar">'));
   expect(without.map(({ path }) => path)).toEqual([]);
