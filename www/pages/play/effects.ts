@@ -13,6 +13,7 @@ import { prepare, watchProgram } from '../../engine/prepare.ts';
 import type { ExportedFile } from '../../export/export.ts';
 import type { DiagnosisFrame } from '../../generated/engine.ts';
 import { copyText } from '../../panels/clipboard.ts';
+import { loadFind, loadPictures } from '../../panels/gallery/parts.ts';
 import { loadParts } from '../../panels/on-demand.ts';
 import { loadLessons, loadWorkbench } from '../../panels/page.ts';
 import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
@@ -134,6 +135,12 @@ export class Effects {
     return this.#showLoaded(loadParts(['menu']));
   }
 
+  /** The pictures come first, because the reader sees them before typing. */
+  async #loadGallery(): Promise<void> {
+    await this.#showLoaded(loadPictures());
+    await this.#showLoaded(loadFind());
+  }
+
   async #showLoaded(...parts: readonly Promise<boolean>[]): Promise<void> {
     try {
       const loaded = await Promise.all(parts);
@@ -194,6 +201,7 @@ export class Effects {
         break;
       case 'overlayToggled':
         if (state.overlay === 'share') this.#makeLink(state);
+        if (state.overlay === 'scenarios') void this.#loadGallery();
         break;
       case 'lessonsToggled':
       case 'lessonCommanded':

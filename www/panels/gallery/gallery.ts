@@ -1,62 +1,103 @@
-// The gallery of the built-in scenarios: grouped by the question that they answer, with a search.
+// The gallery: eight pictures, all scenarios by the question that they answer, and a search over scenarios, lessons and rules.
 
-import { html, type TemplateResult } from 'lit-html';
-import { TEXTS } from '../../scenario/catalog-files.ts';
-import { type CatalogEntry, SCENARIO_GROUPS } from '../../scenario/catalog-titles.ts';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { guard } from 'lit-html/directives/guard.js';
 import type { PageProps } from '../card.ts';
+import { FEATURED, type Featured } from './featured.ts';
+import type { Result, Results } from './find.ts';
+import { find, loadFind, pictures } from './parts.ts';
+import { type DescribedScenario, GROUPS } from './scenarios.ts';
 
-const SEARCH = 'find scenario';
+const QUERY = 'find scenario';
+/** What the gallery offers if it finds nothing. */
+const EXAMPLES = ['leader crashes', 'split brain', 'nextIndex', 'stale read', 'snapshot', 'Figure 8'];
 
-interface Card extends CatalogEntry {
-  /** The comment at the top of its file. */
-  readonly about: string;
+export function gallery(props: PageProps): TemplateResult {
+  const { fields, preset } = props.state;
+  const query = fields[QUERY] ?? '';
+  // The run may play on behind the gallery.
+  return html`${guard([query, preset, find, pictures, props.state.playing], () => content(query, props))}`;
 }
 
-const GROUPS = SCENARIO_GROUPS.map(({ question, scenarios }) => ({
-  question,
-  cards: scenarios.map((entry): Card => {
-    const [comment = ''] = /^(?:#.*\n)+/.exec(TEXTS[`../../scenarios/${entry.name}.raft`] ?? '') ?? [];
-    return { ...entry, about: comment.replace(/^# ?/gm, '').replace(/\s+/g, ' ').trim() };
-  }),
-}));
-
-/** Words are compared without case and hyphens, so `prevote` finds *Pre-Vote*. */
-const plain = (text: string): string => text.toLowerCase().replaceAll('-', '');
-
-/** The groups with the scenarios that have all words of a search. */
-export function scenariosWith(search: string): typeof GROUPS {
-  const words = plain(search).split(/\s+/);
-  return GROUPS.map(({ question, cards }) => ({
-    question,
-    cards: cards.filter(({ name, title, about }) => {
-      const text = plain(`${question} ${name} ${title} ${about}`);
-      return words.every((word) => text.includes(word));
-    }),
-  })).filter(({ cards }) => cards.length > 0);
-}
-
-export function gallery({ state, dispatch }: PageProps): TemplateResult {
-  const search = state.fields[SEARCH] ?? '';
-  const groups = scenariosWith(search);
-  const count = groups.reduce((sum, { cards }) => sum + cards.length, 0);
-  const choose = (name: string) => {
-    dispatch({ type: 'presetChosen', name });
-    // The stage begins to tell it.
-    if (state.soloView === 'stage' && !state.playing && !state.prefersStill)
-      dispatch({ type: 'playToggled' });
-  };
-  const typed = ({ target }: { target: HTMLInputElement }) =>
-    dispatch({ type: 'fieldEdited', name: SEARCH, value: target.value });
-  const chooseFirst = (event: Event) => {
+function content(query: string, props: PageProps): TemplateResult {
+  const isSearching = query.trim() !== '';
+  const found = isSearching ? find?.(query) : undefined;
+  const openFirst = async (event: Event) => {
     event.preventDefault();
-    const first = groups[0]?.cards[0];
-    if (first && search.trim() !== '') choose(first.name);
+    await loadFind().catch(() => {}); // offline: the status says that the search is loading
+    const [first] = find?.(query).results ?? [];
+    if (first) open(first, props);
   };
-  const card = ({ name, title, about }: Card) =>
-    html`<li><button type="button" aria-label=${title} aria-description=${about} aria-current=${name === state.preset} @click=${() => choose(name)}>
-      <b>${title}</b><span class="soft">${about}</span></button></li>`;
-  return html`<form class="gallery-search" role="search" @submit=${chooseFirst}>
-      <input class="field" type="search" aria-label="Find a scenario" placeholder="Search: lease, snapshot, Figure 8…" .value=${search} @input=${typed} />
-      <span class="soft" role="status">${count === 1 ? '1 scenario' : `${count || 'No'} scenarios`}</span></form>
-    ${groups.map(({ question, cards }) => html`<section class="gallery"><h3>${question}</h3><ul>${cards.map(card)}</ul></section>`)}`;
+  return html`<div class="gallery" @keydown=${moveFocus}>
+    <form role="search" @submit=${openFirst}>
+      <input class="field" type="search" aria-label="Find a scenario, lesson or rule" placeholder="Ask: what if the leader crashes?" autocapitalize="off"
+        .value=${query} @input=${({ target }: { target: HTMLInputElement }) => ask(target.value, props)} />
+      <span class="soft" role="status">${isSearching ? statusOf(found) : ''}</span>
+    </form>
+    ${found === undefined ? overview(props) : found.results.length > 0 ? resultList(found.results, props) : nothingFound(props)}
+  </div>`;
+}
+
+const ask = (value: string, { dispatch }: PageProps): void =>
+  dispatch({ type: 'fieldEdited', name: QUERY, value });
+
+function statusOf(found: Results | undefined): TemplateResult | string {
+  if (found === undefined) return 'Loading the search…';
+  const { results, unknown } = found;
+  const [first] = results;
+  if (first === undefined) return 'No results';
+  const without = unknown.length > 0 ? `, none with “${unknown[0]}”` : '';
+  return html`${results.length} ${results.length === 1 ? 'result' : 'results'}${without}<span class="visually-hidden">. Enter opens the first: ${first.title}</span>`;
+}
+
+function open({ kind, name }: Pick<Result, 'kind' | 'name'>, { state, dispatch }: PageProps): void {
+  if (kind === 'lesson') {
+    dispatch({ type: 'lessonCommanded', command: { type: 'open', name } });
+    dispatch({ type: 'lessonCommanded', command: { type: 'focus' } });
+    return;
+  }
+  dispatch({ type: 'presetChosen', name });
+  // The stage begins to tell it.
+  if (state.soloView === 'stage' && !state.playing && !state.prefersStill) dispatch({ type: 'playToggled' });
+}
+
+function overview(props: PageProps): TemplateResult {
+  const picture = ({ name, question }: Featured, at: number) =>
+    html`<li><button type="button" @click=${() => open({ kind: 'scenario', name }, props)}>
+      <span class="still" inert aria-hidden="true">${pictures?.[at] ?? nothing}</span><b>${question}</b></button></li>`;
+  const line = ({ name, title, about }: DescribedScenario) =>
+    html`<li><button type="button" aria-label=${title} title=${about} aria-current=${name === props.state.preset}
+      @click=${() => open({ kind: 'scenario', name }, props)}>${title}</button></li>`;
+  return html`<ul class="featured" aria-label="Begin with one of these">${FEATURED.map(picture)}</ul>
+    <div class="questions">${GROUPS.map(({ question, scenarios }) => html`<section><h3>${question}</h3><ul>${scenarios.map(line)}</ul></section>`)}</div>`;
+}
+
+const resultList = (results: readonly Result[], props: PageProps): TemplateResult =>
+  html`<ol class="results" aria-label="Results">${results.map(
+    (result, at) =>
+      html`<li><button type="button" aria-describedby="result-${at}" @click=${() => open(result, props)}><b>${result.title}</b> <span class="kind">${result.label}</span></button>
+        <p class="soft" id="result-${at}">${result.text}</p></li>`,
+  )}</ol>`;
+
+function nothingFound(props: PageProps): TemplateResult {
+  const example = (query: string) => {
+    const choose = ({ target }: { target: Element }) => {
+      target.closest('.gallery')?.querySelector('input')?.focus(); // the results replace this button
+      ask(query, props);
+    };
+    return html`<button type="button" class="button" @click=${choose}>${query}</button>`;
+  };
+  return html`<p>No scenario, lesson or rule has these words. Ask about something that can happen to a cluster, or for a name from the Raft paper:</p>
+    <div class="row wrap">${EXAMPLES.map(example)}</div>
+    ${overview(props)}`;
+}
+
+/** The keys ↓ and ↑ lead from the field through all that the gallery offers. */
+function moveFocus(event: KeyboardEvent): void {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (step === undefined) return;
+  const stops = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('input, button')];
+  stops[stops.indexOf(event.target as HTMLElement) + step]?.focus();
+  event.preventDefault();
+  event.stopPropagation();
 }

@@ -1,18 +1,51 @@
+// The gallery's list and its search.
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { scenariosWith } from '../../panels/gallery/gallery.ts';
+import { ANSWERS } from '../../panels/gallery/answers.ts';
+import { FEATURED } from '../../panels/gallery/featured.ts';
+import { find } from '../../panels/gallery/find.ts';
+import { GROUPS } from '../../panels/gallery/scenarios.ts';
+import { TOPICS } from '../../panels/gallery/topics.ts';
+import { QUERIES } from '../queries.ts';
 
-const cards = (search: string) => scenariosWith(search).flatMap((group) => group.cards);
-const names = (search: string) => cards(search).map(({ name }) => name);
+const names = (query: string) => find(query).results.map(({ name }) => name);
 
 test('the gallery has every scenario, each with a description', () => {
-  expect(names('')).toEqual(readFileSync('crates/raft-lab/tests/fingerprints.txt', 'utf8').match(/^\S+/gm));
-  expect(cards('').filter(({ about }) => about.length < 20)).toEqual([]);
+  const scenarios = GROUPS.flatMap((group) => group.scenarios);
+  expect(scenarios.map(({ name }) => name)).toEqual(
+    readFileSync('crates/raft-lab/tests/fingerprints.txt', 'utf8').match(/^\S+/gm),
+  );
+  expect(scenarios.filter(({ about }) => about.length < 20)).toEqual([]);
 });
 
-test('a search needs all of its words, in any order, case and spelling of hyphens', () => {
-  expect(names('  CRASHES leader ')).toContain('leader-crash');
-  expect(names('leader lease')).not.toContain('leader-crash');
-  expect(names('prevote')).toContain('broken/pre-vote');
-  expect(scenariosWith('zebra')).toEqual([]);
+test('pictures and topics name only lessons and scenarios that exist', () => {
+  const known = new Set(ANSWERS.map(({ name }) => name));
+  const named = [...FEATURED.map(({ name }) => name), ...Object.keys(TOPICS)];
+  expect(named.filter((name) => !known.has(name))).toEqual([]);
+});
+
+test('the first result answers what a learner asks', () => {
+  const wrong = QUERIES.filter(([query, ...right]) => !right.includes(names(query)[0] ?? ''));
+  expect(wrong.map(([query]) => `${query}: ${names(query).slice(0, 3).join(', ')}`)).toEqual([]);
+});
+
+test('each lesson, scenario and rule is among the first two results for its title', () => {
+  const missed = ANSWERS.filter(({ name, title }) => !names(title).slice(0, 2).includes(name));
+  expect(missed.map(({ name }) => name)).toEqual([]);
+});
+
+test('the spelling of a name does not matter', () => {
+  for (const query of ['nextindex', 'next_index', 'NEXT INDEX', 'next-index', 'next idnex', 'nextInd'])
+    expect(names(query), query).toEqual(names('nextIndex'));
+});
+
+test('the result for a lesson shows its paragraph on the subject', () => {
+  expect(find('matchIndex').results[0]?.text).toContain('matchIndex');
+});
+
+test('words that no text has are reported, and the others are searched', () => {
+  expect(find('zebra')).toEqual({ results: [], unknown: ['zebra'] });
+  expect(find('zebra snapshot')).toEqual({ results: find('snapshot').results, unknown: ['zebra'] });
+  for (const query of ['', '???', '領導者', 'q'.repeat(100_000)]) expect(names(query)).toEqual([]);
 });

@@ -1,0 +1,22 @@
+// The eight scenarios with which the gallery begins.
+
+export interface Featured {
+  readonly name: string;
+  /** What a learner would ask. */
+  readonly question: string;
+  /** The moment of its picture. */
+  readonly atMs: number;
+  /** The servers, with or without their messages; or the logs, with the stored values, or with only their terms. */
+  readonly shows: 'servers' | 'messages' | 'logs' | 'values' | 'terms';
+}
+
+export const FEATURED: readonly Featured[] = [
+  { name: 'first-value', question: 'How is a leader elected?', atMs: 215, shows: 'messages' },
+  { name: 'three-commands', question: 'How is a write stored?', atMs: 945, shows: 'logs' },
+  { name: 'leader-crash', question: 'What if the leader crashes?', atMs: 995, shows: 'servers' },
+  { name: 'minority-partition', question: 'What if the network splits?', atMs: 940, shows: 'servers' },
+  { name: 'split-vote', question: 'What if the votes are tied?', atMs: 140, shows: 'servers' },
+  { name: 'figure-7', question: 'How are logs repaired?', atMs: 0, shows: 'terms' },
+  { name: 'leader-local-read', question: 'Can a read be old?', atMs: 1650, shows: 'values' },
+  { name: 'figure-8', question: 'Is a majority enough?', atMs: 733, shows: 'logs' },
+];

@@ -1,0 +1,63 @@
+// Reads the words of a query as words that the search knows: completes them, splits them, and corrects typos.
+
+import SearchableMap from 'minisearch/SearchableMap';
+import { stemOf } from './words.ts';
+
+/** A word of this many letters may have one wrong letter, or two. A shorter one would too often become another word. */
+const [ONE_TYPO, TWO_TYPOS] = [5, 9];
+/** No known word is longer. */
+const LONGEST_WORD = 30;
+
+export class Spelling {
+  /** How often each word occurs. */
+  readonly #counts: SearchableMap<number>;
+  readonly #stems: ReadonlySet<string>;
+
+  constructor(words: readonly string[]) {
+    const counts = new Map<string, number>(); // much faster than counting in the tree
+    for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
+    this.#counts = SearchableMap.from(counts);
+    this.#stems = new Set(Array.from(counts.keys(), stemOf));
+  }
+
+  /** The known words that the reader most likely means by this one; none if no word is near. `isUnfinished`: the reader may still be typing it. */
+  read(word: string, isUnfinished: boolean): readonly string[] {
+    if (word.length > LONGEST_WORD) return [];
+    if (this.#knows(word)) return [word];
+    const meant =
+      (isUnfinished ? this.#commonest(this.#counts.atPrefix(word).keys()) : undefined) ??
+      this.#commonest(swapsOf(word)) ??
+      this.#nearest(word);
+    return meant === undefined ? this.#split(word) : [meant];
+  }
+
+  #knows(word: string): boolean {
+    return this.#stems.has(stemOf(word));
+  }
+
+  #commonest(words: Iterable<string>): string | undefined {
+    const countOf = (word: string) => this.#counts.get(word) ?? 0;
+    return [...words].filter(countOf).sort((a, b) => countOf(b) - countOf(a))[0];
+  }
+
+  /** People seldom get the first letter wrong. */
+  #nearest(word: string): string | undefined {
+    if (word.length < ONE_TYPO) return undefined;
+    const within = (typos: number) =>
+      this.#commonest([...this.#counts.fuzzyGet(word, typos).keys()].filter((near) => near[0] === word[0]));
+    return within(1) ?? (word.length < TWO_TYPOS ? undefined : within(2));
+  }
+
+  /** Reads `nextindex` as “next index”. */
+  #split(word: string): readonly string[] {
+    for (let at = 2; at <= word.length - 2; at += 1) {
+      const parts = [word.slice(0, at), word.slice(at)];
+      if (parts.every((part) => this.#knows(part))) return parts;
+    }
+    return [];
+  }
+}
+
+/** The word with each two neighbouring letters swapped. */
+const swapsOf = (word: string): string[] =>
+  Array.from(word.slice(1), (next, at) => word.slice(0, at) + next + word[at] + word.slice(at + 2));
