@@ -22,12 +22,12 @@ export interface Comparison {
   readonly aside: string | null;
 }
 
-export type Verdict = 'fresh' | 'stale' | 'unanswered';
+export type Freshness = 'fresh' | 'stale' | 'unanswered';
 
-export const verdictOf = ({ outcome, missed }: TriedRead): Verdict =>
+export const verdictOf = ({ outcome, missed }: TriedRead): Freshness =>
   outcome?.type !== 'Ok' ? 'unanswered' : missed === null ? 'fresh' : 'stale';
 
-const having = (verdict: Verdict, rows: readonly ReadRow[]): readonly ReadRow[] =>
+const having = (verdict: Freshness, rows: readonly ReadRow[]): readonly ReadRow[] =>
   rows.filter(({ read }) => verdictOf(read) === verdict);
 
 export const hasStale = (rows: readonly ReadRow[]): boolean => having('stale', rows).length > 0;

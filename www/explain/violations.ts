@@ -5,7 +5,7 @@ import type { Statement } from './claims.ts';
 import { type StaleAnswer, staleSentence } from './stale-answer.ts';
 
 /** All properties that one event violated. */
-export interface Violation {
+export interface ViolatingEvent {
   readonly seq: number;
   readonly atUs: number;
   /** The names of the properties, the most serious first. */
@@ -15,7 +15,7 @@ export interface Violation {
 }
 
 /** A violation that the page explains. */
-export interface ShownViolation extends Violation {
+export interface ShownViolation extends ViolatingEvent {
   /** The events that explain the violation. The last one violated the property. */
   readonly events: readonly number[];
   /** The index in `events` of the event that is shown. */
@@ -62,7 +62,7 @@ export const NO_HIGHLIGHT: Highlight = {
 };
 
 /** The violation by the event `seq`, as known at the playhead. Without `seq`, the latest violation. `null` if there is none. */
-export function violationAt({ violations, linearizable }: Frame, seq?: number): Violation | null {
+export function violationAt({ violations, linearizable }: Frame, seq?: number): ViolatingEvent | null {
   const all = violations.map(({ property, text, ...when }) => {
     return { ...when, name: withSpaces(property), text: text.slice(text.indexOf(': ') + 2) };
   });

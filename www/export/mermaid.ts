@@ -50,14 +50,19 @@ export function mermaid(frame: Frame, events: readonly TraceEvent[], lookup: Eve
   return { text: `${lines.join('\n  ')}\n`, omitted: omitted === '' ? null : omitted };
 }
 
-interface Step {
+interface SequenceLine {
   readonly line: string;
   readonly atUs: number;
   /** Whether the step is a heartbeat or a reply to one; `null` for a note. */
   readonly isRoutine: boolean | null;
 }
 
-function stepOf(event: TraceEvent, names: readonly string[], all: string, lookup: EventLookup): Step[] {
+function stepOf(
+  event: TraceEvent,
+  names: readonly string[],
+  all: string,
+  lookup: EventLookup,
+): SequenceLine[] {
   const { atUs, event: details, cause } = event;
   if (details.type === 'Delivered' || details.type === 'Lost') {
     const packet = packetOf(cause, lookup);

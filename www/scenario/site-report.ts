@@ -14,7 +14,7 @@ import { rulesOffIn } from '../explain/rules-off.ts';
 import type { Frame } from '../generated/engine.ts';
 import { checkTiming, writeTimeUs } from './timing-checks.ts';
 
-export interface Finding {
+export interface Remark {
   readonly text: string;
   readonly isWarning: boolean;
 }
@@ -29,10 +29,10 @@ const MOST_NAMED = 8;
 /** The latency of a server that does not answer. No majority waits for it. */
 const NEVER = { minUs: 3_600_000_000, maxUs: 3_600_000_000 };
 
-const cache: { key: string; report: readonly Finding[] } = { key: '', report: [] };
+const cache: { key: string; report: readonly Remark[] } = { key: '', report: [] };
 
 /** The report about the cluster as it is now; empty for two-phase commit and for a single voter. The last one is kept, because every render asks for it. */
-export function siteReport(frame: Frame, sites: readonly Names[], isBlocked: IsBlocked): readonly Finding[] {
+export function siteReport(frame: Frame, sites: readonly Names[], isBlocked: IsBlocked): readonly Remark[] {
   const configuration = currentConfiguration(frame);
   if (frame.protocol !== 'raft' || configuration.voters.length < 2) return [];
   const { groups, cuts, settings } = frame;
@@ -53,7 +53,7 @@ export function siteReport(frame: Frame, sites: readonly Names[], isBlocked: IsB
 const running = ({ servers }: Frame): Names =>
   servers.filter(({ up, paused }) => up && !paused).map(({ id }) => id);
 
-function reportOn(frame: Frame, sites: readonly Names[], isBlocked: IsBlocked): readonly Finding[] {
+function reportOn(frame: Frame, sites: readonly Names[], isBlocked: IsBlocked): readonly Remark[] {
   /** Those of these servers that reach a majority among them. */
   const withMajority = (ids: Names): Names =>
     ids.filter((a) =>
@@ -78,7 +78,7 @@ function reportOn(frame: Frame, sites: readonly Names[], isBlocked: IsBlocked): 
 const named = (ids: Names): string => (ids.length > MOST_NAMED ? `${ids.length} servers` : list(ids));
 
 /** Who can commit while links are cut. */
-function division(all: Names, able: Names): Finding {
+function division(all: Names, able: Names): Remark {
   const others = all.filter((id) => !able.includes(id));
   if (others.length === 0)
     return { text: 'Links are cut, but every running server still reaches a majority.', isWarning: false };
@@ -87,7 +87,7 @@ function division(all: Names, able: Names): Finding {
 }
 
 /** What happens without the servers of a site. `left` are the others that run. */
-function outage(frame: Frame, site: Names, left: Names, goesOn: boolean): Finding {
+function outage(frame: Frame, site: Names, left: Names, goesOn: boolean): Remark {
   const sets = majorities(currentConfiguration(frame), left, rulesOffIn(frame));
   const keepsLeader = left.includes(leaderOf(frame)?.id ?? '');
   const result = goesOn
@@ -100,7 +100,7 @@ function outage(frame: Frame, site: Names, left: Names, goesOn: boolean): Findin
 }
 
 /** How long a write takes, and whether the distance causes elections. */
-function timing(frame: Frame): readonly Finding[] {
+function timing(frame: Frame): readonly Remark[] {
   const { voters } = currentConfiguration(frame);
   const up = running(frame).filter((id) => voters.includes(id));
   const leader = up.find((id) => id === leaderOf(frame)?.id) ?? null;

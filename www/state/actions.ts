@@ -3,7 +3,7 @@
 import type { DiagramAction, Name, Size, Ui } from '../diagrams/types.ts';
 import type { ScenarioChanges } from '../engine/engine.ts';
 import type { EventLevel } from '../engine/trace-reader.ts';
-import type { Violation } from '../explain/violations.ts';
+import type { ViolatingEvent } from '../explain/violations.ts';
 import type { Way } from '../explain/ways-to-read.ts';
 import type { Command, DiagnosisFrame, ParseErrorFrame, ReadTable, StaleRead } from '../generated/engine.ts';
 import type { LessonCommand, LessonProgress } from '../lessons/progress.ts';
@@ -80,7 +80,7 @@ export type Action =
   | { readonly type: 'violationDismissed'; readonly seq: number }
   | {
       readonly type: 'evidenceShown';
-      readonly violation: Violation;
+      readonly violation: ViolatingEvent;
       readonly at: number;
       readonly seq: number;
     }

@@ -25,7 +25,7 @@ const EVENTS_PER_STEP = 128;
 const LONGEST_SEARCH = PLAYING_COUNT * 100;
 
 /** A search backwards from the event `seq`. It has reached the event `at`. */
-interface Search {
+interface BackwardSearch {
   readonly seq: number;
   readonly at: number;
   readonly found: readonly TraceEvent[];
@@ -34,7 +34,7 @@ interface Search {
 export class EventListBuilder {
   readonly #session: Session;
   #list: EventList = { past: [], future: [], more: { before: false, after: false } };
-  #search: Search | null = null;
+  #search: BackwardSearch | null = null;
   /** The event up to which the last search has filled the list. The next search stops there. */
   #searchedTo: { readonly seq: number; readonly level: State['level'] } | null = null;
 

@@ -3,7 +3,7 @@
 import type { Gesture, Name, Selection, Size, Ui } from '../diagrams/types.ts';
 import { NO_SCENARIO } from '../engine/scenario.ts';
 import type { EventLevel } from '../engine/trace-reader.ts';
-import type { Violation } from '../explain/violations.ts';
+import type { ViolatingEvent } from '../explain/violations.ts';
 import type { DiagnosisFrame, ParseErrorFrame, ReadTable, Scenario } from '../generated/engine.ts';
 import type { LessonProgress } from '../lessons/progress.ts';
 import type { Group } from '../scenario/vocabulary.ts';
@@ -128,7 +128,11 @@ export interface State {
   /** The event whose violation the reader has dismissed. */
   readonly dismissedViolation: number | null;
   /** The evidence that the reader steps through: the violation and the index of its event. Ends when the state's `moves` exceeds this one. */
-  readonly evidence: { readonly violation: Violation; readonly at: number; readonly moves: number } | null;
+  readonly evidence: {
+    readonly violation: ViolatingEvent;
+    readonly at: number;
+    readonly moves: number;
+  } | null;
   /** The index of the next hint for a new visitor. {@link HINT_COUNT} when there are no more hints. */
   readonly nextHint: number;
 
