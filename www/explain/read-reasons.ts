@@ -1,8 +1,9 @@
 // Finds out why a way to read gave its answer, or none. A reason is data first, so that a test can hold it against the run.
 
+import { settingValue } from '../engine/settings.ts';
 import type { Frame, ReadMessage, ServerFrame, TriedRead } from '../generated/engine.ts';
 import { list } from './format.ts';
-import { canDecide, leaderOf } from './quorum.ts';
+import { canDecide, isMajority, leaderOf, majorities } from './quorum.ts';
 import { rulesOffIn } from './rules-off.ts';
 import { type StaleCause, staleCause } from './stale-answer.ts';
 import type { Way } from './ways-to-read.ts';
@@ -16,6 +17,9 @@ export interface ReadQuestion {
 
 /** Why the asked server did not answer. */
 export type Silence = 'down' | 'paused' | 'apart' | 'refuses' | 'silent';
+
+/** What a server without a majority also lacks for this way to read. */
+type Lack = 'no leader' | 'no lease' | 'lease ran out' | null;
 
 /** `server` is the one that answered, or else the one that should have. */
 export type Reason = { readonly server: string } & (
@@ -41,7 +45,7 @@ type NoAnswer =
   /** The client reaches no running server. */
   | { readonly kind: 'no-server' }
   /** No server that the client reaches has a majority. `reached` are the other running servers that `server` reaches. */
-  | { readonly kind: 'no-majority'; readonly reached: readonly string[]; readonly leads: boolean }
+  | { readonly kind: 'no-majority'; readonly reached: readonly string[]; readonly lack: Lack }
   /** Servers refused, because they do not lead. */
   | { readonly kind: 'no-leader' }
   | { readonly kind: 'unheard'; readonly silence: Silence };
@@ -99,13 +103,23 @@ function whyNoAnswer(trial: Trial): Reason {
   if (near.length === 0) return { kind: 'no-server', server };
   const silence = silenceOf(trial);
   const named = near.includes(server) ? server : (near[0] ?? server);
-  const leads = frame.servers.some(({ id, role }) => id === named && role === 'leader');
-  const needsMajority = way !== 'stale' && (way !== 'leader-local' || !leads);
+  const lack = lackOf(named, trial);
+  const needsMajority = way !== 'stale' && (way !== 'leader-local' || lack === 'no leader');
   if (needsMajority && !near.some((id) => hasMajority(frame, id))) {
     const reached = reachedBy(frame, named).filter((id) => id !== named);
-    return { kind: 'no-majority', server: named, reached, leads };
+    return { kind: 'no-majority', server: named, reached, lack };
   }
   return refusalsOf(trial).length > 0 ? { kind: 'no-leader', server } : { kind: 'unheard', server, silence };
+}
+
+function lackOf(server: string, { way, frame }: Trial): Lack {
+  const leader = frame.servers.find(({ id, role }) => id === server && role === 'leader');
+  if (!leader) return 'no leader';
+  if (way !== 'lease') return null;
+  // With stickiness, a leader gets a lease when a majority answers it.
+  const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
+  const wasConfirmed = isMajority(majorities(leader.configuration, [server, ...answered]));
+  return wasConfirmed && settingValue(frame.settings, 'stickiness') === 'on' ? 'lease ran out' : 'no lease';
 }
 
 const refusalsOf = ({ read, question }: Trial): readonly ReadMessage[] =>
@@ -159,10 +173,8 @@ export function reasonText(reason: Reason, way: Way, question: ReadQuestion): st
       return `${client} stays busy`;
     case 'no-server':
       return `${client} reaches no running server`;
-    case 'no-majority': {
-      const lacks = !reason.leads ? 'no leader: ' : way === 'lease' ? 'no lease: ' : '';
-      return `${lacks}${reachText(server, reason.reached)}`;
-    }
+    case 'no-majority':
+      return `${reason.lack === null ? '' : `${reason.lack}: `}${reachText(server, reason.reached)}`;
     case 'no-leader':
       return `${client} finds no leader that answers`;
     case 'unheard':

@@ -3,12 +3,12 @@
 import type { Frame } from '../generated/engine.ts';
 import { writtenValue } from './operation.ts';
 
-/** The key that the clients use, and a number that nobody has written there. */
-export function suggestWrite({ clients, servers }: Frame): { key: string; value: number } {
+/** A key, by default the one that the clients use, and a number that nobody has written there. */
+export function suggestWrite({ clients, servers }: Frame, wanted?: string): { key: string; value: number } {
   const operations = clients.flatMap(({ current, last }) =>
     [current?.operation ?? [], last?.operation ?? []].flat(),
   );
-  const key = operations[0]?.key ?? 'x';
+  const key = wanted ?? operations[0]?.key ?? 'x';
   const written = operations.map((one) => ({ key: one.key, value: writtenValue(one) }));
   const values = [...written, ...servers.flatMap(({ state }) => state)]
     .filter((pair) => pair.key === key)

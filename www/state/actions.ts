@@ -139,6 +139,8 @@ export type Action =
   /** The reader or a link chooses who asks whom for what in Compare reads. */
   | { readonly type: 'readWished'; readonly wish: StagePanels['wish'] }
   | { readonly type: 'readPlayed'; readonly way: Way }
+  /** Cuts a server off and writes on the other side, so that the ways to read differ. */
+  | { readonly type: 'readsMadeToDiffer' }
   /** Opens a prepared case of Compare reads. `null` is the reader's own run. */
   | { readonly type: 'readCaseChosen'; readonly name: string | null }
   | { readonly type: 'tabChosen'; readonly tab: Tab }

@@ -16,6 +16,8 @@ export interface FiveReads {
   readonly rows: readonly ReadRow[];
   /** What the answers show, or why there are none. */
   readonly comparison: Comparison;
+  /** Whether no answer is stale yet, and the cluster is large enough for one. */
+  readonly canDiffer: boolean;
   /** The row that the run plays. As long as it does, the rows stay those of the earlier moment. */
   readonly played: Way | null;
   /** The name of the prepared case, if this moment is one. */

@@ -243,6 +243,7 @@ export function update(state: State, action: Action): State {
     case 'partsLoaded':
     case 'presetChosen':
     case 'readPlayed':
+    case 'readsMadeToDiffer':
     case 'readCaseChosen':
     case 'readModeChosen':
     case 'scenarioApplied':

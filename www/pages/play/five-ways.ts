@@ -1,12 +1,16 @@
 // Asks one question in five copies of the present moment, one for each way to read.
 
 import { isRefusal, type Session } from '../../engine/engine.ts';
-import { comparisonOf, type ReadRow, whyNoWays } from '../../explain/five-reads.ts';
+import { comparisonOf, hasStale, type ReadRow, whyNoWays } from '../../explain/five-reads.ts';
+import { currentConfiguration } from '../../explain/quorum.ts';
 import { type ReadQuestion, reasonOf } from '../../explain/read-reasons.ts';
 import { WAYS, type Way } from '../../explain/ways-to-read.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { askers, keysOf, questionAt, readCommands } from '../../scenario/read-question.ts';
 import type { FiveReads, StagePanels } from '../../state/stage-panels.ts';
+
+/** With fewer voters, no side of a split has a majority. */
+const FEWEST_FOR_A_SPLIT = 3;
 
 /** The five answers to a question at the playhead. The session does not change. */
 export function askFiveWays(
@@ -16,13 +20,19 @@ export function askFiveWays(
   const frame = session.frame(1, 0);
   const question = questionAt(frame, wish);
   const asked = { atUs: frame.atUs, question, clients: askers(frame), keys: keysOf(frame) };
-  const none = (text: string) => ({ ...asked, rows: [], comparison: { text, aside: null } });
+  const none = (text: string) => ({
+    ...asked,
+    rows: [],
+    comparison: { text, aside: null },
+    canDiffer: false,
+  });
   const why = whyNoWays(session.scenario()) ?? frame.limit;
   if (why !== null) return none(why);
   try {
     // The copy finds the moment in the history once for all five.
     const rows = inCopy(session, (moment) => WAYS.map((way) => ask(moment, frame, question, way)));
-    return { ...asked, rows, comparison: comparisonOf(rows, question) };
+    const canDiffer = !hasStale(rows) && currentConfiguration(frame).voters.length >= FEWEST_FOR_A_SPLIT;
+    return { ...asked, rows, comparison: comparisonOf(rows, question), canDiffer };
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;
     return none(thrown.message);

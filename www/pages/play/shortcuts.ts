@@ -148,7 +148,10 @@ export function shortcut(
   if (state.selection?.type === 'client' && /^[ar]$/.test(key)) return withSelected(key, state, frame);
   const meaning = Object.hasOwn(KEYS, key) ? KEYS[key] : undefined;
   if (!meaning) return withSelected(key, state, frame);
-  return typeof meaning === 'string' ? { type: meaning } : meaning(state, frame, violation, story);
+  // TypeScript can check this only for up to 25 plain actions.
+  return typeof meaning === 'string'
+    ? ({ type: meaning } as Action)
+    : meaning(state, frame, violation, story);
 }
 
 /** The keys that a field for a time needs. All others are shortcuts there. */

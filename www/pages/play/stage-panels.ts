@@ -8,13 +8,17 @@ import type { Frame, Setting } from '../../generated/engine.ts';
 import { SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Action } from '../../state/actions.ts';
-import type { PanelResults, StagePanels } from '../../state/stage-panels.ts';
+import type { FiveReads, PanelResults, StagePanels } from '../../state/stage-panels.ts';
 import type { State } from '../../state/state.ts';
+import { differenceAt } from './differing-reads.ts';
 import { askFiveWays } from './five-ways.ts';
 import { electionsText, trialText } from './timeouts-report.ts';
 
 /** While time runs, a panel gets new results at most this often. */
 const PAUSE_MS = { reads: 1000, timeouts: 200 };
+
+const NO_DIFFERENCE =
+  'After a split, these servers commit no new value in time. Try the usual timeouts, or one of the prepared cases.';
 
 export interface StagePanelHost {
   session(): Session | null;
@@ -41,6 +45,7 @@ export class StagePanelRunner {
   /** Called after each action while a panel is open. One click can cause many actions, so the update waits for the last one. */
   did(action: Action): void {
     if (action.type === 'readPlayed') this.#play(action.way);
+    else if (action.type === 'readsMadeToDiffer') this.#makeDiffer();
     else if (action.type === 'readCaseChosen') void this.#openCase(action.name);
     else if (action.type === 'stagePanelToggled' || action.type === 'readWished') this.#askAgain();
     if (this.#isDue) return;
@@ -115,15 +120,35 @@ export class StagePanelRunner {
     const [session, { fiveReads }] = [this.#host.session(), this.#host.state().stagePanels];
     const row = fiveReads?.rows.find((one) => one.way === way);
     if (!session || !fiveReads || !row) return;
-    if (this.#isPlaying(session)) dispatch({ type: 'undoRequested' });
-    if (session.atUs() !== fiveReads.atUs)
-      dispatch({ type: 'stepChosen', atUs: fiveReads.atUs, playing: false });
+    this.#returnTo(fiveReads, session);
     const before = session.branch();
     dispatch({ type: 'commandGiven', commands: row.commands, plays: true, startsBranch: true });
     if (session.branch() === before) return; // refused
     this.#played = session.undoable();
     if (this.#shown) this.#shown.subject = '';
     this.#tell({ fiveReads: { ...fiveReads, played: way } });
+  }
+
+  /** Gives the commands after which some ways return an old value, and asks again there. */
+  #makeDiffer(): void {
+    const { dispatch } = this.#host;
+    const [session, { fiveReads }] = [this.#host.session(), this.#host.state().stagePanels];
+    if (!session || !fiveReads) return;
+    this.#returnTo(fiveReads, session);
+    const difference = differenceAt(session, fiveReads.question.key);
+    if (difference === null) {
+      dispatch({ type: 'commandRefused', message: NO_DIFFERENCE });
+      return;
+    }
+    dispatch({ type: 'commandGiven', commands: difference.commands, startsBranch: true });
+    dispatch({ type: 'stepChosen', atUs: difference.atUs, playing: false });
+    dispatch({ type: 'readWished', wish: difference.wish });
+  }
+
+  /** Goes back to the moment of the rows, and removes the row that is played. */
+  #returnTo({ atUs }: FiveReads, session: Session): void {
+    if (this.#isPlaying(session)) this.#host.dispatch({ type: 'undoRequested' });
+    if (session.atUs() !== atUs) this.#host.dispatch({ type: 'stepChosen', atUs, playing: false });
   }
 
   /** Opens a prepared case. With `null`, returns to the reader's own run and asks at its playhead. */

@@ -16,7 +16,7 @@ import type { PageProps } from '../card.ts';
 export function fiveReadsPanel(props: PageProps): TemplateResult {
   const reads = props.state.stagePanels.fiveReads;
   return html`<section class="stage-panel five-reads" aria-label="Compare reads">
-    ${reads === null ? html`<h2>Compare reads</h2>` : html`${answers(reads, props)}${cases(reads, props)}`}
+    ${reads === null ? html`<h2>Compare reads</h2>` : html`${answers(reads, props)}${tools(reads, props)}`}
   </section>`;
 }
 
@@ -52,20 +52,31 @@ function heading({ question, clients, keys }: FiveReads, { viewModel, dispatch }
     ${list('key', 'Key', keys)}<span class="if-wide"> in five ways</span></h2>`;
 }
 
+function tools(reads: FiveReads, { state, dispatch }: PageProps): TemplateResult {
+  const makeDiffer = ({ target }: Event) => {
+    // The button disappears, so the focus goes to the new answers.
+    (target as Element).closest('section')?.querySelector<HTMLElement>('.read-row')?.focus();
+    dispatch({ type: 'readsMadeToDiffer' });
+  };
+  const openTable = () => dispatch({ type: 'viewChosen', view: 'reads' });
+  const effect = `Cuts a server off, and writes a new ${reads.question.key} on the other side`;
+  return html`<div class="read-tools">
+    ${reads.canDiffer ? html`<button type="button" class="choice differ" title=${effect} @click=${makeDiffer}>Make them differ</button>` : nothing}
+    ${cases(reads, dispatch)}
+    ${state.chrome === 'all' ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}
+  </div>`;
+}
+
 /** The way to the prepared cases, and back. */
-function cases({ readCase, canReturn }: FiveReads, { state, dispatch }: PageProps): TemplateResult {
+function cases({ readCase, canReturn }: FiveReads, dispatch: Dispatch): TemplateResult {
   const option = (words: string, name: string | null) =>
     html`<option value=${name ?? ''} .selected=${live(name === readCase)}>${words}</option>`;
   const choose = ({ target }: Event) =>
     dispatch({ type: 'readCaseChosen', name: (target as HTMLSelectElement).value || null });
-  const openTable = () => dispatch({ type: 'viewChosen', view: 'reads' });
-  return html`<div class="read-tools">
-    <select class="choice ${readCase === null ? '' : 'chosen'}" aria-label="Case" @change=${choose}>
-      ${readCase === null ? option('More cases', null) : canReturn ? option('Back to your run', null) : nothing}
-      ${READ_CASES.map(({ name }) => option(name, name))}
-    </select>
-    ${state.chrome === 'all' ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}
-  </div>`;
+  return html`<select class="choice ${readCase === null ? '' : 'chosen'}" aria-label="Case" @change=${choose}>
+    ${readCase === null ? option('More cases', null) : canReturn ? option('Back to your run', null) : nothing}
+    ${READ_CASES.map(({ name }) => option(name, name))}
+  </select>`;
 }
 
 function row(one: ReadRow, reads: FiveReads, lengthUs: number, dispatch: Dispatch): TemplateResult {

@@ -1,6 +1,7 @@
 // The panel that the stage shows in place of the logs. Its code and its styles load on demand.
 
 import type { TemplateResult } from 'lit-html';
+import { settingValue } from '../../engine/settings.ts';
 import type { Claim } from '../../explain/claims.ts';
 import { readClaims } from '../../explain/stale-answer.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
@@ -27,8 +28,10 @@ export function panelSentence({ state }: PageProps): Sentence | null {
   return reads?.played === null && !state.playing ? reads.comparison : null;
 }
 
-/** While Compare reads is open, the picture shows each server's value of the key and the leases, whatever the sentence is. */
-export function panelClaims({ state }: PageProps): Claim[] {
+/** While Compare reads is open, the picture shows each server's value of the key, whatever the sentence is. */
+export function panelClaims({ state, viewModel }: PageProps): Claim[] {
   const reads = fiveReadsIn(state);
-  return reads?.rows.length ? readClaims(reads.question.key, true) : [];
+  // Without stickiness, only the copy that reads by lease has leases.
+  const hasLeases = settingValue(viewModel.frame.settings, 'stickiness') === 'on';
+  return reads?.rows.length ? readClaims(reads.question.key, hasLeases) : [];
 }

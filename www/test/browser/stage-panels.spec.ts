@@ -43,6 +43,26 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await expect(page.getByText('No client reads in this scenario.')).toBeVisible();
 });
 
+test('one button makes the reads differ, and a stranger who opens the link sees why', async ({
+  page,
+  context,
+}) => {
+  await openPanel(page, 'Compare reads');
+  await button(page, 'Make them differ').press('Enter');
+  await expect(button(page, /^Any server .* stale: x is 10/)).toBeFocused();
+  await expect(page).toHaveURL(/put\+x=11.*panel=reads\/ask=C1\.S3\.x\/at=/);
+  const stranger = await context.newPage();
+  await stranger.goto(page.url());
+  await expect(stranger.locator('.stage-text')).toContainText(
+    /S3 answers 10, but x is already 11\. S3 is cut off, and does not know that S\d has replaced it\./,
+  );
+  await expect(stranger.locator('.server .value')).toHaveCount(5);
+  await expect(stranger.locator('.server .value.old')).toHaveText([/x is 10/, /x is 10/]);
+  await stranger.close();
+  await button(page, /^Undo/).click();
+  await expect(button(page, 'Make them differ')).toBeVisible();
+});
+
 test('a drag or a held key is one change of a timeout, and its effect shows before it ends', async ({
   page,
 }) => {

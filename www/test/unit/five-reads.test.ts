@@ -171,6 +171,37 @@ test('with three of five servers down, a follower has only its own copy', () => 
   `);
 });
 
+test('a leader that is cut off has no lease any more', () => {
+  const { rows, question } = asked(SPLIT.replace('clients 2', 'clients 2\nset stickiness on'), 1_190_000);
+  const reasons = rows.map(({ reason, way }) => reasonText(reason, way, question));
+  expect(reasons[WAYS.indexOf('lease')]).toBe('lease ran out: S1 reaches only S2');
+});
+
+test.each([
+  ['in a healthy cluster', 500_000],
+  ['just after a split', 600_001],
+  ['in a split in which nobody has written', 1_190_000],
+])('one button makes the ways differ %s, and one undo takes it back', async (_, atUs) => {
+  const page = await opened(SPLIT, atUs);
+  const [before, text] = [await shown(page), page.text()];
+  expect(before.rows.some((row) => isProven(row, before.rows))).toBe(false);
+  page.dispatch({ type: 'readsMadeToDiffer' });
+  const after = await shown(page, ({ canDiffer }) => !canDiffer);
+  expect(verdicts(after)).toBe('stale stale unanswered unanswered unanswered');
+  expect(after.comparison.text).toBe('S1 answers 1, but x is already 2.');
+  page.dispatch({ type: 'undoRequested' });
+  expect(await shown(page, ({ canDiffer }) => canDiffer)).toEqual(before);
+  expect(page.text()).toBe(text);
+});
+
+test('if the other side elects nobody, the button says so and changes nothing', async () => {
+  const page = await opened('raft 1\nset election-timeout 200ms\nset latency 10ms', 100_000);
+  const text = page.text();
+  page.dispatch({ type: 'readsMadeToDiffer' });
+  expect([page.refusals, page.text()]).toEqual([[expect.stringContaining('commit no new value')], text]);
+  expect(asked('raft 1\nservers 2', 1_000_000).canDiffer).toBe(false);
+});
+
 const FRESH = 'fresh fresh fresh fresh fresh';
 const NONE = 'unanswered unanswered unanswered unanswered unanswered';
 const BUSY = Array.from({ length: 9 }, (_, i) => `@0ms load C${i + 1} put after 0ms\n`).join('');

@@ -2,11 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { type ReadRow, verdictOf } from '../../explain/five-reads.ts';
+import { settingValue } from '../../engine/settings.ts';
+import { hasStale, type ReadRow, verdictOf } from '../../explain/five-reads.ts';
 import { leaderOf } from '../../explain/quorum.ts';
 import { type ReadQuestion, type Reason, type Silence, valueOn } from '../../explain/read-reasons.ts';
 import type { StaleCause } from '../../explain/stale-answer.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { differenceAt } from '../../pages/play/differing-reads.ts';
 import { askFiveWays } from '../../pages/play/five-ways.ts';
 import { actionOf, mainActions } from '../../panels/selection-actions.ts';
 import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
@@ -102,7 +104,8 @@ function holds(reason: Reason, replayed: Replayed): boolean {
         isMinority(answered, server.id) &&
         String(runningNear(answered, server.id).filter((id) => id !== server.id)) ===
           String(reason.reached) &&
-        reason.leads === (serverIn(asked, server.id).role === 'leader')
+        (reason.lack === 'no leader') === (serverIn(asked, server.id).role !== 'leader') &&
+        (way !== 'lease' || server.leaseLeft === undefined)
       );
     case 'no-leader':
       return way !== 'stale' && read.messages.some(({ kind, success }) => kind === 'Response' && !success);
@@ -169,4 +172,23 @@ test('each reason is true of the run in which its row is played', () => {
       ...['no-majority', 'no-leader'],
     ]),
   );
+});
+
+test('with the usual timeouts, the ways can be made to differ at any moment', () => {
+  let made = 0;
+  for (let seed = 0; seed < SEEDS; seed += 1)
+    for (const { page, wish } of randomMoments(seed)) {
+      const { canDiffer, question } = askFiveWays(page.session(), wish);
+      const { minUs, maxUs } = settingValue(page.frame().settings, 'election-timeout');
+      if (!canDiffer || minUs !== 150_000 || maxUs !== 300_000) continue;
+      const difference = differenceAt(page.session(), question.key);
+      expect(difference, page.text()).not.toBeNull();
+      const copy = page.session().copy();
+      copy.branchWith(difference?.commands ?? []);
+      copy.seek(difference?.atUs ?? 0);
+      expect(hasStale(askFiveWays(copy, difference?.wish ?? {}).rows), copy.text()).toBe(true);
+      copy.free();
+      made += 1;
+    }
+  expect(made).toBeGreaterThan(SEEDS);
 });

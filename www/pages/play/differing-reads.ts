@@ -1,0 +1,112 @@
+// Finds the commands after which the ways to read differ: a server is cut off, and a client writes a new value on the other side.
+
+import type { Session } from '../../engine/engine.ts';
+import { settingValue } from '../../engine/settings.ts';
+import { canDecide, currentConfiguration, isMajority, leaderOf, majorities } from '../../explain/quorum.ts';
+import { type ReadQuestion, valueOn } from '../../explain/read-reasons.ts';
+import { suggestWrite } from '../../explain/suggested-operations.ts';
+import type { Command, Frame, ServerFrame } from '../../generated/engine.ts';
+import { ask, fault } from '../../scenario/commands.ts';
+import { clientsOn, mainServer, splitCommand } from '../../scenario/instructive.ts';
+import { inCopy } from './five-ways.ts';
+
+/** For how many election timeouts a copy waits for something, and how often it looks within each. */
+const ELECTIONS = 8;
+const LOOKS_PER_ELECTION = 10;
+
+export interface Difference {
+  readonly commands: readonly Command[];
+  /** When the write is done. */
+  readonly atUs: number;
+  /** The question to ask then. */
+  readonly wish: Partial<ReadQuestion>;
+}
+
+/** A network in which one side can commit a write that a server on another side does not get. */
+interface Sides {
+  /** The commands that bring it about. */
+  readonly setup: readonly Command[];
+  readonly majority: readonly string[];
+  readonly writer: string;
+  readonly cutOff: string;
+}
+
+/** `null` if the majority elects no leader, or commits no write. The session does not change. */
+export function differenceAt(session: Session, key: string): Difference | null {
+  const sides = sidesAt(session);
+  if (sides === null) return null;
+  const { setup, majority, writer, cutOff } = sides;
+  const running = ({ servers }: Frame) => servers.filter(({ id, up }) => up && majority.includes(id));
+  const leaderIn = (frame: Frame) => leaderOf({ ...frame, servers: running(frame) })?.id;
+  const elected = firstFrame(session, setup, (frame) => leaderIn(frame) !== undefined);
+  if (elected === null) return null;
+  const value = String(suggestWrite(elected, key).value);
+  const write = ask(writer, { type: 'Put', key, value }, leaderIn(elected));
+  const waitUs = elected.atUs - session.atUs();
+  // A wait cannot come first. Without it, the client finds the leader by itself.
+  const commands: Command[] = setup.length > 0 ? [...setup, { type: 'wait', us: waitUs }, write] : [write];
+  const written = firstFrame(
+    session,
+    commands,
+    (frame) =>
+      running(frame).every((server) => valueOn(server, key) === value) &&
+      frame.clients.some(({ id, current }) => id === writer && current === null),
+  );
+  return written && { commands, atUs: written.atUs, wish: { server: cutOff, key } };
+}
+
+/** Keeps the reader's own split if it has a majority. Restarts the servers that are needed. */
+function sidesAt(session: Session): Sides | null {
+  const now = session.frame(1, 0, true);
+  const split = majorityIn(now) < 0 ? splitCommand(now) : [];
+  const frame = firstFrame(session, split, () => true) ?? now;
+  const side = majorityIn(frame);
+  const majority = frame.groups?.[side];
+  if (majority === undefined) return null;
+  const others = outside(majority, frame);
+  const cutOff = mainServer(frame, others) ?? (others[0] as ServerFrame);
+  const isStuck = !canDecide(
+    frame,
+    idsOf(frame.servers, ({ id, up }) => up && majority.includes(id)),
+    'election-majority',
+  );
+  const down = idsOf(
+    frame.servers,
+    ({ id, up }) => !up && (id === cutOff.id || (isStuck && majority.includes(id))),
+  );
+  const { clients, setup } = clientsOn([side], frame);
+  const restart = down.length > 0 ? [fault('restart', down)] : [];
+  return { setup: [...split, ...setup, ...restart], majority, writer: clients[0] ?? '', cutOff: cutOff.id };
+}
+
+const idsOf = (servers: readonly ServerFrame[], is: (server: ServerFrame) => boolean): string[] =>
+  servers.filter(is).map(({ id }) => id);
+
+/** The servers in the other groups of the partition. */
+const outside = (group: readonly string[], { servers, groups }: Frame): readonly ServerFrame[] =>
+  servers.filter(({ id }) => groups?.some((other) => other !== group && other.includes(id)));
+
+/** The index of the group that has a majority of the voters, but not all servers; -1 if there is none. */
+const majorityIn = (frame: Frame): number =>
+  (frame.groups ?? []).findIndex(
+    (group) => isMajority(majorities(currentConfiguration(frame), group)) && outside(group, frame).length > 0,
+  );
+
+/** Gives commands to a copy of the present moment, and runs it until a condition holds. `null` if that takes too long. */
+function firstFrame(
+  session: Session,
+  commands: readonly Command[],
+  holds: (frame: Frame) => boolean,
+): Frame | null {
+  return inCopy(session, (copy) => {
+    if (commands.length > 0) copy.branchWith(commands);
+    let frame = copy.frame(1, 0, true);
+    const stepUs = Math.ceil(settingValue(frame.settings, 'election-timeout').maxUs / LOOKS_PER_ELECTION);
+    for (let look = 0; !holds(frame); look += 1) {
+      if (look === ELECTIONS * LOOKS_PER_ELECTION) return null;
+      copy.seek(frame.atUs + stepUs);
+      frame = copy.frame(1, 0, true);
+    }
+    return frame;
+  });
+}
