@@ -1,0 +1,233 @@
+// @vitest-environment happy-dom
+
+// The stage shows what it says: the subjects of each step are in the spotlight, and each claim has its sign in the picture.
+
+import { readFileSync } from 'node:fs';
+import { render, type TemplateResult } from 'lit-html';
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { type Claim, hasRole } from '../../explain/claims.ts';
+import { wordCount } from '../../explain/steps.ts';
+import type { Frame } from '../../generated/engine.ts';
+import { LESSONS } from '../../lessons/lesson.ts';
+import { scene } from '../../panels/lessons/scene.ts';
+import { lessonView } from '../../panels/lessons/view.ts';
+import { isPossible, mainActions } from '../../panels/selection-actions.ts';
+import { sentenceOf } from '../../panels/stage/sentence.ts';
+import { stage as stagePage } from '../../panels/stage/stage.ts';
+import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
+import type { Action } from '../../state/actions.ts';
+import { advance } from '../../state/pace.ts';
+import { type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
+import { openLesson, resetBrowser, startLessons } from '../lessons.ts';
+import { sample } from '../sample.ts';
+import { stage } from '../stage.ts';
+import { randomOf } from '../truth/interventions.ts';
+import { claimsWithoutSign, entryAt, figure, mismatches } from '../truth/signs.ts';
+
+beforeAll(startLessons);
+
+const OPENING = readFileSync('scenarios/five-servers.raft', 'utf8');
+
+const resized = (page: [number, number], cluster: [number, number], logs: [number, number]): Action => {
+  const size = ([width, height]: [number, number]) => ({ width, height });
+  const layout = page[0] < 720 ? 'narrow' : 'wide';
+  return { type: 'resized', layout, page: size(page), size: { cluster: size(cluster), logs: size(logs) } };
+};
+const LAPTOP = resized([1280, 668], [806, 460], [416, 460]);
+const PHONE = resized([390, 792], [374, 370], [374, 140]);
+
+const withoutGlides = (view: ViewModel): ViewModel => ({ ...view, ui: { ...view.ui, glides: false } });
+
+const container = document.createElement('div');
+function drawn(template: TemplateResult): Element {
+  render(template, container);
+  return container;
+}
+
+/** A stage that holds each step against its picture. */
+function checkedStage(atUs: number, size: Action, onStep = (_picture: Element) => {}) {
+  const page = stage(OPENING, atUs, () => {
+    const viewModel = withoutGlides(page.view());
+    const picture = drawn(stagePage(viewModel, page.state(), () => {}));
+    const where = `${page.sentence()} at ${viewModel.frame.atUs} µs of ${page.text().replaceAll(/\s*\n/g, '; ')}`;
+    expect(mismatches(picture, sentenceOf(viewModel)), where).toEqual([]);
+    onStep(picture);
+  });
+  page.dispatch(size);
+  return page;
+}
+
+describe('the opening', () => {
+  test('draws each thing from the step that names it, and not before', () => {
+    const THINGS = {
+      client: '.client',
+      log: '.log-row',
+      timer: '.timer',
+      term: '.in-term',
+      candidate: '.server.candidate',
+      'no-op': '.entry',
+    };
+    let heard = '';
+    const page = checkedStage(0, LAPTOP, (picture) => {
+      heard += page.sentence();
+      const seen = Object.entries(THINGS).filter(([, selector]) => picture.querySelector(selector));
+      for (const [word] of seen) expect(heard).toContain(word);
+      for (const word of ['client', 'log', 'timer', 'term'])
+        expect(
+          seen.some(([one]) => one === word),
+          `${word} after ${heard}`,
+        ).toBe(heard.includes(word));
+    });
+    page.dispatch({ type: 'playToggled' });
+    const said = page.watch();
+    expect(said[0]).toContain('two may crash and nothing is lost');
+    expect(said.at(-1)).toContain('Now crash the leader.');
+  });
+
+  test('takes about a minute, and leaves time to read each step', () => {
+    const { steps = [], pace = [] } = stage(OPENING, 0).view().story ?? {};
+    let seconds = 0;
+    for (const { atUs, text, aside } of steps) {
+      expect(advance(pace, 0, seconds - 0.01)).toBeLessThanOrEqual(atUs);
+      seconds += (wordCount(`${text} ${aside ?? ''}`) * 60) / 200;
+    }
+    expect(advance(pace, 0, 65)).toBeGreaterThanOrEqual(steps.at(-1)?.atUs ?? Number.NaN);
+  });
+
+  test('gives way to the first command, and Undo brings it back', () => {
+    const page = checkedStage(0, LAPTOP);
+    const first = page.sentence();
+    expect(page.press('crash', 1)).toEqual(['S3 crashed. Four of five are left: still a majority.']);
+    expect(figure(container, 'C1')).toBeDefined();
+    page.dispatch({ type: 'undoRequested' });
+    expect(page.sentence()).toBe(first);
+  });
+});
+
+const SEEDS = Array.from({ length: 8 * Number(process.env.SWEEP ?? 1) }, (_, seed) => seed);
+
+test.each(SEEDS)('random story %i with the controls shows what it says', (seed) => {
+  const random = randomOf(seed);
+  const page = checkedStage(random(3) === 0 ? random(750_000) : 750_000, seed % 2 === 0 ? LAPTOP : PHONE);
+  for (let clicks = 0; clicks < 7; clicks += 1) {
+    // Some readers wait for the end, and some click again at once.
+    const most = random(2) === 0 ? undefined : 1 + random(3);
+    const possible = (['write', 'write', 'crash', 'restart', 'split', 'split', 'timeouts'] as const).filter(
+      (name) => isPossible(mainActions(page.frame())[name]),
+    );
+    const name = possible[random(possible.length)] ?? 'write';
+    const choice = TIMEOUT_CHOICES[random(TIMEOUT_CHOICES.length)];
+    if (name === 'timeouts' && choice) {
+      page.dispatch({ type: 'commandGiven', commands: choiceCommands(choice, page.frame()), plays: true });
+      page.watch(most);
+    } else page.press(name, most);
+  }
+});
+
+test('the check finds a sentence that its picture does not show', () => {
+  const page = checkedStage(639_000, LAPTOP);
+  page.watch();
+  const wrong = (text: string, ...claims: Claim[]) => mismatches(container, { text, claims });
+  expect(wrong('x=11 is committed.')).toHaveLength(1);
+  expect(wrong('S3 leads term 2.')).toHaveLength(1);
+  expect(wrong('C1 is faded.')).toHaveLength(1);
+  expect(wrong('', { type: 'entry', names: ['S1'], index: 2, is: 'committed' })).toHaveLength(1);
+  expect(wrong('', ...hasRole(['S1'], 'leader'))).toHaveLength(1);
+});
+
+/** What a clause of a lesson's condition claims. Clauses about times and past events claim nothing. */
+function claimsOf(clause: string, { servers }: Frame): Claim[] {
+  const [, some, word = '', values = '', on] = /^(some )?(\S+) ?(.*?)(?: ?\bon (.*))?$/.exec(clause) ?? [];
+  const names = on?.split(' ') ?? servers.filter(({ up }) => up).map(({ id }) => id);
+  const those = (holds: (server: Frame['servers'][number]) => boolean) =>
+    servers.filter(holds).map(({ id }) => id);
+  const index = Number.parseInt(values, 10);
+  const entryOf = (name: string) =>
+    servers.find(({ id }) => id === name)?.log.find(({ text }) => text === values);
+  if (/^C\d$/.test(word))
+    return [{ type: 'client', names: [word], is: values.startsWith('read') ? 'ok' : (values as 'ok') }];
+  switch (word) {
+    case 'leader':
+      return hasRole([values], 'leader');
+    case 'leaders':
+    case 'new-leader':
+      return hasRole(
+        those(({ up, role }) => up && role === 'leader'),
+        'leader',
+      );
+    case 'role':
+      return hasRole(some ? those(({ role }) => role === values) : names, values as 'follower');
+    case 'voted-for':
+      return values === 'nobody' ? [] : [{ type: 'votedFor', names, candidate: values }];
+    case 'down':
+      return [{ type: 'process', names, is: 'down' }];
+    case 'entry':
+      return names.map((name) => ({
+        type: 'entry',
+        names: [name],
+        index: entryOf(name)?.index ?? 0,
+        is: 'present',
+      }));
+    case 'committed':
+      return [{ type: 'entry', names, index, is: 'committed' }];
+    case 'entries':
+    case 'synced':
+      return [{ type: 'entry', names, index, is: 'present' }];
+    case 'log':
+      return [{ type: 'entry', names, index: values.split(' ').length, is: 'present' }];
+    case 'next':
+      return [{ type: 'nextIndex', names }];
+    case 'split':
+      return [{ type: 'apart', names }];
+    case 'whole':
+      return [{ type: 'apart', names: [] }];
+    default:
+      return [];
+  }
+}
+
+describe('lessons', () => {
+  beforeEach(resetBrowser);
+
+  test.each(sample(LESSONS, 4))('$name shows its marks and its conditions', async ({ name }) => {
+    const page = await openLesson(name);
+    page.dispatch({ type: 'viewChosen', view: 'stage' });
+    page.dispatch(resized([1280, 668], [620, 440], [620, 440]));
+    const conditions = readFileSync(`lessons/${name}/lesson.md`, 'utf8')
+      .split(/^## /m)
+      .slice(1)
+      .map((step) => /^until .*?: (.*)$/m.exec(step)?.[1]?.split(' and ') ?? []);
+    const problems: string[] = [];
+    while (page.phase() !== 'end') {
+      const state = page.state();
+      const viewModel = withoutGlides(new ViewModelBuilder(page.session()).build(state, null));
+      const view = lessonView({ viewModel, state, dispatch: () => {} });
+      if (view === null) return expect.fail('the lesson has closed');
+      const { screen, phase, progress } = view;
+      // These have texts and tests of their own.
+      const isDrawn = !screen.pictures.includes('reads') && !screen.pictures.includes('space-time');
+      if (isDrawn && phase !== 'done') {
+        const [picture, frame] = [drawn(scene(view)), page.frame()];
+        const marked = frame.servers.flatMap(({ id, log }) =>
+          log.filter((cell) => screen.mark?.(id, cell)).map(({ index }) => [id, index] as const),
+        );
+        const claims =
+          progress.screen === 0
+            ? (conditions[progress.step - 1] ?? []).flatMap((one) => claimsOf(one, frame))
+            : [];
+        problems.push(
+          ...[
+            ...(screen.mark && marked.length === 0 ? ['nothing is marked'] : []),
+            ...marked
+              .filter(([id, index]) => !entryAt(picture, id, index)?.closest('.marked'))
+              .map((one) => `${one} is not marked`),
+            ...claimsWithoutSign(picture, [...claims, { type: 'nextIndex', names: screen.nextIndexOf }]),
+          ].map((problem) => `${screen.text.slice(0, 50)}: ${problem}`),
+        );
+      }
+      page.act({ type: phase === 'task' ? 'help' : 'next' });
+      page.expectStep(page.progress().isSearching ? progress.step + 1 : page.progress().step);
+    }
+    expect(problems).toEqual([]);
+  });
+});
