@@ -1,9 +1,9 @@
 //! A client. It runs one operation at a time, or as many as the settings say, and must find the leader by itself.
 
-use crate::alarms::Alarm;
 use crate::environment::Environment;
 use crate::load::LoadGenerator;
 use crate::seeded_rng::Purpose;
+use crate::wakeups::Wakeup;
 use raft_core::{Duration, NodeId, Rule};
 use raft_scenario::{Contact, Load, limits};
 use raft_trace::{
@@ -118,23 +118,23 @@ impl Client {
     /// Starts a load, replacing the previous one.
     pub(crate) fn start_load(&mut self, load: Load, env: &mut Environment) {
         self.load.set(Some(load));
-        env.alarms.stop(Alarm::Load(self.id));
+        env.wakeups.stop(Wakeup::Load(self.id));
         self.on_load(None, env);
     }
 
     /// Ends the load. The current operation continues.
     pub(crate) fn stop_load(&mut self, env: &mut Environment) {
         self.load.set(None);
-        env.alarms.stop(Alarm::Load(self.id));
+        env.wakeups.stop(Wakeup::Load(self.id));
     }
 
     /// Begins the next operation of the load, unless the client is too busy. A load with fixed intervals skips the
     /// operation if too many are waiting. A load that waits for the previous operation does nothing while one is
-    /// running; the end of that operation sets the next alarm.
+    /// running; the end of that operation sets the next wakeup.
     pub(crate) fn on_load(&mut self, cause: Option<Seq>, env: &mut Environment) {
         let busy = match self.load.every() {
             Some((every, queue)) => {
-                env.arm(Alarm::Load(self.id), every, None);
+                env.arm(Wakeup::Load(self.id), every, None);
                 self.waiting.len() >= queue as usize
             }
             None => !self.has_room(env),
@@ -198,8 +198,8 @@ impl Client {
             // than the one before.
             (Some(leader), Some(_)) => self.ask(place, leader, cause, env),
             (None, Some(retry)) => {
-                let alarm = Alarm::Ask(self.id, self.running[place].number);
-                env.arm(alarm, Duration(retry.0 / 8), Some(cause));
+                let wakeup = Wakeup::Ask(self.id, self.running[place].number);
+                env.arm(wakeup, Duration(retry.0 / 8), Some(cause));
             }
         }
     }
@@ -265,7 +265,7 @@ impl Client {
             .find(|number| self.place_of(*number).is_none())
             .unwrap_or(0);
         env.arm(
-            Alarm::GiveUp(self.id, number),
+            Wakeup::GiveUp(self.id, number),
             pending.within.unwrap_or(env.settings.client_timeout),
             Some(invoked),
         );
@@ -311,7 +311,7 @@ impl Client {
         running.doubtful |= env.send(request, cause) || env.settings.forwarding;
         if let Some(retry) = env.settings.client_retry {
             env.arm(
-                Alarm::Ask(self.id, running.number),
+                Wakeup::Ask(self.id, running.number),
                 retry,
                 Some(running.invocation.seq),
             );
@@ -320,8 +320,8 @@ impl Client {
 
     fn end(&mut self, place: usize, outcome: Outcome, cause: Option<Seq>, env: &mut Environment) {
         let running = self.running.remove(place);
-        env.alarms.stop(Alarm::Ask(self.id, running.number));
-        env.alarms.stop(Alarm::GiveUp(self.id, running.number));
+        env.wakeups.stop(Wakeup::Ask(self.id, running.number));
+        env.wakeups.stop(Wakeup::GiveUp(self.id, running.number));
         let op = running.invocation.op;
         let returned = env.record(
             cause,
@@ -340,7 +340,7 @@ impl Client {
         } else if let Some(due) =
             due.filter(|due| self.running.is_empty() || !is_due_before(*due, self.id, env))
         {
-            env.arm(Alarm::Load(self.id), due - now, Some(returned));
+            env.arm(Wakeup::Load(self.id), due - now, Some(returned));
         }
     }
 }
@@ -376,7 +376,7 @@ impl RunningOperation {
 
 /// Whether the next operation of the client's load begins before this time anyway.
 fn is_due_before(due: WorldTime, id: ClientId, env: &Environment) -> bool {
-    env.alarms
-        .get(Alarm::Load(id))
+    env.wakeups
+        .get(Wakeup::Load(id))
         .is_some_and(|armed| armed.due <= due)
 }

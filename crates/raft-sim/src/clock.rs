@@ -119,15 +119,15 @@ mod tests {
     #[test]
     fn a_jump_changes_the_time_until_a_reading() {
         let mut clock = Clock::new(250_000);
-        let (now, alarm) = (WorldTime(1_000_000), at(2_500_000));
-        assert_eq!(clock.until(now, alarm), Duration(1_000_000));
+        let (now, wakeup) = (WorldTime(1_000_000), at(2_500_000));
+        assert_eq!(clock.until(now, wakeup), Duration(1_000_000));
         clock.jump(now, 250_000);
         assert_eq!(clock.read(now), at(1_500_000));
-        assert_eq!(clock.until(now, alarm), Duration(800_000));
+        assert_eq!(clock.until(now, wakeup), Duration(800_000));
         clock.jump(now, 5_000_000);
-        assert_eq!(clock.until(now, alarm), Duration(0), "past");
+        assert_eq!(clock.until(now, wakeup), Duration(0), "past");
         clock.jump(now, -5_250_000);
-        assert_eq!(clock.until(now, alarm), Duration(1_000_000));
+        assert_eq!(clock.until(now, wakeup), Duration(1_000_000));
     }
 
     #[test]

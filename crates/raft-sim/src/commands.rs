@@ -202,7 +202,7 @@ impl World {
             self.clients
                 .extend((first..=clients).map(ClientId).map(Client::new));
             self.env.network.grow(clients);
-            self.env.alarms.grow(clients);
+            self.env.wakeups.grow(clients);
             self.env.record(None, Event::ClientsAdded { clients });
         }
     }

@@ -1,9 +1,9 @@
 //! The environment that all servers and clients share.
 
-use crate::alarms::{Alarm, Alarms, Armed};
 use crate::network::Network;
 use crate::recorder::{Buffer, EventRecorder};
 use crate::seeded_rng::SeededRng;
+use crate::wakeups::{Armed, Wakeup, Wakeups};
 use raft_core::{Duration, Index, Output};
 use raft_scenario::{Setting, Settings};
 use raft_trace::{Event, Handling, Letter, MessageId, OpId, Packet, Protocol, Seq, Step, Text, WorldTime};
@@ -14,7 +14,7 @@ use std::sync::Arc;
 pub(crate) struct Environment {
     pub(crate) recorder: EventRecorder,
     pub(crate) network: Network,
-    pub(crate) alarms: Alarms,
+    pub(crate) wakeups: Wakeups,
     /// Shared between clones of the simulation.
     pub(crate) settings: Arc<Settings>,
     /// The changes of settings so far.
@@ -84,15 +84,15 @@ impl Environment {
             .handle(handling, message, &self.settings, self.rng, &mut self.recorder)
     }
 
-    /// Sets an alarm that is due after this time. The time is at least 1 µs, so that time advances with any settings.
-    pub(crate) fn arm(&mut self, alarm: Alarm, after: Duration, cause: Option<Seq>) -> Armed {
+    /// Sets a wakeup that is due after this time. The time is at least 1 µs, so that time advances with any settings.
+    pub(crate) fn arm(&mut self, wakeup: Wakeup, after: Duration, cause: Option<Seq>) -> Armed {
         let since = self.recorder.at;
         let armed = Armed {
             due: since + after.max(Duration::micros(1)),
             since,
             cause,
         };
-        self.alarms.set(alarm, armed);
+        self.wakeups.set(wakeup, armed);
         armed
     }
 }

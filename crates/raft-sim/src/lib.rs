@@ -1,7 +1,6 @@
 //! A deterministic simulation of a cluster: servers, network, disks, clocks, clients and faults.
 #![forbid(unsafe_code)]
 
-mod alarms;
 mod begin;
 mod client;
 mod clock;
@@ -24,6 +23,7 @@ mod recovery;
 mod seeded_rng;
 mod server;
 mod view;
+mod wakeups;
 mod world;
 
 pub use drawn_times::draw_times;

@@ -18,13 +18,13 @@ mod work;
 
 pub use lease::Lease;
 
-use crate::alarms::Alarms;
 use crate::clock::Clock;
 use crate::disk::Disk;
 use crate::environment::Environment;
 use crate::library::{Library, Stimulus};
 use crate::proposals::Proposals;
 use crate::reads::PendingReads;
+use crate::wakeups::Wakeups;
 pub(crate) use applied_changes::AppliedChange;
 use halt::Halted;
 use hosted::Hosted;
@@ -179,7 +179,7 @@ impl Server {
         self.forwarders.clear();
         self.unsent.clear();
         self.work.crash();
-        env.alarms.stop_server(self.id);
+        env.wakeups.stop_server(self.id);
     }
 
     pub(crate) fn is_up(&self) -> bool {
@@ -254,9 +254,9 @@ impl Server {
 
     /// The server's state for the view of the cluster.
     #[inline]
-    pub(crate) fn state(&self, alarms: &Alarms) -> ServerState {
+    pub(crate) fn state(&self, wakeups: &Wakeups) -> ServerState {
         let timer = |timer| {
-            let armed = self.timer(timer, alarms)?;
+            let armed = self.timer(timer, wakeups)?;
             Some(TimerState {
                 set_at: armed.since,
                 deadline: armed.due,

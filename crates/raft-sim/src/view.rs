@@ -24,7 +24,7 @@ impl World {
             servers: self
                 .servers
                 .iter()
-                .map(|server| server.state(&env.alarms))
+                .map(|server| server.state(&env.wakeups))
                 .collect(),
             voters: env.voters,
             clients: self.clients.iter().map(Client::state).collect(),

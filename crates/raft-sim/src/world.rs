@@ -1,6 +1,5 @@
 //! The main loop of the simulation: it makes one thing happen after another.
 
-use crate::alarms::{Alarm, Alarms};
 use crate::begin;
 use crate::client::Client;
 use crate::drawn_times::drawn;
@@ -11,6 +10,7 @@ use crate::recorder::{Buffer, EventRecorder};
 use crate::recovery::difference;
 use crate::seeded_rng::SeededRng;
 use crate::server::Server;
+use crate::wakeups::{Wakeup, Wakeups};
 use raft_core::{Durable, NodeId};
 use raft_scenario::{Command, ConsoleLine, Engine, Scenario, Settings, Timed, limits};
 use raft_trace::{
@@ -46,7 +46,7 @@ enum Next {
     Begin,
     Command,
     Message,
-    Alarm,
+    Wakeup,
 }
 
 impl World {
@@ -79,7 +79,7 @@ impl World {
                     events: Buffer(Vec::new()),
                 },
                 network: Network::new(servers, clients),
-                alarms: Alarms::new(servers, clients),
+                wakeups: Wakeups::new(servers, clients),
                 settings: Arc::new(settings),
                 changes: Vec::new(),
                 appended_changes_end: raft_core::Index(0),
@@ -193,7 +193,7 @@ impl World {
             Next::Begin => self.begin(),
             Next::Command => self.next_command(),
             Next::Message => self.next_message(),
-            Next::Alarm => self.next_alarm(),
+            Next::Wakeup => self.next_wakeup(),
         }
         mem::swap(&mut self.env.recorder.events.0, out);
         // Every trace has its first moment.
@@ -264,7 +264,7 @@ impl World {
         }
     }
 
-    /// Finds the next step. At equal times, commands come first, then messages, then alarms.
+    /// Finds the next step. At equal times, commands come first, then messages, then wakeups.
     fn find_next(&mut self) {
         let mut next = match self.script.get(self.done as usize) {
             Some(timed) if self.seq().0 <= EVENTS => (timed.at.max(self.now()), Next::Command),
@@ -274,9 +274,9 @@ impl World {
             next = (at, Next::Message);
         }
         // A timer can have expired while its server waited for its disk.
-        let alarm = self.env.alarms.next_at().map(|at| at.max(self.now()));
-        if let Some(at) = alarm.filter(|&at| at < next.0) {
-            next = (at, Next::Alarm);
+        let wakeup = self.env.wakeups.next_at().map(|at| at.max(self.now()));
+        if let Some(at) = wakeup.filter(|&at| at < next.0) {
+            next = (at, Next::Wakeup);
         }
         self.next = Some(next);
     }
@@ -375,24 +375,24 @@ impl World {
         }
     }
 
-    fn next_alarm(&mut self) {
+    fn next_wakeup(&mut self) {
         let World {
             servers,
             clients,
             env,
             ..
         } = self;
-        let Some((alarm, armed)) = env.alarms.pop() else {
+        let Some((wakeup, armed)) = env.wakeups.pop() else {
             return;
         };
         let cause = armed.cause;
-        match alarm {
-            Alarm::Raft(id, timer) => servers[id.0 as usize - 1].on_timer(timer, cause, env),
-            Alarm::Disk(id) => servers[id.0 as usize - 1].on_disk(cause, env),
-            Alarm::Machine(id) => servers[id.0 as usize - 1].on_machine(env),
-            Alarm::Ask(id, operation) => clients[id.0 as usize - 1].on_ask(operation, cause, env),
-            Alarm::GiveUp(id, operation) => clients[id.0 as usize - 1].on_give_up(operation, cause, env),
-            Alarm::Load(id) => clients[id.0 as usize - 1].on_load(cause, env),
+        match wakeup {
+            Wakeup::Raft(id, timer) => servers[id.0 as usize - 1].on_timer(timer, cause, env),
+            Wakeup::Disk(id) => servers[id.0 as usize - 1].on_disk(cause, env),
+            Wakeup::Machine(id) => servers[id.0 as usize - 1].on_machine(env),
+            Wakeup::Ask(id, operation) => clients[id.0 as usize - 1].on_ask(operation, cause, env),
+            Wakeup::GiveUp(id, operation) => clients[id.0 as usize - 1].on_give_up(operation, cause, env),
+            Wakeup::Load(id) => clients[id.0 as usize - 1].on_load(cause, env),
         }
     }
 

@@ -2,8 +2,8 @@
 
 use super::Server;
 use super::halt::TIMERS;
-use crate::alarms::{Alarm, Armed};
 use crate::environment::Environment;
+use crate::wakeups::{Armed, Wakeup};
 use raft_core::{Duration, Timer, WriteId};
 use raft_trace::{Event, Seq};
 
@@ -16,7 +16,7 @@ enum Due {
 impl Server {
     /// Pauses the process. Its disk continues with the current batch.
     pub(crate) fn pause(&mut self, env: &mut Environment) {
-        let work = env.alarms.stop(Alarm::Machine(self.id));
+        let work = env.wakeups.stop(Wakeup::Machine(self.id));
         let now = env.recorder.at;
         let halted = self.halt(env);
         halted.paused = true;
@@ -61,7 +61,7 @@ impl Server {
         let now = env.recorder.at;
         let mut due = Vec::new();
         for (timer, armed) in paused.timers {
-            env.alarms.set(Alarm::Raft(self.id, timer), armed);
+            env.wakeups.set(Wakeup::Raft(self.id, timer), armed);
             if armed.due <= now {
                 due.push((armed.due, Due::Timer(timer, armed)));
             }
@@ -76,8 +76,8 @@ impl Server {
         for (_, due) in due {
             match due {
                 // An earlier item may have stopped or reset this timer.
-                Due::Timer(timer, armed) if env.alarms.get(Alarm::Raft(self.id, timer)) == Some(armed) => {
-                    env.alarms.stop(Alarm::Raft(self.id, timer));
+                Due::Timer(timer, armed) if env.wakeups.get(Wakeup::Raft(self.id, timer)) == Some(armed) => {
+                    env.wakeups.stop(Wakeup::Raft(self.id, timer));
                     self.on_timer(timer, armed.cause, env);
                 }
                 Due::Timer(..) => {}
@@ -91,12 +91,12 @@ impl Server {
 
     /// Delays the disk's current or next batch.
     pub(crate) fn stall(&mut self, by: Duration, env: &mut Environment) {
-        let alarm = Alarm::Disk(self.id);
+        let wakeup = Wakeup::Disk(self.id);
         if self.disk.stall(by)
-            && let Some(armed) = env.alarms.stop(alarm)
+            && let Some(armed) = env.wakeups.stop(wakeup)
         {
             let due = armed.due + by;
-            env.alarms.set(alarm, Armed { due, ..armed });
+            env.wakeups.set(wakeup, Armed { due, ..armed });
         }
     }
 
@@ -108,11 +108,11 @@ impl Server {
         self.move_timers(cause, env);
     }
 
-    /// Updates the alarms of running timers after the server's clock changed. Timers wait for a reading of that clock.
+    /// Updates the wakeups of running timers after the server's clock changed. Timers wait for a reading of that clock.
     pub(crate) fn move_timers(&mut self, cause: Seq, env: &mut Environment) {
         let now = env.recorder.at;
         for timer in TIMERS {
-            let Some(armed) = self.timer(timer, &env.alarms) else {
+            let Some(armed) = self.timer(timer, &env.wakeups) else {
                 continue;
             };
             let after = self.clock.until(now, self.timers_due[timer as usize]);
@@ -136,7 +136,7 @@ impl Server {
                     let held = halted.timers.iter_mut().filter(|(held, _)| *held == timer);
                     held.for_each(|(_, old)| *old = armed);
                 }
-                None => env.alarms.set(Alarm::Raft(server, timer), armed),
+                None => env.wakeups.set(Wakeup::Raft(server, timer), armed),
             }
         }
     }

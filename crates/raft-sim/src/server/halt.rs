@@ -1,8 +1,8 @@
 //! What waits while a server's process does not run: because it is paused, or because it waits for its disk.
 
 use super::Server;
-use crate::alarms::{Alarm, Alarms, Armed};
 use crate::environment::Environment;
+use crate::wakeups::{Armed, Wakeup, Wakeups};
 use raft_core::{Duration, Timer, WriteId};
 use raft_trace::{Order, Seq, WorldTime};
 
@@ -44,7 +44,7 @@ impl Server {
         let id = self.id;
         self.halted.get_or_insert_with(|| {
             env.network.stop_delivery(id);
-            let stop = |timer| Some((timer, env.alarms.stop(Alarm::Raft(id, timer))?));
+            let stop = |timer| Some((timer, env.wakeups.stop(Wakeup::Raft(id, timer))?));
             Halted {
                 timers: TIMERS.into_iter().filter_map(stop).collect(),
                 ..Halted::default()
@@ -71,7 +71,7 @@ impl Server {
             return;
         };
         for (timer, armed) in halted.timers {
-            env.alarms.set(Alarm::Raft(self.id, timer), armed);
+            env.wakeups.set(Wakeup::Raft(self.id, timer), armed);
         }
         if let Some(through) = synced {
             self.on_synced(through, cause, env);
@@ -106,7 +106,7 @@ impl Server {
     pub(crate) fn time_out(&mut self, env: &mut Environment) {
         match &mut self.halted {
             Some(halted) => halted.timed_out |= !halted.paused,
-            None if env.alarms.stop(Alarm::Raft(self.id, Timer::Election)).is_some() => {
+            None if env.wakeups.stop(Wakeup::Raft(self.id, Timer::Election)).is_some() => {
                 self.on_timer(Timer::Election, None, env);
             }
             None => {}
@@ -114,13 +114,13 @@ impl Server {
     }
 
     /// A running timer, including one of a process that does not run.
-    pub(crate) fn timer(&self, timer: Timer, alarms: &Alarms) -> Option<Armed> {
+    pub(crate) fn timer(&self, timer: Timer, wakeups: &Wakeups) -> Option<Armed> {
         match &self.halted {
             Some(halted) => {
                 let held = halted.timers.iter().find(|(held, _)| *held == timer);
                 held.map(|(_, armed)| *armed)
             }
-            None => alarms.get(Alarm::Raft(self.id, timer)),
+            None => wakeups.get(Wakeup::Raft(self.id, timer)),
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Carries out what Raft asks for: writes, messages, timers, answers.
 
 use super::Server;
-use crate::alarms::Alarm;
 use crate::environment::Environment;
 use crate::proposals::Proposal;
 use crate::seeded_rng::Purpose;
+use crate::wakeups::Wakeup;
 use raft_core::{Body, Index, Message, Output, ProposalId, Span, Term, Timer};
 use raft_trace::{ClientId, Event, KeyValue, OpId, Reply, Seq};
 
@@ -48,7 +48,7 @@ impl Server {
             }
             Output::SetTimer(timer, span) => self.set_timer(timer, span, cause, env),
             Output::StopTimer(timer) => {
-                if env.alarms.stop(Alarm::Raft(server, timer)).is_some() {
+                if env.wakeups.stop(Wakeup::Raft(server, timer)).is_some() {
                     env.record(cause, Event::TimerStopped { server, timer });
                 }
             }
@@ -107,9 +107,9 @@ impl Server {
         let drawn = env.rng.duration(Purpose::Timer, who, n, span);
         let after = self.clock.world_duration(drawn);
         self.timers_due[which] = self.clock.read(env.recorder.at) + drawn;
-        // The alarm is set before the event that it names as its cause.
+        // The wakeup is set before the event that it names as its cause.
         let set = env.recorder.next;
-        let armed = env.arm(Alarm::Raft(self.id, timer), after, Some(set));
+        let armed = env.arm(Wakeup::Raft(self.id, timer), after, Some(set));
         env.record(
             cause,
             Event::TimerSet {

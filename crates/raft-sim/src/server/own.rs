@@ -27,7 +27,7 @@ pub(crate) struct Own {
 /// What the world knows about a running server.
 #[derive(Clone, Debug)]
 pub(super) struct Running {
-    state: State,
+    state: ProgramState,
     id: NodeId,
     election_timeout: Span,
     heartbeat: Span,
@@ -58,21 +58,21 @@ pub(super) struct Running {
 
 /// A state that the program keeps for this server.
 #[derive(Debug)]
-struct State {
+struct ProgramState {
     engine: Rc<dyn Engine>,
     number: u32,
 }
 
-impl Clone for State {
-    fn clone(&self) -> State {
-        State {
+impl Clone for ProgramState {
+    fn clone(&self) -> ProgramState {
+        ProgramState {
             engine: Rc::clone(&self.engine),
             number: self.engine.copy(self.number),
         }
     }
 }
 
-impl Drop for State {
+impl Drop for ProgramState {
     fn drop(&mut self) {
         self.engine.forget(self.number);
     }
@@ -132,7 +132,7 @@ impl Server {
             &own.saved_fields,
         );
         let mut running = Running {
-            state: State {
+            state: ProgramState {
                 engine: Rc::clone(&own.engine),
                 number,
             },
@@ -263,7 +263,7 @@ impl Running {
             }
             return Ok(Vec::new());
         }
-        let State { engine, number } = &self.state;
+        let ProgramState { engine, number } = &self.state;
         match engine.step(now, self.id, *number, &self.configuration.voters, input, letter) {
             Ok(mut changes) => {
                 let own_fields = mem::take(&mut changes.own_fields);

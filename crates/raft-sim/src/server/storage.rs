@@ -1,10 +1,10 @@
 //! How a server uses its disk: when a batch of writes begins and ends, and what waits for it.
 
 use super::Server;
-use crate::alarms::{Alarm, Armed};
 use crate::disk::Synced;
 use crate::environment::Environment;
 use crate::seeded_rng::Purpose;
+use crate::wakeups::{Armed, Wakeup};
 use raft_core::{Body, Duration, Entries, Index, Message, WriteId};
 use raft_scenario::{DiskMode, Storage};
 use raft_trace::{Event, Seq};
@@ -21,7 +21,7 @@ impl Server {
             return self.start_batch(env);
         }
         // A server that waits for its disk first handles everything else that is due at this moment, and the batch
-        // takes the writes of all that: messages come before alarms, and this alarm is the server's last.
+        // takes the writes of all that: messages come before wakeups, and this wakeup is the server's last.
         let next = if waits {
             Some(now)
         } else {
@@ -33,7 +33,7 @@ impl Server {
                 since: now,
                 cause: None,
             };
-            env.alarms.set(Alarm::Disk(self.id), armed);
+            env.wakeups.set(Wakeup::Disk(self.id), armed);
         }
     }
 
@@ -56,7 +56,7 @@ impl Server {
                 false => Duration(0),
             };
             env.arm(
-                Alarm::Disk(self.id),
+                Wakeup::Disk(self.id),
                 Duration(write.0 + fsync.0 + batch.stall.0),
                 Some(batch.written),
             );

@@ -2,8 +2,8 @@
 
 use super::Server;
 use super::process::Process;
-use crate::alarms::Alarm;
 use crate::environment::Environment;
+use crate::wakeups::Wakeup;
 use raft_core::{Command, Duration, SortedMap, Timer};
 use raft_trace::{
     BallotState, ClientId, Event, OpId, Packet, PreparedState, Reply, Request, Seq, ServerState,
@@ -22,7 +22,7 @@ pub(crate) struct Participant {
     waits_since: SortedMap<TransactionId, WorldTime>,
 }
 
-/// The reminder uses the alarm of Raft's heartbeat timer.
+/// The reminder uses the wakeup of Raft's heartbeat timer.
 const REMINDER: Timer = Timer::Heartbeat;
 
 impl Participant {
@@ -216,9 +216,9 @@ impl Server {
     fn set_reminder(&mut self, after: Duration, cause: Seq, env: &mut Environment) {
         self.timers_due[REMINDER as usize] = self.clock.read(env.recorder.at) + after;
         let (server, after) = (self.id, self.clock.world_duration(after));
-        // The alarm is set before the event that it names as its cause.
+        // The wakeup is set before the event that it names as its cause.
         let set = env.recorder.next;
-        let deadline = env.arm(Alarm::Raft(server, REMINDER), after, Some(set)).due;
+        let deadline = env.arm(Wakeup::Raft(server, REMINDER), after, Some(set)).due;
         env.record(cause, Event::ReminderSet { server, deadline });
     }
 

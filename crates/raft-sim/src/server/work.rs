@@ -1,9 +1,9 @@
 //! Work of the state machine that takes time: applying entries and restoring snapshots, one after the other.
 
 use super::Server;
-use crate::alarms::Alarm;
 use crate::environment::Environment;
 use crate::seeded_rng::Purpose;
+use crate::wakeups::Wakeup;
 use raft_core::{Body, Duration, Index, Message};
 use raft_trace::Seq;
 use std::collections::VecDeque;
@@ -95,13 +95,13 @@ impl Server {
         } else {
             return;
         };
-        env.arm(Alarm::Machine(self.id), takes, None);
+        env.arm(Wakeup::Machine(self.id), takes, None);
     }
 
     /// The state machine continues after the process did not run.
     pub(super) fn continue_work(&mut self, left: Option<Duration>, env: &mut Environment) {
         if let Some(left) = left {
-            env.arm(Alarm::Machine(self.id), left, None);
+            env.arm(Wakeup::Machine(self.id), left, None);
         }
     }
 
