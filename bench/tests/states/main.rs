@@ -3,7 +3,7 @@
 mod model;
 
 use model::Cluster;
-use raft_explore::{Bounds, Order, Search};
+use raft_explore::{Bounds, ModelChecker, SearchOrder};
 use stateright::{Checker, Model};
 
 /// The `stateright` crate checks a second model of a cluster around the same core. That model has no numbered tables and no symmetry
@@ -24,7 +24,7 @@ fn stateright_counts_the_same_states() {
         ..Bounds::rough()
     };
     for bounds in [lossy, rough] {
-        let mut search = Search::new(bounds.clone(), Order::DepthFirst);
+        let mut search = ModelChecker::new(bounds.clone(), SearchOrder::DepthFirst);
         search.finish();
         assert_eq!(search.counterexample(), None, "{bounds}");
         let ours = search.counts();

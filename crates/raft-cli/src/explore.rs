@@ -5,7 +5,7 @@ use crate::rules::rule;
 use crate::seeds::whole_number;
 use clap::{Parser, ValueEnum};
 use raft_core::{Repair, Rule};
-use raft_explore::{Bounds, Order, Search, UNLIMITED};
+use raft_explore::{Bounds, ModelChecker, SearchOrder, UNLIMITED};
 use std::ffi::OsString;
 use std::process::ExitCode;
 use std::time::Instant;
@@ -179,13 +179,13 @@ impl Changes {
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let bounds = arguments.bounds()?;
     let order = if arguments.level {
-        Order::BreadthFirst
+        SearchOrder::BreadthFirst
     } else {
-        Order::DepthFirst
+        SearchOrder::DepthFirst
     };
     outln!("{bounds}");
     let begun = Instant::now();
-    let mut search = Search::new(bounds, order);
+    let mut search = ModelChecker::new(bounds, order);
     while search.run(BATCH) {
         let counts = search.counts();
         eprint!("\r{} states, {} waiting ", counts.states, counts.max_waiting);

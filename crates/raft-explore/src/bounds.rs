@@ -9,7 +9,7 @@ pub const UNLIMITED: u8 = u8::MAX;
 
 /// The kinds of steps. Each kind can have a budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum StepKind {
+pub(crate) enum TransitionKind {
     /// An election timer fires.
     Timeout,
     /// A leader's heartbeat timer fires.
@@ -163,7 +163,7 @@ impl fmt::Display for Bounds {
 }
 
 impl Bounds {
-    /// Checks that a [`State`](crate::state::State) has room for everything within these bounds.
+    /// Checks that a [`ModelState`](crate::state::ModelState) has room for everything within these bounds.
     ///
     /// # Panics
     /// When it has not.
@@ -185,14 +185,14 @@ impl Bounds {
     pub(crate) fn budget(&self) -> [u8; KINDS] {
         let mut budget = [UNLIMITED; KINDS];
         for (kind, count) in [
-            (StepKind::Heartbeat, self.heartbeats),
-            (StepKind::Propose, self.entries),
-            (StepKind::Crash, self.crashes),
-            (StepKind::Drop, self.drops),
-            (StepKind::Duplicate, self.duplicates),
-            (StepKind::Transfer, self.transfers),
-            (StepKind::Change, self.changes),
-            (StepKind::Compact, self.snapshots),
+            (TransitionKind::Heartbeat, self.heartbeats),
+            (TransitionKind::Propose, self.entries),
+            (TransitionKind::Crash, self.crashes),
+            (TransitionKind::Drop, self.drops),
+            (TransitionKind::Duplicate, self.duplicates),
+            (TransitionKind::Transfer, self.transfers),
+            (TransitionKind::Change, self.changes),
+            (TransitionKind::Compact, self.snapshots),
         ] {
             budget[kind as usize] = count;
         }

@@ -1,11 +1,11 @@
 //! Describes the steps of a counterexample, one line per step.
 
-use crate::bounds::StepKind;
+use crate::bounds::TransitionKind;
 use crate::server::ServerEvent;
 use raft_core::{Body, Entry, Input, Message, NodeId, Payload, Timer};
 
 /// `S1's election timer fires`, `delivered: S1 → S2, term 1: RequestVote, …`.
-pub(crate) fn step(kind: StepKind, server: NodeId, event: &ServerEvent) -> String {
+pub(crate) fn step(kind: TransitionKind, server: NodeId, event: &ServerEvent) -> String {
     let input = match event {
         ServerEvent::Input(input) => input,
         ServerEvent::Sync => return format!("{server}'s oldest write becomes durable"),
@@ -18,8 +18,8 @@ pub(crate) fn step(kind: StepKind, server: NodeId, event: &ServerEvent) -> Strin
         Input::TimerFired(Timer::Heartbeat) => format!("{server}'s heartbeat timer fires"),
         Input::Propose { command, .. } => format!("a client proposes {command:?} to {server}"),
         Input::Message(message) => match kind {
-            StepKind::Drop => format!("lost: {}", text(message)),
-            StepKind::Duplicate => format!("duplicated: {}", text(message)),
+            TransitionKind::Drop => format!("lost: {}", text(message)),
+            TransitionKind::Duplicate => format!("duplicated: {}", text(message)),
             _ => format!("delivered: {}", text(message)),
         },
         other => format!("{server}: {other:?}"),

@@ -37,4 +37,4 @@ mod tests;
 
 pub use bounds::{Bounds, UNLIMITED};
 pub use properties::Violated;
-pub use search::{Counterexample, Counts, Order, Search};
+pub use search::{Counterexample, Counts, ModelChecker, SearchOrder};

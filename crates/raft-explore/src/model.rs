@@ -1,24 +1,24 @@
 //! The cluster as a state machine: which steps are possible in a state, and where each of them leads.
 
-use crate::bounds::{Bounds, StepKind, UNLIMITED};
+use crate::bounds::{Bounds, TransitionKind, UNLIMITED};
 use crate::permute::sorted_ids;
 use crate::properties::{self, Committed, Violated};
-use crate::server::{Outcome, Server, ServerEvent};
-use crate::state::{MAX_MESSAGES, MAX_SERVERS, NONE, State};
+use crate::server::{AfterEvent, ModelServer, ServerEvent};
+use crate::state::{MAX_MESSAGES, MAX_SERVERS, ModelState, NONE};
 use crate::symmetry::{Permutations, SymmetryTable};
 use crate::tables::Interner;
 use raft_core::{Change, Command, Config, Input, ProposalId, Raft, Role, Timer};
 use raft_trace::Property;
 
 /// One step of the cluster.
-pub(crate) struct Step {
-    pub(crate) kind: StepKind,
+pub(crate) struct Transition {
+    pub(crate) kind: TransitionKind,
     /// The place of the server that takes the step. If a message is lost or duplicated, the place of its receiver.
     pub(crate) place: u8,
     /// The number of the event in the model's table. If a message is lost or duplicated, the event that would deliver it.
     pub(crate) event: u32,
     /// The state after the step.
-    pub(crate) state: State,
+    pub(crate) state: ModelState,
     /// The property that the step violates.
     pub(crate) violated: Option<Violated>,
 }
@@ -53,7 +53,7 @@ pub(crate) struct Model {
     events: SymmetryTable<ServerEvent>,
     /// For each event that delivers a message, the places of its sender and receiver: 8 × sender + receiver.
     links: Vec<u8>,
-    servers: SymmetryTable<Server>,
+    servers: SymmetryTable<ModelServer>,
     /// One summary per server.
     summaries: Vec<Summary>,
     /// The pairs of server and event that the core has computed. `server_steps` has the result of each.
@@ -116,7 +116,7 @@ impl Model {
     }
 
     /// The state in which every server has just started for the first time.
-    pub(crate) fn initial_state(&mut self) -> State {
+    pub(crate) fn initial_state(&mut self) -> ModelState {
         let mut servers = Vec::new();
         for id in self.bounds.ids() {
             let mut images = Vec::with_capacity(self.permutations.len());
@@ -126,12 +126,12 @@ impl Model {
                     voters: sorted_ids(self.bounds.voters(), &new_id),
                     ..self.bounds.config.clone()
                 };
-                images.push(self.add_server(Server::new(new_id(id), config)));
+                images.push(self.add_server(ModelServer::new(new_id(id), config)));
             }
             self.servers.set_images(&images, &self.permutations);
             servers.push(images[0]);
         }
-        let mut state = State {
+        let mut state = ModelState {
             servers: [NONE; MAX_SERVERS],
             messages: [NONE; MAX_MESSAGES],
             committed: self.committed.add(Committed::new(), &self.permutations),
@@ -157,35 +157,47 @@ impl Model {
     }
 
     /// Adds every possible step from this state to `steps`.
-    pub(crate) fn steps_from(&mut self, state: &State, steps: &mut Vec<Step>) {
+    pub(crate) fn steps_from(&mut self, state: &ModelState, steps: &mut Vec<Transition>) {
         for place in 0..self.bounds.servers as usize {
             let summary = self.summaries[state.servers[place] as usize];
             if !summary.is_leader && summary.term < self.bounds.max_term {
-                self.try_step(state, StepKind::Timeout, place, self.timeout, steps);
+                self.try_step(state, TransitionKind::Timeout, place, self.timeout, steps);
             }
             if summary.is_leader {
-                self.try_step(state, StepKind::Heartbeat, place, self.heartbeat, steps);
-                let left = state.budget[StepKind::Propose as usize] as usize;
+                self.try_step(state, TransitionKind::Heartbeat, place, self.heartbeat, steps);
+                let left = state.budget[TransitionKind::Propose as usize] as usize;
                 if let Some(next) = self.proposals.len().checked_sub(left)
                     && let Some(proposal) = self.proposals.get(next)
                 {
-                    self.try_step(state, StepKind::Propose, place, *proposal, steps);
+                    self.try_step(state, TransitionKind::Propose, place, *proposal, steps);
                 }
             }
-            if summary.is_leader && state.budget[StepKind::Transfer as usize] > 0 {
-                self.try_effective(state, StepKind::Transfer, place, |model| &model.transfers, steps);
+            if summary.is_leader && state.budget[TransitionKind::Transfer as usize] > 0 {
+                self.try_effective(
+                    state,
+                    TransitionKind::Transfer,
+                    place,
+                    |model| &model.transfers,
+                    steps,
+                );
             }
-            if summary.is_leader && state.budget[StepKind::Change as usize] > 0 {
-                self.try_effective(state, StepKind::Change, place, |model| &model.changes, steps);
+            if summary.is_leader && state.budget[TransitionKind::Change as usize] > 0 {
+                self.try_effective(
+                    state,
+                    TransitionKind::Change,
+                    place,
+                    |model| &model.changes,
+                    steps,
+                );
             }
-            if summary.can_compact && state.budget[StepKind::Compact as usize] > 0 {
+            if summary.can_compact && state.budget[TransitionKind::Compact as usize] > 0 {
                 let event = self.compaction(state.servers[place]);
-                self.try_step(state, StepKind::Compact, place, event, steps);
+                self.try_step(state, TransitionKind::Compact, place, event, steps);
             }
             if summary.has_unsynced_writes {
-                self.try_step(state, StepKind::Sync, place, self.sync, steps);
+                self.try_step(state, TransitionKind::Sync, place, self.sync, steps);
             }
-            self.try_step(state, StepKind::Crash, place, self.crash, steps);
+            self.try_step(state, TransitionKind::Crash, place, self.crash, steps);
         }
         for place in 0..state.message_count() {
             self.steps_of_message(state, place, steps);
@@ -195,11 +207,11 @@ impl Model {
     /// Tries those events that change the server. An event without effect would only use up the budget.
     fn try_effective(
         &mut self,
-        state: &State,
-        kind: StepKind,
+        state: &ModelState,
+        kind: TransitionKind,
         place: usize,
         events: impl Fn(&Model) -> &[u32],
-        steps: &mut Vec<Step>,
+        steps: &mut Vec<Transition>,
     ) {
         for i in 0..events(self).len() {
             let event = events(self)[i];
@@ -218,7 +230,7 @@ impl Model {
 
     /// Tries to deliver, lose and duplicate a message. Of equal messages, only the first is tried. Without reordering, only the first
     /// message of each link is.
-    fn steps_of_message(&mut self, state: &State, place: usize, steps: &mut Vec<Step>) {
+    fn steps_of_message(&mut self, state: &ModelState, place: usize, steps: &mut Vec<Transition>) {
         let message = state.messages[place];
         if let Some(before) = place.checked_sub(1).map(|p| state.messages[p])
             && (before == message
@@ -229,13 +241,20 @@ impl Model {
         let mut without = *state;
         without.remove_message(place);
         let to = self.links[message as usize] as usize & 7;
-        self.try_step(&without, StepKind::Deliver, to, message, steps);
-        self.try_step(&without, StepKind::Drop, to, message, steps);
-        self.try_step(state, StepKind::Duplicate, to, message, steps);
+        self.try_step(&without, TransitionKind::Deliver, to, message, steps);
+        self.try_step(&without, TransitionKind::Drop, to, message, steps);
+        self.try_step(state, TransitionKind::Duplicate, to, message, steps);
     }
 
     /// Adds this step to `steps` if its budget and the bounds allow it.
-    fn try_step(&mut self, state: &State, kind: StepKind, place: usize, event: u32, steps: &mut Vec<Step>) {
+    fn try_step(
+        &mut self,
+        state: &ModelState,
+        kind: TransitionKind,
+        place: usize,
+        event: u32,
+        steps: &mut Vec<Transition>,
+    ) {
         let mut next = *state;
         let budget = &mut next.budget[kind as usize];
         if *budget == 0 {
@@ -247,8 +266,8 @@ impl Model {
         let mut violated = None;
         let mut within_bounds = true;
         match kind {
-            StepKind::Drop => {}
-            StepKind::Duplicate => within_bounds = self.send(&mut next, event),
+            TransitionKind::Drop => {}
+            TransitionKind::Duplicate => within_bounds = self.send(&mut next, event),
             _ => {
                 let step = self.server_step(state.servers[place], event);
                 next.servers[place] = step.server;
@@ -264,7 +283,7 @@ impl Model {
         if !within_bounds || messages > self.bounds.messages as usize {
             return;
         }
-        steps.push(Step {
+        steps.push(Transition {
             kind,
             place: place as u8,
             event,
@@ -274,7 +293,7 @@ impl Model {
     }
 
     /// The number of messages that wait until a write is durable.
-    fn held(&self, state: &State) -> usize {
+    fn held(&self, state: &ModelState) -> usize {
         let servers = &state.servers[..self.bounds.servers as usize];
         servers
             .iter()
@@ -283,7 +302,7 @@ impl Model {
     }
 
     /// Adds a message to those in flight. Returns false if there is no room for it.
-    fn send(&self, state: &mut State, message: u32) -> bool {
+    fn send(&self, state: &mut ModelState, message: u32) -> bool {
         let count = state.message_count();
         if count == MAX_MESSAGES {
             return false;
@@ -312,7 +331,7 @@ impl Model {
     }
 
     /// The smallest permutation of a state. It represents all of them.
-    pub(crate) fn canonical(&self, state: &State) -> State {
+    pub(crate) fn canonical(&self, state: &ModelState) -> ModelState {
         let mut smallest = state.servers;
         let mut same = 1_u128; // a bit for each permutation that gives the smallest servers
         for number in 1..self.permutations.len() {
@@ -325,7 +344,7 @@ impl Model {
                 same |= 1 << number;
             }
         }
-        let mut best: Option<State> = None;
+        let mut best: Option<ModelState> = None;
         while same != 0 {
             let number = same.trailing_zeros() as usize;
             same &= same - 1;
@@ -337,12 +356,12 @@ impl Model {
 
     /// Every permutation of a state.
     #[cfg(test)]
-    pub(crate) fn permutations_of(&self, state: &State) -> impl Iterator<Item = State> {
+    pub(crate) fn permutations_of(&self, state: &ModelState) -> impl Iterator<Item = ModelState> {
         (0..self.permutations.len())
             .map(|number| self.permuted(state, self.permuted_servers(state, number), number))
     }
 
-    fn permuted_servers(&self, state: &State, number: usize) -> [u32; MAX_SERVERS] {
+    fn permuted_servers(&self, state: &ModelState, number: usize) -> [u32; MAX_SERVERS] {
         let permutation = self.permutations.get(number);
         let mut servers = [NONE; MAX_SERVERS];
         for (place, server) in state
@@ -357,12 +376,12 @@ impl Model {
     }
 
     /// The state under this permutation. `servers` are its servers, which the caller has permuted already.
-    fn permuted(&self, state: &State, servers: [u32; MAX_SERVERS], number: usize) -> State {
+    fn permuted(&self, state: &ModelState, servers: [u32; MAX_SERVERS], number: usize) -> ModelState {
         if number == 0 {
             return *state;
         }
         let permutation = self.permutations.get(number);
-        let mut permuted = State {
+        let mut permuted = ModelState {
             servers,
             leaders: 0,
             messages: [NONE; MAX_MESSAGES],
@@ -405,7 +424,7 @@ impl Model {
         if let Some(number) = self.computed.find(&(server, event)) {
             return self.server_steps[number as usize];
         }
-        let Outcome {
+        let AfterEvent {
             server: next,
             sent,
             violated,
@@ -434,7 +453,7 @@ impl Model {
         step
     }
 
-    fn add_server(&mut self, server: Server) -> u32 {
+    fn add_server(&mut self, server: ModelServer) -> u32 {
         let summary = Summary {
             is_leader: server.raft.role() == Role::Leader,
             has_unsynced_writes: server.has_unsynced_writes(),
@@ -467,7 +486,7 @@ impl Model {
 impl Model {
     /// Adds what this step of the server at `place` means for the history of the cluster to `state`, the state after the step. Returns the
     /// property that the step violates.
-    fn check(&mut self, state: &mut State, place: usize, step: ServerStep) -> Option<Violated> {
+    fn check(&mut self, state: &mut ModelState, place: usize, step: ServerStep) -> Option<Violated> {
         if step.violated.is_some() {
             step.violated
         } else if step.became_leader && !self.record_leader(state, place) {
@@ -484,7 +503,7 @@ impl Model {
     }
 
     /// Records the leader of a term. Returns false if the term has another leader.
-    fn record_leader(&self, state: &mut State, place: usize) -> bool {
+    fn record_leader(&self, state: &mut ModelState, place: usize) -> bool {
         let term = self.raft(state, place).current_term().0;
         match state.leader_of(term) {
             None => {
@@ -495,14 +514,14 @@ impl Model {
         }
     }
 
-    fn logs_match(&self, state: &State, place: usize) -> bool {
+    fn logs_match(&self, state: &ModelState, place: usize) -> bool {
         let log = self.raft(state, place).log();
         (0..self.bounds.servers as usize)
             .all(|other| properties::logs_match(log, self.raft(state, other).log()))
     }
 
     /// Records the entries that this server considers committed. Returns false if they contradict the entries committed before.
-    fn record_committed(&mut self, state: &mut State, place: usize) -> bool {
+    fn record_committed(&mut self, state: &mut ModelState, place: usize) -> bool {
         let known = self.committed.get(state.committed);
         let Some(committed) = properties::commit(self.raft(state, place), known) else {
             return false;
@@ -511,7 +530,7 @@ impl Model {
         true
     }
 
-    fn leaders_are_complete(&self, state: &State) -> bool {
+    fn leaders_are_complete(&self, state: &ModelState) -> bool {
         let committed = self.committed.get(state.committed);
         (0..self.bounds.servers as usize)
             .map(|place| self.raft(state, place))
@@ -519,7 +538,7 @@ impl Model {
             .all(|leader| properties::is_complete(leader, committed))
     }
 
-    fn raft(&self, state: &State, place: usize) -> &Raft {
+    fn raft(&self, state: &ModelState, place: usize) -> &Raft {
         &self.servers.get(state.servers[place]).raft
     }
 }

@@ -2,15 +2,15 @@
 
 use crate::bounds::Bounds;
 use crate::describe;
-use crate::model::{Model, Step};
+use crate::model::{Model, Transition};
 use crate::properties::Violated;
-use crate::state::State;
+use crate::state::ModelState;
 use crate::tables::VisitedSet;
 use raft_core::NodeId;
 
 /// The order in which a search visits states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub enum SearchOrder {
     /// Visits the state that was found last. This needs the least memory, but reports a violation without the steps that lead to it.
     DepthFirst,
     /// Visits the state that was found first. The search keeps every state and its predecessor, so it reports a violation with a shortest
@@ -47,12 +47,12 @@ pub struct Counterexample {
 }
 
 /// A search in progress.
-pub struct Search {
+pub struct ModelChecker {
     model: Model,
     visited: VisitedSet,
-    order: Order,
+    order: SearchOrder,
     /// Depth first: the states to visit. Breadth first: every state found so far, of which those from `next` on are still to visit.
-    states: Vec<State>,
+    states: Vec<ModelState>,
     /// Breadth first: the number of the state from which each state was reached. The first state is its own predecessor.
     predecessors: Vec<u32>,
     next: usize,
@@ -60,19 +60,19 @@ pub struct Search {
     counterexample: Option<Counterexample>,
 }
 
-impl Search {
+impl ModelChecker {
     /// A search that has found only the initial state.
     ///
     /// # Panics
     /// When the bounds exceed what a state can hold.
     #[must_use]
-    pub fn new(bounds: Bounds, order: Order) -> Search {
+    pub fn new(bounds: Bounds, order: SearchOrder) -> ModelChecker {
         let mut model = Model::new(bounds);
         let initial = model.initial_state();
         let initial = model.canonical(&initial);
         let mut visited = VisitedSet::new();
         visited.insert(initial.hash());
-        Search {
+        ModelChecker {
             model,
             visited,
             order,
@@ -105,7 +105,7 @@ impl Search {
                 let next = self.model.canonical(&step.state);
                 if self.visited.insert(next.hash()) {
                     self.states.push(next);
-                    if self.order == Order::BreadthFirst {
+                    if self.order == SearchOrder::BreadthFirst {
                         self.predecessors.push(number);
                     }
                 }
@@ -140,10 +140,10 @@ impl Search {
     }
 
     /// The next state to visit and, breadth first, its number.
-    fn take(&mut self) -> Option<(u32, State)> {
+    fn take(&mut self) -> Option<(u32, ModelState)> {
         match self.order {
-            Order::DepthFirst => Some((0, self.states.pop()?)),
-            Order::BreadthFirst => {
+            SearchOrder::DepthFirst => Some((0, self.states.pop()?)),
+            SearchOrder::BreadthFirst => {
                 let state = *self.states.get(self.next)?;
                 let number =
                     u32::try_from(self.next).expect("a breadth-first search has fewer than 2^32 states");
@@ -157,7 +157,7 @@ impl Search {
     /// smallest permutation of each state, so server ids would change from one state to the next. This replays the steps from the
     /// initial state, where every server keeps its id.
     fn steps_to(&mut self, number: u32, violated: Violated) -> Vec<String> {
-        if self.order == Order::DepthFirst {
+        if self.order == SearchOrder::DepthFirst {
             return Vec::new();
         }
         let mut path = vec![number];
@@ -183,7 +183,7 @@ impl Search {
         lines
     }
 
-    fn describe(&self, step: &Step) -> String {
+    fn describe(&self, step: &Transition) -> String {
         let server = NodeId(u32::from(step.place) + 1);
         describe::step(step.kind, server, self.model.event(step.event))
     }
@@ -191,7 +191,7 @@ impl Search {
 
 #[cfg(test)]
 mod tests {
-    use super::{Bounds, Order, Search};
+    use super::{Bounds, ModelChecker, SearchOrder};
     use std::collections::BTreeSet;
 
     /// All permutations of the states that a search with symmetry reduction finds are as many as the states that a search without it
@@ -207,10 +207,10 @@ mod tests {
             symmetry: false,
             ..bounds.clone()
         };
-        let mut without_symmetry = Search::new(without_symmetry, Order::DepthFirst);
+        let mut without_symmetry = ModelChecker::new(without_symmetry, SearchOrder::DepthFirst);
         without_symmetry.finish();
 
-        let mut search = Search::new(bounds, Order::BreadthFirst);
+        let mut search = ModelChecker::new(bounds, SearchOrder::BreadthFirst);
         search.finish();
         let model = &search.model;
         let images = search.states.iter().map(|state| {

@@ -23,7 +23,7 @@ pub(crate) enum ServerEvent {
 
 /// The complete state of one server, including its id.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Server {
+pub(crate) struct ModelServer {
     pub(crate) raft: Raft,
     durable: Durable,
     /// Writes that are not durable yet. A crash loses them.
@@ -36,17 +36,17 @@ pub(crate) struct Server {
 }
 
 /// The result of an event.
-pub(crate) struct Outcome {
-    pub(crate) server: Server,
+pub(crate) struct AfterEvent {
+    pub(crate) server: ModelServer,
     pub(crate) sent: Vec<Message>,
     pub(crate) violated: Option<Violated>,
 }
 
-impl Server {
+impl ModelServer {
     /// A server that starts for the first time.
-    pub(crate) fn new(id: NodeId, config: Config) -> Server {
+    pub(crate) fn new(id: NodeId, config: Config) -> ModelServer {
         let durable = Durable::default();
-        Server {
+        ModelServer {
             raft: Raft::start(id, config, durable.clone(), NOW, &mut Vec::new()),
             durable,
             unsynced: VecDeque::new(),
@@ -66,23 +66,23 @@ impl Server {
     }
 
     /// This server after an event. With an instant disk, every write is durable by then.
-    pub(crate) fn after(&self, event: &ServerEvent, instant_disk: bool) -> Outcome {
-        let mut outcome = Outcome {
+    pub(crate) fn after(&self, event: &ServerEvent, instant_disk: bool) -> AfterEvent {
+        let mut after = AfterEvent {
             server: self.clone(),
             sent: Vec::new(),
             violated: None,
         };
         match event {
-            ServerEvent::Input(input) => outcome.step(input.clone()),
-            ServerEvent::Sync => outcome.sync(),
-            ServerEvent::Crash => outcome.crash(),
+            ServerEvent::Input(input) => after.step(input.clone()),
+            ServerEvent::Sync => after.sync(),
+            ServerEvent::Crash => after.crash(),
         }
-        while instant_disk && outcome.server.has_unsynced_writes() {
-            outcome.sync();
+        while instant_disk && after.server.has_unsynced_writes() {
+            after.sync();
         }
-        outcome.server.renumber_writes();
-        outcome.violated = outcome.violated.or_else(|| outcome.server.violated_since(self));
-        outcome
+        after.server.renumber_writes();
+        after.violated = after.violated.or_else(|| after.server.violated_since(self));
+        after
     }
 
     /// Numbers the writes from the start again. Servers that differ only in how much they have written then count as equal.
@@ -94,7 +94,7 @@ impl Server {
     }
 
     /// Leader Append-Only, the property that depends on one server alone: a leader never changes or deletes entries of its log.
-    fn violated_since(&self, before: &Server) -> Option<Violated> {
+    fn violated_since(&self, before: &ModelServer) -> Option<Violated> {
         let (old, new) = (&before.raft, &self.raft);
         let stayed_leader = old.role() == Role::Leader
             && new.role() == Role::Leader
@@ -110,7 +110,7 @@ impl Server {
     }
 }
 
-impl Outcome {
+impl AfterEvent {
     fn step(&mut self, input: Input) {
         let mut outputs = Vec::new();
         self.server.raft.step(NOW, input, &mut outputs);
@@ -149,14 +149,14 @@ impl Outcome {
     /// Restarts the server from its disk. The length of the power failure makes no difference, because messages can be late or lost
     /// without one.
     fn crash(&mut self) {
-        let Server {
+        let ModelServer {
             raft,
             durable,
             last_vote,
             ..
         } = &self.server;
         let config = raft.config().clone();
-        self.server = Server {
+        self.server = ModelServer {
             raft: Raft::start(raft.id(), config, durable.clone(), NOW, &mut Vec::new()),
             durable: durable.clone(),
             unsynced: VecDeque::new(),

@@ -6,7 +6,7 @@ use crate::tables::WordHasher;
 pub(crate) const MAX_SERVERS: usize = 5;
 /// The largest number of messages in flight.
 pub(crate) const MAX_MESSAGES: usize = 8;
-/// The length of [`State::budget`]: at least the number of step kinds, and a multiple of 8 for hashing.
+/// The length of [`ModelState::budget`]: at least the number of step kinds, and a multiple of 8 for hashing.
 pub(crate) const KINDS: usize = 16;
 
 /// Marks an unused place for a server or message.
@@ -14,7 +14,7 @@ pub(crate) const NONE: u32 = u32::MAX;
 
 /// The cluster between two steps.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct State {
+pub(crate) struct ModelState {
     /// The number of each server in the model's table, followed by `NONE`.
     pub(crate) servers: [u32; MAX_SERVERS],
     /// The numbers of the messages in flight, in the order that the model defines, followed by `NONE`.
@@ -27,7 +27,7 @@ pub(crate) struct State {
     pub(crate) budget: [u8; KINDS],
 }
 
-impl State {
+impl ModelState {
     pub(crate) fn message_count(&self) -> usize {
         self.messages.iter().take_while(|m| **m != NONE).count()
     }

@@ -2,12 +2,12 @@
 //! states with a second model checker.
 
 use raft_core::{Config, Repair, Rule, Rules};
-use raft_explore::{Bounds, Counts, Order, Search, UNLIMITED, Violated};
+use raft_explore::{Bounds, Counts, ModelChecker, SearchOrder, UNLIMITED, Violated};
 use raft_trace::Property;
 
 /// Visits every state within these bounds and checks that no property is violated.
-fn complete(bounds: &Bounds, order: Order) -> Counts {
-    let mut search = Search::new(bounds.clone(), order);
+fn complete(bounds: &Bounds, order: SearchOrder) -> Counts {
+    let mut search = ModelChecker::new(bounds.clone(), order);
     search.finish();
     assert_eq!(search.counterexample(), None, "{bounds}");
     search.counts()
@@ -19,12 +19,12 @@ fn no_property_is_violated_within_small_bounds() {
         max_term: 2,
         ..Bounds::lossy()
     };
-    assert!(complete(&lossy, Order::DepthFirst).states > 300_000);
+    assert!(complete(&lossy, SearchOrder::DepthFirst).states > 300_000);
     let rough = Bounds {
         max_term: 1,
         ..Bounds::rough()
     };
-    assert!(complete(&rough, Order::DepthFirst).states > 100_000);
+    assert!(complete(&rough, SearchOrder::DepthFirst).states > 100_000);
 }
 
 /// Each extension from the thesis in a small search with lost messages.
@@ -71,7 +71,10 @@ fn extensions_violate_no_property() {
         },
     ];
     for bounds in all {
-        assert!(complete(&bounds, Order::DepthFirst).states > 1_000, "{bounds}");
+        assert!(
+            complete(&bounds, SearchOrder::DepthFirst).states > 1_000,
+            "{bounds}"
+        );
     }
 }
 
@@ -85,7 +88,7 @@ fn clusters_of_one_to_four_servers_violate_no_property() {
             heartbeats: 0,
             ..Bounds::lossy()
         };
-        assert!(complete(&bounds, Order::DepthFirst).states > u64::from(servers));
+        assert!(complete(&bounds, SearchOrder::DepthFirst).states > u64::from(servers));
     }
 }
 
@@ -95,7 +98,8 @@ fn both_orders_visit_the_same_states() {
         max_term: 1,
         ..Bounds::lossy()
     };
-    let [deep, level] = [Order::DepthFirst, Order::BreadthFirst].map(|order| complete(&bounds, order));
+    let [deep, level] =
+        [SearchOrder::DepthFirst, SearchOrder::BreadthFirst].map(|order| complete(&bounds, order));
     assert_eq!(
         (deep.states, deep.transitions, deep.terminal),
         (level.states, level.transitions, level.terminal)
@@ -120,10 +124,10 @@ fn without(rule: Rule, bounds: &Bounds) -> (Violated, usize) {
         heartbeats: 0,
         ..bounds.clone()
     };
-    let mut search = Search::new(bounds.clone(), Order::BreadthFirst);
+    let mut search = ModelChecker::new(bounds.clone(), SearchOrder::BreadthFirst);
     search.finish();
     let found = search.counterexample().expect("a violation");
-    let mut deep = Search::new(bounds.clone(), Order::DepthFirst);
+    let mut deep = ModelChecker::new(bounds.clone(), SearchOrder::DepthFirst);
     deep.finish();
     assert!(deep.counterexample().is_some(), "both orders find a violation");
     let with = Bounds {
@@ -133,7 +137,7 @@ fn without(rule: Rule, bounds: &Bounds) -> (Violated, usize) {
         },
         ..bounds
     };
-    complete(&with, Order::DepthFirst);
+    complete(&with, SearchOrder::DepthFirst);
     (found.violated, found.steps.len())
 }
 
@@ -190,7 +194,7 @@ fn a_server_keeps_its_id_throughout_a_counterexample() {
         config: without_rule(Rule::UpToDateVote),
         ..Bounds::lossy()
     };
-    let mut search = Search::new(bounds, Order::BreadthFirst);
+    let mut search = ModelChecker::new(bounds, SearchOrder::BreadthFirst);
     search.finish();
     let steps = &search.counterexample().expect("a violation").steps;
     assert_eq!(steps[0], "S1's election timer fires");
@@ -210,7 +214,7 @@ fn a_larger_budget_gives_more_states() {
             drops,
             ..Bounds::lossy()
         };
-        complete(&bounds, Order::DepthFirst).states
+        complete(&bounds, SearchOrder::DepthFirst).states
     };
     let [none, one, any] = [0, 1, UNLIMITED].map(states);
     assert!(none < one && one < any);
