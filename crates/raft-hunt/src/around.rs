@@ -4,7 +4,7 @@ use crate::hunt::SETTLES_AFTER;
 use crate::shrink::{as_one_run, fewer_additions, with_expectation};
 use crate::small_world::try_around;
 use crate::trial::Judge;
-use crate::{Harm, Progress};
+use crate::{Progress, Wanted};
 use raft_scenario::{Command, Scenario, Timed};
 use raft_trace::Property;
 use std::ops::Range;
@@ -84,8 +84,8 @@ impl Around {
         let Some(property) = crate::first_violation(&scenario) else {
             return;
         };
-        let harm = Harm::Violation(property);
-        let mut judge = Judge::new(harm, None);
+        let wanted = Wanted::Violation(property);
+        let mut judge = Judge::new(wanted, None);
         let scenario = fewer_additions(&mut judge, scenario, &self.original);
         self.steps += judge.steps;
         let is_new = |timed: &&Timed| timed.command != Command::End && !self.original.script.contains(timed);
@@ -93,7 +93,7 @@ impl Around {
         if self.best.as_ref().is_none_or(|best| added < best.added) {
             self.improved = self.steps;
             self.best = Some(Broken {
-                scenario: with_expectation(scenario, harm),
+                scenario: with_expectation(scenario, wanted),
                 property,
                 added,
             });

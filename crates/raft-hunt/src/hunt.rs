@@ -4,7 +4,7 @@
 //! * all runs, level by level, which prove that there is no shorter one within their bounds;
 //! * the best run without one of its commands and with other seeds. Often luck can replace a command.
 
-use crate::Harm;
+use crate::Wanted;
 use crate::label::label;
 use crate::levels::Levels;
 use crate::luck::Luck;
@@ -27,7 +27,7 @@ pub struct Found {
     /// The scenario.
     pub scenario: Scenario,
     /// What it does.
-    pub harm: Harm,
+    pub wanted: Wanted,
     /// The number of its commands.
     pub commands: usize,
     /// Whether it is proven that no run with fewer commands does this harm, within the bounds of the search by levels. Otherwise this is
@@ -66,7 +66,7 @@ pub struct Hunt {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Search {
+enum Strategy {
     Worlds,
     Levels,
     Luck,
@@ -76,12 +76,12 @@ impl Hunt {
     /// A search with random worlds of these seeds.
     #[must_use]
     pub fn new(rule: Rule, seeds: Range<u64>) -> Hunt {
-        let harm = Harm::prevented_by(rule);
+        let wanted = Wanted::without(rule);
         Hunt {
             rule,
             seeds,
-            judge: Judge::new(harm, Some(rule)),
-            levels: Levels::new(rule, harm),
+            judge: Judge::new(wanted, Some(rule)),
+            levels: Levels::new(rule, wanted),
             luck: None,
             work: [0; 3],
             worlds: 0,
@@ -94,16 +94,16 @@ impl Hunt {
     /// Continues for about this many steps of the simulation. One million steps take about a second.
     pub fn advance(&mut self, steps: u64) -> Progress {
         let until = self.judge.steps + steps;
-        let mut next = self.next_search();
-        while let Some(search) = next.filter(|_| self.judge.steps < until) {
+        let mut next = self.next_strategy();
+        while let Some(strategy) = next.filter(|_| self.judge.steps < until) {
             let before = self.judge.steps;
-            match search {
-                Search::Worlds => self.try_next_seed(),
-                Search::Levels => self.extend_next_path(),
-                Search::Luck => self.try_luck(),
+            match strategy {
+                Strategy::Worlds => self.try_next_seed(),
+                Strategy::Levels => self.extend_next_path(),
+                Strategy::Luck => self.try_luck(),
             }
-            self.work[search as usize] += self.judge.steps - before;
-            next = self.next_search();
+            self.work[strategy as usize] += self.judge.steps - before;
+            next = self.next_strategy();
         }
         Progress {
             work: self.judge.steps,
@@ -127,21 +127,21 @@ impl Hunt {
     }
 
     /// The search that has worked least, for its share. `None` if nothing is left to try.
-    fn next_search(&self) -> Option<Search> {
-        let shares = [(Search::Worlds, 5), (Search::Levels, 1), (Search::Luck, 5)];
-        let open = shares.into_iter().filter(|(search, _)| match search {
-            Search::Worlds => !self.seeds.is_empty(),
+    fn next_strategy(&self) -> Option<Strategy> {
+        let shares = [(Strategy::Worlds, 5), (Strategy::Levels, 1), (Strategy::Luck, 5)];
+        let open = shares.into_iter().filter(|(strategy, _)| match strategy {
+            Strategy::Worlds => !self.seeds.is_empty(),
             // Levels grow without an end, so the other searches decide how long this one takes.
-            Search::Levels => self.levels.is_open() && !(self.seeds.is_empty() && self.luck.is_none()),
-            Search::Luck => self.luck.is_some(),
+            Strategy::Levels => self.levels.is_open() && !(self.seeds.is_empty() && self.luck.is_none()),
+            Strategy::Luck => self.luck.is_some(),
         });
-        let next = open.min_by_key(|(search, share)| self.work[*search as usize] / share);
-        next.map(|(search, _)| search)
+        let next = open.min_by_key(|(strategy, share)| self.work[*strategy as usize] / share);
+        next.map(|(strategy, _)| strategy)
     }
 
     fn try_next_seed(&mut self) {
         let Some(seed) = self.seeds.next() else { return };
-        let tried = try_small_world(self.rule, self.judge.harm, seed);
+        let tried = try_small_world(self.rule, self.judge.wanted, seed);
         self.judge.steps += tried.steps;
         self.worlds += 1;
         if let Some(scenario) = tried.scenario {
@@ -161,9 +161,9 @@ impl Hunt {
     fn found(&self, scenario: Scenario, fewest: bool) -> Found {
         Found {
             commands: commands(&scenario),
-            harm: self.judge.harm,
+            wanted: self.judge.wanted,
             fewest,
-            scenario: label(scenario, self.rule, self.judge.harm),
+            scenario: label(scenario, self.rule, self.judge.wanted),
         }
     }
 
@@ -186,7 +186,7 @@ impl Hunt {
         let found = self.found(scenario, fewest);
         if self.best.as_ref().is_none_or(|best| found.size() < best.size()) {
             // Only the seed matters for harm that does not last.
-            self.luck = (!found.harm.lasts()).then(|| Luck::new(&found.scenario));
+            self.luck = (!found.wanted.lasts()).then(|| Luck::new(&found.scenario));
             self.improved = self.judge.steps;
             self.best = Some(found);
         }

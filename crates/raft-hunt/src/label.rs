@@ -1,24 +1,24 @@
 //! Gives a run that a search has found a title, and expectations that fail with the rule on.
 
-use crate::Harm;
+use crate::Wanted;
 use crate::trial::Trial;
 use raft_core::Rule;
 use raft_scenario::{Command, Ending, Expect, Expected, Fact, Scenario};
 use raft_trace::{Evidence, Outcome};
 
 /// Completes the scenario.
-pub(crate) fn label(mut scenario: Scenario, rule: Rule, harm: Harm) -> Scenario {
-    let mut trial = Trial::new(&scenario, Some(harm));
+pub(crate) fn label(mut scenario: Scenario, rule: Rule, wanted: Wanted) -> Scenario {
+    let mut trial = Trial::new(&scenario, Some(wanted));
     trial.run_until(scenario.ends_at());
     scenario.title = if shows_figure_8(&trial) {
         format!("Figure 8, found without {}", rule.name())
     } else {
-        format!("Without {}: {harm}", rule.name())
+        format!("Without {}: {wanted}", rule.name())
     };
-    let expected = match harm {
-        Harm::Violation(property) => Some(Expected::Violation(property)),
-        Harm::NoService => unserved_client(&trial),
-        Harm::NoHandover => failed_successor(&trial, &scenario),
+    let expected = match wanted {
+        Wanted::Violation(property) => Some(Expected::Violation(property)),
+        Wanted::NoService => unserved_client(&trial),
+        Wanted::NoHandover => failed_successor(&trial, &scenario),
     };
     let what = expected.into_iter();
     scenario.expects = what.map(|what| Expect { what, at: None }).collect();

@@ -6,7 +6,7 @@
 
 mod state_hash;
 
-use crate::Harm;
+use crate::Wanted;
 use crate::trial::{Judge, Trial};
 use raft_core::{Change, Duration, NodeId, Protects, ReadMode, Rule};
 use raft_scenario::{Command, Fault, Scenario, Setting, Timed};
@@ -45,7 +45,7 @@ pub(crate) struct Levels {
 }
 
 impl Levels {
-    pub(crate) fn new(rule: Rule, harm: Harm) -> Levels {
+    pub(crate) fn new(rule: Rule, wanted: Wanted) -> Levels {
         let mut header = Scenario::parse(HEADER).expect("the header is valid");
         header.settings.push(Setting::Rule(rule, false));
         Levels {
@@ -59,7 +59,7 @@ impl Levels {
             seen: BTreeSet::new(),
             next: 0,
             // Lasting harm takes ten seconds to show, which is too slow for this search.
-            open: !harm.lasts(),
+            open: !wanted.lasts(),
         }
     }
 
@@ -72,7 +72,7 @@ impl Levels {
     pub(crate) fn extend_next(&mut self, judge: &mut Judge) -> Option<Scenario> {
         let position = self.next;
         let mut script = self.script(position);
-        let mut trial = Trial::new(&self.header, Some(judge.harm));
+        let mut trial = Trial::new(&self.header, Some(judge.wanted));
         let mut history = History::default();
         for timed in &script {
             trial.run_until(timed.at);

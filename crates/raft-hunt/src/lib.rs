@@ -7,8 +7,7 @@
 #![forbid(unsafe_code)]
 
 mod around;
-mod flaw;
-mod harm;
+mod finding;
 mod hunt;
 mod label;
 mod levels;
@@ -18,10 +17,10 @@ mod service;
 mod shrink;
 mod small_world;
 mod trial;
+mod wanted;
 
 pub use around::{Around, Broken};
-pub use flaw::{Flaw, Standard};
-pub use harm::Harm;
+pub use finding::{Finding, Standard};
 pub use hunt::{Found, Hunt, Progress, SEEDS};
 pub use report::{FoundRun, SearchReport};
 pub use shrink::{Shrunk, Test, commands, first_violation, property_to_keep, shrink, shrink_while};
@@ -29,3 +28,4 @@ pub use small_world::{
     Probe, Theme, Toured, Tried, rules_to_control, tour, try_around, try_program, violation_with_all_rules,
 };
 pub use trial::Trial;
+pub use wanted::Wanted;

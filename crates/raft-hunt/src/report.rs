@@ -63,8 +63,8 @@ impl From<&Found> for FoundRun {
     fn from(found: &Found) -> FoundRun {
         FoundRun {
             text: found.scenario.to_string(),
-            harm: found.harm.to_string(),
-            property: found.harm.property().to_string(),
+            harm: found.wanted.to_string(),
+            property: found.wanted.property().to_string(),
             commands: found.commands,
             fewest: found.fewest,
         }

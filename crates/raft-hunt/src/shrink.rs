@@ -4,7 +4,7 @@
 
 mod simpler;
 
-use crate::Harm;
+use crate::Wanted;
 use crate::trial::Judge;
 use raft_core::Duration;
 use raft_lab::Run;
@@ -61,7 +61,7 @@ pub fn property_to_keep(scenario: &Scenario) -> Option<Property> {
 /// Removes everything from the scenario that a violation of this property does not need. `None` if the run does not violate it.
 #[must_use]
 pub fn shrink(scenario: &Scenario, property: Property) -> Option<Shrunk> {
-    let mut judge = Judge::new(Harm::Violation(property), None);
+    let mut judge = Judge::new(Wanted::Violation(property), None);
     let scenario = shrink_with(&mut judge, scenario)?;
     Some(Shrunk {
         scenario,
@@ -88,7 +88,7 @@ pub(crate) fn shrink_with(judge: &mut Judge, scenario: &Scenario) -> Option<Scen
     // The judge needs its rule to be off, so it would refuse after two runs.
     let kept = judge.rule.map(|rule| Setting::Rule(rule, false));
     let shortest = shrink_while(scenario, kept, &mut |shorter| judge.harm_at(shorter))?;
-    Some(with_expectation(shortest, judge.harm))
+    Some(with_expectation(shortest, judge.wanted))
 }
 
 /// Says when a scenario does what a shorter one must do too.
@@ -138,7 +138,7 @@ pub(crate) fn fewer_additions(judge: &mut Judge, scenario: Scenario, original: &
 
 /// Ends the scenario after its harm, and leaves out servers and clients that it does not need. The commands stay.
 pub(crate) fn tidy(judge: &mut Judge, scenario: &Scenario) -> Scenario {
-    let (at, harm) = (judge.harm_at(scenario), judge.harm);
+    let (at, wanted) = (judge.harm_at(scenario), judge.wanted);
     let mut shrinker = Shrinker {
         best: scenario.clone(),
         test: &mut |shorter| judge.harm_at(shorter),
@@ -147,13 +147,13 @@ pub(crate) fn tidy(judge: &mut Judge, scenario: &Scenario) -> Scenario {
         shrinker.cut(at);
         shrinker.smaller_cluster();
     }
-    with_expectation(shrinker.best, harm)
+    with_expectation(shrinker.best, wanted)
 }
 
 /// Lets the scenario expect its violation.
-pub(crate) fn with_expectation(mut scenario: Scenario, harm: Harm) -> Scenario {
+pub(crate) fn with_expectation(mut scenario: Scenario, wanted: Wanted) -> Scenario {
     scenario.expects.clear();
-    if let Harm::Violation(property) = harm {
+    if let Wanted::Violation(property) = wanted {
         scenario.expects.push(Expect {
             what: Expected::Violation(property),
             at: None,

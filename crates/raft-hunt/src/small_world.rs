@@ -7,7 +7,7 @@ mod probe;
 mod topics;
 mod tour;
 
-use crate::Harm;
+use crate::Wanted;
 use crate::trial::Trial;
 use raft_core::{Duration, NodeId, Rule};
 use raft_scenario::{Command, Program, Scenario, Setting, Timed};
@@ -52,9 +52,9 @@ pub struct Tried {
 }
 
 /// Runs the random world of this seed without the rule.
-pub(crate) fn try_small_world(rule: Rule, harm: Harm, seed: u64) -> Tried {
+pub(crate) fn try_small_world(rule: Rule, wanted: Wanted, seed: u64) -> Tried {
     let off = Setting::Rule(rule, false);
-    run_small_world(rule, Some(off), Some(harm), seed, None)
+    run_small_world(rule, Some(off), Some(wanted), seed, None)
 }
 
 /// The rules whose random worlds must violate nothing if all rules are on.
@@ -84,7 +84,7 @@ pub fn try_program(program: &Program, rule: Rule, seed: u64) -> Tried {
 fn run_small_world(
     rule: Rule,
     off: Option<Setting>,
-    harm: Option<Harm>,
+    wanted: Option<Wanted>,
     seed: u64,
     program: Option<&Program>,
 ) -> Tried {
@@ -94,7 +94,7 @@ fn run_small_world(
     scenario.seed = seed;
     scenario.program = program.cloned();
     scenario.settings.extend(off);
-    let mut world = SmallWorld::new(scenario, harm, rng);
+    let mut world = SmallWorld::new(scenario, wanted, rng);
     world.live(topic);
     world.tried()
 }
@@ -122,8 +122,8 @@ pub fn try_around(scenario: &Scenario, seed: u64) -> Tried {
 }
 
 impl SmallWorld {
-    fn new(scenario: Scenario, harm: Option<Harm>, rng: ScenarioRng) -> SmallWorld {
-        SmallWorld::with(Trial::new(&scenario, harm), scenario, rng)
+    fn new(scenario: Scenario, wanted: Option<Wanted>, rng: ScenarioRng) -> SmallWorld {
+        SmallWorld::with(Trial::new(&scenario, wanted), scenario, rng)
     }
 
     fn with(trial: Trial, scenario: Scenario, rng: ScenarioRng) -> SmallWorld {
@@ -147,7 +147,7 @@ impl SmallWorld {
         let mistake = || Some(trial.world().console().iter().find(|line| line.is_mistake)?.at);
         Tried {
             steps: trial.steps,
-            scenario: trial.harmed().or_else(mistake).map(|at| {
+            scenario: trial.found_at().or_else(mistake).map(|at| {
                 let at = at + Duration::millis(1);
                 let script = &mut scenario.script;
                 script.retain(|timed| timed.at <= at && timed.command != Command::End);
@@ -173,7 +173,7 @@ impl SmallWorld {
             self.wait(wait, wait + 60);
         }
         for _ in 0..phrases {
-            if self.trial.harmed().is_some() {
+            if self.trial.found_at().is_some() {
                 return;
             }
             let phrase = self.rng.weighted(topic.phrases);
@@ -240,7 +240,7 @@ impl SmallWorld {
     }
 
     fn carry_out(&mut self, at: WorldTime, command: Command) {
-        if self.trial.harmed().is_none() {
+        if self.trial.found_at().is_none() {
             self.trial.act(at, &command);
             Timed::new(at, command).add_to(&mut self.scenario.script);
         }

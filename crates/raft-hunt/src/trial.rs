@@ -1,7 +1,7 @@
 //! One run of a search, with every property checked.
 
 use crate::service::Service;
-use crate::{Flaw, Harm, Standard};
+use crate::{Finding, Standard, Wanted};
 use raft_core::{Body, Rule};
 use raft_lab::Run;
 use raft_scenario::{Command, Expected, Scenario, Setting};
@@ -30,11 +30,11 @@ pub struct Trial {
     run: Run<()>,
     service: Service,
     /// `None`: any violation.
-    harm: Option<Harm>,
+    wanted: Option<Wanted>,
     /// When the harm was done.
-    harmed: Option<WorldTime>,
+    found_at: Option<WorldTime>,
     has_program: bool,
-    /// With a referee, the first flaw counts as the harm.
+    /// With a referee, the first finding counts as the harm.
     refereed: Option<Box<Refereed>>,
     /// The number of steps of the simulation. Searches measure their work in this unit.
     pub(crate) steps: u64,
@@ -44,31 +44,31 @@ pub struct Trial {
 struct Refereed {
     referee: Referee,
     standard: Standard,
-    flaw: Option<Flaw>,
+    finding: Option<Finding>,
 }
 
 impl Trial {
     /// Begins a run that looks for this harm.
     #[must_use]
-    pub fn new(scenario: &Scenario, harm: Option<Harm>) -> Trial {
-        Trial::begin(scenario, harm, None)
+    pub fn new(scenario: &Scenario, wanted: Option<Wanted>) -> Trial {
+        Trial::begin(scenario, wanted, None)
     }
 
-    /// Begins a run that looks for a flaw.
+    /// Begins a run that looks for a finding.
     pub(crate) fn refereed(scenario: &Scenario, standard: Standard) -> Trial {
-        let (referee, flaw) = (Referee::default(), None);
+        let (referee, finding) = (Referee::default(), None);
         Trial::begin(
             scenario,
             None,
             Some(Box::new(Refereed {
                 referee,
                 standard,
-                flaw,
+                finding,
             })),
         )
     }
 
-    fn begin(scenario: &Scenario, harm: Option<Harm>, refereed: Option<Box<Refereed>>) -> Trial {
+    fn begin(scenario: &Scenario, wanted: Option<Wanted>, refereed: Option<Box<Refereed>>) -> Trial {
         let mut run = Run::with_observer(scenario, ());
         if refereed.is_some() {
             run.record_steps();
@@ -76,8 +76,8 @@ impl Trial {
         let mut trial = Trial {
             run,
             service: Service::default(),
-            harm,
-            harmed: None,
+            wanted,
+            found_at: None,
             has_program: scenario.program.is_some(),
             refereed,
             steps: 0,
@@ -91,8 +91,8 @@ impl Trial {
         Some(&self.refereed.as_ref()?.referee)
     }
 
-    pub(crate) fn flaw(&self) -> Option<Flaw> {
-        self.refereed.as_ref()?.flaw
+    pub(crate) fn finding(&self) -> Option<Finding> {
+        self.refereed.as_ref()?.finding
     }
 
     /// Whether this is true of the cluster now.
@@ -114,20 +114,20 @@ impl Trial {
 
     /// Whether the harm takes long to show.
     pub(crate) fn lasts(&self) -> bool {
-        self.harm.is_some_and(Harm::lasts)
+        self.wanted.is_some_and(Wanted::lasts)
     }
 
     /// When the harm was done.
-    pub(crate) fn harmed(&self) -> Option<WorldTime> {
-        self.harmed
+    pub(crate) fn found_at(&self) -> Option<WorldTime> {
+        self.found_at
     }
 
     /// Makes everything happen that happens before this time, or until the harm is done. Returns whether it is done.
     pub fn run_until(&mut self, end: WorldTime) -> bool {
-        while self.harmed.is_none() && self.world().next_at().is_some_and(|at| at < end) {
+        while self.found_at.is_none() && self.world().next_at().is_some_and(|at| at < end) {
             self.advance(Run::step);
         }
-        self.harmed.is_some()
+        self.found_at.is_some()
     }
 
     /// Carries out a command at this time. Everything before it must have happened. Returns whether it had an effect.
@@ -149,11 +149,11 @@ impl Trial {
             let Refereed {
                 referee,
                 standard,
-                flaw,
+                finding,
             } = refereed;
             self.run.take_steps().for_each(|step| referee.judge(step));
-            *flaw = standard.flaw(referee, &self.run);
-            self.harmed = flaw.map(|_| self.run.now());
+            *finding = standard.finding(referee, &self.run);
+            self.found_at = finding.map(|_| self.run.now());
             return;
         }
         if lasts {
@@ -163,10 +163,10 @@ impl Trial {
                 .for_each(|event| self.service.observe(event));
         }
         let violated = self.run.violations().len() > before;
-        if self.harmed.is_none() && (violated || lasts) {
+        if self.found_at.is_none() && (violated || lasts) {
             let now = self.run.now();
-            self.harmed = match self.harm {
-                Some(harm) => harm.done(self.run.monitor(), &self.service, now),
+            self.found_at = match self.wanted {
+                Some(wanted) => wanted.done(self.run.monitor(), &self.service, now),
                 None => Some(now),
             };
         }
@@ -178,8 +178,8 @@ impl Trial {
     }
 
     /// Whether the run violated nothing, and what the harm prevents has worked.
-    fn avoided(&self, harm: Harm) -> bool {
-        harm.avoided(self.run.monitor(), &self.service, self.run.now())
+    fn avoided(&self, wanted: Wanted) -> bool {
+        wanted.avoided(self.run.monitor(), &self.service, self.run.now())
     }
 }
 
@@ -192,7 +192,7 @@ const CONFIRMED: u64 = 8;
 /// Decides whether a scenario is a result, and counts the work.
 #[derive(Clone, Debug)]
 pub(crate) struct Judge {
-    pub(crate) harm: Harm,
+    pub(crate) wanted: Wanted,
     /// The rule that must make the difference. `None`: the harm alone counts.
     pub(crate) rule: Option<Rule>,
     /// All steps of the simulation so far.
@@ -200,8 +200,12 @@ pub(crate) struct Judge {
 }
 
 impl Judge {
-    pub(crate) fn new(harm: Harm, rule: Option<Rule>) -> Judge {
-        Judge { harm, rule, steps: 0 }
+    pub(crate) fn new(wanted: Wanted, rule: Option<Rule>) -> Judge {
+        Judge {
+            wanted,
+            rule,
+            steps: 0,
+        }
     }
 
     /// When the scenario does the harm. `None` if it does not, or if it also violates something with the rule on.
@@ -209,7 +213,7 @@ impl Judge {
     /// Harm that lasts must not depend on luck: other seeds must show it too.
     pub(crate) fn harm_at(&mut self, scenario: &Scenario) -> Option<WorldTime> {
         let at = self.run(scenario)?;
-        if self.rule.is_some() && self.harm.lasts() {
+        if self.rule.is_some() && self.wanted.lasts() {
             let others = (1..=OTHER_SEEDS).map(|n| with_seed(scenario, scenario.seed.wrapping_add(n)));
             for other in others {
                 self.run(&other)?;
@@ -222,7 +226,7 @@ impl Judge {
 
     /// Whether lasting harm also shows with seeds that the search has not seen: in most runs without the rule, and in none with it.
     pub(crate) fn confirm(&mut self, scenario: &Scenario) -> bool {
-        let Some(rule) = self.rule.filter(|_| self.harm.lasts()) else {
+        let Some(rule) = self.rule.filter(|_| self.wanted.lasts()) else {
             return true;
         };
         let mut harmed = 0;
@@ -238,10 +242,10 @@ impl Judge {
     }
 
     fn run(&mut self, scenario: &Scenario) -> Option<WorldTime> {
-        let mut trial = Trial::new(scenario, Some(self.harm));
+        let mut trial = Trial::new(scenario, Some(self.wanted));
         trial.run_until(scenario.ends_at());
         self.steps += trial.steps;
-        trial.harmed()
+        trial.found_at()
     }
 
     /// Whether nothing bad happens with this rule on, until this time and a little longer.
@@ -249,10 +253,10 @@ impl Judge {
         let off = Setting::Rule(rule, false);
         let mut complete = scenario.clone();
         complete.settings.retain(|setting| *setting != off);
-        let mut trial = Trial::new(&complete, Some(self.harm));
+        let mut trial = Trial::new(&complete, Some(self.wanted));
         let harmed = trial.run_until(until.max(scenario.ends_at()));
         self.steps += trial.steps;
-        !harmed && trial.avoided(self.harm)
+        !harmed && trial.avoided(self.wanted)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Searches find harm that the rule prevents.
 
 use raft_core::Rule;
-use raft_hunt::{Around, Found, Harm, Hunt, first_violation, rules_to_control, violation_with_all_rules};
+use raft_hunt::{Around, Found, Hunt, Wanted, first_violation, rules_to_control, violation_with_all_rules};
 use raft_scenario::{Scenario, Setting};
 
 /// Searches until something is found, but at most this many steps.
@@ -20,7 +20,7 @@ fn problem(rule: Rule, found: &Found) -> Option<String> {
     let off = Setting::Rule(rule, false);
     let mut complete = scenario.clone();
     complete.settings.retain(|setting| *setting != off);
-    if let Harm::Violation(property) = found.harm
+    if let Wanted::Violation(property) = found.wanted
         && raft_hunt::shrink(scenario, property).is_none()
     {
         return Some(format!("{}: no violation of {property}", rule.name()));

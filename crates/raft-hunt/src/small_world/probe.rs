@@ -1,7 +1,7 @@
 //! The end of a tour: all faults end, and the cluster must serve one more client. Step rules cannot find what never happens.
 
 use super::SmallWorld;
-use crate::flaw::is_worth_a_try;
+use crate::finding::is_worth_a_try;
 use crate::shrink::shrink_while;
 use crate::{Standard, Trial};
 use raft_core::{Duration, ReadMode, Span, Term};
@@ -46,7 +46,7 @@ impl Probe {
                 .trial
                 .referee()
                 .is_some_and(|referee| standard.excuses(referee));
-            if world.trial.harmed().is_some() || is_excused || world.trial.holds(&what) {
+            if world.trial.found_at().is_some() || is_excused || world.trial.holds(&what) {
                 return false;
             }
             // A new leader without a no-op commits the write only with one of its own term (§5.4.2).

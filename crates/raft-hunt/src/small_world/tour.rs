@@ -4,7 +4,7 @@
 use super::SmallWorld;
 use super::client_phrases::{get, put, read, read_behind, write};
 use super::phrases::*;
-use crate::{Flaw, Probe, Standard, Trial};
+use crate::{Finding, Probe, Standard, Trial};
 use raft_core::{Change, Duration, NodeId, ReadMode};
 use raft_scenario::{Command, Fault, Link, Load, LoadKind, Program, Scenario};
 use raft_sim::ScenarioRng;
@@ -86,8 +86,8 @@ impl Theme {
 /// What a tour has found, and the steps that it took.
 #[derive(Debug)]
 pub struct Toured {
-    /// The first flaw, and the scenario up to it.
-    pub found: Option<(Flaw, Scenario)>,
+    /// The first finding, and the scenario up to it.
+    pub found: Option<(Finding, Scenario)>,
     /// The steps of the simulation.
     pub steps: u64,
 }
@@ -116,7 +116,7 @@ pub fn tour(program: &Program, themes: &[Theme], standard: &Standard, seed: u64)
         long_wrong_log(&mut world);
     }
     for _ in 0..if is_long { PHRASES / 4 } else { PHRASES } {
-        if world.trial.harmed().is_none() {
+        if world.trial.found_at().is_none() {
             let most = world.rng.one_of(&[10, 30, 80]);
             world.wait(0, most);
             world.rng.weighted(&phrases)(&mut world);
@@ -131,10 +131,10 @@ pub fn tour(program: &Program, themes: &[Theme], standard: &Standard, seed: u64)
     let probe = if reads { Probe::Read } else { Probe::Write };
     let before = world.scenario.clone();
     let is_stuck = is_probed && probe.is_stuck(&mut world, standard);
-    let (flaw, steps) = (world.trial.flaw(), world.trial.steps);
+    let (finding, steps) = (world.trial.finding(), world.trial.steps);
     let found = match is_stuck {
-        true => Some((Flaw::Stuck(probe), before)),
-        false => flaw.zip(world.tried().scenario),
+        true => Some((Finding::Trouble(probe), before)),
+        false => finding.zip(world.tried().scenario),
     };
     Toured { found, steps }
 }

@@ -1,8 +1,8 @@
 //! Decides whether a program of the user passes a stage. The page and the command line both name the first stage whose exam fails.
 
-use super::search::Search;
+use super::search::ExamSearch;
 use super::{Judged, Stage};
-use raft_hunt::Flaw;
+use raft_hunt::Finding;
 use raft_scenario::Scenario;
 use raft_trace::Weight;
 
@@ -13,7 +13,7 @@ pub struct Exam {
     stage: Stage,
     judged: Judged,
     /// `None` when the exam is over.
-    search: Option<Search>,
+    search: Option<ExamSearch>,
     found: Option<Scenario>,
     attempts: u64,
 }
@@ -29,7 +29,7 @@ impl Exam {
         // The scenario shows a mistake well enough.
         let has_ended = judged.mistake().is_some() && judged.wrong_step.is_none();
         Exam {
-            search: Some(Search::for_flaw(&stage, &judged, runs))
+            search: Some(ExamSearch::for_finding(&stage, &judged, runs))
                 .filter(|search| !has_ended && !search.is_exhausted()),
             judged,
             stage,
@@ -47,16 +47,16 @@ impl Exam {
         if self.found.is_none() {
             self.attempts = 1 + search.runs();
         }
-        if let Some((flaw, mut scenario)) = found {
+        if let Some((finding, mut scenario)) = found {
             scenario.title.clone_from(&self.stage.scenario.title);
             self.judged = self.stage.judge_other(&scenario);
             let repeats = !self.judged.passed();
             if !repeats {
-                self.judged.missed.push(does_not_repeat(flaw));
+                self.judged.missed.push(does_not_repeat(finding));
             }
-            self.search = match flaw {
-                Flaw::Step(rule) if repeats && rule.weight() == Weight::Unsafe => {
-                    Some(Search::for_harm(&self.stage, rule, &scenario))
+            self.search = match finding {
+                Finding::WrongStep(rule) if repeats && rule.weight() == Weight::Unsafe => {
+                    Some(ExamSearch::for_violation(&self.stage, rule, &scenario))
                 }
                 _ => None,
             };
@@ -109,13 +109,13 @@ impl Exam {
     }
 }
 
-/// What to say about a run that had this flaw only the first time.
-fn does_not_repeat(flaw: Flaw) -> String {
-    let first_time = match flaw {
-        Flaw::Step(rule) => format!("a step broke the rule {rule:?}"),
-        Flaw::Mistake => "a mistake ended a server".into(),
-        Flaw::Violation(property) => format!("it violated {}", property.name()),
-        Flaw::Stuck(_) => "the cluster stayed stuck".into(),
+/// What to say about a run that had this finding only the first time.
+fn does_not_repeat(finding: Finding) -> String {
+    let first_time = match finding {
+        Finding::WrongStep(rule) => format!("a step broke the rule {rule:?}"),
+        Finding::Error => "a mistake ended a server".into(),
+        Finding::Violation(property) => format!("it violated {}", property.name()),
+        Finding::Trouble(_) => "the cluster stayed stuck".into(),
     };
     format!(
         "A run should go the same way each time. But the first time {first_time}, and the second time nothing went wrong."

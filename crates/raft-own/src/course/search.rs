@@ -2,20 +2,20 @@
 
 use super::{Judged, Stage, stage_of};
 use raft_core::Duration;
-use raft_hunt::{Flaw, Standard, Theme, Toured, Tried, tour, try_around, try_program};
+use raft_hunt::{Finding, Standard, Theme, Toured, Tried, tour, try_around, try_program};
 use raft_lab::Run;
 use raft_scenario::{Command, ConsoleLine, Program, Scenario, Timed};
 use raft_trace::StepRule;
 use std::collections::VecDeque;
 
 /// How many steps of the simulation the search for harm may take.
-const HARM_STEPS: u64 = 60_000;
+const VIOLATION_STEPS: u64 = 60_000;
 /// How long a run goes on after its wrong step, so that harm can follow.
 const AFTERWARDS: Duration = Duration::millis(600);
 
 /// A search that the caller continues piece by piece.
 #[derive(Debug)]
-pub(super) struct Search {
+pub(super) struct ExamSearch {
     program: Program,
     themes: &'static [Theme],
     standard: Standard,
@@ -30,18 +30,18 @@ pub(super) struct Search {
 
 #[derive(Debug)]
 enum Aim {
-    /// Any flaw, in at most this many runs. A program that misses the goal of its stage may also be stuck in them: that is no news.
-    Flaw { most: u64, may_stick: bool },
+    /// Any finding, in at most this many runs. A program that misses the goal of its stage may also be stuck in them: that is no news.
+    AnyFinding { most: u64, may_stick: bool },
     /// The harm of a step that breaks this rule. The run has such a step.
-    Harm(StepRule, Box<Scenario>),
+    Violation(StepRule, Box<Scenario>),
 }
 
-impl Search {
+impl ExamSearch {
     /// A search with the rules and the faults of a stage, whose own scenario is judged already.
-    pub(super) fn for_flaw(stage: &Stage, judged: &Judged, runs: u64) -> Search {
+    pub(super) fn for_finding(stage: &Stage, judged: &Judged, runs: u64) -> ExamSearch {
         let most = stage.runs(runs);
         let may_stick = !judged.missed.is_empty();
-        let mut search = Search::new(stage, stage.standard(), Aim::Flaw { most, may_stick });
+        let mut search = ExamSearch::new(stage, stage.standard(), Aim::AnyFinding { most, may_stick });
         if judged.wrong_step.is_none() && judged.violations.is_empty() {
             search.first.pop_front();
         }
@@ -49,21 +49,21 @@ impl Search {
     }
 
     /// A search for a violation after a step that breaks this rule, as one does in `wrong`.
-    pub(super) fn for_harm(stage: &Stage, rule: StepRule, wrong: &Scenario) -> Search {
+    pub(super) fn for_violation(stage: &Stage, rule: StepRule, wrong: &Scenario) -> ExamSearch {
         let mut longer = wrong.clone();
         longer.script.pop();
         longer
             .script
             .push(Timed::new(wrong.ends_at() + AFTERWARDS, Command::End));
-        Search::new(
+        ExamSearch::new(
             stage,
-            stage.standard().harm_of(rule),
-            Aim::Harm(rule, Box::new(longer)),
+            stage.standard().violation_after(rule),
+            Aim::Violation(rule, Box::new(longer)),
         )
     }
 
-    fn new(stage: &Stage, standard: Standard, aim: Aim) -> Search {
-        Search {
+    fn new(stage: &Stage, standard: Standard, aim: Aim) -> ExamSearch {
+        ExamSearch {
             program: stage.scenario.program.clone().expect("a stage has a program"),
             themes: stage.themes(),
             standard,
@@ -78,19 +78,19 @@ impl Search {
         }
     }
 
-    /// Continues for about this many steps of the simulation, or until it has found and shortened a run. A flaw counts even if its run does not
+    /// Continues for about this many steps of the simulation, or until it has found and shortened a run. A finding counts even if its run does not
     /// show it a second time. That run stays as long as it is.
-    pub(super) fn advance(&mut self, steps: u64) -> Option<(Flaw, Scenario)> {
+    pub(super) fn advance(&mut self, steps: u64) -> Option<(Finding, Scenario)> {
         let until = self.steps.saturating_add(steps);
         while self.steps < until && !self.is_exhausted() {
-            let Some((flaw, scenario)) = self.try_next() else {
+            let Some((finding, scenario)) = self.try_next() else {
                 continue;
             };
-            match (self.standard.shrink(&scenario, flaw), &self.aim) {
-                (Some(shrunk), _) => return Some((flaw, shrunk.scenario)),
-                (None, Aim::Flaw { .. }) => return Some((flaw, scenario)),
+            match (self.standard.shrink(&scenario, finding), &self.aim) {
+                (Some(shrunk), _) => return Some((finding, shrunk.scenario)),
+                (None, Aim::AnyFinding { .. }) => return Some((finding, scenario)),
                 // The wrong step is known already.
-                (None, Aim::Harm(..)) => {}
+                (None, Aim::Violation(..)) => {}
             }
         }
         None
@@ -104,24 +104,24 @@ impl Search {
     pub(super) fn is_exhausted(&self) -> bool {
         self.first.is_empty()
             && match self.aim {
-                Aim::Flaw { most, .. } => self.runs >= most,
-                Aim::Harm(..) => self.steps >= HARM_STEPS || self.themes.is_empty(),
+                Aim::AnyFinding { most, .. } => self.runs >= most,
+                Aim::Violation(..) => self.steps >= VIOLATION_STEPS || self.themes.is_empty(),
             }
     }
 
-    fn try_next(&mut self) -> Option<(Flaw, Scenario)> {
+    fn try_next(&mut self) -> Option<(Finding, Scenario)> {
         if let Some(scenario) = self.first.pop_front() {
-            return self.flaw_in(scenario);
+            return self.finding_in(scenario);
         }
         self.runs += 1;
         let (program, seed) = (&self.program, self.runs);
         // Short runs come first: they are shortened faster, and end up shorter.
         let Tried { scenario, steps } = match (&self.aim, seed % 8) {
-            (Aim::Harm(rule, _), 1..=5) if !rule.core_rules().is_empty() => {
+            (Aim::Violation(rule, _), 1..=5) if !rule.core_rules().is_empty() => {
                 let rules = rule.core_rules();
                 try_program(program, rules[(seed / 8) as usize % rules.len()], seed)
             }
-            (Aim::Harm(_, wrong), 1..) => try_around(wrong, seed),
+            (Aim::Violation(_, wrong), 1..) => try_around(wrong, seed),
             _ => {
                 let Toured { found, steps } = tour(
                     program,
@@ -130,19 +130,19 @@ impl Search {
                     self.stage * 1_000_000 + seed,
                 );
                 self.steps += steps;
-                return found.filter(|(flaw, scenario)| self.counts(*flaw, scenario));
+                return found.filter(|(finding, scenario)| self.counts(*finding, scenario));
             }
         };
         self.steps += steps;
-        self.flaw_in(scenario?)
+        self.finding_in(scenario?)
     }
 
-    /// Whether the stage blames the program for this flaw of a random run.
-    fn counts(&self, flaw: Flaw, scenario: &Scenario) -> bool {
-        match flaw {
-            Flaw::Stuck(_) => matches!(self.aim, Aim::Flaw { may_stick: false, .. }),
+    /// Whether the stage blames the program for this finding of a random run.
+    fn counts(&self, finding: Finding, scenario: &Scenario) -> bool {
+        match finding {
+            Finding::Trouble(_) => matches!(self.aim, Aim::AnyFinding { may_stick: false, .. }),
             // A leader that goes back after each refusal can go too far. That belongs to the stage which teaches going back.
-            Flaw::Mistake if self.stage < stage_of(StepRule::LogCheck) as u64 => {
+            Finding::Error if self.stage < stage_of(StepRule::LogCheck) as u64 => {
                 let mut run = Run::new(scenario);
                 run.until(scenario.ends_at());
                 let is_about_replies =
@@ -153,8 +153,8 @@ impl Search {
         }
     }
 
-    fn flaw_in(&mut self, scenario: Scenario) -> Option<(Flaw, Scenario)> {
-        let (flaw, _) = self.standard.first_flaw(&scenario, &mut self.steps)?;
-        Some((flaw, scenario))
+    fn finding_in(&mut self, scenario: Scenario) -> Option<(Finding, Scenario)> {
+        let (finding, _) = self.standard.first_finding(&scenario, &mut self.steps)?;
+        Some((finding, scenario))
     }
 }

@@ -1,7 +1,7 @@
 //! What can be wrong in the run of a program, if a referee judges each of its steps.
 
-use crate::Harm;
 use crate::Trial;
+use crate::Wanted;
 use crate::shrink::{Shrunk, shrink_while, with_expectation};
 use raft_lab::Run;
 use raft_scenario::{Command, Scenario, Timed};
@@ -26,15 +26,15 @@ pub(crate) fn is_worth_a_try(shorter: &Scenario, original: &Scenario, work: u64)
 
 /// The first thing that is wrong in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Flaw {
+pub enum Finding {
     /// A step breaks this rule.
-    Step(StepRule),
+    WrongStep(StepRule),
     /// The program has ended with a mistake.
-    Mistake,
+    Error,
     /// The run violates this safety property.
     Violation(Property),
     /// All faults have ended, and the cluster does not serve a client.
-    Stuck(crate::Probe),
+    Trouble(crate::Probe),
 }
 
 /// What a program is judged by. A step may break a rule that is not among these. If such a step is unsafe, the program is not blamed for the
@@ -43,7 +43,7 @@ pub enum Flaw {
 pub struct Standard {
     rules: Rc<[StepRule]>,
     /// If it is set, only a violation counts, and only one after a first wrong step with this rule.
-    harm_of: Option<StepRule>,
+    violation_after: Option<StepRule>,
 }
 
 impl Standard {
@@ -51,15 +51,18 @@ impl Standard {
     #[must_use]
     pub fn of(rules: impl IntoIterator<Item = StepRule>) -> Standard {
         let rules = rules.into_iter().collect();
-        Standard { rules, harm_of: None }
+        Standard {
+            rules,
+            violation_after: None,
+        }
     }
 
     /// The standard for a search that looks for the harm of breaking a rule.
     #[must_use]
-    pub fn harm_of(&self, rule: StepRule) -> Standard {
-        let harm_of = Some(rule);
+    pub fn violation_after(&self, rule: StepRule) -> Standard {
+        let violation_after = Some(rule);
         Standard {
-            harm_of,
+            violation_after,
             ..self.clone()
         }
     }
@@ -80,13 +83,13 @@ impl Standard {
         referee.wrong_steps().iter().any(excuses)
     }
 
-    /// The flaw of a run after its last step.
-    pub(crate) fn flaw(&self, referee: &Referee, run: &Run<()>) -> Option<Flaw> {
+    /// The finding of a run after its last step.
+    pub(crate) fn finding(&self, referee: &Referee, run: &Run<()>) -> Option<Finding> {
         let wrong = self.first_wrong(referee).map(|step| step.rule);
         let mut properties = run.violations().iter().map(raft_trace::Violation::property);
         let violation = properties
             .find(|property| *property != Property::Progress)
-            .map(Flaw::Violation);
+            .map(Finding::Violation);
         // The world ends the process of a program that has made a mistake. A crash by command has no cause.
         let has_failed = || {
             run.moment()
@@ -94,36 +97,36 @@ impl Standard {
                 .any(|one| one.cause.is_some() && matches!(one.event, Event::Crashed { .. }))
         };
         let is_mistaken = || has_failed() && run.console().iter().any(|line| line.is_mistake);
-        let consequence = match self.harm_of {
-            Some(_) => violation.filter(|_| wrong == self.harm_of),
-            None if wrong.is_some() => return wrong.map(Flaw::Step),
-            None => violation.or_else(|| is_mistaken().then_some(Flaw::Mistake)),
+        let consequence = match self.violation_after {
+            Some(_) => violation.filter(|_| wrong == self.violation_after),
+            None if wrong.is_some() => return wrong.map(Finding::WrongStep),
+            None => violation.or_else(|| is_mistaken().then_some(Finding::Error)),
         };
         consequence.filter(|_| !self.excuses(referee))
     }
 
-    /// Runs a scenario until its first flaw. Adds the steps of the simulation to `work`.
-    pub fn first_flaw(&self, scenario: &Scenario, work: &mut u64) -> Option<(Flaw, WorldTime)> {
+    /// Runs a scenario until its first finding. Adds the steps of the simulation to `work`.
+    pub fn first_finding(&self, scenario: &Scenario, work: &mut u64) -> Option<(Finding, WorldTime)> {
         let mut trial = Trial::refereed(scenario, self.clone());
         trial.run_until(scenario.ends_at());
         *work += trial.steps;
-        trial.flaw().zip(trial.harmed())
+        trial.finding().zip(trial.found_at())
     }
 
-    /// Removes everything from the scenario that this flaw does not need, as far as a few seconds allow. `None` if the run does not have it.
+    /// Removes everything from the scenario that this finding does not need, as far as a few seconds allow. `None` if the run does not have it.
     #[must_use]
-    pub fn shrink(&self, scenario: &Scenario, flaw: Flaw) -> Option<Shrunk> {
+    pub fn shrink(&self, scenario: &Scenario, finding: Finding) -> Option<Shrunk> {
         let mut work = 0;
-        let scenario = match flaw {
-            Flaw::Stuck(probe) => probe.shrink(scenario, self, &mut work)?,
+        let scenario = match finding {
+            Finding::Trouble(probe) => probe.shrink(scenario, self, &mut work)?,
             _ => shrink_while(scenario, None, &mut |shorter| {
                 let (found, at) = is_worth_a_try(shorter, scenario, work)
-                    .then(|| self.first_flaw(shorter, &mut work))??;
-                (found == flaw).then_some(at)
+                    .then(|| self.first_finding(shorter, &mut work))??;
+                (found == finding).then_some(at)
             })?,
         };
-        let scenario = match flaw {
-            Flaw::Violation(property) => with_expectation(scenario, Harm::Violation(property)),
+        let scenario = match finding {
+            Finding::Violation(property) => with_expectation(scenario, Wanted::Violation(property)),
             _ => scenario,
         };
         Some(Shrunk { scenario, work })

@@ -7,7 +7,7 @@ use std::fmt;
 
 /// What a run must do to count as a result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Harm {
+pub enum Wanted {
     /// It violates this property.
     Violation(Property),
     /// Clients ask for ten seconds and get no answer.
@@ -16,15 +16,15 @@ pub enum Harm {
     NoHandover,
 }
 
-impl Harm {
+impl Wanted {
     /// The harm that this rule prevents. Some rules about progress prevent harm that the check of Progress does not report, because
     /// without the rule the cluster itself believes that it lacks a majority.
     #[must_use]
-    pub fn prevented_by(rule: Rule) -> Harm {
+    pub fn without(rule: Rule) -> Wanted {
         match rule {
-            Rule::TransferCaughtUp | Rule::TransferRefusesProposals => Harm::NoHandover,
-            Rule::LeaveJoint | Rule::PromoteCaughtUp | Rule::ServeStrangers => Harm::NoService,
-            _ => Harm::Violation(rule.protects().into()),
+            Rule::TransferCaughtUp | Rule::TransferRefusesProposals => Wanted::NoHandover,
+            Rule::LeaveJoint | Rule::PromoteCaughtUp | Rule::ServeStrangers => Wanted::NoService,
+            _ => Wanted::Violation(rule.protects().into()),
         }
     }
 
@@ -32,8 +32,8 @@ impl Harm {
     #[must_use]
     pub fn property(self) -> Property {
         match self {
-            Harm::Violation(property) => property,
-            Harm::NoService | Harm::NoHandover => Property::Progress,
+            Wanted::Violation(property) => property,
+            Wanted::NoService | Wanted::NoHandover => Property::Progress,
         }
     }
 
@@ -46,12 +46,12 @@ impl Harm {
     /// When the run did this harm, if it has.
     pub(crate) fn done(self, monitor: &Monitor, service: &Service, now: WorldTime) -> Option<WorldTime> {
         match self {
-            Harm::Violation(property) => {
+            Wanted::Violation(property) => {
                 let found = monitor.violations().iter().find(|v| v.property() == property);
                 found.map(|violation| violation.at)
             }
-            Harm::NoService => service.missing(now).then_some(now),
-            Harm::NoHandover => service.handover_failed(now).then_some(now),
+            Wanted::NoService => service.missing(now).then_some(now),
+            Wanted::NoHandover => service.handover_failed(now).then_some(now),
         }
     }
 
@@ -59,19 +59,19 @@ impl Harm {
     pub(crate) fn avoided(self, monitor: &Monitor, service: &Service, now: WorldTime) -> bool {
         monitor.violations().is_empty()
             && match self {
-                Harm::Violation(_) => true,
-                Harm::NoService => service.works(now),
-                Harm::NoHandover => service.handed_over(),
+                Wanted::Violation(_) => true,
+                Wanted::NoService => service.works(now),
+                Wanted::NoHandover => service.handed_over(),
             }
     }
 }
 
-impl fmt::Display for Harm {
+impl fmt::Display for Wanted {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Harm::Violation(property) => write!(f, "{property} is violated"),
-            Harm::NoService => f.write_str("clients get no answer"),
-            Harm::NoHandover => f.write_str("a leadership transfer fails"),
+            Wanted::Violation(property) => write!(f, "{property} is violated"),
+            Wanted::NoService => f.write_str("clients get no answer"),
+            Wanted::NoHandover => f.write_str("a leadership transfer fails"),
         }
     }
 }
