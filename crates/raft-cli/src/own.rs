@@ -166,7 +166,7 @@ fn tell(exam: &Exam, piped: Option<&Piped>, arguments: &Arguments, home: Option<
         .map(|home| link_to(&failed, judged.wrong_step.as_ref().map(|step| step.at), home));
     let made = link.as_ref().and_then(|link| link.as_deref().ok());
     let shortest = exam.found().map(|_| &failed);
-    let verdict = report::Verdict {
+    let result = report::StageResult {
         stage,
         judged: &judged,
         wrong_step,
@@ -174,9 +174,9 @@ fn tell(exam: &Exam, piped: Option<&Piped>, arguments: &Arguments, home: Option<
         remark: remark(stage, arguments.runs).filter(|_| !has_failed),
     };
     if arguments.json {
-        outln!("{}", report::json(&verdict, made));
+        outln!("{}", report::json(&result, made));
     } else {
-        out!("{}", report::text(&verdict));
+        out!("{}", report::text(&result));
         made.iter().for_each(|link| outln!("{link}"));
     }
     if let Some(to) = arguments.save.as_ref().filter(|_| has_failed) {

@@ -29,7 +29,7 @@ pub(super) fn refusal_text(stage: &Stage, refusal: &Refusal) -> String {
 }
 
 /// What is known about a program in a stage.
-pub(super) struct Verdict<'a> {
+pub(super) struct StageResult<'a> {
     pub(super) stage: &'a Stage,
     pub(super) judged: &'a Judged,
     pub(super) wrong_step: Option<WrongStepFrame>,
@@ -41,7 +41,7 @@ pub(super) struct Verdict<'a> {
 
 /// The usual fields, without anything from a run, and `refusal`.
 pub(super) fn refusal_json(stage: &Stage, refusal: &Refusal) -> Value {
-    let nothing = Verdict {
+    let nothing = StageResult {
         stage,
         judged: &Judged::default(),
         wrong_step: None,
@@ -55,15 +55,15 @@ pub(super) fn refusal_json(stage: &Stage, refusal: &Refusal) -> Value {
 }
 
 /// The step, the rule, and what it leads to.
-fn wrong_step(step: &WrongStepFrame, verdict: &Verdict<'_>) -> String {
+fn wrong_step(step: &WrongStepFrame, result: &StageResult<'_>) -> String {
     let mut out = format!("  First wrong step, at {}: {}\n", ms(step.at_us), step.sentence);
-    let program = verdict.stage.scenario.program.as_ref();
+    let program = result.stage.scenario.program.as_ref();
     let code = |line: u32| program?.text.lines().nth(line as usize - 1);
     if let Some((line, code)) = step.line.zip(step.line.and_then(code)) {
         let _ = writeln!(out, "    line {line}: {}", safe(code.trim()));
     }
     let _ = writeln!(out, "  The rule ({}): {}", step.section, step.demand);
-    let _ = match (verdict.judged.violations.first(), step.break_raft) {
+    let _ = match (result.judged.violations.first(), step.break_raft) {
         (Some(first), _) => writeln!(out, "  What follows, at {}: {first}", ms(first.at.0)),
         (None, Some(rule)) => writeln!(
             out,
@@ -76,9 +76,9 @@ fn wrong_step(step: &WrongStepFrame, verdict: &Verdict<'_>) -> String {
 }
 
 /// The first thing that went wrong. The rest follows from it.
-fn cause(verdict @ &Verdict { stage, judged, .. }: &Verdict<'_>) -> String {
-    if let Some(step) = &verdict.wrong_step {
-        return wrong_step(step, verdict);
+fn cause(result @ &StageResult { stage, judged, .. }: &StageResult<'_>) -> String {
+    if let Some(step) = &result.wrong_step {
+        return wrong_step(step, result);
     }
     let mut out = mistakes(&judged.console);
     if let Some(first) = judged.violations.first() {
@@ -87,7 +87,7 @@ fn cause(verdict @ &Verdict { stage, judged, .. }: &Verdict<'_>) -> String {
         for missed in &judged.missed {
             let _ = writeln!(out, "  {}", safe(missed));
         }
-        for need in needs(stage.number).filter(|_| verdict.shortest.is_none()) {
+        for need in needs(stage.number).filter(|_| result.shortest.is_none()) {
             let _ = writeln!(out, "    {}\n      {}", need.code, need.meaning);
         }
     }
@@ -95,18 +95,18 @@ fn cause(verdict @ &Verdict { stage, judged, .. }: &Verdict<'_>) -> String {
 }
 
 pub(super) fn text(
-    verdict @ &Verdict {
+    result @ &StageResult {
         stage,
         judged,
         shortest,
         ..
-    }: &Verdict<'_>,
+    }: &StageResult<'_>,
 ) -> String {
     let title = title(stage);
     if judged.passed() {
         return format!("✓ {title}\n");
     }
-    let mut out = format!("✗ {title}\n  {}\n{}", stage.goal, cause(verdict));
+    let mut out = format!("✗ {title}\n  {}\n{}", stage.goal, cause(result));
     let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_mistake).collect();
     let last = &printed[printed.len().saturating_sub(LINES)..];
     for call in last.chunk_by(|one, next| (one.cause, one.server) == (next.cause, next.server)) {
@@ -145,12 +145,12 @@ pub(crate) fn mistakes(console: &[ConsoleLine]) -> String {
 }
 
 pub(super) fn json(
-    verdict @ &Verdict {
+    result @ &StageResult {
         stage,
         judged,
         shortest,
         ..
-    }: &Verdict<'_>,
+    }: &StageResult<'_>,
     link: Option<&str>,
 ) -> Value {
     let (mistakes, printed): (Vec<_>, Vec<_>) = judged.console.iter().partition(|line| line.is_mistake);
@@ -158,7 +158,7 @@ pub(super) fn json(
     let violations = judged.violations.iter().map(|violation| {
         json!({ "property": violation.property().name(), "atUs": violation.at.0, "sentence": violation.to_string() })
     });
-    let wrong_step = verdict.wrong_step.as_ref().map(|step| {
+    let wrong_step = result.wrong_step.as_ref().map(|step| {
         let mut object = json!(step);
         object["server"] = format!("S{}", step.server).into();
         object
@@ -175,7 +175,7 @@ pub(super) fn json(
         "printed": printed.into_iter().map(shown).collect::<Vec<_>>(),
         "shortestRun": shortest.map(ToString::to_string),
         "link": link,
-        "remark": verdict.remark,
+        "remark": result.remark,
     })
 }
 

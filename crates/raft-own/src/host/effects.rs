@@ -1,7 +1,7 @@
 //! What a program does in one call, whatever its language: checks each effect, and sums them up for the simulation.
 
+use super::interface_error::{InterfaceError, Name};
 use super::messages;
-use super::mistake::{Mistake, Name};
 use super::reader::{self, Fields, Reader};
 use super::value::Value;
 use raft_core::{
@@ -17,7 +17,7 @@ const MOST_ECHOES: usize = 2_000;
 
 /// The state of a server, as far as its program has reported it.
 #[derive(Clone, Debug)]
-pub(super) struct State {
+pub(super) struct ReportedState {
     id: NodeId,
     /// How many servers the world has, members or not.
     servers: u32,
@@ -77,10 +77,10 @@ impl Earlier {
     }
 }
 
-impl State {
-    pub(super) fn new(id: NodeId, servers: u32, peers: &[NodeId], disk: &Durable) -> State {
+impl ReportedState {
+    pub(super) fn new(id: NodeId, servers: u32, peers: &[NodeId], disk: &Durable) -> ReportedState {
         let (base, _) = disk.log.base();
-        let mut state = State {
+        let mut state = ReportedState {
             id,
             servers,
             echoes: (0, 0),
@@ -118,13 +118,13 @@ impl State {
         }
     }
 
-    fn check_members(&self, entries: &[Entry]) -> Result<(), Mistake> {
+    fn check_members(&self, entries: &[Entry]) -> Result<(), InterfaceError> {
         let is_wrong = |entry: &Entry| match &entry.payload {
             Payload::Configuration(members) => members.voters.last().is_none_or(|id| id.0 > self.servers),
             _ => false,
         };
         match entries.iter().any(is_wrong) {
-            true => Err(Mistake::Members {
+            true => Err(InterfaceError::Members {
                 servers: self.servers,
             }),
             false => Ok(()),
@@ -132,10 +132,10 @@ impl State {
     }
 
     /// A snapshot must include only entries that the server has.
-    fn check_snapshot(&self, snapshot: &Snapshot) -> Result<(), Mistake> {
+    fn check_snapshot(&self, snapshot: &Snapshot) -> Result<(), InterfaceError> {
         let (index, end) = (snapshot.last_index.0, self.log.last_index().0);
         match index > end {
-            true => Err(Mistake::SnapshotBeyondLog { index, end }),
+            true => Err(InterfaceError::SnapshotBeyondLog { index, end }),
             false => Ok(()),
         }
     }
@@ -157,7 +157,7 @@ impl State {
 /// The effects of one call. A [`Runner`](super::Runner) reports them while it reads the answer of the program.
 #[derive(Debug)]
 pub struct Effects<'a> {
-    state: &'a mut State,
+    state: &'a mut ReportedState,
     /// `None` when the server starts.
     input: Option<&'a Input>,
     before: Before,
@@ -184,7 +184,7 @@ struct Before {
 }
 
 impl<'a> Effects<'a> {
-    pub(super) fn new(state: &'a mut State, input: Option<&'a Input>) -> Effects<'a> {
+    pub(super) fn new(state: &'a mut ReportedState, input: Option<&'a Input>) -> Effects<'a> {
         Effects {
             before: Before {
                 leads: state.role == Role::Leader,
@@ -221,49 +221,49 @@ impl<'a> Effects<'a> {
     }
 
     /// The program sets `role`.
-    pub fn role(&mut self, role: &Value) -> Result<(), Mistake> {
+    pub fn role(&mut self, role: &Value) -> Result<(), InterfaceError> {
         self.state.role = match role {
             Value::Text(name) if name == "follower" => Role::Follower,
             Value::Text(name) if name == "candidate" => Role::Candidate,
             Value::Text(name) if name == "leader" => Role::Leader,
-            _ => return Err(Mistake::Role(role.clone())),
+            _ => return Err(InterfaceError::Role(role.clone())),
         };
         Ok(())
     }
 
     /// The program sets `currentTerm`.
-    pub fn term(&mut self, term: &Value) -> Result<(), Mistake> {
+    pub fn term(&mut self, term: &Value) -> Result<(), InterfaceError> {
         let old = self.state.hard_state.term.0;
         self.state.hard_state.term = match term.number() {
             Some(new) if new >= old => Term(new),
-            Some(new) => return Err(Mistake::TermWentBack { old, new }),
-            None => return Err(Mistake::Term(term.clone())),
+            Some(new) => return Err(InterfaceError::TermWentBack { old, new }),
+            None => return Err(InterfaceError::Term(term.clone())),
         };
         Ok(())
     }
 
     /// The program sets `votedFor`.
-    pub fn vote(&mut self, vote: &Value) -> Result<(), Mistake> {
+    pub fn vote(&mut self, vote: &Value) -> Result<(), InterfaceError> {
         if vote.server().is_none_or(|id| id.0 > self.state.servers) && *vote != Value::Null {
-            return Err(Mistake::Vote(vote.clone()));
+            return Err(InterfaceError::Vote(vote.clone()));
         }
         self.state.hard_state.voted_for = vote.server();
         Ok(())
     }
 
     /// The program sets `commitIndex`.
-    pub fn commit(&mut self, index: &Value) -> Result<(), Mistake> {
-        let wrong = || Mistake::CommitIndex(index.clone());
+    pub fn commit(&mut self, index: &Value) -> Result<(), InterfaceError> {
+        let wrong = || InterfaceError::CommitIndex(index.clone());
         self.state.commit_index = Index(index.number().ok_or_else(wrong)?);
         Ok(())
     }
 
     /// The program sets `votes`.
-    pub fn votes(&mut self, votes: &[Value]) -> Result<(), Mistake> {
+    pub fn votes(&mut self, votes: &[Value]) -> Result<(), InterfaceError> {
         let voter = |value: &Value| {
             // A server can leave after its vote.
             let counted = value.server().filter(|id| self.state.votes.contains(id));
-            let wrong = || Mistake::Voter(value.clone());
+            let wrong = || InterfaceError::Voter(value.clone());
             counted.or_else(|| self.server(value)).ok_or_else(wrong)
         };
         self.state.votes = votes.iter().map(voter).collect::<Result<_, _>>()?;
@@ -271,12 +271,12 @@ impl<'a> Effects<'a> {
     }
 
     /// The program sets `nextIndex` of a server.
-    pub fn next_index(&mut self, peer: NodeId, index: &Value) -> Result<(), Mistake> {
+    pub fn next_index(&mut self, peer: NodeId, index: &Value) -> Result<(), InterfaceError> {
         self.progress("nextIndex", 0, peer, index)
     }
 
     /// The program sets `matchIndex` of a server.
-    pub fn match_index(&mut self, peer: NodeId, index: &Value) -> Result<(), Mistake> {
+    pub fn match_index(&mut self, peer: NodeId, index: &Value) -> Result<(), InterfaceError> {
         self.progress("matchIndex", 1, peer, index)
     }
 
@@ -286,7 +286,7 @@ impl<'a> Effects<'a> {
         which: usize,
         peer: NodeId,
         value: &Value,
-    ) -> Result<(), Mistake> {
+    ) -> Result<(), InterfaceError> {
         let least = NO_PROGRESS[which].0;
         let index = match value.number() {
             Some(index) if index >= least => index,
@@ -295,7 +295,7 @@ impl<'a> Effects<'a> {
             }
             _ => {
                 let value = value.clone();
-                return Err(Mistake::Progress {
+                return Err(InterfaceError::Progress {
                     name,
                     peer,
                     least,
@@ -314,14 +314,14 @@ impl<'a> Effects<'a> {
     }
 
     /// The program replaces its log from an index on. Without an index: all of it that follows the snapshot.
-    pub fn log(&mut self, from: &Value, values: &[Value]) -> Result<(), Mistake> {
+    pub fn log(&mut self, from: &Value, values: &[Value]) -> Result<(), InterfaceError> {
         let (least, most) = (self.state.log.base().0.0 + 1, self.state.log.last_index().0 + 1);
         let first = match from.number() {
             Some(first) if (least..=most).contains(&first) => Index(first),
             None if *from == Value::Missing => Index(least),
             _ => {
                 let value = from.clone();
-                return Err(Mistake::LogFrom { least, most, value });
+                return Err(InterfaceError::LogFrom { least, most, value });
             }
         };
         let entries = reader::entries(Name::State("log"), first.0, values)?;
@@ -350,7 +350,7 @@ impl<'a> Effects<'a> {
 
     /// The program sets `snapshot`. That replaces the entries up to its last one. If it has own fields, its last field `whole` is all of it
     /// as a text of JSON.
-    pub fn snapshot(&mut self, fields: Fields<'_>) -> Result<(), Mistake> {
+    pub fn snapshot(&mut self, fields: Fields<'_>) -> Result<(), InterfaceError> {
         let of = Name::State("snapshot");
         let mut read = Reader { of, fields };
         let (snapshot, whole) = (read.snapshot()?, (read.fields)("whole"));
@@ -399,12 +399,12 @@ impl<'a> Effects<'a> {
     }
 
     /// The program sends a request.
-    pub fn send(&mut self, to: &Value, kind: &str, fields: Fields<'_>) -> Result<(), Mistake> {
+    pub fn send(&mut self, to: &Value, kind: &str, fields: Fields<'_>) -> Result<(), InterfaceError> {
         let from = self.state.id;
         // Also one that is no member: a leader may tell a server of its removal.
         let exists = |peer: &NodeId| (1..=self.state.servers).contains(&peer.0);
         let peer = to.server().filter(exists).filter(|peer| *peer != from);
-        let to = peer.ok_or_else(|| Mistake::Receiver(to.clone()))?;
+        let to = peer.ok_or_else(|| InterfaceError::Receiver(to.clone()))?;
         let (term, body) = messages::request(kind, &self.state.log, fields)?;
         match &body {
             Body::AppendEntries { entries, .. } => self.state.check_members(entries)?,
@@ -417,8 +417,8 @@ impl<'a> Effects<'a> {
     }
 
     /// The program replies to the request for which it was called.
-    pub fn reply(&mut self, fields: Fields<'_>) -> Result<(), Mistake> {
-        let request = self.received().ok_or(Mistake::NoRequest)?;
+    pub fn reply(&mut self, fields: Fields<'_>) -> Result<(), InterfaceError> {
+        let request = self.received().ok_or(InterfaceError::NoRequest)?;
         let (term, body) = messages::reply(&request.body, &self.state.log, fields)?;
         let (from, to) = (self.state.id, request.from);
         self.messages.push(Message { from, to, term, body });
@@ -439,8 +439,8 @@ impl<'a> Effects<'a> {
     }
 
     /// The program answers a read.
-    pub fn answer(&mut self, read: &Value) -> Result<(), Mistake> {
-        let wrong = || Mistake::Read(read.clone());
+    pub fn answer(&mut self, read: &Value) -> Result<(), InterfaceError> {
+        let wrong = || InterfaceError::Read(read.clone());
         self.answers.push(ReadId(read.number().ok_or_else(wrong)?));
         Ok(())
     }
@@ -460,22 +460,22 @@ impl<'a> Effects<'a> {
     }
 
     /// Checks what may be wrong in the middle of a call, but not after it.
-    fn check(&self) -> Result<(), Mistake> {
+    fn check(&self) -> Result<(), InterfaceError> {
         let (commit, end) = (self.state.commit_index.0, self.state.log.last_index().0);
         // Whoever removes committed entries breaks a rule, and hears that from the checks of the run.
         if commit > end && commit != self.before.commit_index.0 {
-            return Err(Mistake::CommitBeyondLog { index: commit, end });
+            return Err(InterfaceError::CommitBeyondLog { index: commit, end });
         }
         if self.state.echoes.1 > MOST_ECHOES * self.state.servers as usize {
-            return Err(Mistake::Storm);
+            return Err(InterfaceError::Storm);
         }
         if self.snapshot.is_some() {
-            return Err(Mistake::UnsavedSnapshot);
+            return Err(InterfaceError::UnsavedSnapshot);
         }
         Ok(())
     }
 
-    pub(super) fn finish(self, at: WorldTime) -> Result<Changes, Mistake> {
+    pub(super) fn finish(self, at: WorldTime) -> Result<Changes, InterfaceError> {
         let second = at.0 / 1_000_000;
         if self.state.echoes.0 != second {
             self.state.echoes = (second, 0);

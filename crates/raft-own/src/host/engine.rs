@@ -1,8 +1,8 @@
 //! The engine of a world whose servers run a program: it makes the calls, and keeps what the program prints.
 
 use super::call::{Call, members_after, own_fields_on};
-use super::effects::{Effects, State};
-use super::mistake::Mistake;
+use super::effects::{Effects, ReportedState};
+use super::interface_error::InterfaceError;
 use raft_core::{Durable, Entry, Input, NodeId};
 use raft_scenario::{Changes, ConsoleLine, Engine, Moment, NoChanges, OwnFields, Program};
 use raft_trace::Letter;
@@ -18,7 +18,7 @@ const MOST_PRINTED: usize = 10_000;
 /// dropped is used again.
 pub trait Runner: 'static {
     /// Why a call fails.
-    type Error: From<Mistake>;
+    type Error: From<InterfaceError>;
 
     /// Calls the program with a state, which begins anew if the server starts. Reports what it does to `effects`, and adds the lines that it prints.
     fn call(
@@ -33,14 +33,14 @@ pub trait Runner: 'static {
     fn copy(&mut self, from: u32, to: u32);
 
     /// What to tell the author of the program about a call that has failed.
-    fn explain(&self, call: &Call<'_>, error: Self::Error) -> Failure;
+    fn explain(&self, call: &Call<'_>, error: Self::Error) -> CallError;
 }
 
 /// A call that has failed, as the author of the program is told.
 #[derive(Clone, Debug)]
-pub enum Failure {
-    /// A mistake in the program. It ends the server's process.
-    Mistake {
+pub enum CallError {
+    /// An error in the program. It ends the server's process.
+    Program {
         /// What is wrong, and in which call.
         text: String,
         /// The line of the program, if it is known.
@@ -50,7 +50,7 @@ pub enum Failure {
     Refused(Refusal),
 }
 
-/// The sentence that says why a program is not run any further. Unlike a mistake it depends on the machine, so it is never part of a run.
+/// The sentence that says why a program is not run any further. Unlike an error it depends on the machine, so it is never part of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal(pub(crate) Arc<str>);
 
@@ -66,7 +66,7 @@ impl std::error::Error for Refusal {}
 pub struct Host<R> {
     runner: RefCell<R>,
     auto_save: bool,
-    states: RefCell<Vec<State>>,
+    states: RefCell<Vec<ReportedState>>,
     /// The numbers of the states that the world has dropped.
     free: RefCell<Vec<u32>>,
     console: RefCell<Vec<ConsoleLine>>,
@@ -84,7 +84,7 @@ impl<R: Runner> Host<R> {
         })
     }
 
-    fn add(&self, new: State) -> u32 {
+    fn add(&self, new: ReportedState) -> u32 {
         let mut states = self.states.borrow_mut();
         if let Some(state) = self.free.borrow_mut().pop() {
             states[state as usize] = new;
@@ -125,7 +125,7 @@ impl<R: Runner> Host<R> {
         called
             .and_then(|()| Ok(effects.finish(now.at)?))
             .map_err(|error| match runner.explain(call, error) {
-                Failure::Mistake { text, line } => {
+                CallError::Program { text, line } => {
                     console.push(ConsoleLine {
                         is_mistake: true,
                         line,
@@ -133,7 +133,7 @@ impl<R: Runner> Host<R> {
                     });
                     NoChanges::Mistake
                 }
-                Failure::Refused(Refusal(sentence)) => NoChanges::Refused(sentence),
+                CallError::Refused(Refusal(sentence)) => NoChanges::Refused(sentence),
             })
     }
 }
@@ -154,7 +154,7 @@ impl<R: Runner> Engine for Host<R> {
         disk: &Durable,
         own_fields: &OwnFields,
     ) -> (u32, Result<Changes, NoChanges>) {
-        let state = self.add(State::new(server, servers, peers, disk));
+        let state = self.add(ReportedState::new(server, servers, peers, disk));
         let log: Vec<Entry> = disk.log.iter_from(disk.log.base().0.next()).cloned().collect();
         let own = own_fields_on(disk, &log, own_fields);
         let call = Call::start(server, peers, disk, &log, own.as_deref());

@@ -1,6 +1,6 @@
 //! The messages that a program sends, as those of the built-in Raft.
 
-use super::mistake::{Mistake, Name};
+use super::interface_error::{InterfaceError, Name};
 use super::reader::{Fields, Reader};
 use raft_core::{Body, Conflict, Index, Log, Round, Term};
 use std::sync::Arc;
@@ -9,8 +9,8 @@ use std::sync::Arc;
 pub(crate) const REQUESTS: [&str; 3] = ["AppendEntries", "RequestVote", "InstallSnapshot"];
 
 /// Reads a request of this kind from a server with this log.
-pub(super) fn request(kind: &str, log: &Log, fields: Fields<'_>) -> Result<(Term, Body), Mistake> {
-    let unknown = || Mistake::Kind(kind.to_owned());
+pub(super) fn request(kind: &str, log: &Log, fields: Fields<'_>) -> Result<(Term, Body), InterfaceError> {
+    let unknown = || InterfaceError::Kind(kind.to_owned());
     let known = REQUESTS.into_iter().find(|known| *known == kind);
     let mut read = Reader {
         of: Name::Message(known.ok_or_else(unknown)?),
@@ -48,12 +48,12 @@ pub(super) fn request(kind: &str, log: &Log, fields: Fields<'_>) -> Result<(Term
 }
 
 /// Reads the reply of a server with this log to a request.
-pub(super) fn reply(to: &Body, log: &Log, fields: Fields<'_>) -> Result<(Term, Body), Mistake> {
+pub(super) fn reply(to: &Body, log: &Log, fields: Fields<'_>) -> Result<(Term, Body), InterfaceError> {
     let of = match to {
         Body::RequestVote { .. } => "RequestVoteReply",
         Body::AppendEntries { .. } => "AppendEntriesReply",
         Body::InstallSnapshot { .. } => "InstallSnapshotReply",
-        _ => return Err(Mistake::NoRequest),
+        _ => return Err(InterfaceError::NoRequest),
     };
     let mut read = Reader {
         of: Name::Message(of),

@@ -3,15 +3,15 @@
 mod call;
 mod effects;
 mod engine;
+mod interface_error;
 mod messages;
-mod mistake;
 mod reader;
 mod value;
 
 pub use call::{Argument, Arguments, Call, Function};
 pub use effects::Effects;
-pub use engine::{Failure, Host, Refusal, Runner};
+pub use engine::{CallError, Host, Refusal, Runner};
+pub use interface_error::{EntryPart, InterfaceError, Name, Wording};
 pub(crate) use messages::REQUESTS;
-pub use mistake::{EntryPart, Mistake, Name, Wording};
 pub use reader::Fields;
 pub use value::Value;

@@ -1,6 +1,6 @@
 //! Reads entries, messages and snapshots from the values of a program, and checks their types.
 
-use super::mistake::{EntryPart, Mistake, Name};
+use super::interface_error::{EntryPart, InterfaceError, Name};
 use super::value::Value;
 use raft_core::{Command, Configuration, Entries, Entry, Index, Log, Payload, Snapshot, Term};
 use std::sync::Arc;
@@ -9,9 +9,9 @@ use std::sync::Arc;
 pub type Fields<'a> = &'a mut dyn FnMut(&'static str) -> Value;
 
 /// Reads the entries of a list. The first of them has the place `first` there.
-pub(super) fn entries(list: Name, first: u64, values: &[Value]) -> Result<Vec<Entry>, Mistake> {
+pub(super) fn entries(list: Name, first: u64, values: &[Value]) -> Result<Vec<Entry>, InterfaceError> {
     let read = |(place, value)| {
-        entry(value).map_err(|(part, value)| Mistake::Entry {
+        entry(value).map_err(|(part, value)| InterfaceError::Entry {
             list,
             place,
             part,
@@ -49,8 +49,8 @@ pub(super) struct Reader<'a> {
 
 impl Reader<'_> {
     #[cold]
-    fn needs(&self, name: &'static str, expected: &'static str, value: Value) -> Mistake {
-        Mistake::Field {
+    fn needs(&self, name: &'static str, expected: &'static str, value: Value) -> InterfaceError {
+        InterfaceError::Field {
             of: self.of,
             name,
             expected,
@@ -58,12 +58,12 @@ impl Reader<'_> {
         }
     }
 
-    pub(super) fn number(&mut self, name: &'static str) -> Result<u64, Mistake> {
+    pub(super) fn number(&mut self, name: &'static str) -> Result<u64, InterfaceError> {
         let value = (self.fields)(name);
         value.number().ok_or_else(|| self.needs(name, "number", value))
     }
 
-    pub(super) fn optional(&mut self, name: &'static str) -> Result<Option<u64>, Mistake> {
+    pub(super) fn optional(&mut self, name: &'static str) -> Result<Option<u64>, InterfaceError> {
         let value = (self.fields)(name);
         match value.number() {
             None if !matches!(value, Value::Missing | Value::Null) => Err(self.needs(name, "number", value)),
@@ -71,7 +71,7 @@ impl Reader<'_> {
         }
     }
 
-    pub(super) fn flag(&mut self, name: &'static str) -> Result<bool, Mistake> {
+    pub(super) fn flag(&mut self, name: &'static str) -> Result<bool, InterfaceError> {
         match (self.fields)(name) {
             Value::Flag(flag) => Ok(flag),
             value => Err(self.needs(name, "boolean", value)),
@@ -84,7 +84,7 @@ impl Reader<'_> {
         name: &'static str,
         log: &Log,
         first: Index,
-    ) -> Result<Entries, Mistake> {
+    ) -> Result<Entries, InterfaceError> {
         match (self.fields)(name) {
             Value::InLog(0) => Ok(Entries::NONE),
             Value::InLog(count) => Ok(log.entries(first, count)),
@@ -94,7 +94,7 @@ impl Reader<'_> {
     }
 
     /// The world adds the configuration.
-    pub(super) fn snapshot(&mut self) -> Result<Snapshot, Mistake> {
+    pub(super) fn snapshot(&mut self) -> Result<Snapshot, InterfaceError> {
         Ok(Snapshot {
             last_index: Index(self.number("lastIncludedIndex")?),
             last_term: Term(self.number("lastIncludedTerm")?),

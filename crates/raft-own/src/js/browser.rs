@@ -1,6 +1,6 @@
 //! QuickJS as a WebAssembly module that the page has loaded.
 
-use super::error::{Cause, Error};
+use super::error::{Error, Reason};
 use super::wire::{MEMORY, OURS, WORDS};
 use crate::host::{Function, Refusal};
 use std::cell::{Cell, OnceCell};
@@ -138,7 +138,7 @@ impl Machine {
         }
         let refusal = Refusal(self.0.refuse(&function.subject()).into());
         REFUSAL.set(Some(refusal.clone()));
-        Cause::Refused(refusal).into()
+        Reason::Refused(refusal).into()
     }
 }
 

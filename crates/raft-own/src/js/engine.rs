@@ -1,9 +1,9 @@
 //! Loads a program and calls it, whatever runs QuickJS.
 
-use super::error::{Cause, Error};
+use super::error::{Error, Reason};
 use super::machine::{Machine, script};
 use super::wire::{self, OURS, READER_STEP_LIMIT, STEP_LIMIT, WORDS};
-use crate::host::{Call, Effects, Failure, Function, Host, Mistake, Runner};
+use crate::host::{Call, CallError, Effects, Function, Host, InterfaceError, Runner};
 use raft_scenario::{Engine, Program};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -149,14 +149,14 @@ impl Script {
     }
 
     /// A wrong `nextIndex` or `matchIndex` shows only after the call. Its line is the last one that has set a place of that field.
-    fn with_line(&mut self, function: Function, cause: Cause) -> Error {
+    fn with_line(&mut self, function: Function, reason: Reason) -> Error {
         let mut line = None;
-        if let Cause::Mistake(Mistake::Progress { name, .. }) = cause {
+        if let Reason::Interface(InterfaceError::Progress { name, .. }) = reason {
             self.ask(function, &[wire::PROGRESS_LINES]);
             let word = self.words[if name == "nextIndex" { 1 } else { 2 }];
             line = u32::try_from(word).ok().filter(|line| *line > 0);
         }
-        Error { cause, line }
+        Error { reason, line }
     }
 }
 
@@ -180,14 +180,13 @@ impl Runner for Script {
         }
         let json = wire::write(&mut self.words, state, call);
         let has_printed = match self.send(call.function, json.as_deref()) {
-            Ok(text) => {
-                wire::read(&self.words, &text, effects).map_err(|cause| self.with_line(call.function, cause))
-            }
-            Err(Error { cause, line }) => {
+            Ok(text) => wire::read(&self.words, &text, effects)
+                .map_err(|reason| self.with_line(call.function, reason)),
+            Err(Error { reason, line }) => {
                 // The host stops the program at a wrong value, and the checks of its effects say what is wrong with it.
                 let done = self.ask(call.function, &[wire::STOPPED]);
-                let cause = wire::read(&self.words, &done, effects).err().unwrap_or(cause);
-                Err(Error { cause, line })
+                let reason = wire::read(&self.words, &done, effects).err().unwrap_or(reason);
+                Err(Error { reason, line })
             }
         };
         if !matches!(has_printed, Ok(false)) {
@@ -200,7 +199,7 @@ impl Runner for Script {
         self.ask(Function::Start, &[wire::COPY, from as i32, to as i32]);
     }
 
-    fn explain(&self, call: &Call<'_>, error: Error) -> Failure {
+    fn explain(&self, call: &Call<'_>, error: Error) -> CallError {
         error.explain(call.function)
     }
 }

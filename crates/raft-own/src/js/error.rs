@@ -1,6 +1,6 @@
 //! Why a call of a program in JavaScript has failed, and the sentences about it.
 
-use crate::host::{Failure, Function, Mistake, Refusal, Wording};
+use crate::host::{CallError, Function, InterfaceError, Refusal, Wording};
 
 const WORDING: Wording = Wording {
     me: "me.",
@@ -12,13 +12,13 @@ const WORDING: Wording = Wording {
 /// Why a call has failed.
 #[derive(Clone, Debug)]
 pub(super) struct Error {
-    pub(super) cause: Cause,
+    pub(super) reason: Reason,
     /// The line of the program, if it is known.
     pub(super) line: Option<u32>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Cause {
+pub(super) enum Reason {
     /// The program, QuickJS or the host has thrown an error with this message.
     Thrown(String),
     StepLimit,
@@ -27,7 +27,7 @@ pub(super) enum Cause {
     TooManyEffects,
     /// The host has written something that it never writes.
     Unreadable,
-    Mistake(Mistake),
+    Interface(InterfaceError),
     #[cfg_attr(
         not(target_arch = "wasm32"),
         expect(dead_code, reason = "the watchdog ends the process")
@@ -35,16 +35,16 @@ pub(super) enum Cause {
     Refused(Refusal),
 }
 
-impl From<Mistake> for Cause {
-    fn from(mistake: Mistake) -> Cause {
-        Cause::Mistake(mistake)
+impl From<InterfaceError> for Reason {
+    fn from(error: InterfaceError) -> Reason {
+        Reason::Interface(error)
     }
 }
 
-impl<C: Into<Cause>> From<C> for Error {
-    fn from(cause: C) -> Error {
-        let cause = cause.into();
-        Error { cause, line: None }
+impl<C: Into<Reason>> From<C> for Error {
+    fn from(reason: C) -> Error {
+        let reason = reason.into();
+        Error { reason, line: None }
     }
 }
 
@@ -54,40 +54,40 @@ impl Error {
     pub(super) fn exception(description: Option<&str>, at_step_limit: bool) -> Error {
         let parts = description.and_then(|text| text.split_once('\n'));
         Error {
-            cause: match parts {
-                _ if at_step_limit => Cause::StepLimit,
-                Some((_, message)) => Cause::Thrown(message.to_owned()),
-                None => Cause::OutOfMemory,
+            reason: match parts {
+                _ if at_step_limit => Reason::StepLimit,
+                Some((_, message)) => Reason::Thrown(message.to_owned()),
+                None => Reason::OutOfMemory,
             },
             line: parts.and_then(|(line, _)| line.parse().ok()),
         }
     }
 
     pub(super) fn is_refusal(&self) -> bool {
-        matches!(self.cause, Cause::Refused(_))
+        matches!(self.reason, Reason::Refused(_))
     }
 
     /// What to tell the author of this program.
-    pub(super) fn explain(self, function: Function) -> Failure {
-        let Error { cause, line } = self;
+    pub(super) fn explain(self, function: Function) -> CallError {
+        let Error { reason, line } = self;
         let during = match function {
             Function::Start => "the program".into(),
             function => format!("{function:?}"),
         };
-        let text = match cause {
-            Cause::Refused(refusal) => return Failure::Refused(refusal),
-            Cause::Thrown(message) if message.is_empty() => "it threw an error without a message".into(),
-            Cause::Thrown(message) => message,
-            Cause::StepLimit => format!("{during} did not end"),
-            Cause::OutOfMemory => "the memory is full".into(),
-            Cause::TooManyEffects => "one call does too much: it may send about 1,800 messages".into(),
-            Cause::Unreadable => "the program has changed the functions of the language".into(),
-            Cause::Mistake(mistake) => mistake.sentence(&WORDING),
+        let text = match reason {
+            Reason::Refused(refusal) => return CallError::Refused(refusal),
+            Reason::Thrown(message) if message.is_empty() => "it threw an error without a message".into(),
+            Reason::Thrown(message) => message,
+            Reason::StepLimit => format!("{during} did not end"),
+            Reason::OutOfMemory => "the memory is full".into(),
+            Reason::TooManyEffects => "one call does too much: it may send about 1,800 messages".into(),
+            Reason::Unreadable => "the program has changed the functions of the language".into(),
+            Reason::Interface(error) => error.sentence(&WORDING),
         };
         let text = match line {
             Some(line) => format!("{during}, line {line}: {text}"),
             None => format!("{during}: {text}"),
         };
-        Failure::Mistake { text, line }
+        CallError::Program { text, line }
     }
 }

@@ -4,7 +4,7 @@
 
 use super::engine::Script;
 use super::error::Error;
-use crate::host::{Call, Effects, Failure, Function, Host, Refusal, Runner};
+use crate::host::{Call, CallError, Effects, Function, Host, Refusal, Runner};
 use crate::stopwatch::{Stopwatch, TICK};
 use raft_scenario::Program;
 use std::panic::RefUnwindSafe;
@@ -125,7 +125,7 @@ impl Runner for Guarded {
         self.watch.during(Function::Start, || self.script.copy(from, to));
     }
 
-    fn explain(&self, call: &Call<'_>, error: Error) -> Failure {
+    fn explain(&self, call: &Call<'_>, error: Error) -> CallError {
         self.script.explain(call, error)
     }
 }

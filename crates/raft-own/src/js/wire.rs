@@ -6,7 +6,7 @@
 //! * An answer goes on with what the program did: each *effect* is a number, and a word for each of its values. The values that are no numbers
 //!   come beside it, as a text. Each has a mark, a number and a comma: `=2,hi` is a text, and `[2,#7,#8,` a list.
 
-use super::error::Cause;
+use super::error::Reason;
 use crate::host::{Argument, Arguments, Call, Effects, REQUESTS, Value};
 use raft_core::NodeId;
 use std::fmt::{Display, Write};
@@ -123,9 +123,9 @@ fn write_arguments(
 }
 
 /// Reports the effects in an answer. Returns whether the program has printed something.
-pub(super) fn read(words: &[i32; WORDS], text: &str, effects: &mut Effects<'_>) -> Result<bool, Cause> {
+pub(super) fn read(words: &[i32; WORDS], text: &str, effects: &mut Effects<'_>) -> Result<bool, Reason> {
     let words = words.get(2..words[0] as usize);
-    let words = words.ok_or(Cause::TooManyEffects)?.iter();
+    let words = words.ok_or(Reason::TooManyEffects)?.iter();
     let mut answer = Answer { words, text };
     while let Some(&effect) = answer.words.next() {
         match effect {
@@ -146,7 +146,7 @@ pub(super) fn read(words: &[i32; WORDS], text: &str, effects: &mut Effects<'_>) 
             }
             LOG => match (answer.value(), answer.value()) {
                 (from, Value::List(entries)) => effects.log(&from, &entries)?,
-                _ => return Err(Cause::Unreadable),
+                _ => return Err(Reason::Unreadable),
             },
             SNAPSHOT => effects.snapshot(&mut |_| answer.value())?,
             SAVE => effects.save(),
@@ -162,13 +162,13 @@ pub(super) fn read(words: &[i32; WORDS], text: &str, effects: &mut Effects<'_>) 
             REPLY => effects.reply(&mut |_| answer.value())?,
             OWN_FIELDS => match answer.value() {
                 Value::Text(json) => effects.own_fields(&json),
-                _ => return Err(Cause::Unreadable),
+                _ => return Err(Reason::Unreadable),
             },
             RESET => effects.reset_election_timer(),
             ANSWER => effects.answer(&answer.value())?,
             IGNORE => effects.ignore(),
             PRINT => return Ok(true),
-            _ => return Err(Cause::Unreadable),
+            _ => return Err(Reason::Unreadable),
         }
     }
     Ok(false)

@@ -1,7 +1,7 @@
 //! What can go wrong with a process, and the sentences about it.
 
 use super::answer::{FIELDS, shown};
-use crate::host::{Mistake, Value, Wording};
+use crate::host::{InterfaceError, Value, Wording};
 use raft_core::NodeId;
 use std::fmt::{self, Display, Formatter};
 use std::io;
@@ -61,12 +61,12 @@ pub(super) enum Error {
     NoList(&'static str, Value),
     NoFlag(&'static str, Value),
     NotByPeer(&'static str, Value),
-    Mistake(Mistake),
+    Interface(InterfaceError),
 }
 
-impl From<Mistake> for Error {
-    fn from(mistake: Mistake) -> Error {
-        Error::Mistake(mistake)
+impl From<InterfaceError> for Error {
+    fn from(error: InterfaceError) -> Error {
+        Error::Interface(error)
     }
 }
 
@@ -115,7 +115,7 @@ impl Display for Error {
             NoList(name, value) => write!(f, "{name} must be a list, but it is {value}"),
             NoFlag(name, value) => write!(f, "{name} must be true or false, but it is {value}"),
             NotByPeer(name, value) => write!(f, r#"{name} must hold a number for each peer, as in {{"2":1,"3":1}}, but it is {value}"#),
-            Mistake(mistake) => f.write_str(&mistake.sentence(&WORDING)),
+            Interface(error) => f.write_str(&error.sentence(&WORDING)),
         }
     }
 }

@@ -10,7 +10,7 @@ pub mod library;
 mod process;
 mod recording;
 
-use crate::host::{Argument, Call, Effects, Failure, Function, Host, Runner};
+use crate::host::{Argument, Call, CallError, Effects, Function, Host, Runner};
 use answer::{Object, shown};
 use error::Error;
 pub use error::{SpawnError, StartError};
@@ -44,7 +44,7 @@ struct Shared {
     /// The life of each server in the process.
     lives: BTreeMap<NodeId, u64>,
     /// What came of the last event of each life. It shows answers that do not repeat, and makes failures repeat without a wait.
-    known: BTreeMap<u64, Outcome>,
+    known: BTreeMap<u64, Response>,
     known_bytes: usize,
     /// The event at which the program has hung. It is asked nothing more: each of thousands of runs could wait for it.
     hung_at: Option<String>,
@@ -53,13 +53,13 @@ struct Shared {
 
 /// What came of an event.
 #[derive(Clone, Default)]
-struct Outcome {
+struct Response {
     /// The answer.
     line: String,
     /// Another answer to the same events.
     earlier: String,
     printed: Vec<String>,
-    failure: Option<Error>,
+    error: Option<Error>,
 }
 
 #[derive(Clone, Default)]
@@ -95,7 +95,7 @@ impl Piped {
             let runner = InWorld {
                 piped: piped.clone(),
                 lives: BTreeMap::new(),
-                last: Outcome::default(),
+                last: Response::default(),
             };
             Host::engine(program, runner)
         };
@@ -136,13 +136,13 @@ impl Shared {
 
     fn make_room(&mut self) {
         if self.known_bytes > MOST_KNOWN && self.hung_at.is_none() {
-            self.known.retain(|_, outcome| outcome.failure.is_some());
+            self.known.retain(|_, response| response.error.is_some());
             self.known_bytes = 0;
         }
     }
 
     /// Adds an event to a life. Returns what comes of it, and the answer if it has been read already.
-    fn tell(&mut self, server: NodeId, life: &mut Life, event: String) -> (Outcome, Option<Object>) {
+    fn tell(&mut self, server: NodeId, life: &mut Life, event: String) -> (Response, Option<Object>) {
         let has_state = self.lives.get(&server) == Some(&life.hash);
         let untold = if has_state { life.events.len() } else { 0 };
         let mut hasher = DefaultHasher::new();
@@ -150,44 +150,44 @@ impl Shared {
         life.hash = hasher.finish();
         life.events.push(event);
         let known = self.known.get(&life.hash);
-        if let Some(known) = known.filter(|known| self.hung_at.is_some() || known.failure.is_some()) {
+        if let Some(known) = known.filter(|known| self.hung_at.is_some() || known.error.is_some()) {
             return (known.clone(), None);
         }
-        let mut outcome = Outcome::default();
+        let mut response = Response::default();
         let mut events = life.events[untold..].iter();
-        let answer = events.try_fold(Object::new(), |_, event| self.ask(server, event, &mut outcome));
+        let answer = events.try_fold(Object::new(), |_, event| self.ask(server, event, &mut response));
         self.lives.insert(server, life.hash);
         match (&answer, self.known.get(&life.hash)) {
-            (Err(failure), _) => {
-                outcome.failure = Some(failure.clone());
+            (Err(error), _) => {
+                response.error = Some(error.clone());
                 self.process = None;
                 self.lives.clear();
             }
             (Ok(answer), Some(known))
-                if known.line != outcome.line
+                if known.line != response.line
                     && answer::parse(&known.line, server).ok().as_ref() != Some(answer) =>
             {
-                outcome.earlier.clone_from(&known.line);
-                outcome.failure = Some(Error::Changed);
+                response.earlier.clone_from(&known.line);
+                response.error = Some(Error::Changed);
             }
             _ => {}
         }
-        self.known_bytes += size_of::<Outcome>()
-            + outcome.line.len()
-            + outcome.printed.iter().map(String::len).sum::<usize>();
-        self.known.insert(life.hash, outcome.clone());
-        (outcome, answer.ok())
+        self.known_bytes += size_of::<Response>()
+            + response.line.len()
+            + response.printed.iter().map(String::len).sum::<usize>();
+        self.known.insert(life.hash, response.clone());
+        (response, answer.ok())
     }
 
-    fn ask(&mut self, server: NodeId, event: &str, outcome: &mut Outcome) -> Result<Object, Error> {
+    fn ask(&mut self, server: NodeId, event: &str, response: &mut Response) -> Result<Object, Error> {
         if let Some(event) = &self.hung_at {
             return Err(Error::Stopped(event.clone()));
         }
         let timeout = self.timeout;
         let process = self.process().map_err(Error::Spawn)?;
         let line = process.ask(event, timeout);
-        outcome.line.clear();
-        outcome.printed = process
+        response.line.clear();
+        response.printed = process
             .printed()
             .unwrap_or_default()
             .iter()
@@ -196,14 +196,14 @@ impl Shared {
         if matches!(line, Err(NoAnswer::Late | NoAnswer::Ended(None))) {
             self.hung_at = Some(event.to_owned());
         }
-        outcome.line = line.map_err(|reason| match reason {
+        response.line = line.map_err(|reason| match reason {
             NoAnswer::Ended(Some(status)) => Error::Ended(status),
             NoAnswer::Ended(None) => Error::ClosedOutput,
             NoAnswer::EndlessLine => Error::EndlessLine,
             NoAnswer::Late if self.known.is_empty() => Error::LateStart(timeout),
             NoAnswer::Late => Error::Late(timeout),
         })?;
-        answer::parse(&outcome.line, server)
+        answer::parse(&response.line, server)
     }
 }
 
@@ -212,7 +212,7 @@ struct InWorld {
     piped: Piped,
     /// The life behind each state.
     lives: BTreeMap<u32, Life>,
-    last: Outcome,
+    last: Response,
 }
 
 impl Runner for InWorld {
@@ -234,11 +234,11 @@ impl Runner for InWorld {
             *life = Life::default();
         }
         let mut shared = self.piped.shared();
-        let (outcome, answer) = shared.tell(call.server, life, event::line(call));
-        self.last = outcome;
+        let (response, answer) = shared.tell(call.server, life, event::line(call));
+        self.last = response;
         printed.append(&mut self.last.printed);
-        if let Some(failure) = self.last.failure.take() {
-            return Err(failure);
+        if let Some(error) = self.last.error.take() {
+            return Err(error);
         }
         let answer = answer.map_or_else(|| answer::parse(&self.last.line, call.server), Ok)?;
         answer::report(call.function, &answer, effects)?;
@@ -252,7 +252,7 @@ impl Runner for InWorld {
         self.lives.insert(to, self.lives[&from].clone());
     }
 
-    fn explain(&self, call: &Call<'_>, error: Error) -> Failure {
+    fn explain(&self, call: &Call<'_>, error: Error) -> CallError {
         let mut text = format!("{:?}: {}", call.function, shown(&error.to_string()));
         let lines = [
             ("event: ", &event::line(call)),
@@ -262,6 +262,6 @@ impl Runner for InWorld {
         for (name, line) in lines.iter().filter(|(_, line)| !line.is_empty()) {
             text += &format!("\n    {name} {}", shown(line));
         }
-        Failure::Mistake { text, line: None }
+        CallError::Program { text, line: None }
     }
 }

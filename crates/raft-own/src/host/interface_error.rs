@@ -1,6 +1,6 @@
 //! What can be wrong in the answer of a program in any language, and the sentences about it.
 //!
-//! A broken rule of Raft is no mistake: the run goes on, and its checks name the rule.
+//! A broken rule of Raft is no error: the run goes on, and its checks name the rule.
 
 use super::value::Value;
 use raft_core::NodeId;
@@ -9,7 +9,7 @@ use std::fmt::{self, Display, Formatter};
 /// An answer that the world cannot use. It ends the server's process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants say what their fields are")]
-pub enum Mistake {
+pub enum InterfaceError {
     /// `role` is no role.
     Role(Value),
     /// `currentTerm` is no number.
@@ -85,7 +85,7 @@ pub enum EntryPart {
     Servers,
 }
 
-/// The words in which the sentences about mistakes differ between kinds of programs.
+/// The words in which the sentences about errors differ between kinds of programs.
 #[derive(Clone, Copy, Debug)]
 pub struct Wording {
     /// What stands before the name of a part of the state.
@@ -98,15 +98,15 @@ pub struct Wording {
     pub texts: &'static str,
 }
 
-impl Mistake {
-    /// The sentence about this mistake, without a full stop.
+impl InterfaceError {
+    /// The sentence about this error, without a full stop.
     #[must_use]
     pub fn sentence(&self, wording: &Wording) -> String {
         Sentence(self, wording).to_string()
     }
 }
 
-struct Sentence<'a>(&'a Mistake, &'a Wording);
+struct Sentence<'a>(&'a InterfaceError, &'a Wording);
 
 impl Sentence<'_> {
     fn name(&self, f: &mut Formatter<'_>, name: Name) -> fmt::Result {
@@ -118,9 +118,9 @@ impl Sentence<'_> {
 }
 
 impl Display for Sentence<'_> {
-    #[rustfmt::skip] // a table: one mistake, one sentence
+    #[rustfmt::skip] // a table: one error, one sentence
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        use Mistake::*;
+        use InterfaceError::*;
         let Wording { me, missing, save, texts } = self.1;
         match self.0 {
             Role(value) => write!(f, "{me}role is {value}, not follower, candidate or leader"),
