@@ -8,11 +8,11 @@ use crate::judge::html;
 use crate::out::{out, outln};
 use crate::progress::StatusLine;
 use raft_import::{Check, Recorder};
-use raft_own::pipe::TIMEOUT;
-use raft_own::pipe::library::{Adapter, Kind, Outcome};
+use raft_own::library::{Adapter, FindingKind, LibraryRun};
+use raft_own::process::TIMEOUT;
 use raft_scenario::{Expected, Scenario};
 use raft_trace::Property;
-use search::Search;
+use search::Tally;
 use std::ops::Range;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -44,8 +44,8 @@ pub(crate) struct Library {
 
 /// The result of a hunt.
 pub(crate) struct Find {
-    /// The gravest alarm, its sentence, and the shortest scenario that raises it.
-    pub(crate) found: Option<(Kind, String, Scenario)>,
+    /// The gravest finding, its sentence, and the shortest scenario that raises it.
+    pub(crate) found: Option<(FindingKind, String, Scenario)>,
     pub(crate) runs: u64,
     pub(crate) events: u64,
     /// All of it, for people.
@@ -59,7 +59,7 @@ impl Program {
             return Ok(None);
         };
         let adapter = Adapter::start(&command, self.timeout.map_or(TIMEOUT, Duration::from_secs));
-        let adapter = adapter.map_err(|trouble| format!("--program: {trouble}"))?;
+        let adapter = adapter.map_err(|error| format!("--program: {error}"))?;
         Ok(Some(Library { command, adapter }))
     }
 }
@@ -70,7 +70,7 @@ impl Page {
     }
 
     /// Writes the runs that have begun.
-    fn write(&self, command: &str, mut runs: Vec<(&Scenario, Outcome)>) -> Result<(), String> {
+    fn write(&self, command: &str, mut runs: Vec<(&Scenario, LibraryRun)>) -> Result<(), String> {
         let Some(path) = &self.html else { return Ok(()) };
         runs.retain(|(_, run)| !run.trace.events.is_empty());
         if runs.is_empty() {
@@ -78,7 +78,7 @@ impl Page {
             return Ok(());
         }
         let mut recorder = Recorder::new(&[command.into()]);
-        for (scenario, Outcome { mut trace, .. }) in runs {
+        for (scenario, LibraryRun { mut trace, .. }) in runs {
             trace.name = Some(scenario.title.clone()).filter(|title| !title.is_empty());
             recorder.add(&trace);
         }
@@ -87,9 +87,9 @@ impl Page {
 }
 
 impl Library {
-    fn run_twice(&mut self, named: &Named) -> Result<Outcome, String> {
-        let outcome = self.adapter.run_twice(&named.scenario);
-        outcome.map_err(|trouble| format!("{}: {trouble}", named.name))
+    fn run_twice(&mut self, named: &Named) -> Result<LibraryRun, String> {
+        let run = self.adapter.run_twice(&named.scenario);
+        run.map_err(|error| format!("{}: {error}", named.name))
     }
 
     /// `raft run`
@@ -97,21 +97,21 @@ impl Library {
         page.check()?;
         let mut runs = Vec::new();
         for named in all {
-            let outcome = self.run_twice(named)?;
+            let run = self.run_twice(named)?;
             match as_json {
-                true => outln!("{}", report::json(&named.name, &outcome)),
-                false => out!("{}", report::text(&named.name, &outcome)),
+                true => outln!("{}", report::json(&named.name, &run)),
+                false => out!("{}", report::text(&named.name, &run)),
             }
-            runs.extend(page.html.is_some().then_some((&named.scenario, outcome)));
+            runs.extend(page.html.is_some().then_some((&named.scenario, run)));
         }
         page.write(&self.command, runs).map(|()| ExitCode::SUCCESS)
     }
 
     /// `raft check`. Returns for each `expect` line the sentence that says why it does not hold.
     pub(crate) fn check(&mut self, named: &Named) -> Result<Vec<Option<String>>, String> {
-        let outcome = self.run_twice(named)?;
-        eprint!("{}", report::not_checked(&named.name, &outcome));
-        let lines = named.scenario.expects.iter().zip(outcome.refutations);
+        let run = self.run_twice(named)?;
+        eprint!("{}", report::not_checked(&named.name, &run));
+        let lines = named.scenario.expects.iter().zip(run.refutations);
         Ok(lines
             .map(|(expect, why)| {
                 Some(format!(
@@ -132,10 +132,10 @@ impl Library {
                 Expected::Violation(property) => Some(property),
                 _ => None,
             });
-        let worst = self.run_twice(named)?.worst().map(|alarm| alarm.kind);
+        let worst = self.run_twice(named)?.worst().map(|finding| finding.kind);
         let chosen = property
             .or(expected)
-            .map(|property| Kind::Broken(Check::Property(property)));
+            .map(|property| FindingKind::Broken(Check::Property(property)));
         let kind = chosen
             .or(worst)
             .ok_or_else(|| format!("{}: this run raises no alarm", named.name))?;
@@ -145,7 +145,7 @@ impl Library {
         shortest.ok_or_else(|| format!("{}: this run does not violate {}", named.name, kind.name()))
     }
 
-    fn shortest(&mut self, scenario: &Scenario, kind: Kind) -> Result<Option<Scenario>, String> {
+    fn shortest(&mut self, scenario: &Scenario, kind: FindingKind) -> Result<Option<Scenario>, String> {
         let mut line = StatusLine::new();
         let tell = |shorter: &Scenario| {
             line.show(&format!(
@@ -156,7 +156,7 @@ impl Library {
         };
         self.adapter
             .shrink(scenario, kind, tell)
-            .map_err(|trouble| trouble.to_string())
+            .map_err(|error| error.to_string())
     }
 
     /// `raft hunt`: tries random scenarios, or this one with other seeds.
@@ -167,10 +167,10 @@ impl Library {
         page: &Page,
     ) -> Result<Find, String> {
         page.check()?;
-        let search = Search::until_found(&mut self.adapter, around, seeds)?;
-        let (runs, events) = (search.runs, search.events);
-        let Some((kind, seed)) = search.gravest() else {
-            let text = report::nothing_found(&search);
+        let tally = Tally::until_found(&mut self.adapter, around, seeds)?;
+        let (runs, events) = (tally.runs, tally.events);
+        let Some((kind, seed)) = tally.gravest() else {
+            let text = report::nothing_found(&tally);
             return Ok(Find {
                 found: None,
                 runs,
@@ -181,17 +181,17 @@ impl Library {
         let of_seed = |why: String| format!("seed {seed}: {why}");
         let long = search::scenario(&self.adapter, around, seed);
         let shortest = self.shortest(&long, kind).map_err(of_seed)?.unwrap_or(long);
-        let outcome = self
+        let run = self
             .adapter
             .run_twice(&shortest)
-            .map_err(|trouble| of_seed(trouble.to_string()))?;
-        let alarm = outcome.alarms.iter().find(|alarm| alarm.kind == kind);
-        let sentence = alarm
+            .map_err(|error| of_seed(error.to_string()))?;
+        let finding = run.findings.iter().find(|finding| finding.kind == kind);
+        let sentence = finding
             .ok_or_else(|| of_seed(report::not_again(kind)))?
             .sentence
             .clone();
-        let text = report::found(&search, seed, &outcome, &shortest);
-        page.write(&self.command, vec![(&shortest, outcome)])?;
+        let text = report::found(&tally, seed, &run, &shortest);
+        page.write(&self.command, vec![(&shortest, run)])?;
         Ok(Find {
             found: Some((kind, sentence, shortest)),
             runs,
@@ -206,9 +206,9 @@ impl Library {
             return Err("with --program, --count must be at least 1".into());
         }
         let begun = Instant::now();
-        let search = Search::through(&mut self.adapter, seeds.clone())?;
-        out!("{}", report::soaked(&search, &seeds, begun.elapsed()));
-        Ok(if search.alarms.is_empty() {
+        let tally = Tally::through(&mut self.adapter, seeds.clone())?;
+        out!("{}", report::soaked(&tally, &seeds, begun.elapsed()));
+        Ok(if tally.findings.is_empty() {
             ExitCode::SUCCESS
         } else {
             ExitCode::FAILURE

@@ -2,14 +2,20 @@
 //!
 //! * [`host`]: what the world tells a program, and the checks of what it answers, in any language.
 //! * [`js`]: runs a program in JavaScript with QuickJS, natively and in browsers.
-//! * [`pipe`]: runs a program as a process. Browsers do not have it.
+//! * [`pipe`]: runs a program as a process.
 //! * [`course`]: the stages in which a Raft grows, their solution, and the exam that decides whether a program passes one.
+//! * [`library`]: runs a Raft library behind an adapter, and judges it. `docs/LIBRARIES.md` describes its interface.
+//! * [`process`]: exchanges lines with a process, for `pipe` and `library`. Browsers have none of these three.
 
 pub mod course;
 pub mod host;
 pub mod js;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod library;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod pipe;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod process;
 #[cfg(not(target_arch = "wasm32"))]
 mod stopwatch;
 #[cfg(test)]

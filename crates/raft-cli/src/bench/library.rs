@@ -25,9 +25,9 @@ pub(super) fn measure(Library { command, mut adapter }: Library, quick: bool) ->
     let (mut events, mut in_world, mut in_pipe, mut line) = (0, 0.0, 0.0, String::new());
     for seed in 1..=if quick { 10 } else { 100 } {
         let begun = Instant::now();
-        let outcome = adapter.try_out(&adapter.random_scenario(seed));
-        let count = outcome
-            .map_err(|trouble| format!("seed {seed}: {trouble}"))?
+        let run = adapter.try_out(&adapter.random_scenario(seed));
+        let count = run
+            .map_err(|error| format!("seed {seed}: {error}"))?
             .exchanges
             .len();
         in_world += begun.elapsed().as_secs_f64();

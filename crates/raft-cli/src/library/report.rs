@@ -1,9 +1,9 @@
 //! What the command line prints about runs with a library.
 
-use super::search::{Coverage, Search};
+use super::search::{Coverage, Tally};
 use crate::out::safe;
 use raft_import::Check;
-use raft_own::pipe::library::{Alarm, Kind, Outcome};
+use raft_own::library::{FindingKind, LibraryFinding, LibraryRun};
 use raft_scenario::Scenario;
 use raft_trace::Property;
 use serde_json::{Value, json};
@@ -27,67 +27,67 @@ fn with_margin(margin: &str, lines: impl IntoIterator<Item = String>) -> String 
 }
 
 /// The result of `raft run`.
-pub(super) fn text(name: &str, outcome: &Outcome) -> String {
-    let servers = outcome
+pub(super) fn text(name: &str, run: &LibraryRun) -> String {
+    let servers = run
         .trace
         .last_states()
         .into_iter()
         .map(|(server, state)| format!("{server}: {state}"));
-    let calm = outcome.alarms.is_empty().then(|| "No alarm.".into());
-    let progress = match outcome.has_recovered {
+    let calm = run.findings.is_empty().then(|| "No alarm.".into());
+    let progress = match run.has_recovered {
         true => "All servers committed something new after the last fault.",
         false => "Not all servers committed something new after the last fault.",
     };
     let lines = servers
-        .chain(alarms(outcome))
+        .chain(findings(run))
         .chain(calm)
         .chain([progress.into()])
-        .chain(coverage(&Coverage::of(outcome)));
+        .chain(coverage(&Coverage::of(run)));
     format!(
         "{name}: {} events\n{}",
-        outcome.exchanges.len(),
+        run.exchanges.len(),
         with_margin("  ", lines)
     )
 }
 
 /// What `expect no-violation` does not cover in this run.
-pub(super) fn not_checked(name: &str, outcome: &Outcome) -> String {
-    with_margin(&format!("{name}: "), limits(&Coverage::of(outcome)))
+pub(super) fn not_checked(name: &str, run: &LibraryRun) -> String {
+    with_margin(&format!("{name}: "), limits(&Coverage::of(run)))
 }
 
 /// The result of `raft run` as one object.
-pub(super) fn json(name: &str, outcome: &Outcome) -> String {
-    let alarm = |alarm: &Alarm| json!({"kind": alarm.kind.name(), "atUs": alarm.at.0, "why": alarm.sentence});
-    let coverage = &outcome.trace.coverage;
+pub(super) fn json(name: &str, run: &LibraryRun) -> String {
+    let finding = |finding: &LibraryFinding| json!({"kind": finding.kind.name(), "atUs": finding.at.0, "why": finding.sentence});
+    let coverage = &run.trace.coverage;
     let object = json!({
         "name": name,
-        "events": outcome.exchanges.len(),
-        "servers": BTreeMap::from_iter(outcome.trace.last_states()),
-        "alarms": outcome.alarms.iter().map(alarm).collect::<Value>(),
-        "recovered": outcome.has_recovered,
+        "events": run.exchanges.len(),
+        "servers": BTreeMap::from_iter(run.trace.last_states()),
+        "alarms": run.findings.iter().map(finding).collect::<Value>(),
+        "recovered": run.has_recovered,
         "checked": coverage.checked.iter().map(|check| check.name()).collect::<Value>(),
         "notChecked": coverage.lacking.iter().map(|(check, _)| check.name()).collect::<Value>(),
-        "gaps": outcome.trace.gaps,
+        "gaps": run.trace.gaps,
     });
     safe(&object.to_string())
 }
 
 /// The result of a hunt with a find: a scenario, after comments that say what it does.
-pub(super) fn found(search: &Search, seed: u64, outcome: &Outcome, shortest: &Scenario) -> String {
+pub(super) fn found(tally: &Tally, seed: u64, run: &LibraryRun, shortest: &Scenario) -> String {
     let commands = raft_hunt::commands(shortest);
     let plural = if commands == 1 { "" } else { "s" };
     let origin = format!("Found with seed {seed}, and shortened to {commands} command{plural}.");
-    let is_shown = |kind: &Kind| outcome.alarms.iter().any(|alarm| alarm.kind == *kind);
-    let others = search.alarms.iter().filter(|(kind, _)| !is_shown(kind));
+    let is_shown = |kind: &FindingKind| run.findings.iter().any(|finding| finding.kind == *kind);
+    let others = tally.findings.iter().filter(|(kind, _)| !is_shown(kind));
     let others: Vec<String> = others
         .map(|(kind, (seed, ..))| format!("{} (seed {seed})", kind.name()))
         .collect();
     let others = (!others.is_empty()).then(|| format!("Other alarms: {}", others.join(", ")));
-    let comments = with_margin("# ", alarms(outcome).into_iter().chain([origin]).chain(others));
+    let comments = with_margin("# ", findings(run).into_iter().chain([origin]).chain(others));
     format!("{comments}{shortest}")
 }
 
-pub(super) fn not_again(kind: Kind) -> String {
+pub(super) fn not_again(kind: FindingKind) -> String {
     format!(
         "the run raised {} once, but not again. The adapter must forget everything about a server at Start",
         kind.name()
@@ -95,34 +95,34 @@ pub(super) fn not_again(kind: Kind) -> String {
 }
 
 /// The result of a hunt without a find.
-pub(super) fn nothing_found(search: &Search) -> String {
-    let first = format!("No alarm in {} runs with {} events.", search.runs, search.events);
+pub(super) fn nothing_found(tally: &Tally) -> String {
+    let first = format!("No alarm in {} runs with {} events.", tally.runs, tally.events);
     with_margin(
         "",
-        [first, progress(search)]
+        [first, progress(tally)]
             .into_iter()
-            .chain(coverage(&search.coverage)),
+            .chain(coverage(&tally.coverage)),
     )
 }
 
 /// The result of `raft soak`.
-pub(super) fn soaked(search: &Search, seeds: &Range<u64>, took: Duration) -> String {
-    let Search { runs, events, .. } = search;
+pub(super) fn soaked(tally: &Tally, seeds: &Range<u64>, took: Duration) -> String {
+    let Tally { runs, events, .. } = tally;
     let (first, last, took) = (seeds.start, seeds.end.saturating_sub(1), took.as_secs_f64());
-    let alarms = search.alarms.iter().map(|(kind, (seed, sentence, count))| {
+    let findings = tally.findings.iter().map(|(kind, (seed, sentence, count))| {
         format!(
             "{} in {count} runs, first with seed {seed}: {sentence}",
             kind.name()
         )
     });
-    let end = match search.gravest() {
+    let end = match tally.gravest() {
         Some((_, seed)) => format!("`raft hunt --program … --seeds {seed}..{seed}` prints a short scenario."),
         None => "No alarm.".into(),
     };
-    let lines = [progress(search)]
+    let lines = [progress(tally)]
         .into_iter()
-        .chain(coverage(&search.coverage))
-        .chain(alarms)
+        .chain(coverage(&tally.coverage))
+        .chain(findings)
         .chain([end]);
     format!(
         "{runs} random scenarios (seeds {first} to {last}), {events} events in {took:.1} s\n{}",
@@ -130,11 +130,11 @@ pub(super) fn soaked(search: &Search, seeds: &Range<u64>, took: Duration) -> Str
     )
 }
 
-/// Each alarm of a run. The gravest has the state of its server before and after.
-fn alarms(outcome: &Outcome) -> Vec<String> {
-    let (trace, mut lines) = (&outcome.trace, Vec::new());
-    let worst = outcome.worst().map(|alarm| alarm.kind);
-    for (place, Alarm { kind, at, sentence }) in outcome.alarms.iter().enumerate() {
+/// Each finding of a run. The gravest has the state of its server before and after.
+fn findings(run: &LibraryRun) -> Vec<String> {
+    let (trace, mut lines) = (&run.trace, Vec::new());
+    let worst = run.worst().map(|finding| finding.kind);
+    for (place, LibraryFinding { kind, at, sentence }) in run.findings.iter().enumerate() {
         lines.push(format!("{} at {} ms: {sentence}", kind.name(), at.0 / 1_000));
         let finding = trace.findings.get(place).filter(|_| worst == Some(*kind));
         if let Some(step) = finding
@@ -148,10 +148,10 @@ fn alarms(outcome: &Outcome) -> Vec<String> {
     lines
 }
 
-fn progress(search: &Search) -> String {
+fn progress(tally: &Tally) -> String {
     format!(
         "In {} of {} runs, all servers committed something new after the last fault.",
-        search.recovered, search.runs
+        tally.recovered, tally.runs
     )
 }
 

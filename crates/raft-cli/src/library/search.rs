@@ -2,25 +2,25 @@
 
 use crate::progress::StatusLine;
 use raft_import::Check;
-use raft_own::pipe::library::{Adapter, Kind, Outcome};
+use raft_own::library::{Adapter, FindingKind, LibraryRun};
 use raft_scenario::Scenario;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::mpsc::channel;
 
-/// After an alarm that clients cannot notice, a hunt tries so many more seeds for a graver one.
+/// After a finding that clients cannot notice, a hunt tries so many more seeds for a graver one.
 const FOR_GRAVER: u64 = 200;
 
 /// What the runs have shown.
 #[derive(Default)]
-pub(super) struct Search {
+pub(super) struct Tally {
     pub(super) runs: u64,
     pub(super) events: u64,
     /// In so many runs, all servers committed something new after the last fault.
     pub(super) recovered: u64,
-    /// For each kind of alarm: its first seed, its sentence there, and the number of runs that raised it.
-    pub(super) alarms: BTreeMap<Kind, (u64, String, u64)>,
+    /// For each kind of finding: its first seed, its sentence there, and the number of runs that raised it.
+    pub(super) findings: BTreeMap<FindingKind, (u64, String, u64)>,
     pub(super) coverage: Coverage,
 }
 
@@ -46,26 +46,26 @@ pub(super) fn scenario(adapter: &Adapter, around: Option<&Scenario>, seed: u64) 
     )
 }
 
-impl Search {
+impl Tally {
     /// Tries all seeds.
-    pub(super) fn through(adapter: &mut Adapter, seeds: Range<u64>) -> Result<Search, String> {
-        Search::run(adapter, None, seeds, |_, _| false)
+    pub(super) fn through(adapter: &mut Adapter, seeds: Range<u64>) -> Result<Tally, String> {
+        Tally::run(adapter, None, seeds, |_, _| false)
     }
 
-    /// Tries seeds until there is an alarm that is worth shortening.
+    /// Tries seeds until there is a finding that is worth shortening.
     pub(super) fn until_found(
         adapter: &mut Adapter,
         around: Option<&Scenario>,
         seeds: Range<u64>,
-    ) -> Result<Search, String> {
-        Search::run(adapter, around, seeds, |search, seed| {
-            (search.alarms.iter()).any(|(kind, (first, ..))| kind.rank() == 0 || seed - first >= FOR_GRAVER)
+    ) -> Result<Tally, String> {
+        Tally::run(adapter, around, seeds, |tally, seed| {
+            (tally.findings.iter()).any(|(kind, (first, ..))| kind.rank() == 0 || seed - first >= FOR_GRAVER)
         })
     }
 
-    /// The gravest kind of alarm, and its first seed.
-    pub(super) fn gravest(&self) -> Option<(Kind, u64)> {
-        let all = self.alarms.iter().map(|(kind, (seed, ..))| (*kind, *seed));
+    /// The gravest kind of finding, and its first seed.
+    pub(super) fn gravest(&self) -> Option<(FindingKind, u64)> {
+        let all = self.findings.iter().map(|(kind, (seed, ..))| (*kind, *seed));
         all.min_by_key(|(kind, seed)| (kind.rank(), *seed))
     }
 
@@ -74,12 +74,12 @@ impl Search {
         adapter: &mut Adapter,
         around: Option<&Scenario>,
         seeds: Range<u64>,
-        is_done: impl Fn(&Search, u64) -> bool,
-    ) -> Result<Search, String> {
+        is_done: impl Fn(&Tally, u64) -> bool,
+    ) -> Result<Tally, String> {
         let first = scenario(adapter, around, seeds.start);
         adapter
             .run_twice(&first)
-            .map_err(|trouble| format!("seed {}: {trouble}", seeds.start))?;
+            .map_err(|error| format!("seed {}: {error}", seeds.start))?;
         let (untried, (tell, told)) = (Mutex::new(seeds.clone()), channel());
         let next = || untried.lock().ok()?.next();
         std::thread::scope(|scope| {
@@ -89,9 +89,9 @@ impl Search {
                     while let Some(seed) = next() {
                         let tried = adapter
                             .try_out(&scenario(&adapter, around, seed))
-                            .map(|run| Search::of(seed, &run));
-                        let is_trouble = tried.is_err();
-                        if tell.send((seed, tried)).is_err() || is_trouble {
+                            .map(|run| Tally::of(seed, &run));
+                        let is_error = tried.is_err();
+                        if tell.send((seed, tried)).is_err() || is_error {
                             return;
                         }
                     }
@@ -100,47 +100,47 @@ impl Search {
             // When the receiver is gone too, the workers stop.
             drop(tell);
             let (mut told, mut early) = (told.into_iter(), BTreeMap::new());
-            let (mut search, mut line) = (Search::default(), StatusLine::new());
+            let (mut tally, mut line) = (Tally::default(), StatusLine::new());
             for seed in seeds.clone() {
                 while !early.contains_key(&seed) {
                     early.extend([told.next().expect("a worker does not panic")]);
                 }
                 let tried = early.remove(&seed).expect("it has arrived");
-                search.add(tried.map_err(|trouble| format!("seed {seed}: {trouble}"))?);
+                tally.add(tried.map_err(|error| format!("seed {seed}: {error}"))?);
                 line.show(&format!(
                     "{} of {} runs, {} kinds of alarms",
-                    search.runs,
+                    tally.runs,
                     seeds.end - seeds.start,
-                    search.alarms.len()
+                    tally.findings.len()
                 ));
-                if is_done(&search, seed) {
+                if is_done(&tally, seed) {
                     break;
                 }
             }
-            Ok(search)
+            Ok(tally)
         })
     }
 
-    fn of(seed: u64, outcome: &Outcome) -> Search {
-        let alarms = outcome
-            .alarms
+    fn of(seed: u64, run: &LibraryRun) -> Tally {
+        let findings = run
+            .findings
             .iter()
-            .map(|alarm| (alarm.kind, (seed, alarm.sentence.clone(), 1)));
-        Search {
+            .map(|finding| (finding.kind, (seed, finding.sentence.clone(), 1)));
+        Tally {
             runs: 1,
-            events: outcome.exchanges.len() as u64,
-            recovered: outcome.has_recovered.into(),
-            alarms: alarms.collect(),
-            coverage: Coverage::of(outcome),
+            events: run.exchanges.len() as u64,
+            recovered: run.has_recovered.into(),
+            findings: findings.collect(),
+            coverage: Coverage::of(run),
         }
     }
 
-    fn add(&mut self, later: Search) {
+    fn add(&mut self, later: Tally) {
         self.runs += later.runs;
         self.events += later.events;
         self.recovered += later.recovered;
-        for (kind, (seed, sentence, runs)) in later.alarms {
-            self.alarms.entry(kind).or_insert((seed, sentence, 0)).2 += runs;
+        for (kind, (seed, sentence, runs)) in later.findings {
+            self.findings.entry(kind).or_insert((seed, sentence, 0)).2 += runs;
         }
         let Coverage {
             checked,
@@ -158,7 +158,7 @@ impl Search {
 }
 
 impl Coverage {
-    pub(super) fn of(Outcome { trace, .. }: &Outcome) -> Coverage {
+    pub(super) fn of(LibraryRun { trace, .. }: &LibraryRun) -> Coverage {
         Coverage {
             checked: trace.coverage.checked.iter().map(|check| (*check, 1)).collect(),
             lacking: trace.coverage.lacking.iter().copied().collect(),

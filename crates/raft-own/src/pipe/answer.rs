@@ -2,6 +2,7 @@
 
 use super::error::Error;
 use crate::host::{Effects, Function, Value};
+use crate::process::ProcessError;
 use raft_core::NodeId;
 use serde_json::{Map, Value as Json};
 
@@ -26,29 +27,22 @@ pub(super) const FIELDS: [&str; 16] = [
     "answer",
 ];
 
-/// How many letters of a line a sentence shows.
-const SHOWN: usize = 400;
-
-/// The beginning of a line, without anything that a terminal would carry out.
-pub(super) fn shown(line: &str) -> String {
-    let mut letters = line
-        .chars()
-        .map(|letter| if letter.is_control() { ' ' } else { letter });
-    let beginning: String = letters.by_ref().take(SHOWN).collect();
-    beginning + letters.next().map_or("", |_| "…")
-}
-
 /// Reads the answer for a server. After an error, nobody knows to which events the next lines belong.
 pub(super) fn parse(line: &str, server: NodeId) -> Result<Object, Error> {
     let answer: Object = serde_json::from_str(line).map_err(|error| match line.starts_with('{') {
-        true => Error::BrokenObject(error.into()),
-        false => Error::NoObject,
+        true => Error::Process(ProcessError::BrokenObject(error.into())),
+        false => Error::Process(ProcessError::NoObject),
     })?;
     match answer.get("server") {
         Some(named) if *named == server.0 => Ok(answer),
-        Some(Json::Number(other)) => Err(Error::OtherServer(other.clone())),
+        Some(Json::Number(other)) => Err(Error::Process(ProcessError::OtherServer(other.clone()))),
         _ => Err(Error::NoServer(server)),
     }
+}
+
+/// Whether this answer to `Start` comes from a program for the stages.
+pub(crate) fn is_of_a_program(line: &str, server: NodeId) -> bool {
+    parse(line, server).is_ok_and(|answer| answer.contains_key("currentTerm"))
 }
 
 /// Reports what the program has done: first the changes of its state, then what it wants from the world.

@@ -6,15 +6,13 @@
 mod answer;
 mod error;
 mod event;
-pub mod library;
-mod process;
 mod recording;
 
 use crate::host::{Argument, Call, CallError, Effects, Function, Host, Runner};
-use answer::{Object, shown};
+use crate::process::{NoAnswer, Process, ProcessError, SpawnError, StartError, shown};
+use answer::Object;
+pub(crate) use answer::is_of_a_program;
 use error::Error;
-pub use error::{SpawnError, StartError};
-use process::{NoAnswer, Process};
 use raft_core::NodeId;
 use raft_lab::Run;
 use raft_scenario::{Program, Scenario};
@@ -23,9 +21,6 @@ use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
-
-/// How long a process usually has for one answer. Its first one includes its start.
-pub const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// When a world begins and more bytes of answers are known than this, they are forgotten.
 const MOST_KNOWN: usize = 32 << 20;
@@ -43,7 +38,7 @@ struct Shared {
     process: Option<Process>,
     /// The life of each server in the process.
     lives: BTreeMap<NodeId, u64>,
-    /// What came of the last event of each life. It shows answers that do not repeat, and makes failures repeat without a wait.
+    /// What came of the last event of each life. It shows answers that do not repeat, and makes errors repeat without a wait.
     known: BTreeMap<u64, Response>,
     known_bytes: usize,
     /// The event at which the program has hung. It is asked nothing more: each of thousands of runs could wait for it.
@@ -168,7 +163,7 @@ impl Shared {
                     && answer::parse(&known.line, server).ok().as_ref() != Some(answer) =>
             {
                 response.earlier.clone_from(&known.line);
-                response.error = Some(Error::Changed);
+                response.error = Some(Error::Process(ProcessError::Changed));
             }
             _ => {}
         }
@@ -196,13 +191,8 @@ impl Shared {
         if matches!(line, Err(NoAnswer::Late | NoAnswer::Ended(None))) {
             self.hung_at = Some(event.to_owned());
         }
-        response.line = line.map_err(|reason| match reason {
-            NoAnswer::Ended(Some(status)) => Error::Ended(status),
-            NoAnswer::Ended(None) => Error::ClosedOutput,
-            NoAnswer::EndlessLine => Error::EndlessLine,
-            NoAnswer::Late if self.known.is_empty() => Error::LateStart(timeout),
-            NoAnswer::Late => Error::Late(timeout),
-        })?;
+        let is_first = self.known.is_empty();
+        response.line = line.map_err(|reason| Error::Process(reason.error(timeout, is_first)))?;
         answer::parse(&response.line, server)
     }
 }

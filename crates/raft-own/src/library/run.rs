@@ -4,7 +4,7 @@ use super::answer::are_alike;
 use super::driver::Driver;
 use super::host::{Host, Shared};
 use super::unfit::unfit;
-use super::{Adapter, Trouble};
+use super::{Adapter, AdapterError};
 use raft_import::{Check, FailedTest, Options, Reader};
 use raft_scenario::{Expect, Expected, Scenario};
 use raft_trace::{Property, WorldTime};
@@ -22,9 +22,9 @@ const COUNTING: [&str; 4] = [
 
 /// What came of a scenario.
 #[derive(Debug)]
-pub struct Outcome {
+pub struct LibraryRun {
     /// What is wrong, the earliest first.
-    pub alarms: Vec<Alarm>,
+    pub findings: Vec<LibraryFinding>,
     /// The run as the judge of traces has read it.
     pub trace: raft_import::JudgedRun,
     /// Whether all servers committed something new after the last fault.
@@ -37,18 +37,18 @@ pub struct Outcome {
 
 /// Something that is wrong with a library.
 #[derive(Clone, Debug)]
-pub struct Alarm {
+pub struct LibraryFinding {
     /// What kind of thing.
-    pub kind: Kind,
+    pub kind: FindingKind,
     /// When.
     pub at: WorldTime,
     /// What happened.
     pub sentence: String,
 }
 
-/// The kinds of alarms.
+/// The kinds of findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum FindingKind {
     /// A property or a step rule is broken.
     Broken(Check),
     /// The library has panicked, or its process has ended.
@@ -57,14 +57,14 @@ pub enum Kind {
     Flood,
 }
 
-impl Kind {
+impl FindingKind {
     /// `StateMachineSafety`, `vote-stands`, `Panic` or `Flood`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Kind::Broken(check) => check.name(),
-            Kind::Panic => "Panic",
-            Kind::Flood => "Flood",
+            FindingKind::Broken(check) => check.name(),
+            FindingKind::Panic => "Panic",
+            FindingKind::Flood => "Flood",
         }
     }
 
@@ -73,20 +73,20 @@ impl Kind {
     pub fn rank(self) -> u8 {
         use Property::*;
         match self {
-            Kind::Broken(Check::Property(StateMachineSafety | ReadFreshness | Durability)) => 0,
-            Kind::Broken(Check::Property(ElectionSafety | LeaderCompleteness | LogMatching)) => 1,
-            Kind::Broken(Check::Property(Progress)) | Kind::Panic | Kind::Flood => 2,
-            Kind::Broken(Check::Property(_)) => 3,
-            Kind::Broken(Check::Step(_)) => 4,
+            FindingKind::Broken(Check::Property(StateMachineSafety | ReadFreshness | Durability)) => 0,
+            FindingKind::Broken(Check::Property(ElectionSafety | LeaderCompleteness | LogMatching)) => 1,
+            FindingKind::Broken(Check::Property(Progress)) | FindingKind::Panic | FindingKind::Flood => 2,
+            FindingKind::Broken(Check::Property(_)) => 3,
+            FindingKind::Broken(Check::Step(_)) => 4,
         }
     }
 }
 
-impl Outcome {
-    /// The gravest alarm.
+impl LibraryRun {
+    /// The gravest finding.
     #[must_use]
-    pub fn worst(&self) -> Option<&Alarm> {
-        self.alarms.iter().min_by_key(|alarm| alarm.kind.rank())
+    pub fn worst(&self) -> Option<&LibraryFinding> {
+        self.findings.iter().min_by_key(|finding| finding.kind.rank())
     }
 }
 
@@ -94,7 +94,7 @@ impl Outcome {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Purpose {
     /// It may end as soon as the cluster has recovered from its faults.
-    Search,
+    Tally,
     Test,
     /// Its trace keeps the text of the lines.
     Show,
@@ -102,17 +102,17 @@ enum Purpose {
 
 impl Adapter {
     /// Runs a scenario until the cluster has recovered from the last fault.
-    pub fn try_out(&mut self, scenario: &Scenario) -> Result<Outcome, Trouble> {
-        self.run_for(Purpose::Search, scenario)
+    pub fn try_out(&mut self, scenario: &Scenario) -> Result<LibraryRun, AdapterError> {
+        self.run_for(Purpose::Tally, scenario)
     }
 
     /// Runs a scenario to its end, and once more in a new process. Fails if the library does not answer alike.
-    pub fn run_twice(&mut self, scenario: &Scenario) -> Result<Outcome, Trouble> {
+    pub fn run_twice(&mut self, scenario: &Scenario) -> Result<LibraryRun, AdapterError> {
         let first = self.run_for(Purpose::Show, scenario)?;
         let second = self.clone().run_for(Purpose::Test, scenario)?;
         let mut both = first.exchanges.iter().zip(second.exchanges);
         match both.find(|((_, one), (_, other))| !are_alike(one, other)) {
-            Some(((event, one), (_, other))) => Err(Trouble::Changed {
+            Some(((event, one), (_, other))) => Err(AdapterError::Changed {
                 event: event.clone(),
                 answers: [one.clone(), other],
             }),
@@ -120,21 +120,21 @@ impl Adapter {
         }
     }
 
-    /// Removes everything from a scenario that an alarm of this kind does not need, and tells `shorter` of each step. The result expects no
-    /// violation, so it is a test that fails until the library is repaired. `None` if the run has no such alarm.
+    /// Removes everything from a scenario that a finding of this kind does not need, and tells `shorter` of each step. The result expects no
+    /// violation, so it is a test that fails until the library is repaired. `None` if the run has no such finding.
     pub fn shrink(
         &mut self,
         scenario: &Scenario,
-        kind: Kind,
+        kind: FindingKind,
         mut shorter: impl FnMut(&Scenario),
-    ) -> Result<Option<Scenario>, Trouble> {
-        let mut trouble = None;
+    ) -> Result<Option<Scenario>, AdapterError> {
+        let mut first_error = None;
         let shortest = raft_hunt::shrink_while(scenario, None, &mut |candidate| {
-            let outcome = trouble
+            let run = first_error
                 .is_none()
                 .then(|| self.run_for(Purpose::Test, candidate))?;
-            let alarms = outcome.map_err(|error| trouble = Some(error)).ok()?.alarms;
-            let at = alarms.iter().find(|alarm| alarm.kind == kind)?.at;
+            let findings = run.map_err(|error| first_error = Some(error)).ok()?.findings;
+            let at = findings.iter().find(|finding| finding.kind == kind)?.at;
             shorter(candidate);
             Some(at)
         });
@@ -142,69 +142,72 @@ impl Adapter {
             what: Expected::NoViolation,
             at: None,
         }];
-        trouble.map_or(Ok(shortest.map(|shortest| Scenario { expects, ..shortest })), Err)
+        first_error.map_or(Ok(shortest.map(|shortest| Scenario { expects, ..shortest })), Err)
     }
 
-    fn run_for(&mut self, purpose: Purpose, scenario: &Scenario) -> Result<Outcome, Trouble> {
-        unfit(scenario).map_or(Ok(()), |what| Err(Trouble::Unfit(what)))?;
+    fn run_for(&mut self, purpose: Purpose, scenario: &Scenario) -> Result<LibraryRun, AdapterError> {
+        unfit(scenario).map_or(Ok(()), |what| Err(AdapterError::Unfit(what)))?;
         self.forget_printed();
         // The world owns its library, so the process goes there for the time of the run.
         let lent = mem::replace(self, self.clone());
         let host = Host::new(lent, scenario.servers, scenario.seed);
         let mut driver = Driver::new(scenario, Rc::new(Shared(RefCell::new(host))));
         driver.witness = (purpose == Purpose::Show).then(Default::default);
-        let refutations = driver.drive(scenario, purpose == Purpose::Search);
+        let refutations = driver.drive(scenario, purpose == Purpose::Tally);
         let (at, has_recovered) = (driver.run.now(), driver.has_recovered());
-        let kind = Kind::Broken(Check::Property(Property::Progress));
-        let stuck = driver.stuck().map(|sentence| Alarm { kind, at, sentence });
+        let kind = FindingKind::Broken(Check::Property(Property::Progress));
+        let stuck = driver
+            .stuck()
+            .map(|sentence| LibraryFinding { kind, at, sentence });
         let mut host = driver.host.0.borrow_mut();
         mem::swap(self, &mut host.adapter);
         let last = host
-            .trouble
+            .error
             .take()
-            .map(|trouble| alarm_of(trouble, at))
+            .map(|error| finding_of(error, at))
             .transpose()?
             .or(stuck);
         let mut trace = judge(&host, purpose == Purpose::Show)?;
         trace.simulation = driver.witness.map(|witness| witness.finish(scenario, at));
-        trace.failure = last.as_ref().map(|alarm| FailedTest {
-            test: Some(alarm.kind.name().into()),
+        trace.failure = last.as_ref().map(|finding| FailedTest {
+            test: Some(finding.kind.name().into()),
             file: 0,
             line: host.lines.len() as u32,
-            output: alarm.sentence.lines().map(str::to_owned).collect(),
+            output: finding.sentence.lines().map(str::to_owned).collect(),
         });
-        let found = trace.findings.iter().map(|finding| Alarm {
-            kind: Kind::Broken(finding.check),
+        let found = trace.findings.iter().map(|finding| LibraryFinding {
+            kind: FindingKind::Broken(finding.check),
             at: host.time_of(trace.line_of(finding.seq)),
             sentence: trace.with_names(&finding.why),
         });
-        let alarms: Vec<Alarm> = found.chain(last).collect();
-        let refute = |(expect, of_world): (&Expect, Option<String>)| refuted_by(&alarms, expect).or(of_world);
-        Ok(Outcome {
+        let findings: Vec<LibraryFinding> = found.chain(last).collect();
+        let refute =
+            |(expect, of_world): (&Expect, Option<String>)| refuted_by(&findings, expect).or(of_world);
+        Ok(LibraryRun {
             refutations: scenario.expects.iter().zip(refutations).map(refute).collect(),
             exchanges: mem::take(&mut host.exchanges),
-            alarms,
+            findings,
             trace,
             has_recovered,
         })
     }
 }
 
-/// A panic or a flood is a fault of the library. All other trouble is one of its adapter.
-fn alarm_of(trouble: Trouble, at: WorldTime) -> Result<Alarm, Trouble> {
-    let kind = match trouble {
-        Trouble::Panic { .. } | Trouble::Ended { .. } => Kind::Panic,
-        Trouble::Flood { .. } => Kind::Flood,
-        _ => return Err(trouble),
+/// A panic or a flood is a finding about the library. Any other error is one of its adapter.
+fn finding_of(error: AdapterError, at: WorldTime) -> Result<LibraryFinding, AdapterError> {
+    let kind = match error {
+        AdapterError::Panic { .. } | AdapterError::Ended { .. } => FindingKind::Panic,
+        AdapterError::Flood { .. } => FindingKind::Flood,
+        _ => return Err(error),
     };
-    Ok(Alarm {
+    Ok(LibraryFinding {
         kind,
         at,
-        sentence: trouble.to_string(),
+        sentence: error.to_string(),
     })
 }
 
-fn judge(host: &Host, quotes: bool) -> Result<raft_import::JudgedRun, Trouble> {
+fn judge(host: &Host, quotes: bool) -> Result<raft_import::JudgedRun, AdapterError> {
     let mut reader = Reader::new(Options {
         answers: COUNTING.iter().filter_map(|answer| answer.parse().ok()).collect(),
         quotes,
@@ -215,26 +218,31 @@ fn judge(host: &Host, quotes: bool) -> Result<raft_import::JudgedRun, Trouble> {
     reader.finish();
     if let Some(broken) = reader.broken_lines().first() {
         let (event, answer) = host.origin_of(broken.number);
-        return Err(Trouble::nonsense(format!("state: {}", broken.why), event, answer));
+        return Err(AdapterError::nonsense(
+            format!("state: {}", broken.why),
+            event,
+            answer,
+        ));
     }
     Ok(reader.ended().into_iter().next().unwrap_or_default())
 }
 
-fn refuted_by(alarms: &[Alarm], expect: &Expect) -> Option<String> {
-    let mut so_far = alarms
+fn refuted_by(findings: &[LibraryFinding], expect: &Expect) -> Option<String> {
+    let mut so_far = findings
         .iter()
-        .filter(|alarm| expect.at.is_none_or(|at| alarm.at <= at));
+        .filter(|finding| expect.at.is_none_or(|at| finding.at <= at));
     match expect.what {
         Expected::Violation(property) => {
-            let is_violated = so_far.any(|alarm| alarm.kind == Kind::Broken(Check::Property(property)));
+            let is_violated =
+                so_far.any(|finding| finding.kind == FindingKind::Broken(Check::Property(property)));
             (!is_violated).then(|| format!("{property} was not violated"))
         }
         Expected::NoViolation => so_far
             .next()
-            .map(|alarm| format!("{}: {}", alarm.kind.name(), alarm.sentence)),
+            .map(|finding| format!("{}: {}", finding.kind.name(), finding.sentence)),
         // The run has ended early.
         _ => so_far
-            .find(|alarm| !matches!(alarm.kind, Kind::Broken(_)))
-            .map(|alarm| alarm.sentence.clone()),
+            .find(|finding| !matches!(finding.kind, FindingKind::Broken(_)))
+            .map(|finding| finding.sentence.clone()),
     }
 }

@@ -1,6 +1,6 @@
 //! Steps a world with a library. It tells the host which connections exist, and judges the progress after the last fault.
 
-use super::Trouble;
+use super::AdapterError;
 use super::host::Shared;
 use super::witness::Witness;
 use raft_core::{Duration, NodeId};
@@ -92,16 +92,16 @@ impl Driver {
     }
 
     fn step(&mut self, until: WorldTime) -> bool {
-        let goes_on = self.run.world().next_at().is_some_and(|at| at <= until)
-            && self.host.0.borrow().trouble.is_none();
+        let goes_on =
+            self.run.world().next_at().is_some_and(|at| at <= until) && self.host.0.borrow().error.is_none();
         if goes_on {
             self.run.step();
             self.follow();
             self.steps += 1;
         }
         if self.steps == MOST_STEPS {
-            let too_long = Trouble::TooLong(MOST_STEPS, self.run.now());
-            self.host.0.borrow_mut().trouble.get_or_insert(too_long);
+            let too_long = AdapterError::TooLong(MOST_STEPS, self.run.now());
+            self.host.0.borrow_mut().error.get_or_insert(too_long);
         }
         goes_on
     }
@@ -200,7 +200,7 @@ impl Driver {
     }
 }
 
-/// Whether the world knows this. The alarms decide all else.
+/// Whether the world knows this. The findings decide all else.
 fn is_about_world(what: &Expected) -> bool {
     !matches!(what, Expected::NoViolation | Expected::Violation(_))
 }

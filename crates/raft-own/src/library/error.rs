@@ -1,7 +1,6 @@
 //! What ends a run with a library early, and the sentences about it. Each names the event.
 
-use super::super::answer::shown;
-use super::super::error::{Error, StartError};
+use crate::process::{ProcessError, StartError, shown};
 use raft_trace::WorldTime;
 use std::fmt::{self, Display, Formatter};
 use std::process::ExitStatus;
@@ -15,7 +14,7 @@ const FOR_STAGES: &str = "this program leaves timers and messages to the world, 
 /// Why a run with a library does not go on.
 #[derive(Debug)]
 #[allow(missing_docs, reason = "the variants say what their fields are")]
-pub enum Trouble {
+pub enum AdapterError {
     /// The command does not start.
     Start(StartError),
     /// The program was written for the stages.
@@ -44,31 +43,31 @@ pub enum Trouble {
     Changed { event: String, answers: [String; 2] },
 }
 
-impl Trouble {
-    pub(super) fn nonsense(why: String, event: &str, answer: &str) -> Trouble {
+impl AdapterError {
+    pub(super) fn nonsense(why: String, event: &str, answer: &str) -> AdapterError {
         let (event, answer) = (event.into(), answer.into());
-        Trouble::Nonsense { why, event, answer }
+        AdapterError::Nonsense { why, event, answer }
     }
 }
 
-impl Display for Trouble {
+impl Display for AdapterError {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let (sentence, details): (String, Vec<(&str, &String)>) = match self {
-            Trouble::Start(error) => return error.fmt(f),
-            Trouble::TooLong(steps, at) => {
+            AdapterError::Start(error) => return error.fmt(f),
+            AdapterError::TooLong(steps, at) => {
                 return write!(
                     f,
                     "a run with a library has at most {steps} steps. This one was stopped at {} ms",
                     at.0 / 1_000
                 );
             }
-            Trouble::ForStages => return f.write_str(FOR_STAGES),
-            Trouble::Unfit(what) => return write!(f, "a run with a library cannot have {what}"),
-            Trouble::Panic { event, text } => (
+            AdapterError::ForStages => return f.write_str(FOR_STAGES),
+            AdapterError::Unfit(what) => return write!(f, "a run with a library cannot have {what}"),
+            AdapterError::Panic { event, text } => (
                 format!("the library panicked: {}", shown(text)),
                 vec![("event:  ", event)],
             ),
-            Trouble::Ended {
+            AdapterError::Ended {
                 event,
                 status,
                 printed,
@@ -77,22 +76,22 @@ impl Display for Trouble {
                     .iter()
                     .map(|line| ("printed:", line));
                 (
-                    Error::Ended(*status).to_string(),
+                    ProcessError::Ended(*status).to_string(),
                     [("event:  ", event)].into_iter().chain(last).collect(),
                 )
             }
-            Trouble::Flood { event, events } => (
+            AdapterError::Flood { event, events } => (
                 format!("the library floods the network: {events} events within one election timeout"),
                 vec![("event:  ", event)],
             ),
-            Trouble::Nonsense { why, event, answer } => {
+            AdapterError::Nonsense { why, event, answer } => {
                 (shown(why), vec![("event:  ", event), ("answer: ", answer)])
             }
-            Trouble::Changed {
+            AdapterError::Changed {
                 event,
                 answers: [first, second],
             } => (
-                Error::Changed.to_string(),
+                ProcessError::Changed.to_string(),
                 vec![("event:  ", event), ("answer: ", second), ("before: ", first)],
             ),
         };
@@ -102,4 +101,4 @@ impl Display for Trouble {
     }
 }
 
-impl std::error::Error for Trouble {}
+impl std::error::Error for AdapterError {}

@@ -1,11 +1,18 @@
 //! A process that answers each line on its standard input with a line on its standard output.
 #![allow(clippy::disallowed_methods, reason = "it waits for a process")]
 
+mod error;
+
 use crate::stopwatch::Stopwatch;
+pub(crate) use error::{ProcessError, shown};
+pub use error::{SpawnError, StartError};
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::process::{Child, ChildStdout, Command, ExitStatus, Stdio};
 use std::time::Duration;
+
+/// How long a process usually has for one answer. Its first one includes its start.
+pub const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The bytes of one answer.
 const LONGEST: usize = 4 << 20;
@@ -14,7 +21,7 @@ const MOST_PRINTED: u64 = 16 << 10;
 /// How long a process has to end by itself when its input is closed.
 const TIME_TO_END: Duration = Duration::from_millis(500);
 
-pub(super) struct Process {
+pub(crate) struct Process {
     child: Child,
     output: BufReader<ChildStdout>,
     /// Standard error. Unlike a pipe, a file never blocks, and when an answer arrives it has all that was printed before.
@@ -22,15 +29,28 @@ pub(super) struct Process {
 }
 
 /// Why there is no answer.
-pub(super) enum NoAnswer {
+pub(crate) enum NoAnswer {
     /// The process has ended, or at least closed its output.
     Ended(Option<ExitStatus>),
     Late,
     EndlessLine,
 }
 
+impl NoAnswer {
+    /// The error of a process that had this much time. `is_first` says that it has never answered.
+    pub(crate) fn error(self, timeout: Duration, is_first: bool) -> ProcessError {
+        match self {
+            NoAnswer::Ended(Some(status)) => ProcessError::Ended(status),
+            NoAnswer::Ended(None) => ProcessError::ClosedOutput,
+            NoAnswer::EndlessLine => ProcessError::EndlessLine,
+            NoAnswer::Late if is_first => ProcessError::LateStart(timeout),
+            NoAnswer::Late => ProcessError::Late(timeout),
+        }
+    }
+}
+
 impl Process {
-    pub(super) fn start(program: &str, arguments: &[String]) -> io::Result<Process> {
+    pub(crate) fn start(program: &str, arguments: &[String]) -> io::Result<Process> {
         let errors = tempfile::Builder::new().append(true).tempfile()?.into_file();
         let mut command = Command::new(program);
         command
@@ -47,7 +67,7 @@ impl Process {
         })
     }
 
-    pub(super) fn ask(&mut self, line: &str, timeout: Duration) -> Result<String, NoAnswer> {
+    pub(crate) fn ask(&mut self, line: &str, timeout: Duration) -> Result<String, NoAnswer> {
         let mut stopwatch = Stopwatch::start();
         let mut go_on = || {
             if stopwatch.elapsed() < timeout {
@@ -109,7 +129,7 @@ impl Process {
     }
 
     /// The lines that it has printed to standard error since the last call.
-    pub(super) fn printed(&mut self) -> io::Result<Vec<String>> {
+    pub(crate) fn printed(&mut self) -> io::Result<Vec<String>> {
         let (length, mut bytes) = (self.errors.metadata()?.len(), Vec::new());
         if length > 0 {
             self.errors

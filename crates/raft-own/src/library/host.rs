@@ -1,8 +1,8 @@
 //! Stands between one world and an adapter. It turns what happens into events, and what the adapter answers into the lines of a trace.
 
-use super::answer::{Answer, Disk, Sending, State};
+use super::answer::{Answer, Disk, LibraryState, Sending};
 use super::connections::{Connections, Place};
-use super::{Adapter, Trouble};
+use super::{Adapter, AdapterError};
 use raft_core::{Command, Instant, NodeId, Role};
 use raft_sim::{Library, Reaction, Stimulus};
 use raft_trace::{ClientId, OpId, WorldTime};
@@ -22,7 +22,7 @@ type Asker = (ClientId, OpId);
 pub(super) struct Host {
     pub(super) adapter: Adapter,
     seed: u64,
-    servers: Vec<Server>,
+    servers: Vec<ServerRecord>,
     messages: Vec<Message>,
     pub(super) connections: Connections,
     /// The trace so far.
@@ -40,11 +40,11 @@ pub(super) struct Host {
     /// Whether a server has started since the driver last looked.
     pub(super) has_start: bool,
     /// What has ended the run.
-    pub(super) trouble: Option<Trouble>,
+    pub(super) error: Option<AdapterError>,
 }
 
 #[derive(Debug, Default)]
-struct Server {
+struct ServerRecord {
     starts: u64,
     /// Whether its next state is the first one since its start.
     is_new: bool,
@@ -100,8 +100,8 @@ impl Library for Shared {
             write: Disk::new(),
             news: Vec::new(),
         };
-        if host.trouble.is_none() {
-            host.trouble = host.call(&mut call, stimulus).err();
+        if host.error.is_none() {
+            host.error = host.call(&mut call, stimulus).err();
         }
         host.server(server).waiting.push_back((at, call.news));
         let write = (!call.write.is_empty()).then(|| serde_json::to_vec(&call.write).unwrap_or_default());
@@ -128,7 +128,7 @@ impl Host {
         Host {
             adapter,
             seed,
-            servers: (0..servers).map(|_| Server::default()).collect(),
+            servers: (0..servers).map(|_| ServerRecord::default()).collect(),
             messages: Vec::new(),
             connections: Connections::default(),
             lines: Vec::new(),
@@ -138,11 +138,11 @@ impl Host {
             last_write: None,
             last_slow_disk: WorldTime(0),
             has_start: false,
-            trouble: None,
+            error: None,
         }
     }
 
-    fn server(&mut self, id: NodeId) -> &mut Server {
+    fn server(&mut self, id: NodeId) -> &mut ServerRecord {
         &mut self.servers[id.0 as usize - 1]
     }
 
@@ -176,7 +176,7 @@ impl Host {
             .filter(move |id| *id != of)
     }
 
-    fn call(&mut self, call: &mut Call, stimulus: Stimulus<'_>) -> Result<(), Trouble> {
+    fn call(&mut self, call: &mut Call, stimulus: Stimulus<'_>) -> Result<(), AdapterError> {
         let me = call.server;
         if self.adapter.is_ordered && !matches!(stimulus, Stimulus::Start(_)) {
             for peer in self.peers(me) {
@@ -210,7 +210,7 @@ impl Host {
         }
     }
 
-    fn start(&mut self, call: &mut Call, writes: &[Command]) -> Result<(), Trouble> {
+    fn start(&mut self, call: &mut Call, writes: &[Command]) -> Result<(), AdapterError> {
         let (me, seed) = (call.server, self.seed);
         self.peers(me).for_each(|peer| self.connections.start(me, peer));
         self.has_start = true;
@@ -227,7 +227,7 @@ impl Host {
         self.tell(call, "Start", &fields)
     }
 
-    fn deliver(&mut self, call: &mut Call, number: u64) -> Result<(), Trouble> {
+    fn deliver(&mut self, call: &mut Call, number: u64) -> Result<(), AdapterError> {
         let Message { link, place, .. } = self.messages[number as usize];
         let due = match self.adapter.is_ordered {
             true => self.connections.arrive(link, place, number),
@@ -244,7 +244,7 @@ impl Host {
     }
 
     /// Tells the adapter one event, and adds its answer to the call.
-    fn tell(&mut self, call: &mut Call, kind: &str, fields: &str) -> Result<(), Trouble> {
+    fn tell(&mut self, call: &mut Call, kind: &str, fields: &str) -> Result<(), AdapterError> {
         let event = event_line(call.server, kind, call.now_ms, fields);
         let window = call.at.0 / self.adapter.election_timeout.0;
         self.window = (
@@ -256,7 +256,7 @@ impl Host {
             },
         );
         if self.window.1 > FLOOD * self.servers.len() as u64 {
-            return Err(Trouble::Flood {
+            return Err(AdapterError::Flood {
                 event,
                 events: self.window.1 - 1,
             });
@@ -266,7 +266,7 @@ impl Host {
             ("Start", None) => Err("the answer to Start needs a state".into()),
             _ => self.take(call, answer),
         };
-        let taken = taken.map_err(|why| Trouble::nonsense(why, &event, &line));
+        let taken = taken.map_err(|why| AdapterError::nonsense(why, &event, &line));
         self.exchanges.push((event, line));
         taken
     }
@@ -284,7 +284,7 @@ impl Host {
             if !state.get().starts_with('{') {
                 return Err("state must be an object with term, role, commit and log".into());
             }
-            let read: State<'_> =
+            let read: LibraryState<'_> =
                 serde_json::from_str(state.get()).map_err(|error| format!("state: {error}"))?;
             call.reaction.standing = Some(read.standing());
             self.server(me).leads = read.standing().0 == Role::Leader;
@@ -376,9 +376,9 @@ impl Host {
     }
 }
 
-impl Server {
+impl ServerRecord {
     /// Returns the writes that this state shows to be committed, each with its index.
-    fn follow(&mut self, state: &State<'_>) -> Vec<(Asker, u64)> {
+    fn follow(&mut self, state: &LibraryState<'_>) -> Vec<(Asker, u64)> {
         self.commit = state.commit;
         if !self.writes.is_empty()
             && let Some((first, commands)) = state.commands()

@@ -55,7 +55,7 @@ pub(super) struct Sending {
 /// What the world needs of a state. The judge of traces reads all of it.
 #[derive(Deserialize)]
 #[serde(expecting = "an object with term, role, commit and log")]
-pub(super) struct State<'a> {
+pub(super) struct LibraryState<'a> {
     term: u64,
     role: String,
     pub(super) commit: u64,
@@ -65,7 +65,7 @@ pub(super) struct State<'a> {
     log: Option<&'a RawValue>,
 }
 
-impl State<'_> {
+impl LibraryState<'_> {
     pub(super) fn standing(&self) -> (Role, Term) {
         let role = match self.role.to_ascii_lowercase() {
             role if role.ends_with("leader") => Role::Leader,

@@ -5,21 +5,21 @@
 mod answer;
 mod connections;
 mod driver;
+mod error;
 mod faults;
 mod host;
-mod outcome;
-mod trouble;
+mod run;
 mod unfit;
 mod witness;
 
-use super::error::{Error, SpawnError, StartError};
-use super::process::{NoAnswer, Process};
+use crate::pipe::is_of_a_program;
+use crate::process::{NoAnswer, Process, ProcessError, SpawnError, StartError};
 use answer::{Answer, Disk};
-pub use outcome::{Alarm, Kind, Outcome};
+pub use error::AdapterError;
 use raft_core::{Duration, NodeId};
 use raft_scenario::Scenario;
+pub use run::{FindingKind, LibraryFinding, LibraryRun};
 use std::fmt;
-pub use trouble::Trouble;
 
 /// The election timeouts that a library may have, in ms.
 const TIMEOUTS: std::ops::RangeInclusive<u32> = 10..=10_000;
@@ -52,8 +52,8 @@ impl Clone for Adapter {
 
 impl Adapter {
     /// Starts a command, and asks it for its election timeout and its network.
-    pub fn start(command: &str, timeout: std::time::Duration) -> Result<Adapter, Trouble> {
-        let words = shlex::split(command).ok_or(Trouble::Start(StartError::OpenQuote))?;
+    pub fn start(command: &str, timeout: std::time::Duration) -> Result<Adapter, AdapterError> {
+        let words = shlex::split(command).ok_or(AdapterError::Start(StartError::OpenQuote))?;
         let mut adapter = Adapter {
             words,
             timeout,
@@ -66,8 +66,8 @@ impl Adapter {
         let fields = fields + r#","peers":[2,3],"currentTerm":0,"votedFor":null,"log":[],"snapshot":null"#;
         let event = host::event_line(NodeId(1), "Start", 0, &fields);
         let line = adapter.exchange(&event)?;
-        if super::answer::parse(&line, NodeId(1)).is_ok_and(|answer| answer.contains_key("currentTerm")) {
-            return Err(Trouble::ForStages);
+        if is_of_a_program(&line, NodeId(1)) {
+            return Err(AdapterError::ForStages);
         }
         let answer = read(NodeId(1), &event, &line)?;
         let Some(ms) = answer.election_timeout.filter(|ms| TIMEOUTS.contains(ms)) else {
@@ -76,7 +76,7 @@ impl Adapter {
                 TIMEOUTS.start(),
                 TIMEOUTS.end()
             );
-            return Err(Trouble::nonsense(why, &event, &line));
+            return Err(AdapterError::nonsense(why, &event, &line));
         };
         adapter.election_timeout = Duration::millis(ms.into());
         adapter.is_ordered = answer.ordered.unwrap_or_default();
@@ -90,7 +90,7 @@ impl Adapter {
     }
 
     /// Returns the line that answers an event, and what it says.
-    fn ask(&mut self, server: NodeId, event: &str) -> Result<(String, Answer), Trouble> {
+    fn ask(&mut self, server: NodeId, event: &str) -> Result<(String, Answer), AdapterError> {
         let line = self.exchange(event)?;
         read(server, event, &line).map(|answer| (line, answer))
     }
@@ -102,11 +102,11 @@ impl Adapter {
             .for_each(|process| drop(process.printed()));
     }
 
-    fn exchange(&mut self, event: &str) -> Result<String, Trouble> {
+    fn exchange(&mut self, event: &str) -> Result<String, AdapterError> {
         let (is_new, timeout) = (self.process.is_none(), self.timeout);
         let mut process = match self.process.take() {
             Some(process) => process,
-            None => self.spawn().map_err(Trouble::Start)?,
+            None => self.spawn().map_err(AdapterError::Start)?,
         };
         let error = match process.ask(event, timeout) {
             Ok(line) => {
@@ -115,18 +115,15 @@ impl Adapter {
             }
             Err(NoAnswer::Ended(Some(status))) => {
                 let printed = process.printed().unwrap_or_default();
-                return Err(Trouble::Ended {
+                return Err(AdapterError::Ended {
                     event: event.into(),
                     status,
                     printed,
                 });
             }
-            Err(NoAnswer::Ended(None)) => Error::ClosedOutput,
-            Err(NoAnswer::EndlessLine) => Error::EndlessLine,
-            Err(NoAnswer::Late) if is_new => Error::LateStart(timeout),
-            Err(NoAnswer::Late) => Error::Late(timeout),
+            Err(reason) => reason.error(timeout, is_new),
         };
-        Err(Trouble::nonsense(error.to_string(), event, ""))
+        Err(AdapterError::nonsense(error.to_string(), event, ""))
     }
 
     fn spawn(&self) -> Result<Process, StartError> {
@@ -138,21 +135,21 @@ impl Adapter {
     }
 }
 
-fn read(server: NodeId, event: &str, line: &str) -> Result<Answer, Trouble> {
-    let nonsense = |error: Error| Trouble::nonsense(error.to_string(), event, line);
+fn read(server: NodeId, event: &str, line: &str) -> Result<Answer, AdapterError> {
+    let nonsense = |error: ProcessError| AdapterError::nonsense(error.to_string(), event, line);
     if !line.starts_with('{') {
-        return Err(nonsense(Error::NoObject));
+        return Err(nonsense(ProcessError::NoObject));
     }
-    match serde_json::from_str(line).map_err(|error| nonsense(Error::BrokenObject(error.into())))? {
+    match serde_json::from_str(line).map_err(|error| nonsense(ProcessError::BrokenObject(error.into())))? {
         Answer {
             panic: Some(text), ..
-        } => Err(Trouble::Panic {
+        } => Err(AdapterError::Panic {
             event: event.into(),
             text,
         }),
         Answer {
             server: Some(other), ..
-        } if other != server.0 => Err(nonsense(Error::OtherServer(other.into()))),
+        } if other != server.0 => Err(nonsense(ProcessError::OtherServer(other.into()))),
         answer => Ok(answer),
     }
 }
