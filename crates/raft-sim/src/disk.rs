@@ -1,8 +1,8 @@
 //! A server's disk: a queue of writes that become durable in batches, and the messages that must wait for them.
 
 use crate::seeded_rng::{Purpose, SeededRng};
-use raft_core::{Durable, Duration, Log, Message, NodeId, Write, WriteId};
-use raft_trace::{Seq, WorldTime, surviving_writes};
+use raft_core::{Durable, Duration, Log, NodeId, Write, WriteId};
+use raft_trace::{Packet, Seq, WorldTime, surviving_writes};
 use std::collections::VecDeque;
 use std::mem;
 
@@ -21,7 +21,7 @@ pub(crate) struct Disk {
     /// Writes in the page cache that are not durable yet, oldest first, each with the event that recorded it.
     pending: Vec<(Write, Seq)>,
     /// Messages that wait until a write is durable, oldest first.
-    waiting: VecDeque<(WriteId, Message)>,
+    waiting: VecDeque<(WriteId, Packet)>,
     /// The last write of the current batch.
     syncing: Option<WriteId>,
     /// Whether the current batch only goes to the page cache.
@@ -92,7 +92,7 @@ impl Disk {
     }
 
     /// Messages that wait until a write is durable, oldest first.
-    pub(crate) fn waiting(&self) -> impl Iterator<Item = &Message> {
+    pub(crate) fn waiting(&self) -> impl Iterator<Item = &Packet> {
         self.waiting.iter().map(|(_, message)| message)
     }
 
@@ -108,7 +108,7 @@ impl Disk {
 
     /// Holds a message until all writes so far are durable. Returns it if they already are. A paused process may not have learned of the last
     /// sync yet. Then the message waits behind earlier ones, so that the server tells its terms in order.
-    pub(crate) fn hold(&mut self, message: Message) -> Option<Message> {
+    pub(crate) fn hold(&mut self, message: Packet) -> Option<Packet> {
         let written = self.pending.last().map(|(last, _)| last.id);
         match written.or(self.waiting.back().map(|(needs, _)| *needs)) {
             Some(needs) => {
@@ -211,7 +211,7 @@ impl Disk {
     }
 
     /// Removes the next message for which all writes are durable.
-    pub(crate) fn release(&mut self, safe: WriteId) -> Option<Message> {
+    pub(crate) fn release(&mut self, safe: WriteId) -> Option<Packet> {
         self.waiting.front().filter(|(needs, _)| *needs <= safe)?;
         self.waiting.pop_front().map(|(_, message)| message)
     }
@@ -286,7 +286,7 @@ impl Disk {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft_core::{Body, HardState, Term};
+    use raft_core::{Body, HardState, Message, Term};
 
     fn write(n: u64) -> Write {
         let hard_state = Some(HardState {
@@ -301,14 +301,15 @@ mod tests {
         }
     }
 
-    fn message(n: u64) -> Message {
+    fn message(n: u64) -> Packet {
         let body = Body::RequestVoteReply { granted: true };
-        Message {
+        let message = Message {
             from: NodeId(1),
             to: NodeId(2),
             term: Term(n),
             body,
-        }
+        };
+        Packet::Raft { message }
     }
 
     const NOW: WorldTime = WorldTime(0);

@@ -2,7 +2,7 @@
 //! what it sends or writes.
 
 use raft_core::{Command, Instant, NodeId, Role, Term};
-use raft_trace::{ClientId, OpId, WorldTime};
+use raft_trace::{ClientId, EnvelopeId, OpId, WorldTime};
 use std::fmt::Debug;
 
 /// Runs all servers of one world. A world with a library must not be cloned.
@@ -22,8 +22,8 @@ pub enum Stimulus<'a> {
     Start(&'a [Command]),
     /// The time has come for which it asked.
     Tick,
-    /// The message with this number arrives.
-    Message(u64),
+    /// The message in this envelope arrives.
+    Message(EnvelopeId),
     /// A client wants to write.
     Command((ClientId, OpId), &'a Command),
     /// A client wants to read.
@@ -37,8 +37,8 @@ pub enum Stimulus<'a> {
 pub struct Reaction {
     /// What to add to its disk.
     pub write: Option<Command>,
-    /// Messages, each with its receiver and a number of the library's choice. They wait for all writes so far.
-    pub send: Vec<(NodeId, u64)>,
+    /// Messages, each as its receiver and its envelope. They wait for all writes so far.
+    pub send: Vec<(NodeId, EnvelopeId)>,
     /// When it wants its next tick, on its own clock.
     pub wake: Option<Instant>,
     /// Its role and term, if it has told them. The word `leader` in a command needs them.

@@ -32,6 +32,7 @@ pub fn bytes_of(packet: &Packet) -> u64 {
         },
         Packet::Request { command, .. } => command.as_bytes().len() as u64,
         Packet::Forwarded { packet, .. } => return bytes_of(packet),
+        Packet::Library { .. } => 0,
         Packet::Query { key, .. } => key.len() as u64,
         Packet::Response { reply, .. } => match reply {
             Reply::Done { value, .. } => value.as_ref().map_or(0, |value| value.len() as u64),

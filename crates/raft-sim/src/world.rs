@@ -4,7 +4,7 @@ use crate::begin;
 use crate::client::Client;
 use crate::drawn_times::drawn;
 use crate::environment::{Environment, SettingChange};
-use crate::library::Library;
+use crate::library::{Library, Stimulus};
 use crate::network::Network;
 use crate::recorder::{Buffer, EventRecorder};
 use crate::recovery::difference;
@@ -340,6 +340,10 @@ impl World {
             }
             Packet::TwoPhase { message } => {
                 self.servers[message.to.0 as usize - 1].on_two_phase(message, cause, &mut self.env);
+            }
+            Packet::Library { envelope } => {
+                let stimulus = Stimulus::Message(envelope.id);
+                self.servers[envelope.to.0 as usize - 1].call_library(stimulus, cause, &mut self.env);
             }
             Packet::Request {
                 from,

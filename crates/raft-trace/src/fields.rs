@@ -5,8 +5,8 @@ mod two_phase;
 
 use crate::codec::{Coded, Reader, Sink, coded_enum, coded_struct};
 use crate::{
-    ClientId, Endpoint, Event, Handling, LostBecause, MessageId, OpId, Operation, Order, OrderLostBecause,
-    Outcome, Packet, Reply, Text, TraceEvent, WorldTime,
+    ClientId, Endpoint, Envelope, EnvelopeId, Event, Handling, LostBecause, MessageId, OpId, Operation,
+    Order, OrderLostBecause, Outcome, Packet, Reply, Text, TraceEvent, WorldTime,
 };
 use raft_core::{
     Append, Change, ChangeRefusal, Command, Configuration, Conflict, Duration, Entries, Entry, HardState,
@@ -172,7 +172,32 @@ coded_enum!(Packet {
     3 = Query { from, to, op, key, mode },
     4 = TwoPhase { message },
     5 = Forwarded { from, to, packet },
+    6 = Library { envelope },
 });
+
+impl Coded for Envelope {
+    fn write(&self, to: &mut impl Sink) {
+        [self.from.0, self.to.0, self.id.0]
+            .iter()
+            .for_each(|number| number.write(to));
+    }
+
+    fn read(reader: &mut Reader<'_>) -> Self {
+        Envelope {
+            from: NodeId::read(reader),
+            to: NodeId::read(reader),
+            id: EnvelopeId(u32::read(reader)),
+        }
+    }
+}
+
+/// The samples are what a fingerprint or the page can get. A run with a library has neither.
+#[cfg(test)]
+impl crate::samples::Sampled for Envelope {
+    fn samples(_: &mut crate::samples::Source<'_>) -> Vec<Self> {
+        Vec::new()
+    }
+}
 
 coded_struct!(Message { from, to, term, body });
 

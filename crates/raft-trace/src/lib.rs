@@ -38,7 +38,7 @@ pub use fingerprint::Fingerprint;
 pub use flights::Flights;
 pub use kv::{KeyValue, Operation, Request, StoredValue, read_mode_name};
 pub use monitor::{Monitor, Wait};
-pub use packet::{Handling, LostBecause, Packet, PacketKind, Plan, Reply};
+pub use packet::{Envelope, Handling, LostBecause, Packet, PacketKind, Plan, Reply};
 pub use property::Property;
 pub use referee::{Effect, Referee, WrongStep};
 pub use server::{Progress, ServerState};
@@ -47,6 +47,8 @@ pub use step_rule::{Needs, StepRule, Weight};
 pub use torn_write::surviving_writes;
 pub use trace::Trace;
 pub use two_phase::{BallotState, PreparedState, TwoPhaseState, change_of, transaction_of};
-pub use types::{ClientId, Endpoint, MessageId, OpId, Outcome, Protocol, Seq, Text, TimerState, WorldTime};
+pub use types::{
+    ClientId, Endpoint, EnvelopeId, MessageId, OpId, Outcome, Protocol, Seq, Text, TimerState, WorldTime,
+};
 pub use utf16::Utf16;
 pub use violation::{Evidence, TwoPhaseEvidence, Violation};

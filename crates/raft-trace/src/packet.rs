@@ -1,7 +1,7 @@
 //! Messages on the network, and what an operator can do to single messages.
 
 use crate::codec::{Coded, Reader, Sink, coded_enum};
-use crate::{ClientId, Endpoint, OpId, Protocol, Text};
+use crate::{ClientId, Endpoint, EnvelopeId, OpId, Protocol, Text};
 use raft_core::{Body, Command, Index, Message, NodeId, ReadMode};
 use serde::Serialize;
 use std::fmt;
@@ -165,7 +165,8 @@ impl Packet {
                 two_phase::Body::Inquiry => PacketKind::Inquiry,
                 two_phase::Body::Uncertain => PacketKind::Uncertain,
             },
-            Packet::Request { .. } => PacketKind::Request,
+            // Nobody opens an envelope, so all of them count as requests.
+            Packet::Request { .. } | Packet::Library { .. } => PacketKind::Request,
             Packet::Query { .. } => PacketKind::Query,
             Packet::Response { .. } => PacketKind::Response,
             Packet::Forwarded { packet, .. } => packet.kind(),
@@ -190,7 +191,7 @@ impl Packet {
                 two_phase::Body::Acknowledged => Some(true),
                 two_phase::Body::Uncertain => Some(false),
             },
-            Packet::Request { .. } | Packet::Query { .. } => None,
+            Packet::Request { .. } | Packet::Query { .. } | Packet::Library { .. } => None,
             Packet::Forwarded { packet, .. } => packet.accepts(),
             Packet::Response { reply, .. } => Some(matches!(reply, Reply::Done { .. } | Reply::Accepted)),
         }
@@ -281,6 +282,23 @@ pub enum Packet {
         #[cfg_attr(feature = "ts", ts(type = "Packet"))]
         packet: Arc<Packet>,
     },
+    /// A library's message from one server to another. The page never gets one, because browsers run no library.
+    #[serde(skip)]
+    Library {
+        /// The message.
+        envelope: Envelope,
+    },
+}
+
+/// A library's message, as far as the world knows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Envelope {
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
+    /// Stands for the content.
+    pub id: EnvelopeId,
 }
 
 /// A server's answer to a client.
@@ -337,6 +355,7 @@ impl Packet {
         match self {
             Packet::Raft { message } => Endpoint::Server(message.from),
             Packet::TwoPhase { message } => Endpoint::Server(message.from),
+            Packet::Library { envelope } => Endpoint::Server(envelope.from),
             Packet::Request { from, .. } | Packet::Query { from, .. } => Endpoint::Client(*from),
             Packet::Response { from, .. } | Packet::Forwarded { from, .. } => Endpoint::Server(*from),
         }
@@ -348,6 +367,7 @@ impl Packet {
         match self {
             Packet::Raft { message } => Endpoint::Server(message.to),
             Packet::TwoPhase { message } => Endpoint::Server(message.to),
+            Packet::Library { envelope } => Endpoint::Server(envelope.to),
             Packet::Request { to, .. } | Packet::Query { to, .. } | Packet::Forwarded { to, .. } => {
                 Endpoint::Server(*to)
             }

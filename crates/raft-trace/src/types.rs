@@ -28,6 +28,10 @@ number! {
     MessageId(u32)
 }
 number! {
+    /// The content of a library's message. The library chooses this number, and keeps the content. A duplicate has the same one.
+    EnvelopeId(u32)
+}
+number! {
     /// A client. `ClientId(1)` is shown as `C1`.
     ClientId(u32)
 }

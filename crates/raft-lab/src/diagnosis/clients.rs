@@ -280,6 +280,6 @@ fn op_of(packet: &Packet) -> Option<OpId> {
     match packet {
         Packet::Request { op, .. } | Packet::Query { op, .. } | Packet::Response { op, .. } => Some(*op),
         Packet::Forwarded { packet, .. } => op_of(packet),
-        Packet::Raft { .. } | Packet::TwoPhase { .. } => None,
+        Packet::Raft { .. } | Packet::TwoPhase { .. } | Packet::Library { .. } => None,
     }
 }

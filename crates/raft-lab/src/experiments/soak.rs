@@ -126,7 +126,8 @@ impl Soak {
             Packet::TwoPhase { .. }
             | Packet::Request { .. }
             | Packet::Response { .. }
-            | Packet::Forwarded { .. } => {}
+            | Packet::Forwarded { .. }
+            | Packet::Library { .. } => {}
         }
     }
 

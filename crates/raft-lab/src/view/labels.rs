@@ -62,6 +62,7 @@ pub(crate) fn packet(packet: &Packet) -> String {
             _ => String::new(),
         },
         Packet::TwoPhase { message } => two_phase(&message.body),
+        Packet::Library { .. } => String::new(),
         Packet::Request { command, .. } => request(command),
         Packet::Forwarded { packet, .. } => self::packet(packet),
         Packet::Query { key, mode, .. } => format!("get {key} {}", read_mode_name(*mode)),
@@ -120,7 +121,8 @@ pub(crate) fn term(packet: &Packet) -> Option<Term> {
         | Packet::Request { .. }
         | Packet::Query { .. }
         | Packet::Response { .. }
-        | Packet::Forwarded { .. } => None,
+        | Packet::Forwarded { .. }
+        | Packet::Library { .. } => None,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Connections, for a library that expects TCP. Messages arrive in order and once. A loss ends the connection, and both servers are told.
 
 use raft_core::NodeId;
+use raft_trace::EnvelopeId;
 use std::collections::BTreeMap;
 
 /// Where a message stands: in which connection between its two servers, and behind how many others.
@@ -21,7 +22,7 @@ struct Link {
     sent: u32,
     delivered: u32,
     /// Messages that have overtaken another one, by their number in the connection.
-    early: BTreeMap<u32, u64>,
+    early: BTreeMap<u32, EnvelopeId>,
 }
 
 #[derive(Debug, Default)]
@@ -82,7 +83,12 @@ impl Connections {
     }
 
     /// A message has crossed the network. Returns those that its receiver gets now.
-    pub(super) fn arrive(&mut self, (from, to): (NodeId, NodeId), place: Place, message: u64) -> Vec<u64> {
+    pub(super) fn arrive(
+        &mut self,
+        (from, to): (NodeId, NodeId),
+        place: Place,
+        message: EnvelopeId,
+    ) -> Vec<EnvelopeId> {
         let is_awaited = |link: &&mut Link| link.ended == place.connection && place.number >= link.delivered;
         let Some(link) = self.0.get_mut(&(from, to)).filter(is_awaited) else {
             return Vec::new();

@@ -7,7 +7,7 @@ use raft_core::{Duration, NodeId};
 use raft_lab::Run;
 use raft_scenario::{Command, Expected, Scenario};
 use raft_sim::{Library, World};
-use raft_trace::{ClusterState, Event, LostBecause, MessageId, Packet, WorldTime};
+use raft_trace::{ClusterState, EnvelopeId, Event, LostBecause, MessageId, Packet, WorldTime};
 use std::collections::BTreeMap;
 use std::mem;
 use std::rc::Rc;
@@ -29,8 +29,8 @@ pub(super) struct Driver {
     /// Only a run that is shown has one.
     pub(super) witness: Option<Witness>,
     timeout: Duration,
-    /// The library's number of each message on its way, if a loss ends a connection.
-    numbers: BTreeMap<MessageId, u64>,
+    /// The envelope of each message on its way, if a loss ends a connection.
+    envelopes: BTreeMap<MessageId, EnvelopeId>,
     calm: Calm,
     steps: u64,
 }
@@ -54,7 +54,7 @@ impl Driver {
             host,
             witness: None,
             timeout,
-            numbers: BTreeMap::new(),
+            envelopes: BTreeMap::new(),
             calm: Calm::default(),
             steps: 0,
         }
@@ -121,16 +121,16 @@ impl Driver {
                     arrives,
                 } => {
                     is_fault |= (*arrives - now).0 > self.timeout.0 / 4;
-                    if let (Packet::Raft { message: envelope }, true) = (packet, host.adapter.is_ordered) {
-                        self.numbers.insert(*message, envelope.term.0);
+                    if let (Packet::Library { envelope }, true) = (packet, host.adapter.is_ordered) {
+                        self.envelopes.insert(*message, envelope.id);
                     }
                 }
-                Event::Delivered { message } => drop(self.numbers.remove(message)),
+                Event::Delivered { message } => drop(self.envelopes.remove(message)),
                 Event::Lost { message, because } => {
-                    self.numbers
+                    self.envelopes
                         .remove(message)
                         .into_iter()
-                        .for_each(|number| host.lose(number));
+                        .for_each(|id| host.lose(id));
                     is_fault |= *because != LostBecause::LinkFull;
                 }
                 Event::Crashed { .. }

@@ -5,7 +5,7 @@ use super::connections::{Connections, Place};
 use super::{Adapter, AdapterError};
 use raft_core::{Command, Instant, NodeId, Role};
 use raft_sim::{Library, Reaction, Stimulus};
-use raft_trace::{ClientId, OpId, WorldTime};
+use raft_trace::{ClientId, EnvelopeId, OpId, WorldTime};
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 use std::cell::RefCell;
@@ -23,6 +23,7 @@ pub(super) struct Host {
     pub(super) adapter: Adapter,
     seed: u64,
     servers: Vec<ServerRecord>,
+    /// What is in each envelope.
     messages: Vec<Message>,
     pub(super) connections: Connections,
     /// The trace so far.
@@ -62,7 +63,7 @@ struct ServerRecord {
 enum News {
     /// With the position of its exchange.
     State(Box<RawValue>, usize),
-    Sent(u64),
+    Sent(EnvelopeId),
     Read(u32, u64),
 }
 
@@ -164,9 +165,9 @@ impl Host {
         exchange.map_or(("", ""), |(event, answer)| (event, answer))
     }
 
-    /// The network has lost the message with this number.
-    pub(super) fn lose(&mut self, message: u64) {
-        let Message { link, place, .. } = self.messages[message as usize];
+    /// The network has lost the message in this envelope.
+    pub(super) fn lose(&mut self, id: EnvelopeId) {
+        let Message { link, place, .. } = self.messages[id.0 as usize];
         self.connections.lose(link, place);
     }
 
@@ -189,7 +190,7 @@ impl Host {
             Stimulus::Start(writes) => self.start(call, writes),
             Stimulus::Tick => self.tell(call, "Tick", ""),
             Stimulus::Snapshot => self.tell(call, "Snapshot", ""),
-            Stimulus::Message(number) => self.deliver(call, number),
+            Stimulus::Message(id) => self.deliver(call, id),
             Stimulus::Command(asker, command) => {
                 let command = text_of(command);
                 let fields = format!(r#","command":{}"#, json!(command));
@@ -227,16 +228,16 @@ impl Host {
         self.tell(call, "Start", &fields)
     }
 
-    fn deliver(&mut self, call: &mut Call, number: u64) -> Result<(), AdapterError> {
-        let Message { link, place, .. } = self.messages[number as usize];
+    fn deliver(&mut self, call: &mut Call, id: EnvelopeId) -> Result<(), AdapterError> {
+        let Message { link, place, .. } = self.messages[id.0 as usize];
         let due = match self.adapter.is_ordered {
-            true => self.connections.arrive(link, place, number),
-            false => vec![number],
+            true => self.connections.arrive(link, place, id),
+            false => vec![id],
         };
-        for number in due {
-            let Message { label, body, .. } = &self.messages[number as usize];
+        for id in due {
+            let Message { label, body, .. } = &self.messages[id.0 as usize];
             let fields = format!(r#","from":{},"body":{}"#, link.0.0, body.get());
-            let arrow = format!(r#""by":{},"msg":{label},"id":{number}}}"#, link.0.0);
+            let arrow = format!(r#""by":{},"msg":{label},"id":{}}}"#, link.0.0, id.0);
             self.note(call.server, call.at, format_args!("{arrow}"));
             self.tell(call, "Message", &fields)?;
         }
@@ -302,9 +303,8 @@ impl Host {
             } else {
                 Some(Place::default())
             };
-            let (Some(place), number) = (place, self.messages.len() as u64) else {
-                continue;
-            };
+            let Some(place) = place else { continue };
+            let id = EnvelopeId(self.messages.len() as u32); // memory has room for fewer
             let label = Value::String(label).to_string();
             self.messages.push(Message {
                 link: (me, to),
@@ -312,8 +312,8 @@ impl Host {
                 body,
                 place,
             });
-            call.reaction.send.push((to, number));
-            call.news.push(News::Sent(number));
+            call.reaction.send.push((to, id));
+            call.news.push(News::Sent(id));
         }
         for (read, index) in answer.reads.unwrap_or_default() {
             let number = read.as_u64().or_else(|| read.as_str()?.parse().ok());
@@ -342,11 +342,11 @@ impl Host {
     /// Returns the clients that get an answer.
     fn make_known(&mut self, me: NodeId, at: WorldTime, news: News) -> Vec<Asker> {
         match news {
-            News::Sent(number) => {
+            News::Sent(id) => {
                 let Message {
                     link: (_, to), label, ..
-                } = &self.messages[number as usize];
-                let arrow = format!(r#""to":{},"msg":{label},"id":{number}}}"#, to.0);
+                } = &self.messages[id.0 as usize];
+                let arrow = format!(r#""to":{},"msg":{label},"id":{}}}"#, to.0, id.0);
                 self.note(me, at, format_args!("{arrow}"));
                 Vec::new()
             }

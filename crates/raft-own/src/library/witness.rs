@@ -3,14 +3,14 @@
 use raft_import::{FateKind, MessageFate, RecordedFault, Simulation};
 use raft_lab::Run;
 use raft_scenario::Scenario;
-use raft_trace::{Endpoint, Event, LostBecause, MessageId, Packet, ServerState, WorldTime};
+use raft_trace::{Endpoint, EnvelopeId, Event, LostBecause, MessageId, Packet, ServerState, WorldTime};
 use std::collections::BTreeMap;
 
 #[derive(Default)]
 pub(super) struct Witness {
     simulation: Simulation,
-    /// The library's number of each message between servers.
-    numbers: BTreeMap<MessageId, u64>,
+    /// The envelope of each message between servers.
+    envelopes: BTreeMap<MessageId, EnvelopeId>,
     /// How many lines the trace had before the last step.
     lines: u32,
 }
@@ -38,17 +38,17 @@ impl Witness {
         let (message, kind, at) = match event {
             Event::Sent {
                 message,
-                packet: Packet::Raft { message: envelope },
+                packet: Packet::Library { envelope },
                 arrives,
             } => {
-                self.numbers.insert(*message, envelope.term.0);
+                self.envelopes.insert(*message, envelope.id);
                 (message, FateKind::Underway, *arrives)
             }
             Event::Duplicated {
                 message, original, ..
             } => {
-                let number = self.numbers.get(original).copied();
-                return self.numbers.extend(number.map(|number| (*message, number)));
+                let id = self.envelopes.get(original).copied();
+                return self.envelopes.extend(id.map(|id| (*message, id)));
             }
             Event::Held { message } => (message, FateKind::Held, now),
             Event::Delivered { message } => (message, FateKind::Unread, now),
@@ -59,9 +59,9 @@ impl Witness {
             },
             _ => return,
         };
-        if let Some(number) = self.numbers.get(message) {
+        if let Some(id) = self.envelopes.get(message) {
             let fate = MessageFate { kind, at_us: at.0 };
-            self.simulation.fates.insert(*number, fate);
+            self.simulation.fates.insert(id.0.into(), fate);
         }
     }
 }

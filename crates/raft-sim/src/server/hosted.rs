@@ -1,7 +1,6 @@
 //! A server that runs a [`Library`].
 //!
-//! The network and the disk know only the types of Raft. So a message travels as an empty one, with its number in the place of the term. A write
-//! becomes one more entry of the log on disk.
+//! Its messages travel as envelopes. The disk keeps its writes in order, each as one entry of a log.
 
 use super::Server;
 use super::process::Process;
@@ -9,10 +8,9 @@ use crate::clock::Clock;
 use crate::environment::Environment;
 use crate::library::{Library, Stimulus};
 use raft_core::{
-    Append, Body, Command, Entry, Index, Input, Instant, Message, Output, Payload, Role, Span, Term, Timer,
-    Write, WriteId,
+    Append, Command, Entry, Index, Input, Instant, Output, Payload, Role, Span, Term, Timer, Write, WriteId,
 };
-use raft_trace::{Reply, Seq, ServerState};
+use raft_trace::{Envelope, Packet, Reply, Seq, ServerState};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -93,7 +91,6 @@ impl Server {
     pub(super) fn step_hosted(&mut self, input: &Input, cause: Seq, env: &mut Environment) {
         match input {
             Input::TimerFired(_) => self.call_library(Stimulus::Tick, cause, env),
-            Input::Message(message) => self.call_library(Stimulus::Message(message.term.0), cause, env),
             Input::Synced(through) => {
                 self.hosted()
                     .into_iter()
@@ -104,7 +101,7 @@ impl Server {
         }
     }
 
-    pub(super) fn call_library(&mut self, stimulus: Stimulus<'_>, cause: Seq, env: &mut Environment) {
+    pub(crate) fn call_library(&mut self, stimulus: Stimulus<'_>, cause: Seq, env: &mut Environment) {
         let (from, at) = (self.id, env.recorder.at);
         let now = Instant(self.clock.read(at).0.saturating_sub(Clock::BEGINNING.0));
         let Some((library, running)) = self.hosted() else {
@@ -112,32 +109,22 @@ impl Server {
         };
         let reaction = library.call(from, at, now, stimulus);
         (running.role, running.term) = reaction.standing.unwrap_or((running.role, running.term));
-        let mut outputs = std::mem::take(&mut env.outputs.0);
-        outputs.extend(
-            reaction
-                .write
-                .map(|content| Output::Write(running.write(content))),
-        );
+        let write = reaction
+            .write
+            .map(|content| Output::Write(running.write(content)));
         running.waiting.push_back(running.last_write);
-        let envelope = |(to, number)| Message {
-            from,
-            to,
-            term: Term(number),
-            body: Body::TimeoutNow,
-        };
-        outputs.extend(
-            reaction
-                .send
-                .into_iter()
-                .map(envelope)
-                .map(Output::SendWhenDurable),
-        );
-        outputs.extend(
-            reaction
-                .wake
-                .map(|wake| Output::SetTimer(Timer::Heartbeat, Span::exactly(wake.since(now)))),
-        );
-        self.execute_all(outputs, cause, env);
+        self.execute_all(Vec::from_iter(write), cause, env);
+        if !self.is_up() {
+            return; // its disk is full
+        }
+        for (to, id) in reaction.send {
+            let envelope = Envelope { from, to, id };
+            self.send_when_durable(Packet::Library { envelope }, cause, env);
+        }
+        if let Some(wake) = reaction.wake {
+            let tick = Output::SetTimer(Timer::Heartbeat, Span::exactly(wake.since(now)));
+            self.execute_all(vec![tick], cause, env);
+        }
         self.confirm(cause, env);
     }
 

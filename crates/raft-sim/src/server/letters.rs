@@ -45,17 +45,20 @@ impl Server {
     }
 
     /// Gives a message to the network. Equal messages leave in the order in which they were made.
-    pub(super) fn post(&mut self, message: Message, cause: Seq, env: &mut Environment) {
-        let letter = env.uses_letters.then(|| {
-            let place = self.unsent.iter().position(|letter| letter.message == message);
-            let kept = place.and_then(|place| self.unsent.remove(place));
-            let sent = env.recorder.next;
-            Arc::new(Letter {
-                sent,
-                ..kept.unwrap_or_else(|| bare(message.clone(), sent))
-            })
-        });
-        env.send_with(Packet::Raft { message }, letter, cause);
+    pub(super) fn post(&mut self, packet: Packet, cause: Seq, env: &mut Environment) {
+        let letter = match &packet {
+            Packet::Raft { message } if env.uses_letters => {
+                let place = self.unsent.iter().position(|letter| letter.message == *message);
+                let kept = place.and_then(|place| self.unsent.remove(place));
+                let sent = env.recorder.next;
+                Some(Arc::new(Letter {
+                    sent,
+                    ..kept.unwrap_or_else(|| bare(message.clone(), sent))
+                }))
+            }
+            _ => None,
+        };
+        env.send_with(packet, letter, cause);
     }
 
     /// Records the step that has led to these outputs. Call it only if the world records steps.

@@ -6,7 +6,7 @@ use crate::proposals::Proposal;
 use crate::seeded_rng::Purpose;
 use crate::wakeups::Wakeup;
 use raft_core::{Body, Index, Message, Output, ProposalId, Span, Term, Timer};
-use raft_trace::{ClientId, Event, KeyValue, OpId, Reply, Seq};
+use raft_trace::{ClientId, Event, KeyValue, OpId, Packet, Reply, Seq};
 
 impl Server {
     pub(super) fn execute_all(&mut self, mut outputs: Vec<Output>, cause: Seq, env: &mut Environment) {
@@ -31,11 +31,7 @@ impl Server {
                 ..
             }) if env.network.is_sending_snapshot(server, to) => {}
             Output::Send(message) => self.send(message, cause, env),
-            Output::SendWhenDurable(message) => {
-                if let Some(message) = self.disk.hold(message) {
-                    self.post(message, cause, env);
-                }
-            }
+            Output::SendWhenDurable(message) => self.send_when_durable(Packet::Raft { message }, cause, env),
             Output::Write(write) => {
                 let written = env.record(
                     cause,

@@ -7,7 +7,7 @@ use crate::seeded_rng::Purpose;
 use crate::wakeups::{Armed, Wakeup};
 use raft_core::{Body, Duration, Entries, Index, Message, WriteId};
 use raft_scenario::{DiskMode, Storage};
-use raft_trace::{Event, Seq};
+use raft_trace::{Event, Packet, Seq};
 
 impl Server {
     /// Starts the disk's next batch if the disk is idle and has something to do, now or later.
@@ -85,8 +85,8 @@ impl Server {
 
     /// The process learns that its disk has synced.
     pub(super) fn on_synced(&mut self, through: WriteId, synced: Seq, env: &mut Environment) {
-        while let Some(message) = self.disk.release(through) {
-            self.post(message, synced, env);
+        while let Some(packet) = self.disk.release(through) {
+            self.post(packet, synced, env);
         }
         self.on_durable(through, synced, env);
     }
@@ -110,28 +110,40 @@ impl Server {
     pub(super) fn send(&mut self, message: Message, cause: Seq, env: &mut Environment) {
         let now = match env.settings.storage {
             Storage::WriteFirst => self.hold_new_entries(message),
-            Storage::Parallel | Storage::Blocking => Some(message),
+            Storage::Parallel | Storage::Blocking => Some(Packet::Raft { message }),
         };
-        if let Some(message) = now {
-            self.post(message, cause, env);
+        if let Some(packet) = now {
+            self.post(packet, cause, env);
+        }
+    }
+
+    /// Sends a packet when all writes so far are durable.
+    pub(super) fn send_when_durable(&mut self, packet: Packet, cause: Seq, env: &mut Environment) {
+        if let Some(packet) = self.disk.hold(packet) {
+            self.post(packet, cause, env);
         }
     }
 
     /// Holds a message until the entries in it are on this server's disk. Heartbeats do not wait: they name only entries
     /// that are there. A message that repeats waiting entries goes without them, as a heartbeat.
-    fn hold_new_entries(&mut self, mut message: Message) -> Option<Message> {
+    fn hold_new_entries(&mut self, mut message: Message) -> Option<Packet> {
         let (Some(through), Some(raft)) = (last_index(&message), self.process.raft()) else {
-            return Some(message);
+            return Some(Packet::Raft { message });
         };
         let (base, _) = raft.log().base();
         let on_disk = raft.synced_index().max(base);
         if through <= on_disk {
-            return Some(message);
+            return Some(Packet::Raft { message });
         }
-        let waits = |earlier: &Message| earlier.to == message.to && last_index(earlier) >= Some(through);
+        let waits = |earlier: &Packet| match earlier {
+            Packet::Raft { message: earlier } => {
+                earlier.to == message.to && last_index(earlier) >= Some(through)
+            }
+            _ => false,
+        };
         let is_heartbeat = matches!(&message.body, Body::AppendEntries { entries, .. } if entries.is_empty());
         if !is_heartbeat && !self.disk.waiting().any(waits) {
-            return self.disk.hold(message);
+            return self.disk.hold(Packet::Raft { message });
         }
         if let Body::AppendEntries {
             prev_log_index,
@@ -144,7 +156,7 @@ impl Server {
             *prev_log_term = raft.log().term_at(*prev_log_index)?;
             *entries = Entries::NONE;
         }
-        Some(message)
+        Some(Packet::Raft { message })
     }
 
     pub(super) fn disk_lies(&self, env: &Environment) -> bool {
