@@ -7,6 +7,7 @@
 mod state_hash;
 
 use crate::Wanted;
+use crate::small_world::header::{Header, election_timeout, fsync, latency, servers};
 use crate::trial::{Judge, Trial};
 use raft_core::{Change, Duration, NodeId, Protects, ReadMode, Rule};
 use raft_scenario::{Command, Fault, Scenario, Setting, Timed};
@@ -15,8 +16,10 @@ use state_hash::{History, state_hash};
 use std::collections::BTreeSet;
 
 const SERVERS: u32 = 3;
-const HEADER: &str =
-    "raft 1;servers 3;clients 2;set election-timeout 10s..20s;set latency 10ms;set fsync 1ms";
+const HEADER: Header =
+    servers(SERVERS)
+        .clients(2)
+        .with(&[election_timeout(10_000, 20_000), latency(10, 10), fsync(1, 1)]);
 /// The time from one command to the next.
 const PACE: Duration = Duration::millis(100);
 /// A path and a hash need about 40 bytes.
@@ -46,7 +49,7 @@ pub(crate) struct Levels {
 
 impl Levels {
     pub(crate) fn new(rule: Rule, wanted: Wanted) -> Levels {
-        let mut header = Scenario::parse(HEADER).expect("the header is valid");
+        let mut header = HEADER.scenario();
         header.settings.push(Setting::Rule(rule, false));
         Levels {
             header,

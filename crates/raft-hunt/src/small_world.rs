@@ -1,6 +1,7 @@
 //! Random small worlds: a few faults, chosen while the world runs, so that they can hit the leader of the moment.
 
 mod client_phrases;
+pub(crate) mod header;
 mod member_phrases;
 mod phrases;
 mod probe;

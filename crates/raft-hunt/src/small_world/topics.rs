@@ -2,17 +2,21 @@
 
 use super::SmallWorld;
 use super::client_phrases::*;
+use super::header::*;
 use super::member_phrases::*;
 use super::phrases::*;
 use raft_core::{Duration, Rule};
-use raft_scenario::{Command, Load, LoadKind, Scenario};
+use raft_scenario::Setting::{
+    CheckQuorum, ClientRetry, DriftBound, Inflight, MaxEntries, PreVote, SnapshotEvery, Stickiness,
+};
+use raft_scenario::{Command, Load, LoadKind, Ppm, Scenario};
 use raft_sim::ScenarioRng;
 use raft_trace::{ClientId, Protocol};
 
 /// Clusters and faults that fit a rule.
 pub(crate) struct Topic {
     /// Headers of scenarios. A world has one of them.
-    headers: &'static [&'static str],
+    headers: &'static [Header],
     /// Whether S1 becomes leader first. Otherwise this happens in half of the worlds.
     pub(crate) names_the_leader: bool,
     /// Whether clients read by lease.
@@ -23,10 +27,10 @@ pub(crate) struct Topic {
 
 const ELECTIONS: Topic = Topic {
     headers: &[
-        "servers 3",
-        "servers 3;set election-timeout 150ms..160ms",
-        "servers 3;set latency 1ms..100ms",
-        "servers 5;set duplicate 20%;set election-timeout 150ms..160ms",
+        servers(3),
+        servers(3).with(&[election_timeout(150, 160)]),
+        servers(3).with(&[latency(1, 100)]),
+        servers(5).with(&[duplicate(20), election_timeout(150, 160)]),
     ],
     names_the_leader: false,
     leases: false,
@@ -40,7 +44,7 @@ const ELECTIONS: Topic = Topic {
 };
 
 const VOTES_ON_DISK: Topic = Topic {
-    headers: &["servers 3", "servers 3;set fsync 10ms..100ms"],
+    headers: &[servers(3), servers(3).with(&[fsync(10, 100)])],
     names_the_leader: false,
     leases: false,
     phrases: &[
@@ -54,9 +58,9 @@ const VOTES_ON_DISK: Topic = Topic {
 
 const ENTRIES_ON_DISK: Topic = Topic {
     headers: &[
-        "servers 3;clients 2;set fsync 10ms..100ms",
-        "servers 3;clients 2",
-        "servers 3;clients 2;set latency 1ms..2ms;set fsync 0ms..40ms",
+        servers(3).clients(2).with(&[fsync(10, 100)]),
+        servers(3).clients(2),
+        servers(3).clients(2).with(&[latency(1, 2), fsync(0, 40)]),
     ],
     names_the_leader: false,
     leases: false,
@@ -73,7 +77,7 @@ const ENTRIES_ON_DISK: Topic = Topic {
 };
 
 const REPLACED_WRITES: Topic = Topic {
-    headers: &["servers 3;clients 2"],
+    headers: &[servers(3).clients(2)],
     names_the_leader: true,
     leases: false,
     phrases: &[
@@ -87,8 +91,8 @@ const REPLACED_WRITES: Topic = Topic {
 
 const LATE_SNAPSHOTS: Topic = Topic {
     headers: &[
-        "servers 3;clients 2;set latency 1ms..100ms",
-        "servers 3;clients 2;set latency 1ms..300ms",
+        servers(3).clients(2).with(&[latency(1, 100)]),
+        servers(3).clients(2).with(&[latency(1, 300)]),
     ],
     names_the_leader: true,
     leases: false,
@@ -97,10 +101,12 @@ const LATE_SNAPSHOTS: Topic = Topic {
 
 const LOGS: Topic = Topic {
     headers: &[
-        "servers 3;clients 2",
-        "servers 3;clients 2;set max-entries 1",
-        "servers 3;clients 2;set inflight 4",
-        "servers 3;clients 2;set latency 1ms..100ms;set inflight 4;set max-entries 1;set duplicate 20%",
+        servers(3).clients(2),
+        servers(3).clients(2).with(&[MaxEntries(1)]),
+        servers(3).clients(2).with(&[Inflight(4)]),
+        servers(3)
+            .clients(2)
+            .with(&[latency(1, 100), Inflight(4), MaxEntries(1), duplicate(20)]),
     ],
     names_the_leader: false,
     leases: false,
@@ -126,8 +132,12 @@ const LOGS: Topic = Topic {
 
 const OLD_REPLIES: Topic = Topic {
     headers: &[
-        "servers 3;clients 2;set fsync S1 60ms;set latency S2->S1 300ms",
-        "servers 3;clients 2;set fsync S1 100ms;set latency S2->S1 500ms",
+        servers(3)
+            .clients(2)
+            .with(&[fsync_of_s1(60), latency_to_s1(2, 300)]),
+        servers(3)
+            .clients(2)
+            .with(&[fsync_of_s1(100), latency_to_s1(2, 500)]),
     ],
     names_the_leader: true,
     leases: false,
@@ -142,7 +152,7 @@ const OLD_REPLIES: Topic = Topic {
 };
 
 const FIGURE_8: Topic = Topic {
-    headers: &["servers 3;set max-entries 1"],
+    headers: &[servers(3).with(&[MaxEntries(1)])],
     names_the_leader: false,
     leases: false,
     phrases: &[(8, elect_apart), (1, elect), (1, regroup)],
@@ -150,10 +160,14 @@ const FIGURE_8: Topic = Topic {
 
 const SNAPSHOTS: Topic = Topic {
     headers: &[
-        "servers 3;clients 2",
-        "servers 3;clients 2;set snapshot-every 2",
-        "servers 3;clients 2;set snapshot-every 1;set duplicate 20%",
-        "servers 3;clients 2;set snapshot-every 1;set duplicate 50%;set latency 1ms..100ms",
+        servers(3).clients(2),
+        servers(3).clients(2).with(&[SnapshotEvery(Some(2))]),
+        servers(3)
+            .clients(2)
+            .with(&[SnapshotEvery(Some(1)), duplicate(20)]),
+        servers(3)
+            .clients(2)
+            .with(&[SnapshotEvery(Some(1)), duplicate(50), latency(1, 100)]),
     ],
     names_the_leader: false,
     leases: false,
@@ -173,11 +187,11 @@ const SNAPSHOTS: Topic = Topic {
 
 const MEMBERS: Topic = Topic {
     headers: &[
-        "servers 4;voters 3",
-        "servers 5;voters 3",
-        "servers 3",
-        "servers 5;voters 4",
-        "servers 4",
+        servers(4).voters(3),
+        servers(5).voters(3),
+        servers(3),
+        servers(5).voters(4),
+        servers(4),
     ],
     names_the_leader: false,
     leases: false,
@@ -201,9 +215,17 @@ const MEMBERS: Topic = Topic {
 
 const READS: Topic = Topic {
     headers: &[
-        "servers 3;clients 2",
-        "servers 3;clients 2;set heartbeat 100ms;set election-timeout 1s..2s;set latency 1ms..100ms",
-        "servers 3;clients 2;set heartbeat 300ms;set election-timeout 1s..10s;set latency 1ms;set latency S2->S1 200ms;set latency S3->S1 200ms",
+        servers(3).clients(2),
+        servers(3)
+            .clients(2)
+            .with(&[heartbeat(100), election_timeout(1_000, 2_000), latency(1, 100)]),
+        servers(3).clients(2).with(&[
+            heartbeat(300),
+            election_timeout(1_000, 10_000),
+            latency(1, 1),
+            latency_to_s1(2, 200),
+            latency_to_s1(3, 200),
+        ]),
     ],
     names_the_leader: true,
     leases: false,
@@ -230,34 +252,54 @@ const LEASE_FAULTS: &[(u32, Phrase)] = &[
 ];
 
 const LEASES: Topic = Topic {
-    headers: &[
-        "servers 3;clients 2;set election-timeout 150ms..10s;set latency 1ms;set fsync 1ms;set stickiness on",
-    ],
+    headers: &[servers(3).clients(2).with(&[
+        election_timeout(150, 10_000),
+        latency(1, 1),
+        fsync(1, 1),
+        Stickiness(true),
+    ])],
     names_the_leader: true,
     leases: true,
     phrases: LEASE_FAULTS,
 };
 
 const LEASES_WITH_SLOW_REPLIES: Topic = Topic {
-    headers: &[
-        "servers 3;clients 2;set election-timeout 150ms..10s;set latency 1ms;set latency S2->S1 100ms;set latency S3->S1 100ms;set heartbeat 120ms;set stickiness on",
-    ],
+    headers: &[servers(3).clients(2).with(&[
+        election_timeout(150, 10_000),
+        latency(1, 1),
+        latency_to_s1(2, 100),
+        latency_to_s1(3, 100),
+        heartbeat(120),
+        Stickiness(true),
+    ])],
     names_the_leader: true,
     leases: true,
     phrases: LEASE_FAULTS,
 };
 
 const LEASES_WITH_DRIFT: Topic = Topic {
-    headers: &[
-        "servers 3;clients 2;set election-timeout 150ms..10s;set latency 1ms;set fsync 1ms;set stickiness on;set drift-bound 20%;set drift S1 -200000ppm;set drift S2 200000ppm;set drift S3 200000ppm",
-    ],
+    headers: &[servers(3).clients(2).with(&[
+        election_timeout(150, 10_000),
+        latency(1, 1),
+        fsync(1, 1),
+        Stickiness(true),
+        DriftBound(Ppm(200_000)),
+        drift(1, -20),
+        drift(2, 20),
+        drift(3, 20),
+    ])],
     names_the_leader: true,
     leases: true,
     phrases: LEASE_FAULTS,
 };
 
 const CLIENTS: Topic = Topic {
-    headers: &["servers 3;clients 2", "servers 3;clients 2;set client-retry 50ms"],
+    headers: &[
+        servers(3).clients(2),
+        servers(3)
+            .clients(2)
+            .with(&[ClientRetry(Some(Duration::millis(50)))]),
+    ],
     names_the_leader: false,
     leases: false,
     phrases: &[(3, lose_answer), (2, put), (1, interrupt), (1, mute)],
@@ -276,9 +318,15 @@ const PROGRESS: &[(u32, Phrase)] = &[
 
 const TIMERS: Topic = Topic {
     headers: &[
-        "servers 3",
-        "servers 3;set election-timeout 200ms;set latency 10ms;set drift S3 500000ppm",
-        "servers 3;set election-timeout 200ms;set heartbeat 20ms;set latency 60ms;set drift S2 -50000ppm;set drift S3 -100000ppm",
+        servers(3),
+        servers(3).with(&[election_timeout(200, 200), latency(10, 10), drift(3, 50)]),
+        servers(3).with(&[
+            election_timeout(200, 200),
+            heartbeat(20),
+            latency(60, 60),
+            drift(2, -5),
+            drift(3, -10),
+        ]),
     ],
     names_the_leader: true,
     leases: false,
@@ -286,14 +334,14 @@ const TIMERS: Topic = Topic {
 };
 
 const PRE_VOTE: Topic = Topic {
-    headers: &["servers 3;set pre-vote on"],
+    headers: &[servers(3).with(&[PreVote(true)])],
     names_the_leader: true,
     leases: false,
     phrases: PROGRESS,
 };
 
 const PRE_VOTE_LATER: Topic = Topic {
-    headers: &["servers 3", "servers 3;set pre-vote on"],
+    headers: &[servers(3), servers(3).with(&[PreVote(true)])],
     names_the_leader: true,
     leases: false,
     phrases: &[
@@ -309,14 +357,14 @@ const PRE_VOTE_LATER: Topic = Topic {
 };
 
 const STICKINESS: Topic = Topic {
-    headers: &["servers 3;set stickiness on"],
+    headers: &[servers(3).with(&[Stickiness(true)])],
     names_the_leader: true,
     leases: false,
     phrases: PROGRESS,
 };
 
 const CHECK_QUORUM: Topic = Topic {
-    headers: &["servers 3;set pre-vote on;set check-quorum on"],
+    headers: &[servers(3).with(&[PreVote(true), CheckQuorum(true)])],
     names_the_leader: true,
     leases: false,
     phrases: PROGRESS,
@@ -324,8 +372,8 @@ const CHECK_QUORUM: Topic = Topic {
 
 const LOST_ENTRIES: Topic = Topic {
     headers: &[
-        "servers 2;clients 2;set inflight 2;set max-entries 1",
-        "servers 3;clients 2;set inflight 2",
+        servers(2).clients(2).with(&[Inflight(2), MaxEntries(1)]),
+        servers(3).clients(2).with(&[Inflight(2)]),
     ],
     names_the_leader: true,
     leases: false,
@@ -333,7 +381,7 @@ const LOST_ENTRIES: Topic = Topic {
 };
 
 const MEMBERS_PROGRESS: Topic = Topic {
-    headers: &["servers 4;voters 3", "servers 6;voters 3", "servers 3;voters 1"],
+    headers: &[servers(4).voters(3), servers(6).voters(3), servers(3).voters(1)],
     names_the_leader: true,
     leases: false,
     phrases: &[
@@ -350,8 +398,8 @@ const MEMBERS_PROGRESS: Topic = Topic {
 
 const TRANSFERS: Topic = Topic {
     headers: &[
-        "servers 3;clients 2",
-        "servers 3;clients 2;set max-entries 1;set latency 10ms",
+        servers(3).clients(2),
+        servers(3).clients(2).with(&[MaxEntries(1), latency(10, 10)]),
     ],
     names_the_leader: true,
     leases: false,
@@ -457,8 +505,7 @@ impl Topic {
 
     /// A scenario without commands.
     pub(crate) fn header(&self, rng: &mut ScenarioRng) -> Scenario {
-        let header = rng.one_of(self.headers);
-        Scenario::parse(&format!("raft 1;{header}")).expect("the headers are valid")
+        rng.one_of(self.headers).scenario()
     }
 
     /// Lets the clients write all the time, to see whether they are served.

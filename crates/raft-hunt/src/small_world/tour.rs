@@ -3,10 +3,11 @@
 
 use super::SmallWorld;
 use super::client_phrases::{get, put, read, read_behind, write};
+use super::header::{duplicate, election_timeout, latency, servers};
 use super::phrases::*;
 use crate::{Finding, Probe, Standard, Trial};
 use raft_core::{Change, Duration, NodeId, ReadMode};
-use raft_scenario::{Command, Fault, Link, Load, LoadKind, Program, Scenario};
+use raft_scenario::{Command, Fault, Link, Load, LoadKind, Program, Scenario, Setting};
 use raft_sim::ScenarioRng;
 use raft_trace::{ClientId, Endpoint, Handling, PacketKind, Plan};
 
@@ -14,6 +15,13 @@ use raft_trace::{ClientId, Endpoint, Handling, PacketKind, Plan};
 const PHRASES: u32 = 16;
 /// One tour in so many begins with a long log. It costs as much as several others.
 const LONG_LOG_EVERY: u64 = 40;
+
+/// They ask once, give up soon, and have many operations under way.
+const IMPATIENT_CLIENTS: &[Setting] = &[
+    Setting::ClientRetry(None),
+    Setting::ClientTimeout(Duration::millis(200)),
+    Setting::ClientWindow(100),
+];
 
 /// A kind of things that happen to a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -151,43 +159,28 @@ fn mix(themes: &[Theme], rng: &mut ScenarioRng) -> Vec<(u32, Phrase)> {
 
 fn header(themes: &[Theme], rng: &mut ScenarioRng) -> Scenario {
     let has = |theme| themes.contains(&theme);
+    let (one_spare, two_spare) = (servers(4).voters(3), servers(5).voters(3));
     let cluster = match has(Theme::Members) {
-        true => rng.one_of(&[
-            "servers 4;voters 3",
-            "servers 4;voters 3",
-            "servers 4",
-            "servers 5;voters 3",
-        ]),
-        false => rng.one_of(&[
-            "servers 3",
-            "servers 3",
-            "servers 3",
-            "servers 3",
-            "servers 4",
-            "servers 5",
-        ]),
+        true => rng.one_of(&[one_spare, one_spare, servers(4), two_spare]),
+        false => servers(rng.one_of(&[3, 3, 3, 3, 4, 5])),
     };
-    let network = match has(Theme::OldMessages) {
-        true => rng.one_of(&[
-            "latency 10ms",
-            "latency 10ms",
-            "latency 10ms;set duplicate 20%",
-            "latency 1ms..30ms",
-        ]),
-        false => "latency 10ms",
+    let steady = [latency(10, 10)];
+    let (doubling, unsteady) = ([latency(10, 10), duplicate(20)], [latency(1, 30)]);
+    let network: &[Setting] = match has(Theme::OldMessages) {
+        true => rng.one_of(&[&steady[..], &steady, &doubling, &unsteady]),
+        false => &steady,
     };
+    let mut scenario = match has(Theme::Writes) {
+        true => cluster.clients(2).with(IMPATIENT_CLIENTS).scenario(),
+        false => cluster.clients(0).scenario(),
+    };
+    scenario.settings.extend(network);
     // Most elections are commands, so that a shortened run has no luck in it.
-    let timeout = if has(Theme::Elections) {
-        "600ms..1200ms"
-    } else {
-        "20s..30s"
-    };
-    let clients = match has(Theme::Writes) {
-        true => "clients 2;set client-retry never;set client-timeout 200ms;set client-window 100",
-        false => "clients 0",
-    };
-    let text = format!("raft 1;{cluster};{clients};set {network};set election-timeout {timeout}");
-    Scenario::parse(&text).expect("the headers are valid")
+    scenario.settings.push(match has(Theme::Elections) {
+        true => election_timeout(600, 1_200),
+        false => election_timeout(20_000, 30_000),
+    });
+    scenario
 }
 
 fn write_ten(world: &mut SmallWorld) {

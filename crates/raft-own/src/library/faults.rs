@@ -1,12 +1,20 @@
 //! The random scenarios for a library. All times are shares of its election timeout, and each scenario has its own mix of faults.
 
 use super::driver::PATIENCE;
-use raft_core::Duration;
-use raft_scenario::Scenario;
+use raft_core::{Duration, NodeId, ReadMode, Span};
+use raft_scenario::{
+    Command, Contact, Fault, LEADER, Link, Load, LoadKind, Ppm, Scenario, Scope, Setting, Timed,
+};
 use raft_sim::ScenarioRng;
+use raft_trace::{ClientId, Endpoint, Handling, Plan, WorldTime};
 
 /// When faults begin and end, in hundredths of the election timeout.
 const FAULTS: (u32, u32) = (200, 1_400);
+/// The latency of a link without a fault, in the same unit.
+const LATENCY: u32 = 3;
+
+const TEN_PERCENT: Ppm = Ppm(100_000);
+const LOSS: Setting = Setting::Loss(Scope::All, TEN_PERCENT);
 
 /// A scenario while it is written.
 struct Script {
@@ -16,13 +24,13 @@ struct Script {
     /// The time of the next fault, and that of its end.
     from: u32,
     until: u32,
-    commands: Vec<(u32, String)>,
+    commands: Vec<(u32, Command)>,
 }
 
 /// Adds a fault, and its end.
-type Fault = fn(&mut Script);
+type AddFault = fn(&mut Script);
 
-const ALL: [Fault; 10] = [
+const ALL: [AddFault; 10] = [
     isolate,
     cut,
     delay,
@@ -46,7 +54,7 @@ pub(super) fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool) ->
         until: 0,
         commands: Vec::new(),
     };
-    let header = script.header(is_ordered);
+    let settings = script.settings(is_ordered);
     let mut faults = ALL
         .map(|fault| (script.rng.one_of(&[0, 1, 1, 3]), fault))
         .to_vec();
@@ -57,192 +65,233 @@ pub(super) fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool) ->
         script.until = FAULTS.1.min(script.from + script.rng.number(lasts / 2, lasts));
         script.rng.weighted(&faults)(&mut script);
     }
-    script.clients_and_calm(&header);
-    script.commands.sort_by_key(|(at, _)| *at);
-    let commands = script
-        .commands
-        .iter()
-        .map(|(at, command)| format!("@{} {command}\n", script.time(*at)));
-    let text = format!(
-        "raft 1\nservers {servers}\nclients 2\nseed {seed}\n{}\n{}",
-        header.join("\n"),
-        commands.collect::<String>()
-    );
-    Scenario::parse(&text).expect("a random scenario is valid")
+    script.add_clients();
+    script.add_recovery(settings.contains(&LOSS));
+    Scenario {
+        servers,
+        clients: 2,
+        seed,
+        settings,
+        script: script.finish(),
+        ..Scenario::default()
+    }
 }
 
 impl Script {
-    /// So many hundredths of the election timeout, as a scenario writes them.
-    fn time(&self, hundredths: u32) -> String {
-        format!("{}ms", (self.timeout.0 * u64::from(hundredths) / 100_000).max(1))
+    /// So many hundredths of the election timeout, in whole milliseconds.
+    fn time(&self, hundredths: u32) -> Duration {
+        Duration::millis((self.timeout.0 * u64::from(hundredths) / 100_000).max(1))
     }
 
-    fn header(&mut self, is_ordered: bool) -> Vec<String> {
+    fn latency(&self, scope: Scope, least: u32, most: u32) -> Setting {
+        Setting::Latency(scope, Span::new(self.time(least), self.time(most)).into())
+    }
+
+    /// All links are fast again.
+    fn usual_latency(&self) -> Command {
+        Command::Set(self.latency(Scope::All, LATENCY, LATENCY))
+    }
+
+    fn settings(&mut self, is_ordered: bool) -> Vec<Setting> {
         let (slowest, fsync) = (self.rng.one_of(&[3, 3, 10, 30]), self.rng.one_of(&[1, 1, 10]));
         let mut settings = vec![
-            format!("latency {}..{}", self.time(3), self.time(slowest)),
-            format!("fsync {}", self.time(fsync)),
-            format!("client-retry {}", self.time(50)),
-            format!("client-timeout {}", self.time(400)),
-            "client-window 20".into(),
-            "contact random".into(),
-            "reads read-index".into(),
+            self.latency(Scope::All, LATENCY, slowest),
+            Setting::Fsync(Scope::All, Span::exactly(self.time(fsync)).into()),
+            Setting::ClientRetry(Some(self.time(50))),
+            Setting::ClientTimeout(self.time(400)),
+            Setting::ClientWindow(20),
+            Setting::Contact(Contact::Random),
+            Setting::Reads(Some(ReadMode::ReadIndex)),
         ];
         // A connection delivers each message once, and loses one only when it ends.
         if !is_ordered {
-            settings.extend(self.rng.percent(30).then(|| "loss 10%".into()));
-            settings.extend(self.rng.percent(30).then(|| "duplicate 10%".into()));
+            let faults = [LOSS, Setting::Duplicate(Scope::All, TEN_PERCENT)];
+            settings.extend(faults.into_iter().filter(|_| self.rng.percent(30)));
         }
         settings
-            .into_iter()
-            .map(|setting| format!("set {setting}"))
-            .collect()
     }
 
-    /// Clients write and read all the time. After the faults, everything works.
-    fn clients_and_calm(&mut self, header: &[String]) {
+    /// One client writes all the time. Mostly, another one reads until shortly after the faults.
+    fn add_clients(&mut self) {
         let (writes, reads) = (self.rng.one_of(&[30, 60, 100]), self.rng.one_of(&[0, 15, 40]));
-        let (all, end) = (format!("S1..S{}", self.servers), FAULTS.1);
-        self.commands
-            .push((100, format!("load C1 put every {}", self.time(writes))));
+        self.add_load(ClientId(1), LoadKind::Put, writes);
         if reads > 0 {
-            self.commands
-                .push((100, format!("load C2 get every {}", self.time(reads))));
-            self.commands.push((end + 200, "load C2 stop".into()));
+            self.add_load(ClientId(2), LoadKind::Get, reads);
+            self.at(FAULTS.1 + 200, Command::LoadStop(ClientId(2)));
         }
-        let mut cures = vec![
-            "heal".into(),
-            format!("resume {all}"),
-            format!("restart {all}"),
-            format!("set latency {}", self.time(3)),
-        ];
-        cures.extend(
-            header
-                .iter()
-                .any(|line| line.starts_with("set loss"))
-                .then(|| "set loss 0%".into()),
-        );
-        self.commands
-            .extend(cures.into_iter().map(|cure| (end + 1, cure)));
-        self.commands
-            .push((end + 100 * (PATIENCE as u32 + 10), "end".into()));
     }
 
-    fn server(&mut self) -> String {
-        format!("S{}", self.rng.number(1, self.servers))
+    fn add_load(&mut self, client: ClientId, kind: LoadKind, every: u32) {
+        let load = Load::every(kind, self.time(every));
+        self.at(100, Command::Load { client, load });
+    }
+
+    /// After the faults, everything works.
+    fn add_recovery(&mut self, has_loss: bool) {
+        let at = FAULTS.1 + 1;
+        self.at(at, Command::Heal);
+        self.at(at, Command::Fault(Fault::Resume, self.all()));
+        self.at(at, Command::Fault(Fault::Restart, self.all()));
+        self.at(at, self.usual_latency());
+        if has_loss {
+            self.at(at, Command::Set(Setting::Loss(Scope::All, Ppm(0))));
+        }
+        self.at(FAULTS.1 + 100 * (PATIENCE as u32 + 10), Command::End);
+    }
+
+    /// The commands in the order of their times.
+    fn finish(mut self) -> Vec<Timed> {
+        let mut commands = std::mem::take(&mut self.commands);
+        commands.sort_by_key(|(at, _)| *at);
+        let timed = |(at, command)| Timed::new(WorldTime(0) + self.time(at), command);
+        commands.into_iter().map(timed).collect()
+    }
+
+    fn at(&mut self, hundredths: u32, command: Command) {
+        self.commands.push((hundredths, command));
+    }
+
+    fn all(&self) -> Vec<NodeId> {
+        (1..=self.servers).map(NodeId).collect()
+    }
+
+    fn server(&mut self) -> NodeId {
+        NodeId(self.rng.number(1, self.servers))
     }
 
     /// The leader in half of the cases.
-    fn target(&mut self) -> String {
+    fn target(&mut self) -> NodeId {
         if self.rng.percent(50) {
-            "leader".into()
+            LEADER
         } else {
             self.server()
         }
     }
 
-    fn link(&mut self) -> (u32, u32) {
-        let from = self.rng.number(1, self.servers);
-        (
-            from,
-            (from - 1 + self.rng.number(1, self.servers - 1)) % self.servers + 1,
-        )
+    /// Two different servers.
+    fn pair(&mut self) -> (NodeId, NodeId) {
+        let one = self.server();
+        let other = (one.0 - 1 + self.rng.number(1, self.servers - 1)) % self.servers + 1;
+        (one, NodeId(other))
     }
 
     /// A link from or to the leader, or any link.
-    fn aimed_link(&mut self) -> String {
-        match (self.rng.number(0, 2), self.link()) {
-            (0, (from, to)) => format!("S{from}->S{to}"),
-            (1, (_, to)) => format!("leader->S{to}"),
-            (_, (from, _)) => format!("S{from}->leader"),
+    fn aimed_link(&mut self) -> Link {
+        match (self.rng.number(0, 2), self.pair()) {
+            (0, (from, to)) => link(from, to),
+            (1, (_, to)) => link(LEADER, to),
+            (_, (from, _)) => link(from, LEADER),
         }
     }
 
-    fn fault(&mut self, begin: String, end: String) {
-        self.commands.extend([(self.from, begin), (self.until, end)]);
+    fn fault(&mut self, begin: Command, end: Command) {
+        self.at(self.from, begin);
+        self.at(self.until, end);
     }
 
     /// Stops a server. If it is the leader, nobody knows its name, so all servers go on in the end.
-    fn stop(&mut self, stop: &str, go_on: &str) {
-        let target = self.target();
-        let stopped = if target == "leader" {
-            format!("S1..S{}", self.servers)
+    fn stop(&mut self, target: NodeId, stop: Fault, go_on: Fault) {
+        let stopped = if target == LEADER {
+            self.all()
         } else {
-            target.clone()
+            vec![target]
         };
-        self.fault(format!("{stop} {target}"), format!("{go_on} {stopped}"));
+        self.fault(Command::Fault(stop, vec![target]), Command::Fault(go_on, stopped));
     }
+}
+
+fn link(from: NodeId, to: NodeId) -> Link {
+    let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
+    Link { from, to }
 }
 
 fn isolate(script: &mut Script) {
     let target = script.target();
-    let others = (1..=script.servers)
-        .map(|id| format!("S{id}"))
-        .filter(|name| *name != target);
-    script.fault(
-        format!("partition {target} | {}", others.collect::<Vec<_>>().join(" ")),
-        "heal".into(),
-    );
+    let others = script.all().into_iter().filter(|id| *id != target);
+    let groups = vec![
+        vec![Endpoint::Server(target)],
+        others.map(Endpoint::Server).collect(),
+    ];
+    script.fault(Command::Partition(groups), Command::Heal);
 }
 
 fn cut(script: &mut Script) {
     let link = script.aimed_link();
-    script.fault(format!("cut {link}"), "heal".into());
+    script.fault(Command::Cut(link), Command::Heal);
 }
 
 /// All messages on a link arrive late.
 fn delay(script: &mut Script) {
     let (link, late) = (script.aimed_link(), script.rng.one_of(&[100, 250, 400]));
-    script.fault(
-        format!("set latency {link} {}", script.time(late)),
-        format!("set latency {}", script.time(3)),
-    );
+    let slow = script.latency(Scope::Link(link), late, late);
+    script.fault(Command::Set(slow), script.usual_latency());
 }
 
 /// The leader hears all others late, and then it pauses. It goes on with old messages, while they have elected another one.
 fn lag(script: &mut Script) {
-    let (least, most) = (script.time(100), script.time(400));
-    let slow =
-        (1..=script.servers).map(|id| (script.from, format!("set latency S{id}->leader {least}..{most}")));
-    script.commands.extend(slow.collect::<Vec<_>>());
+    for id in script.all() {
+        let slow = script.latency(Scope::Link(link(id, LEADER)), 100, 400);
+        script.at(script.from, Command::Set(slow));
+    }
     script.from = FAULTS.1.min(script.from + script.rng.number(0, 300));
     script.until = FAULTS.1.min(script.from + script.rng.number(150, 300));
-    script.fault("pause leader".into(), format!("resume S1..S{}", script.servers));
-    script
-        .commands
-        .push((script.until, format!("set latency {}", script.time(3))));
+    script.stop(LEADER, Fault::Pause, Fault::Resume);
+    script.at(script.until, script.usual_latency());
 }
 
 /// One message arrives late.
 fn hold(script: &mut Script) {
-    let (from, to) = script.link();
-    let deliver = format!("deliver message S{from}->S{to}");
-    script.fault(format!("hold message S{from}->S{to}"), deliver.clone());
+    let (from, to) = script.pair();
+    let plan = |handling| {
+        Command::Plan(Plan {
+            handling,
+            kind: None,
+            from: Endpoint::Server(from),
+            to: Endpoint::Server(to),
+        })
+    };
+    script.fault(plan(Handling::Hold), plan(Handling::Deliver));
     // A link that is down holds its next message only after the faults.
-    script.commands.push((FAULTS.1 + 200, deliver));
+    script.at(FAULTS.1 + 200, plan(Handling::Deliver));
 }
 
 fn pause(script: &mut Script) {
-    script.stop("pause", "resume");
+    let target = script.target();
+    script.stop(target, Fault::Pause, Fault::Resume);
 }
 
 fn crash(script: &mut Script) {
-    script.stop("crash", "restart");
+    let target = script.target();
+    script.stop(target, Fault::Crash, Fault::Restart);
 }
 
 fn power_off(script: &mut Script) {
-    script.stop("power-off", "power-on");
+    let target = script.target();
+    script.stop(target, Fault::PowerOff, Fault::PowerOn);
 }
 
 fn snapshot(script: &mut Script) {
     let target = script.target();
-    script.commands.push((script.from, format!("snapshot {target}")));
+    script.at(script.from, Command::Snapshot(target));
 }
 
 /// Whoever is behind then needs a snapshot, whichever server leads.
 fn snapshot_all(script: &mut Script) {
-    let at = script.from;
-    script
-        .commands
-        .extend((1..=script.servers).map(|id| (at, format!("snapshot S{id}"))));
+    for id in script.all() {
+        script.at(script.from, Command::Snapshot(id));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_random_scenario_can_be_parsed_with_any_election_timeout() {
+        for (seed, ms) in (0..300).zip([10, 225, 10_000].into_iter().cycle()) {
+            let scenario = random_scenario(seed, Duration::millis(ms), seed % 2 == 0);
+            let text = scenario.to_string();
+            assert_eq!(Scenario::parse(&text).as_ref(), Ok(&scenario), "{text}");
+        }
+    }
 }
