@@ -8,6 +8,7 @@ mod state_hash;
 
 use crate::Wanted;
 use crate::small_world::header::{Header, election_timeout, fsync, latency, servers};
+use crate::small_world::{Orders, Topic};
 use crate::trial::{Judge, Trial};
 use raft_core::{Change, Duration, NodeId, Protects, ReadMode, Rule};
 use raft_scenario::{Command, Fault, Scenario, Setting, Timed};
@@ -164,15 +165,14 @@ fn commands(rule: Rule) -> Vec<(u8, Command)> {
             add(read(id, ReadMode::ReadIndex));
             add(write(Some(id)));
         }
-        if rule.section().contains("thesis 4") {
-            let via = None;
-            let change = Change::Remove(id);
-            add(Command::Change { change, via });
-            let change = Change::AddVoter(id);
-            add(Command::Change { change, via });
-        }
-        if rule.section().contains("§7") {
-            add(Command::Snapshot(id));
+        match Topic::of(rule).orders {
+            Some(Orders::Members) => {
+                for change in [Change::Remove(id), Change::AddVoter(id)] {
+                    add(Command::Change { change, via: None });
+                }
+            }
+            Some(Orders::Snapshots) => add(Command::Snapshot(id)),
+            None => {}
         }
     }
     commands

@@ -14,9 +14,9 @@ use raft_core::{Duration, NodeId, Rule};
 use raft_scenario::{Command, Program, Scenario, Setting, Timed};
 use raft_sim::ScenarioRng;
 use raft_trace::{ClientId, Endpoint, Plan, WorldTime};
-use topics::Topic;
 
 pub use probe::Probe;
+pub(crate) use topics::{Orders, Topic};
 pub use tour::{Theme, Toured, tour};
 
 /// The harm of a missing leader or answer shows only after this time without commands.

@@ -19,11 +19,19 @@ fn title(stage: &Stage) -> String {
     }
 }
 
+/// `One of three servers becomes the leader (§5.2).`
+fn goal(stage: &Stage) -> String {
+    match stage.section {
+        Some(section) => format!("{} ({section}).", stage.goal.trim_end_matches('.')),
+        None => stage.goal.into(),
+    }
+}
+
 pub(super) fn refusal_text(stage: &Stage, refusal: &Refusal) -> String {
     format!(
         "✗ {}\n  {}\n  {}\n",
         title(stage),
-        stage.goal,
+        goal(stage),
         safe_lines(&refusal.to_string())
     )
 }
@@ -106,7 +114,7 @@ pub(super) fn text(
     if judged.passed() {
         return format!("✓ {title}\n");
     }
-    let mut out = format!("✗ {title}\n  {}\n{}", stage.goal, cause(result));
+    let mut out = format!("✗ {title}\n  {}\n{}", goal(stage), cause(result));
     let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_mistake).collect();
     let last = &printed[printed.len().saturating_sub(LINES)..];
     for call in last.chunk_by(|one, next| (one.cause, one.server) == (next.cause, next.server)) {
@@ -166,7 +174,7 @@ pub(super) fn json(
     json!({
         "stage": stage.number,
         "title": stage.scenario.title,
-        "goal": stage.goal,
+        "goal": goal(stage),
         "passed": judged.passed(),
         "wrongStep": wrong_step,
         "mistakes": mistakes.into_iter().map(shown).collect::<Vec<_>>(),

@@ -21,8 +21,19 @@ pub(crate) struct Topic {
     pub(crate) names_the_leader: bool,
     /// Whether clients read by lease.
     pub(crate) leases: bool,
+    /// What the search by levels orders, besides its usual commands.
+    pub(crate) orders: Option<Orders>,
     /// Faults, each with its weight.
     pub(crate) phrases: &'static [(u32, Phrase)],
+}
+
+/// A kind of orders of the operator.
+#[derive(Clone, Copy)]
+pub(crate) enum Orders {
+    /// Add a voter, or remove one.
+    Members,
+    /// Take a snapshot.
+    Snapshots,
 }
 
 const ELECTIONS: Topic = Topic {
@@ -34,6 +45,7 @@ const ELECTIONS: Topic = Topic {
     ],
     names_the_leader: false,
     leases: false,
+    orders: None,
     phrases: &[
         (4, elect),
         (2, bounce_follower),
@@ -47,6 +59,7 @@ const VOTES_ON_DISK: Topic = Topic {
     headers: &[servers(3), servers(3).with(&[fsync(10, 100)])],
     names_the_leader: false,
     leases: false,
+    orders: None,
     phrases: &[
         (3, elect),
         (3, lose_power),
@@ -64,6 +77,7 @@ const ENTRIES_ON_DISK: Topic = Topic {
     ],
     names_the_leader: false,
     leases: false,
+    orders: None,
     phrases: &[
         (4, blackout),
         (2, lose_power),
@@ -80,6 +94,7 @@ const REPLACED_WRITES: Topic = Topic {
     headers: &[servers(3).clients(2)],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: &[
         (4, replace_slow_leader),
         (4, lose_follower),
@@ -96,6 +111,7 @@ const LATE_SNAPSHOTS: Topic = Topic {
     ],
     names_the_leader: true,
     leases: false,
+    orders: Some(Orders::Snapshots),
     phrases: &[(5, snapshot_twice), (4, succeed), (5, lose_follower)],
 };
 
@@ -110,6 +126,7 @@ const LOGS: Topic = Topic {
     ],
     names_the_leader: false,
     leases: false,
+    orders: None,
     phrases: &[
         (4, usurp),
         (3, interrupt),
@@ -141,6 +158,7 @@ const OLD_REPLIES: Topic = Topic {
     ],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: &[
         (4, lose_power),
         (4, elect_silent),
@@ -155,6 +173,7 @@ const FIGURE_8: Topic = Topic {
     headers: &[servers(3).with(&[MaxEntries(1)])],
     names_the_leader: false,
     leases: false,
+    orders: None,
     phrases: &[(8, elect_apart), (1, elect), (1, regroup)],
 };
 
@@ -171,6 +190,7 @@ const SNAPSHOTS: Topic = Topic {
     ],
     names_the_leader: false,
     leases: false,
+    orders: Some(Orders::Snapshots),
     phrases: &[
         (3, usurp),
         (3, snapshot),
@@ -195,6 +215,7 @@ const MEMBERS: Topic = Topic {
     ],
     names_the_leader: false,
     leases: false,
+    orders: Some(Orders::Members),
     phrases: &[
         (4, change),
         (4, change_apart),
@@ -213,6 +234,11 @@ const MEMBERS: Topic = Topic {
     ],
 };
 
+const MEMBERS_ON_DISK: Topic = Topic {
+    orders: Some(Orders::Snapshots),
+    ..MEMBERS
+};
+
 const READS: Topic = Topic {
     headers: &[
         servers(3).clients(2),
@@ -229,6 +255,7 @@ const READS: Topic = Topic {
     ],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: &[
         (5, read_behind),
         (2, read),
@@ -260,6 +287,7 @@ const LEASES: Topic = Topic {
     ])],
     names_the_leader: true,
     leases: true,
+    orders: None,
     phrases: LEASE_FAULTS,
 };
 
@@ -274,6 +302,7 @@ const LEASES_WITH_SLOW_REPLIES: Topic = Topic {
     ])],
     names_the_leader: true,
     leases: true,
+    orders: None,
     phrases: LEASE_FAULTS,
 };
 
@@ -290,6 +319,7 @@ const LEASES_WITH_DRIFT: Topic = Topic {
     ])],
     names_the_leader: true,
     leases: true,
+    orders: None,
     phrases: LEASE_FAULTS,
 };
 
@@ -302,6 +332,7 @@ const CLIENTS: Topic = Topic {
     ],
     names_the_leader: false,
     leases: false,
+    orders: None,
     phrases: &[(3, lose_answer), (2, put), (1, interrupt), (1, mute)],
 };
 
@@ -330,6 +361,7 @@ const TIMERS: Topic = Topic {
     ],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: PROGRESS,
 };
 
@@ -337,6 +369,7 @@ const PRE_VOTE: Topic = Topic {
     headers: &[servers(3).with(&[PreVote(true)])],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: PROGRESS,
 };
 
@@ -344,6 +377,7 @@ const PRE_VOTE_LATER: Topic = Topic {
     headers: &[servers(3), servers(3).with(&[PreVote(true)])],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: &[
         (3, start_pre_vote),
         (4, leave_alone),
@@ -360,6 +394,7 @@ const STICKINESS: Topic = Topic {
     headers: &[servers(3).with(&[Stickiness(true)])],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: PROGRESS,
 };
 
@@ -367,6 +402,7 @@ const CHECK_QUORUM: Topic = Topic {
     headers: &[servers(3).with(&[PreVote(true), CheckQuorum(true)])],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: PROGRESS,
 };
 
@@ -377,6 +413,7 @@ const LOST_ENTRIES: Topic = Topic {
     ],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: PROGRESS,
 };
 
@@ -384,6 +421,7 @@ const MEMBERS_PROGRESS: Topic = Topic {
     headers: &[servers(4).voters(3), servers(6).voters(3), servers(3).voters(1)],
     names_the_leader: true,
     leases: false,
+    orders: Some(Orders::Members),
     phrases: &[
         (4, change),
         (3, change_unheard),
@@ -403,6 +441,7 @@ const TRANSFERS: Topic = Topic {
     ],
     names_the_leader: true,
     leases: false,
+    orders: None,
     phrases: &[
         (5, transfer),
         (2, mute),
@@ -479,8 +518,8 @@ impl Topic {
             | Rule::OwnTermChange
             | Rule::BothMajorities
             | Rule::RollBackConfiguration
-            | Rule::ConfigurationFromDisk
             | Rule::RemovedDoesNotCount => &MEMBERS,
+            Rule::ConfigurationFromDisk => &MEMBERS_ON_DISK,
             Rule::OwnTermRead
             | Rule::ReadRound
             | Rule::ReadMajority

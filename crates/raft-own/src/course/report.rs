@@ -28,7 +28,7 @@ struct StageFrame {
     /// `Elect a leader`
     title: String,
     /// What to reach, as a sentence.
-    goal: String,
+    goal: &'static str,
     /// The section of the paper, such as `§5.2`.
     section: &'static str,
     /// The run that shows whether the program has reached the goal, without a program.
@@ -106,8 +106,6 @@ impl From<&ConsoleLine> for ConsoleFrame {
 pub fn course() -> Course {
     let program = Program::new(STARTER, false, js::engine);
     let stages = stages(&program).into_iter().map(|stage| {
-        // `One of three servers becomes the leader (§5.2).`
-        let (goal, section) = stage.goal.split_once(" (").unwrap_or((stage.goal, ""));
         let without_program = Scenario {
             program: None,
             ..stage.scenario
@@ -115,8 +113,8 @@ pub fn course() -> Course {
         StageFrame {
             number: stage.number,
             title: without_program.title.clone(),
-            goal: goal.trim_end_matches('.').to_owned() + ".",
-            section: section.trim_end_matches([')', '.']),
+            goal: stage.goal,
+            section: stage.section.unwrap_or_default(),
             scenario: without_program.to_string(),
             needs: needs(stage.number).collect(),
             solution: solution(stage.number),

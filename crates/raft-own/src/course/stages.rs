@@ -5,21 +5,23 @@ use raft_hunt::{Standard, Theme};
 use raft_scenario::{Expect, Expected, Program, Scenario};
 use raft_trace::StepRule;
 
-const SCENARIOS: [&str; 14] = [
-    include_str!("../../../../scenarios/own/01-elect.raft"),
-    include_str!("../../../../scenarios/own/02-stay.raft"),
-    include_str!("../../../../scenarios/own/03-one-vote.raft"),
-    include_str!("../../../../scenarios/own/04-give-way.raft"),
-    include_str!("../../../../scenarios/own/05-replicate.raft"),
-    include_str!("../../../../scenarios/own/06-commit.raft"),
-    include_str!("../../../../scenarios/own/07-up-to-date.raft"),
-    include_str!("../../../../scenarios/own/08-repair.raft"),
-    include_str!("../../../../scenarios/own/09-power-failure.raft"),
-    include_str!("../../../../scenarios/own/10-figure-8.raft"),
-    include_str!("../../../../scenarios/own/11-fast-backup.raft"),
-    include_str!("../../../../scenarios/own/12-snapshots.raft"),
-    include_str!("../../../../scenarios/own/13-reads.raft"),
-    include_str!("../../../../scenarios/own/14-members.raft"),
+/// Each stage: its section of the paper, and its scenario.
+#[rustfmt::skip] // a table: one row, one stage
+const SCENARIOS: [(&str, &str); 14] = [
+    ("§5.2", include_str!("../../../../scenarios/own/01-elect.raft")),
+    ("§5.2", include_str!("../../../../scenarios/own/02-stay.raft")),
+    ("§5.2", include_str!("../../../../scenarios/own/03-one-vote.raft")),
+    ("§5.1", include_str!("../../../../scenarios/own/04-give-way.raft")),
+    ("§5.3", include_str!("../../../../scenarios/own/05-replicate.raft")),
+    ("§5.3", include_str!("../../../../scenarios/own/06-commit.raft")),
+    ("§5.4.1", include_str!("../../../../scenarios/own/07-up-to-date.raft")),
+    ("§5.3", include_str!("../../../../scenarios/own/08-repair.raft")),
+    ("Figure 2, State", include_str!("../../../../scenarios/own/09-power-failure.raft")),
+    ("§5.4.2", include_str!("../../../../scenarios/own/10-figure-8.raft")),
+    ("§5.3", include_str!("../../../../scenarios/own/11-fast-backup.raft")),
+    ("§7", include_str!("../../../../scenarios/own/12-snapshots.raft")),
+    ("§8", include_str!("../../../../scenarios/own/13-reads.raft")),
+    ("§6", include_str!("../../../../scenarios/own/14-members.raft")),
 ];
 
 /// Runs that a random search seldom finds, with their stages. They have no goals, because a correct program may refuse what happens in them.
@@ -81,8 +83,10 @@ const RANDOM_RUNS: [(u64, &[Theme]); 14] = {
 pub struct Stage {
     /// From 1 on. A scenario of the user is stage 0.
     pub number: usize,
-    /// What to reach, with the section of the paper.
+    /// What to reach, as a sentence.
     pub goal: &'static str,
+    /// The section of the paper, such as `§5.2`. Stage 0 has none.
+    pub section: Option<&'static str>,
     /// The run that shows whether the program has reached it.
     pub scenario: Scenario,
     /// The last stage whose step rules count.
@@ -95,7 +99,7 @@ pub struct Stage {
 /// Never: a test parses the scenarios.
 #[must_use]
 pub fn stages(program: &Program) -> Vec<Stage> {
-    let stage = |(number, text): (usize, &'static str)| {
+    let stage = |(number, (section, text)): (usize, (&'static str, &'static str))| {
         let program = Program {
             auto_save: number < SAVES_ITSELF,
             ..program.clone()
@@ -103,6 +107,7 @@ pub fn stages(program: &Program) -> Vec<Stage> {
         Stage {
             number,
             goal: text.lines().next().unwrap_or_default().trim_start_matches("# "),
+            section: Some(section),
             scenario: Scenario {
                 program: Some(program),
                 ..Scenario::parse(text).expect("the scenario of a stage")
@@ -120,7 +125,7 @@ impl Stage {
     #[must_use]
     pub fn of_user(mut scenario: Scenario, program: &Program) -> Stage {
         let title = format!("\ntitle {}\n", scenario.title);
-        let titled = (1..).zip(SCENARIOS).find(|(_, text)| text.contains(&title));
+        let titled = (1..).zip(SCENARIOS).find(|(_, (_, text))| text.contains(&title));
         let failed = scenario.program.take();
         let saved_by = titled.filter(|_| failed.is_some()).map(|(number, _)| number);
         // A saved run expects the violation that the program should now avoid.
@@ -134,6 +139,7 @@ impl Stage {
         Stage {
             number: 0,
             goal: "The run should break no rule, and do what the scenario expects.",
+            section: None,
             scenario,
             taught: saved_by.unwrap_or(SCENARIOS.len()),
         }
@@ -178,7 +184,7 @@ impl Stage {
     /// What an `expect` line of the stage's scenario waits for, in plain words.
     #[must_use]
     pub fn wish(&self, expect: &Expect) -> Option<&'static str> {
-        let text = SCENARIOS.get(self.number.checked_sub(1)?)?;
+        let (_, text) = SCENARIOS.get(self.number.checked_sub(1)?)?;
         let (above, _) = text.split_once(&format!("\nexpect {expect}\n"))?;
         above.lines().last()?.strip_prefix("# ")
     }
