@@ -141,7 +141,7 @@ impl World {
                 server.thaw(resumed, env);
                 server.resume(resumed, env);
             }
-            _ => {}
+            Fault::Restart | Fault::PowerOn | Fault::Pause | Fault::Freeze | Fault::Resume => {}
         }
     }
 

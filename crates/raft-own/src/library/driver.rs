@@ -7,7 +7,7 @@ use raft_core::{Duration, NodeId};
 use raft_lab::Run;
 use raft_scenario::{Command, Expected, Scenario};
 use raft_sim::{Library, World};
-use raft_trace::{ClusterState, EnvelopeId, Event, LostBecause, MessageId, Packet, WorldTime};
+use raft_trace::{ClusterState, EnvelopeId, Event, LostBecause, MessageId, Packet, TraceEvent, WorldTime};
 use std::collections::BTreeMap;
 use std::mem;
 use std::rc::Rc;
@@ -114,37 +114,24 @@ impl Driver {
         }
         let (mut is_fault, mut moves_links) = (host.last_slow_disk == now, mem::take(&mut host.has_start));
         for event in self.run.moment() {
-            match &event.event {
+            match event.event {
                 Event::Sent {
                     message,
-                    packet,
-                    arrives,
-                } => {
-                    is_fault |= (*arrives - now).0 > self.timeout.0 / 4;
-                    if let (Packet::Library { envelope }, true) = (packet, host.adapter.is_ordered) {
-                        self.envelopes.insert(*message, envelope.id);
+                    packet: Packet::Library { envelope },
+                    ..
+                } if host.adapter.is_ordered => drop(self.envelopes.insert(message, envelope.id)),
+                Event::Delivered { message } => drop(self.envelopes.remove(&message)),
+                Event::Lost { message, .. } => {
+                    if let Some(id) = self.envelopes.remove(&message) {
+                        host.lose(id);
                     }
                 }
-                Event::Delivered { message } => drop(self.envelopes.remove(message)),
-                Event::Lost { message, because } => {
-                    self.envelopes
-                        .remove(message)
-                        .into_iter()
-                        .for_each(|id| host.lose(id));
-                    is_fault |= *because != LostBecause::LinkFull;
-                }
-                Event::Crashed { .. }
-                | Event::PoweredOff { .. }
-                | Event::Partitioned { .. }
-                | Event::Healed
-                | Event::LinkCut { .. }
-                | Event::LinkMended { .. } => moves_links = true,
-                Event::Resumed { .. }
-                | Event::Hastened { .. }
-                | Event::DiskStalled { .. }
-                | Event::ClockJumped { .. }
-                | Event::SettingChanged { .. } => is_fault = true,
                 _ => {}
+            }
+            match Disturbance::of(event, self.timeout) {
+                Some(Disturbance::Links) => moves_links = true,
+                Some(Disturbance::Timing) => is_fault = true,
+                None => {}
             }
         }
         if moves_links && host.adapter.is_ordered {
@@ -197,6 +184,37 @@ impl Driver {
         (is_whole && has_waited).then(|| {
             format!("{PATIENCE} election timeouts after the last fault, {behind} has committed nothing new. Its commit index is {commit}. {leader} leads.")
         })
+    }
+}
+
+/// What a fault or its end changes. The cluster gets time to recover from either.
+enum Disturbance {
+    /// Which servers reach each other.
+    Links,
+    /// When things happen, or whether a message arrives.
+    Timing,
+}
+
+impl Disturbance {
+    #[rustfmt::skip] // a table
+    fn of(event: &TraceEvent, election_timeout: Duration) -> Option<Disturbance> {
+        use Disturbance::{Links, Timing};
+        use Event::*;
+        match event.event {
+            Crashed { .. } | PoweredOff { .. } | Partitioned { .. } | Healed | LinkCut { .. } | LinkMended { .. } => Some(Links),
+            Resumed { .. } | Hastened { .. } | DiskStalled { .. } | ClockJumped { .. } | SettingChanged { .. } => Some(Timing),
+            Sent { arrives, .. } => ((arrives - event.at).0 > election_timeout.0 / 4).then_some(Timing),
+            Lost { because, .. } => (because != LostBecause::LinkFull).then_some(Timing),
+            // The host tells of starts and of slow disks.
+            Began { .. } | Restarted { .. } | Wiped { .. } | Recovered { .. } | Paused { .. }
+            | TimerSet { .. } | TimerMoved { .. } | TimerStopped { .. } | TimerFired { .. } | Written { .. }
+            | Synced { .. } | SyncClaimed { .. } | SyncPostponed { .. } | DiskFull { .. } | Committed { .. }
+            | Restored { .. } | Applied { .. } | Noted { .. } | Duplicated { .. } | Delivered { .. }
+            | Planned { .. } | Held { .. } | Queued { .. } | Invoked { .. } | Returned { .. }
+            | Ordered { .. } | OrderLost { .. } | ClientsAdded { .. } | Said { .. } | Ended
+            | ProtocolChosen { .. } | ReminderSet { .. } | ReminderFired { .. } | TwoPhaseNoted { .. }
+            | Frozen { .. } | BackedUp { .. } | BackupRestored { .. } | BeganWith { .. } | Kept { .. } => None,
+        }
     }
 }
 

@@ -76,7 +76,10 @@ impl FindingKind {
             FindingKind::Broken(Check::Property(StateMachineSafety | ReadFreshness | Durability)) => 0,
             FindingKind::Broken(Check::Property(ElectionSafety | LeaderCompleteness | LogMatching)) => 1,
             FindingKind::Broken(Check::Property(Progress)) | FindingKind::Panic | FindingKind::Flood => 2,
-            FindingKind::Broken(Check::Property(_)) => 3,
+            FindingKind::Broken(Check::Property(
+                LeaderAppendOnly | ExactlyOnce | MonotonicTerm | OneVotePerTerm | MonotonicCommit
+                | QuorumDurability | ConfigurationOverlap | Atomicity | Linearizability,
+            )) => 3,
             FindingKind::Broken(Check::Step(_)) => 4,
         }
     }

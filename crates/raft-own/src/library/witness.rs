@@ -1,5 +1,6 @@
 //! Notes the faults of a world and the fates of its messages, for the page that shows the run.
 
+use raft_core::NodeId;
 use raft_import::{FateKind, MessageFate, RecordedFault, Simulation};
 use raft_lab::Run;
 use raft_scenario::Scenario;
@@ -55,7 +56,9 @@ impl Witness {
             Event::Lost { message, because } => match because {
                 LostBecause::Cut => (message, FateKind::Cut, now),
                 LostBecause::ReceiverDown => (message, FateKind::ReceiverDown, now),
-                _ => (message, FateKind::Lost, now),
+                LostBecause::Loss | LostBecause::LinkFull | LostBecause::Dropped => {
+                    (message, FateKind::Lost, now)
+                }
             },
             _ => return,
         };
@@ -67,27 +70,7 @@ impl Witness {
 }
 
 fn fault_of(event: &Event, run: &Run<()>, lines: u32) -> Option<RecordedFault> {
-    let names = |group: &[Endpoint]| group.iter().map(ToString::to_string).collect::<Vec<_>>();
-    let (kind, server, text) = match event {
-        Event::Crashed { server } => ("crashed", Some(server), "crashes".into()),
-        Event::PoweredOff { server, .. } => ("poweredOff", Some(server), "loses power".into()),
-        Event::Restarted { server } => ("restarted", Some(server), "starts".into()),
-        Event::Paused { server } => ("paused", Some(server), "pauses".into()),
-        Event::Resumed { server } => ("resumed", Some(server), "resumes".into()),
-        Event::Wiped { server } => ("disk", Some(server), "loses its disk".into()),
-        Event::BackupRestored { server, .. } => ("disk", Some(server), "gets an old disk".into()),
-        Event::DiskStalled { server, .. } => ("disk", Some(server), "has a stalled disk".into()),
-        Event::ClockJumped { server, .. } => ("clockJumped", Some(server), "has a clock jump".into()),
-        Event::Partitioned { groups } => {
-            let sides: Vec<String> = groups.iter().map(|group| names(group).join(" ")).collect();
-            ("cut", None, format!("partition {}", sides.join(" | ")))
-        }
-        Event::Healed => ("healed", None, "heal".into()),
-        Event::LinkCut { from, to } => ("cut", None, format!("cut {from}→{to}")),
-        Event::LinkMended { from, to } => ("healed", None, format!("mend {from}→{to}")),
-        Event::SettingChanged { setting } if run.now().0 > 0 => ("setting", None, setting.to_string()),
-        _ => return None,
-    };
+    let (kind, server, text) = words_for(event, run.now())?;
     let cluster = run.state();
     let those = |is_meant: fn(&ServerState) -> bool| {
         let meant = cluster.servers.iter().filter(|server| is_meant(server));
@@ -108,4 +91,41 @@ fn fault_of(event: &Event, run: &Run<()>, lines: u32) -> Option<RecordedFault> {
             .map(|((from, to), ())| (from.to_string(), to.to_string()))
             .collect(),
     })
+}
+
+/// For a fault or its end: its sign in the diagrams, the server that it strikes, and what happens.
+#[rustfmt::skip] // a table
+fn words_for(event: &Event, now: WorldTime) -> Option<(&'static str, Option<&NodeId>, String)> {
+    use Event::*;
+    Some(match event {
+        Crashed { server } => ("crashed", Some(server), "crashes".into()),
+        PoweredOff { server, .. } => ("poweredOff", Some(server), "loses power".into()),
+        Restarted { server } => ("restarted", Some(server), "starts".into()),
+        Paused { server } => ("paused", Some(server), "pauses".into()),
+        Resumed { server } => ("resumed", Some(server), "resumes".into()),
+        Wiped { server } => ("disk", Some(server), "loses its disk".into()),
+        BackupRestored { server, .. } => ("disk", Some(server), "gets an old disk".into()),
+        DiskStalled { server, .. } => ("disk", Some(server), "has a stalled disk".into()),
+        ClockJumped { server, .. } => ("clockJumped", Some(server), "has a clock jump".into()),
+        Partitioned { groups } => {
+            let sides: Vec<String> = groups.iter().map(|group| names(group).join(" ")).collect();
+            ("cut", None, format!("partition {}", sides.join(" | ")))
+        }
+        Healed => ("healed", None, "heal".into()),
+        LinkCut { from, to } => ("cut", None, format!("cut {from}→{to}")),
+        LinkMended { from, to } => ("healed", None, format!("mend {from}→{to}")),
+        SettingChanged { setting } if now > WorldTime(0) => ("setting", None, setting.to_string()),
+        Began { .. } | Recovered { .. } | TimerSet { .. } | TimerMoved { .. } | TimerStopped { .. }
+        | TimerFired { .. } | Written { .. } | Synced { .. } | SyncClaimed { .. } | SyncPostponed { .. }
+        | DiskFull { .. } | Committed { .. } | Restored { .. } | Applied { .. } | Noted { .. } | Sent { .. }
+        | Duplicated { .. } | Delivered { .. } | Lost { .. } | Planned { .. } | Held { .. }
+        | Hastened { .. } | Queued { .. } | Invoked { .. } | Returned { .. } | Ordered { .. }
+        | OrderLost { .. } | ClientsAdded { .. } | SettingChanged { .. } | Said { .. } | Ended
+        | ProtocolChosen { .. } | ReminderSet { .. } | ReminderFired { .. } | TwoPhaseNoted { .. }
+        | Frozen { .. } | BackedUp { .. } | BeganWith { .. } | Kept { .. } => return None,
+    })
+}
+
+fn names(group: &[Endpoint]) -> Vec<String> {
+    group.iter().map(ToString::to_string).collect()
 }
