@@ -8,7 +8,7 @@
 //! 3. `rules` checks the states and the events.
 //! 4. `verdict` has the result for each cluster: a [`JudgedRun`] with its findings.
 //!
-//! `recording` turns a run into what the page shows.
+//! `recording` turns a run into what the page shows. A simulated world needs no reader: it gives its lines to [`judge_simulated`] as values.
 //!
 //! ```
 //! let mut reader = raft_import::Reader::default();
@@ -27,6 +27,7 @@ mod questions;
 mod reader;
 mod recording;
 mod rules;
+mod simulated;
 mod verdict;
 
 // The files in `tests/` run in the program of the unit tests.
@@ -38,12 +39,14 @@ mod tests;
 
 pub use lines::error::LineError;
 pub use lines::failed_test::FailedTest;
+pub use lines::simulated::{Activity, SimulatedLine};
 pub use lines::split::{Lines, MOST_BYTES, TooLarge};
 pub use options::Options;
 pub use questions::{Answer, Answers, NoAnswer, Question};
 pub use reader::Reader;
 pub use recording::{Recorder, Recordings};
 pub use rules::state_rules::{Observed, StateRules};
+pub use simulated::judge_simulated;
 pub use verdict::TraceVerdict;
 pub use verdict::coverage::Coverage;
 pub use verdict::finding::{Check, TraceFinding};

@@ -58,6 +58,14 @@ pub struct Answers {
     pub(crate) leader: Option<i16>,
 }
 
+impl Answers {
+    /// The lines are exactly as `docs/TRACES.md` describes them.
+    pub(crate) const WITHOUT_HABITS: Answers = Answers {
+        habits: [Some(false); Habit::ALL.len()],
+        leader: None,
+    };
+}
+
 /// One thing that the user says, such as `index-from-0` or `leader=2`.
 #[derive(Clone, Copy, Debug)]
 pub struct Answer(Said);

@@ -16,9 +16,6 @@ use crate::verdict::run::{BrokenLine, JudgedRun, Source};
 use std::collections::BTreeMap;
 use std::mem;
 
-/// Of a longer line, a quotation has so many bytes at each end.
-const QUOTED_END: usize = 200;
-
 /// Reads the lines of one or several files, in order.
 #[derive(Debug, Default)]
 pub struct Reader {
@@ -221,7 +218,7 @@ impl Shared {
             transcript.note_fields(object);
         }
         if is_news && self.options.quotes {
-            transcript.quotes.entry(number).or_insert_with(|| shortened(text));
+            transcript.quote(number, text);
         }
         if let Some(why) = line.field_error.clone().or(field_error) {
             self.broken(number, why);
@@ -232,17 +229,4 @@ impl Shared {
         let file = self.file;
         self.broken.push(BrokenLine { file, number, why });
     }
-}
-
-fn shortened(line: &str) -> Box<str> {
-    if line.len() <= 2 * QUOTED_END + 8 {
-        return line.into();
-    }
-    let boundary = |from| {
-        (from..line.len())
-            .find(|at| line.is_char_boundary(*at))
-            .unwrap_or(line.len())
-    };
-    let (start, end) = (boundary(QUOTED_END), boundary(line.len() - QUOTED_END));
-    format!("{} … {}", &line[..start], &line[end..]).into()
 }

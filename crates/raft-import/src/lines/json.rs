@@ -100,7 +100,7 @@ pub(crate) fn name(value: &str) -> Cow<'_, str> {
 }
 
 /// No term or index is larger. Their sums still fit.
-const LARGEST: u64 = 1 << 53;
+pub(super) const LARGEST: u64 = 1 << 53;
 
 /// A whole number, as a term or an index. Some languages write it as `3.0` or as a string.
 pub(crate) fn whole(value: &str) -> Option<u64> {

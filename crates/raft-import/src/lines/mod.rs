@@ -1,7 +1,7 @@
 //! Step 1: from the output of programs to a transcript of each test.
 //!
 //! * `split` cuts bytes into lines, and `unwrap` joins what Docker or `go test -json` has cut up.
-//! * `scan` finds the JSON in a line. `simple_format` or `etcd_format` reads its fields into a `line`.
+//! * `scan` finds the JSON in a line. `simple_format` or `etcd_format` reads its fields into a `line`. A `simulated` line needs neither.
 //! * `test_program` follows which test runs, by each `test_marker`. It gives the line to the `transcript` of that test.
 //! * The transcript keeps the line as a `row`. Of a log, a row keeps only the `log_change`.
 
@@ -14,6 +14,7 @@ pub(crate) mod log_change;
 pub(crate) mod row;
 pub(crate) mod scan;
 mod simple_format;
+pub(crate) mod simulated;
 pub(crate) mod split;
 mod test_marker;
 pub(crate) mod test_program;

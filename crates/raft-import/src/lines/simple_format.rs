@@ -130,11 +130,19 @@ pub(crate) fn is_known(name: &str) -> bool {
 
 /// Reads a line. `None` if the object is no line of a trace.
 pub(crate) fn read<'a>(object: &Object<'a>) -> Result<Option<Line<'a>>, LineError> {
+    read_about(None, object)
+}
+
+/// The same for an object that need not name its server, because that is known.
+pub(super) fn read_about<'a>(
+    server: Option<Cow<'a, str>>,
+    object: &Object<'a>,
+) -> Result<Option<Line<'a>>, LineError> {
     let fields = Fields::of(object);
     let message = message(&fields);
     // Only a message has an `id` of its own.
     let id = fields.name(Field::Id).filter(|_| message.is_none());
-    let server = fields.name(Field::Server).or(id);
+    let server = server.or_else(|| fields.name(Field::Server)).or(id);
     let has = |field| fields.get(field).is_some();
     let mut service = None;
     let is_state = match [server.is_some(), has(Field::Term), has(Field::Role)] {

@@ -11,6 +11,9 @@ use raft_core::{Payload, Role};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+/// Of a longer line, a quotation has so many bytes at each end.
+const QUOTED_END: usize = 200;
+
 /// So many lines of a test are searched for unknown fields, and so many names are kept.
 const SEARCHED: usize = 200;
 const MOST_UNKNOWN: usize = 20;
@@ -132,6 +135,11 @@ impl Transcript {
         }
     }
 
+    /// Keeps the text of a line for a page.
+    pub(crate) fn quote(&mut self, number: u32, text: &str) {
+        self.quotes.entry(number).or_insert_with(|| shortened(text));
+    }
+
     /// Whether the lines say which process prints them.
     pub(crate) fn has_processes(&self) -> bool {
         self.rows.last().is_some_and(|row| row.process.is_some())
@@ -219,4 +227,17 @@ impl Process {
             first,
         })))
     }
+}
+
+fn shortened(line: &str) -> Box<str> {
+    if line.len() <= 2 * QUOTED_END + 8 {
+        return line.into();
+    }
+    let boundary = |from| {
+        (from..line.len())
+            .find(|at| line.is_char_boundary(*at))
+            .unwrap_or(line.len())
+    };
+    let (start, end) = (boundary(QUOTED_END), boundary(line.len() - QUOTED_END));
+    format!("{} … {}", &line[..start], &line[end..]).into()
 }

@@ -53,19 +53,18 @@ pub(super) struct Sending {
 }
 
 /// What the world needs of a state. The judge of traces reads all of it.
-#[derive(Deserialize)]
+#[derive(Debug, Deserialize)]
 #[serde(expecting = "an object with term, role, commit and log")]
-pub(super) struct LibraryState<'a> {
+pub(super) struct LibraryState {
     term: u64,
     role: String,
     pub(super) commit: u64,
     pub(super) base: Option<(u64, u64)>,
     pub(super) from: Option<u64>,
-    #[serde(borrow)]
-    log: Option<&'a RawValue>,
+    log: Option<Box<RawValue>>,
 }
 
-impl LibraryState<'_> {
+impl LibraryState {
     pub(super) fn standing(&self) -> (Role, Term) {
         let role = match self.role.to_ascii_lowercase() {
             role if role.ends_with("leader") => Role::Leader,
@@ -77,7 +76,7 @@ impl LibraryState<'_> {
 
     /// The index of the first entry that it shows, and the command of each entry. `None` without a log.
     pub(super) fn commands(&self) -> Option<(u64, Vec<Value>)> {
-        let entries: Vec<(u64, Value)> = serde_json::from_str(self.log?.get()).ok()?;
+        let entries: Vec<(u64, Value)> = serde_json::from_str(self.log.as_ref()?.get()).ok()?;
         let first = self
             .from
             .unwrap_or(self.base.map_or(0, |(index, _)| index).saturating_add(1));

@@ -2,16 +2,18 @@
 
 use super::answer::{Answer, Disk, LibraryState, Sending};
 use super::connections::{Connections, Place};
+use super::event::AdapterEvent;
 use super::{Adapter, AdapterError};
 use raft_core::{Command, Instant, NodeId, Role};
+use raft_import::{Activity, SimulatedLine};
 use raft_sim::{Library, Reaction, Stimulus};
 use raft_trace::{ClientId, EnvelopeId, OpId, WorldTime};
 use serde_json::value::RawValue;
-use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
+use std::rc::Rc;
 
 /// More events than this for each server within one election timeout are a flood.
 const FLOOD: u64 = 2_000;
@@ -27,9 +29,9 @@ pub(super) struct Host {
     messages: Vec<Message>,
     pub(super) connections: Connections,
     /// The trace so far.
-    pub(super) lines: Vec<String>,
-    /// The time of each of these lines, and the position of the exchange behind it if it is a state.
-    origins: Vec<(WorldTime, Option<usize>)>,
+    pub(super) lines: Vec<SimulatedLine>,
+    /// For the number of each line with a state: the position of the exchange behind it.
+    origins: BTreeMap<u32, usize>,
     /// Each event with its answer.
     pub(super) exchanges: Vec<(String, String)>,
     /// An election timeout of the run, and how many events it has had.
@@ -54,25 +56,29 @@ struct ServerRecord {
     /// The writes that it has not acknowledged, by their command, each with the index of its entry if it has one.
     writes: BTreeMap<String, (Asker, Option<u64>)>,
     /// All reads that it has got. One that it has answered has no client any more.
-    reads: BTreeMap<u32, Option<Asker>>,
+    reads: BTreeMap<OpId, Option<Asker>>,
     commit: u64,
     leads: bool,
 }
 
 #[derive(Debug)]
 enum News {
-    /// With the position of its exchange.
-    State(Box<RawValue>, usize),
+    State {
+        /// The state as the adapter wrote it.
+        json: Box<RawValue>,
+        state: LibraryState,
+        /// The position of its exchange.
+        exchange: usize,
+    },
     Sent(EnvelopeId),
-    Read(u32, u64),
+    Read(OpId, u64),
 }
 
 #[derive(Debug)]
 struct Message {
     link: (NodeId, NodeId),
-    /// As JSON.
     label: String,
-    body: Box<RawValue>,
+    body: Rc<RawValue>,
     place: Place,
 }
 
@@ -133,7 +139,7 @@ impl Host {
             messages: Vec::new(),
             connections: Connections::default(),
             lines: Vec::new(),
-            origins: Vec::new(),
+            origins: BTreeMap::new(),
             exchanges: Vec::new(),
             window: (0, 0),
             last_write: None,
@@ -154,14 +160,15 @@ impl Host {
 
     /// The time of a line of the trace. The first line has number 1.
     pub(super) fn time_of(&self, line: u32) -> WorldTime {
-        self.origins[line as usize - 1].0
+        self.lines[line as usize - 1].at
     }
 
     /// The event and the answer behind a line of the trace, if it is a state.
     pub(super) fn origin_of(&self, line: u32) -> (&str, &str) {
-        let exchange = self.origins[line as usize - 1]
-            .1
-            .and_then(|place| self.exchanges.get(place));
+        let exchange = self
+            .origins
+            .get(&line)
+            .and_then(|place| self.exchanges.get(*place));
         exchange.map_or(("", ""), |(event, answer)| (event, answer))
     }
 
@@ -181,32 +188,34 @@ impl Host {
         let me = call.server;
         if self.adapter.is_ordered && !matches!(stimulus, Stimulus::Start(_)) {
             for peer in self.peers(me) {
-                while let Some(up) = self.connections.news(me, peer) {
-                    self.tell(call, "Link", &format!(r#","peer":{},"up":{up}"#, peer.0))?;
+                while let Some(is_up) = self.connections.news(me, peer) {
+                    self.tell(call, AdapterEvent::Link { peer, is_up })?;
                 }
             }
         }
         match stimulus {
             Stimulus::Start(writes) => self.start(call, writes),
-            Stimulus::Tick => self.tell(call, "Tick", ""),
-            Stimulus::Snapshot => self.tell(call, "Snapshot", ""),
+            Stimulus::Tick => self.tell(call, AdapterEvent::Tick),
+            Stimulus::Snapshot => self.tell(call, AdapterEvent::Snapshot),
             Stimulus::Message(id) => self.deliver(call, id),
             Stimulus::Command(asker, command) => {
                 let command = text_of(command);
-                let fields = format!(r#","command":{}"#, json!(command));
-                self.server(me).writes.entry(command).or_insert((asker, None));
+                self.server(me)
+                    .writes
+                    .entry(command.clone())
+                    .or_insert((asker, None));
                 if self.server(me).leads || self.servers.iter().all(|server| !server.leads) {
                     self.last_write = Some(call.at);
                 }
-                self.tell(call, "Command", &fields)
+                self.tell(call, AdapterEvent::Command(&command))
             }
-            Stimulus::Read(asker @ (_, OpId(read))) => {
+            Stimulus::Read(asker @ (_, read)) => {
                 // A read that is tried again must see only what its first try had to.
                 if let Entry::Vacant(new) = self.server(me).reads.entry(read) {
                     new.insert(Some(asker));
-                    self.note(me, call.at, format_args!(r#""read":{read}}}"#));
+                    self.note(me, call.at, Activity::BeginsRead(read));
                 }
-                self.tell(call, "Read", &format!(r#","read":{read}"#))
+                self.tell(call, AdapterEvent::Read(read))
             }
         }
     }
@@ -224,8 +233,8 @@ impl Host {
         let parsed = |write: &Command| serde_json::from_slice::<Disk>(write.as_bytes()).unwrap_or_default();
         let mut disk: Disk = writes.iter().flat_map(parsed).collect();
         disk.retain(|_, value| value.get() != "null");
-        let fields = start_fields(self.servers.len() as u32, mixed >> 33, &disk);
-        self.tell(call, "Start", &fields)
+        let (servers, seed, disk) = (self.servers.len() as u32, mixed >> 33, &disk);
+        self.tell(call, AdapterEvent::Start { servers, seed, disk })
     }
 
     fn deliver(&mut self, call: &mut Call, id: EnvelopeId) -> Result<(), AdapterError> {
@@ -236,17 +245,17 @@ impl Host {
         };
         for id in due {
             let Message { label, body, .. } = &self.messages[id.0 as usize];
-            let fields = format!(r#","from":{},"body":{}"#, link.0.0, body.get());
-            let arrow = format!(r#""by":{},"msg":{label},"id":{}}}"#, link.0.0, id.0);
-            self.note(call.server, call.at, format_args!("{arrow}"));
-            self.tell(call, "Message", &fields)?;
+            let (from, label, body) = (link.0, label.clone(), Rc::clone(body));
+            self.note(call.server, call.at, Activity::Receives { from, label, id });
+            self.tell(call, AdapterEvent::Message { from, body: &body })?;
         }
         Ok(())
     }
 
     /// Tells the adapter one event, and adds its answer to the call.
-    fn tell(&mut self, call: &mut Call, kind: &str, fields: &str) -> Result<(), AdapterError> {
-        let event = event_line(call.server, kind, call.now_ms, fields);
+    fn tell(&mut self, call: &mut Call, event: AdapterEvent<'_>) -> Result<(), AdapterError> {
+        let needs_state = matches!(event, AdapterEvent::Start { .. });
+        let event = event.line(call.server, call.now_ms);
         let window = call.at.0 / self.adapter.election_timeout.0;
         self.window = (
             window,
@@ -263,8 +272,8 @@ impl Host {
             });
         }
         let (line, answer) = self.adapter.ask(call.server, &event)?;
-        let taken = match (kind, &answer.state) {
-            ("Start", None) => Err("the answer to Start needs a state".into()),
+        let taken = match answer.state {
+            None if needs_state => Err("the answer to Start needs a state".into()),
             _ => self.take(call, answer),
         };
         let taken = taken.map_err(|why| AdapterError::nonsense(why, &event, &line));
@@ -281,15 +290,21 @@ impl Host {
             }
             call.reaction.wake = Some(Instant(wake * 1_000));
         }
-        if let Some(state) = answer.state {
-            if !state.get().starts_with('{') {
+        if let Some(json) = answer.state {
+            if !json.get().starts_with('{') {
                 return Err("state must be an object with term, role, commit and log".into());
             }
-            let read: LibraryState<'_> =
-                serde_json::from_str(state.get()).map_err(|error| format!("state: {error}"))?;
-            call.reaction.standing = Some(read.standing());
-            self.server(me).leads = read.standing().0 == Role::Leader;
-            call.news.push(News::State(state, self.exchanges.len()));
+            let state: LibraryState =
+                serde_json::from_str(json.get()).map_err(|error| format!("state: {error}"))?;
+            let standing @ (role, _) = state.standing();
+            call.reaction.standing = Some(standing);
+            self.server(me).leads = role == Role::Leader;
+            let exchange = self.exchanges.len();
+            call.news.push(News::State {
+                json,
+                state,
+                exchange,
+            });
         }
         let mut send = answer.send.unwrap_or_default();
         send.sort_by_key(|message| message.to);
@@ -305,11 +320,10 @@ impl Host {
             };
             let Some(place) = place else { continue };
             let id = EnvelopeId(self.messages.len() as u32); // memory has room for fewer
-            let label = Value::String(label).to_string();
             self.messages.push(Message {
                 link: (me, to),
                 label,
-                body,
+                body: body.into(),
                 place,
             });
             call.reaction.send.push((to, id));
@@ -318,7 +332,7 @@ impl Host {
         for (read, index) in answer.reads.unwrap_or_default() {
             let number = read.as_u64().or_else(|| read.as_str()?.parse().ok());
             let known = number
-                .and_then(|number| number.try_into().ok())
+                .and_then(|number| number.try_into().ok().map(OpId))
                 .filter(|number| self.server(me).reads.contains_key(number));
             call.news.push(News::Read(
                 known.ok_or(format!("reads: {me} has got no read {read}"))?,
@@ -328,47 +342,45 @@ impl Host {
         Ok(())
     }
 
-    /// Adds a line to the trace. `rest` has its other fields and its closing brace.
-    fn note(&mut self, server: NodeId, WorldTime(us): WorldTime, rest: std::fmt::Arguments<'_>) {
-        self.origins.push((WorldTime(us), None));
-        self.lines.push(format!(
-            r#"{{"t":{}.{:03},"s":{},{rest}"#,
-            us / 1_000,
-            us % 1_000,
-            server.0
-        ));
+    /// Adds a line to the trace.
+    fn note(&mut self, server: NodeId, at: WorldTime, activity: Activity) {
+        self.lines.push(SimulatedLine { at, server, activity });
     }
 
     /// Returns the clients that get an answer.
     fn make_known(&mut self, me: NodeId, at: WorldTime, news: News) -> Vec<Asker> {
         match news {
             News::Sent(id) => {
-                let Message {
-                    link: (_, to), label, ..
-                } = &self.messages[id.0 as usize];
-                let arrow = format!(r#""to":{},"msg":{label},"id":{}}}"#, to.0, id.0);
-                self.note(me, at, format_args!("{arrow}"));
+                let Message { link, label, .. } = &self.messages[id.0 as usize];
+                let (to, label) = (link.1, label.clone());
+                self.note(me, at, Activity::Sends { to, label, id });
                 Vec::new()
             }
             News::Read(read, index) => {
                 let asker = self.server(me).reads.get_mut(&read).and_then(Option::take);
-                asker
-                    .inspect(|_| self.note(me, at, format_args!(r#""read":{read},"answered":{index}}}"#)))
-                    .into_iter()
-                    .collect()
+                if asker.is_some() {
+                    self.note(me, at, Activity::AnswersRead { read, index });
+                }
+                Vec::from_iter(asker)
             }
-            News::State(state, exchange) => {
-                let started = if mem::take(&mut self.server(me).is_new) {
-                    r#""started":true,"#
-                } else {
-                    ""
-                };
-                self.note(me, at, format_args!("{started}{}", &state.get()[1..]));
-                self.origins[self.lines.len() - 1].1 = Some(exchange);
-                let done = serde_json::from_str(state.get()).map(|state| self.server(me).follow(&state));
-                let done = done.unwrap_or_default();
+            News::State {
+                json,
+                state,
+                exchange,
+            } => {
+                let is_first = mem::take(&mut self.server(me).is_new);
+                self.note(
+                    me,
+                    at,
+                    Activity::Reports {
+                        state: json,
+                        is_first,
+                    },
+                );
+                self.origins.insert(self.lines.len() as u32, exchange);
+                let done = self.server(me).follow(&state);
                 if let Some(last) = done.iter().map(|(_, index)| *index).max() {
-                    self.note(me, at, format_args!(r#""acked":{last}}}"#));
+                    self.note(me, at, Activity::Acknowledges(last));
                 }
                 done.into_iter().map(|(asker, _)| asker).collect()
             }
@@ -378,7 +390,7 @@ impl Host {
 
 impl ServerRecord {
     /// Returns the writes that this state shows to be committed, each with its index.
-    fn follow(&mut self, state: &LibraryState<'_>) -> Vec<(Asker, u64)> {
+    fn follow(&mut self, state: &LibraryState) -> Vec<(Asker, u64)> {
         self.commit = state.commit;
         if !self.writes.is_empty()
             && let Some((first, commands)) = state.commands()
@@ -412,19 +424,4 @@ fn text_of(command: &Command) -> String {
     let text = String::from_utf8_lossy(command.as_bytes());
     let (session, operation) = text.split_once(' ').unwrap_or(("", &text));
     format!("{operation} ({session})")
-}
-
-pub(super) fn event_line(server: NodeId, kind: &str, now_ms: u64, fields: &str) -> String {
-    format!(
-        r#"{{"server":{},"event":"{kind}","now":{now_ms}{fields}}}"#,
-        server.0
-    )
-}
-
-pub(super) fn start_fields(servers: u32, seed: u64, disk: &Disk) -> String {
-    let (servers, disk) = (
-        json!((1..=servers).collect::<Vec<_>>()),
-        serde_json::to_string(disk).unwrap_or_default(),
-    );
-    format!(r#","servers":{servers},"seed":{seed},"disk":{disk}"#)
 }

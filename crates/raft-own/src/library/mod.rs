@@ -6,6 +6,7 @@ mod answer;
 mod connections;
 mod driver;
 mod error;
+mod event;
 mod faults;
 mod host;
 mod run;
@@ -14,8 +15,9 @@ mod witness;
 
 use crate::pipe::is_of_a_program;
 use crate::process::{NoAnswer, Process, ProcessError, SpawnError, StartError};
-use answer::{Answer, Disk};
+use answer::Answer;
 pub use error::AdapterError;
+use event::AdapterEvent;
 use raft_core::{Duration, NodeId};
 use raft_scenario::Scenario;
 pub use run::{FindingKind, LibraryFinding, LibraryRun};
@@ -61,10 +63,7 @@ impl Adapter {
             election_timeout: Duration(0),
             is_ordered: false,
         };
-        // A program for the stages finds its fields too, so it is recognised by its answer.
-        let fields = host::start_fields(3, 0, &Disk::new());
-        let fields = fields + r#","peers":[2,3],"currentTerm":0,"votedFor":null,"log":[],"snapshot":null"#;
-        let event = host::event_line(NodeId(1), "Start", 0, &fields);
+        let event = AdapterEvent::FirstStart.line(NodeId(1), 0);
         let line = adapter.exchange(&event)?;
         if is_of_a_program(&line, NodeId(1)) {
             return Err(AdapterError::ForStages);

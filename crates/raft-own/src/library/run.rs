@@ -5,20 +5,12 @@ use super::driver::Driver;
 use super::host::{Host, Shared};
 use super::unfit::unfit;
 use super::{Adapter, AdapterError};
-use raft_import::{Check, FailedTest, Options, Reader};
+use raft_import::{Check, FailedTest, JudgedRun, judge_simulated};
 use raft_scenario::{Expect, Expected, Scenario};
 use raft_trace::{Property, WorldTime};
 use std::cell::RefCell;
 use std::mem;
 use std::rc::Rc;
-
-/// How an adapter counts. The judge of traces need not guess it.
-const COUNTING: [&str; 4] = [
-    "index-from-1",
-    "log-after-base",
-    "commit-from-start",
-    "from-is-index",
-];
 
 /// What came of a scenario.
 #[derive(Debug)]
@@ -26,7 +18,7 @@ pub struct LibraryRun {
     /// What is wrong, the earliest first.
     pub findings: Vec<LibraryFinding>,
     /// The run as the judge of traces has read it.
-    pub trace: raft_import::JudgedRun,
+    pub trace: JudgedRun,
     /// Whether all servers committed something new after the last fault.
     pub has_recovered: bool,
     /// For each `expect` line: why it does not hold.
@@ -210,24 +202,11 @@ fn finding_of(error: AdapterError, at: WorldTime) -> Result<LibraryFinding, Adap
     })
 }
 
-fn judge(host: &Host, quotes: bool) -> Result<raft_import::JudgedRun, AdapterError> {
-    let mut reader = Reader::new(Options {
-        answers: COUNTING.iter().filter_map(|answer| answer.parse().ok()).collect(),
-        quotes,
-        files: vec![String::new()],
-        is_simulated: true,
-    });
-    host.lines.iter().for_each(|line| reader.line(line));
-    reader.finish();
-    if let Some(broken) = reader.broken_lines().first() {
+fn judge(host: &Host, quotes: bool) -> Result<JudgedRun, AdapterError> {
+    judge_simulated(&host.lines, quotes).map_err(|broken| {
         let (event, answer) = host.origin_of(broken.number);
-        return Err(AdapterError::nonsense(
-            format!("state: {}", broken.why),
-            event,
-            answer,
-        ));
-    }
-    Ok(reader.ended().into_iter().next().unwrap_or_default())
+        AdapterError::nonsense(format!("state: {}", broken.why), event, answer)
+    })
 }
 
 fn refuted_by(findings: &[LibraryFinding], expect: &Expect) -> Option<String> {
