@@ -1,28 +1,8 @@
 //! What can be wrong in the run of a program, if a referee judges each of its steps.
 
-use crate::Trial;
-use crate::Wanted;
-use crate::shrink::{Shrunk, shrink_while, with_expectation};
 use raft_lab::Run;
-use raft_scenario::{Command, Scenario, Timed};
-use raft_trace::{Event, Property, Referee, StepRule, Weight, WorldTime, WrongStep};
+use raft_trace::{Event, Property, Referee, StepRule, Weight, WrongStep};
 use std::rc::Rc;
-
-/// After so many steps of the simulation, a scenario is not shortened any further. Only runs with long logs need more.
-const SHRINK_STEPS: u64 = 40_000;
-
-/// Whether to try a shorter scenario after so much work. A program need not work with fewer than three servers, and a burst of writes
-/// that does not stop makes a run longer.
-pub(crate) fn is_worth_a_try(shorter: &Scenario, original: &Scenario, work: u64) -> bool {
-    let is_load = |timed: &&Timed| matches!(timed.command, Command::Load { .. } | Command::LoadStop(_));
-    let never_stops = |scenario: &Scenario| {
-        let last = scenario.script.iter().rfind(is_load);
-        last.is_some_and(|timed| matches!(timed.command, Command::Load { .. }))
-    };
-    work < SHRINK_STEPS
-        && shorter.servers >= original.servers.min(3)
-        && (never_stops(original) || !never_stops(shorter))
-}
 
 /// The first thing that is wrong in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +14,16 @@ pub enum Finding {
     /// The run violates this safety property.
     Violation(Property),
     /// All faults have ended, and the cluster does not serve a client.
-    Trouble(crate::Probe),
+    Trouble(Probe),
+}
+
+/// What the last client of a tour asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Probe {
+    /// A write, which every server must commit.
+    Write,
+    /// A read, which must get an answer.
+    Read,
 }
 
 /// What a program is judged by. A step may break a rule that is not among these. If such a step is unsafe, the program is not blamed for the
@@ -103,32 +92,5 @@ impl Standard {
             None => violation.or_else(|| is_mistaken().then_some(Finding::Error)),
         };
         consequence.filter(|_| !self.excuses(referee))
-    }
-
-    /// Runs a scenario until its first finding. Adds the steps of the simulation to `work`.
-    pub fn first_finding(&self, scenario: &Scenario, work: &mut u64) -> Option<(Finding, WorldTime)> {
-        let mut trial = Trial::refereed(scenario, self.clone());
-        trial.run_until(scenario.ends_at());
-        *work += trial.steps;
-        trial.finding().zip(trial.found_at())
-    }
-
-    /// Removes everything from the scenario that this finding does not need, as far as a few seconds allow. `None` if the run does not have it.
-    #[must_use]
-    pub fn shrink(&self, scenario: &Scenario, finding: Finding) -> Option<Shrunk> {
-        let mut work = 0;
-        let scenario = match finding {
-            Finding::Trouble(probe) => probe.shrink(scenario, self, &mut work)?,
-            _ => shrink_while(scenario, None, &mut |shorter| {
-                let (found, at) = is_worth_a_try(shorter, scenario, work)
-                    .then(|| self.first_finding(shorter, &mut work))??;
-                (found == finding).then_some(at)
-            })?,
-        };
-        let scenario = match finding {
-            Finding::Violation(property) => with_expectation(scenario, Wanted::Violation(property)),
-            _ => scenario,
-        };
-        Some(Shrunk { scenario, work })
     }
 }

@@ -12,6 +12,7 @@ mod hunt;
 mod label;
 mod levels;
 mod luck;
+mod refereed;
 mod report;
 mod service;
 mod shrink;
@@ -20,12 +21,12 @@ mod trial;
 mod wanted;
 
 pub use around::{Around, Broken};
-pub use finding::{Finding, Standard};
+pub use finding::{Finding, Probe, Standard};
 pub use hunt::{Found, Hunt, Progress, SEEDS};
 pub use report::{FoundRun, SearchReport};
 pub use shrink::{Shrunk, Test, commands, first_violation, property_to_keep, shrink, shrink_while};
 pub use small_world::{
-    Probe, Theme, Toured, Tried, rules_to_control, tour, try_around, try_program, violation_with_all_rules,
+    Theme, Toured, Tried, rules_to_control, tour, try_around, try_program, violation_with_all_rules,
 };
 pub use trial::Trial;
 pub use wanted::Wanted;

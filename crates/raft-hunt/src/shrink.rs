@@ -19,6 +19,22 @@ const AFTERWARDS: Duration = Duration::millis(10);
 /// Simple times, coarsest first, in µs.
 const GRAINS: [u64; 7] = [1_000_000, 500_000, 100_000, 50_000, 10_000, 5_000, 1_000];
 
+/// After so many steps of the simulation, the scenario of a program is not shortened any further. Only runs with long logs need more.
+const SHRINK_STEPS: u64 = 40_000;
+
+/// Whether to try a shorter scenario after so much work. A program need not work with fewer than three servers, and a burst of writes
+/// that does not stop makes a run longer.
+pub(crate) fn is_worth_a_try(shorter: &Scenario, original: &Scenario, work: u64) -> bool {
+    let is_load = |timed: &&Timed| matches!(timed.command, Command::Load { .. } | Command::LoadStop(_));
+    let never_stops = |scenario: &Scenario| {
+        let last = scenario.script.iter().rfind(is_load);
+        last.is_some_and(|timed| matches!(timed.command, Command::Load { .. }))
+    };
+    work < SHRINK_STEPS
+        && shorter.servers >= original.servers.min(3)
+        && (never_stops(original) || !never_stops(shorter))
+}
+
 /// The result of [`shrink`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shrunk {

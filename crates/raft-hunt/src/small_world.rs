@@ -15,7 +15,6 @@ use raft_scenario::{Command, Program, Scenario, Setting, Timed};
 use raft_sim::ScenarioRng;
 use raft_trace::{ClientId, Endpoint, Plan, WorldTime};
 
-pub use probe::Probe;
 pub(crate) use topics::{Orders, Topic};
 pub use tour::{Theme, Toured, tour};
 

@@ -2,8 +2,8 @@
 
 use crate::World;
 use crate::client::{Client, PendingOperation};
+use crate::disk::difference;
 use crate::environment::SettingChange;
-use crate::recovery::difference;
 use crate::server::Server;
 use raft_core::{Durable, Duration, NodeId};
 use raft_scenario::{Command, Fault, LEADER, Link, Load, Scope, Setting};

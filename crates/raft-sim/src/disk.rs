@@ -1,7 +1,7 @@
 //! A server's disk: a queue of writes that become durable in batches, and the messages that must wait for them.
 
 use crate::seeded_rng::{Purpose, SeededRng};
-use raft_core::{Durable, Duration, Log, NodeId, Write, WriteId};
+use raft_core::{Append, Durable, Duration, Log, NodeId, Write, WriteId};
 use raft_trace::{Packet, Seq, WorldTime, surviving_writes};
 use std::collections::VecDeque;
 use std::mem;
@@ -280,6 +280,30 @@ impl Disk {
             through = write.id;
         }
         (through, written as u32) // fewer than the entries of one write
+    }
+}
+
+/// The write that makes one disk equal to another. A term and a vote that differ are part of it.
+pub(crate) fn difference(old: &Durable, new: &Durable) -> Write {
+    let base = new.log.base().0;
+    let mut common = old.log.last_index().min(new.log.last_index());
+    while common > base && old.log.term_at(common) != new.log.term_at(common) {
+        common = common.prev();
+    }
+    // Without a common entry, the old log ends before the first one that the new log still has.
+    let is_behind = old.log.term_at(common) != new.log.term_at(common);
+    let first = if is_behind { base.next() } else { common.next() };
+    let snapshot = new.snapshot.clone().filter(|_| is_behind);
+    // A snapshot can differ from the new log only if the servers have broken the rules of Raft. Then the old log stays.
+    let is_possible = snapshot.is_some() || first > old.log.base().0;
+    Write {
+        id: WriteId(0),
+        hard_state: (old.hard_state != new.hard_state).then_some(new.hard_state),
+        snapshot,
+        append: is_possible.then(|| Append {
+            first,
+            entries: new.log.entries(first, u32::MAX),
+        }),
     }
 }
 

@@ -2,10 +2,9 @@
 //! `--force-new-cluster`, Consul's `peers.json`.
 
 use crate::World;
+use crate::disk::difference;
 use crate::server::AppliedChange;
-use raft_core::{
-    Append, Configuration, Durable, Entry, HardState, Log, NodeId, Payload, Term, Write, WriteId,
-};
+use raft_core::{Configuration, Durable, Entry, HardState, Log, NodeId, Payload, Term};
 use raft_trace::{Endpoint, Event};
 use std::sync::Arc;
 
@@ -60,29 +59,5 @@ impl World {
         for id in ids {
             self.restart(id, Some(recovered));
         }
-    }
-}
-
-/// The write that makes one disk equal to another. A term and a vote that differ are part of it.
-pub(crate) fn difference(old: &Durable, new: &Durable) -> Write {
-    let base = new.log.base().0;
-    let mut common = old.log.last_index().min(new.log.last_index());
-    while common > base && old.log.term_at(common) != new.log.term_at(common) {
-        common = common.prev();
-    }
-    // Without a common entry, the old log ends before the first one that the new log still has.
-    let is_behind = old.log.term_at(common) != new.log.term_at(common);
-    let first = if is_behind { base.next() } else { common.next() };
-    let snapshot = new.snapshot.clone().filter(|_| is_behind);
-    // A snapshot can differ from the new log only if the servers have broken the rules of Raft. Then the old log stays.
-    let is_possible = snapshot.is_some() || first > old.log.base().0;
-    Write {
-        id: WriteId(0),
-        hard_state: (old.hard_state != new.hard_state).then_some(new.hard_state),
-        snapshot,
-        append: is_possible.then(|| Append {
-            first,
-            entries: new.log.entries(first, u32::MAX),
-        }),
     }
 }

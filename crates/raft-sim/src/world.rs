@@ -2,12 +2,12 @@
 
 use crate::begin;
 use crate::client::Client;
+use crate::disk::difference;
 use crate::drawn_times::drawn;
 use crate::environment::{Environment, SettingChange};
 use crate::library::{Library, Stimulus};
 use crate::network::Network;
 use crate::recorder::{Buffer, EventRecorder};
-use crate::recovery::difference;
 use crate::seeded_rng::SeededRng;
 use crate::server::Server;
 use crate::wakeups::{Wakeup, Wakeups};

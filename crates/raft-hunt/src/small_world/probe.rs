@@ -1,9 +1,9 @@
 //! The end of a tour: all faults end, and the cluster must serve one more client. Step rules cannot find what never happens.
 
 use super::SmallWorld;
-use crate::finding::is_worth_a_try;
-use crate::shrink::shrink_while;
-use crate::{Standard, Trial};
+use crate::finding::{Probe, Standard};
+use crate::shrink::{is_worth_a_try, shrink_while};
+use crate::trial::Trial;
 use raft_core::{Duration, ReadMode, Span, Term};
 use raft_scenario::{Command, Ending, Expect, Expected, Fact, Fault, Scenario, Scope, Setting, Timed};
 use raft_sim::ScenarioRng;
@@ -14,15 +14,6 @@ const PATIENCE: Duration = Duration::secs(10);
 /// It gets so much more for each entry. A leader may go back by one entry with each heartbeat, and then send one with each.
 const FOR_EACH_ENTRY: Duration = Duration::millis(120);
 const LOOKS_EVERY: Duration = Duration::millis(50);
-
-/// What the last client asks for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Probe {
-    /// A write, which every server must commit.
-    Write,
-    /// A read, which must get an answer.
-    Read,
-}
 
 impl Probe {
     /// Ends all faults of a world, and waits for the client. If that is in vain, the world's scenario expects what did not happen.

@@ -1,6 +1,6 @@
 //! Steps a world with a library. It tells the host which connections exist, and judges the progress after the last fault.
 
-use super::AdapterError;
+use super::error::AdapterError;
 use super::host::Shared;
 use super::witness::Witness;
 use raft_core::{Duration, NodeId};

@@ -1,5 +1,6 @@
 //! The random scenarios for a library. All times are shares of its election timeout, and each scenario has its own mix of faults.
 
+use super::adapter::Adapter;
 use super::driver::PATIENCE;
 use raft_core::{Duration, NodeId, ReadMode, Span};
 use raft_scenario::{
@@ -43,7 +44,15 @@ const ALL: [AddFault; 10] = [
     snapshot_all,
 ];
 
-pub(super) fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool) -> Scenario {
+impl Adapter {
+    /// The random scenario of this seed, with the faults and the times that fit this library.
+    #[must_use]
+    pub fn random_scenario(&self, seed: u64) -> Scenario {
+        random_scenario(seed, self.election_timeout, self.is_ordered)
+    }
+}
+
+fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool) -> Scenario {
     let mut rng = ScenarioRng::for_search(seed, u32::MAX - 2);
     let servers = rng.one_of(&[3, 3, 3, 3, 5]);
     let mut script = Script {

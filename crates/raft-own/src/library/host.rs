@@ -1,9 +1,10 @@
 //! Stands between one world and an adapter. It turns what happens into events, and what the adapter answers into the lines of a trace.
 
+use super::adapter::Adapter;
 use super::answer::{Answer, Disk, LibraryState, Sending};
 use super::connections::{Connections, Place};
+use super::error::AdapterError;
 use super::event::AdapterEvent;
-use super::{Adapter, AdapterError};
 use raft_core::{Command, Instant, NodeId, Role};
 use raft_import::{Activity, SimulatedLine};
 use raft_sim::{Library, Reaction, Stimulus};

@@ -1,7 +1,12 @@
 //! Runs a library that was not written for the stages. An *adapter* puts it behind the lines of `docs/LIBRARIES.md`.
 //!
 //! The world is the usual one, but it reads no message. The states that the adapter reports form a trace, and the judge of traces checks it.
+//!
+//! * `run` runs one scenario and judges it. `faults` has the random scenarios, and `unfit` refuses others that a library cannot run.
+//! * `driver` steps the world. `witness` notes its faults for the page.
+//! * `host` stands between the world and the `adapter`. It sends each `event`, reads the `answer`, and keeps the `connections`.
 
+mod adapter;
 mod answer;
 mod connections;
 mod driver;
@@ -13,142 +18,6 @@ mod run;
 mod unfit;
 mod witness;
 
-use crate::pipe::is_of_a_program;
-use crate::process::{NoAnswer, Process, ProcessError, SpawnError, StartError};
-use answer::Answer;
+pub use adapter::Adapter;
 pub use error::AdapterError;
-use event::AdapterEvent;
-use raft_core::{Duration, NodeId};
-use raft_scenario::Scenario;
 pub use run::{FindingKind, LibraryFinding, LibraryRun};
-use std::fmt;
-
-/// The election timeouts that a library may have, in ms.
-const TIMEOUTS: std::ops::RangeInclusive<u32> = 10..=10_000;
-
-/// The process of an adapter. A clone starts its own when it first needs one.
-pub struct Adapter {
-    /// The program and its arguments.
-    words: Vec<String>,
-    timeout: std::time::Duration,
-    process: Option<Process>,
-    election_timeout: Duration,
-    is_ordered: bool,
-}
-
-impl fmt::Debug for Adapter {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.words.fmt(f)
-    }
-}
-
-impl Clone for Adapter {
-    fn clone(&self) -> Adapter {
-        Adapter {
-            words: self.words.clone(),
-            process: None,
-            ..*self
-        }
-    }
-}
-
-impl Adapter {
-    /// Starts a command, and asks it for its election timeout and its network.
-    pub fn start(command: &str, timeout: std::time::Duration) -> Result<Adapter, AdapterError> {
-        let words = shlex::split(command).ok_or(AdapterError::Start(StartError::OpenQuote))?;
-        let mut adapter = Adapter {
-            words,
-            timeout,
-            process: None,
-            election_timeout: Duration(0),
-            is_ordered: false,
-        };
-        let event = AdapterEvent::FirstStart.line(NodeId(1), 0);
-        let line = adapter.exchange(&event)?;
-        if is_of_a_program(&line, NodeId(1)) {
-            return Err(AdapterError::ForStages);
-        }
-        let answer = read(NodeId(1), &event, &line)?;
-        let Some(ms) = answer.election_timeout.filter(|ms| TIMEOUTS.contains(ms)) else {
-            let why = format!(
-                "the answer to Start needs electionTimeout, from {} to {} ms",
-                TIMEOUTS.start(),
-                TIMEOUTS.end()
-            );
-            return Err(AdapterError::nonsense(why, &event, &line));
-        };
-        adapter.election_timeout = Duration::millis(ms.into());
-        adapter.is_ordered = answer.ordered.unwrap_or_default();
-        Ok(adapter)
-    }
-
-    /// The random scenario of this seed, with the faults and the times that fit this library.
-    #[must_use]
-    pub fn random_scenario(&self, seed: u64) -> Scenario {
-        faults::random_scenario(seed, self.election_timeout, self.is_ordered)
-    }
-
-    /// Returns the line that answers an event, and what it says.
-    fn ask(&mut self, server: NodeId, event: &str) -> Result<(String, Answer), AdapterError> {
-        let line = self.exchange(event)?;
-        read(server, event, &line).map(|answer| (line, answer))
-    }
-
-    /// Forgets what the process has printed. That matters only if it ends.
-    fn forget_printed(&mut self) {
-        self.process
-            .iter_mut()
-            .for_each(|process| drop(process.printed()));
-    }
-
-    fn exchange(&mut self, event: &str) -> Result<String, AdapterError> {
-        let (is_new, timeout) = (self.process.is_none(), self.timeout);
-        let mut process = match self.process.take() {
-            Some(process) => process,
-            None => self.spawn().map_err(AdapterError::Start)?,
-        };
-        let error = match process.ask(event, timeout) {
-            Ok(line) => {
-                self.process = Some(process);
-                return Ok(line);
-            }
-            Err(NoAnswer::Ended(Some(status))) => {
-                let printed = process.printed().unwrap_or_default();
-                return Err(AdapterError::Ended {
-                    event: event.into(),
-                    status,
-                    printed,
-                });
-            }
-            Err(reason) => reason.error(timeout, is_new),
-        };
-        Err(AdapterError::nonsense(error.to_string(), event, ""))
-    }
-
-    fn spawn(&self) -> Result<Process, StartError> {
-        let (program, arguments) = self.words.split_first().ok_or(StartError::Empty)?;
-        Process::start(program, arguments).map_err(|error| {
-            let (program, error) = (program.clone(), error.into());
-            StartError::Spawn(SpawnError { program, error })
-        })
-    }
-}
-
-fn read(server: NodeId, event: &str, line: &str) -> Result<Answer, AdapterError> {
-    let nonsense = |error: ProcessError| AdapterError::nonsense(error.to_string(), event, line);
-    if !line.starts_with('{') {
-        return Err(nonsense(ProcessError::NoObject));
-    }
-    match serde_json::from_str(line).map_err(|error| nonsense(ProcessError::BrokenObject(error.into())))? {
-        Answer {
-            panic: Some(text), ..
-        } => Err(AdapterError::Panic {
-            event: event.into(),
-            text,
-        }),
-        Answer {
-            server: Some(other), ..
-        } if other != server.0 => Err(nonsense(ProcessError::OtherServer(other.into()))),
-        answer => Ok(answer),
-    }
-}

@@ -1,10 +1,11 @@
 //! Runs one scenario with a library, and judges the run.
 
+use super::adapter::Adapter;
 use super::answer::are_alike;
 use super::driver::Driver;
+use super::error::AdapterError;
 use super::host::{Host, Shared};
 use super::unfit::unfit;
-use super::{Adapter, AdapterError};
 use raft_import::{Check, FailedTest, JudgedRun, judge_simulated};
 use raft_scenario::{Expect, Expected, Scenario};
 use raft_trace::{Property, WorldTime};

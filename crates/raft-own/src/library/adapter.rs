@@ -1,0 +1,134 @@
+//! The process of an adapter: starts it, and exchanges one line for each event.
+
+use super::answer::Answer;
+use super::error::AdapterError;
+use super::event::AdapterEvent;
+use crate::pipe::is_of_a_program;
+use crate::process::{NoAnswer, Process, ProcessError, SpawnError, StartError};
+use raft_core::{Duration, NodeId};
+use std::fmt;
+
+/// The election timeouts that a library may have, in ms.
+const TIMEOUTS: std::ops::RangeInclusive<u32> = 10..=10_000;
+
+/// The process of an adapter. A clone starts its own when it first needs one.
+pub struct Adapter {
+    /// The program and its arguments.
+    words: Vec<String>,
+    timeout: std::time::Duration,
+    process: Option<Process>,
+    pub(super) election_timeout: Duration,
+    /// Whether the library expects connections.
+    pub(super) is_ordered: bool,
+}
+
+impl fmt::Debug for Adapter {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.words.fmt(f)
+    }
+}
+
+impl Clone for Adapter {
+    fn clone(&self) -> Adapter {
+        Adapter {
+            words: self.words.clone(),
+            process: None,
+            ..*self
+        }
+    }
+}
+
+impl Adapter {
+    /// Starts a command, and asks it for its election timeout and its network.
+    pub fn start(command: &str, timeout: std::time::Duration) -> Result<Adapter, AdapterError> {
+        let words = shlex::split(command).ok_or(AdapterError::Start(StartError::OpenQuote))?;
+        let mut adapter = Adapter {
+            words,
+            timeout,
+            process: None,
+            election_timeout: Duration(0),
+            is_ordered: false,
+        };
+        let event = AdapterEvent::FirstStart.line(NodeId(1), 0);
+        let line = adapter.exchange(&event)?;
+        if is_of_a_program(&line, NodeId(1)) {
+            return Err(AdapterError::ForStages);
+        }
+        let answer = read(NodeId(1), &event, &line)?;
+        let Some(ms) = answer.election_timeout.filter(|ms| TIMEOUTS.contains(ms)) else {
+            let why = format!(
+                "the answer to Start needs electionTimeout, from {} to {} ms",
+                TIMEOUTS.start(),
+                TIMEOUTS.end()
+            );
+            return Err(AdapterError::nonsense(why, &event, &line));
+        };
+        adapter.election_timeout = Duration::millis(ms.into());
+        adapter.is_ordered = answer.ordered.unwrap_or_default();
+        Ok(adapter)
+    }
+
+    /// Returns the line that answers an event, and what it says.
+    pub(super) fn ask(&mut self, server: NodeId, event: &str) -> Result<(String, Answer), AdapterError> {
+        let line = self.exchange(event)?;
+        read(server, event, &line).map(|answer| (line, answer))
+    }
+
+    /// Forgets what the process has printed. That matters only if it ends.
+    pub(super) fn forget_printed(&mut self) {
+        self.process
+            .iter_mut()
+            .for_each(|process| drop(process.printed()));
+    }
+
+    fn exchange(&mut self, event: &str) -> Result<String, AdapterError> {
+        let (is_new, timeout) = (self.process.is_none(), self.timeout);
+        let mut process = match self.process.take() {
+            Some(process) => process,
+            None => self.spawn().map_err(AdapterError::Start)?,
+        };
+        let error = match process.ask(event, timeout) {
+            Ok(line) => {
+                self.process = Some(process);
+                return Ok(line);
+            }
+            Err(NoAnswer::Ended(Some(status))) => {
+                let printed = process.printed().unwrap_or_default();
+                return Err(AdapterError::Ended {
+                    event: event.into(),
+                    status,
+                    printed,
+                });
+            }
+            Err(reason) => reason.error(timeout, is_new),
+        };
+        Err(AdapterError::nonsense(error.to_string(), event, ""))
+    }
+
+    fn spawn(&self) -> Result<Process, StartError> {
+        let (program, arguments) = self.words.split_first().ok_or(StartError::Empty)?;
+        Process::start(program, arguments).map_err(|error| {
+            let (program, error) = (program.clone(), error.into());
+            StartError::Spawn(SpawnError { program, error })
+        })
+    }
+}
+
+fn read(server: NodeId, event: &str, line: &str) -> Result<Answer, AdapterError> {
+    let nonsense = |error: ProcessError| AdapterError::nonsense(error.to_string(), event, line);
+    if !line.starts_with('{') {
+        return Err(nonsense(ProcessError::NoObject));
+    }
+    match serde_json::from_str(line).map_err(|error| nonsense(ProcessError::BrokenObject(error.into())))? {
+        Answer {
+            panic: Some(text), ..
+        } => Err(AdapterError::Panic {
+            event: event.into(),
+            text,
+        }),
+        Answer {
+            server: Some(other), ..
+        } if other != server.0 => Err(nonsense(ProcessError::OtherServer(other.into()))),
+        answer => Ok(answer),
+    }
+}
