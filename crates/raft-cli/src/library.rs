@@ -44,7 +44,7 @@ pub(crate) struct Library {
 
 /// The result of a hunt.
 pub(crate) struct Find {
-    /// The gravest finding, its sentence, and the shortest scenario that raises it.
+    /// The gravest finding, its sentence, and the shortest scenario that has it.
     pub(crate) found: Option<(FindingKind, String, Scenario)>,
     pub(crate) runs: u64,
     pub(crate) events: u64,
@@ -138,7 +138,7 @@ impl Library {
             .map(|property| FindingKind::Broken(Check::Property(property)));
         let kind = chosen
             .or(worst)
-            .ok_or_else(|| format!("{}: this run raises no alarm", named.name))?;
+            .ok_or_else(|| format!("{}: this run has no finding", named.name))?;
         let shortest = self
             .shortest(&named.scenario, kind)
             .map_err(|why| format!("{}: {why}", named.name))?;

@@ -33,7 +33,7 @@ pub(super) fn text(name: &str, run: &LibraryRun) -> String {
         .last_states()
         .into_iter()
         .map(|(server, state)| format!("{server}: {state}"));
-    let calm = run.findings.is_empty().then(|| "No alarm.".into());
+    let calm = run.findings.is_empty().then(|| "No finding.".into());
     let progress = match run.has_recovered {
         true => "All servers committed something new after the last fault.",
         false => "Not all servers committed something new after the last fault.",
@@ -82,21 +82,21 @@ pub(super) fn found(tally: &Tally, seed: u64, run: &LibraryRun, shortest: &Scena
     let others: Vec<String> = others
         .map(|(kind, (seed, ..))| format!("{} (seed {seed})", kind.name()))
         .collect();
-    let others = (!others.is_empty()).then(|| format!("Other alarms: {}", others.join(", ")));
+    let others = (!others.is_empty()).then(|| format!("Other findings: {}", others.join(", ")));
     let comments = with_margin("# ", findings(run).into_iter().chain([origin]).chain(others));
     format!("{comments}{shortest}")
 }
 
 pub(super) fn not_again(kind: FindingKind) -> String {
     format!(
-        "the run raised {} once, but not again. The adapter must forget everything about a server at Start",
+        "the run had {} once, but not again. The adapter must forget everything about a server at Start",
         kind.name()
     )
 }
 
 /// The result of a hunt without a find.
 pub(super) fn nothing_found(tally: &Tally) -> String {
-    let first = format!("No alarm in {} runs with {} events.", tally.runs, tally.events);
+    let first = format!("No finding in {} runs with {} events.", tally.runs, tally.events);
     with_margin(
         "",
         [first, progress(tally)]
@@ -117,7 +117,7 @@ pub(super) fn soaked(tally: &Tally, seeds: &Range<u64>, took: Duration) -> Strin
     });
     let end = match tally.gravest() {
         Some((_, seed)) => format!("`raft hunt --program … --seeds {seed}..{seed}` prints a short scenario."),
-        None => "No alarm.".into(),
+        None => "No finding.".into(),
     };
     let lines = [progress(tally)]
         .into_iter()

@@ -19,7 +19,7 @@ pub(super) struct Tally {
     pub(super) events: u64,
     /// In so many runs, all servers committed something new after the last fault.
     pub(super) recovered: u64,
-    /// For each kind of finding: its first seed, its sentence there, and the number of runs that raised it.
+    /// For each kind of finding: its first seed, its sentence there, and the number of runs that had it.
     pub(super) findings: BTreeMap<FindingKind, (u64, String, u64)>,
     pub(super) coverage: Coverage,
 }
@@ -108,7 +108,7 @@ impl Tally {
                 let tried = early.remove(&seed).expect("it has arrived");
                 tally.add(tried.map_err(|error| format!("seed {seed}: {error}"))?);
                 line.show(&format!(
-                    "{} of {} runs, {} kinds of alarms",
+                    "{} of {} runs, {} kinds of findings",
                     tally.runs,
                     seeds.end - seeds.start,
                     tally.findings.len()

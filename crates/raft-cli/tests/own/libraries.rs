@@ -49,7 +49,10 @@ fn assert_finds(adapter: &str, property: &str, kept: &str) {
 
 fn assert_calm(adapter: &str) {
     let (status, text) = with(adapter, &["hunt"]);
-    assert!(status == 0 && text.starts_with("No alarm in 2000 runs"), "{text}");
+    assert!(
+        status == 0 && text.starts_with("No finding in 2000 runs"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -62,7 +65,7 @@ fn raft_rs_answers_a_stale_read_only_if_a_context_is_used_again() {
 
 #[test]
 #[ignore = "slow"]
-fn noraft_raises_no_alarm() {
+fn noraft_has_no_finding() {
     assert_calm(&built("noraft"));
 }
 
@@ -90,6 +93,6 @@ fn pysyncobj_commits_a_wrong_entry() {
 
 #[test]
 #[ignore = "slow"]
-fn our_core_raises_no_alarm() {
+fn our_core_has_no_finding() {
     assert_calm(&core(""));
 }

@@ -46,9 +46,9 @@ const SNAPSHOT: &str = "raft 1;servers 3;@120ms snapshot S2;@200ms end;expect no
 const AT_SNAPSHOT: &str = r#"{"server":2,"event":"Snapshot","now":120}"#;
 
 #[test]
-fn the_core_raises_no_alarm_and_the_verdict_says_what_was_checked() {
+fn the_core_has_no_finding_and_the_verdict_says_what_was_checked() {
     let parts = [
-        "No alarm in 6 runs",
+        "No finding in 6 runs",
         "In 6 of 6 runs",
         "ReadFreshness",
         "commit-own-term",
@@ -96,9 +96,11 @@ fn a_find_is_short_and_becomes_a_test_of_the_repair() {
     assert_says(Some(with(&core(""), &["check", &found])), 0, &["1 of 1 hold"]);
     let (_, run) = with(&broken, &["run", "--json", &found]);
     let run: Value = serde_json::from_str(&run).expect("JSON");
-    let alarms = run["alarms"].as_array().expect("a list");
+    let findings = run["alarms"].as_array().expect("a list");
     assert!(
-        alarms.iter().any(|alarm| alarm["kind"] == "StateMachineSafety"),
+        findings
+            .iter()
+            .any(|finding| finding["kind"] == "StateMachineSafety"),
         "{run}"
     );
     let longer = found.replace("expect no-violation", "@1ms snapshot S1");
@@ -129,7 +131,7 @@ fn clients_get_answers_and_the_world_knows_the_leader() {
 }
 
 #[test]
-fn a_cluster_that_commits_nothing_after_the_last_fault_is_an_alarm() {
+fn a_cluster_that_commits_nothing_after_the_last_fault_is_a_finding() {
     let parts = [
         "In 0 of 1 runs",
         "Progress in 1 runs",
@@ -183,7 +185,7 @@ fn a_power_failure_loses_a_write_that_is_not_on_disk_and_a_crash_does_not() {
 
 #[test]
 fn a_library_gets_ordered_connections_only_if_it_asks() {
-    // The toy never commits, so there is always an alarm.
+    // The toy never commits, so there is always a finding.
     let soak = |mode| toy("order", mode, &["soak", "--count", "6"]).map(|(_, text)| text);
     let Some((ordered, unordered)) = soak("ordered").zip(soak("needs-order")) else {
         return;
@@ -196,8 +198,8 @@ fn a_library_gets_ordered_connections_only_if_it_asks() {
 }
 
 #[test]
-fn a_panic_an_exit_and_a_flood_are_alarms_that_name_the_event() {
-    let check = |mode| toy("alarms", mode, &["check", SNAPSHOT]);
+fn a_panic_an_exit_and_a_flood_are_findings_that_name_the_event() {
+    let check = |mode| toy("findings", mode, &["check", SNAPSHOT]);
     assert_says(
         check("panic"),
         1,
@@ -210,7 +212,7 @@ fn a_panic_an_exit_and_a_flood_are_alarms_that_name_the_event() {
     );
     let flood = "raft 1;servers 3;set latency 1ms;@200ms end;expect no-violation";
     assert_says(
-        toy("alarms", "flood", &["check", flood]),
+        toy("findings", "flood", &["check", flood]),
         1,
         &["floods the network", r#""event":"Message""#],
     );
