@@ -46,21 +46,22 @@ const MOMENTS: readonly Moment[] = [
   {
     atUs: 226_000,
     names: 'terms',
-    text: 'Each election begins a new term, with a higher number.',
-    aside: 'A server votes only once in a term.',
+    text: 'An election begins a term: a numbered period with at most one leader.',
+    aside: 'Each server votes once in it.',
     claims: [
       { type: 'term', names: ALL, term: 1 },
       { type: 'votedFor', names: FOLLOWERS, candidate: 'S3' },
     ],
   },
   {
-    atUs: 237_000,
+    atUs: 243_000,
     text: 'S3 has a majority of the votes, so it leads term 1.',
     aside: 'Its first log entry, no-op, changes nothing.',
     claims: [
       ...hasRole(LEADER, 'leader', 1),
       { type: 'votes', names: LEADER, count: 3 },
       { type: 'entry', names: LEADER, index: 1, is: 'present' },
+      mentions(...FOLLOWERS),
     ],
   },
   {
@@ -81,6 +82,7 @@ const MOMENTS: readonly Moment[] = [
   },
   {
     atUs: 639_000,
+    names: 'commits',
     text: 'A majority has x=10, so it is committed: safe for good.',
     aside: 'If two servers crash, a third still has it.',
     claims: [value(LEADER, 'committed'), value(FOLLOWERS, 'present')],

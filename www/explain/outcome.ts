@@ -89,8 +89,11 @@ function noMajority(frame: Frame): Statement | null {
 /** A majority could elect a leader, but has none, or none that lasts. */
 function noLeader(frame: Frame): Statement | null {
   const timing = frame.servers.length > 1 ? badTiming(frame.settings) : null;
-  if (timing?.doLeadersLast === false) return { text: 'No leader lasts.', aside: timing.cause };
-  if (ableLeader(frame)) return null;
+  const leader = ableLeader(frame);
+  // The entries of a busy leader do the work of heartbeats.
+  const isBusy = leader?.log.some(({ kind, term }) => kind === 'command' && term === leader.term);
+  if (timing?.doLeadersLast === false && !isBusy) return { text: 'No leader lasts.', aside: timing.cause };
+  if (leader) return null;
   const side = frame.groups === null ? 'There is' : 'The majority has';
   return {
     text: `${side} no leader yet.`,

@@ -1,6 +1,6 @@
 // Finds election timeouts with which no leader is elected, or none lasts.
 
-import { type Settings, settingValue } from '../engine/settings.ts';
+import { exceptions, type Settings, settingValue } from '../engine/settings.ts';
 import { duration } from './format.ts';
 
 export interface BadTiming {
@@ -11,6 +11,7 @@ export interface BadTiming {
 }
 
 export function badTiming(settings: Settings): BadTiming | null {
+  if (exceptions(settings, 'election-timeout').length > 0) return null;
   const timeout = settingValue(settings, 'election-timeout');
   const latency = settingValue(settings, 'latency');
   const heartbeatUs = settingValue(settings, 'heartbeat');

@@ -87,7 +87,7 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
       ${columns(layout).map((index) => svg`<text class="log-index" aria-hidden="true" x=${round(layout.left + columnAt(index, layout) + layout.column / 2)} y="11">${index}</text>`)}
       ${look.hasValues ? svg`<text class="log-index" aria-hidden="true" x=${round(right + VALUES_WIDTH / 2)} y="11">stores</text>` : nothing}
       ${rows.map((row) => logRow(row, topOf(row), right, context))}
-      ${lastIndexOf(frame) > 0 ? drawLegend(legend, legendTop) : nothing}
+      ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? drawLegend(legend, legendTop) : nothing}
     </g>`;
   return svg`<svg class=${classes('picture logs staged', look.isPlain && 'plain', !isShown && 'unnamed')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
       role="group" aria-label="Logs" .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : nothing}</svg>`;

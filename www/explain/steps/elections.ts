@@ -124,7 +124,7 @@ export class Elections {
     const { cluster, changes } = this.#story;
     const reached = cluster.reachedBy(name).map((one) => one.name);
     const say = (): Statement => ({
-      text: `${name} asks for votes, but cannot win.`,
+      text: `${name} wants to lead, but cannot win.`,
       aside: `It reaches only ${cluster.share(reached)} servers.`,
       claims: [...hasRole([name], role), mentions(...reached)],
     });
@@ -154,17 +154,12 @@ export class Elections {
     const words = (names: readonly string[]): Statement => {
       if (names.length > 1 && failed !== null)
         return { text: `Nobody has won term ${failed}, so ${list(names)} become candidates together.` };
-      if (names.length > 1)
-        return {
-          text: `${list(names)} become candidates at the same time.`,
-          aside: 'Each votes for itself.',
-        };
+      if (names.length > 1) return { text: `${list(names)} become candidates at the same time.` };
       if (isOpen && isNext)
         return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
-      const aside = 'It votes for itself.';
-      if (isOpen && term === last.term) return { text: `${name} is a candidate in term ${term} too.`, aside };
+      if (isOpen && term === last.term) return { text: `${name} is a candidate in term ${term} too.` };
       if (this.#hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
-      return { text: `${name} times out first and becomes a candidate in term ${term}.`, aside };
+      return { text: `${name} times out first and becomes a candidate in term ${term}.` };
     };
     story.tell(
       traceEvent,
@@ -196,7 +191,7 @@ export class Elections {
     const { voters } = cluster.configuration;
     const majority = capitalized(inWords(Math.floor(voters.length / 2) + 1));
     const say = (names: readonly string[]): Statement => ({
-      text: `${list(names)} ${verb(names, 'asks the other servers', 'ask the others')} for their votes.`,
+      text: `${list(names)} ${verb(names, 'votes for itself and asks', 'vote for themselves and ask')} the others.`,
       aside: `${majority} of ${inWords(voters.length)} are a majority.`,
       claims: [...hasRole(names, 'candidate'), { type: 'sends', names }],
     });

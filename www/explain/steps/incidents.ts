@@ -37,15 +37,7 @@ export class Incidents {
         break;
       case 'SettingChanged':
         this.#settings.add(event.setting, this.#story.changedSetting(traceEvent.seq));
-        this.#tell(
-          traceEvent,
-          [event.setting],
-          (all) => {
-            const [text, aside = null] = this.#settings.say(all);
-            return { text, aside };
-          },
-          'settings',
-        );
+        this.#tell(traceEvent, [event.setting], this.#settings.say, 'settings');
         break;
       case 'OrderLost':
       case 'Recovered':

@@ -35,8 +35,7 @@ export class Mishaps {
       case 'Crashed':
       case 'PoweredOff':
         // A server that restarts in the same moment is told by what happens to it in between.
-        if (![...this.#story.rest(traceEvent)].some(restarts(event.server)))
-          this.#befalls(traceEvent, event, (names) => this.#afterLossOf(names));
+        if (![...this.#story.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
         break;
       case 'Restarted':
       case 'Paused': // with a cause, its machine froze
@@ -54,24 +53,23 @@ export class Mishaps {
   }
 
   /** Tells what befalls a server. The same for several servers becomes one step. */
-  #befalls(
-    traceEvent: TraceEvent,
-    { type, server }: Extract<Event, { type: Mishap }>,
-    aside: (names: readonly string[]) => string | null = () => null,
-  ): void {
+  #befalls(traceEvent: TraceEvent, { type, server }: Extract<Event, { type: Mishap }>): void {
     const [ofOne, ofSeveral, is] = MISHAPS[type];
+    const left = this.#story.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
     const say: Say = (names) => ({
       text: `${list(names)}${verb(names, ofOne, ofSeveral)}.`,
-      aside: aside(names),
-      claims: [is ? { type: 'process', names, is } : mentions(...names)],
+      aside: is === 'down' ? this.#afterLossOf(names, left) : null,
+      claims: [
+        is ? { type: 'process', names, is } : mentions(...names),
+        mentions(...(is === 'down' ? left : [])),
+      ],
     });
     this.#story.tell(traceEvent, 'incident', [serverName(server)], say, { topic: type });
   }
 
-  /** What the loss of these servers means for the others. */
-  #afterLossOf(names: readonly string[]): string | null {
+  /** What the loss of these servers means for those that are left. */
+  #afterLossOf(names: readonly string[], left: readonly string[]): string | null {
     const { cluster, script } = this.#story;
-    const left = cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
     if (left.length === 0 || !cluster.isRaft) return null;
     const are = `${cluster.share(left)} ${verb(left, 'is', 'are')} left`;
     if (!cluster.canDecide(left)) return `Only ${are}: no majority.`;

@@ -2,10 +2,10 @@
 
 import { isLink, type SettingName, type Settings } from '../../engine/settings.ts';
 import type { Setting } from '../../generated/engine.ts';
-import { capitalized, duration, list } from '../format.ts';
+import type { Statement } from '../claims.ts';
+import { capitalized, duration, list, verb } from '../format.ts';
 import { inWords } from './cluster.ts';
-
-type Say = (names: readonly string[]) => readonly [text: string, aside?: string | null];
+import type { Say } from './narration.ts';
 
 /** More changes than this are not listed. */
 const MOST_LISTED = 3;
@@ -40,23 +40,23 @@ export class SettingChanges {
     );
 }
 
-function sayChanges(settings: Settings, words: readonly string[]): ReturnType<Say> {
+function sayChanges(settings: Settings, words: readonly string[]): Statement {
   const links = settings.filter(({ name, scope }) => name === 'latency' && isLink(scope));
   const distance = sayDistance(links);
   if (distance !== null)
-    return links.length === settings.length ? distance : [distance[0], 'More settings changed.'];
+    return links.length === settings.length ? distance : { ...distance, aside: 'More settings changed.' };
   const [first, second] = TIMES.flatMap(([name, say, label]) => {
     const time = timeOf(name, settings);
-    return time === null ? [] : [[say(time), `${label}: ${time}.`] as const];
+    return time === null ? [] : [{ long: say(time), short: `${label}: ${time}.` }];
   });
-  if (first && settings.length === (second ? 2 : 1)) return [first[0], second?.[1] ?? null];
+  if (first && settings.length === (second ? 2 : 1)) return { text: first.long, aside: second?.short ?? null };
   if (settings.length <= MOST_LISTED)
-    return [`${settings.length > 1 ? 'The settings' : 'A setting'} changed: ${list(words)}.`];
-  return [`${capitalized(inWords(settings.length))} settings changed.`, first?.[0] ?? null];
+    return { text: `${verb(words, 'A setting', 'The settings')} changed: ${list(words)}.` };
+  return { text: `${capitalized(inWords(settings.length))} settings changed.`, aside: first?.long ?? null };
 }
 
 /** Says a distance between two groups of servers, if that is all that changes. */
-function sayDistance(settings: Settings): ReturnType<Say> | null {
+function sayDistance(settings: Settings): Statement | null {
   const [us = null, ...rest] = settings.map(({ value }) =>
     typeof value === 'object' && value.minUs === value.maxUs && !value.rare ? value.minUs : null,
   );
@@ -70,8 +70,8 @@ function sayDistance(settings: Settings): ReturnType<Say> | null {
   const group = farFrom(others[0]);
   if (between.length !== 2 * group.length * others.length || between.length === 0) return null;
   const [few = [], many = []] = [group, others].sort((a, b) => a.length - b.length);
-  return [
-    `${list(few)} ${few.length > 1 ? 'are' : 'is'} now ${duration(us)} from ${list(many)}.`,
-    `Round trip: ${duration(2 * us)}.`,
-  ];
+  return {
+    text: `${list(few)} ${verb(few, 'is', 'are')} now ${duration(us)} from ${list(many)}.`,
+    aside: `Round trip: ${duration(2 * us)}.`,
+  };
 }

@@ -89,7 +89,7 @@ const isInvitation = ({ state, viewModel }: PageProps, story: StoryView): boolea
 
 function lessonButton({ dispatch }: PageProps): TemplateResult {
   const open = () => dispatch({ type: 'lessonCommanded', command: { type: 'open', name: FIRST_LESSON } });
-  return html`<button type="button" class="button" @click=${open}>Lesson 1</button>`;
+  return html`<button type="button" class="button link" @click=${open}>Lesson 1</button>`;
 }
 
 /** *Continue*, or what follows the end of the story. */

@@ -63,7 +63,7 @@ test('two servers may fail and three may not: that takes three clicks', () => {
       ],
       [
         "S4 crashed. Only two of five are left: no majority.",
-        "S2 asks for votes, but cannot win. It reaches only two of five servers.",
+        "S2 wants to lead, but cannot win. It reaches only two of five servers.",
         "Only two of five servers run. That is no majority. Nobody can be elected, and nothing can be committed.",
       ],
       [
@@ -82,7 +82,7 @@ test('without a majority on any side, the state is told once, with its cause', (
   expect(press('crash')).toMatchInlineSnapshot(`
     [
       "S4 crashed. It was the leader.",
-      "S1 asks for votes, but cannot win. It reaches only two of five servers.",
+      "S1 wants to lead, but cannot win. It reaches only two of five servers.",
       "No side of the split has a majority of running servers. S3 still leads, but can commit nothing.",
     ]
   `);

@@ -60,6 +60,7 @@ function checkedStage(atUs: number, size: Action, onStep = (_picture: Element) =
 describe('the opening', () => {
   test('draws each thing from the step that names it, and not before', () => {
     const THINGS = {
+      committed: '.log-legend',
       client: '.client',
       log: '.log-row',
       timer: '.timer',

@@ -33,8 +33,8 @@ const told = (text: string): string[] => storyOf(text).story.steps.map(sentence)
 test('the first story is an election and a write', () => {
   expect(told(uncaptioned(scenario('first-value')))).toEqual([
     'Five servers start without a leader. Each waits for a random time.',
-    'S3 times out first and becomes a candidate in term 1. It votes for itself.',
-    'S3 asks the other servers for their votes. Three of five are a majority.',
+    'S3 times out first and becomes a candidate in term 1.',
+    'S3 votes for itself and asks the others. Three of five are a majority.',
     'S1, S2, S4 and S5 vote for S3. A server votes once in a term.',
     'S3 wins term 1 with three of five votes.',
     'S3 sends heartbeats, so that no other server starts an election.',
@@ -125,7 +125,10 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   [/^(.+) become candidates at the same time\./, isCandidate],
   [/(S\d) starts an election in term (\d+)\./, each(({ up, term }, inTerm) => !up || term >= Number(inTerm))],
   [/^(S\d) is a candidate in term (\d+) too\./, isCandidate],
-  [/^(.+) asks? (?:the other servers|the others) for their votes\./, isCandidate],
+  [
+    /^(.+) votes? for (?:itself|themselves) and asks? the others\./,
+    each(({ id, up, votedFor }) => !up || votedFor === id),
+  ],
   [
     /^(.+) asks? first whether a majority would vote/,
     each(({ role, configuration }) => role === 'preCandidate' || configuration.voters.length === 1),
@@ -157,7 +160,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
       frame.servers.every((one) => !one.up || one.role !== 'leader' || isBlocked(id, one.id, frame)),
   ],
   [
-    /^(S\d) asks for votes, but cannot win\./,
+    /^(S\d) wants to lead, but cannot win\./,
     (frame, id = '') => !canDecide(frame, reachedBy(frame, id), 'election-majority'),
   ],
   [/^No leader lasts\./, (frame) => longest(frame, 'election-timeout') < longest(frame, 'heartbeat')],
@@ -345,7 +348,6 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
   [/^(\w+) of (\w+) are a majority\./, (_, part, of) => isLarger(part, of)],
   [/(\w+) of (\w+) (?:servers are|(?:is|are) left:) still a majority\./, (_, part, of) => isLarger(part, of)],
   [/^(S\d) was the leader\./, each(({ up }) => !up)],
-  [/^(S\d) votes for itself\./, each(({ id, up, votedFor }) => !up || votedFor === id)],
   [/^(S\d) has already voted/, each(({ votedFor }) => votedFor !== null)],
   [
     /^(S\d) .+ (S\d) has replaced it\./,
