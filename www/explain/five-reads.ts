@@ -3,6 +3,7 @@
 import type { Command, Scenario, TriedRead } from '../generated/engine.ts';
 import { capitalized, duration } from './format.ts';
 import { writtenValue } from './operation.ts';
+import { shortened } from './operation-result.ts';
 import { type ReadQuestion, type Reason, reachText, reasonText } from './read-reasons.ts';
 import { type StaleAnswer, staleSentence } from './stale-answer.ts';
 import { WAYS_TO_READ, type Way } from './ways-to-read.ts';
@@ -44,6 +45,9 @@ export const roughly = (us: number): string => duration(us < 10_000 ? us : Math.
 
 const valueIn = ({ outcome }: TriedRead): string | null => (outcome?.type === 'Ok' ? outcome.value : null);
 
+/** A row has room for this many characters of a key and its value. */
+const LONGEST_STATE = 10;
+
 /** What the client got: `x is 10, after 27 ms`. */
 export function answerText({ way, read }: ReadRow, { key }: ReadQuestion): string {
   if (read.beganUs === null) return 'not asked';
@@ -51,7 +55,9 @@ export function answerText({ way, read }: ReadRow, { key }: ReadQuestion): strin
   if (verdictOf(read) === 'unanswered')
     return way === 'read-index' || way === 'log' ? 'waits, never stale' : 'waits';
   const value = valueIn(read);
-  return `${value === null ? `no ${key}` : `${key} is ${value}`}, after ${roughly(tookUs(read))}`;
+  const state = value === null ? `no ${key}` : `${key} is ${value}`;
+  const brief = state.length <= LONGEST_STATE ? state : shortened(value ?? 'no value', LONGEST_STATE);
+  return `${brief}, after ${roughly(tookUs(read))}`;
 }
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'all five'];
