@@ -50,6 +50,8 @@ export function embed(element: Element | null, query: URLSearchParams): void {
     document.body.style.background = 'none';
     document.documentElement.style.colorScheme = query.get('theme') ?? '';
   }
+  // The document's sheet makes the element a block, which would leave no room for its caption and links.
+  if (element instanceof HTMLElement) element.style.display = 'flex';
   customElements.define('raft-playground', EmbeddedPlayground);
   const height = (): number => {
     if (isArticle) return ARTICLE_HEIGHT;
