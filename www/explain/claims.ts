@@ -56,6 +56,12 @@ export const subjectsOf = (claims: readonly Claim[]): string[] => [
   ),
 ];
 
+/** The indexes of the entries that these claims are about. */
+export const indexesOf = (claims: readonly Claim[]): number[] =>
+  claims.flatMap((claim) =>
+    claim.type === 'removed' ? claim.entries.map(({ index }) => index) : 'index' in claim ? claim.index : [],
+  );
+
 export const mentions = (...names: Names): Claim => ({ type: 'mentions', names });
 
 /** These servers have this role, and perhaps this term. */

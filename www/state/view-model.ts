@@ -3,11 +3,12 @@
 // The builder asks the engine only for what may have changed since the last render. Diagrams and panels get plain data, and a page on
 // which nothing happens asks for nothing. While time runs, update-schedule.ts says which parts get new data in which frame.
 
-import { firstIndexAtEnd, logColumns, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
+import { firstIndexAtEnd, lastIndexOf, logColumns, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../diagrams/message-rows.ts';
 import type { SpaceTimeData, Ui } from '../diagrams/types.ts';
 import type { Session } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
+import { indexesOf } from '../explain/claims.ts';
 import { type StaleAnswer, staleAnswerIn } from '../explain/stale-answer.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT, type ShownViolation, violationAt } from '../explain/violations.ts';
@@ -62,6 +63,9 @@ export interface ViewModel extends EventList {
 
 /** How many causes are followed back from the selected event. This covers some seconds of simulated time. */
 const LONGEST_CHAIN = 300;
+
+/** The stage gets at most this many entries of each log. */
+const MOST_ENTRIES = 100;
 
 const NO_ARROWS = new Float64Array();
 const NO_MESSAGES: ReadonlySet<number> = new Set();
@@ -140,12 +144,13 @@ export class ViewModelBuilder {
     const parts = this.#scenarioParts(state);
     const spaceTime = this.#spaceTimeData(state, frame, parts.scenario);
     const isOpening = state.preset === OPENING && !isOwnRun(undoable);
+    const story = tellsStory(state)
+      ? this.#story.build(this.session, frame, parts.text, { playing, isOpening })
+      : null;
     return {
-      frame,
+      frame: this.#withClaimedEntries(frame, story),
       violation,
-      story: tellsStory(state)
-        ? this.#story.build(this.session, frame, parts.text, { playing, isOpening })
-        : null,
+      story,
       fingerprint: state.overlay === 'verdict' ? this.session.fingerprint() : null,
       figures: state.overlay === 'verdict' ? this.session.figures() : null,
       revisions: this.#schedule.revisions,
@@ -191,6 +196,13 @@ export class ViewModelBuilder {
     this.#logFrom = Math.min(logFrom ?? end, end);
     // The reader may have scrolled beyond the end of these logs, on another branch with longer ones. Then the end is shown.
     return logFrom !== null && logFrom > end ? this.session.frame(0, logCount + 1, withoutMessages) : frame;
+  }
+
+  /** A frame has only the end of long logs. If the step of the story is about earlier entries, this one begins with them. */
+  #withClaimedEntries(frame: Frame, story: StoryView | null): Frame {
+    const first = Math.min(...indexesOf(story?.steps[story.at]?.claims ?? []));
+    if (first >= this.#logFrom) return frame;
+    return this.session.frame(first, Math.min(lastIndexOf(frame) + 1 - first, MOST_ENTRIES));
   }
 
   #spaceTimeData(state: State, frame: Frame, scenario: Scenario): SpaceTimeSnapshot {

@@ -43,7 +43,7 @@ export function articleWith(area: Area, props: PageProps): TemplateResult {
   </div>`;
 }
 
-/** The cluster and its logs, to look at only. A run in which no client does anything needs neither clients nor logs. */
+/** The cluster and its logs, to look at only. A run in which no client does anything needs no clients, and logs only if it begins with some. */
 export function stillPicture(area: Area, viewModel: ViewModel, hasClients: boolean): TemplateResult {
   const { frame, ui } = showing(sentenceOf(viewModel), viewModel);
   const at = (size: Size): Ui => ({
@@ -54,8 +54,9 @@ export function stillPicture(area: Area, viewModel: ViewModel, hasClients: boole
   const cluster = (size: Size) =>
     clusterDiagram(hasClients ? frame : { ...frame, clients: [] }, at(size), () => {});
   const logs = (size: Size) => stageLogs(frame, at(size), BESIDE_CLUSTER, () => {});
+  const hasLogs = hasClients || frame.servers.some(({ log }) => log.some(({ kind }) => kind === 'command'));
   return html`<div class="stage-cluster" inert>${area('cluster', cluster)}</div>
-    ${hasClients ? html`<div class="stage-logs" inert>${area('logs', logs)}</div>` : nothing}`;
+    ${hasLogs ? html`<div class="stage-logs" inert>${area('logs', logs)}</div>` : nothing}`;
 }
 
 function button({ viewModel: { frame, story }, state, dispatch }: PageProps): TemplateResult {

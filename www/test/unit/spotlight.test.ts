@@ -3,12 +3,16 @@
 // The cluster and the logs of the stage draw a sign for each field of the spotlight.
 
 import { render, type TemplateResult } from 'lit-html';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
+import type { Statement } from '../../explain/claims.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { spotlightOf } from '../../state/spotlight.ts';
+import { startEngine } from '../engine.ts';
 import { aClient, aFrame, aLog, aMessage, anOp, aServer, aUi, timer } from '../frames.ts';
+import { stage } from '../stage.ts';
 
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 
@@ -173,4 +177,20 @@ describe('the logs', () => {
     const drawn = logs(led({ ...withLog('1:no-op 1:x=1'), up: false, role: 'follower', committedAtStop: 1 }));
     expect([drawn.texts('.committed .content'), drawn.texts('.open .content')]).toEqual([['no-op'], ['x=1']]);
   });
+});
+
+test('the stage shows a removed entry that is far from the end of the logs', async () => {
+  await startEngine();
+  const script = `raft 1;servers 3;clients 2
+    @0ms timeout S1;@100ms partition S1 C1 | S2 S3 C2;@110ms C1 put y=1 via S1;@120ms timeout S2
+    @200ms load C2 put every 60ms;@1700ms load C2 stop;@2500ms heal;@4s end`;
+  const { dispatch, view } = stage(script, 2_500_000);
+  const removes = ({ claims }: Statement) => claims?.some(({ type }) => type === 'removed');
+  const step = await vi.waitUntil(() => view().story?.steps.find(removes), { interval: 0, timeout: 60_000 });
+  dispatch({ type: 'stepChosen', atUs: step.atUs, playing: false });
+  const { frame } = view();
+  expect(frame.servers[1]?.lastIndex).toBeGreaterThan(20);
+  const drawn = logs(frame, spotlightOf(step));
+  expect(drawn.texts('.removed')).toEqual(['y=1']);
+  expect(drawn.texts('[aria-label^="Log of S2"] .content')[0]).toBe('no-op');
 });
