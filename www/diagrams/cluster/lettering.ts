@@ -1,5 +1,6 @@
 // Finds the texts of the cluster diagram and their boxes. Everything else is drawn around them.
 
+import type { ServerFrame } from '../../generated/engine.ts';
 import type { Box, Point } from '../geometry.ts';
 import { boxAround } from '../keep-clear.ts';
 import { lineBox } from '../text-size.ts';
@@ -9,6 +10,7 @@ import { type Census, censuses, headingBoxes } from './islands.ts';
 import type { Ground } from './layout.ts';
 import { healBox } from './marks.ts';
 import { labelsOf, type ServerLabels } from './server-labels.ts';
+import type { ServerLayout } from './server-room.ts';
 
 export interface Lettering {
   /** The labels of each server. */
@@ -22,9 +24,10 @@ export function letteringOf({ whole, frame, layout, ui }: Scene): Lettering {
   const labels = frame.servers.map((server) => labelsOf({ server, layout, frame: whole, ui }));
   const lands = censuses(layout, whole);
   // A small circle has its term outside.
-  const side = layout.r < 15 ? 1.72 * layout.r + 13 : 1.8 * layout.r;
+  const side = layout.r < 15 ? 2 * layout.r + 14 : 1.8 * layout.r;
   const ofServer = (at: Point, i: number): Box[] => [
     boxAround(at, { width: side, height: side }),
+    ...signAbove(frame.servers[i] as ServerFrame, at, layout),
     ...(labels[i]?.lines ?? []).map(({ y, width }) => lineBox({ x: at.x, y: at.y + y }, width)),
   ];
   const boxes = [
@@ -34,4 +37,10 @@ export function letteringOf({ whole, frame, layout, ui }: Scene): Lettering {
     ...[healBox(frame, layout) ?? []].flat(),
   ];
   return { labels, lands, boxes };
+}
+
+/** The crown or the votes of a server. They are no text, but a message would hide what they say. */
+function signAbove({ role }: ServerFrame, { x, y }: Point, { r }: ServerLayout): Box[] {
+  if (role === 'follower') return [];
+  return [boxAround({ x, y: y - r - 10 }, { width: role === 'leader' ? 22 : 46, height: 16 })];
 }

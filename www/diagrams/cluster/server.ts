@@ -67,7 +67,7 @@ const nameAndTerm = ({ server: s, ui }: ServerProps, r: number): TemplateResult 
   const hasTerm = isNamed('terms', ui.spotlight);
   if (r < 15) {
     const size = round(Math.max(smallest, r * 0.85));
-    const out = round(r * 0.86);
+    const out = round(Math.max(r * 0.86, 10.8)); // clear of the name
     const name = svg`<text class="name" font-size=${size} y=${round(size * 0.36)}>${shownName(s)}</text>`;
     if (s.twoPhase || !hasTerm) return name;
     return svg`${name}<circle class="term-dot" r="6.5" cx=${out} cy=${out} /><text class="term-number" x=${out} y=${out + 3.2}>${s.term}</text>`;

@@ -247,11 +247,11 @@ export const MATCH_SHAPE = 'M-5.5 4.5H5.5L0 -4Z';
 export const progressMarks = (
   progress: ProgressFrame,
   leader: ServerFrame,
-  isSelected: boolean,
+  isLarge: boolean,
   layout: LogsLayout,
 ): TemplateResult => {
-  const top = (layout.row - layout.cell) / 2 - (layout.isStaged ? 2 : 0);
-  const size = isSelected ? '' : ' scale(0.72)';
+  const top = (layout.row - layout.cell) / 2 - (layout.isStaged ? 2.5 : 0);
+  const size = isLarge ? '' : ' scale(0.72)';
   const mark = (index: number, name: string, d: string, y: number, description: string) => {
     const x = round(columnAt(index, layout) + layout.column / 2);
     if (x < 0 || index >= layout.from + layout.count) return nothing;

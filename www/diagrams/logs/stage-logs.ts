@@ -52,6 +52,8 @@ const LOWEST_ROW = 16;
 const EASY_ROW = 24;
 /** The space between two groups, in rows. */
 const GROUP_GAP = 0.4;
+/** The space between two entries that the triangles of nextIndex and matchIndex need. */
+const TRIANGLES = 8;
 const VALUES_WIDTH = 46;
 
 /** The least height at which the logs of this many servers are not scaled down. */
@@ -139,16 +141,19 @@ function planFor(frame: Frame, rows: readonly Row[], ui: Ui, look: LogsLook) {
   const count = Math.max(...rows.map(({ place }) => place)) + 1;
   const [added, valuesWidth] = [addedHeight(rows), hasValues ? VALUES_WIDTH : 0];
   const hasIndexes = rows.some(({ progress }) => progress) || (look.hasIndexes ?? false);
+  const triangles = hasIndexes ? TRIANGLES : 0;
   const items = legendItems(frame, { isPlain, hasOnlyTerms, hasIndexes }, ui.spotlight);
   const subjects = subjectsOf(rows, ui);
   const at = (scale: number) => {
     const [width, height] = [given.width * scale, given.height * scale];
     const free = height - HEADER_HEIGHT - added;
-    const lines = Math.floor((free - count * (isPlain ? EASY_ROW : LOWEST_ROW + 4) - 3) / LEGEND_LINE);
+    const lines = Math.floor(
+      (free - count * (isPlain || hasIndexes ? EASY_ROW : LOWEST_ROW + 4) - 3) / LEGEND_LINE,
+    );
     const legend = placeLegend(items, width, lines);
     const legendHeight = legend.length > 0 ? ((legend.at(-1)?.line ?? 0) + 1) * LEGEND_LINE + 3 : 0;
     const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
-    const cell = round(Math.max(13, row * (isPlain ? 0.84 : 0.74)));
+    const cell = round(Math.max(13, Math.min(row * (isPlain ? 0.84 : 0.74), row - triangles)));
     const { after, needed, ...chosen } = columnsFor(frame, {
       width: width - valuesWidth,
       cell,
@@ -165,7 +170,9 @@ function planFor(frame: Frame, rows: readonly Row[], ui: Ui, look: LogsLook) {
     const x = legend.length > 0 ? 0 : (width - right - valuesWidth) / 2;
     return { layout, width, height, x, y, right, legend, legendTop, needed: needed + valuesWidth };
   };
-  const plan = at(Math.max(1, (minStageLogsHeight(count) + added) / given.height));
+  const plan = at(
+    Math.max(1, (minStageLogsHeight(count) + added + count * Math.max(0, triangles - 3)) / given.height),
+  );
   return plan.needed > plan.width ? at(plan.needed / given.width) : plan;
 }
 
@@ -202,7 +209,7 @@ function logRow(
       ${removed.filter(isInView).map((one) => removedEntry(one, below > 0, layout))}
       ${s.twoPhase || look.hasOnlyTerms || look.isPlain ? nothing : commitBars(s, layout)}
       ${look.hasValues ? values(s, round(right - left + 8), row) : nothing}
-      ${leader ? progressMarks(progress, leader, true, layout) : nothing}
+      ${leader ? progressMarks(progress, leader, layout.cell > 20, layout) : nothing}
       ${leader && above > 0 ? nextIndexLabel(progress, leader, layout) : nothing}
     </g>
   </g>`;

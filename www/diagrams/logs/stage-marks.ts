@@ -11,7 +11,7 @@ import { termClass } from '../types.ts';
 import { columnAt, GAP, LETTER, type LogsLayout } from './entries.ts';
 
 /** The height of the line below a log for removed entries, and of the line above it for the label. */
-export const [REMOVED_LINE, LABEL_LINE] = [18, 15];
+export const [REMOVED_LINE, LABEL_LINE] = [18, 18];
 
 /** Whether other entries stand where these stood. */
 export const areReplaced = (removed: readonly RemovedEntry[], { lastIndex }: ServerFrame): boolean =>

@@ -1,0 +1,146 @@
+// No text is covered, crossed or cut off: on the stage, in the lessons and in embeds.
+
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { collisions } from './collisions.ts';
+import { expect, inTurn, rendered, sample, server, test } from './page.ts';
+
+test.use({ isFirstVisit: true });
+
+const WINDOWS = [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+  { width: 320, height: 568 },
+  { width: 844, height: 390 },
+  { width: 768, height: 1024 },
+  { width: 1920, height: 1080 },
+];
+/** The default heights of an embed, in the column of an article and on a phone. */
+const columns = (height: number) => [680, 320].map((width) => ({ width, height }));
+
+const LESSONS = readFileSync('lessons/order', 'utf8').match(/^\S+/gm) ?? [];
+
+/** Presses of the five controls. After each, the story goes on to its end. */
+const SEQUENCES = [
+  ['split', 'write', 'split'],
+  ['crash', 'write', 'crash'],
+  ['split', 'write', 'reads'],
+  ['write', 'write', 'write', 'write', 'split', 'write', 'split'],
+  ['split', 'crash', 'timeouts'],
+  ['reads'],
+];
+
+/** Scenarios with many different signs, and the times at which an article shows them. */
+const MOMENTS: readonly (readonly [scenario: string, ms: readonly number[]])[] = [
+  ['clock-jump-lease', [101, 112, 312, 512, 1470, 1475, 1600]],
+  ['figure-7', [0, 601, 612, 657, 797]],
+  ['minority-partition', [500, 1000, 1320, 2000]],
+  ['split-vote', [101, 110, 119]],
+  ['figure-8', [445, 680, 728, 868, 1005]],
+  ['joint-consensus', [790, 815, 900]],
+  ['two-phase-commit-blocks', [120, 1520]],
+];
+
+const text = async (page: Page): Promise<string> =>
+  (await page.locator('.stage-text, .lesson-words').first().innerText()).trim();
+
+async function expectClear(page: Page): Promise<void> {
+  expect.soft(await collisions(page), await text(page)).toEqual([]);
+}
+
+/** Checks each step from here to the end of the story. */
+async function goThroughStory(page: Page): Promise<void> {
+  for (let [steps, last] = [0, '']; steps < 20 && last !== (await text(page)); steps++) {
+    await expectClear(page);
+    last = await text(page);
+    await page.keyboard.press('ArrowRight');
+    await rendered(page);
+  }
+}
+
+async function visit(page: Page, address: string): Promise<void> {
+  await page.goto(address);
+  await expect(server(page, /^S1, /)).toBeVisible();
+}
+
+async function play(page: Page, controls: readonly string[]): Promise<void> {
+  await page.keyboard.press('End');
+  for (const control of controls) {
+    await page.locator(`raft-playground .page [data-control=${control}]`).first().click();
+    await expect(page.getByText(/^Loading/)).toHaveCount(0);
+    await goThroughStory(page);
+  }
+}
+
+const sized = ({ width, height }: { width: number; height: number }): string => `${width}×${height}`;
+
+test('a line, a shape, a text and an edge are each found', async ({ page }) => {
+  await visit(page, './');
+  const spoil = (selector: string, attribute: string, value: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((part, [name = '', to = '']) => part.setAttribute(name, to), [attribute, value]);
+  const placeOf = async (id: string) =>
+    (await server(page, new RegExp(`^${id}, `)).getAttribute('transform')) ?? '';
+  await spoil('.server .body', 'r', '6');
+  await spoil('.server[aria-label^=S3]', 'transform', await placeOf('S2'));
+  await spoil('.server[aria-label^=S4]', 'transform', 'translate(-900 0)');
+  const found = (await collisions(page)).join('\n');
+  for (const fault of [
+    'circle.body runs through “S1”',
+    'circle.body covers “S2”',
+    '“S3” covers “S2”',
+    'cuts off “S4”',
+  ])
+    expect(found).toContain(fault);
+});
+
+for (const size of sample(WINDOWS, 2))
+  test(`the opening at ${sized(size)}`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await visit(page, './');
+    await goThroughStory(page);
+  });
+
+for (const [n, controls] of sample(SEQUENCES, 2).entries()) {
+  for (const size of inTurn(WINDOWS, n))
+    test(`${controls.join(', ')} at ${sized(size)}`, async ({ page }) => {
+      await page.setViewportSize(size);
+      await visit(page, './');
+      await play(page, controls);
+    });
+  for (const size of inTurn(columns(520), n))
+    test(`${controls.join(', ')} in an embed of ${sized(size)}`, async ({ page }) => {
+      await page.setViewportSize(size);
+      await visit(page, './?embed&view=stage&controls=explore');
+      await server(page, /^S1, /).focus();
+      await play(page, controls);
+    });
+}
+
+for (const [n, [scenario, times]] of sample(MOMENTS, 3).entries())
+  for (const size of inTurn(columns(428), n))
+    test(`${scenario} in an article of ${sized(size)}`, async ({ page }) => {
+      await page.setViewportSize(size);
+      for (const ms of times) {
+        await page.goto(`./?embed&view=stage&scenario=${scenario}&at=${ms}ms`);
+        await expect(page.locator('.article .server').first()).toBeVisible();
+        await expectClear(page);
+      }
+    });
+
+for (const [n, lesson] of sample(LESSONS, 7).entries())
+  for (const size of inTurn([...WINDOWS, ...columns(520).slice(0, 1)], n))
+    test(`the lesson ${lesson} at ${sized(size)}`, async ({ page }) => {
+      await page.setViewportSize(size);
+      await page.goto(`./?lesson=${lesson}`);
+      const next = page.getByLabel('Lesson', { exact: true }).locator('.primary');
+      for (let presses = 0; !/^(Next lesson|All lessons)/.test(await next.innerText()); presses++) {
+        expect(presses).toBeLessThan(200);
+        await expectClear(page);
+        await page.keyboard.press((await next.innerText()).startsWith('Continue') ? 'ArrowRight' : 'Enter');
+        await rendered(page);
+      }
+      await expectClear(page);
+    });
