@@ -1,10 +1,10 @@
 // Says in a few words what a run that violates a property does.
 
+import type { Property } from '../generated/engine.ts';
 import type { FoundRun } from '../generated/search.ts';
-import { withSpaces } from './violations.ts';
 
 /** The harm in plain words, by the property that is violated. */
-const HEADLINES: Readonly<Record<string, string>> = {
+const HEADLINES: Readonly<Record<Property, string>> = {
   ElectionSafety: 'Two leaders in one term',
   LogMatching: 'Two logs contradict each other',
   LeaderCompleteness: 'A committed entry is lost',
@@ -18,11 +18,20 @@ const HEADLINES: Readonly<Record<string, string>> = {
   MonotonicCommit: 'A commit index goes back',
   LeaderAppendOnly: 'A leader removes entries from its log',
   Durability: 'A server promises what is not on its disk',
+  ConfigurationOverlap: 'Two groups of voters can decide without each other',
+  Atomicity: 'One server commits what another aborts',
+  Linearizability: 'Clients see what no single copy could show',
 };
 
 /** The harm in plain words. */
 export function headline({ harm, property }: FoundRun): string {
-  if (harm.startsWith('clients')) return 'Clients get no answer';
-  if (harm.startsWith('a leadership')) return 'A leadership transfer fails';
-  return HEADLINES[property] ?? `${withSpaces(property)} is violated`;
+  switch (harm) {
+    case 'noService':
+      return 'Clients get no answer';
+    case 'noHandover':
+      return 'A leadership transfer fails';
+    case 'violation':
+    case null:
+      return property === null ? 'The run does not reach its goal' : HEADLINES[property];
+  }
 }

@@ -87,6 +87,9 @@ line: number | null,
 /** What. */
 text: string, };
 
+/** A property that every run must satisfy: one of Figure 3, or one that the rest of the paper implies. */
+export type Property = "ElectionSafety" | "LeaderAppendOnly" | "LogMatching" | "LeaderCompleteness" | "StateMachineSafety" | "Durability" | "ReadFreshness" | "Progress" | "ExactlyOnce" | "MonotonicTerm" | "OneVotePerTerm" | "MonotonicCommit" | "QuorumDurability" | "ConfigurationOverlap" | "Atomicity" | "Linearizability";
+
 /** A message that the program sent with `send`. */
 export type Sent = {
 /** Where. */

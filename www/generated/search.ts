@@ -1,17 +1,21 @@
 // Generated from the Rust types by `cargo test -p raft-own`. Do not edit.
 
+import type { Property } from './engine.ts';
+
 /** A run that does harm. */
 export type FoundRun = {
 /** The scenario's text. */
 text: string,
-/** What the run does, such as `ElectionSafety is violated`. */
-harm: string,
+/** What the run does. `null` if a program takes a wrong step or misses its goal. */
+harm: 'violation' | 'noService' | 'noHandover' | null,
 /** The property that the harm is about. */
-property: string,
+property: Property | null,
 /** The number of commands, or of the commands that were added to a scenario to break it. */
 commands: number,
 /** Whether it is proven that no run with fewer commands does this harm, within the bounds of the search. */
-fewest: boolean, };
+fewest: boolean,
+/** Whether it shows Figure 8 of the paper. */
+isFigure8: boolean, };
 
 /** How far a search is. */
 export type SearchReport = {

@@ -196,13 +196,17 @@ function violationPanel(
   };
 }
 
+/** What never happens in a run, where that needs more words than its headline. */
+const NEVER_HAPPENS: Readonly<Partial<Record<NonNullable<FoundRun['harm']>, string>>> = {
+  noService: 'Clients have asked for ten seconds. Nobody answers.',
+  noHandover: 'The chosen server never becomes leader.',
+};
+
 /** The last picture of a run in which something never happens. */
-const harmPanel = (frame: Frame, { harm }: FoundRun): Panel => ({
+const harmPanel = (frame: Frame, run: FoundRun): Panel => ({
   seq: frame.seq - 1,
   frame,
-  text: harm.startsWith('clients')
-    ? 'Clients have asked for ten seconds. Nobody answers.'
-    : 'The chosen server never becomes leader.',
+  text: (run.harm && NEVER_HAPPENS[run.harm]) ?? `${headline(run)}.`,
   aside: null,
   highlight: NO_HIGHLIGHT,
   isHarm: true,

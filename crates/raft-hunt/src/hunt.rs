@@ -33,6 +33,8 @@ pub struct Found {
     /// Whether it is proven that no run with fewer commands does this harm, within the bounds of the search by levels. Otherwise this is
     /// only the shortest run found so far.
     pub fewest: bool,
+    /// Whether it shows Figure 8 of the paper.
+    pub is_figure_8: bool,
 }
 
 /// How far a search is.
@@ -159,11 +161,13 @@ impl Hunt {
     }
 
     fn found(&self, scenario: Scenario, fewest: bool) -> Found {
+        let (scenario, is_figure_8) = label(scenario, self.rule, self.judge.wanted);
         Found {
             commands: commands(&scenario),
             wanted: self.judge.wanted,
             fewest,
-            scenario: label(scenario, self.rule, self.judge.wanted),
+            is_figure_8,
+            scenario,
         }
     }
 

@@ -6,11 +6,12 @@ use raft_core::Rule;
 use raft_scenario::{Command, Ending, Expect, Expected, Fact, Scenario};
 use raft_trace::{Evidence, Outcome};
 
-/// Completes the scenario.
-pub(crate) fn label(mut scenario: Scenario, rule: Rule, wanted: Wanted) -> Scenario {
+/// Completes the scenario. Also returns whether it shows Figure 8 of the paper.
+pub(crate) fn label(mut scenario: Scenario, rule: Rule, wanted: Wanted) -> (Scenario, bool) {
     let mut trial = Trial::new(&scenario, Some(wanted));
     trial.run_until(scenario.ends_at());
-    scenario.title = if shows_figure_8(&trial) {
+    let is_figure_8 = shows_figure_8(&trial);
+    scenario.title = if is_figure_8 {
         format!("Figure 8, found without {}", rule.name())
     } else {
         format!("Without {}: {wanted}", rule.name())
@@ -22,7 +23,7 @@ pub(crate) fn label(mut scenario: Scenario, rule: Rule, wanted: Wanted) -> Scena
     };
     let what = expected.into_iter();
     scenario.expects = what.map(|what| Expect { what, at: None }).collect();
-    scenario
+    (scenario, is_figure_8)
 }
 
 /// Figure 8 of the paper: a leader commits an entry of an earlier term by counting its copies, and a later leader lacks it.

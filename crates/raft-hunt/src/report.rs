@@ -1,5 +1,6 @@
 //! What the page shows of a search. `www/generated/search.ts` has the same types.
 
+use crate::Wanted;
 use crate::around::Broken;
 use crate::hunt::Found;
 use raft_scenario::Scenario;
@@ -8,18 +9,22 @@ use serde::Serialize;
 
 /// A run that does harm.
 #[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct FoundRun {
     /// The scenario's text.
     pub text: String,
-    /// What the run does, such as `ElectionSafety is violated`.
-    pub harm: String,
+    /// What the run does. `null` if a program takes a wrong step or misses its goal.
+    #[cfg_attr(feature = "ts", ts(type = "'violation' | 'noService' | 'noHandover' | null"))]
+    pub harm: Option<&'static str>,
     /// The property that the harm is about.
-    pub property: String,
+    pub property: Option<Property>,
     /// The number of commands, or of the commands that were added to a scenario to break it.
     pub commands: usize,
     /// Whether it is proven that no run with fewer commands does this harm, within the bounds of the search.
     pub fewest: bool,
+    /// Whether it shows Figure 8 of the paper.
+    pub is_figure_8: bool,
 }
 
 /// How far a search is.
@@ -42,10 +47,11 @@ impl FoundRun {
     pub fn violating(scenario: &Scenario, property: Property, commands: usize) -> FoundRun {
         FoundRun {
             text: scenario.to_string(),
-            harm: format!("{property} is violated"),
-            property: property.to_string(),
+            harm: Some("violation"),
+            property: Some(property),
             commands,
             fewest: false,
+            is_figure_8: false,
         }
     }
 }
@@ -63,10 +69,15 @@ impl From<&Found> for FoundRun {
     fn from(found: &Found) -> FoundRun {
         FoundRun {
             text: found.scenario.to_string(),
-            harm: found.wanted.to_string(),
-            property: found.wanted.property().to_string(),
+            harm: Some(match found.wanted {
+                Wanted::Violation(_) => "violation",
+                Wanted::NoService => "noService",
+                Wanted::NoHandover => "noHandover",
+            }),
+            property: Some(found.wanted.property()),
             commands: found.commands,
             fewest: found.fewest,
+            is_figure_8: found.is_figure_8,
         }
     }
 }

@@ -4,12 +4,14 @@
 use crate::course::{Course, SAVES_ITSELF, StageReport};
 use crate::js::Call;
 use raft_hunt::{FoundRun, SearchReport};
+use raft_trace::Property;
 use raft_trace::typescript::Declarations;
 use ts_rs::TypeVisitor;
 
 #[test]
 fn the_committed_types_of_searches_are_up_to_date() {
     let mut types = Declarations::default();
+    types.import::<Property>("engine.ts");
     types.visit::<SearchReport>();
     types.assert_committed("search.ts", "raft-own", "");
 }

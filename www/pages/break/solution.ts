@@ -8,7 +8,7 @@ export function solutionOf({
   plain,
 }: Readonly<Record<'best' | 'plain', FoundRun | null>>): FoundRun | null {
   const run = plain ?? best;
-  const canBeSeen = run?.harm.endsWith('is violated'); // the playground shows only violations of properties
+  const canBeSeen = run?.harm === 'violation'; // the playground shows only violations of properties
   return run !== null && run.commands > 0 && canBeSeen ? run : null;
 }
 

@@ -13,7 +13,7 @@ import type { ScenarioActions } from './scenario-search-view.ts';
 import { scenarioCard } from './scenario-search-view.ts';
 import type { FoundRun, SearchReport } from './search.ts';
 import { solutionOf } from './solution.ts';
-import { commandCount, effort, isFigure8, tried } from './words.ts';
+import { commandCount, effort, tried } from './words.ts';
 
 /** What the page shows. */
 export interface BreakView {
@@ -134,7 +134,7 @@ function result(view: BreakView, rule: string, actions: BreakActions): TemplateR
       <div class="top">
         <div class="headline">
           <h2 id="harm" class=${shown ? 'bad' : ''}>${shown ? headline(shown.run) : isSearching ? 'Looking for a disaster…' : 'Nothing found yet'}</h2>
-          <p>${shown ? effort(shown.run, standing) : nothing} ${shown && isFigure8(shown.run) ? html`<b>This is Figure 8 of the Raft paper.</b>` : nothing} <span class="soft">${report ? `${tried(report)}.` : nothing}</span>
+          <p>${shown ? effort(shown.run, standing) : nothing} ${shown?.run.isFigure8 ? html`<b>This is Figure 8 of the Raft paper.</b>` : nothing} <span class="soft">${report ? `${tried(report)}.` : nothing}</span>
             ${isSearching ? html`<button type="button" class="link" @click=${actions.stop}>Stop</button>` : report?.done ? nothing : html`<button type="button" class="link" @click=${() => actions.choose(rule)}>Search on</button>`}
             ${luck(report, view.prefersPlain, actions)}
             ${challenge(rule, report)}</p>

@@ -20,6 +20,3 @@ export function effort({ commands, fewest }: FoundRun, standing: Standing): stri
 /** How much the search has tried. */
 export const tried = ({ worlds }: SearchReport): string =>
   `${worlds.toLocaleString('en')} random run${worlds === 1 ? '' : 's'} tried`;
-
-/** Whether the search has recognised the example of the paper. Then the scenario's title says so. */
-export const isFigure8 = ({ text }: FoundRun): boolean => /^title Figure 8/m.test(text);

@@ -30,7 +30,7 @@ export function tellOwnRun(engine: Pick<Engine, 'open'>, run: FoundRun, step: Wr
     const others = story.filter(({ atUs }) => atUs !== step?.atUs);
     const room = MOST_PICTURES - (step === null ? 0 : 1);
     const told =
-      run.property === '' && step !== null
+      run.property === null && step !== null
         ? panelsBefore(session, story, step.atUs, room)
         : panelsOf(session, others, run, room);
     const panels = step === null ? told : withWrongStep(told, step, session);

@@ -60,7 +60,7 @@ test('with the rule on, the same run violates nothing', () => {
 });
 
 test('the page claims a proof only if there is one', () => {
-  const run = { text: '', harm: '', property: '', commands: 3, fewest: false };
+  const run = { text: '', harm: null, property: null, isFigure8: false, commands: 3, fewest: false };
   expect(effort(run, 'searching')).toBe('3 commands, the fewest found so far.');
   expect(effort(run, 'searched')).toBe('3 commands, the fewest found.');
   expect(effort({ ...run, fewest: true }, 'searched')).toBe('3 commands, proven to be the fewest.');

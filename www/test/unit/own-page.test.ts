@@ -37,7 +37,7 @@ const broken = (stage: number): StageReport => ({
   state: 'failed',
   sentence: 'S3 voted twice.',
   violation: 'S3 voted twice.',
-  run: { text: `${SCENARIO}program\nx`, harm: '', property: 'OneVotePerTerm', commands: 0, fewest: true },
+  run: { text: `${SCENARIO}program\nx`, harm: 'violation', isFigure8: false, property: 'OneVotePerTerm', commands: 0, fewest: true },
 });
 const mistaken = (stage: number): StageReport => ({
   ...passed(stage),

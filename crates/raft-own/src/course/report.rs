@@ -154,10 +154,11 @@ impl From<&Exam> for StageReport {
             Some(violation) => FoundRun::violating(scenario, violation.property(), exam.commands()),
             None => FoundRun {
                 text: scenario.to_string(),
-                harm: sentence.clone().unwrap_or_default(),
-                property: String::new(),
+                harm: None,
+                property: None,
                 commands: exam.commands(),
                 fewest: false,
+                is_figure_8: false,
             },
         });
         StageReport {
