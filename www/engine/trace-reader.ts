@@ -29,6 +29,8 @@ const FATE_SEARCH_LIMIT = 8_000;
 /** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
 const SEARCH_LIMIT = 100;
 
+const VOTE_NOTES: readonly Note['type'][] = ['VoteGranted', 'VoteRefused', 'VoteCounted'];
+
 /** Reads the trace of one branch. History never changes, so a full chunk stays valid. */
 export class TraceReader implements EventLookup {
   readonly #source: TraceSource;
@@ -121,7 +123,8 @@ export function isShownAt(event: Event, level: EventLevel, isLarge = () => false
 const isRoutine = (event: Event): boolean =>
   event.type === 'Committed' ||
   (event.type === 'Noted' &&
-    (/^Vote/.test(event.note.type) || (event.note.type === 'Became' && event.note.role === 'follower')));
+    (VOTE_NOTES.includes(event.note.type) ||
+      (event.note.type === 'Became' && event.note.role === 'follower')));
 
 /** The first level that shows an event. */
 export function levelOf(event: Event): EventLevel {

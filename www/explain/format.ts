@@ -39,10 +39,10 @@ export const verb = (names: readonly string[], ofOne: string, ofSeveral: string)
 const LONGEST_LIST = 12;
 
 /** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`, `S1–S50 and C1`. */
-export function list(all: readonly string[]): string {
+export function list(all: readonly string[], last: 'and' | 'or' = 'and'): string {
   const names = all.length > LONGEST_LIST ? inRanges(all) : all;
   if (names.length < 2) return names.join('');
-  return `${names.slice(0, -1).join(', ')} and ${names[names.length - 1]}`;
+  return `${names.slice(0, -1).join(', ')} ${last} ${names[names.length - 1]}`;
 }
 
 function inRanges(names: readonly string[]): readonly string[] {

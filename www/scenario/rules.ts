@@ -10,8 +10,8 @@ export interface Rule {
   readonly description: string;
 }
 
-/** The labels of the rules, by chapter. A test checks that no rule is missing. */
-export const RULE_LABELS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+/** The labels of the rules, by chapter. */
+const RULE_LABELS = {
   Elections: {
     'up-to-date-vote': 'Vote only for an up-to-date log',
     'term-before-index': 'A later term beats a longer log',
@@ -82,9 +82,13 @@ export const RULE_LABELS: Readonly<Record<string, Readonly<Record<string, string
     'transfer-aborts': 'Cancel a slow transfer',
   },
   Clients: { 'client-session': 'Apply a repeated command once' },
-};
+} as const;
 
-const rules = new Map(ENGINE_RULES.map((rule) => [rule[0] as string, rule]));
+type Chapters = typeof RULE_LABELS;
+type Labelled = { [Title in keyof Chapters]: keyof Chapters[Title] }[keyof Chapters];
+
+// A rule of the engine without a label does not compile.
+const rules = new Map(ENGINE_RULES.map((rule) => [rule[0] satisfies Labelled as string, rule]));
 
 /** All rules, by chapter. */
 export const RULE_CHAPTERS: readonly { readonly title: string; readonly rules: readonly Rule[] }[] =

@@ -143,7 +143,6 @@ function writes(
   const here = isLonger(now, before)
     ? `${write} takes ${about(now)} instead of ${duration(Number(before.toPrecision(2)))}`
     : `${write} takes ${about(now)}, as before`;
-  const otherwise =
-    others.length === 0 ? '' : ` With ${list(others).replace(' and ', ' or ')} as leader: ${about(slowest)}.`;
+  const otherwise = others.length === 0 ? '' : ` With ${list(others, 'or')} as leader: ${about(slowest)}.`;
   return `${here}.${otherwise}`;
 }

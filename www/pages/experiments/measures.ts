@@ -1,5 +1,6 @@
 // What an experiment can measure, in words.
 
+import type { MEASURES as NAMES } from '../../generated/language.ts';
 import type { Mark } from './chart/types.ts';
 import { countWithin, type Distribution, quantile } from './distribution.ts';
 import { quantity, type Unit, wholePercent } from './quantities.ts';
@@ -30,7 +31,7 @@ const latency = (what: 'write' | 'read'): Measure => ({
   raw: 1,
 });
 
-const MEASURES: Readonly<Record<string, Measure>> = {
+const MEASURES: Readonly<Record<(typeof NAMES)[number], Measure>> = {
   leaderless: {
     unit: 'us',
     share: 'Share of crashes after which there was a new leader',
@@ -64,7 +65,7 @@ function gain(unit: Unit, name: string, value: string, raw: number): Measure {
 }
 
 /** A measure by its name in the scenario language. */
-export const measureOf = (name: string): Measure => MEASURES[name] ?? cost('count', name, name);
+export const measureOf = (name: string): Measure => MEASURES[name as keyof typeof MEASURES];
 
 const SHARES = new Map([
   [0.1, '1 of 10'],

@@ -17,7 +17,8 @@ export function announcementAfter(state: State): string {
     case 'broken':
     case 'missed':
       return `Stage ${number}: ${verdict.report.sentence}`;
-    default: {
+    case 'begun':
+    case 'passed': {
       const stage = stageNumbered(state, number);
       return `${state.reports.get(number - 1)?.state === 'passed' ? `Stage ${number - 1} passed. ` : ''}Stage ${number}: ${stage?.title}. ${stage?.goal}`;
     }
