@@ -70,3 +70,13 @@ export function isRefusal(thrown: unknown): thrown is Refused {
 
 /** Whether a refusal names a place in the scenario's text. */
 export const isParseError = (refused: Refused): refused is ParseErrorFrame => 'line' in refused;
+
+/** The program in a text; `null` if it has none, or is no scenario. */
+export function programOf(text: string): string | null {
+  try {
+    return parseScenario(text).program;
+  } catch (thrown) {
+    if (isRefusal(thrown)) return null;
+    throw thrown;
+  }
+}

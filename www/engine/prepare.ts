@@ -1,21 +1,12 @@
 // What the page loads before the engine opens a scenario.
 
-import { isRefusal, parseScenario, type Session } from './engine.ts';
+import { programOf, type Session } from './engine.ts';
 
 let programs: typeof import('./programs.ts') | null = null;
 
 /** Loads what runs programs if this scenario has one. `null`: the engine can open the scenario now. */
 export function prepare(text: string): Promise<void> | null {
-  return programs !== null || !hasProgram(text) ? null : load();
-}
-
-function hasProgram(text: string): boolean {
-  try {
-    return parseScenario(text).program !== null;
-  } catch (thrown) {
-    if (!isRefusal(thrown)) throw thrown;
-    return false; // whoever opens the text reports its errors
-  }
+  return programs !== null || programOf(text) === null ? null : load();
 }
 
 async function load(): Promise<void> {

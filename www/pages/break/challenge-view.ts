@@ -2,7 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
+import { commandText } from '../../engine/engine.ts';
 import { headline } from '../../explain/harm.ts';
+import type { TimedCommand } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import type { FoundRun } from './search.ts';
@@ -28,7 +30,7 @@ export interface ChallengeView {
   readonly start: string | null;
   readonly round: number;
   /** The commands that the reader has asked for. */
-  readonly hints: readonly string[];
+  readonly hints: readonly TimedCommand[];
   readonly attempt: Attempt;
 }
 
@@ -80,11 +82,9 @@ function task(view: ChallengeView, actions: ChallengeActions): TemplateResult {
     </div>`;
 }
 
-/** A command of the solution: `@10ms timeout S1`. */
-function hint(line: string): TemplateResult {
-  const [, time = '', unit = '', command = ''] = /^@(\d+)(\w+) +(.*)$/.exec(line) ?? [];
-  return html`<li>at ${time} ${unit === 'us' ? 'µs' : unit}: <code>${command}</code></li>`;
-}
+/** A command of the solution, with its exact time. */
+const hint = ({ atUs, command }: TimedCommand): TemplateResult =>
+  html`<li>at ${atUs / 1000} ms: <code>${commandText(command)}</code></li>`;
 
 function result(commands: number, beat: number): string {
   const done = `You broke Raft with ${commands} command${commands === 1 ? '' : 's'}.`;

@@ -2,6 +2,8 @@
 // `?break=RULE&challenge=5` opens the challenge to do it with five commands.
 
 import type { TemplateResult } from 'lit-html';
+import { engine, parseScenario } from '../../engine/engine.ts';
+import { timedSettings } from '../../engine/scenario.ts';
 import { RULES } from '../../generated/rules.ts';
 import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
@@ -15,7 +17,7 @@ import breakSheet from './break.css?inline';
 import challengeSheet from './challenge.css?inline';
 import { type Attempt, type ChallengeActions, type ChallengeView, challengePage } from './challenge-view.ts';
 import { type FoundRun, startSearch } from './search.ts';
-import { commandsOf, solutionOf, startOf } from './solution.ts';
+import { commandsOf, commandsUsed, solutionOf, startOf } from './solution.ts';
 
 export function createChallenge(): HTMLElement {
   customElements.define('raft-challenge-run', ChallengeRun);
@@ -46,6 +48,13 @@ class ChallengePage extends Page {
 
   protected begin(): void {
     [this.#rule] = RULES.find(([name]) => name === query().get('break')) ?? RULES[0];
+    engine().then(
+      () => this.#search(),
+      (thrown) => this.#fail(thrown),
+    );
+  }
+
+  #search(): void {
     startSearch(
       { type: 'without', rule: this.#rule },
       {
@@ -57,13 +66,15 @@ class ChallengePage extends Page {
               'There is no challenge for this rule. “Show the solution” tells what happens without it.';
           this.requestRender();
         },
-        failed: (thrown) => {
-          console.error(thrown);
-          this.#failure = messageOf(thrown);
-          this.requestRender();
-        },
+        failed: (thrown) => this.#fail(thrown),
       },
     );
+  }
+
+  #fail(thrown: unknown): void {
+    console.error(thrown);
+    this.#failure = messageOf(thrown);
+    this.requestRender();
   }
 
   /** The number of commands to reach. */
@@ -81,16 +92,14 @@ class ChallengePage extends Page {
   }
 
   /** Called whenever the playground shows something new. */
-  #follow({ text, frame }: ViewModel): void {
+  #follow({ scenario, frame }: ViewModel): void {
     const solution = this.#solution;
     if (solution === null) return;
-    const start = new Set(startOf(solution.text).split('\n'));
-    const own = text
-      .split('\n')
-      .filter((line) => !start.has(line) && !/^(@\S+ +(end|say)\b|expect |title )/.test(line));
-    const hasLeft = !text.includes(`off ${this.#rule}`);
+    const hasLeft = !timedSettings(scenario).some(
+      ({ setting }) => setting.scope === this.#rule && setting.value === 'off',
+    );
     const isDone = !hasLeft && frame.violations.some(({ property }) => property === solution.property);
-    const attempt = { commands: own.length, isDone, hasLeft };
+    const attempt = { commands: commandsUsed(scenario, parseScenario(solution.text)), isDone, hasLeft };
     if (JSON.stringify(attempt) === JSON.stringify(this.#attempt)) return;
     this.#attempt = attempt;
     this.requestRender();

@@ -1,8 +1,9 @@
 // Shows how a run that does harm without a rule goes with the rule on.
 
-import type { Engine, Session } from '../../engine/engine.ts';
+import { type Engine, editScenario, parseScenario, type Session } from '../../engine/engine.ts';
 import type { StoryStep } from '../../explain/steps.ts';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
+import { withSettings } from '../../scenario/with-settings.ts';
 import {
   frameAt,
   isCommand,
@@ -90,7 +91,7 @@ function samePanel(
 
 /** The scenario with this rule on. Then it expects no violation. */
 export const withRule = (text: string, rule: string): string =>
-  text
-    .split('\n')
-    .filter((line) => line !== `off ${rule}` && !line.startsWith('expect ') && !line.startsWith('title '))
-    .join('\n');
+  editScenario(text, {
+    ...withSettings(parseScenario(text), [{ name: 'rule', scope: rule, value: 'on' }]),
+    title: '',
+  });

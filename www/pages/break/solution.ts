@@ -1,5 +1,8 @@
 // What a challenge asks for: the run to find, its start and its commands.
 
+import { editScenario, parseScenario } from '../../engine/engine.ts';
+import { identityOf, isWithoutEffect } from '../../engine/scenario.ts';
+import type { Scenario, TimedCommand } from '../../generated/engine.ts';
 import type { FoundRun } from './search.ts';
 
 /** The run that the reader looks for: without luck if there is one, because luck cannot be repeated by hand. */
@@ -13,7 +16,20 @@ export function solutionOf({
 }
 
 /** The commands of a run, without those that only explain or end it. */
-export const commandsOf = (text: string): readonly string[] => text.match(/^@\S+ +(?!end$|say ).+$/gm) ?? [];
+export const commandsOf = (text: string): readonly TimedCommand[] =>
+  parseScenario(text).script.filter(({ command }) => !isWithoutEffect(command));
 
 /** The same cluster before anybody does anything. */
-export const startOf = (text: string): string => text.replace(/^(?:@|expect |title ).*\n?/gm, '');
+export const startOf = (text: string): string => editScenario(text, { title: '', script: [], expects: [] });
+
+/** How many commands a reader has used since this start. Another seed, size or setting at the start counts as one. */
+export function commandsUsed(now: Scenario, start: Scenario): number {
+  const known = new Set(start.settings.map(identityOf));
+  return [
+    ...(['protocol', 'servers', 'voters', 'clients', 'seed'] as const).filter(
+      (part) => now[part] !== start[part],
+    ),
+    ...now.settings.filter((setting) => !known.has(identityOf(setting))),
+    ...now.script.filter(({ command }) => !isWithoutEffect(command)),
+  ].length;
+}

@@ -1,6 +1,7 @@
 // The files that the reader can save: the chart as a picture, the table for a spreadsheet, and every run as a line.
 
 import { svg } from 'lit-html';
+import { parseScenario } from '../../engine/engine.ts';
 import { download, pngOf, svgBlob } from '../../export/download.ts';
 import { OffscreenRenderer } from '../../export/offscreen.ts';
 import { sheetOf } from '../../style/sheets.ts';
@@ -95,7 +96,7 @@ export function jsonLines({
   scenario,
 }: Pick<Results, 'plan' | 'collected' | 'scenario'>): string[] {
   const { raw } = measureOf(plan.measure);
-  const seed = BigInt(/^seed (\d+)$/m.exec(scenario(0, 0))?.[1] ?? 0);
+  const seed = BigInt(parseScenario(scenario(0, 0)).seed);
   return plan.cases.flatMap((varied, index) => {
     const label = varied.map((value, n) => `${plan.varied[n]} ${value}`).join(', ');
     const { runs, begins, values } = collected.of(index);

@@ -26,10 +26,9 @@ export class OutcomeBuilder {
 
   constructor(results: Results, engine: Pick<Engine, 'linkOf'>) {
     this.#results = results;
-    const link = engine.linkOf(results.text);
     const publication = PUBLICATIONS.find(({ experiment }) => {
       const builtIn = BUILT_IN.find(({ name }) => name === experiment);
-      return builtIn && isSameCluster(link, engine.linkOf(builtIn.text));
+      return builtIn && isSameCluster(results.text, builtIn.text);
     });
     this.#published = publication ? publishedFor(results.plan, publication.csv) : [];
     this.#publication = this.#published.length > 0 ? (publication ?? null) : null;

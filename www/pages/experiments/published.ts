@@ -2,6 +2,7 @@
 
 import figure16 from '../../../scenarios/experiments/figure-16.csv?raw';
 import wideArea from '../../../scenarios/experiments/wide-area.csv?raw';
+import { editScenario, parseScenario } from '../../engine/engine.ts';
 import type { Published } from './chart/types.ts';
 import type { Plan } from './experiment-task.ts';
 
@@ -33,18 +34,14 @@ export const PUBLICATIONS: readonly Publication[] = [
   },
 ];
 
-/** The parts of a link that do not change what the published cluster was: its name, the seed, and the lines of the experiment. */
-const FREE = /^(title|seed|vary|runs|measure|set\+election-timeout)\b/;
-
-/** Whether two experiments run the same cluster with the same faults, so that their results can be compared. Both are links. */
-export function isSameCluster(a: string, b: string): boolean {
-  const fixed = (link: string): string =>
-    link
-      .split('/')
-      .filter((part) => !FREE.test(part))
-      .join('/');
-  return fixed(a) === fixed(b);
+/** The cluster and the faults of an experiment, without its name, its seed, its election timeouts and what it varies and measures. */
+function clusterOf(text: string): string {
+  const settings = parseScenario(text).settings.filter(({ name }) => name !== 'election-timeout');
+  return editScenario(text, { title: '', seed: '0', settings, experiment: null });
 }
+
+/** Whether two experiments run the same cluster with the same faults, so that their results can be compared. */
+export const isSameCluster = (a: string, b: string): boolean => clusterOf(a) === clusterOf(b);
 
 /** The published values for the cases of an experiment. `csv` has a column `election_timeout` and one for each percentile, in ms. */
 export function publishedFor({ varied, cases, measure }: Plan, csv: string): readonly Published[] {

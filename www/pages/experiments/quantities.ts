@@ -1,5 +1,6 @@
 // Numbers of an experiment, as text for the reader, and the varied values of a scenario as numbers.
 
+import { parseValue } from '../../engine/engine.ts';
 import { wayName } from '../../explain/ways-to-read.ts';
 
 /** What a measured value counts. Times are in µs, shares in percent. */
@@ -10,8 +11,6 @@ const NUMBERS = new Intl.NumberFormat('en');
 
 /** A whole number: `6,000`. */
 export const whole = (value: number): string => NUMBERS.format(value);
-
-const FACTORS: Readonly<Record<string, number>> = { us: 1, ms: 1000, s: 1_000_000, min: 60_000_000 };
 
 /** A value with its unit and at most three digits that matter: `287 ms`, `1.3 s`, `4.5`, `38 %`. */
 export function quantity(value: number, unit: Unit): string {
@@ -46,11 +45,15 @@ export function shownValue(value: string): string {
   if (from !== undefined && fromUnit === toUnit) return `${from}–${to} ${toUnit}`.trim();
   return wayName(value)
     .replaceAll('..', '–')
-    .replace(/(\d)(us|ms|s|min|%)(?![a-z])/g, '$1 $2');
+    .replace(/(?<=\d)(?=[a-z%])/gi, ' ');
 }
 
 /** A varied value as a number, if it is one: a time in µs, a percentage, or a plain number. A range has no single number. */
 export function numberOf(value: string): number | null {
-  const [, digits, unit = ''] = /^(\d+(?:\.\d+)?)(us|ms|s|min|%)?$/.exec(value) ?? [];
-  return digits === undefined ? null : Number(digits) * (FACTORS[unit] ?? 1);
+  const [number, ppm] = [
+    parseValue('number', value) ?? parseValue('time', value),
+    parseValue('share', value),
+  ];
+  if (typeof number === 'number') return number;
+  return typeof ppm === 'number' ? ppm / 10_000 : null;
 }

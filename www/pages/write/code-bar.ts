@@ -1,8 +1,8 @@
 // The line below the program: the step that is marked in it, and the steps in which the line with the cursor ran.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { programOf } from '../../engine/engine.ts';
 import type { Actions } from './page-view.ts';
-import { programOf } from './programs.ts';
 import { callsAt, ownFields, shownCall, shownRun } from './selectors.ts';
 import type { State } from './state.ts';
 

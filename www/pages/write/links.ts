@@ -1,9 +1,8 @@
 // Links that carry a program and a run, and files with a program.
 
-import type { Engine } from '../../engine/engine.ts';
+import { type Engine, programOf } from '../../engine/engine.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import { LinkMaker, openLink } from '../../scenario/links.ts';
-import { programOf } from './programs.ts';
 
 /** The part of a link after the `#`, for a scenario with a program; `null` if it would be too long. */
 export const linkTo = (engine: Engine, run: string): Promise<string | null> =>

@@ -1,28 +1,14 @@
-// Scenarios with a program: the text of a program follows the scenario, below a line `program`.
+// Scenarios with a program.
 
+import { editScenario } from '../../engine/engine.ts';
 import { SAVES_ITSELF } from '../../generated/own.ts';
 
-const PROGRAM = /^program[ \t]*\r?\n/m;
-
-/** The program in a scenario; `null` if it has none. */
-export function programOf(scenario: string): string | null {
-  const line = PROGRAM.exec(scenario);
-  return line === null ? null : scenario.slice(line.index + line[0].length);
-}
-
 /** The same scenario with the built-in Raft. */
-export function withBuiltIn(scenario: string): string {
-  const line = PROGRAM.exec(scenario);
-  return (line === null ? scenario : scenario.slice(0, line.index)).replace(/^protocol own.*\n/m, '');
-}
+export const withBuiltIn = (scenario: string): string => editScenario(scenario, { program: null });
 
 /** The scenario of a stage with this program. */
-export function withProgram(scenario: string, program: string, stage: number): string {
-  const protocol = `protocol own${stage < SAVES_ITSELF ? ' auto-save' : ''}`;
-  return `${withBuiltIn(scenario)
-    .replace(/^raft 1\n/m, `raft 1\n${protocol}\n`)
-    .trimEnd()}\nprogram\n${program}`;
-}
+export const withProgram = (scenario: string, program: string, stage: number): string =>
+  editScenario(scenario, { program, autoSave: stage < SAVES_ITSELF });
 
 /** The program without these lines. The other lines keep their numbers. */
 export const programWithout = (program: string, first: number, last: number): string =>

@@ -2,7 +2,7 @@
 
 import type { TemplateResult } from 'lit-html';
 import editorSheet from '../../editor/editor.css?inline';
-import { type Engine, engine } from '../../engine/engine.ts';
+import { type Engine, engine, programOf } from '../../engine/engine.ts';
 import { download } from '../../export/download.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { PageHistory } from '../../shell/history.ts';
@@ -21,7 +21,7 @@ import type { Actions, Shown } from './page-view.ts';
 import programSheet from './program.css?inline';
 import { ProgramCluster } from './program-cluster.ts';
 import { ProgramEditor } from './program-editor.ts';
-import { programOf, withProgram } from './programs.ts';
+import { withProgram } from './programs.ts';
 import { Runs } from './runs.ts';
 import { SavedPrograms } from './saved-programs.ts';
 import {

@@ -2,10 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { parseScenario } from '../../engine/engine.ts';
 import { headline } from '../../explain/harm.ts';
 import { tellHarm, withRule } from '../../pages/break/rescue.ts';
 import { beginSearch, type FoundRun, type SearchTask } from '../../pages/break/search-task.ts';
-import { commandsOf, solutionOf, startOf } from '../../pages/break/solution.ts';
+import { commandsOf, commandsUsed, solutionOf, startOf } from '../../pages/break/solution.ts';
 import { effort } from '../../pages/break/words.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 
@@ -97,6 +98,19 @@ off up-to-date-vote
       /^line 2, .*expected a number/,
     );
   });
+});
+
+test('the search says when a run is Figure 8 of the paper', () => {
+  expect(find('one-vote').isFigure8).toBe(false);
+  const run = find('own-term-commit');
+  expect(run).toMatchObject({ harm: 'violation', property: 'LeaderCompleteness', isFigure8: true });
+});
+
+test('a challenge counts the commands and the changes of the start, but no captions', () => {
+  const start = 'raft 1\noff one-vote\n';
+  const used = (lines: string) => commandsUsed(parseScenario(start + lines), parseScenario(start));
+  expect(used('@1ms say "Look."\n@2ms end')).toBe(0);
+  expect(used('seed 2\nset loss 5%\n@1ms timeout S1\n@2ms heal')).toBe(4);
 });
 
 test('a challenge begins without commands and does no harm by itself', () => {

@@ -10,6 +10,9 @@ import type { Plan } from '../../pages/experiments/experiment-task.ts';
 import { chartData, formsOf } from '../../pages/experiments/model.ts';
 import { numberOf, quantity, shownValue } from '../../pages/experiments/quantities.ts';
 import { sorted } from '../../pages/experiments/samples.ts';
+import { startEngine } from '../engine.ts';
+
+startEngine();
 
 const distribution = (...values: number[]): Distribution =>
   sorted({

@@ -11,6 +11,9 @@ import { isSameCluster, publishedFor } from '../../pages/experiments/published.t
 import { Collected } from '../../pages/experiments/results.ts';
 import { type Samples, sorted } from '../../pages/experiments/samples.ts';
 import { fold, introduction, unfold } from '../../pages/experiments/text.ts';
+import { startEngine } from '../engine.ts';
+
+startEngine();
 
 const CASES = 3;
 const RUNS = 157;
@@ -156,9 +159,8 @@ describe('the published values', () => {
   });
 
   test('stand only next to results of the same cluster', () => {
-    const link =
-      'raft+1/title+A/servers+5/seed+1/vary+election-timeout+1s/runs+9/measure+leaderless/set+election-timeout+1s/set+fsync+5ms';
-    expect(isSameCluster(link, link.replace('runs+9', 'runs+1').replace(/1s/g, '2s'))).toBe(true);
-    expect(isSameCluster(link, link.replace('fsync+5ms', 'fsync+0ms'))).toBe(false);
+    const text = 'raft 1; title A; vary election-timeout 1s, 3s; runs 9; measure leaderless; set fsync 5ms';
+    expect(isSameCluster(text, text.replace('runs 9', 'runs 1; seed 4').replace('1s', '2s'))).toBe(true);
+    expect(isSameCluster(text, text.replace('fsync 5ms', 'fsync 0ms'))).toBe(false);
   });
 });

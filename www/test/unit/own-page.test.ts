@@ -7,6 +7,9 @@ import { openStage, shownCall, shownStage, shownWrongStep, verdictOf } from '../
 import { type Action, INITIAL_STATE, type State } from '../../pages/write/state.ts';
 import { update } from '../../pages/write/update.ts';
 import type { Panel } from '../../shell/storyboard.ts';
+import { startEngine } from '../engine.ts';
+
+startEngine();
 
 const SCENARIO = 'raft 1\nservers 3\n@1s end\n';
 const COURSE: Course = {
@@ -37,7 +40,14 @@ const broken = (stage: number): StageReport => ({
   state: 'failed',
   sentence: 'S3 voted twice.',
   violation: 'S3 voted twice.',
-  run: { text: `${SCENARIO}program\nx`, harm: 'violation', isFigure8: false, property: 'OneVotePerTerm', commands: 0, fewest: true },
+  run: {
+    text: `${SCENARIO}program\nx`,
+    harm: 'violation',
+    isFigure8: false,
+    property: 'OneVotePerTerm',
+    commands: 0,
+    fewest: true,
+  },
 });
 const mistaken = (stage: number): StageReport => ({
   ...passed(stage),

@@ -1,13 +1,17 @@
 // What the page "Write Raft" computes from a program: hidden parts, marks beside its lines, and scenarios with it.
 
 import { describe, expect, test } from 'vitest';
+import { programOf } from '../../engine/engine.ts';
 import { marksOfCall, movedMarks } from '../../pages/write/call-marks.ts';
 import type { Call } from '../../pages/write/exam.ts';
 import { foldLabel, foldsOf } from '../../pages/write/folds.ts';
-import { programOf, programWithout, withBuiltIn, withProgram } from '../../pages/write/programs.ts';
+import { programWithout, withBuiltIn, withProgram } from '../../pages/write/programs.ts';
 import { ownFields } from '../../pages/write/selectors.ts';
+import { startEngine } from '../engine.ts';
 
 const COMMENT = `${Array.from({ length: 12 }, (_, n) => `// Line ${n + 1}`).join('\n')}\n`;
+startEngine();
+
 const PROGRAM = `${COMMENT}
 // A candidate asks.
 function RequestVote(me, request) {
@@ -69,10 +73,10 @@ describe('the program', () => {
   });
 
   test('follows the scenario of a stage', () => {
-    const scenario = 'raft 1\ntitle Commit\nservers 3\n@1s end\n';
+    const scenario = 'raft 1\ntitle Commit\nservers 3\nclients 1\nseed 1\n@1000ms end\n';
     const run = withProgram(scenario, PROGRAM, 8);
-    expect(run).toMatch(/^raft 1\nprotocol own auto-save\n/);
-    expect(withProgram(scenario, PROGRAM, 9)).toMatch(/^raft 1\nprotocol own\n/);
+    expect(run).toMatch(/^raft 1\ntitle Commit\nprotocol own auto-save\n/);
+    expect(withProgram(scenario, PROGRAM, 9)).toMatch(/^raft 1\ntitle Commit\nprotocol own\n/);
     expect(programOf(run)).toBe(PROGRAM);
     expect(withBuiltIn(run)).toBe(scenario);
     expect(programOf(scenario)).toBeNull();

@@ -1,0 +1,61 @@
+// The page gets scenarios and gives commands as typed values. This test finds code that reads or writes their text instead.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { COMMANDS, LINES } from '../../generated/language.ts';
+
+/** The editors, whose job is the text. */
+const EDITORS = /^(editor\/|pages\/experiments\/text\.ts|pages\/play\/scenario-errors\.ts)/;
+
+const SOURCES = readdirSync('www', { recursive: true, encoding: 'utf8' })
+  .map((path) => path.replaceAll('\\', '/'))
+  .filter((path) => path.endsWith('.ts') && !/^(test|generated|pkg)\//.test(path) && !EDITORS.test(path))
+  .sort()
+  .map((path) => ({ path, code: readFileSync(`www/${path}`, 'utf8').replace(/^\s*(\/\/|\/?\*).*$/gm, '') }));
+
+const filesWith = (sign: RegExp): string[] =>
+  SOURCES.filter(({ code }) => sign.test(code)).map(({ path }) => path);
+
+const WORD = `(${[...LINES, ...COMMANDS].join('|')})`;
+/** A pattern for a line that begins with a time or a word of the language, or a search for such a beginning. */
+const READS_A_LINE = new RegExp(
+  String.raw`/\^[(?:]*(@|${WORD}[ |)])|\.(startsWith|includes|split)\(['\x60](\\n)?(@|${WORD} |->|\.\.')`,
+);
+/** A pattern or a table with the units of time. */
+const KNOWS_UNITS = /\b(us|ms)\|[mu]?s\b|\[mu\]\??\)?s|[+)]ms\$|\bms: \d/;
+
+test('the signs of reading text are found', () => {
+  for (const code of [
+    '/^@(\\d+)/',
+    '/^(?:@\\S+ +)?set /',
+    '/^protocol own/m',
+    "line.startsWith('expect ')",
+    "value.split('..')",
+  ])
+    expect(code).toMatch(READS_A_LINE);
+  for (const code of ['/(ms|us)/', '/([mu])s/', '{ us: 1, ms: 1e3 }', '/^\\d+ms$/'])
+    expect(code).toMatch(KNOWS_UNITS);
+});
+
+test('only the editors read the lines of a scenario', () => {
+  // A button of a lesson has placeholders such as LEADER, so the engine can parse it only when the reader presses it.
+  expect(filesWith(READS_A_LINE)).toEqual(['lessons/lesson.ts', 'panels/lessons/scene.ts']);
+});
+
+test('only the editors know the units of the language', () => {
+  // Lessons, the attributes of the element and the notes of a link have formats of their own, with times in them.
+  expect(filesWith(KNOWS_UNITS)).toEqual([
+    'lessons/conditions.ts',
+    'lessons/lesson.ts',
+    'pages/play/element-content.ts',
+    'pages/play/permalink.ts',
+  ]);
+});
+
+test('only lessons and the page around the element give commands as text', () => {
+  expect(filesWith(/\.command\(|type: 'commandsWritten',/)).toEqual([
+    'embed/element.ts',
+    'pages/lessons/runner.ts',
+    'pages/play/navigation.ts',
+  ]);
+});
