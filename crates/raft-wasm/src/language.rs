@@ -2,9 +2,8 @@
 
 use crate::commands::{self, malformed};
 use crate::javascript::{Object, parse_error, parse_scenario, plain_error, to_object};
-use raft_lab::view::scenario::{CommandFrame, ScenarioFrame, ValueFrame};
+use raft_lab::view::scenario::{CommandFrame, ScenarioFrame, ValueFrame, protocol_named};
 use raft_scenario::{Field, Program, Scenario};
-use raft_trace::Protocol;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -85,11 +84,8 @@ fn edit(scenario: &mut Scenario, changes: &Object) -> Option<()> {
     }
     scenario.servers = changes.count("servers").unwrap_or(scenario.servers);
     scenario.clients = changes.count("clients").unwrap_or(scenario.clients);
-    match changes.text("protocol").as_deref() {
-        Some("raft") => scenario.change_protocol(Protocol::Raft),
-        Some("twoPhaseCommit") => scenario.change_protocol(Protocol::TwoPhaseCommit),
-        Some(_) => return None,
-        None => {}
+    if let Some(name) = changes.text("protocol") {
+        scenario.change_protocol(protocol_named(&name)?);
     }
     Some(())
 }

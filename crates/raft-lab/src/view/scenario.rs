@@ -63,6 +63,16 @@ impl From<&Scenario> for ScenarioFrame {
     }
 }
 
+/// The protocol that the page calls by this name.
+#[must_use]
+pub fn protocol_named(name: &str) -> Option<Protocol> {
+    match name {
+        "raft" => Some(Protocol::Raft),
+        "twoPhaseCommit" => Some(Protocol::TwoPhaseCommit),
+        _ => None,
+    }
+}
+
 /// A command of a scenario, and its time.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
