@@ -138,6 +138,8 @@ forkUs: number,
 endUs: number,
 /** The command that started it, as in a scenario: `crash S1`. */
 command: string | null,
+/** Whether it started because the user took this command back. */
+isUndo: boolean,
 /** Whether it is the current branch. */
 current: boolean, };
 
@@ -1081,7 +1083,7 @@ leader: string | null,
 /** `commitIndex`. */
 commitIndex: Index,
 /** Only while it is down: the last entry of its log that it knew to be committed when it stopped. */
-committedAtStop?: number,
+committedAtStop?: Index,
 /** `lastApplied`. */
 lastApplied: Index,
 /** The index of the last entry in its log; 0 for an empty log. */
@@ -1317,7 +1319,7 @@ export type Value = number | string | TimeRange;
 
 /** The servers, entries, operations and events that the violations at one event involve. */
 export type ViolationContext = {
-/** The servers, and the clients of the operations. */
+/** The servers, and the clients of the operations. Of a stale read, only the client that read. */
 names: Array<string>,
 /** The log entries. */
 entries: Array<EntryFrame>,

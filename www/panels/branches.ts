@@ -54,11 +54,10 @@ export function treeOrder(all: readonly BranchFrame[]): readonly Row[] {
 }
 
 /** The name that the reader gave to a branch, or a name made from the command that started it. */
-export function nameOf({ id, command, forkUs }: BranchFrame, { names }: BranchesState): string {
+export function nameOf({ id, command, isUndo, forkUs }: BranchFrame, { names }: BranchesState): string {
   if (names[id] !== undefined) return names[id];
   if (command === null) return 'main';
-  const undone = command.startsWith('undo ');
-  return `${undone ? 'without' : 'what if:'} ${shortened(undone ? command.slice(5) : command, MAX_BRANCH_NAME)} at ${time(forkUs)}`;
+  return `${isUndo ? 'without' : 'what if:'} ${shortened(command, MAX_BRANCH_NAME)} at ${time(forkUs)}`;
 }
 
 const WIDTH = 400;

@@ -25,6 +25,7 @@ const aBranch = (id: number, parent: number | null, forkUs: number, given: Parti
   forkUs,
   endUs: 2_000_000,
   command: parent === null ? null : `crash S${id}`,
+  isUndo: false,
   current: false,
   ...given,
 });
@@ -60,7 +61,7 @@ test('a branch is named after its first command until the reader renames it', ()
   expect(nameOf(aBranch(0, null, 0), names)).toBe('main');
   expect(nameOf(aBranch(1, 0, 1_200_000), names)).toBe('what if: crash S1 at 1 200.0 ms');
   expect(nameOf(aBranch(2, 0, 1_200_000), names)).toBe('the calm one');
-  expect(nameOf(aBranch(3, 0, 50_000, { command: 'undo crash S1' }), names)).toBe(
+  expect(nameOf(aBranch(3, 0, 50_000, { command: 'crash S1', isUndo: true }), names)).toBe(
     'without crash S1 at 50.0 ms',
   );
   const long = nameOf(

@@ -27,6 +27,8 @@ pub(crate) struct Origin {
     pub(crate) at: WorldTime,
     /// The command that started the branch, written as in a scenario.
     pub(crate) command: String,
+    /// Whether the branch started because the user took this command back.
+    pub(crate) is_undo: bool,
 }
 
 /// Where the history of a branch is.

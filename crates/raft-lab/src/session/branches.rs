@@ -65,6 +65,7 @@ impl Session {
                 fork_us: origin.map_or(0, |origin| origin.at.0),
                 end_us: branch.known_until().unwrap_or(self.known_until()).0,
                 command: origin.map(|origin| origin.command.clone()),
+                is_undo: origin.is_some_and(|origin| origin.is_undo),
                 current: branch.id == self.current_id(),
             }
         });

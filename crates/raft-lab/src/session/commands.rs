@@ -256,6 +256,7 @@ impl Session {
             parent: self.current_id(),
             at: now,
             command: text(commands),
+            is_undo: false,
         };
         scenario.script.extend_from_slice(commands);
         self.start_branch(scenario, origin, history);
@@ -302,7 +303,8 @@ impl Session {
         let origin = Origin {
             parent: self.current_id(),
             at: given.commands[0].at,
-            command: format!("undo {}", text(&given.commands)),
+            command: text(&given.commands),
+            is_undo: true,
         };
         self.start_branch(scenario, origin, self.fork_here());
         self.rebase_commands(given.given_on);

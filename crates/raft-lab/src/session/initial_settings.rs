@@ -63,7 +63,7 @@ impl Session {
             scenario.script.retain(|timed| timed.at == START);
             replace_captions(&mut scenario.script, &given.commands);
         }
-        self.restart(scenario, text(&given.commands))?;
+        self.restart(scenario, given, false)?;
         if given.extended_branch {
             given.given_on = self.current_id();
         }
@@ -79,14 +79,19 @@ impl Session {
         let mut scenario = self.scenario().clone();
         scenario.settings = settings;
         restore_captions(&mut scenario.script, &given.removed);
-        self.restart(scenario, format!("undo {}", text(&given.commands)))?;
+        self.restart(scenario, given, true)?;
         self.rebase_commands(given.given_on);
         Ok(())
     }
 
     /// Opens this scenario on a new branch, with the playhead at the start. If nothing after time 0 is known of the current branch, the new
     /// branch replaces it.
-    fn restart(&mut self, scenario: Scenario, command: String) -> Result<(), CommandError> {
+    fn restart(
+        &mut self,
+        scenario: Scenario,
+        given: &UserCommand,
+        is_undo: bool,
+    ) -> Result<(), CommandError> {
         let (parent, replaces) = (self.current_id(), self.history.known_until() == START);
         if !replaces && self.branches.len() >= MAX_BRANCHES {
             return Err(CommandError::too_many_branches());
@@ -94,12 +99,14 @@ impl Session {
         let mut origin = Some(Origin {
             parent,
             at: START,
-            command,
+            command: text(&given.commands),
+            is_undo,
         });
         if replaces {
             let replaced = self.branches[self.current].origin.clone();
             origin = replaced.zip(origin).map(|(old, new)| Origin {
                 command: new.command,
+                is_undo,
                 ..old
             });
         }

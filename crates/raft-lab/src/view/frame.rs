@@ -406,6 +406,8 @@ pub struct BranchFrame {
     pub end_us: u64,
     /// The command that started it, as in a scenario: `crash S1`.
     pub command: Option<String>,
+    /// Whether it started because the user took this command back.
+    pub is_undo: bool,
     /// Whether it is the current branch.
     pub current: bool,
 }
