@@ -219,10 +219,10 @@ var pictures = (function(exports) {
 	/** A longer list has ranges. */
 	var LONGEST_LIST = 12;
 	/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`, `S1–S50 and C1`. */
-	function list(all) {
+	function list(all, last = "and") {
 		const names = all.length > LONGEST_LIST ? inRanges(all) : all;
 		if (names.length < 2) return names.join("");
-		return `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}`;
+		return `${names.slice(0, -1).join(", ")} ${last} ${names[names.length - 1]}`;
 	}
 	function inRanges(names) {
 		const isServer = (name) => /^S\d+$/.test(name);

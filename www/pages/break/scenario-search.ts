@@ -31,12 +31,12 @@ export interface SearchedScenario {
   /** Why there is no result. */
   readonly problem: string | null;
   /** The run that was found. */
-  readonly found: Finding | null;
+  readonly found: ToldRun | null;
 }
 
 const IDLE = { asked: null, isSearching: false, report: null, problem: null, found: null };
 
-interface Finding {
+interface ToldRun {
   readonly run: FoundRun;
   readonly panels: readonly Panel[];
   readonly links: RunLinks;

@@ -10,7 +10,7 @@ import { caseName, chartData, formsOf, trendOver } from './model.ts';
 import { isSameCluster, PUBLICATIONS, type Publication, publishedFor } from './published.ts';
 import type { Results } from './results.ts';
 import { headings, type Row, rows } from './rows.ts';
-import type { Outcome } from './view.ts';
+import type { ShownResults } from './view.ts';
 
 /** The height of a chart, which leaves room for the table below it. */
 const HEIGHT = { least: 270, most: 460, others: 390 } as const;
@@ -40,7 +40,7 @@ export class OutcomeBuilder {
     this.#chart = this.#rows = null;
   }
 
-  build(text: string, width: number, chosen: Form | null, mark: Mark | null): Outcome {
+  build(text: string, width: number, chosen: Form | null, mark: Mark | null): ShownResults {
     const { plan, collected, isRunning, total } = this.#results;
     const forms = formsOf(plan);
     const form = chosen ?? forms[0] ?? 'curves';

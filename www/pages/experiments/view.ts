@@ -22,11 +22,11 @@ export interface ExperimentsView {
   readonly error: ParseErrorFrame | null;
   /** Why the page cannot run experiments. */
   readonly failure: string | null;
-  readonly outcome: Outcome | null;
+  readonly outcome: ShownResults | null;
 }
 
 /** The results so far. */
-export interface Outcome {
+export interface ShownResults {
   readonly isRunning: boolean;
   readonly done: number;
   readonly total: number;
@@ -152,7 +152,7 @@ const FORMS: Readonly<Record<Form, string>> = {
   ranges: 'Median and range',
 };
 
-function figure(outcome: Outcome, actions: ExperimentsActions): TemplateResult {
+function figure(outcome: ShownResults, actions: ExperimentsActions): TemplateResult {
   const { title, note, isRunning, done, total, forms, form, publication } = outcome;
   return html`<div class="figure-head">
       <h2 id="figure">${title}</h2>
@@ -179,7 +179,7 @@ const credit = ({ source, difference }: Publication): TemplateResult => html`<p 
 const ARROWS: readonly string[] = ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'];
 
 /** The chart. For the keyboard it is a slider: the arrows move along its lines, and Enter opens the run. */
-function plot({ chart, mark, words }: Outcome, actions: ExperimentsActions): TemplateResult {
+function plot({ chart, mark, words }: ShownResults, actions: ExperimentsActions): TemplateResult {
   const markAt = (event: PointerEvent | MouseEvent): Mark | null => {
     const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
     return chart.markAt({ x: event.clientX - box.left, y: event.clientY - box.top });
@@ -217,7 +217,7 @@ const table = ({
   headings,
   rows,
   publication,
-}: Outcome): TemplateResult => html`<section class="card numbers" aria-label="Table">
+}: ShownResults): TemplateResult => html`<section class="card numbers" aria-label="Table">
     <table class=${publication === null ? nothing : 'compared'}>
       <thead><tr>${headings.map((heading) => html`<th scope="col">${heading}</th>`)}<td></td><td></td></tr></thead>
       <tbody>${rows.map(

@@ -1,10 +1,10 @@
 // What a screen reader says after a run. The focus stays in the program.
 
 import { shownStage, stageNumbered, verdictOf } from './selectors.ts';
-import type { State } from './state.ts';
+import type { WriteState } from './state.ts';
 import { mistake } from './verdict-view.ts';
 
-export function announcementAfter(state: State): string {
+export function announcementAfter(state: WriteState): string {
   const verdict = verdictOf(state);
   const number = shownStage(state);
   switch (verdict.type) {

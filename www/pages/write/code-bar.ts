@@ -4,13 +4,13 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { programOf } from '../../engine/engine.ts';
 import type { Actions } from './page-view.ts';
 import { callsAt, ownFields, shownCall, shownRun } from './selectors.ts';
-import type { State } from './state.ts';
+import type { WriteState } from './state.ts';
 
 /** It is always there, so that the program does not move. */
-export const codeBar = (state: State, actions: Actions): TemplateResult =>
+export const codeBar = (state: WriteState, actions: Actions): TemplateResult =>
   html`<div class="code-bar">${content(state, actions)}</div>`;
 
-function content(state: State, { dispatch }: Actions): TemplateResult | typeof nothing {
+function content(state: WriteState, { dispatch }: Actions): TemplateResult | typeof nothing {
   const { calls, line, text } = state;
   const run = shownRun(state);
   // The lines of a program that has changed since are others.

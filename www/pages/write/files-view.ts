@@ -3,9 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Actions } from './page-view.ts';
 import { MOST_VERSIONS } from './saved-programs.ts';
-import type { State, Version } from './state.ts';
+import type { Version, WriteState } from './state.ts';
 
-export function filesPanel(state: State, actions: Actions): TemplateResult {
+export function filesPanel(state: WriteState, actions: Actions): TemplateResult {
   const { versions, course, text } = state;
   const close = () => actions.dispatch({ type: 'filesToggled' });
   const open = (event: Event) => {

@@ -1,7 +1,7 @@
 // What the parts of the page get to draw, and what they can ask for.
 
 import type { SolutionPart } from './exam.ts';
-import type { Dispatch, State } from './state.ts';
+import type { WriteDispatch, WriteState } from './state.ts';
 
 /** What the cluster shows. Another object makes it begin again. */
 export interface Shown {
@@ -13,7 +13,7 @@ export interface Shown {
 
 /** What the page does beyond changing its state. */
 export interface Actions {
-  readonly dispatch: Dispatch;
+  readonly dispatch: WriteDispatch;
   run(): void;
   share(): void;
   openWorkbench(): void;
@@ -28,7 +28,7 @@ export interface Actions {
 }
 
 export interface PageView {
-  readonly state: State;
+  readonly state: WriteState;
   /** What the cluster shows; `null` before anything has run. */
   readonly shown: Shown | null;
   /** What a screen reader says after a run. */

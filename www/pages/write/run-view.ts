@@ -4,7 +4,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Stage } from './exam.ts';
 import type { Actions, PageView } from './page-view.ts';
-import { shownStage, stageNumbered, type Verdict, verdictOf } from './selectors.ts';
+import { type StageVerdict, shownStage, stageNumbered, verdictOf } from './selectors.ts';
 import { solutionPane } from './solution-view.ts';
 import type { Watched } from './state.ts';
 import { frames } from './storyboard.ts';
@@ -47,7 +47,7 @@ function stagePane(page: PageView, stage: Stage, actions: Actions): TemplateResu
 
 /** The last lines that the program printed, if it failed. */
 const MOST_PRINTED = 4;
-function printed(verdict: Verdict): TemplateResult | typeof nothing {
+function printed(verdict: StageVerdict): TemplateResult | typeof nothing {
   const lines = 'report' in verdict ? verdict.report.printed : [];
   if (lines.length === 0) return nothing;
   return html`<ol class="own-printed" aria-label="Printed by the program">${lines
@@ -64,7 +64,7 @@ const cluster = ({ shown }: PageView, { dispatch }: Actions, controls: 'none' | 
     : html`<raft-own-run class="own-picture" view="stage" controls=${controls} .run=${shown}
         @moved=${({ detail }: CustomEvent<number>) => dispatch({ type: 'moved', seq: detail })}></raft-own-run>`;
 
-function buttons(verdict: Verdict, actions: Actions): TemplateResult {
+function buttons(verdict: StageVerdict, actions: Actions): TemplateResult {
   const { dispatch } = actions;
   const isComplete = verdict.type === 'complete';
   const run = 'report' in verdict ? verdict.report.run : null;

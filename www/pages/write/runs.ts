@@ -5,12 +5,12 @@ import { messageOf } from '../../shell/errors.ts';
 import { calls, judge, type SolutionPart, type Stage } from './exam.ts';
 import { programWithout } from './programs.ts';
 import { shownRun, verdictOf } from './selectors.ts';
-import type { Dispatch, State } from './state.ts';
+import type { WriteDispatch, WriteState } from './state.ts';
 import { tellOwnRun } from './storyboard.ts';
 
 export class Runs {
   readonly #engine: Engine;
-  readonly #dispatch: Dispatch;
+  readonly #dispatch: WriteDispatch;
   #judging = new AbortController();
   #removing = new AbortController();
   #calling = new AbortController();
@@ -18,13 +18,13 @@ export class Runs {
   #drawn = '';
   #called = '';
 
-  constructor(engine: Engine, dispatch: Dispatch) {
+  constructor(engine: Engine, dispatch: WriteDispatch) {
     this.#engine = engine;
     this.#dispatch = dispatch;
   }
 
   /** Judges the program in the editor, instead of the one before. */
-  async run({ text, course }: State, byHand: boolean): Promise<void> {
+  async run({ text, course }: WriteState, byHand: boolean): Promise<void> {
     this.#judging.abort();
     this.#judging = new AbortController();
     const { signal } = this.#judging;
@@ -70,7 +70,7 @@ export class Runs {
   }
 
   /** Fetches what the page needs to show the run of this state. */
-  follow(state: State): void {
+  follow(state: WriteState): void {
     const verdict = verdictOf(state);
     const { run: broken = null, wrongStep = null } = verdict.type === 'broken' ? verdict.report : {};
     if (broken !== null && broken.text !== state.board?.text && broken.text !== this.#drawn) {

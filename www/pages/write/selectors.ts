@@ -2,38 +2,38 @@
 
 import type { Call, Stage, StageReport, WrongStep } from './exam.ts';
 import { withBuiltIn, withProgram } from './programs.ts';
-import type { State } from './state.ts';
+import type { WriteState } from './state.ts';
 
 /** The first stage that the program has failed, or has not reached. After the last stage, it is the number behind it. */
-export function openStage({ course, reports }: State): number {
+export function openStage({ course, reports }: WriteState): number {
   const stages = course?.stages ?? [];
   const open = stages.find(({ number }) => (reports.get(number)?.state ?? 'failed') === 'failed');
   return open?.number ?? stages.length + 1;
 }
 
 /** How many stages the program has passed, with all their random runs. */
-export const passedStages = ({ reports }: State): number =>
+export const passedStages = ({ reports }: WriteState): number =>
   [...reports.values()].filter(({ state }) => state === 'passed').length;
 
 /** The report with the mistake that has ended the program, if there is one. */
-const mistaken = ({ reports }: State): StageReport | undefined =>
+const mistaken = ({ reports }: WriteState): StageReport | undefined =>
   [...reports.values()].find(({ mistake }) => mistake !== null);
 
 /** The stage on which the reader works. A mistake, such as a line that is half typed, does not lead back to an earlier one. */
-export function workStage(state: State): number {
+export function workStage(state: WriteState): number {
   const stays = mistaken(state) !== undefined || state.reports.size === 0;
   const stage = Math.max(openStage(state), stays ? state.ticks + 1 : 1);
   return Math.min(stage, state.course?.stages.length ?? 1);
 }
 
 /** The stage on the page. */
-export const shownStage = (state: State): number => state.chosen ?? workStage(state);
+export const shownStage = (state: WriteState): number => state.chosen ?? workStage(state);
 
-export const stageNumbered = (state: State, number: number): Stage | undefined =>
+export const stageNumbered = (state: WriteState, number: number): Stage | undefined =>
   state.course?.stages.find((stage) => stage.number === number);
 
 /** What the page says about the program. */
-export type Verdict =
+export type StageVerdict =
   /** The reader has just come to this stage: what the program does not reach yet is no news. A whole program that was pasted gets further. */
   | { readonly type: 'begun' }
   /** Random runs are left to try, first in the stage of this report. */
@@ -49,7 +49,7 @@ export type Verdict =
   /** All stages are passed. */
   | { readonly type: 'complete'; readonly attempts: number };
 
-export function verdictOf(state: State): Verdict {
+export function verdictOf(state: WriteState): StageVerdict {
   const { course, chosen, reports, worked } = state;
   const stage = shownStage(state);
   const attempts = [...reports.values()].reduce((sum, one) => sum + one.attempts, 0);
@@ -66,7 +66,7 @@ export function verdictOf(state: State): Verdict {
 }
 
 /** The wrong step, if the reader looks at its call. The calls of a long run take seconds to arrive, and until then its picture counts. */
-export function shownWrongStep(state: State): WrongStep | null {
+export function shownWrongStep(state: WriteState): WrongStep | null {
   const [verdict, call] = [verdictOf(state), shownCall(state)];
   if (verdict.type !== 'broken' || shownRun(state) !== verdict.report.run?.text) return null;
   const step = verdict.report.wrongStep;
@@ -77,7 +77,7 @@ export function shownWrongStep(state: State): WrongStep | null {
 }
 
 /** The run on the page, as a scenario with the program; `null` if there is none yet. */
-export function shownRun(state: State): string | null {
+export function shownRun(state: WriteState): string | null {
   if (state.watched !== null) return state.watched.text;
   const verdict = verdictOf(state);
   if (verdict.type === 'broken' && verdict.report.run) return verdict.report.run.text;
@@ -85,7 +85,7 @@ export function shownRun(state: State): string | null {
 }
 
 /** The last program that ran, in the scenario of the stage. */
-export function stageRun(state: State): string | null {
+export function stageRun(state: WriteState): string | null {
   const stage = stageNumbered(state, shownStage(state));
   return stage === undefined || state.running === null
     ? null
@@ -93,14 +93,14 @@ export function stageRun(state: State): string | null {
 }
 
 /** The text that the cluster on the page runs. */
-export function playedRun(state: State): string | null {
+export function playedRun(state: WriteState): string | null {
   const { watched } = state;
   if (watched !== null) return watched.program === 'built-in' ? withBuiltIn(watched.text) : watched.text;
   return stageRun(state);
 }
 
 /** The call whose lines are marked; `null` if the reader looks at no single step. */
-export function shownCall(state: State): Call | null {
+export function shownCall(state: WriteState): Call | null {
   const { calls, watched, board, picture, seq } = state;
   if (calls === null || calls.text !== shownRun(state)) return null;
   if (watched !== null) return watched.program !== 'mine' ? null : before(calls.list, seq);
@@ -115,7 +115,7 @@ const before = (calls: readonly Call[], seq: number): Call | null =>
   calls.findLast((call) => call.seq < seq) ?? null;
 
 /** The calls in which the line with the cursor ran. */
-export const callsAt = ({ calls, line }: State): readonly Call[] =>
+export const callsAt = ({ calls, line }: WriteState): readonly Call[] =>
   (calls?.list ?? []).filter(({ lines }) => lines.includes(line));
 
 /** The fields of `me` that the world knows. */

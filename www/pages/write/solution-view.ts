@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { SolutionPart, Stage } from './exam.ts';
 import type { Actions } from './page-view.ts';
-import type { Removal, State } from './state.ts';
+import type { Removal, WriteState } from './state.ts';
 
 /** The lines of a part before the parts within it. */
 export function ownLines({ program, parts }: Stage['solution'], part: SolutionPart): readonly string[] {
@@ -14,7 +14,7 @@ export function ownLines({ program, parts }: Stage['solution'], part: SolutionPa
   return program.split('\n').slice(part.first - 1, end);
 }
 
-export function solutionPane(state: State, stage: Stage, actions: Actions): TemplateResult {
+export function solutionPane(state: WriteState, stage: Stage, actions: Actions): TemplateResult {
   const { removal } = state;
   const { solution } = stage;
   return html`<div class="own-words"><h2>Stage ${stage.number} · ${stage.title}</h2><p class="ask">One solution</p>

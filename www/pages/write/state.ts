@@ -53,7 +53,7 @@ export interface Version {
   readonly text: string;
 }
 
-export interface State {
+export interface WriteState {
   /** `null` until it has loaded. */
   readonly course: Course | null;
   /** Why the page cannot run programs. */
@@ -101,7 +101,7 @@ export interface State {
   readonly notice: string | null;
 }
 
-export const INITIAL_STATE: State = {
+export const INITIAL_STATE: WriteState = {
   course: null,
   failure: null,
   refusal: null,
@@ -132,14 +132,14 @@ export const INITIAL_STATE: State = {
 };
 
 /** Everything that can happen. */
-export type Action =
+export type WriteAction =
   | {
       readonly type: 'opened';
       readonly course: Course;
       readonly text: string;
       readonly worked: number;
       readonly versions: readonly Version[];
-      readonly guest: State['guest'];
+      readonly guest: WriteState['guest'];
     }
   | { readonly type: 'failed'; readonly message: string }
   | { readonly type: 'refused'; readonly message: string }
@@ -163,7 +163,7 @@ export type Action =
   | { readonly type: 'partRemoved'; readonly first: number }
   | { readonly type: 'removalReported'; readonly report: StageReport }
   | { readonly type: 'filesToggled' }
-  | { readonly type: 'kept'; readonly versions: readonly Version[]; readonly unsaved: State['unsaved'] }
+  | { readonly type: 'kept'; readonly versions: readonly Version[]; readonly unsaved: WriteState['unsaved'] }
   | { readonly type: 'noticed'; readonly notice: string | null };
 
-export type Dispatch = (action: Action) => void;
+export type WriteDispatch = (action: WriteAction) => void;

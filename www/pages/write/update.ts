@@ -2,9 +2,9 @@
 
 import type { StageReport } from './exam.ts';
 import { shownStage, workStage } from './selectors.ts';
-import { type Action, INITIAL_STATE, type State } from './state.ts';
+import { INITIAL_STATE, type WriteAction, type WriteState } from './state.ts';
 
-export function update(state: State, action: Action): State {
+export function update(state: WriteState, action: WriteAction): WriteState {
   switch (action.type) {
     case 'opened':
       return {
@@ -71,7 +71,7 @@ export function update(state: State, action: Action): State {
 }
 
 /** Back to the stage: neither a run to watch nor a solution. */
-const atStage = (state: State): State => ({
+const atStage = (state: WriteState): WriteState => ({
   ...state,
   watched: null,
   showsSolution: false,
@@ -80,7 +80,7 @@ const atStage = (state: State): State => ({
 });
 
 /** The program in the editor runs. The last results stay until there are new ones. */
-function runBegan(state: State, byHand: boolean): State {
+function runBegan(state: WriteState, byHand: boolean): WriteState {
   const hasChanged = state.judged !== '' && state.text !== state.judged;
   const worked = byHand || hasChanged ? Math.max(state.worked, shownStage(state)) : state.worked;
   return {
@@ -95,7 +95,7 @@ function runBegan(state: State, byHand: boolean): State {
   };
 }
 
-function reported(state: State, report: StageReport): State {
+function reported(state: WriteState, report: StageReport): WriteState {
   const incoming = new Map(state.incoming).set(report.stage, report);
   const hasFailed = report.state === 'failed';
   // A random run of an early stage can fail after the scenarios of later ones have passed.

@@ -3,13 +3,13 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { withoutPlace } from './call-marks.ts';
 import type { Stage, StageReport, WrongStep } from './exam.ts';
-import { openStage, type Verdict } from './selectors.ts';
-import type { State } from './state.ts';
+import { openStage, type StageVerdict } from './selectors.ts';
+import type { WriteState } from './state.ts';
 
-export const words = (verdict: Verdict, stage: Stage, state: State): TemplateResult =>
+export const words = (verdict: StageVerdict, stage: Stage, state: WriteState): TemplateResult =>
   html`<div class="own-words">${wordsAbout(verdict, stage, state)}</div>`;
 
-function wordsAbout(verdict: Verdict, stage: Stage, state: State): TemplateResult {
+function wordsAbout(verdict: StageVerdict, stage: Stage, state: WriteState): TemplateResult {
   const { number, title } = stage;
   const name = html`<h2>Stage ${number} · ${title}</h2>`;
   const task = html`<h2>Stage ${number}</h2><p class="ask">${title}</p>`;

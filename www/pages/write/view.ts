@@ -7,7 +7,7 @@ import { filesPanel } from './files-view.ts';
 import type { Actions, PageView } from './page-view.ts';
 import { runPane } from './run-view.ts';
 import { shownStage, verdictOf } from './selectors.ts';
-import type { Dispatch, State, View } from './state.ts';
+import type { View, WriteDispatch, WriteState } from './state.ts';
 
 /** The paper. Its second figure has all of Raft on one page. */
 const PAPER = 'https://raft.github.io/raft.pdf#page=4';
@@ -51,16 +51,16 @@ const bar = ({ state }: PageView, actions: Actions): TemplateResult => html`
     <button type="button" class="button to-workbench wide-only" title="This run with all views and controls" ?disabled=${hasNoRun(state)} @click=${actions.openWorkbench}>Open in the workbench</button>
   </section>`;
 
-const hasNoRun = ({ running, watched }: State): boolean => running === null && watched === null;
+const hasNoRun = ({ running, watched }: WriteState): boolean => running === null && watched === null;
 
-const unsavedNotice = ({ unsaved }: State, actions: Actions): TemplateResult | typeof nothing =>
+const unsavedNotice = ({ unsaved }: WriteState, actions: Actions): TemplateResult | typeof nothing =>
   unsaved === null
     ? nothing
     : html`<p class="own-notice" role="alert">${notStored(unsaved, 'your program')} Your changes are lost when you close this page.
         <button type="button" class="link" @click=${actions.saveFile}>Save as a file</button></p>`;
 
 /** A program from a link is shown, but the reader's own is not lost. */
-const guest = ({ guest, notice }: State, actions: Actions): TemplateResult | typeof nothing =>
+const guest = ({ guest, notice }: WriteState, actions: Actions): TemplateResult | typeof nothing =>
   notice !== null
     ? html`<p class="own-notice" role="alert">${notice} <button type="button" class="link" @click=${() => actions.dispatch({ type: 'noticed', notice: null })}>Close</button></p>`
     : guest === null
@@ -69,7 +69,7 @@ const guest = ({ guest, notice }: State, actions: Actions): TemplateResult | typ
           <button type="button" class="link" @click=${() => actions.replace(guest.mine)}>Back to mine</button>
           <button type="button" class="link" @click=${actions.keepGuest}>Continue with this one</button></p>`;
 
-function ladder(state: State, dispatch: Dispatch): TemplateResult {
+function ladder(state: WriteState, dispatch: WriteDispatch): TemplateResult {
   const { course, reports, ticks } = state;
   const here = shownStage(state);
   const isBroken = ['broken', 'mistaken'].includes(verdictOf(state).type);

@@ -35,7 +35,7 @@ import {
   verdictOf,
   workStage,
 } from './selectors.ts';
-import { type Action, INITIAL_STATE, type State } from './state.ts';
+import { INITIAL_STATE, type WriteAction, type WriteState } from './state.ts';
 import { update } from './update.ts';
 import { writePage } from './view.ts';
 import ownSheet from './write.css?inline';
@@ -57,7 +57,7 @@ class WritePage extends Page {
   #saved: SavedPrograms | null = null;
   /** When the reader's own program was last changed. */
   #editedAt = 0;
-  #state: State = INITIAL_STATE;
+  #state: WriteState = INITIAL_STATE;
   #engine: Engine | null = null;
   #runs: Runs | null = null;
   #editor: ProgramEditor | null = null;
@@ -166,7 +166,7 @@ class WritePage extends Page {
     void this.#runs?.run(this.#state, byHand);
   }
 
-  readonly #dispatch = (action: Action): void => {
+  readonly #dispatch = (action: WriteAction): void => {
     const before = this.#state;
     this.#state = update(before, action);
     if (this.#state === before) return;

@@ -11,7 +11,7 @@ import { timeline } from '../../diagrams/timeline.ts';
 import { sheets } from '../../style/sheets.ts';
 import { aClient, aUi } from '../frames.ts';
 import { handmadeRun } from './run.ts';
-import { type State, states } from './states.ts';
+import { type DrawnMoment, states } from './states.ts';
 
 const parameters = new URLSearchParams(location.search);
 const number = (name: string, fallback: number): number => Number(parameters.get(name) ?? fallback);
@@ -19,7 +19,7 @@ const [width, height] = [number('width', 500), number('height', 400)];
 const diagram = parameters.get('diagram') ?? 'cluster';
 const names = parameters.get('states')?.split(',') ?? Object.keys(states);
 
-const draw = ({ frame, ui }: State): TemplateResult => {
+const draw = ({ frame, ui }: DrawnMoment): TemplateResult => {
   const completeUi = aUi(width, height, ui);
   if (diagram === 'cluster') return clusterDiagram(frame, completeUi, console.log);
   if (diagram === 'logs') {
@@ -61,6 +61,6 @@ const frameStyle = `
 `;
 render(
   html`<style>${frameStyle}</style>
-    <main>${names.map((name) => html`<div class="shown">${draw(states[name] as State)}</div>`)}</main>`,
+    <main>${names.map((name) => html`<div class="shown">${draw(states[name] as DrawnMoment)}</div>`)}</main>`,
   root,
 );

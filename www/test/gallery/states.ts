@@ -4,7 +4,7 @@ import type { Ui } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { aClient, aFrame, aLog, aMessage, anOp, aServer, timer } from '../frames.ts';
 
-export interface State {
+export interface DrawnMoment {
   readonly frame: Frame;
   readonly ui?: Partial<Ui>;
 }
@@ -38,7 +38,7 @@ const shared = '1:no-op 1:x=1 1:y=3 1:del_x';
 const minorityLog = `${shared} 2:no-op 2:x=9 2:y=8`;
 const majorityLog = `${shared} 3:no-op 3:x=2 3:balance=100`;
 
-const steady = (): State => ({
+const steady = (): DrawnMoment => ({
   frame: aFrame(
     [
       follower(1, 2, 'S3', 0.8, logOf(minorityLog, 5, 6)),
@@ -74,7 +74,7 @@ const steady = (): State => ({
   ui: { selection: { type: 'server', id: 'S3' } },
 });
 
-const election = (): State => ({
+const election = (): DrawnMoment => ({
   frame: aFrame(
     [
       aServer(1, { term: 4, role: 'candidate', votedFor: 'S1', votes: ['S1', 'S4'], ...timer(0.7) }),
@@ -98,7 +98,7 @@ const election = (): State => ({
   ui: { selection: { type: 'server', id: 'S4' } },
 });
 
-const partitioned = (): State => ({
+const partitioned = (): DrawnMoment => ({
   frame: aFrame(
     [
       leader(1, 2, logOf(minorityLog, 4, 6)),
@@ -148,7 +148,7 @@ const partitioned = (): State => ({
   ),
 });
 
-const cuts = (): State => ({
+const cuts = (): DrawnMoment => ({
   frame: aFrame(
     [leader(1, 6), follower(2, 6, 'S1', 0.7), follower(3, 6, 'S1', 0.7), follower(4, 6, 'S1', 0.9)],
     {
@@ -168,7 +168,7 @@ const cuts = (): State => ({
   ui: { selection: { type: 'link', from: 'S1', to: 'S3' } },
 });
 
-const nine = (): State => ({
+const nine = (): DrawnMoment => ({
   frame: aFrame(
     [
       leader(1, 7, logOf(`${majorityLog} 7:no-op 7:x=10 7:x=11 7:x=12 7:x=13 7:x=14`, 12, 13)),
@@ -207,7 +207,7 @@ const nine = (): State => ({
   ),
 });
 
-const three = (): State => ({
+const three = (): DrawnMoment => ({
   frame: aFrame([aServer(1, timer(0.5)), aServer(2, timer(0.9)), aServer(3, timer(0.3))], {
     clients: [aClient(1), aClient(2), aClient(3), aClient(4)],
     groups: [['S1'], ['S2'], ['S3']],
@@ -215,14 +215,14 @@ const three = (): State => ({
   ui: { partitionChoice: ['S1', 'S2'] },
 });
 
-const few = (n: number): State => ({
+const few = (n: number): DrawnMoment => ({
   frame: aFrame(
     Array.from({ length: n }, (_, i) => (i === 0 ? leader(1, 5) : follower(i + 1, 5, 'S1', 0.7))),
     { clients: [aClient(1)] },
   ),
 });
 
-export const states: Record<string, State> = {
+export const states: Record<string, DrawnMoment> = {
   steady: steady(),
   election: election(),
   partitioned: partitioned(),

@@ -13,13 +13,13 @@ import type { DiagramAction, Ui } from '../../diagrams/types.ts';
 import { linesOf, startEngine } from '../engine.ts';
 import { aClient, aUi, flightsOf } from '../frames.ts';
 import { handmadeRun } from '../gallery/run.ts';
-import { type State, states } from '../gallery/states.ts';
+import { type DrawnMoment, states } from '../gallery/states.ts';
 
 startEngine();
 
 let actions: DiagramAction[] = [];
 const dispatch = (action: DiagramAction) => void actions.push(action);
-const { frame } = states.steady as State;
+const { frame } = states.steady as DrawnMoment;
 const past = { ...frame, atUs: 1_200_000, endUs: 1_400_000 };
 const window_ = { fromUs: 900_000, toUs: 1_400_000 };
 

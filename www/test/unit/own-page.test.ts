@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
 import type { Call, Course, StageReport, WrongStep } from '../../pages/write/exam.ts';
 import { openStage, shownCall, shownStage, shownWrongStep, verdictOf } from '../../pages/write/selectors.ts';
-import { type Action, INITIAL_STATE, type State } from '../../pages/write/state.ts';
+import { INITIAL_STATE, type WriteAction, type WriteState } from '../../pages/write/state.ts';
 import { update } from '../../pages/write/update.ts';
 import type { Panel } from '../../shell/storyboard.ts';
 import { startEngine } from '../engine.ts';
@@ -63,7 +63,8 @@ const mistaken = (stage: number): StageReport => ({
   },
 });
 
-const given = (state: State, ...actions: readonly Action[]): State => actions.reduce(update, state);
+const given = (state: WriteState, ...actions: readonly WriteAction[]): WriteState =>
+  actions.reduce(update, state);
 const begun = given(INITIAL_STATE, {
   type: 'opened',
   course: COURSE,
@@ -72,14 +73,14 @@ const begun = given(INITIAL_STATE, {
   versions: [],
   guest: null,
 });
-const ran = (state: State, ...reports: readonly StageReport[]): State =>
+const ran = (state: WriteState, ...reports: readonly StageReport[]): WriteState =>
   given(
     state,
     { type: 'runBegan', byHand: false },
-    ...reports.map((report): Action => ({ type: 'reported', report })),
+    ...reports.map((report): WriteAction => ({ type: 'reported', report })),
     { type: 'runEnded' },
   );
-const typed = (state: State, text: string): State => given(state, { type: 'typed', text });
+const typed = (state: WriteState, text: string): WriteState => given(state, { type: 'typed', text });
 
 describe('a stage', () => {
   test('begins without blaming the program for what it cannot do yet', () => {

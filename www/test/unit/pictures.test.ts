@@ -17,7 +17,7 @@ import { INITIAL_STATE } from '../../state/state.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { aUi } from '../frames.ts';
 import { handmadeRun } from '../gallery/run.ts';
-import { type State, states } from '../gallery/states.ts';
+import { type DrawnMoment, states } from '../gallery/states.ts';
 
 beforeAll(() => {
   initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
@@ -102,7 +102,7 @@ test('the items in the legend of the logs keep their positions during a run', ()
 });
 
 for (const name of ['cuts', 'nine']) {
-  const { frame, ui } = states[name] as State;
+  const { frame, ui } = states[name] as DrawnMoment;
   test(`cluster: ${name}`, async () =>
     expectSnapshot(clusterDiagram(frame, aUi(500, 400, ui), nothing), `${name}.cluster`));
 }
@@ -124,7 +124,7 @@ test('an exported picture contains its styles, and no elements for interaction',
 });
 
 test('timeline', async () => {
-  const { frame } = states.steady as State;
+  const { frame } = states.steady as DrawnMoment;
   const past = { ...frame, atUs: 1_284_600, endUs: 1_400_000 };
   const ui = aUi(1000, 28, { atUs: past.atUs, window: { fromUs: 900_000, toUs: 1_400_000 } });
   await expectSnapshot(timeline({ frame: past, lanes: handmadeRun().lanes }, ui, nothing), 'timeline');
