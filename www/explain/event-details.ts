@@ -4,10 +4,13 @@ import { type EventLookup, packetOf } from '../engine/causes.ts';
 import type { Configuration, Event, IgnoredBecause, Note, Refusal, TraceEvent } from '../generated/engine.ts';
 import { type Explanation, undescribed } from './explanation.ts';
 import { clientName, duration, entries, list, serverName } from './format.ts';
-import { describeMessage, messageNoun, readModeSummary } from './messages.ts';
+import { type Delivery, deliveryText, interventionText, orderNoteText } from './interventions.ts';
+import { messageNoun } from './message-names.ts';
+import { describeMessage, readModeSummary } from './messages.ts';
 import { operation } from './operation.ts';
-import { describeLostOrder, describeOrder, describeRecovery, whyChangeRefused } from './orders.ts';
-import { ALL_ON, ifOn, isSound, type RulesOff } from './rules-off.ts';
+import { whyChangeRefused, whyOrdered, whyRecovered } from './orders.ts';
+import { ifOn } from './rule-sentences.ts';
+import { ALL_ON, isSound, type RulesOff } from './rules-off.ts';
 import { describeServerEvent } from './server-events.ts';
 import { twoPhaseEvent } from './two-phase.ts';
 
@@ -30,11 +33,11 @@ export function describeDetail(
     case 'Restored':
       return describeStateMachine(event);
     case 'Ordered':
-      return describeOrder(event, off);
+      return { what: interventionText(event), why: whyOrdered(event, off) };
     case 'OrderLost':
-      return describeLostOrder(event);
+      return { what: interventionText(event), why: 'Nobody repeats an order: give it again later.' };
     case 'Recovered':
-      return describeRecovery(event);
+      return { what: interventionText(event), why: whyRecovered(event) };
     case 'Sent':
       return describeMessage(event.packet, off);
     case 'Duplicated':
@@ -61,7 +64,7 @@ export function describeDetail(
       return describeNetwork(event);
     case 'ClientsAdded':
       return {
-        what: event.clients === 1 ? 'There is a client now.' : `There are ${event.clients} clients now.`,
+        what: interventionText(event),
         why: null,
       };
     case 'SettingChanged':
@@ -128,7 +131,7 @@ function describeStateMachine(event: Of<'Applied' | 'Restored'>): Explanation {
         why: 'A server applies an entry after it has marked it as committed (§5.3).',
       }
     : {
-        what: `${server} set its state machine to the state in the snapshot, after entry ${event.through}.`,
+        what: interventionText(event),
         why: 'The snapshot replaces all entries through this one. The log continues after them (§7).',
       };
 }
@@ -182,7 +185,7 @@ export function describeNote(
               ),
       };
     case 'ChangeRefused':
-      return { what: `${server} refuses to change the cluster.`, why: whyChangeRefused(note.because) };
+      return { what: orderNoteText(server, note), why: whyChangeRefused(note.because) };
     case 'TransferStarted':
     case 'TransferRefused':
     case 'TransferAborted':
@@ -237,11 +240,11 @@ function describeTransfer(
   note: NoteOf<'TransferStarted' | 'TransferRefused' | 'TransferAborted'>,
   off: RulesOff,
 ): Explanation {
-  const to = serverName(note.to);
+  const what = orderNoteText(server, note);
   switch (note.type) {
     case 'TransferStarted':
       return {
-        what: `${server} starts to transfer its leadership to ${to}.`,
+        what,
         why: ifOn(
           off,
           ['transfer-refuses-proposals'],
@@ -250,7 +253,7 @@ function describeTransfer(
       };
     case 'TransferRefused':
       return {
-        what: `${server} does not transfer its leadership to ${to}.`,
+        what,
         why:
           note.because === 'notLeader'
             ? 'It is not the leader.'
@@ -258,7 +261,7 @@ function describeTransfer(
       };
     case 'TransferAborted':
       return {
-        what: `${server} cancels the transfer of its leadership to ${to}.`,
+        what,
         why: `The transfer has taken the shortest election timeout. ${ifOn(
           off,
           ['transfer-refuses-proposals'],
@@ -310,31 +313,15 @@ function whyIgnored(because: IgnoredBecause): string {
 }
 
 /** Describes what happened to a message after it was sent. */
-function describeDelivery(
-  event: Of<'Duplicated' | 'Delivered' | 'Lost' | 'Held' | 'Hastened'>,
-  cause: number | null,
-  lookup: EventLookup,
-): Explanation {
+function describeDelivery(event: Delivery, cause: number | null, lookup: EventLookup): Explanation {
+  const what = deliveryText(event, cause, lookup);
+  if (event.type === 'Held')
+    return { what, why: 'The message waits on the link until it is delivered or dropped.' };
   const packet = packetOf(cause, lookup);
-  const { the: message, to } = packet ? messageNoun(packet) : { the: `Message ${event.message}`, to: '' };
-  const messageTo = `${message}${to && ` to ${to}`}`;
-  switch (event.type) {
-    case 'Duplicated':
-      return { what: `The network duplicated ${messageTo}.`, why: null };
-    case 'Delivered':
-      return { what: to ? `${to} received ${message}.` : `${message} arrived.`, why: null };
-    case 'Lost':
-      return { what: `${messageTo} was lost.`, why: whyLost(event.because, to) };
-    case 'Held':
-      return {
-        what: `A command holds ${messageTo}.`,
-        why: 'The message waits on the link until it is delivered or dropped.',
-      };
-    case 'Hastened':
-      return { what: `A command delivers ${messageTo} at once.`, why: null };
-    default:
-      return undescribed(event);
-  }
+  return {
+    what,
+    why: event.type === 'Lost' ? whyLost(event.because, packet ? messageNoun(packet).to : '') : null,
+  };
 }
 
 function whyLost(because: Of<'Lost'>['because'], to: string): string {
@@ -360,11 +347,11 @@ function describeNetwork(
   switch (event.type) {
     case 'Partitioned':
       return {
-        what: `The network is split: ${event.groups.map((group) => list(group)).join(' | ')}.`,
+        what: interventionText(event),
         why: 'No message gets from one group to another. At most one group can contain a majority.',
       };
     case 'Healed':
-      return { what: 'The network is healed.', why: 'The split and all cuts have ended.' };
+      return { what: interventionText(event), why: 'The split and all cuts have ended.' };
     case 'LinkCut':
       return {
         what: `The link from ${event.from} to ${event.to} is cut.`,

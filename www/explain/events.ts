@@ -9,7 +9,8 @@ import { type Explanation, undescribed } from './explanation.ts';
 import { clientName, count, serverName } from './format.ts';
 import { LEADER_ALONE } from './messages.ts';
 import { operation } from './operation.ts';
-import { ifOn, type RuleName, type RulesOff, rulesOffAt } from './rules-off.ts';
+import { ifOn } from './rule-sentences.ts';
+import { type RuleName, type RulesOff, rulesOffAt } from './rules-off.ts';
 import { twoPhaseReason } from './two-phase.ts';
 
 type Of<T extends Event['type']> = Extract<Event, { type: T }>;

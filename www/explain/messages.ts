@@ -3,37 +3,10 @@
 import type { Message, Packet, ReadMode, Reply } from '../generated/engine.ts';
 import { type Explanation, undescribed } from './explanation.ts';
 import { clientName, entries, serverName } from './format.ts';
-import { ALL_ON, ifOn, type RuleName, type RulesOff } from './rules-off.ts';
-import { describeTwoPhaseMessage, twoPhaseNoun } from './two-phase.ts';
-
-/** The name of a message, such as `S1’s heartbeat`, and its receiver. */
-export function messageNoun(packet: Packet): { the: string; to: string } {
-  switch (packet.type) {
-    case 'Raft':
-      return {
-        the: `${serverName(packet.message.from)}’s ${raftNoun(packet.message)}`,
-        to: serverName(packet.message.to),
-      };
-    case 'TwoPhase':
-      return twoPhaseNoun(packet.message);
-    case 'Request':
-      return {
-        the: `${clientName(packet.from)}’s request “${plainCommand(packet.command)}”`,
-        to: serverName(packet.to),
-      };
-    case 'Query':
-      return {
-        the: `${clientName(packet.from)}’s request “get ${packet.key}”`,
-        to: serverName(packet.to),
-      };
-    case 'Response':
-      return { the: `${serverName(packet.from)}’s reply`, to: clientName(packet.to) };
-    case 'Forwarded':
-      return { the: messageNoun(packet.packet).the, to: serverName(packet.to) };
-    default:
-      return undescribed(packet);
-  }
-}
+import { messageNoun, plainCommand } from './message-names.ts';
+import { ifOn } from './rule-sentences.ts';
+import { ALL_ON, type RuleName, type RulesOff } from './rules-off.ts';
+import { describeTwoPhaseMessage } from './two-phase.ts';
 
 /** Describes a message at the moment when it is sent. `off`: the rules that are off. */
 export function describeMessage(packet: Packet, off: RulesOff = ALL_ON): Explanation {
@@ -150,46 +123,6 @@ export function readModeSummary(mode: ReadMode, off: RulesOff = ALL_ON): string 
       )}`;
     default:
       return undescribed(mode);
-  }
-}
-
-/** A command without its client and its number, which the log stores with it: `C1.7 put x=1` becomes `put x=1`. */
-export const plainCommand = (command: string): string => command.replace(/^C\d+\.\d+(\+\d+)? /, '');
-
-function raftNoun({ term, body }: Message): string {
-  switch (body.type) {
-    case 'RequestVote':
-      return `RequestVote of term ${term}`;
-    case 'RequestVoteReply':
-      return body.granted ? `vote in term ${term}` : `refusal to vote in term ${term}`;
-    case 'AppendEntries':
-      return body.entries.length === 0
-        ? 'heartbeat'
-        : `AppendEntries with ${entries(body.prevLogIndex + 1, body.prevLogIndex + body.entries.length)}`;
-    case 'AppendEntriesReply':
-      return body.success
-        ? `acknowledgement through entry ${body.index}`
-        : `refusal of AppendEntries at entry ${body.index}`;
-    case 'PreVote':
-      return `PreVote for term ${term + 1}`;
-    case 'PreVoteReply':
-      return body.granted ? 'pre-vote' : 'refusal of a pre-vote';
-    case 'TimeoutNow':
-      return 'TimeoutNow message';
-    case 'InstallSnapshot':
-      return `snapshot through entry ${body.snapshot.lastIndex}`;
-    case 'InstallSnapshotReply':
-      return body.index === 0
-        ? 'refusal of a snapshot'
-        : `acknowledgement of the snapshot through entry ${body.index}`;
-    case 'ReadIndex':
-      return 'ReadIndex request';
-    case 'ReadIndexReply':
-      return body.index === null
-        ? 'refusal of a ReadIndex request'
-        : `reply that the read index is ${body.index}`;
-    default:
-      return undescribed(body);
   }
 }
 

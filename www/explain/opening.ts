@@ -103,5 +103,5 @@ export const openingSteps = (endUs: number): StoryStep[] =>
   MOMENTS.map(({ atUs, text, aside = null, claims = [] }, i) => {
     const untilUs = MOMENTS[i + 1]?.atUs ?? endUs;
     const unnamed = MOMENTS.slice(i + 1).flatMap(({ names }) => names ?? []);
-    return { seq: 0, atUs, untilUs, kind: 'opening', text, aside, claims, unnamed };
+    return { seq: i, atUs, untilUs, kind: 'opening', text, aside, claims, unnamed };
   });

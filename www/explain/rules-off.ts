@@ -3,7 +3,7 @@
 import type { EventLookup } from '../engine/causes.ts';
 import { hasCommand, timedSettings } from '../engine/scenario.ts';
 import type { Command, Frame, Scenario, Setting, TraceEvent } from '../generated/engine.ts';
-import { RULES } from '../generated/rules.ts';
+import type { RULES } from '../generated/rules.ts';
 
 export type RuleName = (typeof RULES)[number][0];
 /** The rules that are switched off, and `sync-every` if servers sync only every so often. */
@@ -69,27 +69,3 @@ export function rulesOffAt(event: Pick<TraceEvent, 'atUs'>, lookup: EventLookup)
  * no majority is given up.
  */
 export const isSound = (lookup: EventLookup): boolean => breachesOf(lookup.scenario()).isSound;
-
-/** Replaces sentences about what a server syncs first. */
-export const SYNCS_LATER =
-  'Servers sync only every so often in this run, so a power loss can erase what they rely on.';
-
-/**
- * A sentence that is true while all these rules are on. If some of them are off, the result says so instead:
- * `This rule is off: a server votes for at most one candidate in a term (§5.2).`
- */
-export function ifOn(off: RulesOff, rules: readonly RuleName[], sentence: string): string {
-  if (off.has('sync-every') && rules.some((rule) => rule.startsWith('synced-'))) return SYNCS_LATER;
-  const broken = rules.filter((rule) => off.has(rule));
-  return broken.length === 0 ? sentence : broken.map(offText).join(' ');
-}
-
-const SENTENCES = new Map<string, readonly [section: string, sentence: string]>(
-  RULES.map(([name, section, , sentence]) => [name, [section, sentence]]),
-);
-
-/** Says that a rule is off, and what it demands. */
-export function offText(rule: RuleName): string {
-  const [section, sentence] = SENTENCES.get(rule) ?? ['', ''];
-  return `This rule is off: ${sentence.charAt(0).toLowerCase()}${sentence.slice(1, -1)} (${section}).`;
-}

@@ -2,8 +2,10 @@
 
 import type { Event, Write } from '../generated/engine.ts';
 import type { Explanation } from './explanation.ts';
-import { duration, entries, list, serverName } from './format.ts';
-import { ifOn, type RulesOff } from './rules-off.ts';
+import { entries, list, serverName } from './format.ts';
+import { interventionText } from './interventions.ts';
+import { ifOn } from './rule-sentences.ts';
+import type { RulesOff } from './rules-off.ts';
 
 type DiskEvent = Extract<
   Event,
@@ -79,11 +81,11 @@ export function describeServerEvent(
     case 'ClockJumped':
       if (isFreeze)
         return {
-          what: `${server}’s clock is behind by ${duration(Math.abs(event.byUs))}.`,
+          what: interventionText(event, true),
           why: 'It stood still with the machine. A leader with a lease cannot notice that the lease has ended (thesis 6.4.1).',
         };
       return {
-        what: `${server}’s clock jumped ${event.byUs < 0 ? 'back' : 'forward'} by ${duration(Math.abs(event.byUs))}.`,
+        what: interventionText(event),
         why: `Its timers follow this clock.${isSound ? ' Raft stays safe with any clock error, except for lease reads (thesis 6.4.1).' : ''}`,
       };
     default:
@@ -158,7 +160,7 @@ function describeDisk(event: DiskEvent, off: RulesOff): Explanation {
     }
     case 'DiskStalled':
       return {
-        what: `${server}’s disk stalls for ${duration(event.byUs)}.`,
+        what: interventionText(event),
         why: 'Its current operation, or else the next one, takes this much longer. Replies that depend on it are delayed.',
       };
   }

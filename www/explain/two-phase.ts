@@ -1,12 +1,8 @@
-// Describes two-phase commit: its messages, its events and the state of its servers.
+// Describes two-phase commit: its messages and its events.
 
 import type { EventLookup } from '../engine/causes.ts';
 import type {
   Event,
-  Frame,
-  TransactionChange,
-  TransactionId,
-  TwoPhaseFrame,
   TwoPhaseMessage,
   TwoPhaseNote,
   TwoPhaseReason,
@@ -14,37 +10,7 @@ import type {
 } from '../generated/engine.ts';
 import { type Explanation, undescribed } from './explanation.ts';
 import { duration, serverName } from './format.ts';
-
-/** The name of a transaction: `C1.7`. */
-export const transactionName = ({ client, number }: TransactionId): string => `C${client}.${number}`;
-
-/** What a transaction changes: `x=1` or `del x`. */
-export const changeText = ({ key, value }: TransactionChange): string =>
-  value === null ? `del ${key}` : `${key}=${value}`;
-
-/** The name of a message, such as `S1’s decision to commit C1.7`, and its receiver. */
-export function twoPhaseNoun({ from, to, transaction, body }: TwoPhaseMessage): { the: string; to: string } {
-  const name = transactionName(transaction);
-  const noun = (): string => {
-    switch (body.type) {
-      case 'Prepare':
-        return `request to vote on ${name}`;
-      case 'Vote':
-        return `vote ${body.refused === null ? 'for' : 'against'} ${name}`;
-      case 'Decided':
-        return `decision to ${body.decision} ${name}`;
-      case 'Acknowledged':
-        return `acknowledgement of ${name}`;
-      case 'Inquiry':
-        return `question about the decision on ${name}`;
-      case 'Uncertain':
-        return `reply that it does not know the decision on ${name}`;
-      default:
-        return undescribed(body);
-    }
-  };
-  return { the: `${serverName(from)}’s ${noun()}`, to: serverName(to) };
-}
+import { changeText, transactionName } from './two-phase-names.ts';
 
 /** Describes a message at the moment when it is sent. */
 export function describeTwoPhaseMessage({ from, to, transaction, body }: TwoPhaseMessage): Explanation {
@@ -188,35 +154,6 @@ export function twoPhaseEvent(event: TwoPhaseEvent, atUs: number): Explanation {
       return undescribed(event);
   }
 }
-
-/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
-export function twoPhaseState(
-  { coordinates, prepared, ballots }: TwoPhaseFrame,
-  { atUs, servers }: Frame,
-): [string, ...string[]] {
-  if (coordinates) {
-    const ballot = ballots[0];
-    if (ballot === undefined) return ['coordinator'];
-    return ballot.committed
-      ? ['coordinator', `commit: ${ballot.acknowledged.length} of ${servers.length}`]
-      : ['coordinator', `${ballot.votes.length} of ${servers.length} votes`];
-  }
-  const undecided =
-    prepared.find(({ blocked }) => blocked) ?? prepared.find(({ decision }) => decision === null);
-  if (undecided === undefined) return ['participant'];
-  // Tenths of a second are precise enough for a label that is redrawn with every frame.
-  const waited =
-    undecided.sinceUs === null ? '' : ` ${(Math.max(0, atUs - undecided.sinceUs) / 1e6).toFixed(1)} s`;
-  return [undecided.blocked ? `blocked${waited}` : 'prepared', `${undecided.key} locked`];
-}
-
-/** Shortens a log record so that it fits into a cell: `prepared x=1` becomes `x=1?`. */
-export const recordText = (text: string): string =>
-  text
-    .replace(/^prepared (.*)/, '$1?')
-    .replace(/^committed .*/, 'commit')
-    .replace(/^aborted .*/, 'abort')
-    .replace(/^ended .*/, 'end');
 
 /** The reason for an event that both protocols have, but for a different reason. `undefined` for other events and for servers that run Raft. */
 export function twoPhaseReason(event: Event, lookup: EventLookup): string | null | undefined {

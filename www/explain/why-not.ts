@@ -25,7 +25,8 @@ import {
   majorities,
   neededText,
 } from './quorum.ts';
-import { ifOn, type RulesOff, rulesOffAt, rulesOffIn } from './rules-off.ts';
+import { ifOn } from './rule-sentences.ts';
+import { type RulesOff, rulesOffAt, rulesOffIn } from './rules-off.ts';
 import { waitsForDisk } from './server-health.ts';
 
 export interface Answer {

@@ -5,7 +5,7 @@ import { type EventLookup, packetOf } from '../engine/causes.ts';
 import { levelOf } from '../engine/trace-reader.ts';
 import { describeEvent } from '../explain/events.ts';
 import { clientName, serverName, time } from '../explain/format.ts';
-import { messageNoun } from '../explain/messages.ts';
+import { messageNoun } from '../explain/message-names.ts';
 import { shortened } from '../explain/operation-result.ts';
 import type { Event, Frame, Packet, TraceEvent } from '../generated/engine.ts';
 

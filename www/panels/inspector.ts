@@ -5,9 +5,9 @@ import { type Selection, termClass } from '../diagrams/types.ts';
 import { sendingOf } from '../engine/causes.ts';
 import { describeEvent } from '../explain/events.ts';
 import { duration, time } from '../explain/format.ts';
-import { plainCommand } from '../explain/messages.ts';
+import { plainCommand } from '../explain/message-names.ts';
 import { isRead } from '../explain/operation.ts';
-import { transactionName } from '../explain/two-phase.ts';
+import { transactionName } from '../explain/two-phase-names.ts';
 import { whyNotDone, whyRefused } from '../explain/why-not.ts';
 import type {
   ClientFrame,

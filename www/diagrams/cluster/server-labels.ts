@@ -4,7 +4,7 @@ import { svg, type TemplateResult } from 'lit-html';
 import { countText, isDeposed, majorities, membership } from '../../explain/quorum.ts';
 import { downReason } from '../../explain/server-down.ts';
 import { clockError, worstFault } from '../../explain/server-health.ts';
-import { twoPhaseState } from '../../explain/two-phase.ts';
+import { twoPhaseState } from '../../explain/two-phase-names.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { round } from '../geometry.ts';
 import { alikeOf } from '../large-clusters.ts';

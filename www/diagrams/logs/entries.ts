@@ -3,7 +3,7 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { shortened } from '../../explain/operation-result.ts';
-import { recordText } from '../../explain/two-phase.ts';
+import { recordText } from '../../explain/two-phase-names.ts';
 import type { LogCell, ProgressFrame, ServerFrame } from '../../generated/engine.ts';
 import { clamp, round } from '../geometry.ts';
 import { classes, dispatching } from '../selectable.ts';

@@ -1,6 +1,6 @@
 // Chooses the columns of the logs on a stage: the end of the logs, unless the spotlight is on earlier entries.
 
-import { recordText } from '../../explain/two-phase.ts';
+import { recordText } from '../../explain/two-phase-names.ts';
 import type { Frame, LogCell } from '../../generated/engine.ts';
 import { clamp } from '../geometry.ts';
 import { shownName } from '../large-clusters.ts';

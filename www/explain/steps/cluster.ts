@@ -11,7 +11,7 @@ import type {
 } from '../../generated/engine.ts';
 import type { PlacedEntry } from '../claims.ts';
 import { serverName } from '../format.ts';
-import { plainCommand } from '../messages.ts';
+import { plainCommand } from '../message-names.ts';
 import { currentConfiguration, isMajority, type Majority, majorities } from '../quorum.ts';
 
 interface LogEntry {

@@ -2,8 +2,14 @@
 
 import type { Event, Note, TraceEvent, Write } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement } from '../claims.ts';
-import { describeEvent } from '../events.ts';
 import { entries, list, serverName, verb } from '../format.ts';
+import {
+  type Delivery,
+  deliveryText,
+  type Intervention,
+  interventionText,
+  orderNoteText,
+} from '../interventions.ts';
 import { entriesOf, type FollowedServer, type Groups } from './cluster.ts';
 import type { Narration, Say } from './narration.ts';
 import { SettingChanges } from './settings.ts';
@@ -24,12 +30,13 @@ export class Incidents {
     const { event } = traceEvent;
     switch (event.type) {
       case 'Restored':
-        if (this.#story.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent);
+        if (this.#story.isNew(`S${event.server} restored ${event.through}`))
+          this.#describe(traceEvent, event);
         break;
       case 'Ordered':
         // A change of the voters that begins at once is told as such.
         if (event.order.type !== 'Change' || ![...this.#story.rest(traceEvent)].some(isReconfiguration))
-          this.#describe(traceEvent);
+          this.#describe(traceEvent, event);
         break;
       case 'LinkCut':
       case 'LinkMended':
@@ -43,25 +50,27 @@ export class Incidents {
       case 'Recovered':
       case 'ClockJumped':
       case 'DiskStalled':
+        this.#describe(traceEvent, event);
+        break;
       case 'Held':
       case 'Hastened':
-        this.#describe(traceEvent);
+        this.#delivery(traceEvent, event);
         break;
       case 'Healed':
-        this.#describe(traceEvent, [{ type: 'apart', names: [] }]);
+        this.#describe(traceEvent, event, [{ type: 'apart', names: [] }]);
         break;
       case 'Partitioned':
-        this.#partitioned(traceEvent);
+        this.#partitioned(traceEvent, event);
         break;
       case 'ClientsAdded':
         // Otherwise the story tells what the new client is for.
-        if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent);
+        if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
         break;
       case 'Planned':
         this.#isDuplicating ||= event.handling === 'duplicate';
         break;
       case 'Duplicated':
-        if (this.#isDuplicating) this.#describe(traceEvent);
+        if (this.#isDuplicating) this.#delivery(traceEvent, event);
         break;
       case 'Lost':
         this.#lost(traceEvent, event);
@@ -80,18 +89,23 @@ export class Incidents {
   }
 
   /** Tells an event in the words of the event list. */
-  #describe(traceEvent: TraceEvent, claims: readonly Claim[] = []): void {
-    const { what } = describeEvent(traceEvent, this.#story.lookup);
-    this.#tell(traceEvent, [], () => ({ text: what, claims }), what);
+  #describe(traceEvent: TraceEvent, event: Intervention, claims: readonly Claim[] = []): void {
+    const text = interventionText(event, traceEvent.cause !== null);
+    this.#tell(traceEvent, [], () => ({ text, claims }), text);
   }
 
-  #partitioned(traceEvent: TraceEvent): void {
+  #delivery(traceEvent: TraceEvent, event: Delivery, once?: string): void {
+    const text = deliveryText(event, traceEvent.cause, this.#story.lookup);
+    this.#tell(traceEvent, [], () => ({ text }), once ?? text, once);
+  }
+
+  #partitioned(traceEvent: TraceEvent, event: Intervention): void {
     const { cluster } = this.#story;
     const sides = sidesOf(cluster.groups);
     if (sides.join('|') === sidesOf(cluster.lastGroups).join('|') && this.#movedClient(traceEvent)) return;
     const [small, large] = sides;
     if (!small || !large || sides.length > 2) {
-      this.#describe(traceEvent);
+      this.#describe(traceEvent, event);
       return;
     }
     // As in the picture, a side counts the running servers that it reaches.
@@ -140,12 +154,12 @@ export class Incidents {
   }
 
   /** Tells messages that the scenario drops, and answers that never reach their client. */
-  #lost(traceEvent: TraceEvent, { because }: Extract<Event, { type: 'Lost' }>): void {
+  #lost(traceEvent: TraceEvent, event: Extract<Event, { type: 'Lost' }>): void {
+    const { because } = event;
     const packet = because === 'dropped' || because === 'cut' ? this.#story.packetOf(traceEvent) : null;
     if (packet === null || (because === 'cut' && packet.type !== 'Response')) return;
     const once = packet.type === 'Response' ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
-    const { what } = describeEvent(traceEvent, this.#story.lookup);
-    this.#tell(traceEvent, [], () => ({ text: what }), once, once);
+    this.#delivery(traceEvent, event, once);
   }
 
   #note(traceEvent: TraceEvent, server: FollowedServer, note: Note): void {
@@ -163,9 +177,11 @@ export class Incidents {
       case 'ChangeRefused':
       case 'TransferStarted':
       case 'TransferRefused':
-      case 'TransferAborted':
-        this.#describe(traceEvent);
+      case 'TransferAborted': {
+        const text = orderNoteText(server.name, note);
+        this.#tell(traceEvent, [], () => ({ text }), text);
         break;
+      }
     }
   }
 

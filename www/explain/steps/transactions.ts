@@ -3,7 +3,7 @@
 import type { TraceEvent, TransactionChange, TwoPhaseNote, TwoPhaseReason } from '../../generated/engine.ts';
 import { mentions } from '../claims.ts';
 import { list, serverName, verb } from '../format.ts';
-import { changeText, transactionName } from '../two-phase.ts';
+import { changeText, transactionName } from '../two-phase-names.ts';
 import type { Narration } from './narration.ts';
 
 export class Transactions {

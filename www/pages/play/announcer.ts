@@ -1,7 +1,6 @@
 // Announces to screen readers what has happened, no faster than a listener can follow: on the stage the step of the story, otherwise the
 // latest event.
 
-import { describeEvent } from '../../explain/events.ts';
 import { captionOf } from '../../scenario/captions.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 
@@ -31,6 +30,11 @@ export class Announcer {
     this.#announced = { branch, seq: event.seq };
     this.#at = now;
     if ('text' in event) this.#say(`${event.text} ${event.aside ?? ''}`.trim());
-    else this.#say(event.event.type === 'Said' ? (captionOf(frame) ?? '') : describeEvent(event, trace).what);
+    else if (event.event.type === 'Said') this.#say(captionOf(frame) ?? '');
+    // The workbench has loaded these words. The stage does without them.
+    else
+      import('../../explain/events.ts')
+        .then(({ describeEvent }) => this.#say(describeEvent(event, trace).what))
+        .catch(() => {});
   }
 }

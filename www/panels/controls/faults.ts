@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { downReason } from '../../explain/server-down.ts';
-import { twoPhaseState } from '../../explain/two-phase.ts';
+import { twoPhaseState } from '../../explain/two-phase-names.ts';
 import type { Command, Frame, ServerFrame } from '../../generated/engine.ts';
 import { fault } from '../../scenario/commands.ts';
 import { FAULTS } from '../../scenario/vocabulary.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { EventLookup } from '../../engine/causes.ts';
 import { NO_SCENARIO } from '../../engine/scenario.ts';
 import { describeEvent } from '../../explain/events.ts';
-import { recordText, twoPhaseState } from '../../explain/two-phase.ts';
+import { recordText, twoPhaseState } from '../../explain/two-phase-names.ts';
 import type { Event, TraceEvent, TwoPhaseFrame } from '../../generated/engine.ts';
 import { aFrame, aServer } from '../frames.ts';
 
