@@ -216,7 +216,7 @@ export type DiagnosisFrame = {
 /** Who votes: `3 voters, 2 needed; 1 may fail`. */
 voters: string,
 /** What went wrong: first what still does, then the longest. */
-findings: Array<TroubleFrame>,
+troubles: Array<TroubleFrame>,
 /** What helps, each tried in a run of its own. The smallest change comes first. */
 remedies: Array<RemedyFrame>,
 /** The longest time in µs from the loss of a leader until the next one committed something. */

@@ -134,13 +134,13 @@ lacking: Array<[string, string]>,
 /** What each step rule demands, by its name. */
 demands: Array<[string, string]>,
 /** How many lines of killed servers were skipped. */
-skipped: number, testFailure: FailedTest | null,
+skipped: number, failedTest: FailedTest | null,
 /** What had not happened when the test failed. */
 observations: Array<string>,
 /** From this step on, the trace does not show all logs. */
 logsUntil: number | null, entries: Array<LinkedEntry>, steps: Array<RecordedStep>, messages: Array<RecordedMessage>,
 /** The first violation of each property, in order. */
-failures: Array<RecordedFinding>,
+findings: Array<RecordedFinding>,
 /** The world around the servers, if it was simulated. */
 simulation?: Simulation, };
 
@@ -149,7 +149,7 @@ export type Recordings = { file: string, runs: Array<Recording>,
 /** The first lines that look like a trace but cannot be read in full: the number of each, and what was expected. */
 brokenLines: Array<[number, string]>, brokenCount: number,
 /** The failures of tests that printed no trace. */
-otherFailures: Array<FailedTest>, };
+otherFailedTests: Array<FailedTest>, };
 
 /** The world around a run. It is drawn, but not judged. */
 export type Simulation = {

@@ -9,8 +9,8 @@ import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 
-/** More findings than this are not worth reading. */
-const MOST_FINDINGS = 4;
+/** More troubles than this are not worth reading. */
+const MOST_TROUBLES = 4;
 
 export function diagnosisOf(
   viewModel: ViewModel,
@@ -26,23 +26,23 @@ export function diagnosisOf(
     return viewModel.scenario.protocol !== 'raft' || viewModel.scenario.program !== null
       ? nothing
       : html`<h3>Leaders and voters</h3><p class="soft">No causes were looked for. Either the run has more than 2 million events until here, or this part of the page could not be loaded.</p>`;
-  const { voters, findings, remedies, longestChangeUs } = result;
+  const { voters, troubles, remedies, longestChangeUs } = result;
   return html`<h3>Leaders and voters</h3>
     <p>${voters}.</p>
     ${
-      findings.length === 0
+      troubles.length === 0
         ? nothing
-        : html`<ul class="verdict-properties">${findings.slice(0, MOST_FINDINGS).map((one) => finding(one, dispatch))}</ul>`
+        : html`<ul class="verdict-properties">${troubles.slice(0, MOST_TROUBLES).map((one) => trouble(one, dispatch))}</ul>`
     }
     ${remedies.length === 0 ? nothing : html`<h3>What helps</h3><ul class="remedies">${remedies.map((one) => remedy(one, viewModel, dispatch))}</ul>`}
     ${
-      findings.length === 0 || longestChangeUs === null
+      troubles.length === 0 || longestChangeUs === null
         ? nothing
         : html`<p class="soft">The longest change of leader took ${duration(longestChangeUs)}. A client with a shorter timeout gives up.</p>`
     }`;
 }
 
-const finding = ({ effect, cause, firstUs, lasts }: TroubleFrame, dispatch: Dispatch): TemplateResult =>
+const trouble = ({ effect, cause, firstUs, lasts }: TroubleFrame, dispatch: Dispatch): TemplateResult =>
   html`<li class=${lasts ? 'bad' : ''}><span><b class=${lasts ? 'verdict-word' : ''}>${lasts ? 'Now: ' : ''}${lasts ? effect : capitalized(effect)}</b><br />${cause}
     <button type="button" class="link" @click=${() => dispatch({ type: 'stepChosen', atUs: firstUs, playing: false })}>Go to the beginning</button></span></li>`;
 

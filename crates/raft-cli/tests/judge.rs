@@ -114,7 +114,7 @@ fn the_page_carries_the_run_and_never_replaces_a_trace() {
     let files: serde_json::Value = serde_json::from_slice(&json).expect("JSON");
     let run = &files[0]["runs"][0];
     assert_eq!(
-        (&run["failures"][0]["step"], &run["steps"][1]["line"]),
+        (&run["findings"][0]["step"], &run["steps"][1]["line"]),
         (&1.into(), &4.into())
     );
 

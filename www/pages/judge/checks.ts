@@ -15,13 +15,13 @@ export function checks(props: Props): TemplateResult {
     replay: { run },
   } = props;
   const renamed = run.servers.filter(({ id, printed }) => id !== printed);
-  const judged = new Set([...run.failures.map(({ property }) => property), ...run.judged]);
+  const judged = new Set([...run.findings.map(({ property }) => property), ...run.judged]);
   const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
   const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
   return html`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
-    ${run.simulation ? simulated(props, run.simulation) : run.testFailure ? failedOutput(run.testFailure) : nothing}
-    ${run.failures.length > 0 ? nothing : section('What did not happen', run.observations)}
-    ${file.otherFailures.map(failedOutput)}
+    ${run.simulation ? simulated(props, run.simulation) : run.failedTest ? failedOutput(run.failedTest) : nothing}
+    ${run.findings.length > 0 ? nothing : section('What did not happen', run.observations)}
+    ${file.otherFailedTests.map(failedOutput)}
     ${file.brokenCount === 0 ? nothing : html`<h2>Not read in full</h2>${brokenLines(file)}`}
     ${section(run.simulation ? 'Notes' : 'How the lines were read', [...run.notes, ...skipped])}
     <h2>Not judged</h2>
@@ -38,8 +38,8 @@ const NOT_DRAWN =
 
 /** What has ended a simulated run, and how to repeat it. The name of its file is the command of the adapter. */
 function simulated({ file, replay }: Props, { scenario }: Simulation): TemplateResult {
-  const { testFailure } = replay.run;
-  return html`${testFailure ? html`<h2>${testFailure.test}</h2><pre class="quoted output">${testFailure.output.join('\n')}</pre>` : nothing}
+  const { failedTest } = replay.run;
+  return html`${failedTest ? html`<h2>${failedTest.test}</h2><pre class="quoted output">${failedTest.output.join('\n')}</pre>` : nothing}
     <h2>Repeat this run</h2>
     <p>Save this scenario as <code>run.raft</code>, and run the command below it.</p>
     <pre class="quoted output">${scenario.trimEnd()}</pre>
@@ -59,11 +59,11 @@ function lacking(run: Recording): TemplateResult[] {
 }
 
 function result({ replay, dispatch }: Props, name: string, isPartial: boolean): TemplateResult {
-  const failure = replay.run.failures.find(({ property }) => property === name);
-  const verdict = failure
-    ? html`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({ type: 'failureShown', failure })}>${replay.place(failure.step)}</button>`
+  const finding = replay.run.findings.find(({ property }) => property === name);
+  const verdict = finding
+    ? html`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({ type: 'findingShown', finding })}>${replay.place(finding.step)}</button>`
     : 'holds';
   const sentence = demandOf(replay, name) ?? new Map<string, string>(propertiesOf('raft')).get(name);
-  return html`<li class=${failure ? 'bad' : isPartial ? '' : 'good'}>${failure ? icons.bad : icons.good}
+  return html`<li class=${finding ? 'bad' : isPartial ? '' : 'good'}>${finding ? icons.bad : icons.good}
     <span><b>${withSpaces(name)}</b> ${verdict}<br /><span class="soft">${sentence}</span></span></li>`;
 }

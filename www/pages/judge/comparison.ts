@@ -6,7 +6,7 @@ import type { RecordedFinding } from '../../generated/recording.ts';
 import type { Clipboard } from '../../panels/clipboard.ts';
 import { icons } from '../../panels/icons.ts';
 import type { Answer } from './answer.ts';
-import { type Continuation, differences, failureAt } from './continuation.ts';
+import { type Continuation, differences, findingAt } from './continuation.ts';
 import { checkName, demandOf, evidenceOf, sentenceOf } from './explain.ts';
 import { type Moment, momentAt, stillFrame } from './frames.ts';
 import { area, capital, lineLink, type Props, uiFor } from './parts.ts';
@@ -32,33 +32,33 @@ export function comparison(
   continued: Continued | string,
   clipboard: Clipboard,
 ): TemplateResult {
-  const failure = failureAt(props.replay, props.at);
+  const finding = findingAt(props.replay, props.at);
   return html`<div class="comparison ${props.replay.names.length <= 3 ? 'few' : ''}">
-    <section class="card" aria-label="What happened">${happened(props, failure)}</section>
+    <section class="card" aria-label="What happened">${happened(props, finding)}</section>
     <section class="card" aria-label="What the built-in Raft does">
-      ${typeof continued === 'string' ? html`<p role="status">${continued}</p>` : builtIn(props, continued, failure, clipboard)}
+      ${typeof continued === 'string' ? html`<p role="status">${continued}</p>` : builtIn(props, continued, finding, clipboard)}
     </section>
   </div>`;
 }
 
-function happened(props: Props, failure: RecordedFinding | undefined): TemplateResult {
+function happened(props: Props, finding: RecordedFinding | undefined): TemplateResult {
   const { replay, at } = props;
-  const steps = failure
-    ? stepsTo(replay, failure)
+  const steps = finding
+    ? stepsTo(replay, finding)
     : replay.changes.filter((step) => step > at).slice(0, NEXT_CHANGES);
   const last = steps.at(-1) ?? at;
-  return html`<div class="told"><h2>What happened${failure ? '' : ' next'}</h2>
+  return html`<div class="told"><h2>What happened${finding ? '' : ' next'}</h2>
       <ol>${steps.map((step) => html`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
       ${steps.length === 0 ? html`<p class="soft">No later ${replay.unit} changes a server.</p>` : nothing}
-      ${failure ? outcome(false, `${checkName(replay, failure.property)} is violated.`) : nothing}</div>
+      ${finding ? outcome(false, `${checkName(replay, finding.property)} is violated.`) : nothing}</div>
     ${replay.showsLogs(last) ? logs({ ...props, at: last }, 'happened', momentAt(replay, last)) : nothing}`;
 }
 
-/** The evidence of a failure, with all votes of its election. */
-function stepsTo(replay: Replay, failure: RecordedFinding): number[] {
-  const { election, step } = failure;
+/** The evidence of a finding, with all votes of its election. */
+function stepsTo(replay: Replay, finding: RecordedFinding): number[] {
+  const { election, step } = finding;
   const votes = election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? [];
-  return [...new Set([...evidenceOf(replay, failure), ...(votes.length > MOST_VOTES ? [] : votes)])].sort(
+  return [...new Set([...evidenceOf(replay, finding), ...(votes.length > MOST_VOTES ? [] : votes)])].sort(
     (a, b) => a - b,
   );
 }
@@ -66,7 +66,7 @@ function stepsTo(replay: Replay, failure: RecordedFinding): number[] {
 function builtIn(
   props: Props,
   { continuation, answer, link }: Continued,
-  failure: RecordedFinding | undefined,
+  finding: RecordedFinding | undefined,
   clipboard: Clipboard,
 ): TemplateResult {
   const copy = {
@@ -78,10 +78,10 @@ function builtIn(
       <p class="soft">${continuation.start}</p>
       ${
         answer
-          ? html`<ol>${answer.story.map((sentence) => html`<li>${sentence}</li>`)}</ol>${failure ? outcome(...verdictOf(props.replay, failure, answer)) : nothing}`
+          ? html`<ol>${answer.story.map((sentence) => html`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : nothing}`
           : html`<p>This file contains no simulation. Paste this scenario into the playground, or give it to <code class="mono">raft run</code>.</p>`
       }</div>
-    ${answer ? logs({ ...props, state: { ...props.state, failure: null } }, 'answer', answer) : html`<pre class="quoted">${continuation.text}</pre>`}
+    ${answer ? logs({ ...props, state: { ...props.state, finding: null } }, 'answer', answer) : html`<pre class="quoted">${continuation.text}</pre>`}
     <div class="row wrap">
       ${link ? html`<a class="button primary" href=${link} target="_blank" rel="noopener" title="Play this run, crash servers, cut links and write values">Take over in the playground</a>` : nothing}
       <button type="button" class="button" aria-live="polite" @click=${() => clipboard.copy(link ?? continuation.text)}>${copy[clipboard.copied ?? 'idle']}</button>
@@ -89,7 +89,7 @@ function builtIn(
     </div>`;
 }
 
-/** Whether the built-in Raft avoids the failure. It cannot if the mistake is in the state that it takes over. */
+/** Whether the built-in Raft avoids what was found. It cannot if the cause is in the state that it takes over. */
 export function verdictOf(
   replay: Replay,
   { property, contradicts, step, index, servers }: RecordedFinding,
@@ -115,7 +115,7 @@ export function verdictOf(
 
 /** Where to look for the mistake if the built-in Raft loses a committed entry too. */
 function whyLost(replay: Replay, at: number, index: number): string {
-  const earlier = replay.run.failures.find(({ step }) => step < at);
+  const earlier = replay.run.findings.find(({ step }) => step < at);
   if (earlier)
     return `${capital(replay.place(earlier.step))} has already broken a rule. Continue from there.`;
   const wasCommitted = replay.names.some((name) => replay.stateOf(name, at - 1).commit >= index);

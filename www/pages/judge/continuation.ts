@@ -29,22 +29,22 @@ const LONGEST_LOG = 64;
 /** Of longer logs, so many entries are kept. */
 const SHORTENED_LOG = 12;
 
-export const failureAt = ({ run }: Replay, at: number): RecordedFinding | undefined =>
-  run.failures.find(({ step }) => step === at);
+export const findingAt = ({ run }: Replay, at: number): RecordedFinding | undefined =>
+  run.findings.find(({ step }) => step === at);
 
 /** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before the mistake. */
 export function continuationOf(replay: Replay, at: number): Continuation | string {
-  const failure = failureAt(replay, at);
-  const { start, cluster, candidates } = failure?.election
-    ? beforeElection(replay, at, failure.election)
-    : after(replay, failure ? at - 1 : at);
+  const finding = findingAt(replay, at);
+  const { start, cluster, candidates } = finding?.election
+    ? beforeElection(replay, at, finding.election)
+    : after(replay, finding ? at - 1 : at);
   const stateOf = (name: Name) => cluster.get(name) ?? NEW_SERVER;
   const voters = stateOf(candidates[0] ?? replay.names[0] ?? '').voters ?? replay.names;
   const order = replay.names.toSorted((a, b) => Number(voters.includes(b)) - Number(voters.includes(a)));
   const logs = order.map((name) => entriesOf(replay.run.entries, stateOf(name).log));
   if (!arePossible(logs))
     return `A correct Raft cannot have written these logs, so it cannot take them over. Choose an earlier ${replay.unit}.`;
-  const indices = keptIndices(logs, failure?.index ?? 0);
+  const indices = keptIndices(logs, finding?.index ?? 0);
   const latest = Math.max(...logs.map((log) => log.at(-1)?.term ?? 0));
   const id = (name: Name) => `S${order.indexOf(name) + 1}`;
   const begins = order.flatMap((name, i) => {
@@ -121,7 +121,7 @@ function arePossible(logs: readonly (readonly LinkedEntry[])[]): boolean {
 }
 
 /**
- * All indices, if a scenario can hold them. Otherwise the last index of each log, the one that the failure is about, and the newest ones.
+ * All indices, if a scenario can hold them. Otherwise the last index of each log, the one that the finding is about, and the newest ones.
  * Which log is more up to date, and which one is the beginning of another, depends only on the last indices.
  */
 function keptIndices(logs: readonly (readonly LinkedEntry[])[], about: number): number[] {

@@ -85,7 +85,7 @@ export const demandOf = ({ run }: Replay, check: string): string | undefined =>
 export const checkName = (replay: Replay, check: string): string =>
   demandOf(replay, check) ? `The rule ${check}` : withSpaces(check);
 
-/** The votes in the election of a failure that Raft forbids. They are usually the bug. */
+/** The votes in the election of a finding that Raft forbids. They are usually the bug. */
 export function wrongVotes(replay: Replay, { election, step }: RecordedFinding): number[] {
   const votes = election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? [];
   return votes
@@ -93,9 +93,9 @@ export function wrongVotes(replay: Replay, { election, step }: RecordedFinding):
     .sort((a, b) => a - b);
 }
 
-/** The steps that show a failure, in order. */
-export const evidenceOf = (replay: Replay, failure: RecordedFinding): number[] =>
-  [...new Set([failure.contradicts ?? failure.step, ...wrongVotes(replay, failure), failure.step])].sort(
+/** The steps that show a finding, in order. */
+export const evidenceOf = (replay: Replay, finding: RecordedFinding): number[] =>
+  [...new Set([finding.contradicts ?? finding.step, ...wrongVotes(replay, finding), finding.step])].sort(
     (a, b) => a - b,
   );
 
@@ -193,7 +193,7 @@ function vote({ replay, at, server, before, after }: Change): Deed[] {
   const what = `votes for ${candidate === server ? 'itself' : candidate}`;
   // Some programs store the leader as their vote when they learn of it.
   const isLate = (replay.first(candidate, term, 'leader') ?? at) < at;
-  if (isLate && !replay.run.failures.some(({ step }) => step === at)) return [{ what }];
+  if (isLate && !replay.run.findings.some(({ step }) => step === at)) return [{ what }];
   const others = replay.names
     .flatMap((name) => (name === candidate ? [] : (replay.first(server, term, `for ${name}`) ?? [])))
     .filter((other) => other < at);

@@ -219,7 +219,7 @@ const NOT_KEPT = html`<p>This browser does not have that trace. A trace stays in
 
 const noTrace = (read: Recordings): TemplateResult =>
   html`<p><b>No line of a trace was found in “${read.file}”.</b></p>${read.brokenCount > 0 ? brokenLines(read) : nothing}
-    ${read.otherFailures.slice(0, 1).map(failedOutput)}
+    ${read.otherFailedTests.slice(0, 1).map(failedOutput)}
     <p>Expected lines such as</p><code class="quoted">${EXAMPLE_LINE}</code>`;
 
 const unreadable = (name: string, thrown: unknown): TemplateResult =>

@@ -77,7 +77,7 @@ export class RunLanes {
         toUs: kept[i + 1]?.fromUs ?? span.toUs,
       })),
     );
-    const violations = replay.run.failures.map(
+    const violations = replay.run.findings.map(
       ({ step, property }): LaneMark => ({
         atUs: replay.timeOf(step),
         seq: step,

@@ -16,7 +16,7 @@ const MOST_CAUSES = 5;
 
 export function lines(props: Props): TemplateResult {
   const { replay, state } = props;
-  const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
+  const evidence = state.finding ? evidenceOf(replay, state.finding) : [];
   const rows = withFaults(props, rowsOf(props));
   return html`<div class="events" tabindex="0" role="region" aria-label="${capital(replay.unit)}s around the playhead">
     ${rows.length === 0 ? html`<p class="soft pad">No ${replay.unit} changes a server.</p>` : nothing}

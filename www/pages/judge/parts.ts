@@ -57,7 +57,7 @@ export function uiFor({ replay, state, at }: Props, moment: Moment, size: Size):
     logCount,
     logFrom: firstIndex(moment, state.logFrom, logCount),
     logFollows: state.logFrom === null,
-    highlight: state.failure ? highlightOf(replay, state.failure, at) : NO_HIGHLIGHT,
+    highlight: state.finding ? highlightOf(replay, state.finding, at) : NO_HIGHLIGHT,
     flights: null,
     partitionChoice: null,
     site: null,
@@ -70,13 +70,13 @@ export function uiFor({ replay, state, at }: Props, moment: Moment, size: Size):
 }
 
 /** The evidence is always marked. Servers and entries are marked at the line that breaks the rule. */
-function highlightOf(replay: Replay, failure: RecordedFinding, at: number): Highlight {
-  const evidence = evidenceOf(replay, failure);
-  const names = at === failure.step ? failure.servers : [];
+function highlightOf(replay: Replay, finding: RecordedFinding, at: number): Highlight {
+  const evidence = evidenceOf(replay, finding);
+  const names = at === finding.step ? finding.servers : [];
   return {
     ...NO_HIGHLIGHT,
     names: new Set(names),
-    entries: new Set(names.map((name) => `${name} ${failure.index}`)),
+    entries: new Set(names.map((name) => `${name} ${finding.index}`)),
     events: new Set(evidence),
     places: evidence.map((seq) => ({ seq, atUs: replay.timeOf(seq), name: replay.step(seq).server })),
   };

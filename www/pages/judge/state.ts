@@ -19,7 +19,7 @@ export interface JudgeState {
   readonly logFrom: number | null;
   readonly selection: Selection | null;
   /** The violation that the page explains. */
-  readonly failure: RecordedFinding | null;
+  readonly finding: RecordedFinding | null;
   readonly tab: Tab;
   /** Whether the list also has the lines that only tell of a message. */
   readonly listsMessages: boolean;
@@ -32,7 +32,7 @@ export type Action =
   | { readonly type: 'stepped' | 'changeFound' | 'evidenceFound' | 'zoomed'; readonly by: number }
   | { readonly type: 'ticked'; readonly atUs: number }
   | { readonly type: 'playToggled' | 'continueToggled' | 'messagesToggled' | 'wholeRunShown' }
-  | { readonly type: 'failureShown'; readonly failure: RecordedFinding }
+  | { readonly type: 'findingShown'; readonly finding: RecordedFinding }
   /** Goes to a step and shows its explanation. */
   | { readonly type: 'lineShown'; readonly at: number }
   | { readonly type: 'tabChosen'; readonly tab: Tab }
@@ -49,8 +49,8 @@ const LEAST_SIMULATED_US = 100_000;
 
 /** A run opens at its first violation, otherwise where its test failed, or at its end. */
 export function initialState(replay: Replay): JudgeState {
-  const { steps, testFailure } = replay.run;
-  const last = steps.findLastIndex(({ line }) => testFailure === null || line <= testFailure.line);
+  const { steps, failedTest } = replay.run;
+  const last = steps.findLastIndex(({ line }) => failedTest === null || line <= failedTest.line);
   const atUs = replay.run.simulation ? replay.endUs : replay.timeOf(last);
   const state: JudgeState = {
     atUs,
@@ -59,16 +59,16 @@ export function initialState(replay: Replay): JudgeState {
     window: windowAround(replay, last, atUs),
     logFrom: null,
     selection: null,
-    failure: null,
-    tab: testFailure ? 'checks' : 'cluster',
+    finding: null,
+    tab: failedTest ? 'checks' : 'cluster',
     listsMessages: false,
     continues: false,
   };
-  const [failure] = replay.run.failures;
-  return failure ? { ...showFailure(replay, state, failure), tab: tabFor(failure) } : state;
+  const [finding] = replay.run.findings;
+  return finding ? { ...showFinding(replay, state, finding), tab: tabFor(finding) } : state;
 }
 
-/** The view that shows a failure. No diagram has a read, so its lines do. */
+/** The view that shows a finding. No diagram has a read, so its lines do. */
 function tabFor({ property, index }: RecordedFinding): Tab {
   if (property === 'ReadFreshness') return 'lines';
   return index === null ? 'cluster' : 'logs';
@@ -90,11 +90,11 @@ export function update(replay: Replay, state: JudgeState, action: Action): Judge
     case 'changeFound':
       return goTo(neighbour(replay.changes, at, action.by));
     case 'evidenceFound': {
-      const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
+      const evidence = state.finding ? evidenceOf(replay, state.finding) : [];
       return goTo(neighbour(evidence, at, action.by) ?? evidence.at(action.by > 0 ? 0 : -1));
     }
-    case 'failureShown':
-      return showFailure(replay, state, action.failure);
+    case 'findingShown':
+      return showFinding(replay, state, action.finding);
     case 'ticked':
       return state.playing ? play(replay, state, action.atUs) : state;
     case 'playToggled':
@@ -142,17 +142,17 @@ function moveTo(replay: Replay, state: JudgeState, wantedUs: number, playing = f
 
 /** Playback stops at a violation and at the end. */
 function play(replay: Replay, state: JudgeState, toUs: number): JudgeState {
-  const met = replay.run.failures.find(
+  const met = replay.run.findings.find(
     ({ step }) => replay.timeOf(step) > state.atUs && replay.timeOf(step) <= toUs,
   );
-  return met ? showFailure(replay, state, met) : moveTo(replay, state, toUs, toUs < replay.endUs);
+  return met ? showFinding(replay, state, met) : moveTo(replay, state, toUs, toUs < replay.endUs);
 }
 
-const showFailure = (replay: Replay, state: JudgeState, failure: RecordedFinding): JudgeState => ({
-  ...moveTo(replay, state, replay.timeOf(failure.step)),
-  failure,
-  window: windowAround(replay, failure.step),
-  logFrom: failure.index === null ? null : Math.max(1, failure.index - 2),
+const showFinding = (replay: Replay, state: JudgeState, finding: RecordedFinding): JudgeState => ({
+  ...moveTo(replay, state, replay.timeOf(finding.step)),
+  finding,
+  window: windowAround(replay, finding.step),
+  logFrom: finding.index === null ? null : Math.max(1, finding.index - 2),
 });
 
 function windowAround(replay: Replay, at: number, atUs = replay.timeOf(at)): Ui['window'] {

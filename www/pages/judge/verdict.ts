@@ -24,25 +24,28 @@ const WARNING = lines('M8 3v6', [8, 12.5, 1.2]);
 const NOT_REPEATED = ['ReadFreshness', 'Durability'];
 
 /** The verdict of a run, with what is wrong in the rest of its file. */
-export function verdictIn({ brokenCount, otherFailures }: Recordings, { verdict }: Recording): TraceVerdict {
+export function verdictIn(
+  { brokenCount, otherFailedTests }: Recordings,
+  { verdict }: Recording,
+): TraceVerdict {
   if (verdict === 'broken' || verdict === 'failed') return verdict;
-  if (otherFailures.length > 0) return 'failed';
+  if (otherFailedTests.length > 0) return 'failed';
   return brokenCount > 0 ? 'incomplete' : verdict;
 }
 
 /** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
 const endingOf = ({ run, endUs }: Replay): string =>
-  `${run.testFailure?.test === 'Progress' ? 'Progress is violated' : 'The run breaks off'} at ${time(endUs)}`;
+  `${run.failedTest?.test === 'Progress' ? 'Progress is violated' : 'The run breaks off'} at ${time(endUs)}`;
 
 const toScenario = (props: Props) =>
   props.replay.run.simulation ? toChecks(props, 'Repeat this run') : nothing;
 
 export function verdictNote(props: Props): TemplateResult {
   const { run, unit } = props.replay;
-  if (props.state.failure) return failureNote(props, props.state.failure);
-  if (run.simulation && run.testFailure)
+  if (props.state.finding) return findingNote(props, props.state.finding);
+  if (run.simulation && run.failedTest)
     return html`<div class="fall"><p><b>${icons.bad} ${endingOf(props.replay)}:</b>
-      ${shortened(run.testFailure.output[0] ?? '', LONGEST_REASON)} ${toChecks(props, 'All details')}</p></div>`;
+      ${shortened(run.failedTest.output[0] ?? '', LONGEST_REASON)} ${toChecks(props, 'All details')}</p></div>`;
   if (verdictIn(props.file, run) !== 'holds') return openNote(props);
   const lacking = run.lacking.length === 0 ? '' : ` ${run.lacking.length} need more than the ${unit}s show.`;
   const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? 'note' : 'notes'}`);
@@ -62,11 +65,11 @@ function toChecks({ dispatch }: Props, words: string): TemplateResult {
 /** No rule is broken, but a test failed or not all was judged. */
 function openNote(props: Props): TemplateResult {
   const { file, replay } = props;
-  const { testFailure, observations, gaps, question } = replay.run;
-  const [other] = file.otherFailures;
+  const { failedTest, observations, gaps, question } = replay.run;
+  const [other] = file.otherFailedTests;
   const [firstBroken] = file.brokenLines;
-  const but = testFailure
-    ? `the ${testFailure.test ? 'test' : 'program'} failed in line ${testFailure.line}`
+  const but = failedTest
+    ? `the ${failedTest.test ? 'test' : 'program'} failed in line ${failedTest.line}`
     : other
       ? `${other.test ?? 'the program'} failed in line ${other.line}`
       : 'not all was judged';
@@ -86,32 +89,32 @@ function asked({ answer }: Props, { text, answers }: Question): TemplateResult {
     ${answers.map((one) => html`<button type="button" class="button" @click=${() => answer(one)}>${one.match(/(?<==).*|\d+$/)?.[0]}</button>`)}</div>`;
 }
 
-function failureNote(props: Props, failure: RecordedFinding): TemplateResult {
+function findingNote(props: Props, finding: RecordedFinding): TemplateResult {
   const { file, replay, state, dispatch } = props;
-  const { failures, testFailure, gaps, question, simulation } = replay.run;
+  const { findings, failedTest, gaps, question, simulation } = replay.run;
   const link = (shown: RecordedFinding) =>
-    html`<button type="button" class="link" @click=${() => dispatch({ type: 'failureShown', failure: shown })}>${replay.place(shown.step)}</button>`;
+    html`<button type="button" class="link" @click=${() => dispatch({ type: 'findingShown', finding: shown })}>${replay.place(shown.step)}</button>`;
   const ask = () => {
-    dispatch({ type: 'failureShown', failure });
+    dispatch({ type: 'findingShown', finding });
     dispatch({ type: 'continueToggled' });
   };
-  const [vote] = wrongVotes(replay, failure);
-  const demand = demandOf(replay, failure.property);
-  const harm =
-    demand && failures.find(({ step, property }) => step >= failure.step && !demandOf(replay, property));
+  const [vote] = wrongVotes(replay, finding);
+  const demand = demandOf(replay, finding.property);
+  const violation =
+    demand && findings.find(({ step, property }) => step >= finding.step && !demandOf(replay, property));
   const limits = [
-    testFailure && (simulation ? `${endingOf(replay)}.` : 'The test failed.'),
+    failedTest && (simulation ? `${endingOf(replay)}.` : 'The test failed.'),
     file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`,
     (gaps.length > 0 || question) && 'Not all was judged.',
   ].filter(Boolean);
   return html`<div class="fall">
-    <p><b>${icons.bad} ${checkName(replay, failure.property)} is violated in ${link(failure)}${simulation ? `, at ${time(replay.timeOf(failure.step))}` : ''}:</b>
-      ${withFields(failure.text)} ${demand}
-      ${failure.contradicts === null ? nothing : html`This contradicts ${lineLink(props, failure.contradicts)}.`}
+    <p><b>${icons.bad} ${checkName(replay, finding.property)} is violated in ${link(finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ''}:</b>
+      ${withFields(finding.text)} ${demand}
+      ${finding.contradicts === null ? nothing : html`This contradicts ${lineLink(props, finding.contradicts)}.`}
       ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`}
-      ${harm ? html`Later, ${checkName(replay, harm.property)} is violated in ${link(harm)}.` : nothing}
+      ${violation ? html`Later, ${checkName(replay, violation.property)} is violated in ${link(violation)}.` : nothing}
       ${limits.length === 0 ? nothing : toChecks(props, limits.join(' '))} ${toScenario(props)}</p>
-    ${NOT_REPEATED.includes(failure.property) ? nothing : html`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>`}
+    ${NOT_REPEATED.includes(finding.property) ? nothing : html`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === finding.step} @click=${ask}>What should have happened?</button>`}
     ${question ? asked(props, question) : nothing}
   </div>`;
 }

@@ -18,7 +18,7 @@ test('a run says who votes, what goes wrong and what helps', () => {
   const text = 'raft 1\nservers 3\n@100ms timeout S1\n@1s crash S1 S2\n@5s end';
   const result = explain({ module, text, atUs: 3_000_000 });
   expect(result?.voters).toBe('3 voters, 2 needed; S1 and S2 are down, so nobody can lead');
-  expect(result?.findings).toEqual([
+  expect(result?.troubles).toEqual([
     {
       effect: 'no working leader since 1000 ms',
       cause: 'S1 and S2 are down, and 2 of 3 voters are needed.',
@@ -32,7 +32,7 @@ test('a run says who votes, what goes wrong and what helps', () => {
   ]);
   expect(result?.remedies[1]?.risk).toMatch(/^Do this only if S1 and S2 are lost for good/);
   const before = explain({ module, text, atUs: 900_000 });
-  expect(before?.findings).toEqual([]);
+  expect(before?.troubles).toEqual([]);
   expect(before?.longestChangeUs).toBeNull();
 });
 

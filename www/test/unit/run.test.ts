@@ -48,9 +48,9 @@ async function read(content: BlobPart, report?: (share: number) => void): Promis
 
 const traceOf = (...lines: object[]) => read(lines.map((line) => JSON.stringify(line)).join('\n'));
 const logOf = (length: number) => Array.from({ length }, (_, i) => [1, `x=${i + 1}`]);
-const failureOf = ({ run }: Replay) => run.failures[0] as RecordedFinding;
+const findingOf = ({ run }: Replay) => run.findings[0] as RecordedFinding;
 
-function continued(replay: Replay, at = failureOf(replay).step) {
+function continued(replay: Replay, at = findingOf(replay).step) {
   const continuation = continuationOf(replay, at);
   if (typeof continuation === 'string') throw new Error(continuation);
   const answer = answerTo(ENGINE, replay, continuation);
@@ -66,7 +66,7 @@ describe('a Raft that votes without comparing logs', () => {
     expect(sentenceOf(replay, at)).toBe('S1 becomes leader of term 9.');
     const linesOf = (steps: number[]) => steps.map((step) => replay.step(step).line);
     expect(linesOf(causesOf(replay, at))).toEqual([78, 77, 74]);
-    expect(linesOf(wrongVotes(replay, failureOf(replay)))).toEqual([77, 78]);
+    expect(linesOf(wrongVotes(replay, findingOf(replay)))).toEqual([77, 78]);
   });
 
   test('playback stops at the violation', async () => {
@@ -87,7 +87,7 @@ describe('a Raft that votes without comparing logs', () => {
       'S1 asks for votes in term 9.',
       'S0 and S2 refuse to vote for S1, whose log is less up to date (§5.4.1).',
     ]);
-    expect(verdictOf(replay, failureOf(replay), answer)).toEqual([
+    expect(verdictOf(replay, findingOf(replay), answer)).toEqual([
       true,
       'The leader S0 has the committed entry 7.',
     ]);
@@ -101,7 +101,7 @@ describe('a run of etcd/raft', () => {
 
   test('breaks no rule, is shown as it was printed, and can be continued anywhere', async () => {
     const replay = await read(ETCD);
-    expect(replay.run).toMatchObject({ lines: 11_842, failures: [], notes: [] });
+    expect(replay.run).toMatchObject({ lines: 11_842, findings: [], notes: [] });
     for (const at of replay.changes) {
       const { line, server } = replay.step(at);
       const { state, log } = JSON.parse(lines[line - 1] ?? '').event;
@@ -158,11 +158,11 @@ describe('a run of etcd/raft', () => {
     const replay = await read(lines.with(at, lines[at]?.replace(part, damaged) ?? '').join('\n'), (share) =>
       shares.push(share),
     );
-    expect([failureOf(replay).property, replay.step(failureOf(replay).step).line]).toEqual([
+    expect([findingOf(replay).property, replay.step(findingOf(replay).step).line]).toEqual([
       property,
       at + 1,
     ]);
-    expect(verdictOf(replay, failureOf(replay), continued(replay).answer)[0]).toBe(true);
+    expect(verdictOf(replay, findingOf(replay), continued(replay).answer)[0]).toBe(true);
     expect(new Set(shares).size).toBeGreaterThan(5);
   });
 });
@@ -185,7 +185,7 @@ describe('continue from here', () => {
 
   test('a commit without a majority is named, and not blamed on the election', async () => {
     const replay = await stale(7);
-    const [commit, election] = replay.run.failures as [RecordedFinding, RecordedFinding];
+    const [commit, election] = replay.run.findings as [RecordedFinding, RecordedFinding];
     expect(verdictOf(replay, commit, continued(replay).answer)).toEqual([
       true,
       expect.stringContaining('only when a majority has stored it'),
@@ -202,7 +202,7 @@ describe('continue from here', () => {
       { s: 1, term: 1, role: 'leader', commit: 1, log: logOf(1) },
       { s: 3, term: 2, role: 'leader', log: [] },
     );
-    expect(verdictOf(replay, failureOf(replay), continued(replay).answer)).toEqual([
+    expect(verdictOf(replay, findingOf(replay), continued(replay).answer)).toEqual([
       false,
       expect.stringContaining('the mistake is earlier'),
     ]);
@@ -215,14 +215,14 @@ describe('continue from here', () => {
       { s: 2, term: 2, role: 'leader', log: [] },
       { s: 1, term: 1, role: 'leader', commit: 1, log: logOf(1) },
     );
-    expect(verdictOf(replay, failureOf(replay), continued(replay).answer)[1]).toContain(
+    expect(verdictOf(replay, findingOf(replay), continued(replay).answer)[1]).toContain(
       'So the entry was committed too soon',
     );
   });
 
-  test('a failure that follows from another one leads to the first', async () => {
+  test('a finding that follows from another one leads to the first', async () => {
     const replay = await read(EXAMPLE);
-    const second = replay.run.failures[1] as RecordedFinding;
+    const second = replay.run.findings[1] as RecordedFinding;
     expect(verdictOf(replay, second, continued(replay, second.step).answer)[1]).toContain(
       'Line 79 has already broken a rule.',
     );
@@ -315,7 +315,7 @@ test('a stale read is a step, and a failed test opens at its failure', async () 
     { s: 1, read: 7 },
     { s: 1, read: 7, answered: 1 },
   );
-  expect(sentenceOf(replay, failureOf(replay).step)).toBe('S1 answers read 7 from its state at index 1.');
+  expect(sentenceOf(replay, findingOf(replay).step)).toBe('S1 answers read 7 from its state at index 1.');
   expect(initialState(replay).tab).toBe('lines');
   const line = (term: number) => JSON.stringify({ s: 1, term, role: 'candidate' });
   const failed = await read(`${line(1)}\npanic: now\n${line(2)}`);

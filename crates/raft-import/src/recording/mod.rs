@@ -30,7 +30,7 @@ pub struct Recordings {
     broken_lines: Vec<(u32, String)>,
     broken_count: u32,
     /// The failures of tests that printed no trace.
-    other_failures: Vec<FailedTest>,
+    other_failed_tests: Vec<FailedTest>,
 }
 
 /// Collects the [`Recordings`] of all files.
@@ -86,7 +86,7 @@ impl Recorder {
 
     /// Adds the failure of a test that printed no trace.
     pub fn add_failure(&mut self, failure: &FailedTest) {
-        self.files[failure.file].other_failures.push(failure.clone());
+        self.files[failure.file].other_failed_tests.push(failure.clone());
     }
 
     /// The recordings of each file. The files of one cluster share theirs.
@@ -118,7 +118,7 @@ impl Recordings {
         self.broken_count += other.broken_count;
         self.file = format!("{}, {}", self.file, other.file);
         self.runs.extend(other.runs);
-        self.other_failures.extend(other.other_failures);
+        self.other_failed_tests.extend(other.other_failed_tests);
     }
 }
 
@@ -147,7 +147,7 @@ struct Recording {
     demands: Vec<(&'static str, String)>,
     /// How many lines of killed servers were skipped.
     skipped: u32,
-    test_failure: Option<FailedTest>,
+    failed_test: Option<FailedTest>,
     /// What had not happened when the test failed.
     observations: Vec<String>,
     /// From this step on, the trace does not show all logs.
@@ -155,8 +155,8 @@ struct Recording {
     entries: Vec<logs::Linked>,
     steps: Vec<RecordedStep>,
     messages: Vec<RecordedMessage>,
-    /// The first violation of each property, in order.
-    failures: Vec<RecordedFinding>,
+    /// The first time that each check is broken, in order.
+    findings: Vec<RecordedFinding>,
     /// The world around the servers, if it was simulated.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -175,7 +175,7 @@ impl Recording {
             Some(simulation) => found.keep_times(simulation),
             None => found.set_times(line_at_start),
         }
-        let failures = run
+        let findings = run
             .findings
             .iter()
             .map(|one| RecordedFinding::of(one, &names, &found));
@@ -203,14 +203,14 @@ impl Recording {
                 .filter_map(|check| Some((check.name(), check.demand()?)))
                 .collect(),
             skipped: run.skipped,
-            test_failure: run.failure.clone(),
+            failed_test: run.failure.clone(),
             observations: run
                 .ending
                 .iter()
                 .flat_map(|ending| ending.observations.clone())
                 .collect(),
             logs_until: run.logs_until.map(|seq| found.step_of(seq)),
-            failures: failures.collect(),
+            findings: findings.collect(),
             entries: found.logs.entries,
             steps: found.steps,
             messages: found.messages,

@@ -20,7 +20,7 @@ pub struct DiagnosisFrame {
     /// Who votes: `3 voters, 2 needed; 1 may fail`.
     pub voters: String,
     /// What went wrong: first what still does, then the longest.
-    pub findings: Vec<TroubleFrame>,
+    pub troubles: Vec<TroubleFrame>,
     /// What helps, each tried in a run of its own. The smallest change comes first.
     pub remedies: Vec<RemedyFrame>,
     /// The longest time in µs from the loss of a leader until the next one committed something.
@@ -97,7 +97,7 @@ impl DiagnosisFrame {
         };
         DiagnosisFrame {
             voters: diagnosis.quorum.text(),
-            findings: diagnosis.troubles.iter().map(trouble).collect(),
+            troubles: diagnosis.troubles.iter().map(trouble).collect(),
             remedies: remedies.into_iter().map(remedy).collect(),
             longest_change_us: diagnosis.longest_change.map(|change| change.0),
         }
