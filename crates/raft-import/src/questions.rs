@@ -118,12 +118,14 @@ impl FromIterator<Answer> for Answers {
 
 /// What the lines leave open.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Question {
     /// The question, as a sentence.
     pub text: String,
     /// The text of each possible [`Answer`].
     pub answers: Vec<String>,
+    /// The number that each answer stands for.
+    #[serde(skip)]
+    pub(crate) numbers: Vec<i16>,
 }
 
 impl Question {
@@ -131,6 +133,7 @@ impl Question {
         Question {
             text: "Does the first entry have index 0 or index 1?".into(),
             answers: Habit::CountsFromZero.answers().map(Into::into).into(),
+            numbers: vec![1, 0],
         }
     }
 }

@@ -4,8 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { time } from '../../explain/format.ts';
 import { shortened } from '../../explain/operation-result.ts';
 import type {
-  Question,
   RecordedFinding,
+  RecordedQuestion,
   Recording,
   Recordings,
   TraceVerdict,
@@ -82,11 +82,11 @@ function openNote(props: Props): TemplateResult {
     ${question ? asked(props, question) : nothing}</div>`;
 }
 
-function asked({ answer }: Props, { text, answers }: Question): TemplateResult {
+function asked({ answer }: Props, { text, answers }: RecordedQuestion): TemplateResult {
   if (answer === null)
-    return html`<p class="question">${withFields(text)} Answer with <code>raft judge --read ${answers.join(' | ')}</code>.</p>`;
+    return html`<p class="question">${withFields(text)} Answer with <code>raft judge --read ${answers.map(([one]) => one).join(' | ')}</code>.</p>`;
   return html`<div class="question row wrap" role="group" aria-label=${text}><span>${withFields(text)}</span>
-    ${answers.map((one) => html`<button type="button" class="button" @click=${() => answer(one)}>${one.match(/(?<==).*|\d+$/)?.[0]}</button>`)}</div>`;
+    ${answers.map(([one, number]) => html`<button type="button" class="button" @click=${() => answer(one)}>${number}</button>`)}</div>`;
 }
 
 function findingNote(props: Props, finding: RecordedFinding): TemplateResult {

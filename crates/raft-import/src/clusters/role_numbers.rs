@@ -83,10 +83,11 @@ impl Roles {
                 .keys()
                 .copied()
                 .filter(|number| !(0..=highest).contains(number));
-            let numbers = (0..=highest).chain(others.take(5));
+            let numbers: Vec<i16> = (0..=highest).chain(others.take(5)).collect();
             return Some(Question {
                 text: "Which number in `role` means leader?".into(),
-                answers: numbers.map(|number| format!("leader={number}")).collect(),
+                answers: numbers.iter().map(|number| format!("leader={number}")).collect(),
+                numbers,
             });
         };
         for row in rows {

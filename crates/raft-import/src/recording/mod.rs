@@ -138,7 +138,7 @@ struct Recording {
     notes: Vec<String>,
     /// What was not judged, why, and what to change.
     gaps: Vec<String>,
-    question: Option<Question>,
+    question: Option<RecordedQuestion>,
     /// The names of the properties and step rules that were checked.
     judged: Vec<&'static str>,
     /// The names of the others, each with what it lacks.
@@ -161,6 +161,25 @@ struct Recording {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     simulation: Option<Simulation>,
+}
+
+/// What the lines leave open.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct RecordedQuestion {
+    text: String,
+    /// Each answer as `raft judge --read` takes it, and the number that it stands for.
+    answers: Vec<(String, i16)>,
+}
+
+impl RecordedQuestion {
+    fn of(question: &Question) -> RecordedQuestion {
+        let answers = question.answers.iter().cloned();
+        RecordedQuestion {
+            text: question.text.clone(),
+            answers: answers.zip(question.numbers.iter().copied()).collect(),
+        }
+    }
 }
 
 impl Recording {
@@ -194,7 +213,7 @@ impl Recording {
                 .cloned()
                 .collect(),
             gaps: run.gaps.clone(),
-            question: run.question.clone(),
+            question: run.question.as_ref().map(RecordedQuestion::of),
             judged: checked().map(Check::name).collect(),
             lacking: (run.coverage.lacking.iter())
                 .map(|(check, needs)| (check.name(), *needs))
