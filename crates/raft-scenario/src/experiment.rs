@@ -98,7 +98,12 @@ impl Measure {
     pub fn protocol(&self) -> Option<Protocol> {
         match self {
             Measure::WriteLatency | Measure::ReadLatency | Measure::Throughput | Measure::StaleReads => None,
-            _ => Some(Protocol::Raft),
+            Measure::Leaderless
+            | Measure::Elections
+            | Measure::MessagesPerCommit
+            | Measure::BytesPerCommit
+            | Measure::Availability
+            | Measure::LostWrites => Some(Protocol::Raft),
         }
     }
 }
