@@ -32,13 +32,6 @@ kind: FateKind,
 /** When that happens. For a message on its way: when it would arrive. */
 atUs: number, };
 
-/** What the lines leave open. */
-export type Question = {
-/** The question, as a sentence. */
-text: string,
-/** The text of each possible [`Answer`]. */
-answers: Array<string>, };
-
 /** A fault or its end, and the condition of the cluster after it. */
 export type RecordedFault = {
 /** When it happens. */
@@ -88,6 +81,11 @@ original?: MessageId,
 /** Why it does not arrive, if a simulated world knows that. */
 fate?: MessageFate, };
 
+/** What the lines leave open. */
+export type RecordedQuestion = { text: string,
+/** Each answer as `raft judge --read` takes it, and the number that it stands for. */
+answers: Array<[string, number]>, };
+
 /** A server of a trace. */
 export type RecordedServer = {
 /** Short enough for a diagram. */
@@ -126,7 +124,7 @@ lineAtStart: number | null, verdict: TraceVerdict,
 /** What the reader had to assume. */
 notes: Array<string>,
 /** What was not judged, why, and what to change. */
-gaps: Array<string>, question: Question | null,
+gaps: Array<string>, question: RecordedQuestion | null,
 /** The names of the properties and step rules that were checked. */
 judged: Array<string>,
 /** The names of the others, each with what it lacks. */
@@ -139,7 +137,7 @@ skipped: number, failedTest: FailedTest | null,
 observations: Array<string>,
 /** From this step on, the trace does not show all logs. */
 logsUntil: number | null, entries: Array<LinkedEntry>, steps: Array<RecordedStep>, messages: Array<RecordedMessage>,
-/** The first violation of each property, in order. */
+/** The first time that each check is broken, in order. */
 findings: Array<RecordedFinding>,
 /** The world around the servers, if it was simulated. */
 simulation?: Simulation, };
@@ -157,6 +155,8 @@ export type Simulation = {
 scenario: string,
 /** When the run ended. */
 endUs: number,
+/** Whether it ended because the cluster made no progress. */
+isStuck: boolean,
 /** The faults and their ends, in order. */
 faults: Array<RecordedFault>, };
 

@@ -35,7 +35,7 @@ export function verdictIn(
 
 /** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
 const endingOf = ({ run, endUs }: Replay): string =>
-  `${run.failedTest?.test === 'Progress' ? 'Progress is violated' : 'The run breaks off'} at ${time(endUs)}`;
+  `${run.simulation?.isStuck ? 'Progress is violated' : 'The run breaks off'} at ${time(endUs)}`;
 
 const toScenario = (props: Props) =>
   props.replay.run.simulation ? toChecks(props, 'Repeat this run') : nothing;

@@ -164,7 +164,10 @@ impl Adapter {
             .transpose()?
             .or(stuck);
         let mut trace = judge(&host, purpose == Purpose::Show)?;
-        trace.simulation = driver.witness.map(|witness| witness.finish(scenario, at));
+        let is_stuck = last.as_ref().is_some_and(|finding| finding.kind == kind);
+        trace.simulation = driver
+            .witness
+            .map(|witness| witness.finish(scenario, at, is_stuck));
         trace.failure = last.as_ref().map(|finding| FailedTest {
             test: Some(finding.kind.name().into()),
             file: 0,

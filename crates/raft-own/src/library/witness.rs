@@ -27,10 +27,11 @@ impl Witness {
         self.lines = lines as u32; // a run has at most a million steps
     }
 
-    pub(super) fn finish(self, scenario: &Scenario, end: WorldTime) -> Simulation {
+    pub(super) fn finish(self, scenario: &Scenario, end: WorldTime, is_stuck: bool) -> Simulation {
         Simulation {
             scenario: scenario.to_string(),
             end_us: end.0,
+            is_stuck,
             ..self.simulation
         }
     }
