@@ -6531,15 +6531,15 @@ ${lines.join("\n")}
 	var demandOf = ({ run }, check) => run.demands.find(([name]) => name === check)?.[1];
 	/** `Election Safety`, `The rule vote-stands` */
 	var checkName = (replay, check) => demandOf(replay, check) ? `The rule ${check}` : withSpaces(check);
-	/** The votes in the election of a failure that Raft forbids. They are usually the bug. */
+	/** The votes in the election of a finding that Raft forbids. They are usually the bug. */
 	function wrongVotes(replay, { election, step }) {
 		return (election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? []).filter((at) => at < step && deedsOf(replay, at).some(({ isWrong }) => isWrong)).sort((a, b) => a - b);
 	}
-	/** The steps that show a failure, in order. */
-	var evidenceOf = (replay, failure) => [.../* @__PURE__ */ new Set([
-		failure.contradicts ?? failure.step,
-		...wrongVotes(replay, failure),
-		failure.step
+	/** The steps that show a finding, in order. */
+	var evidenceOf = (replay, finding) => [.../* @__PURE__ */ new Set([
+		finding.contradicts ?? finding.step,
+		...wrongVotes(replay, finding),
+		finding.step
 	])].sort((a, b) => a - b);
 	/** `ends with entry 3 of term 2` */
 	var logEnd = ({ index, term }) => index === 0 ? "is empty" : `ends with entry ${index} of term ${term}`;
@@ -6606,7 +6606,7 @@ ${lines.join("\n")}
 			why: "A vote counts for the whole term (§5.2)."
 		}];
 		const what = `votes for ${candidate === server ? "itself" : candidate}`;
-		if ((replay.first(candidate, term, "leader") ?? at) < at && !replay.run.failures.some(({ step }) => step === at)) return [{ what }];
+		if ((replay.first(candidate, term, "leader") ?? at) < at && !replay.run.findings.some(({ step }) => step === at)) return [{ what }];
 		const others = replay.names.flatMap((name) => name === candidate ? [] : replay.first(server, term, `for ${name}`) ?? []).filter((other) => other < at);
 		if (others.length > 0) return [{
 			what,
@@ -7192,7 +7192,7 @@ ${lines.join("\n")}
 			logCount,
 			logFrom: firstIndex(moment, state.logFrom, logCount),
 			logFollows: state.logFrom === null,
-			highlight: state.failure ? highlightOf(replay, state.failure, at) : NO_HIGHLIGHT,
+			highlight: state.finding ? highlightOf(replay, state.finding, at) : NO_HIGHLIGHT,
 			flights: null,
 			partitionChoice: null,
 			site: null,
@@ -7204,13 +7204,13 @@ ${lines.join("\n")}
 		};
 	}
 	/** The evidence is always marked. Servers and entries are marked at the line that breaks the rule. */
-	function highlightOf(replay, failure, at) {
-		const evidence = evidenceOf(replay, failure);
-		const names = at === failure.step ? failure.servers : [];
+	function highlightOf(replay, finding, at) {
+		const evidence = evidenceOf(replay, finding);
+		const names = at === finding.step ? finding.servers : [];
 		return {
 			...NO_HIGHLIGHT,
 			names: new Set(names),
-			entries: new Set(names.map((name) => `${name} ${failure.index}`)),
+			entries: new Set(names.map((name) => `${name} ${finding.index}`)),
 			events: new Set(evidence),
 			places: evidence.map((seq) => ({
 				seq,
@@ -7240,17 +7240,17 @@ ${lines.join("\n")}
 	var LONGEST_LOG = 64;
 	/** Of longer logs, so many entries are kept. */
 	var SHORTENED_LOG = 12;
-	var failureAt = ({ run }, at) => run.failures.find(({ step }) => step === at);
+	var findingAt = ({ run }, at) => run.findings.find(({ step }) => step === at);
 	/** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before the mistake. */
 	function continuationOf(replay, at) {
-		const failure = failureAt(replay, at);
-		const { start, cluster, candidates } = failure?.election ? beforeElection(replay, at, failure.election) : after(replay, failure ? at - 1 : at);
+		const finding = findingAt(replay, at);
+		const { start, cluster, candidates } = finding?.election ? beforeElection(replay, at, finding.election) : after(replay, finding ? at - 1 : at);
 		const stateOf = (name) => cluster.get(name) ?? NEW_SERVER;
 		const voters = stateOf(candidates[0] ?? replay.names[0] ?? "").voters ?? replay.names;
 		const order = replay.names.toSorted((a, b) => Number(voters.includes(b)) - Number(voters.includes(a)));
 		const logs = order.map((name) => entriesOf(replay.run.entries, stateOf(name).log));
 		if (!arePossible(logs)) return `A correct Raft cannot have written these logs, so it cannot take them over. Choose an earlier ${replay.unit}.`;
-		const indices = keptIndices(logs, failure?.index ?? 0);
+		const indices = keptIndices(logs, finding?.index ?? 0);
 		const latest = Math.max(...logs.map((log) => log.at(-1)?.term ?? 0));
 		const id = (name) => `S${order.indexOf(name) + 1}`;
 		const begins = order.flatMap((name, i) => {
@@ -7319,7 +7319,7 @@ ${lines.join("\n")}
 		}));
 	}
 	/**
-	* All indices, if a scenario can hold them. Otherwise the last index of each log, the one that the failure is about, and the newest ones.
+	* All indices, if a scenario can hold them. Otherwise the last index of each log, the one that the finding is about, and the newest ones.
 	* Which log is more up to date, and which one is the beginning of another, depends only on the last indices.
 	*/
 	function keptIndices(logs, about) {
@@ -7343,34 +7343,34 @@ ${lines.join("\n")}
 	var MOST_VOTES = 10;
 	/** `continued` is a sentence while there is nothing to show. */
 	function comparison(props, continued, clipboard) {
-		const failure = failureAt(props.replay, props.at);
+		const finding = findingAt(props.replay, props.at);
 		return T`<div class="comparison ${props.replay.names.length <= 3 ? "few" : ""}">
-    <section class="card" aria-label="What happened">${happened(props, failure)}</section>
+    <section class="card" aria-label="What happened">${happened(props, finding)}</section>
     <section class="card" aria-label="What the built-in Raft does">
-      ${typeof continued === "string" ? T`<p role="status">${continued}</p>` : builtIn(props, continued, failure, clipboard)}
+      ${typeof continued === "string" ? T`<p role="status">${continued}</p>` : builtIn(props, continued, finding, clipboard)}
     </section>
   </div>`;
 	}
-	function happened(props, failure) {
+	function happened(props, finding) {
 		const { replay, at } = props;
-		const steps = failure ? stepsTo(replay, failure) : replay.changes.filter((step) => step > at).slice(0, NEXT_CHANGES);
+		const steps = finding ? stepsTo(replay, finding) : replay.changes.filter((step) => step > at).slice(0, NEXT_CHANGES);
 		const last = steps.at(-1) ?? at;
-		return T`<div class="told"><h2>What happened${failure ? "" : " next"}</h2>
+		return T`<div class="told"><h2>What happened${finding ? "" : " next"}</h2>
       <ol>${steps.map((step) => T`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
       ${steps.length === 0 ? T`<p class="soft">No later ${replay.unit} changes a server.</p>` : A}
-      ${failure ? outcome(false, `${checkName(replay, failure.property)} is violated.`) : A}</div>
+      ${finding ? outcome(false, `${checkName(replay, finding.property)} is violated.`) : A}</div>
     ${replay.showsLogs(last) ? logs$1({
 			...props,
 			at: last
 		}, "happened", momentAt(replay, last)) : A}`;
 	}
-	/** The evidence of a failure, with all votes of its election. */
-	function stepsTo(replay, failure) {
-		const { election, step } = failure;
+	/** The evidence of a finding, with all votes of its election. */
+	function stepsTo(replay, finding) {
+		const { election, step } = finding;
 		const votes = election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? [];
-		return [.../* @__PURE__ */ new Set([...evidenceOf(replay, failure), ...votes.length > MOST_VOTES ? [] : votes])].sort((a, b) => a - b);
+		return [.../* @__PURE__ */ new Set([...evidenceOf(replay, finding), ...votes.length > MOST_VOTES ? [] : votes])].sort((a, b) => a - b);
 	}
-	function builtIn(props, { continuation, answer, link }, failure, clipboard) {
+	function builtIn(props, { continuation, answer, link }, finding, clipboard) {
 		const copy = {
 			yes: "Copied",
 			no: "The browser does not allow copying",
@@ -7378,12 +7378,12 @@ ${lines.join("\n")}
 		};
 		return T`<div class="told"><h2>What the built-in Raft does</h2>
       <p class="soft">${continuation.start}</p>
-      ${answer ? T`<ol>${answer.story.map((sentence) => T`<li>${sentence}</li>`)}</ol>${failure ? outcome(...verdictOf(props.replay, failure, answer)) : A}` : T`<p>This file contains no simulation. Paste this scenario into the playground, or give it to <code class="mono">raft run</code>.</p>`}</div>
+      ${answer ? T`<ol>${answer.story.map((sentence) => T`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : A}` : T`<p>This file contains no simulation. Paste this scenario into the playground, or give it to <code class="mono">raft run</code>.</p>`}</div>
     ${answer ? logs$1({
 			...props,
 			state: {
 				...props.state,
-				failure: null
+				finding: null
 			}
 		}, "answer", answer) : T`<pre class="quoted">${continuation.text}</pre>`}
     <div class="row wrap">
@@ -7392,7 +7392,7 @@ ${lines.join("\n")}
       <span class="soft aside">${differences(continuation)}</span>
     </div>`;
 	}
-	/** Whether the built-in Raft avoids the failure. It cannot if the mistake is in the state that it takes over. */
+	/** Whether the built-in Raft avoids what was found. It cannot if the cause is in the state that it takes over. */
 	function verdictOf(replay, { property, contradicts, step, index, servers }, { cluster, entries }) {
 		const [name, leader] = [...cluster].find(([, { role }]) => role === "leader") ?? [];
 		if (leader === void 0) return [false, "These servers elect no leader."];
@@ -7405,7 +7405,7 @@ ${lines.join("\n")}
 	}
 	/** Where to look for the mistake if the built-in Raft loses a committed entry too. */
 	function whyLost(replay, at, index) {
-		const earlier = replay.run.failures.find(({ step }) => step < at);
+		const earlier = replay.run.findings.find(({ step }) => step < at);
 		if (earlier) return `${capital(replay.place(earlier.step))} has already broken a rule. Continue from there.`;
 		return `So ${replay.names.some((name) => replay.stateOf(name, at - 1).commit >= index) ? "the mistake is earlier: " : ""}the entry was committed too soon, or a server lost it.`;
 	}
@@ -7491,7 +7491,7 @@ ${lines.join("\n")}
 				...span,
 				toUs: kept[i + 1]?.fromUs ?? span.toUs
 			})));
-			const violations = replay.run.failures.map(({ step, property }) => ({
+			const violations = replay.run.findings.map(({ step, property }) => ({
 				atUs: replay.timeOf(step),
 				seq: step,
 				server: null,
@@ -7580,8 +7580,8 @@ ${lines.join("\n")}
 	var LEAST_SIMULATED_US = 1e5;
 	/** A run opens at its first violation, otherwise where its test failed, or at its end. */
 	function initialState(replay) {
-		const { steps, testFailure } = replay.run;
-		const last = steps.findLastIndex(({ line }) => testFailure === null || line <= testFailure.line);
+		const { steps, failedTest } = replay.run;
+		const last = steps.findLastIndex(({ line }) => failedTest === null || line <= failedTest.line);
 		const atUs = replay.run.simulation ? replay.endUs : replay.timeOf(last);
 		const state = {
 			atUs,
@@ -7590,18 +7590,18 @@ ${lines.join("\n")}
 			window: windowAround(replay, last, atUs),
 			logFrom: null,
 			selection: null,
-			failure: null,
-			tab: testFailure ? "checks" : "cluster",
+			finding: null,
+			tab: failedTest ? "checks" : "cluster",
 			listsMessages: false,
 			continues: false
 		};
-		const [failure] = replay.run.failures;
-		return failure ? {
-			...showFailure(replay, state, failure),
-			tab: tabFor(failure)
+		const [finding] = replay.run.findings;
+		return finding ? {
+			...showFinding(replay, state, finding),
+			tab: tabFor(finding)
 		} : state;
 	}
-	/** The view that shows a failure. No diagram has a read, so its lines do. */
+	/** The view that shows a finding. No diagram has a read, so its lines do. */
 	function tabFor({ property, index }) {
 		if (property === "ReadFreshness") return "lines";
 		return index === null ? "cluster" : "logs";
@@ -7623,10 +7623,10 @@ ${lines.join("\n")}
 			};
 			case "changeFound": return goTo(neighbour(replay.changes, at, action.by));
 			case "evidenceFound": {
-				const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
+				const evidence = state.finding ? evidenceOf(replay, state.finding) : [];
 				return goTo(neighbour(evidence, at, action.by) ?? evidence.at(action.by > 0 ? 0 : -1));
 			}
-			case "failureShown": return showFailure(replay, state, action.failure);
+			case "findingShown": return showFinding(replay, state, action.finding);
 			case "ticked": return state.playing ? play(replay, state, action.atUs) : state;
 			case "playToggled": return {
 				...moveTo(replay, state, state.atUs < replay.endUs ? state.atUs : 0),
@@ -7708,14 +7708,14 @@ ${lines.join("\n")}
 	}
 	/** Playback stops at a violation and at the end. */
 	function play(replay, state, toUs) {
-		const met = replay.run.failures.find(({ step }) => replay.timeOf(step) > state.atUs && replay.timeOf(step) <= toUs);
-		return met ? showFailure(replay, state, met) : moveTo(replay, state, toUs, toUs < replay.endUs);
+		const met = replay.run.findings.find(({ step }) => replay.timeOf(step) > state.atUs && replay.timeOf(step) <= toUs);
+		return met ? showFinding(replay, state, met) : moveTo(replay, state, toUs, toUs < replay.endUs);
 	}
-	var showFailure = (replay, state, failure) => ({
-		...moveTo(replay, state, replay.timeOf(failure.step)),
-		failure,
-		window: windowAround(replay, failure.step),
-		logFrom: failure.index === null ? null : Math.max(1, failure.index - 2)
+	var showFinding = (replay, state, finding) => ({
+		...moveTo(replay, state, replay.timeOf(finding.step)),
+		finding,
+		window: windowAround(replay, finding.step),
+		logFrom: finding.index === null ? null : Math.max(1, finding.index - 2)
 	});
 	function windowAround(replay, at, atUs = replay.timeOf(at)) {
 		const { simulation, messages } = replay.run;
@@ -7830,13 +7830,13 @@ ${lines.join("\n")}
 	function checks(props) {
 		const { file, replay: { run } } = props;
 		const renamed = run.servers.filter(({ id, printed }) => id !== printed);
-		const judged = /* @__PURE__ */ new Set([...run.failures.map(({ property }) => property), ...run.judged]);
+		const judged = /* @__PURE__ */ new Set([...run.findings.map(({ property }) => property), ...run.judged]);
 		const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
 		const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
 		return T`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
-    ${run.simulation ? simulated(props, run.simulation) : run.testFailure ? failedOutput(run.testFailure) : A}
-    ${run.failures.length > 0 ? A : section("What did not happen", run.observations)}
-    ${file.otherFailures.map(failedOutput)}
+    ${run.simulation ? simulated(props, run.simulation) : run.failedTest ? failedOutput(run.failedTest) : A}
+    ${run.findings.length > 0 ? A : section("What did not happen", run.observations)}
+    ${file.otherFailedTests.map(failedOutput)}
     ${file.brokenCount === 0 ? A : T`<h2>Not read in full</h2>${brokenLines(file)}`}
     ${section(run.simulation ? "Notes" : "How the lines were read", [...run.notes, ...skipped])}
     <h2>Not judged</h2>
@@ -7850,8 +7850,8 @@ ${lines.join("\n")}
 	var NOT_DRAWN = "The world does not read the messages, so the page shows only their labels. It draws no disks, timers and clients. It shows a new state of a server once its writes are on disk.";
 	/** What has ended a simulated run, and how to repeat it. The name of its file is the command of the adapter. */
 	function simulated({ file, replay }, { scenario }) {
-		const { testFailure } = replay.run;
-		return T`${testFailure ? T`<h2>${testFailure.test}</h2><pre class="quoted output">${testFailure.output.join("\n")}</pre>` : A}
+		const { failedTest } = replay.run;
+		return T`${failedTest ? T`<h2>${failedTest.test}</h2><pre class="quoted output">${failedTest.output.join("\n")}</pre>` : A}
     <h2>Repeat this run</h2>
     <p>Save this scenario as <code>run.raft</code>, and run the command below it.</p>
     <pre class="quoted output">${scenario.trimEnd()}</pre>
@@ -7865,13 +7865,13 @@ ${lines.join("\n")}
 		});
 	}
 	function result({ replay, dispatch }, name, isPartial) {
-		const failure = replay.run.failures.find(({ property }) => property === name);
-		const verdict = failure ? T`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({
-			type: "failureShown",
-			failure
-		})}>${replay.place(failure.step)}</button>` : "holds";
+		const finding = replay.run.findings.find(({ property }) => property === name);
+		const verdict = finding ? T`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({
+			type: "findingShown",
+			finding
+		})}>${replay.place(finding.step)}</button>` : "holds";
 		const sentence = demandOf(replay, name) ?? new Map(propertiesOf("raft")).get(name);
-		return T`<li class=${failure ? "bad" : isPartial ? "" : "good"}>${failure ? icons.bad : icons.good}
+		return T`<li class=${finding ? "bad" : isPartial ? "" : "good"}>${finding ? icons.bad : icons.good}
     <span><b>${withSpaces(name)}</b> ${verdict}<br /><span class="soft">${sentence}</span></span></li>`;
 	}
 	// www/panels/facts.ts
@@ -7963,7 +7963,7 @@ ${lines.join("\n")}
 	var MOST_CAUSES = 5;
 	function lines(props) {
 		const { replay, state } = props;
-		const evidence = state.failure ? evidenceOf(replay, state.failure) : [];
+		const evidence = state.finding ? evidenceOf(replay, state.finding) : [];
 		const rows = withFaults(props, rowsOf(props));
 		return T`<div class="events" tabindex="0" role="region" aria-label="${capital(replay.unit)}s around the playhead">
     ${rows.length === 0 ? T`<p class="soft pad">No ${replay.unit} changes a server.</p>` : A}
@@ -8028,19 +8028,19 @@ ${lines.join("\n")}
 	/** The built-in Raft continues without the clients and the disks of the trace, so it has no answer to these. */
 	var NOT_REPEATED = ["ReadFreshness", "Durability"];
 	/** The verdict of a run, with what is wrong in the rest of its file. */
-	function verdictIn({ brokenCount, otherFailures }, { verdict }) {
+	function verdictIn({ brokenCount, otherFailedTests }, { verdict }) {
 		if (verdict === "broken" || verdict === "failed") return verdict;
-		if (otherFailures.length > 0) return "failed";
+		if (otherFailedTests.length > 0) return "failed";
 		return brokenCount > 0 ? "incomplete" : verdict;
 	}
 	/** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
-	var endingOf = ({ run, endUs }) => `${run.testFailure?.test === "Progress" ? "Progress is violated" : "The run breaks off"} at ${time(endUs)}`;
+	var endingOf = ({ run, endUs }) => `${run.simulation?.isStuck ? "Progress is violated" : "The run breaks off"} at ${time(endUs)}`;
 	var toScenario = (props) => props.replay.run.simulation ? toChecks(props, "Repeat this run") : A;
 	function verdictNote(props) {
 		const { run, unit } = props.replay;
-		if (props.state.failure) return failureNote(props, props.state.failure);
-		if (run.simulation && run.testFailure) return T`<div class="fall"><p><b>${icons.bad} ${endingOf(props.replay)}:</b>
-      ${shortened(run.testFailure.output[0] ?? "", LONGEST_REASON)} ${toChecks(props, "All details")}</p></div>`;
+		if (props.state.finding) return findingNote(props, props.state.finding);
+		if (run.simulation && run.failedTest) return T`<div class="fall"><p><b>${icons.bad} ${endingOf(props.replay)}:</b>
+      ${shortened(run.failedTest.output[0] ?? "", LONGEST_REASON)} ${toChecks(props, "All details")}</p></div>`;
 		if (verdictIn(props.file, run) !== "holds") return openNote(props);
 		const lacking = run.lacking.length === 0 ? "" : ` ${run.lacking.length} need more than the ${unit}s show.`;
 		const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? "note" : "notes"}`);
@@ -8061,11 +8061,11 @@ ${lines.join("\n")}
 	/** No rule is broken, but a test failed or not all was judged. */
 	function openNote(props) {
 		const { file, replay } = props;
-		const { testFailure, observations, gaps, question } = replay.run;
-		const [other] = file.otherFailures;
+		const { failedTest, observations, gaps, question } = replay.run;
+		const [other] = file.otherFailedTests;
 		const [firstBroken] = file.brokenLines;
 		return T`<div class="fall open">
-    <p><b>${WARNING} No broken rule, but ${testFailure ? `the ${testFailure.test ? "test" : "program"} failed in line ${testFailure.line}` : other ? `${other.test ?? "the program"} failed in line ${other.line}` : "not all was judged"}.</b>
+    <p><b>${WARNING} No broken rule, but ${failedTest ? `the ${failedTest.test ? "test" : "program"} failed in line ${failedTest.line}` : other ? `${other.test ?? "the program"} failed in line ${other.line}` : "not all was judged"}.</b>
       ${observations.length === 0 ? A : T`${observations[0]} This is an observation: a trace does not show cut links.`}
       ${withFields(gaps[0] ?? "")}
       ${firstBroken ? withFields(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : A}
@@ -8073,40 +8073,40 @@ ${lines.join("\n")}
     ${question ? asked(props, question) : A}</div>`;
 	}
 	function asked({ answer }, { text, answers }) {
-		if (answer === null) return T`<p class="question">${withFields(text)} Answer with <code>raft judge --read ${answers.join(" | ")}</code>.</p>`;
+		if (answer === null) return T`<p class="question">${withFields(text)} Answer with <code>raft judge --read ${answers.map(([one]) => one).join(" | ")}</code>.</p>`;
 		return T`<div class="question row wrap" role="group" aria-label=${text}><span>${withFields(text)}</span>
-    ${answers.map((one) => T`<button type="button" class="button" @click=${() => answer(one)}>${one.match(/(?<==).*|\d+$/)?.[0]}</button>`)}</div>`;
+    ${answers.map(([one, number]) => T`<button type="button" class="button" @click=${() => answer(one)}>${number}</button>`)}</div>`;
 	}
-	function failureNote(props, failure) {
+	function findingNote(props, finding) {
 		const { file, replay, state, dispatch } = props;
-		const { failures, testFailure, gaps, question, simulation } = replay.run;
+		const { findings, failedTest, gaps, question, simulation } = replay.run;
 		const link = (shown) => T`<button type="button" class="link" @click=${() => dispatch({
-			type: "failureShown",
-			failure: shown
+			type: "findingShown",
+			finding: shown
 		})}>${replay.place(shown.step)}</button>`;
 		const ask = () => {
 			dispatch({
-				type: "failureShown",
-				failure
+				type: "findingShown",
+				finding
 			});
 			dispatch({ type: "continueToggled" });
 		};
-		const [vote] = wrongVotes(replay, failure);
-		const demand = demandOf(replay, failure.property);
-		const harm = demand && failures.find(({ step, property }) => step >= failure.step && !demandOf(replay, property));
+		const [vote] = wrongVotes(replay, finding);
+		const demand = demandOf(replay, finding.property);
+		const violation = demand && findings.find(({ step, property }) => step >= finding.step && !demandOf(replay, property));
 		const limits = [
-			testFailure && (simulation ? `${endingOf(replay)}.` : "The test failed."),
+			failedTest && (simulation ? `${endingOf(replay)}.` : "The test failed."),
 			file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`,
 			(gaps.length > 0 || question) && "Not all was judged."
 		].filter(Boolean);
 		return T`<div class="fall">
-    <p><b>${icons.bad} ${checkName(replay, failure.property)} is violated in ${link(failure)}${simulation ? `, at ${time(replay.timeOf(failure.step))}` : ""}:</b>
-      ${withFields(failure.text)} ${demand}
-      ${failure.contradicts === null ? A : T`This contradicts ${lineLink(props, failure.contradicts)}.`}
+    <p><b>${icons.bad} ${checkName(replay, finding.property)} is violated in ${link(finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ""}:</b>
+      ${withFields(finding.text)} ${demand}
+      ${finding.contradicts === null ? A : T`This contradicts ${lineLink(props, finding.contradicts)}.`}
       ${vote === void 0 ? A : T`Raft forbids the vote in ${lineLink(props, vote)}.`}
-      ${harm ? T`Later, ${checkName(replay, harm.property)} is violated in ${link(harm)}.` : A}
+      ${violation ? T`Later, ${checkName(replay, violation.property)} is violated in ${link(violation)}.` : A}
       ${limits.length === 0 ? A : toChecks(props, limits.join(" "))} ${toScenario(props)}</p>
-    ${NOT_REPEATED.includes(failure.property) ? A : T`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === failure.step} @click=${ask}>What should have happened?</button>`}
+    ${NOT_REPEATED.includes(finding.property) ? A : T`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === finding.step} @click=${ask}>What should have happened?</button>`}
     ${question ? asked(props, question) : A}
   </div>`;
 	}
