@@ -2,6 +2,7 @@
 // Compiles the WebAssembly modules, and writes them with their JavaScript bindings to `www/pkg/`.
 
 import { mkdirSync } from 'node:fs';
+import { PUBLISHED } from './builds.mjs';
 import { digest, ifChanged } from './if-changed.mjs';
 import { cargoFor, requireRust, WASM } from './rust.mjs';
 import { allSettled, run, Stop, say } from './shell.mjs';
@@ -38,7 +39,8 @@ export async function buildModules({ profile }, names = MODULES) {
       compiling ??= compile(profile, names);
       await compiling;
       say(`Writing the JavaScript bindings of ${name}`);
-      await xtask('bindings', `target/${WASM}/${profile}/${name.replaceAll('-', '_')}.wasm`, 'www/pkg');
+      const task = profile === PUBLISHED.profile ? 'sorted-bindings' : 'bindings'; // the draft need not be small
+      await xtask(task, `target/${WASM}/${profile}/${name.replaceAll('-', '_')}.wasm`, 'www/pkg');
     });
   }
 }
