@@ -27,7 +27,7 @@ test('a setting can be typed, changed with a slider, reset and undone, and expla
   await expect(page.getByText('The share of messages that are lost.')).toBeVisible();
   await expect(page.getByText(/^@\d+\w+ set loss 0%$/)).toBeVisible();
   await loss.fill('12'); // a number alone is a percentage
-  await expect(page.getByText(/^@\d+\w+ set loss 12$/)).toBeVisible(); // the preview shows the text as typed
+  await expect(page.getByText(/^@\d+\w+ set loss 12%$/)).toBeVisible();
   await loss.press('Enter');
   await expect(loss).toHaveValue('12%');
   await expect(undo(page, 'set loss 12%')).toBeVisible();
@@ -69,7 +69,7 @@ test('one end of a range moves the other end only if they would cross @slow', as
   await page.mouse.move(thumb.x + thumb.width * 0.86, thumb.y + thumb.height / 2);
   await page.getByLabel('Election timeout, at most, slider').press('End');
   await page.getByLabel('Election timeout, at most, slider').blur();
-  await expect(most).toHaveValue('60000ms');
+  await expect(most).toHaveValue('60s');
 });
 
 test('a slider applies its value even if it loses the focus before the value is drawn', async ({ page }) => {
