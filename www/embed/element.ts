@@ -4,6 +4,7 @@ import { engine } from '../engine/engine.ts';
 import { RaftPlayground } from '../pages/play/element.ts';
 import { FIRST_PICTURE } from '../pages/play/element-content.ts';
 import { belongsToFocus } from '../pages/play/shortcuts.ts';
+import { part } from '../panels/on-demand.ts';
 import { loadWorkbench } from '../panels/page.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../scenario/catalog.ts';
 import { LinkMaker } from '../scenario/links.ts';
@@ -54,6 +55,8 @@ export class EmbeddedPlayground extends RaftPlayground {
   readonly #remix = createLink('Remix');
   /** The short form of the links; `null` until it is known. */
   #shortLink: string | null = null;
+  /** The scenario that the short links contain. */
+  #linkedText = (): string => '';
   #isArticle = false;
   readonly #sent = new Set<string>();
   #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
@@ -167,7 +170,10 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.act({ type: 'commandsWritten', lines: line });
   }
 
-  protected override shown({ frame, text, trace }: ViewModel, { playing }: State, run: object): void {
+  protected override shown(viewModel: ViewModel, state: State, run: object): void {
+    const { frame, text, trace } = viewModel;
+    const { playing } = state;
+    this.#linkedText = () => part('yourRun')?.sharedText(viewModel, state) ?? text;
     const { atUs, seq, branch, violations } = frame;
     this.#poster.hidden = true;
     const previous = this.#reported;
@@ -221,7 +227,8 @@ export class EmbeddedPlayground extends RaftPlayground {
     const { text } = this.#reported;
     if (text === '') return;
     try {
-      const link = this.#shortLink ?? (await new LinkMaker(await engine()).make(text, {}, false));
+      const link =
+        this.#shortLink ?? (await new LinkMaker(await engine()).make(this.#linkedText(), {}, false));
       if (text === this.#reported.text) this.#shortLink = link;
     } catch {
       // The long link works as well.

@@ -4,7 +4,7 @@ import type { Property } from '../generated/engine.ts';
 import type { FoundRun } from '../generated/search.ts';
 
 /** The harm in plain words, by the property that is violated. */
-const HEADLINES: Readonly<Record<Property, string>> = {
+export const HEADLINES: Readonly<Record<Property, string>> = {
   ElectionSafety: 'Two leaders in one term',
   LogMatching: 'Two logs contradict each other',
   LeaderCompleteness: 'A committed entry is lost',

@@ -8,8 +8,8 @@ const LOADERS = {
   settings: () => import('./controls/groups.ts'),
   /** The dialogs: help, properties, branches, lessons, export and share. */
   sheets: () => import('./overlays.ts'),
-  /** The titles of the built-in scenarios. */
-  titles: () => import('../scenario/catalog-titles.ts'),
+  /** The title of a run that the reader has changed. */
+  yourRun: () => import('../state/your-run.ts'),
   /** The comparison of read modes. */
   reads: () => import('./reads.ts'),
   /** The panels of the stage. */

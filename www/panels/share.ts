@@ -11,6 +11,7 @@ import { VIEW_NAMES, VIEWS } from '../state/layout.ts';
 import { linkedUs, panelNotes } from '../state/panel-notes.ts';
 import { DEFAULT_SPEED, SPEEDS, type State, speedLabel } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
+import { sharedText, titleOf } from '../state/your-run.ts';
 import { copyField } from './clipboard.ts';
 import { fileName, readFile } from './scenario-file.ts';
 import {
@@ -80,14 +81,11 @@ function speedOptions({ view }: Choice): (readonly [value: string, label: string
   return view === STAGE ? [['', 'Adapted to the story'], ...fixed] : fixed;
 }
 
-export function share(
-  { frame, scenario, text }: ViewModel,
-  state: State,
-  dispatch: Dispatch,
-): TemplateResult {
-  const choice = choiceOf(state, scenario);
+export function share(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
+  const choice = choiceOf(state, viewModel.scenario);
   const { fields } = state;
-  const title = frame.title || 'Raft Playground';
+  const title = titleOf(viewModel, state) || 'Raft Playground';
+  const text = sharedText(viewModel, state);
   const fragment = fields.link === LINK_PENDING ? undefined : fields.link;
   const edit = (name: string, value: string) =>
     dispatch({ type: 'fieldEdited', name: `share ${name}`, value });

@@ -31,13 +31,9 @@ export const titleButton = (
 
 /** The title of the scenario. It opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
-  const { preset, lessonProgress } = props.state;
-  const { title } = props.viewModel.frame;
-  // A scenario with the title of a built-in one is a changed one, except for the scenario of a lesson.
-  const isOwn = preset === null && !(lessonProgress?.isOriginalRun && lessonProgress.lesson);
-  const isChanged = isOwn && part('titles')?.SCENARIOS.some((one) => one.title === title);
-  const shown = `${title || 'Your scenario'}${isChanged ? ' (changed)' : ''}`;
-  return titleButton(props, shown, 'scenarios', 'Choose a scenario');
+  const { viewModel, state } = props;
+  const title = part('yourRun')?.titleOf(viewModel, state) ?? viewModel.frame.title;
+  return titleButton(props, title || 'Your scenario', 'scenarios', 'Choose a scenario');
 }
 
 /** Where the playground is no page of its own website, it has no bar. Then this row leads to the lessons and shares. */

@@ -62,6 +62,9 @@ export const scenarioNamed = (from: string): string => from.replace(SLASH, '/');
 /** The release that made links without a `by`. */
 export const FIRST_RELEASE = '0.1.0';
 
+/** How the title of a run begins that a reader has changed. */
+export const YOUR_RUN = 'Your run: ';
+
 /** Shown instead of a link that is not ready yet. */
 export const LINK_PENDING = '…';
 
@@ -75,7 +78,6 @@ export async function makeLink(
   notes: LinkNotes,
   report: (link: string) => void,
 ): Promise<void> {
-  report(LINK_PENDING);
   const links = new LinkMaker(engine);
   for (const withFingerprint of [false, true]) report((await links.make(text, notes, withFingerprint)) ?? '');
 }

@@ -19,7 +19,7 @@ import { loadLessons, loadWorkbench } from '../../panels/page.ts';
 import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
 import { catalogNameOf, loadedText, SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
 import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
-import { makeLink } from '../../scenario/links.ts';
+import { LINK_PENDING, makeLink } from '../../scenario/links.ts';
 import type { Action } from '../../state/actions.ts';
 import type { ExportRequest } from '../../state/export-request.ts';
 import {
@@ -35,6 +35,7 @@ import type { LessonHost, LessonRunner } from '../lessons/runner.ts';
 import { helpers } from './helpers.ts';
 import { rememberHintsRead } from './memory.ts';
 import { navigate, SEARCH_BUDGET_MS } from './navigation.ts';
+import { linkedText } from './permalink.ts';
 import { Places } from './places.ts';
 import { ReadComparison } from './read-comparison.ts';
 import { scenarioErrors } from './scenario-errors.ts';
@@ -200,7 +201,7 @@ export class Effects {
         if (isEditing(state) && state.editor !== 'loaded') void this.#loadEditor();
         break;
       case 'overlayToggled':
-        if (state.overlay === 'share') this.#makeLink(state);
+        if (state.overlay === 'share') void this.#makeLink(state);
         if (state.overlay === 'scenarios') void this.#loadGallery();
         break;
       case 'lessonsToggled':
@@ -503,11 +504,14 @@ export class Effects {
   }
 
   /** Makes the link that the share dialog shows. */
-  #makeLink({ preset, written }: State): void {
+  async #makeLink(state: State): Promise<void> {
+    const { preset, written } = state;
     const tell = (value: string) => this.#dispatch({ type: 'fieldEdited', name: 'link', value });
-    const text = this.#canonicalText();
+    tell(LINK_PENDING);
+    await this.#showLoaded(loadParts(['yourRun']));
+    const text = this.#session ? linkedText(this.#session, state)() : this.#text;
     const notes = preset !== null && text === written.canonical ? { from: preset } : {};
-    void makeLink(this.#engine, text, notes, tell);
+    await makeLink(this.#engine, text, notes, tell);
   }
 
   /** The running scenario in the canonical form of the engine. */

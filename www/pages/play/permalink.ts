@@ -1,6 +1,8 @@
 // Opens a link to a run, and tells the reader if the page does not show what its author saw.
 
-import type { Engine, Session } from '../../engine/engine.ts';
+import { type Engine, parseScenario, type Session } from '../../engine/engine.ts';
+import { part } from '../../panels/on-demand.ts';
+import { isSameRun } from '../../scenario/captions.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import {
@@ -10,6 +12,7 @@ import {
   type OpenedLink,
   openLink,
   scenarioNamed,
+  YOUR_RUN,
 } from '../../scenario/links.ts';
 import type { Action } from '../../state/actions.ts';
 import { parseView, VIEW_NAMES } from '../../state/layout.ts';
@@ -77,13 +80,14 @@ export class LinkOpener {
     if (text.length > LONGEST_TEXT) return TOO_LONG;
     const choice = await this.#choice(text, notes.from);
     const before = session();
-    if (this.#isPrevious(text)) this.#host.resumePrevious();
+    const isReturn = this.#isPrevious(text);
+    if (isReturn) this.#host.resumePrevious();
     else dispatch(choice);
     const now = session();
     if (!isWhole) dispatch({ type: 'commandRefused', message: CHANGED });
     if (now === null || now === before) return { stays: true }; // refused: the page shows the errors
     const stays = this.#arrange(now, notes);
-    if (isWhole) void this.#compare(now.text(), link, notes);
+    if (isWhole) void this.#compare(isReturn ? text : now.text(), link, notes);
     return { stays };
   }
 
@@ -92,7 +96,13 @@ export class LinkOpener {
     const { engine, previousText } = this.#host;
     try {
       const run = previousText();
-      return run !== null && engine.linkOf(run) === engine.linkOf(text);
+      if (run === null) return false;
+      const linked = parseScenario(text);
+      const { title } = linked;
+      // The link of a changed run has another title and fewer captions than the run itself.
+      return title.startsWith(YOUR_RUN)
+        ? isSameRun({ ...parseScenario(run), title }, linked)
+        : engine.linkOf(run) === engine.linkOf(text);
     } catch {
       return false;
     }
@@ -148,8 +158,9 @@ export class LinkOpener {
   async #compare(text: string, link: string, { is = '', by = FIRST_RELEASE }: LinkNotes): Promise<void> {
     if (!/^[\da-f]{4,16}$/.test(is)) return;
     const { engine, session, state, dispatch } = this.#host;
+    const shown = session()?.text();
     const found = await fingerprintOf(engine, text);
-    if (found === null || found.startsWith(is) || session()?.text() !== text) return;
+    if (found === null || found.startsWith(is) || session()?.text() !== shown) return;
     const message = by === engine.version() ? DIFFERS : otherRelease(by.slice(0, 20), engine.version());
     dispatch({ type: 'commandRefused', message });
     if (state().home === '') return; // only the playground's own website keeps earlier builds
@@ -163,6 +174,12 @@ export class LinkOpener {
     if (session() === null) dispatch({ type: 'presetChosen', name: DEFAULT_SCENARIO });
     dispatch({ type: 'commandRefused', message });
   }
+}
+
+/** Gives the scenario for a link to this moment. Writing it can wait, so that it does not delay the answer to a command. */
+export function linkedText(session: Session, state: State): () => string {
+  const [text, frame] = [session.text(), session.frame(1, 0, true)];
+  return () => part('yourRun')?.sharedText({ scenario: parseScenario(text), text, frame }, state) ?? text;
 }
 
 /** The parts of the page's state that the link restores. */

@@ -5,7 +5,7 @@ import { LinkMaker, type LinkNotes } from '../../scenario/links.ts';
 import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
 import type { Action } from '../../state/actions.ts';
-import { LinkOpener, notesOf, type PermalinkHost } from './permalink.ts';
+import { LinkOpener, linkedText, notesOf, type PermalinkHost } from './permalink.ts';
 
 /** The shortest time between two updates of an entry. */
 const PAUSE_MS = 1000;
@@ -22,7 +22,7 @@ interface Place {
 /** All that an entry is made from. */
 interface Snapshot {
   readonly place: Place;
-  readonly text: string;
+  readonly text: () => string;
   readonly notes: LinkNotes;
 }
 
@@ -99,12 +99,12 @@ export class Places {
   /** `null` while the page has no run, or shows the errors of a text. */
   #snapshot(): Snapshot | null {
     const state = this.#host.state();
-    const text = this.#host.session()?.text();
-    if (text === undefined || state.errors.length > 0) return null;
+    const session = this.#host.session();
+    if (session === null || state.errors.length > 0) return null;
     const { lesson, overlay, soloView } = state;
     const run = lesson === null ? this.#run : null;
     const place = { run, lesson, showsLessons: overlay === 'lessons', isOnStage: soloView === 'stage' };
-    return { place, text, notes: notesOf(state, text) };
+    return { place, text: linkedText(session, state), notes: notesOf(state, session.text()) };
   }
 
   #wait(): void {
@@ -123,7 +123,7 @@ export class Places {
     const isPaused = !this.#host.state().playing && last.place.lesson === null;
     // A run that was stopped has no fingerprint.
     if (isPaused && this.#host.session()?.frame(1, 0).limit === null)
-      await this.#links.make(last.text, last.notes, true);
+      await this.#links.make(last.text(), last.notes, true);
     if (this.#timer !== timer) return;
     this.#wait();
     if (this.#last !== last) this.#updateSoon();
@@ -132,7 +132,7 @@ export class Places {
 
   #write({ place, text, notes }: Snapshot, how: 'push' | 'replace'): void {
     const arrivals = this.#arrivals;
-    const making = place.lesson === null ? this.#links.make(text, notes, false) : '';
+    const making = place.lesson === null ? this.#links.make(text(), notes, false) : '';
     this.#writing = this.#writing.then(async () => {
       const link = await making;
       if (arrivals !== this.#arrivals || !this.#history.isCurrent) return;

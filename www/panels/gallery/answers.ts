@@ -10,7 +10,7 @@ export interface Answer {
   /** The name of the lesson or scenario. */
   readonly name: string;
   readonly title: string;
-  /** What a result says above the title. */
+  /** What a result says beside the title. */
   readonly label: string;
   /** The headings within it or above it. */
   readonly headings: readonly string[];

@@ -11,7 +11,7 @@ export interface Featured {
 }
 
 export const FEATURED: readonly Featured[] = [
-  { name: 'first-value', question: 'How is a leader elected?', atMs: 215, shows: 'messages' },
+  { name: 'first-value', question: 'How is a leader elected?', atMs: 217, shows: 'messages' },
   { name: 'three-commands', question: 'How is a write stored?', atMs: 945, shows: 'logs' },
   { name: 'leader-crash', question: 'What if the leader crashes?', atMs: 995, shows: 'servers' },
   { name: 'minority-partition', question: 'What if the network splits?', atMs: 940, shows: 'servers' },

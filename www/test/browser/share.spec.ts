@@ -59,8 +59,22 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(scenarioTitle(page)).toHaveText('Electing a leader and committing a value'); // not "(changed)"
+  await expect(scenarioTitle(page)).toHaveText('Electing a leader and committing a value');
   await expect(page.getByRole('heading', { name: 'Space-time' })).toBeVisible();
+});
+
+test('a changed run has a title that says what happens, also in its link', async ({ page }) => {
+  await open(page);
+  for (const key of ['n', '2', 'c']) await page.keyboard.press(key);
+  await expect(scenarioTitle(page)).toHaveText('Your run: crash S2, write');
+  await page.keyboard.press('s');
+  await expect(toCopy(page)).toHaveValue(/\/is=[\da-f]{8}\//);
+  const link = await toCopy(page).inputValue();
+  await page.getByRole('button', { name: 'Frame' }).click();
+  await expect(toCopy(page)).toHaveValue(/ title="Your run: crash S2, write"/);
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(scenarioTitle(page)).toHaveText('Your run: crash S2, write');
 });
 
 test('a shortcut works right after a dialog closes', async ({ page }) => {

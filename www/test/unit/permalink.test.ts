@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Effects } from '../../pages/play/effects.ts';
+import { loadParts } from '../../panels/on-demand.ts';
 import { compress, decompress } from '../../scenario/link-compression.ts';
 import { fingerprintOf, LinkMaker } from '../../scenario/links.ts';
 import { ENGINE, given, startEngine } from '../engine.ts';
@@ -224,7 +225,8 @@ test('the browser’s Back button returns to the previous scenario', async () =>
 });
 
 test('Back and Forward restore the branches and their names', async () => {
-  const { dispatch, state, session, text, effects } = unrenderedPage();
+  await loadParts(['yourRun']);
+  const { dispatch, state, session, text, effects, refusals } = unrenderedPage();
   dispatch({ type: 'scenarioApplied', text: TEXT });
   follow(effects);
   dispatch({ type: 'scrubbed', atUs: 700_000 });
@@ -241,6 +243,7 @@ test('Back and Forward restore the branches and their names', async () => {
     await settle();
   };
   const [one, other] = historyEntries;
+  expect(one).toContain('/title+Your+run');
   expect(session().branches()).toHaveLength(1);
   await goTo(one);
   expect(text()).toContain('crash S1');
@@ -252,6 +255,7 @@ test('Back and Forward restore the branches and their names', async () => {
   await goTo(one);
   expect(state().branches.names).toEqual({ [branch]: 'what I tried' });
   expect(historyEntries).toHaveLength(2);
+  expect(refusals).toEqual([]);
 });
 
 test('the address names the open lesson, and not its run', async () => {

@@ -1,0 +1,147 @@
+// Says in a few words what is done in a run: “split, write on each side, heal”.
+
+import { isWithoutEffect } from '../engine/scenario.ts';
+import { inWords } from '../explain/steps/cluster.ts';
+import type { Command, Scenario, Setting, TimedCommand } from '../generated/engine.ts';
+import { FAULTS } from '../generated/faults.ts';
+import { SETTINGS } from '../generated/language.ts';
+
+/** A title leaves out its earliest parts until it has at most this many characters. */
+const LONGEST = 56;
+
+/** One part of a title. Neighbours with the same verb become one part. */
+interface Deed {
+  readonly verb: string;
+  readonly servers?: readonly string[];
+}
+
+/** What is done in `scenario`. Of its start, only what differs from `original` is told. */
+export function deedsOf(scenario: Scenario, original: Scenario): string {
+  const script = scenario.script.filter(({ command }) => !isWithoutEffect(command));
+  // Most runs first elect a leader and write. That is worth telling only if nothing else happens.
+  const told = script.slice(
+    Math.max(
+      0,
+      script.findIndex(({ command }) => !isRoutine(command)),
+    ),
+  );
+  const parts = merged([...startOf(scenario, original), ...scriptOf(told)]).map(wordsOf);
+  while (parts.length > 1 && parts.join(', ').length > LONGEST) parts.shift();
+  return parts.join(', ') || serverCount(scenario.servers);
+}
+
+const isRoutine = ({ type }: Command): boolean =>
+  ['timeout', 'operation', 'clients', 'load', 'stopLoad'].includes(type);
+
+const serverCount = (count: number): string => `${inWords(count)} ${count === 1 ? 'server' : 'servers'}`;
+
+function startOf({ protocol, servers, seed, settings }: Scenario, original: Scenario): Deed[] {
+  const before = new Set(original.settings.map((setting) => JSON.stringify(setting)));
+  return [
+    protocol !== original.protocol && (protocol === 'raft' ? 'Raft' : 'two-phase commit'),
+    servers !== original.servers && serverCount(servers),
+    seed !== original.seed && 'another seed',
+    ...settings.map((setting) => !before.has(JSON.stringify(setting)) && changeOf(setting)),
+  ].flatMap((verb) => (verb ? [{ verb }] : []));
+}
+
+function scriptOf(script: readonly TimedCommand[]): Deed[] {
+  const deeds: Deed[] = [];
+  let groups: readonly (readonly string[])[] = [];
+  let lastWrite = { atUs: -1, side: -1 };
+  for (const { atUs, command } of script) {
+    const deed = deedOf(command, groups);
+    if (command.type === 'partition') groups = command.groups;
+    if (command.type === 'heal') groups = [];
+    if (command.type === 'operation' && deed?.verb === 'write') {
+      const side = groups.findIndex((group) => group.includes(command.client));
+      if (lastWrite.atUs === atUs && lastWrite.side !== side) deeds.splice(-1, 1, { verb: 'write on each side' });
+      else deeds.push(deed);
+      lastWrite = { atUs, side };
+    } else if (deed) deeds.push(deed);
+  }
+  return deeds;
+}
+
+const MEMBERSHIP = { add: 'add', learner: 'add', remove: 'remove', voters: 'change the voters to' } as const;
+
+/** `null` for a command that only prepares another one. `groups` are the sides of the network before it. */
+function deedOf(command: Command, groups: readonly (readonly string[])[]): Deed | null {
+  switch (command.type) {
+    case 'fault': {
+      const [, , , label = ''] = FAULTS.find(([name]) => name === command.fault) ?? [];
+      return { verb: label.toLowerCase(), servers: command.servers };
+    }
+    case 'stall':
+      return { verb: 'stall the disk of', servers: [command.server] };
+    case 'clockJump':
+      return { verb: 'set the clock of', servers: [command.server] };
+    case 'timeout':
+      return { verb: 'time out', servers: [command.server] };
+    case 'transfer':
+      return { verb: 'hand over to', servers: [command.to] };
+    case 'change':
+      return { verb: MEMBERSHIP[command.change], servers: command.servers };
+    case 'recover':
+      return { verb: 'force a new cluster' };
+    case 'snapshot':
+      return { verb: 'take a snapshot' };
+    case 'partition':
+      return serversOf(command.groups) === serversOf(groups) ? null : { verb: 'split' }; // else it only moves a client
+    case 'heal':
+      return { verb: 'heal' };
+    case 'cut':
+    case 'mend':
+      return { verb: `${command.type} a link` };
+    case 'plan':
+    case 'handle':
+      return { verb: `${command.handling} a message` };
+    case 'operation':
+      return {
+        verb: command.operation.type === 'Get' || command.operation.type === 'Read' ? 'read' : 'write',
+      };
+    case 'load':
+      return { verb: 'keep a client busy' };
+    case 'set':
+      return { verb: changeOf(command.setting) };
+    case 'clients':
+    case 'stopLoad':
+    case 'say':
+    case 'wait':
+    case 'end':
+      return null;
+  }
+}
+
+const serversOf = (groups: readonly (readonly string[])[]): string =>
+  groups
+    .map((group) =>
+      group
+        .filter((name) => name.startsWith('S'))
+        .sort()
+        .join(),
+    )
+    .sort()
+    .join('|');
+
+function changeOf({ name, scope, value }: Setting): string {
+  if (name === 'rule') return `rule ${scope} ${value}`;
+  if (value === 'on' || value === 'off') return `${name} ${value}`;
+  const isTimeout = name === 'election-timeout' || name === 'heartbeat';
+  const label = SETTINGS.find((setting) => setting.name === name)?.label.toLowerCase();
+  return `change ${isTimeout ? 'the timeouts' : label}`;
+}
+
+function merged(deeds: readonly Deed[]): Deed[] {
+  const all: Deed[] = [];
+  for (const { verb, servers = [] } of deeds) {
+    const before = all.at(-1)?.verb === verb ? (all.pop()?.servers ?? []) : [];
+    all.push({ verb, servers: [...new Set([...before, ...servers])] });
+  }
+  return all;
+}
+
+function wordsOf({ verb, servers = [] }: Deed): string {
+  const names = servers.map((name) => (name === 'leader' ? 'the leader' : name));
+  return `${verb} ${names.length > 2 ? serverCount(names.length) : names.join(' and ')}`.trim();
+}

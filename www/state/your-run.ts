@@ -1,0 +1,89 @@
+// A run that the reader has changed gets a title that says what happens in it. Its links, embeds and files have that title too, and lack the
+// captions of the run that it began as. The session keeps its own text, so that *Undo* brings both back.
+
+import { editScenario, parseScenario } from '../engine/engine.ts';
+import { identityOf, isWithoutEffect } from '../engine/scenario.ts';
+import { hasStale } from '../explain/five-reads.ts';
+import { HEADLINES } from '../explain/harm.ts';
+import type { Command, Frame, Scenario } from '../generated/engine.ts';
+import { TEXTS } from '../scenario/catalog-files.ts';
+import { SCENARIOS } from '../scenario/catalog-titles.ts';
+import { YOUR_RUN } from '../scenario/links.ts';
+import { deedsOf } from '../scenario/run-title.ts';
+import type { State } from './state.ts';
+import type { ViewModel } from './view-model.ts';
+
+/** A scenario, its canonical text, and the moment that the reader sees. */
+type Run = Pick<ViewModel, 'scenario' | 'text' | 'frame'>;
+
+/** How a scenario differs from the one that it began as. */
+interface Change {
+  readonly deeds: string;
+  /** The built-in scenario or that of a lesson, if it began as one. */
+  readonly borrowed: Scenario | null;
+}
+
+/** The page asks in each frame. The key is the scenario as it was opened, because a page can have several playgrounds. */
+const latest = new WeakMap<Scenario, { readonly text: string; readonly change: Change | null }>();
+
+/** The title to show. Empty if the scenario has none, and is unchanged. */
+export function titleOf(run: Run, state: State): string {
+  const change = latestChange(run, state);
+  return change === null ? run.scenario.title : YOUR_RUN + (harmIn(run.frame, state) ?? change.deeds);
+}
+
+/** The text to share. */
+export function sharedText(run: Run, state: State): string {
+  const { text, scenario } = run;
+  const change = latestChange(run, state);
+  if (change === null) return text;
+  // Captions count for the fingerprint, so a link that is only passed on keeps them.
+  const author = text === state.written.canonicalAtOpening ? null : change.borrowed;
+  return editScenario(text, {
+    title: titleOf(run, state),
+    ...(author && { script: withoutCaptionsOf(author, scenario.script) }),
+  });
+}
+
+function latestChange({ scenario, text }: Run, state: State): Change | null {
+  const { opened } = state.written;
+  if (latest.get(opened)?.text !== text) latest.set(opened, { text, change: changeOf(scenario, state) });
+  return latest.get(opened)?.change ?? null;
+}
+
+/** `null` if the scenario is unchanged, or if somebody has given it a title. */
+function changeOf(scenario: Scenario, { written: { opened }, lessonProgress }: State): Change | null {
+  const { title } = scenario;
+  const isOfLesson = lessonProgress?.lesson && lessonProgress.isOriginalRun && title === opened.title;
+  const borrowed = isOfLesson ? opened : builtIn(title);
+  const original = borrowed ?? (title === '' || title.startsWith(YOUR_RUN) ? opened : null);
+  if (original === null || runOf(scenario) === runOf(original)) return null;
+  return { deeds: deedsOf(scenario, original), borrowed };
+}
+
+function builtIn(title: string): Scenario | null {
+  const name = SCENARIOS.find((one) => one.title === title)?.name;
+  const text = TEXTS[`../../scenarios/${name}.raft`];
+  return text === undefined ? null : parseScenario(text);
+}
+
+/** Equal for scenarios in which the same happens. */
+const runOf = ({ title: _, expectedViolation: __, endUs: ___, script, ...start }: Scenario): string =>
+  identityOf([start, script.filter(({ command }) => !isWithoutEffect(command))]);
+
+/** A link begins at the reader's first command, which ends the author's captions. Only one with a condition may still show. */
+function withoutCaptionsOf(author: Scenario, script: Scenario['script']): Scenario['script'] {
+  const authors = new Set(author.script.map(({ command }) => identityOf(command)));
+  const isAuthors = (command: Command) =>
+    command.type === 'say' && !command.condition && authors.has(identityOf(command));
+  const rest = script.filter(({ command }) => !isAuthors(command));
+  const hasCaption = rest.some(({ command }) => command.type === 'say' && command.text !== '');
+  return hasCaption ? rest : rest.filter(({ command }) => command.type !== 'say');
+}
+
+/** What has gone wrong. That says more than what was done. */
+function harmIn({ clients, violations }: Frame, { stagePanels: { fiveReads } }: State): string | null {
+  if (clients.some(({ last }) => last?.stale) || hasStale(fiveReads?.rows ?? [])) return 'a stale read';
+  const last = violations.at(-1); // earlier ones are mostly its causes
+  return last ? HEADLINES[last.property].replace(/^./, (letter) => letter.toLowerCase()) : null;
+}
