@@ -8,7 +8,7 @@ use serde_json::{Map, Value as Json};
 
 pub(super) type Object = Map<String, Json>;
 
-pub(super) const FIELDS: [&str; 16] = [
+const FIELDS: [&str; 16] = [
     "server",
     "role",
     "currentTerm",
@@ -48,7 +48,7 @@ pub(crate) fn is_of_a_program(line: &str, server: NodeId) -> bool {
 /// Reports what the program has done: first the changes of its state, then what it wants from the world.
 pub(super) fn report(function: Function, answer: &Object, effects: &mut Effects<'_>) -> Result<(), Error> {
     if let Some(name) = answer.keys().find(|name| !FIELDS.contains(&name.as_str())) {
-        return Err(Error::UnknownField(name.clone()));
+        return Err(Error::UnknownField(name.clone(), &FIELDS));
     }
     report_state(answer, effects)?;
     if flag(answer, "save")? {

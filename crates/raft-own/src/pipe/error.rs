@@ -1,6 +1,5 @@
 //! What can go wrong with a program that runs as a process, and the sentences about it.
 
-use super::answer::FIELDS;
 use crate::host::{InterfaceError, Value, Wording};
 use crate::process::{ProcessError, SpawnError, shown};
 use raft_core::NodeId;
@@ -22,7 +21,8 @@ pub(super) enum Error {
     /// The process has hung at this earlier event.
     Stopped(String),
     NoServer(NodeId),
-    UnknownField(String),
+    /// An answer has this field, which is none of those.
+    UnknownField(String, &'static [&'static str]),
     /// A message lacks its receiver or its kind.
     Unaddressed,
     /// The log begins with the entry that JavaScript has at place 0.
@@ -48,7 +48,7 @@ impl Display for Error {
             Process(error) => error.fmt(f),
             Stopped(event) => write!(f, "the program was stopped, because it did not answer {event}"),
             NoServer(server) => write!(f, r#"the answer needs "server":{}, as in the event"#, server.0),
-            UnknownField(name) => write!(f, r#""{}" means nothing to the world. An answer can have {}"#, shown(name), FIELDS.join(", ")),
+            UnknownField(name, known) => write!(f, r#""{}" means nothing to the world. An answer can have {}"#, shown(name), known.join(", ")),
             Unaddressed => f.write_str(r#"each message in send needs a receiver and a kind, as in {"to":2,"kind":"RequestVote",…}"#),
             TermZero => f.write_str("log begins with an entry of term 0. Leave it out: the first entry has index 1"),
             NoList(name, value) => write!(f, "{name} must be a list, but it is {value}"),
