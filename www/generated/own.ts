@@ -25,8 +25,8 @@ seq: number,
 atUs: number,
 /** Whose function ran. */
 server: number,
-/** The mistake that ended the call. */
-mistake: string | null,
+/** The error that ended the call. */
+error: string | null,
 /** `RequestVote` */
 name: string,
 /** The server that sent the message, if the call is about one. */
@@ -61,13 +61,13 @@ was: string,
 /** The same for the new value. */
 now: string, };
 
-/** A line that a program has printed, or a mistake that has ended a server's process. */
+/** A line that a program has printed, or an error that has ended a server's process. */
 export type ConsoleLine = {
 /** The event that led to the call. */
 seq: number, atUs: number, server: number,
-/** A mistake begins with its place: `ElectionTimeout, line 26: …` */
-text: string, isMistake: boolean,
-/** The line of the program with the mistake, from 1 on, if it is known. */
+/** An error begins with its place: `ElectionTimeout, line 26: …` */
+text: string, isError: boolean,
+/** The line of the program with the error, from 1 on, if it is known. */
 line: number | null, };
 
 /** What a reader gets: a program to begin with, and the stages in which it grows. */
@@ -138,14 +138,14 @@ needs: Array<Need>, solution: Solution, };
 export type StageReport = { stage: number, state: StageState,
 /** How many runs have tried to break it. */
 attempts: number,
-/** Why it failed: the wrong step, the mistake, the violation, or the goal that it has missed. */
+/** Why it failed: the wrong step, the error, the violation, or the goal that it has missed. */
 sentence: string | null,
 /** The first step that breaks a rule of the stage. */
 wrongStep: WrongStep | null,
 /** The first violation of a property in the run. */
 violation: string | null,
-/** The mistake that ended a server, if there was one. */
-mistake: ConsoleLine | null,
+/** The error that ended a server, if there was one. */
+error: ConsoleLine | null,
 /** What the program printed in the run that it failed, or else in the scenario of the stage. */
 printed: Array<ConsoleLine>,
 /** The shortest run in which it fails, as a scenario with the program. Without a violation, its property is empty. */

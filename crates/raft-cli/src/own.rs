@@ -13,7 +13,7 @@ use raft_own::pipe::Piped;
 use raft_own::process::TIMEOUT;
 use raft_scenario::{Program, Scenario, decode, limits};
 use raft_trace::WorldTime;
-pub(crate) use report::mistakes;
+pub(crate) use report::errors;
 use std::fs::File;
 use std::io::{ErrorKind, Read, Write};
 use std::process::ExitCode;
@@ -150,8 +150,8 @@ fn tell(exam: &Exam, piped: Option<&Piped>, arguments: &Arguments, home: Option<
         None => WrongStepFrame::with_line(step, &failed),
     });
     if let Some(piped) = piped.filter(|_| has_failed) {
-        // One process serves all servers, so what follows its first mistake says little.
-        if let Some(first) = judged.console.iter().position(|line| line.is_mistake) {
+        // One process serves all servers, so what follows its first error says little.
+        if let Some(first) = judged.console.iter().position(|line| line.is_error) {
             judged.console.truncate(first + 1);
         }
         let warning;

@@ -9,7 +9,7 @@ use std::rc::Rc;
 pub enum Finding {
     /// A step breaks this rule.
     WrongStep(StepRule),
-    /// The program has ended with a mistake.
+    /// The program has ended with an error.
     Error,
     /// The run violates this safety property.
     Violation(Property),
@@ -27,7 +27,7 @@ pub enum Probe {
 }
 
 /// What a program is judged by. A step may break a rule that is not among these. If such a step is unsafe, the program is not blamed for the
-/// violations and mistakes that follow.
+/// violations and errors that follow.
 #[derive(Clone, Debug)]
 pub struct Standard {
     rules: Rc<[StepRule]>,
@@ -79,17 +79,17 @@ impl Standard {
         let violation = properties
             .find(|property| *property != Property::Progress)
             .map(Finding::Violation);
-        // The world ends the process of a program that has made a mistake. A crash by command has no cause.
+        // The world ends the process of a program that has had an error. A crash by command has no cause.
         let has_failed = || {
             run.moment()
                 .iter()
                 .any(|one| one.cause.is_some() && matches!(one.event, Event::Crashed { .. }))
         };
-        let is_mistaken = || has_failed() && run.console().iter().any(|line| line.is_mistake);
+        let has_error = || has_failed() && run.console().iter().any(|line| line.is_error);
         let consequence = match self.violation_after {
             Some(_) => violation.filter(|_| wrong == self.violation_after),
             None if wrong.is_some() => return wrong.map(Finding::WrongStep),
-            None => violation.or_else(|| is_mistaken().then_some(Finding::Error)),
+            None => violation.or_else(|| has_error().then_some(Finding::Error)),
         };
         consequence.filter(|_| !self.excuses(referee))
     }

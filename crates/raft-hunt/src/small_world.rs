@@ -45,7 +45,7 @@ pub(crate) struct SmallWorld {
 /// A scenario that did harm, or nothing, and the steps that it took.
 #[derive(Debug)]
 pub struct Tried {
-    /// The scenario, if it did harm or its program made a mistake.
+    /// The scenario, if it did harm or its program ended with an error.
     pub scenario: Option<Scenario>,
     /// The steps of the simulation.
     pub steps: u64,
@@ -139,15 +139,15 @@ impl SmallWorld {
         }
     }
 
-    /// The scenario of the run, if it did harm or its program made a mistake. It ends right after that.
+    /// The scenario of the run, if it did harm or its program ended with an error. It ends right after that.
     fn tried(self) -> Tried {
         let SmallWorld {
             trial, mut scenario, ..
         } = self;
-        let mistake = || Some(trial.world().console().iter().find(|line| line.is_mistake)?.at);
+        let error = || Some(trial.world().console().iter().find(|line| line.is_error)?.at);
         Tried {
             steps: trial.steps,
-            scenario: trial.found_at().or_else(mistake).map(|at| {
+            scenario: trial.found_at().or_else(error).map(|at| {
                 let at = at + Duration::millis(1);
                 let script = &mut scenario.script;
                 script.retain(|timed| timed.at <= at && timed.command != Command::End);

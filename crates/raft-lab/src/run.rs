@@ -168,7 +168,7 @@ impl<O: Observer> Run<O> {
         self.monitor.longest_wait(self.now())
     }
 
-    /// What the program of `protocol own` has printed so far, and its mistakes.
+    /// What the program of `protocol own` has printed so far, and its errors.
     #[must_use]
     pub fn console(&self) -> Vec<ConsoleLine> {
         self.world.console()

@@ -69,7 +69,7 @@ fn who_watches_a_program_does_not_change_its_run() {
     for (name, text) in scenarios() {
         let (plain, watched) = (run(&parsed(&text, engine)), run(&parsed(&text, watched_engine)));
         assert_eq!(plain.fingerprint(), watched.fingerprint(), "{name}");
-        let calls = watched.console().into_iter().filter(|line| !line.is_mistake);
+        let calls = watched.console().into_iter().filter(|line| !line.is_error);
         let votes = calls.filter(|call| call.text.starts_with("{\"name\":\"RequestVote\",\"from\":1,"));
         assert!(votes.count() > 0, "{name}");
     }

@@ -111,7 +111,7 @@ pub enum NoChanges {
     /// Programs have no function for this input. The server refuses it, if it is a request.
     Ignored,
     /// The program has made an error. The server's process ends, as after a crash.
-    Mistake,
+    Error,
     /// The engine runs the program no longer, for a reason outside the run, such as a deadline. The sentence says why. The world stops, and no
     /// event tells of it.
     Refused(Arc<str>),
@@ -140,7 +140,7 @@ pub struct ConsoleLine {
     /// What it printed, or what is wrong.
     pub text: String,
     /// Whether it is an error. It has ended the server's process.
-    pub is_mistake: bool,
+    pub is_error: bool,
     /// The line of the program with the error, if it is known.
     pub line: Option<u32>,
 }

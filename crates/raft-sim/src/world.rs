@@ -138,7 +138,7 @@ impl World {
         &self.env.settings
     }
 
-    /// What the program of `protocol own` has printed so far, and its mistakes.
+    /// What the program of `protocol own` has printed so far, and its errors.
     #[must_use]
     pub fn console(&self) -> Vec<ConsoleLine> {
         let engine = self.servers.first().and_then(Server::engine);

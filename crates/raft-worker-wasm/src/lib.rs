@@ -10,4 +10,4 @@ mod search;
 pub use diagnosis::diagnose;
 pub use experiment::Experiment;
 pub use own::{Judging, calls_in, course};
-pub use search::{Search, shrink_run};
+pub use search::{RunSearch, shrink_run};

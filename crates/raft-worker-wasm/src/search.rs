@@ -16,7 +16,7 @@ const SEEDS_AROUND: std::ops::Range<u64> = 1..10_001;
 
 /// A search that the caller continues piece by piece.
 #[wasm_bindgen]
-pub struct Search(About);
+pub struct RunSearch(About);
 
 /// What a search is about.
 enum About {
@@ -46,17 +46,17 @@ impl About {
 }
 
 #[wasm_bindgen]
-impl Search {
+impl RunSearch {
     /// Searches for the shortest run that does harm without this rule, and none with it. Throws an `Error` if there is no such rule.
-    pub fn without(rule: &str) -> Result<Search, JsError> {
+    pub fn without(rule: &str) -> Result<RunSearch, JsError> {
         let rule = Rule::named(rule).ok_or_else(|| JsError::new("there is no such rule"))?;
-        Ok(Search(About::Rule(Box::new(Hunt::new(rule, SEEDS)))))
+        Ok(RunSearch(About::Rule(Box::new(Hunt::new(rule, SEEDS)))))
     }
 
     /// Searches for seeds and faults that break this scenario, which is a text or a link. Throws an `Error` if it is neither.
-    pub fn around(scenario: &str) -> Result<Search, JsError> {
+    pub fn around(scenario: &str) -> Result<RunSearch, JsError> {
         let around = Around::new(&parsed(scenario)?, SEEDS_AROUND);
-        Ok(Search(About::Scenario(Box::new(around))))
+        Ok(RunSearch(About::Scenario(Box::new(around))))
     }
 
     /// Continues for about this many steps of the simulation. One million steps take about a second. Throws an `Error` if the scenario's program

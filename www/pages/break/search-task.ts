@@ -1,7 +1,7 @@
 // The searches for runs that do harm. The page runs this file in a worker, or in short slices on its own thread.
 
 import type { SearchReport } from '../../generated/search.ts';
-import { initSync, Search, shrink } from '../../pkg/raft_worker_wasm.js';
+import { initSync, RunSearch, shrink } from '../../pkg/raft_worker_wasm.js';
 
 export type * from '../../generated/search.ts';
 
@@ -27,9 +27,9 @@ export function beginSearch(module: WebAssembly.Module, task: SearchTask): Runni
   initSync({ module });
   switch (task.type) {
     case 'without':
-      return Search.without(task.rule);
+      return RunSearch.without(task.rule);
     case 'around':
-      return Search.around(task.scenario);
+      return RunSearch.around(task.scenario);
     case 'shrink':
       return {
         advance: () => ({ worlds: 0, done: true, best: shrink(task.scenario), plain: null }),

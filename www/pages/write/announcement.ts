@@ -2,7 +2,7 @@
 
 import { shownStage, stageNumbered, verdictOf } from './selectors.ts';
 import type { WriteState } from './state.ts';
-import { mistake } from './verdict-view.ts';
+import { errorSentence } from './verdict-view.ts';
 
 export function announcementAfter(state: WriteState): string {
   const verdict = verdictOf(state);
@@ -12,8 +12,8 @@ export function announcementAfter(state: WriteState): string {
       return 'Your Raft passes all stages.';
     case 'searching':
       return '';
-    case 'mistaken':
-      return mistake(verdict.report);
+    case 'error':
+      return errorSentence(verdict.report);
     case 'broken':
     case 'missed':
       return `Stage ${number}: ${verdict.report.sentence}`;

@@ -92,13 +92,13 @@ function sentNotes({ sent, returned, lastLine: last, from }: Call): readonly Not
       ];
 }
 
-/** The line with a mistake, and what is wrong there. */
-export const marksOfMistake = ({ line, text }: ConsoleLine): CodeMarks =>
+/** The line with an error, and what is wrong there. */
+export const marksOfError = ({ line, text }: ConsoleLine): CodeMarks =>
   line === null
     ? { ran: [], wrong: [], notes: [] }
-    : { ran: [], wrong: [line], notes: [{ line, kind: 'mistake', pieces: [withoutPlace(text)] }] };
+    : { ran: [], wrong: [line], notes: [{ line, kind: 'error', pieces: [withoutPlace(text)] }] };
 
-/** A mistake without the function and the line where it is. */
+/** An error without the function and the line where it is. */
 export const withoutPlace = (text: string): string => text.replace(/^(?:[\w ]+, )?line \d+: /, '');
 
 /** The same marks after the program has changed. Marks in lines that are gone disappear. */

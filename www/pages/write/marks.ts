@@ -1,4 +1,4 @@
-// Marks in the program: the lines that ran, the line with a mistake, and notes below lines.
+// Marks in the program: the lines that ran, the line with an error, and notes below lines.
 
 import { type Extension, type Range, RangeSet, StateEffect, StateField, type Text } from '@codemirror/state';
 import {
@@ -16,7 +16,7 @@ export type Piece = string | { readonly code: string } | { readonly strong: stri
 /** A note below a line. */
 export interface Note {
   readonly line: number;
-  readonly kind: 'got' | 'changed' | 'harm' | 'sent' | 'mistake' | 'printed';
+  readonly kind: 'got' | 'changed' | 'harm' | 'sent' | 'error' | 'printed';
   readonly pieces: readonly Piece[];
 }
 
@@ -24,7 +24,7 @@ export interface Note {
 export interface CodeMarks {
   /** The lines that ran. */
   readonly ran: readonly number[];
-  /** The lines that did harm, or that have a mistake. */
+  /** The lines that did harm, or that have an error. */
   readonly wrong: readonly number[];
   readonly notes: readonly Note[];
 }

@@ -15,13 +15,13 @@ export function openStage({ course, reports }: WriteState): number {
 export const passedStages = ({ reports }: WriteState): number =>
   [...reports.values()].filter(({ state }) => state === 'passed').length;
 
-/** The report with the mistake that has ended the program, if there is one. */
-const mistaken = ({ reports }: WriteState): StageReport | undefined =>
-  [...reports.values()].find(({ mistake }) => mistake !== null);
+/** The report with the error that has ended the program, if there is one. */
+const withError = ({ reports }: WriteState): StageReport | undefined =>
+  [...reports.values()].find(({ error }) => error !== null);
 
-/** The stage on which the reader works. A mistake, such as a line that is half typed, does not lead back to an earlier one. */
+/** The stage on which the reader works. An error, such as a line that is half typed, does not lead back to an earlier one. */
 export function workStage(state: WriteState): number {
-  const stays = mistaken(state) !== undefined || state.reports.size === 0;
+  const stays = withError(state) !== undefined || state.reports.size === 0;
   const stage = Math.max(openStage(state), stays ? state.ticks + 1 : 1);
   return Math.min(stage, state.course?.stages.length ?? 1);
 }
@@ -40,8 +40,8 @@ export type StageVerdict =
   | { readonly type: 'searching'; readonly report: StageReport; readonly attempts: number }
   /** The program passes the stage that the reader has chosen. */
   | { readonly type: 'passed'; readonly report: StageReport }
-  /** The program ended with a mistake. */
-  | { readonly type: 'mistaken'; readonly report: StageReport }
+  /** The program ended with an error. */
+  | { readonly type: 'error'; readonly report: StageReport }
   /** A rule of Raft is broken. */
   | { readonly type: 'broken'; readonly report: StageReport }
   /** No rule is broken, but the goal is not reached. */
@@ -53,8 +53,8 @@ export function verdictOf(state: WriteState): StageVerdict {
   const { course, chosen, reports, worked } = state;
   const stage = shownStage(state);
   const attempts = [...reports.values()].reduce((sum, one) => sum + one.attempts, 0);
-  const mistake = mistaken(state);
-  if (mistake !== undefined && stage >= mistake.stage) return { type: 'mistaken', report: mistake };
+  const error = withError(state);
+  if (error !== undefined && stage >= error.stage) return { type: 'error', report: error };
   if (chosen === null && passedStages(state) === course?.stages.length) return { type: 'complete', attempts };
   const report = reports.get(stage);
   if (report === undefined) return { type: 'begun' };

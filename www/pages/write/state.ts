@@ -71,9 +71,9 @@ export interface WriteState {
   readonly reports: ReadonlyMap<number, StageReport>;
   /** What is known about it so far. It replaces `reports` when it says more than them. */
   readonly incoming: ReadonlyMap<number, StageReport>;
-  /** How many stages have a tick. They stay while a changed program is judged, and if it ends with a mistake. */
+  /** How many stages have a tick. They stay while a changed program is judged, and if it ends with an error. */
   readonly ticks: number;
-  /** The last program that ran without a mistake. It runs in the cluster. */
+  /** The last program that ran without an error. It runs in the cluster. */
   readonly running: string | null;
   /** The last stage that the reader has worked on. What a program fails in a later one is no news. */
   readonly worked: number;

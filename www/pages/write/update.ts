@@ -108,11 +108,11 @@ function reported(state: WriteState, report: StageReport): WriteState {
     incoming,
     reports: incoming,
     ticks: ticksAfter(state.ticks, report),
-    running: report.mistake === null ? state.judged : state.running,
+    running: report.error === null ? state.judged : state.running,
   };
 }
 
-function ticksAfter(ticks: number, { state, stage, mistake }: StageReport): number {
+function ticksAfter(ticks: number, { state, stage, error }: StageReport): number {
   if (state === 'passed') return Math.max(ticks, stage);
-  return state === 'failed' && mistake === null ? Math.min(ticks, stage - 1) : ticks;
+  return state === 'failed' && error === null ? Math.min(ticks, stage - 1) : ticks;
 }

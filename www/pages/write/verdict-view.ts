@@ -26,12 +26,12 @@ function wordsAbout(verdict: StageVerdict, stage: Stage, state: WriteState): Tem
         <progress aria-label="Stages passed" max=${Math.min(openStage(state) - 1, stages)} value=${verdict.report.stage - 1}></progress>`;
     case 'passed':
       return html`<h2 class="good">✓ Stage ${number}</h2><p class="ask">${title}</p>${goal(stage)}${needs(stage)}`;
-    case 'mistaken':
-      // While the reader types, a mistake is no alarm: the line will go on.
+    case 'error':
+      // While the reader types, an error is shown calmly: the line will go on.
       return state.isByHand
-        ? html`${name}<p class="bad">${mistake(verdict.report)}</p>
+        ? html`${name}<p class="bad">${errorSentence(verdict.report)}</p>
             ${state.running === null || state.running === state.judged ? nothing : html`<p class="sub">Your last program that worked still runs.</p>`}`
-        : html`${task}<p class="why">${mistake(verdict.report)}</p>${needs(stage)}`;
+        : html`${task}<p class="why">${errorSentence(verdict.report)}</p>${needs(stage)}`;
     case 'missed':
       return html`${task}<p class="why">${verdict.report.sentence}</p>${goal(stage)}${needs(stage)}`;
     case 'broken':
@@ -68,8 +68,8 @@ const reasons = ({ section, demand, risk, breakRaft }: WrongStep, violation: str
     }
   </dl>`;
 
-/** A mistake begins with its line, because the function is in view there. */
-export const mistake = ({ mistake, sentence }: StageReport): string =>
-  mistake === null
+/** An error begins with its line, because the function is in view there. */
+export const errorSentence = ({ error, sentence }: StageReport): string =>
+  error === null
     ? (sentence ?? '')
-    : `${mistake.line === null ? '' : `Line ${mistake.line}: `}${withoutPlace(mistake.text)}`;
+    : `${error.line === null ? '' : `Line ${error.line}: `}${withoutPlace(error.text)}`;

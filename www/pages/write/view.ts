@@ -72,7 +72,7 @@ const guest = ({ guest, notice }: WriteState, actions: Actions): TemplateResult 
 function ladder(state: WriteState, dispatch: WriteDispatch): TemplateResult {
   const { course, reports, ticks } = state;
   const here = shownStage(state);
-  const isBroken = ['broken', 'mistaken'].includes(verdictOf(state).type);
+  const isBroken = ['broken', 'error'].includes(verdictOf(state).type);
   return html`<nav class="pane-stages" aria-label="Stages"><ol class="ladder">${(course?.stages ?? []).map(
     ({ number, title }) => {
       const isHere = number === here;
@@ -95,7 +95,7 @@ function foot({ state }: PageView, actions: Actions): TemplateResult {
   const [label, act] =
     verdict === 'complete' && state.view !== 'code'
       ? ['Share your Raft', actions.share]
-      : state.view === 'run' && ['broken', 'mistaken', 'missed', 'begun'].includes(verdict)
+      : state.view === 'run' && ['broken', 'error', 'missed', 'begun'].includes(verdict)
         ? ['Show the code', actions.showCode]
         : ['Run it ▸', actions.run];
   return html`<div class="own-foot"><button type="button" class="button primary" @click=${act}>${label}</button></div>`;

@@ -12,7 +12,7 @@ import { type Course, course, runnable } from './exam.ts';
 import '../../style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import { announcementAfter } from './announcement.ts';
-import { marksOfCall, marksOfMistake, movedMarks } from './call-marks.ts';
+import { marksOfCall, marksOfError, movedMarks } from './call-marks.ts';
 import filesSheet from './files.css?inline';
 import { type FoldedPart, foldsOf } from './folds.ts';
 import { linkedRun, linkTo, readProgram } from './links.ts';
@@ -242,18 +242,18 @@ class WritePage extends Page {
     return this.#shown;
   }
 
-  /** Marks the chosen step in the program, and its mistake. */
+  /** Marks the chosen step in the program, and its error. */
   #mark(): void {
     const state = this.#state;
     const call = shownCall(state);
     const verdict = verdictOf(state);
-    const mistake = verdict.type === 'mistaken' ? verdict.report.mistake : null;
+    const error = verdict.type === 'error' ? verdict.report.error : null;
     const wrong = shownWrongStep(state)?.line ?? null;
-    const by = [call, mistake, wrong];
+    const by = [call, error, wrong];
     if (by.every((part, at) => part === this.#markedBy[at])) return;
     this.#markedBy = by;
     const program = programOf(call === null ? '' : (shownRun(state) ?? '')) ?? state.judged;
-    const marks = mistake !== null ? marksOfMistake(mistake) : marksOfCall(call, wrong);
+    const marks = error !== null ? marksOfError(error) : marksOfCall(call, wrong);
     clearTimeout(this.#marking);
     // A run that plays passes some steps too quickly to be read.
     this.#marking = setTimeout(

@@ -53,7 +53,7 @@ test('a reader elects a leader with the keyboard alone @main', async ({ page }) 
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
-test('a mistake marks its line, and the last program goes on', async ({ page }) => {
+test('an error marks its line, and the last program goes on', async ({ page }) => {
   await page.goto('./?own');
   await expect(page.getByText('Elect a leader').first()).toBeVisible();
   await expect(page.getByRole('button', { name: /^S1, term 0/ })).toBeVisible();
@@ -62,7 +62,7 @@ test('a mistake marks its line, and the last program goes on', async ({ page }) 
   await expect(
     page.getByRole('region', { name: 'Run' }).getByText(/^Line \d+: RequestVote needs lastLogIndex/),
   ).toBeVisible();
-  await expect(page.locator('.own-note.mistake')).toContainText('RequestVote needs lastLogIndex');
+  await expect(page.locator('.own-note.error')).toContainText('RequestVote needs lastLogIndex');
   await expect(page.getByText('Your last program that worked still runs.')).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
 });

@@ -31,7 +31,7 @@ const passed = (stage: number): StageReport => ({
   sentence: null,
   wrongStep: null,
   violation: null,
-  mistake: null,
+  error: null,
   printed: [],
   run: null,
 });
@@ -49,14 +49,14 @@ const broken = (stage: number): StageReport => ({
     fewest: true,
   },
 });
-const mistaken = (stage: number): StageReport => ({
+const withError = (stage: number): StageReport => ({
   ...passed(stage),
   state: 'failed',
-  sentence: 'ElectionTimeout, line 2: a mistake',
-  mistake: {
+  sentence: 'ElectionTimeout, line 2: an error',
+  error: {
     seq: 0,
-    isMistake: true,
-    text: 'ElectionTimeout, line 2: a mistake',
+    isError: true,
+    text: 'ElectionTimeout, line 2: an error',
     line: 2,
     server: 1,
     atUs: 0,
@@ -126,17 +126,17 @@ describe('a stage', () => {
   });
 });
 
-test('after a mistake, the cluster goes on with the last program that ran', () => {
+test('after an error, the cluster goes on with the last program that ran', () => {
   const first = ran(begun, broken(1));
-  const second = ran(typed(first, 'with a mistake'), mistaken(1));
-  expect(verdictOf(second).type).toBe('mistaken');
+  const second = ran(typed(first, 'with an error'), withError(1));
+  expect(verdictOf(second).type).toBe('error');
   expect(second.running).toBe(COURSE.starter);
 });
 
 test('a line that is half typed keeps the stage and the ticks', () => {
   const third = ran(typed(ran(begun, broken(1)), 'other'), passed(1), passed(2), broken(3));
-  const halfway = ran(typed(third, 'other('), mistaken(1));
-  expect([shownStage(halfway), halfway.ticks, verdictOf(halfway).type]).toEqual([3, 2, 'mistaken']);
+  const halfway = ran(typed(third, 'other('), withError(1));
+  expect([shownStage(halfway), halfway.ticks, verdictOf(halfway).type]).toEqual([3, 2, 'error']);
   expect(ran(typed(halfway, 'wrong'), passed(1), broken(2)).ticks).toBe(1);
 });
 
@@ -172,7 +172,7 @@ test('a picture leads to the call that caused it, even if another server was cal
     changes: [],
     sent: [],
     printed: [],
-    mistake: null,
+    error: null,
   });
   const panel = { seq: 9, frame: {}, text: '', aside: null, highlight: NO_HIGHLIGHT, isHarm: true } as Panel;
   const told = given(

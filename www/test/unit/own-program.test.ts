@@ -45,7 +45,7 @@ const CALL: Call = {
   sent: [],
   asked: [],
   printed: [],
-  mistake: null,
+  error: null,
 };
 
 describe('the program', () => {

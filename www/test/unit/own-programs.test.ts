@@ -74,7 +74,7 @@ test('each stage has a solution that passes it, and the starter passes none', as
   const judge = (program: string) => lastOf<StageReport>({ type: 'judge', program, stages: [1] });
   expect(await judge(stage?.solution.program ?? '')).toMatchObject({ stage: 1, state: 'passed', run: null });
   const failure = await judge(starter);
-  expect(failure).toMatchObject({ stage: 1, state: 'failed', mistake: null });
+  expect(failure).toMatchObject({ stage: 1, state: 'failed', error: null });
   expect(failure.sentence).toMatch(/ S1 should become the leader\. But S1 is a follower in term 0\.$/);
   expect(Session.open(failure.run?.text ?? '').text()).toContain('protocol own auto-save');
 });

@@ -69,7 +69,7 @@ fn timed(program: &str, is_refereed: bool) -> Result<(f64, usize), String> {
     }
     let seconds = begun.elapsed();
     let console = run.console();
-    let has_failed = console.iter().any(|line| line.is_mistake);
+    let has_failed = console.iter().any(|line| line.is_error);
     let is_right = run.violations().is_empty() && referee.wrong_steps().is_empty() && !has_failed;
     assert!(is_right, "the program is right");
     Ok((seconds, console.len()))

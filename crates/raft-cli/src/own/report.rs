@@ -88,7 +88,7 @@ fn cause(result @ &StageResult { stage, judged, .. }: &StageResult<'_>) -> Strin
     if let Some(step) = &result.wrong_step {
         return wrong_step(step, result);
     }
-    let mut out = mistakes(&judged.console);
+    let mut out = errors(&judged.console);
     if let Some(first) = judged.violations.first() {
         let _ = writeln!(out, "  At {}, {first}", ms(first.at.0));
     } else if out.is_empty() {
@@ -115,7 +115,7 @@ pub(super) fn text(
         return format!("✓ {title}\n");
     }
     let mut out = format!("✗ {title}\n  {}\n{}", goal(stage), cause(result));
-    let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_mistake).collect();
+    let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_error).collect();
     let last = &printed[printed.len().saturating_sub(LINES)..];
     for call in last.chunk_by(|one, next| (one.cause, one.server) == (next.cause, next.server)) {
         let lines: Vec<String> = call.iter().map(|line| safe_lines(&line.text)).collect();
@@ -135,11 +135,11 @@ pub(super) fn text(
     out
 }
 
-/// The mistakes in a program that ended servers. The same one often ends several.
-pub(crate) fn mistakes(console: &[ConsoleLine]) -> String {
+/// The errors in a program that ended servers. The same one often ends several.
+pub(crate) fn errors(console: &[ConsoleLine]) -> String {
     let mut known = BTreeSet::new();
-    let mistakes = console.iter().filter(|line| line.is_mistake);
-    let first = mistakes.filter(|line| known.insert(&line.text));
+    let errors = console.iter().filter(|line| line.is_error);
+    let first = errors.filter(|line| known.insert(&line.text));
     first
         .map(|line| {
             format!(
@@ -161,7 +161,7 @@ pub(super) fn json(
     }: &StageResult<'_>,
     link: Option<&str>,
 ) -> Value {
-    let (mistakes, printed): (Vec<_>, Vec<_>) = judged.console.iter().partition(|line| line.is_mistake);
+    let (errors, printed): (Vec<_>, Vec<_>) = judged.console.iter().partition(|line| line.is_error);
     let shown = |line: &ConsoleLine| json!({ "server": line.server.to_string(), "atUs": line.at.0, "line": line.line, "text": line.text });
     let violations = judged.violations.iter().map(|violation| {
         json!({ "property": violation.property().name(), "atUs": violation.at.0, "sentence": violation.to_string() })
@@ -177,7 +177,7 @@ pub(super) fn json(
         "goal": goal(stage),
         "passed": judged.passed(),
         "wrongStep": wrong_step,
-        "mistakes": mistakes.into_iter().map(shown).collect::<Vec<_>>(),
+        "mistakes": errors.into_iter().map(shown).collect::<Vec<_>>(),
         "violations": violations.collect::<Vec<_>>(),
         "missed": judged.missed,
         "printed": printed.into_iter().map(shown).collect::<Vec<_>>(),

@@ -33,7 +33,7 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
     );
     out.push_str(&fingerprint_warning(named, run).unwrap_or_default());
     out.push_str(&servers_text(&run.state().servers));
-    out.push_str(&own::mistakes(&run.console()));
+    out.push_str(&own::errors(&run.console()));
     if let Some(limit) = run.limit() {
         let _ = writeln!(out, "  {limit}: too much happens in it");
     }

@@ -251,7 +251,7 @@ fn a_flaw_counts_even_if_its_run_does_not_show_it_again() {
     exam.finish();
     let missed = exam.judged().missed.join(" ");
     assert!(
-        missed.contains("the first time a mistake ended a server") && exam.found().is_some(),
+        missed.contains("the first time an error ended a server") && exam.found().is_some(),
         "{missed}"
     );
 }

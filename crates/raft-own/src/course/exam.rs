@@ -26,8 +26,8 @@ impl Exam {
     #[must_use]
     pub fn begin(stage: Stage, runs: u64) -> Exam {
         let judged = stage.judge();
-        // The scenario shows a mistake well enough.
-        let has_ended = judged.mistake().is_some() && judged.wrong_step.is_none();
+        // The scenario shows an error well enough.
+        let has_ended = judged.error().is_some() && judged.wrong_step.is_none();
         Exam {
             search: Some(ExamSearch::for_finding(&stage, &judged, runs))
                 .filter(|search| !has_ended && !search.is_exhausted()),
@@ -113,7 +113,7 @@ impl Exam {
 fn does_not_repeat(finding: Finding) -> String {
     let first_time = match finding {
         Finding::WrongStep(rule) => format!("a step broke the rule {rule:?}"),
-        Finding::Error => "a mistake ended a server".into(),
+        Finding::Error => "an error ended a server".into(),
         Finding::Violation(property) => format!("it violated {}", property.name()),
         Finding::Trouble(_) => "the cluster stayed stuck".into(),
     };

@@ -16,24 +16,24 @@ pub struct Judged {
     pub missed: Vec<String>,
     /// The properties that the run has violated.
     pub violations: Vec<Violation>,
-    /// What the program has printed, and its mistakes.
+    /// What the program has printed, and its errors.
     pub console: Vec<ConsoleLine>,
 }
 
 impl Judged {
-    /// Whether the program has reached the goal without any mistake.
+    /// Whether the program has reached the goal without any error.
     #[must_use]
     pub fn passed(&self) -> bool {
         self.wrong_step.is_none()
             && self.missed.is_empty()
             && self.violations.is_empty()
-            && self.mistake().is_none()
+            && self.error().is_none()
     }
 
-    /// The first mistake in the program.
+    /// The first error in the program.
     #[must_use]
-    pub fn mistake(&self) -> Option<&ConsoleLine> {
-        self.console.iter().find(|line| line.is_mistake)
+    pub fn error(&self) -> Option<&ConsoleLine> {
+        self.console.iter().find(|line| line.is_error)
     }
 }
 
@@ -213,9 +213,9 @@ impl Stage {
                 .map(|limit| format!("The run should reach its end. But {limit}.")),
         );
         let console = run.console();
-        // What follows a mistake says little.
-        let mistake = console.iter().find(|line| line.is_mistake);
-        let is_first = |step: &&WrongStep| mistake.is_none_or(|mistake| step.cause < mistake.cause);
+        // What follows an error says little.
+        let error = console.iter().find(|line| line.is_error);
+        let is_first = |step: &&WrongStep| error.is_none_or(|error| step.cause < error.cause);
         Judged {
             wrong_step: self.standard().first_wrong(&referee).filter(is_first).cloned(),
             missed,

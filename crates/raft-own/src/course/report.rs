@@ -8,7 +8,7 @@ use raft_scenario::{Command, ConsoleLine, Program, Scenario, Timed};
 use raft_trace::WorldTime;
 use serde::Serialize;
 
-/// How much of a run remains after a mistake.
+/// How much of a run remains after an error.
 const AFTERWARDS: Duration = Duration::millis(10);
 
 /// What a reader gets: a program to begin with, and the stages in which it grows.
@@ -47,14 +47,14 @@ pub struct StageReport {
     state: StageState,
     /// How many runs have tried to break it.
     attempts: u64,
-    /// Why it failed: the wrong step, the mistake, the violation, or the goal that it has missed.
+    /// Why it failed: the wrong step, the error, the violation, or the goal that it has missed.
     sentence: Option<String>,
     /// The first step that breaks a rule of the stage.
     wrong_step: Option<WrongStepFrame>,
     /// The first violation of a property in the run.
     violation: Option<String>,
-    /// The mistake that ended a server, if there was one.
-    mistake: Option<ConsoleFrame>,
+    /// The error that ended a server, if there was one.
+    error: Option<ConsoleFrame>,
     /// What the program printed in the run that it failed, or else in the scenario of the stage.
     printed: Vec<ConsoleFrame>,
     /// The shortest run in which it fails, as a scenario with the program. Without a violation, its property is empty.
@@ -72,7 +72,7 @@ pub enum StageState {
     Failed,
 }
 
-/// A line that a program has printed, or a mistake that has ended a server's process.
+/// A line that a program has printed, or an error that has ended a server's process.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ConsoleLine"))]
@@ -81,10 +81,10 @@ pub struct ConsoleFrame {
     seq: u32,
     at_us: u64,
     server: u32,
-    /// A mistake begins with its place: `ElectionTimeout, line 26: …`
+    /// An error begins with its place: `ElectionTimeout, line 26: …`
     text: String,
-    is_mistake: bool,
-    /// The line of the program with the mistake, from 1 on, if it is known.
+    is_error: bool,
+    /// The line of the program with the error, from 1 on, if it is known.
     line: Option<u32>,
 }
 
@@ -95,7 +95,7 @@ impl From<&ConsoleLine> for ConsoleFrame {
             at_us: line.at.0,
             server: line.server.0,
             text: line.text.clone(),
-            is_mistake: line.is_mistake,
+            is_error: line.is_error,
             line: line.line,
         }
     }
@@ -130,11 +130,11 @@ pub fn course() -> Course {
 impl From<&Exam> for StageReport {
     fn from(exam: &Exam) -> StageReport {
         let (stage, judged) = (exam.stage(), exam.judged());
-        let mistake = judged.mistake().filter(|_| judged.wrong_step.is_none());
-        let scenario = match (exam.found(), mistake) {
+        let error = judged.error().filter(|_| judged.wrong_step.is_none());
+        let scenario = match (exam.found(), error) {
             _ if judged.passed() => None,
             (Some(found), _) => Some(found.clone()),
-            (None, Some(mistake)) => Some(ending(&stage.scenario, mistake.at)),
+            (None, Some(error)) => Some(ending(&stage.scenario, error.at)),
             _ => Some(stage.scenario.clone()),
         };
         let shown = scenario.as_ref().unwrap_or(&stage.scenario);
@@ -144,10 +144,10 @@ impl From<&Exam> for StageReport {
         let printed = judged
             .console
             .iter()
-            .filter(|line| !line.is_mistake && line.at <= end);
-        let sentence = match (&judged.wrong_step, mistake) {
+            .filter(|line| !line.is_error && line.at <= end);
+        let sentence = match (&judged.wrong_step, error) {
             (Some(step), _) => Some(step.sentence.clone()),
-            (None, Some(mistake)) => Some(mistake.text.clone()),
+            (None, Some(error)) => Some(error.text.clone()),
             (None, None) => evidence.clone().or_else(|| judged.missed.first().cloned()),
         };
         let run = scenario.as_ref().map(|scenario| match violation {
@@ -175,7 +175,7 @@ impl From<&Exam> for StageReport {
                 .as_ref()
                 .map(|step| WrongStepFrame::with_line(step, shown)),
             violation: evidence,
-            mistake: mistake.map(ConsoleFrame::from),
+            error: error.map(ConsoleFrame::from),
             printed: printed.map(ConsoleFrame::from).collect(),
             run,
         }

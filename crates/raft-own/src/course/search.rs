@@ -146,7 +146,7 @@ impl ExamSearch {
                 let mut run = Run::new(scenario);
                 run.until(scenario.ends_at());
                 let is_about_replies =
-                    |line: &ConsoleLine| line.is_mistake && line.function == "AppendEntriesReply";
+                    |line: &ConsoleLine| line.is_error && line.function == "AppendEntriesReply";
                 !run.console().iter().any(is_about_replies)
             }
             _ => true,

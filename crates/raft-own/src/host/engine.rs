@@ -114,7 +114,7 @@ impl<R: Runner> Host<R> {
             server: call.server,
             function: format!("{:?}", call.function),
             text,
-            is_mistake: false,
+            is_error: false,
             line: None,
         };
         let mut console = self.console.borrow_mut();
@@ -127,11 +127,11 @@ impl<R: Runner> Host<R> {
             .map_err(|error| match runner.explain(call, error) {
                 CallError::Program { text, line } => {
                     console.push(ConsoleLine {
-                        is_mistake: true,
+                        is_error: true,
                         line,
                         ..printed_line(text)
                     });
-                    NoChanges::Mistake
+                    NoChanges::Error
                 }
                 CallError::Refused(Refusal(sentence)) => NoChanges::Refused(sentence),
             })

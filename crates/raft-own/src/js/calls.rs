@@ -29,12 +29,12 @@ pub fn calls(scenario: &Scenario, period: RangeInclusive<WorldTime>) -> Vec<Call
     let mut calls: Vec<Call> = Vec::new();
     for line in run.console() {
         let (seq, at_us, server) = (line.cause.0, line.at.0, line.server.0);
-        if !line.is_mistake {
+        if !line.is_error {
             let call = |record| Call {
                 seq,
                 at_us,
                 server,
-                mistake: None,
+                error: None,
                 record,
             };
             calls.extend(serde_json::from_str(&line.text).ok().map(call));
@@ -42,7 +42,7 @@ pub fn calls(scenario: &Scenario, period: RangeInclusive<WorldTime>) -> Vec<Call
             .last_mut()
             .filter(|last| (last.seq, last.server) == (seq, server))
         {
-            last.mistake = Some(line.text);
+            last.error = Some(line.text);
         }
     }
     calls
@@ -59,8 +59,8 @@ pub struct Call {
     pub at_us: u64,
     /// Whose function ran.
     pub server: u32,
-    /// The mistake that ended the call.
-    pub mistake: Option<String>,
+    /// The error that ended the call.
+    pub error: Option<String>,
     /// What the function did.
     #[serde(flatten)]
     pub record: CallRecord,

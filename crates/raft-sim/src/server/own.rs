@@ -198,7 +198,7 @@ impl Server {
         self.finish_own(failure.err(), outputs, cause, env);
     }
 
-    /// Carries out what the program wants. A mistake ends its process.
+    /// Carries out what the program wants. An error ends its process.
     fn finish_own(
         &mut self,
         failure: Option<NoChanges>,
@@ -222,7 +222,7 @@ impl Server {
             self.execute_all(outputs, cause, env);
         }
         match failure {
-            Some(NoChanges::Mistake) if self.is_up() => {
+            Some(NoChanges::Error) if self.is_up() => {
                 let server = self.id;
                 self.crash(env);
                 env.record(cause, Event::Crashed { server });
