@@ -102,7 +102,8 @@ function whyNoAnswer(trial: Trial): Reason {
   const near = reachedBy(frame, client);
   if (near.length === 0) return { kind: 'no-server', server };
   const silence = silenceOf(trial);
-  const named = near.includes(server) ? server : (near[0] ?? server);
+  const named = read.messages.find(({ from, to }) => from === client && near.includes(to))?.to;
+  if (named === undefined) return { kind: 'unheard', server, silence };
   const lack = lackOf(named, trial);
   const needsMajority = way !== 'stale' && (way !== 'leader-local' || lack === 'no leader');
   if (needsMajority && !near.some((id) => hasMajority(frame, id))) {

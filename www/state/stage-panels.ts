@@ -16,7 +16,7 @@ export interface FiveReads {
   readonly rows: readonly ReadRow[];
   /** What the answers show, or why there are none. */
   readonly comparison: Comparison;
-  /** Whether no answer is stale yet, and the cluster is large enough for one. */
+  /** Whether no answer is stale yet, and a split could make one so. */
   readonly canDiffer: boolean;
   /** The row that the run plays. As long as it does, the rows stay those of the earlier moment. */
   readonly played: Way | null;

@@ -8,15 +8,16 @@ import { suggestWrite } from '../../explain/suggested-operations.ts';
 import type { Command, Frame, ServerFrame } from '../../generated/engine.ts';
 import { ask, fault } from '../../scenario/commands.ts';
 import { clientsOn, mainServer, splitCommand } from '../../scenario/instructive.ts';
+import { questionAt, readCommands } from '../../scenario/read-question.ts';
 import { inCopy } from './five-ways.ts';
 
 /** For how many election timeouts a copy waits for something, and how often it looks within each. */
 const ELECTIONS = 8;
-const LOOKS_PER_ELECTION = 10;
+const LOOKS_PER_ELECTION = 5;
 
 export interface Difference {
   readonly commands: readonly Command[];
-  /** When the write is done. */
+  /** When the server that is cut off first answers with an old value. */
   readonly atUs: number;
   /** The question to ask then. */
   readonly wish: Partial<ReadQuestion>;
@@ -45,14 +46,16 @@ export function differenceAt(session: Session, key: string): Difference | null {
   const waitUs = elected.atUs - session.atUs();
   // A wait cannot come first. Without it, the client finds the leader by itself.
   const commands: Command[] = setup.length > 0 ? [...setup, { type: 'wait', us: waitUs }, write] : [write];
-  const written = firstFrame(
-    session,
-    commands,
-    (frame) =>
-      running(frame).every((server) => valueOn(server, key) === value) &&
-      frame.clients.some(({ id, current }) => id === writer && current === null),
-  );
-  return written && { commands, atUs: written.atUs, wish: { server: cutOff, key } };
+  const wish = { server: cutOff, key };
+  // Other clients may write the key too, so any newer value will do.
+  const isDone = (frame: Frame, copy: Session) => {
+    const old = valueOn(frame.servers.find(({ id }) => id === cutOff) as ServerFrame, key);
+    if (frame.atUs <= elected.atUs || running(frame).some((server) => valueOn(server, key) === old))
+      return false;
+    return copy.tryRead(readCommands(frame, questionAt(frame, wish), 'stale')).missed !== null;
+  };
+  const written = firstFrame(session, commands, isDone);
+  return written && { commands, atUs: written.atUs, wish };
 }
 
 /** Keeps the reader's own split if it has a majority. Restarts the servers that are needed. */
@@ -96,13 +99,13 @@ const majorityIn = (frame: Frame): number =>
 function firstFrame(
   session: Session,
   commands: readonly Command[],
-  holds: (frame: Frame) => boolean,
+  holds: (frame: Frame, copy: Session) => boolean,
 ): Frame | null {
   return inCopy(session, (copy) => {
     if (commands.length > 0) copy.branchWith(commands);
     let frame = copy.frame(1, 0, true);
     const stepUs = Math.ceil(settingValue(frame.settings, 'election-timeout').maxUs / LOOKS_PER_ELECTION);
-    for (let look = 0; !holds(frame); look += 1) {
+    for (let look = 0; !holds(frame, copy); look += 1) {
       if (look === ELECTIONS * LOOKS_PER_ELECTION) return null;
       copy.seek(frame.atUs + stepUs);
       frame = copy.frame(1, 0, true);

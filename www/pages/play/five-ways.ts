@@ -5,12 +5,13 @@ import { comparisonOf, hasStale, type ReadRow, whyNoWays } from '../../explain/f
 import { currentConfiguration } from '../../explain/quorum.ts';
 import { type ReadQuestion, reasonOf } from '../../explain/read-reasons.ts';
 import { WAYS, type Way } from '../../explain/ways-to-read.ts';
-import type { Frame } from '../../generated/engine.ts';
+import { type Frame, ONE_BY_ONE } from '../../generated/engine.ts';
 import { askers, keysOf, questionAt, readCommands } from '../../scenario/read-question.ts';
 import type { FiveReads, StagePanels } from '../../state/stage-panels.ts';
 
-/** With fewer voters, no side of a split has a majority. */
-const FEWEST_FOR_A_SPLIT = 3;
+/** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
+const suitsASplit = (frame: Frame): boolean =>
+  currentConfiguration(frame).voters.length >= 3 && frame.servers.length <= ONE_BY_ONE;
 
 /** The five answers to a question at the playhead. The session does not change. */
 export function askFiveWays(
@@ -31,7 +32,7 @@ export function askFiveWays(
   try {
     // The copy finds the moment in the history once for all five.
     const rows = inCopy(session, (moment) => WAYS.map((way) => ask(moment, frame, question, way)));
-    const canDiffer = !hasStale(rows) && currentConfiguration(frame).voters.length >= FEWEST_FOR_A_SPLIT;
+    const canDiffer = !hasStale(rows) && suitsASplit(frame);
     return { ...asked, rows, comparison: comparisonOf(rows, question), canDiffer };
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;

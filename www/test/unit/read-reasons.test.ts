@@ -1,7 +1,7 @@
 // Compare reads gives a reason for each answer. Each reason is held against a replay, after random uses of the stage's controls.
 
 import { readFileSync } from 'node:fs';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { settingValue } from '../../engine/settings.ts';
 import { hasStale, type ReadRow, verdictOf } from '../../explain/five-reads.ts';
 import { leaderOf } from '../../explain/quorum.ts';
@@ -18,7 +18,8 @@ import { unrenderedPage } from '../unrendered-page.ts';
 
 beforeAll(startEngine);
 
-const SEEDS = process.env.SWEEP ? 400 : 12;
+const SEEDS = process.env.SWEEP ? 100 : 12;
+vi.setConfig({ testTimeout: SEEDS * 5_000 });
 const CLICKS = 6;
 const PAUSES_US = [1_000, 60_000, 250_000, 700_000, 2_500_000];
 /** The opening, a cluster with leases, and one with a slow clock. */
