@@ -2725,337 +2725,8 @@ var pictures = (function(exports) {
 			y: (event.clientY - box.top - top) / zoom
 		};
 	};
-	// www/generated/rules.ts
-	/** For each rule: its name, its section in the paper, the property that it protects, and its text. */
-	var RULES$1 = [
-		[
-			"up-to-date-vote",
-			"§5.4.1",
-			"LeaderCompleteness",
-			"A server votes only for a candidate whose log is at least as up to date as its own."
-		],
-		[
-			"term-before-index",
-			"§5.4.1",
-			"LeaderCompleteness",
-			"The log whose last entry has the later term is more up to date, even if it is the shorter log."
-		],
-		[
-			"one-vote",
-			"§5.2",
-			"ElectionSafety",
-			"A server votes for at most one candidate in a term."
-		],
-		[
-			"election-majority",
-			"§5.2",
-			"ElectionSafety",
-			"A candidate needs votes from a majority to become leader."
-		],
-		[
-			"count-voters-once",
-			"§5.2",
-			"ElectionSafety",
-			"A candidate counts each server's vote once, even if the vote arrives twice."
-		],
-		[
-			"votes-of-this-term",
-			"§5.2",
-			"ElectionSafety",
-			"A candidate counts only votes given in its current term."
-		],
-		[
-			"timer-only-when-heard",
-			"§5.2",
-			"Progress",
-			"A server restarts its election timer only when it hears from the current leader or grants a vote."
-		],
-		[
-			"timer-on-vote",
-			"§5.2",
-			"Progress",
-			"A server that grants a vote restarts its election timer."
-		],
-		[
-			"pre-vote",
-			"thesis 9.6",
-			"Progress",
-			"A server raises its term and starts an election only after a majority has confirmed that it could win."
-		],
-		[
-			"pre-vote-answered",
-			"§5.1, thesis 9.6",
-			"Progress",
-			"A server refuses a pre-vote request of an earlier term and replies with its own term, so that the sender can catch up."
-		],
-		[
-			"pre-vote-stickiness",
-			"thesis 9.6",
-			"Progress",
-			"A server that hears from a leader refuses every pre-vote request."
-		],
-		[
-			"leader-stickiness",
-			"thesis 4.2.3",
-			"Progress",
-			"A server that hears from a leader refuses every vote request and does not adopt the candidate's term."
-		],
-		[
-			"check-quorum",
-			"thesis 6.2",
-			"Progress",
-			"A leader steps down if no majority has answered it for an election timeout."
-		],
-		[
-			"durable-vote",
-			"§5.2, thesis 3.8",
-			"ElectionSafety",
-			"A server writes its current term and its vote to disk."
-		],
-		[
-			"synced-vote",
-			"§5.2, thesis 3.8",
-			"ElectionSafety",
-			"A server sends its vote only after the vote is durable."
-		],
-		[
-			"synced-ack",
-			"§5.3, thesis 3.8",
-			"LeaderCompleteness",
-			"A follower acknowledges entries only after they are durable."
-		],
-		[
-			"synced-own-copy",
-			"thesis 10.2.1",
-			"LeaderCompleteness",
-			"A leader counts its own copy of an entry only after that copy is durable."
-		],
-		[
-			"synced-as-stands",
-			"thesis 10.2.1",
-			"QuorumDurability",
-			"When a write completes, entries that have replaced the written ones do not count as durable."
-		],
-		[
-			"log-check",
-			"§5.3",
-			"LogMatching",
-			"A follower refuses entries if its own entry just before them has a different term from the leader's."
-		],
-		[
-			"truncate-on-conflict",
-			"§5.3",
-			"LeaderCompleteness",
-			"A follower removes only entries that conflict with the leader's."
-		],
-		[
-			"ack-what-was-sent",
-			"§5.3",
-			"LeaderCompleteness",
-			"A follower acknowledges its log only as far as the leader's message showed that the two logs match."
-		],
-		[
-			"stale-append",
-			"§5.1",
-			"LeaderCompleteness",
-			"A server refuses entries from a leader of an earlier term."
-		],
-		[
-			"stale-ack",
-			"§5.1",
-			"LeaderCompleteness",
-			"A leader ignores acknowledgements of an earlier term."
-		],
-		[
-			"ask-for-all",
-			"§5.3, thesis 10.2.2",
-			"Progress",
-			"Each heartbeat checks whether the follower has received every entry sent before the previous heartbeat."
-		],
-		[
-			"keep-what-follows",
-			"§7",
-			"LeaderCompleteness",
-			"A server that already has the last entry of a snapshot keeps the entries after it and any newer state."
-		],
-		[
-			"drop-what-conflicts",
-			"§7",
-			"LogMatching",
-			"A snapshot replaces the whole log of a server that does not have the snapshot's last entry."
-		],
-		[
-			"effective-when-appended",
-			"§6, thesis 4.1",
-			"LeaderCompleteness",
-			"A server uses the latest configuration in its log, whether or not it is committed."
-		],
-		[
-			"one-change-at-a-time",
-			"thesis 4.1",
-			"LeaderCompleteness",
-			"A leader starts a membership change only after the previous one is committed."
-		],
-		[
-			"own-term-change",
-			"erratum to thesis 4.1",
-			"LeaderCompleteness",
-			"A leader starts a membership change only after it has committed an entry of its own term."
-		],
-		[
-			"both-majorities",
-			"§6, thesis 4.3",
-			"LeaderCompleteness",
-			"During joint consensus, a decision needs a majority of the old voters and a majority of the new voters."
-		],
-		[
-			"roll-back-configuration",
-			"§6, thesis 4.1",
-			"LeaderCompleteness",
-			"If the entry of a configuration is removed from the log, the server returns to the configuration before it."
-		],
-		[
-			"configuration-from-disk",
-			"§6, §7",
-			"LeaderCompleteness",
-			"A server that restarts uses the latest configuration in its log or snapshot."
-		],
-		[
-			"removed-does-not-count",
-			"thesis 4.2.2",
-			"LeaderCompleteness",
-			"A leader that is not a voter does not count itself towards a majority."
-		],
-		[
-			"leave-joint",
-			"§6, thesis 4.3",
-			"Progress",
-			"When the joint configuration is committed, the leader appends the new configuration to complete the change."
-		],
-		[
-			"learners-vote",
-			"thesis 4.1, 4.2.1",
-			"Progress",
-			"A server grants votes even if its own configuration does not list it as a voter yet."
-		],
-		[
-			"promote-caught-up",
-			"thesis 4.2.1",
-			"Progress",
-			"A learner becomes a voter only when it has all committed entries."
-		],
-		[
-			"serve-strangers",
-			"thesis 4.1",
-			"Progress",
-			"A server accepts requests from leaders and candidates that are not in its configuration."
-		],
-		[
-			"own-term-commit",
-			"§5.4.2",
-			"LeaderCompleteness",
-			"A leader counts copies only for entries of its own term; committing one also commits all entries before it."
-		],
-		[
-			"commit-majority",
-			"§5.3",
-			"LeaderCompleteness",
-			"An entry is committed only when a majority has stored it."
-		],
-		[
-			"commit-what-was-sent",
-			"§5.3",
-			"StateMachineSafety",
-			"A follower commits no further than the last entry that the leader's message covers."
-		],
-		[
-			"commit-after-check",
-			"§5.3",
-			"StateMachineSafety",
-			"A follower advances its commit index only if its log passed the leader's consistency check."
-		],
-		[
-			"own-term-read",
-			"§8, thesis 6.4",
-			"ReadFreshness",
-			"A leader answers reads only after it has committed an entry of its own term."
-		],
-		[
-			"read-round",
-			"§8, thesis 6.4",
-			"ReadFreshness",
-			"A leader answers a read only after a round of heartbeats has confirmed that it still leads."
-		],
-		[
-			"read-majority",
-			"§8, thesis 6.4",
-			"ReadFreshness",
-			"A round of heartbeats confirms a leader only when a majority has answered it."
-		],
-		[
-			"read-round-after",
-			"§8, thesis 6.4",
-			"ReadFreshness",
-			"The round of heartbeats that confirms a read starts after the read arrived."
-		],
-		[
-			"fresh-rounds",
-			"thesis 6.4",
-			"ReadFreshness",
-			"Each round of heartbeats has its own number, so that a reply to one round never counts for another."
-		],
-		[
-			"lease-drift",
-			"thesis 6.4.1",
-			"ReadFreshness",
-			"A lease is shorter than the shortest election timeout by enough to allow for clock drift."
-		],
-		[
-			"lease-from-sending",
-			"thesis 6.4.1",
-			"ReadFreshness",
-			"A lease starts when the leader sends its heartbeats, not when the replies arrive."
-		],
-		[
-			"lease-after-restart",
-			"thesis 6.4.1",
-			"ReadFreshness",
-			"A server that restarts assumes that it heard from a leader just before."
-		],
-		[
-			"lease-lost-by-transfer",
-			"thesis 6.4.1",
-			"ReadFreshness",
-			"A leader that tells another server to start an election gives up its lease."
-		],
-		[
-			"transfer-caught-up",
-			"thesis 3.10",
-			"Progress",
-			"A leader tells another server to start an election only when that server has the leader's whole log."
-		],
-		[
-			"transfer-refuses-proposals",
-			"thesis 3.10",
-			"Progress",
-			"During a leadership transfer the leader refuses proposals, so that the other server can catch up."
-		],
-		[
-			"transfer-aborts",
-			"thesis 3.10",
-			"Progress",
-			"A leader cancels a leadership transfer that takes an election timeout, and serves its clients again."
-		],
-		[
-			"client-session",
-			"§8, thesis 6.3",
-			"ExactlyOnce",
-			"A command takes effect once, even if the client sends it several times."
-		]
-	];
 	// www/explain/rules-off.ts
 	var ALL_ON = /* @__PURE__ */ new Set();
-	new Map(RULES$1.map(([name, section, , sentence]) => [name, [section, sentence]]));
 	// www/explain/quorum.ts
 	/** The running leader with the highest term. A leader of an earlier term may not know yet that it has been replaced. */
 	var leaderOf = ({ servers }) => servers.filter(({ up, role }) => up && role === "leader").sort((a, b) => b.term - a.term)[0];
@@ -3349,7 +3020,7 @@ var pictures = (function(exports) {
 		const offset = Math.round(Math.abs(aheadUs) / 1e3) * 1e3;
 		return [...drift === 0 ? [] : [withSign(drift, percent(Math.abs(drift)))], ...Math.abs(aheadUs) < 1e3 ? [] : [withSign(aheadUs, duration(offset))]];
 	}
-	// www/explain/two-phase.ts
+	// www/explain/two-phase-names.ts
 	/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
 	function twoPhaseState({ coordinates, prepared, ballots }, { atUs, servers }) {
 		if (coordinates) {
@@ -3371,7 +3042,7 @@ var pictures = (function(exports) {
 		const { server: s, layout, ui } = subject;
 		const words = alikeOf(s).length > 1 ? [inPlural(roleOf(subject))] : textBelow(subject);
 		const top = layout.r + (layout.lines < 2 ? 19 : 21);
-		const lines = words.filter((text) => text !== "follower").slice(0, layout.lines).map((text, i) => wordLine(text, text === words[0], top + 13 * i, subject));
+		const lines = words.filter((text) => text !== "follower").slice(0, layout.lines).map((text, i) => wordLine(text, text === words[0], top + 13 * i, layout));
 		const spoken = [...s.twoPhase && s.up ? [] : [roleOf(subject)], ...words];
 		const add = (note) => {
 			const last = lines.at(-1);
@@ -3386,10 +3057,10 @@ var pictures = (function(exports) {
 			spoken
 		};
 	}
-	function wordLine(text, isRole, y, { server: s, layout }) {
+	function wordLine(text, isRole, y, { lines }) {
 		return {
 			y,
-			width: textWidth(text, isRole && layout.lines === 2 ? 12 : 11, isRole && (!s.up || s.role === "leader")),
+			width: textWidth(text, isRole && lines === 2 ? 12 : 11, isRole),
 			drawn: b`<text class=${isRole ? "role" : "detail"} y=${y}>${text}</text>`
 		};
 	}
@@ -3482,7 +3153,7 @@ var pictures = (function(exports) {
 			ui
 		}));
 		const lands = censuses(layout, whole);
-		const side = layout.r < 15 ? 2 * layout.r + 14 : 1.8 * layout.r;
+		const side = layout.r < 15 ? 2 * layout.r + 14 : 2 * layout.r + 4;
 		const ofServer = (at, i) => [
 			boxAround(at, {
 				width: side,
@@ -3823,7 +3494,8 @@ var pictures = (function(exports) {
 			const out = round(Math.max(r * .86, 10.8));
 			const name = b`<text class="name" font-size=${size} y=${round(size * .36)}>${shownName(s)}</text>`;
 			if (s.twoPhase || !hasTerm) return name;
-			return b`${name}<circle class="term-dot" r="6.5" cx=${out} cy=${out} /><text class="term-number" x=${out} y=${out + 3.2}>${s.term}</text>`;
+			const width = 6 + 7 * String(s.term).length;
+			return b`${name}<rect class="term-dot" x=${round(out - width / 2)} y=${round(out - 6.5)} width=${width} height="13" rx="6.5" /><text class="term-number" x=${out} y=${round(out + 3.2)}>${s.term}</text>`;
 		}
 		const [name, small] = [round(clamp(r * .5, 12, 19)), round(clamp(r * .33, smallest, 13))];
 		const under = s.twoPhase ? lockedKeys(s.twoPhase) : termText$1(s.term, r, small);
@@ -6030,7 +5702,7 @@ ${lines.join("\n")}
 		return resolved(new Class({ type }).render(...values), type);
 	}
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server .in-term {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .name.alone {\n  translate: 0 .43em;\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  opacity: 0;\n  pointer-events: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  opacity: 1;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server .value {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .faded > .timer-grip {\n  opacity: 0;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term), svg.cluster .server.faded :is(.name, .in-term, .role, .detail), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server .in-term {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .name.alone {\n  translate: 0 .43em;\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  opacity: 0;\n  pointer-events: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  opacity: 1;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server .value {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .faded > .timer-grip {\n  opacity: 0;\n}\n\nsvg.cluster .server.faded .term-dot, svg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term), svg.cluster .server.faded :is(.name, .in-term, .term-number, .role, .detail), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
 	// www/style/logs.css?inline
 	var logs_default = "svg.logs {\n  touch-action: pan-y;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .log-index {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.logs .row-ground {\n  fill: none;\n}\n\nsvg.logs .log-row.selected .row-ground, svg.logs .column-ground {\n  fill: var(--quiet);\n}\n\nsvg.logs .log-row .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.logs .log-row .in-term {\n  fill: var(--term-text);\n  font-size: 10.5px;\n}\n\nsvg.logs .log-row .crown {\n  fill: var(--term);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs .log-row.crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs :is(.before, .after) {\n  fill: var(--ink-faint);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.logs.plain .log-row.leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs.plain .log-row .name {\n  font-size: 12px;\n}\n\nsvg.logs .entry .body {\n  fill: var(--term);\n}\n\nsvg.logs .entry:hover:not(.selected, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .entry.open .body, svg.logs .sample.open {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .entry .content {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--on-term);\n  font-size: 11px;\n}\n\nsvg.logs .entry .of-term {\n  text-anchor: end;\n  fill: var(--on-term);\n  font-size: 9px;\n}\n\nsvg.logs .entry .of-term.alone {\n  text-anchor: middle;\n}\n\nsvg.logs .entry .before-term {\n  stroke: var(--on-term);\n  opacity: .5;\n}\n\nsvg.logs .entry.open :is(.content, .of-term) {\n  fill: var(--term-text);\n}\n\nsvg.logs .entry.open .before-term, svg.logs .faded .entry .before-term {\n  stroke: var(--term);\n}\n\nsvg.logs .entry.config .body {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .entry.config .content {\n  font-family: var(--font);\n  font-size: 10.5px;\n  font-weight: 600;\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n  stroke: var(--term);\n}\n\nsvg.logs .snapshot .pile {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .snapshot .content {\n  text-anchor: middle;\n  fill: var(--ink);\n  font-size: 11px;\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .faded .entry.committed .body, svg.logs .faded .entry.only-term .body, svg.logs .faded .entry .on-disk {\n  opacity: .22;\n}\n\nsvg.logs .faded .entry.open .body {\n  opacity: .5;\n}\n\nsvg.logs .faded .entry :is(.content, .of-term) {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.logs .removed rect {\n  fill: var(--card);\n  stroke: var(--bad);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs .removed text {\n  font: 11px var(--mono);\n  fill: var(--bad);\n  text-anchor: middle;\n  text-decoration: line-through;\n}\n\nsvg.logs .next-index {\n  fill: var(--term-text);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 700;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending path {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .sending text {\n  fill: var(--term-text);\n  font-size: 9.5px;\n}\n\nsvg.logs .sample {\n  fill: var(--term);\n}\n\nsvg.logs.staged .log-legend {\n  --term: var(--ink-faint);\n}\n\nsvg.logs.staged .log-row .in-term, svg.logs.staged .entry .of-term, svg.logs.staged .entry.config .content {\n  font-size: 11px;\n}\n\nsvg.logs .term-sample {\n  font-weight: 700;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  fill: var(--card);\n  stroke: var(--line-strong);\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  text-anchor: middle;\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline

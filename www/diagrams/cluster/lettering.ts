@@ -24,7 +24,7 @@ export function letteringOf({ whole, frame, layout, ui }: Scene): Lettering {
   const labels = frame.servers.map((server) => labelsOf({ server, layout, frame: whole, ui }));
   const lands = censuses(layout, whole);
   // A small circle has its term outside.
-  const side = layout.r < 15 ? 2 * layout.r + 14 : 1.8 * layout.r;
+  const side = layout.r < 15 ? 2 * layout.r + 14 : 2 * layout.r + 4;
   const ofServer = (at: Point, i: number): Box[] => [
     boxAround(at, { width: side, height: side }),
     ...signAbove(frame.servers[i] as ServerFrame, at, layout),

@@ -48,7 +48,7 @@ export function labelsOf(subject: Subject): ServerLabels {
   const lines = words
     .filter((text) => text !== 'follower')
     .slice(0, layout.lines)
-    .map((text, i) => wordLine(text, text === words[0], top + 13 * i, subject));
+    .map((text, i) => wordLine(text, text === words[0], top + 13 * i, layout));
   const spoken = [...(s.twoPhase && s.up ? [] : [roleOf(subject)]), ...words];
   const add = (note: (subject: Subject, y: number) => Note) => {
     const last = lines.at(-1);
@@ -61,9 +61,9 @@ export function labelsOf(subject: Subject): ServerLabels {
   return { lines, spoken };
 }
 
-function wordLine(text: string, isRole: boolean, y: number, { server: s, layout }: Subject): Line {
-  const isLarge = isRole && layout.lines === 2;
-  const width = textWidth(text, isLarge ? 12 : 11, isRole && (!s.up || s.role === 'leader'));
+function wordLine(text: string, isRole: boolean, y: number, { lines }: ServerLayout): Line {
+  const isLarge = isRole && lines === 2;
+  const width = textWidth(text, isLarge ? 12 : 11, isRole);
   return { y, width, drawn: svg`<text class=${isRole ? 'role' : 'detail'} y=${y}>${text}</text>` };
 }
 

@@ -90,7 +90,7 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
   /** Whether a line is whole. One that the reader can scroll to, or that ends with an ellipsis, is no fault. */
   const isInSight = ({ element, name, box }: Line): boolean => {
     for (let around: Element | null = element; around; around = around.parentElement) {
-      const { overflow, textOverflow, clipPath } = getComputedStyle(around);
+      const { overflow, textOverflow, webkitLineClamp, clipPath } = getComputedStyle(around);
       if (clipPath !== 'none') return false; // only screen readers get it
       if (
         overflow === 'visible' ||
@@ -98,7 +98,7 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
         isWithin(box, around.getBoundingClientRect())
       )
         continue;
-      if (!/auto|scroll/.test(overflow) && textOverflow !== 'ellipsis')
+      if (!/auto|scroll/.test(overflow) && textOverflow !== 'ellipsis' && webkitLineClamp === 'none')
         found.push(`${nameOf(around)} cuts off ${name}`);
       return false;
     }
