@@ -252,7 +252,8 @@ class WritePage extends Page {
     const by = [call, error, wrong];
     if (by.every((part, at) => part === this.#markedBy[at])) return;
     this.#markedBy = by;
-    const program = programOf(call === null ? '' : (shownRun(state) ?? '')) ?? state.judged;
+    const run = call === null ? null : shownRun(state);
+    const program = (run === null ? null : programOf(run)) ?? state.judged;
     const marks = error !== null ? marksOfError(error) : marksOfCall(call, wrong);
     clearTimeout(this.#marking);
     // A run that plays passes some steps too quickly to be read.
