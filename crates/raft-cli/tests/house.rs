@@ -1,5 +1,5 @@
-//! The rules of the architecture as tests: allowed dependencies, the length of files, and words that must not appear in the code.
-//! `docs/ARCHITECTURE.md` explains them.
+//! The rules of the architecture as tests: allowed dependencies, the length of files, the names of types, and words that must not appear
+//! in the code. `docs/ARCHITECTURE.md` explains them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -195,6 +195,23 @@ const PAGE_FOLDERS: &[&str] = &[
     "embed",
 ];
 
+/// Names of types that have one meaning, each with the only file that may declare it. `docs/GLOSSARY.md` explains most of them.
+const OWNED_NAMES: &[(&str, &str)] = &[
+    ("Server", "crates/raft-sim/src/server.rs"),
+    ("Step", "crates/raft-trace/src/step.rs"),
+    ("Violation", "crates/raft-trace/src/violation.rs"),
+    ("WrongStep", "crates/raft-trace/src/referee/mod.rs"),
+    ("Outcome", "crates/raft-trace/src/types.rs"),
+    ("Verdict", "crates/raft-trace/src/linearizability/mod.rs"),
+    ("Trouble", "crates/raft-lab/src/diagnosis/mod.rs"),
+    ("Cause", "crates/raft-lab/src/diagnosis/cause.rs"),
+    ("Finding", "crates/raft-hunt/src/finding.rs"),
+    ("State", "www/state/state.ts"),
+];
+
+/// Names that no type may have. The first says too little. The glossary has other words for the rest.
+const RETIRED_NAMES: &[&str] = &["Search", "Harm", "Flaw", "Alarm", "Mistake", "Failure"];
+
 #[test]
 fn crates_have_only_the_allowed_dependencies() {
     let mut wrong = Vec::new();
@@ -301,6 +318,33 @@ fn no_crate_contains_a_forbidden_word() {
 }
 
 #[test]
+fn the_name_of_a_type_has_one_meaning() {
+    let sources = MAY_DEPEND_ON.iter().map(|(name, _)| format!("crates/{name}/src"));
+    let mut declared = BTreeSet::new();
+    for folder in sources.chain(["www".into()]) {
+        for file in files(&root().join(folder), &["rs", "ts"]).filter(|file| !is_test(file)) {
+            let source = read(&file);
+            let types = without_tests(&source).lines().filter_map(declared_type);
+            let is_reserved = |name: &&str| {
+                RETIRED_NAMES.contains(name) || OWNED_NAMES.iter().any(|(owned, _)| owned == name)
+            };
+            declared.extend(
+                types
+                    .filter(is_reserved)
+                    .map(|name| format!("{name} in {}", shown(&file))),
+            );
+        }
+    }
+    let owned = OWNED_NAMES.iter().map(|(name, file)| format!("{name} in {file}"));
+    let owned: BTreeSet<String> = owned.collect();
+    let wrong: Vec<_> = declared.symmetric_difference(&owned).collect();
+    assert!(
+        wrong.is_empty(),
+        "these types need another name, or have moved: {wrong:#?}"
+    );
+}
+
+#[test]
 fn only_seeded_rng_uses_the_random_number_generator() {
     let users: Vec<String> = files(&root().join("crates/raft-sim/src"), &["rs"])
         .filter(|file| !file.ends_with("seeded_rng.rs"))
@@ -367,6 +411,19 @@ fn modules_of_a_crate_have_no_import_cycles() {
             "{name}: these modules are in a cycle, or import one that is: {imports:?}"
         );
     }
+}
+
+/// The type that a line of Rust or TypeScript declares outside all blocks.
+fn declared_type(line: &str) -> Option<&str> {
+    let mut words = tokens(line).skip_while(|word| ["pub", "crate", "super", "export"].contains(word));
+    let declares = ["struct", "enum", "trait", "type", "interface", "class"].contains(&words.next()?);
+    words
+        .next()
+        .filter(|_| declares && line.starts_with(char::is_alphabetic))
+}
+
+fn is_test(file: &Path) -> bool {
+    file.ends_with("tests.rs") || file.starts_with(root().join("www/test"))
 }
 
 /// The top-level module that a source file belongs to.
