@@ -85,7 +85,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         pictures.push((path, svg));
     }
     text += &file[copied..];
-    // Nothing is written if there is a mistake in any scenario.
+    // Nothing is written if there is an error in any scenario.
     let write = |path: &Path, text: &str| {
         std::fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
     };
