@@ -6913,7 +6913,7 @@ ${lines.join("\n")}
 	/** Of longer logs, so many entries are kept. */
 	var SHORTENED_LOG = 12;
 	var findingAt = ({ run }, at) => run.findings.find(({ step }) => step === at);
-	/** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before the mistake. */
+	/** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before that step. */
 	function continuationOf(replay, at) {
 		const finding = findingAt(replay, at);
 		const { start, cluster, candidates } = finding?.election ? beforeElection(replay, at, finding.election) : after(replay, finding ? at - 1 : at);
@@ -7075,11 +7075,11 @@ ${lines.join("\n")}
 		if (entry === void 0) return [true, `${name} is the only leader of term ${leader.term}.`];
 		return entriesOf(entries, leader.log, entry.index, entry.index)[0] === entry ? [true, `The leader ${name} has the committed entry ${entry.index}.`] : [false, `The leader lacks the committed entry ${entry.index} here too. ${whyLost(replay, step, entry.index)}`];
 	}
-	/** Where to look for the mistake if the built-in Raft loses a committed entry too. */
+	/** Where to look for the bug if the built-in Raft loses a committed entry too. */
 	function whyLost(replay, at, index) {
 		const earlier = replay.run.findings.find(({ step }) => step < at);
 		if (earlier) return `${capital(replay.place(earlier.step))} has already broken a rule. Continue from there.`;
-		return `So ${replay.names.some((name) => replay.stateOf(name, at - 1).commit >= index) ? "the mistake is earlier: " : ""}the entry was committed too soon, or a server lost it.`;
+		return `So ${replay.names.some((name) => replay.stateOf(name, at - 1).commit >= index) ? "the bug is earlier: " : ""}the entry was committed too soon, or a server lost it.`;
 	}
 	var outcome = (isGood, text) => T`<p class="outcome ${isGood ? "good" : "bad"}" role="status">${isGood ? icons.good : icons.bad}${text}</p>`;
 	var logs$1 = (props, name, moment) => area(props, name, (size) => {

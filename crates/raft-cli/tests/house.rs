@@ -206,6 +206,7 @@ const OWNED_NAMES: &[(&str, &str)] = &[
     ("Trouble", "crates/raft-lab/src/diagnosis/mod.rs"),
     ("Cause", "crates/raft-lab/src/diagnosis/cause.rs"),
     ("Finding", "crates/raft-hunt/src/finding.rs"),
+    ("Stage", "crates/raft-own/src/course/stages.rs"),
     ("State", "www/state/state.ts"),
 ];
 

@@ -117,7 +117,7 @@ class ExperimentsPage extends Page {
     this.requestRender();
   }
 
-  /** Runs the text in the editor. If it has a mistake, shows where, and keeps the results so far. */
+  /** Runs the text in the editor. If it has an error, shows where, and keeps the results so far. */
   async #run(): Promise<void> {
     const { text } = this.#draft;
     this.#latest += 1;

@@ -113,13 +113,13 @@ export function verdictOf(
       ];
 }
 
-/** Where to look for the mistake if the built-in Raft loses a committed entry too. */
+/** Where to look for the bug if the built-in Raft loses a committed entry too. */
 function whyLost(replay: Replay, at: number, index: number): string {
   const earlier = replay.run.findings.find(({ step }) => step < at);
   if (earlier)
     return `${capital(replay.place(earlier.step))} has already broken a rule. Continue from there.`;
   const wasCommitted = replay.names.some((name) => replay.stateOf(name, at - 1).commit >= index);
-  return `So ${wasCommitted ? 'the mistake is earlier: ' : ''}the entry was committed too soon, or a server lost it.`;
+  return `So ${wasCommitted ? 'the bug is earlier: ' : ''}the entry was committed too soon, or a server lost it.`;
 }
 
 const outcome = (isGood: boolean, text: string): TemplateResult =>

@@ -32,7 +32,7 @@ const SHORTENED_LOG = 12;
 export const findingAt = ({ run }: Replay, at: number): RecordedFinding | undefined =>
   run.findings.find(({ step }) => step === at);
 
-/** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before the mistake. */
+/** The scenario that continues after a step, or why there is none. At a step that breaks a rule, it begins before that step. */
 export function continuationOf(replay: Replay, at: number): Continuation | string {
   const finding = findingAt(replay, at);
   const { start, cluster, candidates } = finding?.election

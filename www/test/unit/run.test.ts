@@ -204,7 +204,7 @@ describe('continue from here', () => {
     );
     expect(verdictOf(replay, findingOf(replay), continued(replay).answer)).toEqual([
       false,
-      expect.stringContaining('the mistake is earlier'),
+      expect.stringContaining('the bug is earlier'),
     ]);
   });
 
