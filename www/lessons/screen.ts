@@ -24,7 +24,7 @@ export const LONGEST_TEXT = 130;
 /** Parses the words after `show`. Throws an error message if they are wrong. */
 export function parsePictures(text: string): readonly Picture[] {
   if (
-    !/^(cluster( leases)?( values)?|(cluster )?((logs|terms)( indexes)?|logs values|space-time|reads))$/.test(
+    !/^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|reads))$/.test(
       text,
     )
   )
