@@ -19,7 +19,7 @@ const EXAMPLES: Readonly<Record<Field, string>> = {
 
 /** Says that a field cannot hold this text. */
 export const refusalOf = (field: Field, text: string): string =>
-  `“${text.trim().slice(0, 40)}” is not ${EXAMPLES[field]}.`;
+  `Enter ${EXAMPLES[field]}, instead of “${text.trim().slice(0, 40)}”.`;
 
 /** The commands that `make` builds, unless a field that it reads has no number. */
 export function entered(make: (read: ReadNumber) => readonly Command[]): Entered {

@@ -99,8 +99,8 @@ test('the engine refuses a typed command that no scenario could have', () => {
 test('a field without a number gives a sentence instead of commands', () => {
   const heartbeat = (text: string) => entered((read) => [set('heartbeat', read('time', text))]);
   expect(heartbeat('1.5 s')).toEqual([set('heartbeat', 1_500_000)]);
-  expect(heartbeat('soon')).toBe('“soon” is not a time, such as 50ms.');
-  expect(heartbeat('-5')).toBe('“-5” is not a time, such as 50ms.');
+  expect(heartbeat('soon')).toBe('Enter a time, such as 50ms, instead of “soon”.');
+  expect(heartbeat('-5')).toBe('Enter a time, such as 50ms, instead of “-5”.');
 });
 
 test('the line and the column of an error are converted to an offset', () => {
