@@ -5,6 +5,7 @@ import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { type Claim, hasRole, mentions, type Statement } from './claims.ts';
 import { capitalized, list, verb } from './format.ts';
 import { canDecide, currentConfiguration, leaderOf, majorities } from './quorum.ts';
+import { hasMajority, reachedBy } from './reach.ts';
 import { inWords, shareOf } from './steps/cluster.ts';
 import { summary } from './summary.ts';
 import { badTiming } from './timing.ts';
@@ -21,22 +22,12 @@ export function outcome(frame: Frame): Required<Omit<Statement, 'unnamed'>> {
   return { aside: null, ...words, claims: [...claims, mentions(...idsOf([...servers, ...clients]))] };
 }
 
-/** The running servers that no split separates from this one. */
-function reachedBy({ id }: ServerFrame, { servers, groups }: Frame): string[] {
-  const sideOf = (name: string) => groups?.find((group) => group.includes(name));
-  const own = sideOf(id);
-  return idsOf(servers.filter(({ id, up }) => up && (!own || (sideOf(id) ?? own) === own)));
-}
-
-const hasMajority = (server: ServerFrame, frame: Frame): boolean =>
-  server.up && canDecide(frame, reachedBy(server, frame), 'commit-majority');
-
 const leadersOf = ({ servers }: Frame): ServerFrame[] =>
   servers.filter(({ up, role }) => up && role === 'leader');
 
 /** The leader that can commit. */
 const ableLeader = (frame: Frame): ServerFrame | undefined =>
-  leaderOf({ ...frame, servers: frame.servers.filter((server) => hasMajority(server, frame)) });
+  leaderOf({ ...frame, servers: frame.servers.filter(({ id }) => hasMajority(frame, id)) });
 
 const areDown = ({ servers }: Frame): Claim => ({
   type: 'process',
@@ -49,8 +40,8 @@ function stuckWrite(frame: Frame): Statement | null {
   for (const server of leadersOf(frame)) {
     const { id, log, commitIndex, configuration } = server;
     const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === 'command');
-    if (!entry || hasMajority(server, frame)) continue;
-    const reached = shareOf(majorities(configuration, reachedBy(server, frame)));
+    if (!entry || hasMajority(frame, id)) continue;
+    const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)));
     const other = ableLeader(frame)?.id;
     return {
       text: `${id} reaches only ${reached} servers, so it cannot commit ${entry.text}.`,
@@ -69,7 +60,7 @@ function noMajority(frame: Frame): Statement | null {
   const { servers } = frame;
   const running = idsOf(servers.filter(({ up }) => up));
   const canElect = (one: ServerFrame) =>
-    one.up && canDecide(frame, reachedBy(one, frame), 'election-majority');
+    one.up && canDecide(frame, reachedBy(frame, one.id), 'election-majority');
   if (ableLeader(frame) || servers.some(canElect)) return null;
   if (running.length === 0) return { text: 'No server runs.', claims: [areDown(frame)] };
   const share = shareOf(majorities(currentConfiguration(frame), running));
@@ -80,7 +71,7 @@ function noMajority(frame: Frame): Statement | null {
       : `Only ${share} servers ${verb(running, 'runs', 'run')}. That is no majority.`,
     aside:
       leaders.length > 0
-        ? `${list(leaders)} still ${verb(leaders, 'leads', 'lead')}, but can commit nothing.`
+        ? `${list(leaders)} still ${verb(leaders, 'acts', 'act')} as leader, but can commit nothing.`
         : 'Nobody can be elected, and nothing can be committed.',
     claims: [areDown(frame), ...hasRole(leaders, 'leader')],
   };
@@ -119,7 +110,7 @@ function led(frame: Frame): Statement {
       aside: `All ${inWords(servers.length)} servers have the same log.`,
       claims: [...leads, { type: 'sameLogs', names: idsOf(servers) }],
     };
-  const reached = reachedBy(leader, frame);
+  const reached = reachedBy(frame, leader.id);
   const sets = majorities(leader.configuration, reached);
   const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
   const isEnough = sets.every(({ counted, needed }) => counted.length >= needed);

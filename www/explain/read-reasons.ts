@@ -3,7 +3,8 @@
 import { settingValue } from '../engine/settings.ts';
 import type { Frame, ReadMessage, ServerFrame, TriedRead } from '../generated/engine.ts';
 import { list } from './format.ts';
-import { canDecide, isMajority, leaderOf, majorities } from './quorum.ts';
+import { isMajority, leaderOf, majorities } from './quorum.ts';
+import { canTalk, hasMajority, reachedBy } from './reach.ts';
 import { rulesOffIn } from './rules-off.ts';
 import { type StaleCause, staleCause } from './stale-answer.ts';
 import type { Way } from './ways-to-read.ts';
@@ -134,19 +135,6 @@ function silenceOf(trial: Trial): Silence {
   if (asked.paused) return 'paused';
   return canTalk(frame, question.client, asked.id) ? 'silent' : 'apart';
 }
-
-function canTalk({ groups, cuts }: Frame, a: string, b: string): boolean {
-  const [here, there] = [a, b].map((name) => groups?.find((group) => group.includes(name)));
-  const isCut = cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
-  return (!here || !there || here === there) && !isCut;
-}
-
-/** The running servers that a server or client reaches in both directions. A server reaches itself. */
-export const reachedBy = (frame: Frame, name: string): readonly string[] =>
-  frame.servers.filter(({ id, up, paused }) => up && !paused && canTalk(frame, name, id)).map(({ id }) => id);
-
-export const hasMajority = (frame: Frame, server: string): boolean =>
-  canDecide(frame, reachedBy(frame, server), 'commit-majority');
 
 /** A reason in a few words. */
 export function reasonText(reason: Reason, way: Way, question: ReadQuestion): string {

@@ -14,6 +14,8 @@ type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
 /** How many failed elections in a row are told. */
 const MOST_FAILURES = 2;
 
+const TOO_SHORT = 'The timeout is shorter than the heartbeat';
+
 /** The term of the last election, and what came of it. */
 interface Election {
   readonly term: number;
@@ -149,12 +151,17 @@ export class Elections {
         story.tell(traceEvent, 'stalemate', [], () => ({ text, aside: timing?.cause ?? null }));
     }
     if (this.#isOldNews) return;
-    const why = this.#whyCandidate(traceEvent, timing?.doLeadersLast === false);
+    const isTooShort = timing?.doLeadersLast === false;
+    const why = this.#whyCandidate(traceEvent, isTooShort);
     const failed = this.#election?.term === term ? this.#election.failed : null;
     const words = (names: readonly string[]): Statement => {
       if (names.length > 1 && failed !== null)
         return { text: `Nobody has won term ${failed}, so ${list(names)} become candidates together.` };
-      if (names.length > 1) return { text: `${list(names)} become candidates at the same time.` };
+      if (names.length > 1)
+        return {
+          text: `${list(names)} become candidates at the same time.`,
+          aside: isTooShort ? `${TOO_SHORT}.` : null,
+        };
       if (isOpen && isNext)
         return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
       if (isOpen && term === last.term) return { text: `${name} is a candidate in term ${term} too.` };
@@ -180,7 +187,7 @@ export class Elections {
     const timer = traceEvent.cause === null ? null : this.#story.lookup.event(traceEvent.cause);
     // A timer that fires without a cause was set off by a command.
     if (timer?.event.type !== 'TimerFired' || timer.cause === null) return 'A timer runs out:';
-    return isTooShort ? 'The timeout is shorter than the heartbeat:' : 'No heartbeat came in time:';
+    return isTooShort ? `${TOO_SHORT}:` : 'No heartbeat came in time:';
   }
 
   #requested(traceEvent: TraceEvent, from: number): void {

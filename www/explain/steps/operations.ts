@@ -252,7 +252,10 @@ export class Operations {
     this.#story.tell(traceEvent, 'written', others, () => ({
       text: `${list(others)} ${verb(others, 'has', 'have')} ${entryName(request.operation)} too.`,
       aside: `${leader} waits until a majority has answered.`,
-      claims: [{ type: 'entry', names: others, index, is: 'present' }, mentions(leader)],
+      claims: [
+        { type: 'entry', names: cluster.holders(index, term, false), index, is: 'present' },
+        mentions(leader),
+      ],
     }));
   }
 

@@ -52,9 +52,12 @@ function picture(props: PageProps, said: Sentence): TemplateResult {
 function sentence(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state, dispatch } = props;
   if (state.refusal !== null) return refusalText(props);
-  const help = said.isBad ? nothing : helpLink(viewModel.frame, state, dispatch);
   const invites = showsControls(state) && !state.hasSelected && state.stagePanel === null && !said.isBad;
-  const isIdle = viewModel.story !== null && isAtRest(viewModel.story, viewModel.frame);
+  const { story, frame } = viewModel;
+  const isIdle = story !== null && isAtRest(story, frame);
+  // An ordinary election needs no help.
+  const isStuck = isIdle || story?.steps[story.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
+  const help = isStuck && !said.isBad ? helpLink(frame, state, dispatch) : nothing;
   const hint = invites && isIdle ? html` You can also click a server.` : nothing;
   return stageText(said, help === nothing ? hint : help);
 }

@@ -83,7 +83,7 @@ test('without a majority on any side, the state is told once, with its cause', (
     [
       "S4 crashed. It was the leader.",
       "S1 wants to lead, but cannot win. It reaches only two of five servers.",
-      "No side of the split has a majority of running servers. S3 still leads, but can commit nothing.",
+      "No side of the split has a majority of running servers. S3 still acts as leader, but can commit nothing.",
     ]
   `);
 });

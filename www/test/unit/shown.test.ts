@@ -109,7 +109,7 @@ const SEEDS = Array.from({ length: 8 * Number(process.env.SWEEP ?? 1) }, (_, see
 
 test.each(SEEDS)('random story %i with the controls shows what it says', (seed) => {
   const random = randomOf(seed);
-  const page = checkedStage(random(3) === 0 ? random(750_000) : 750_000, seed % 2 === 0 ? LAPTOP : PHONE);
+  const page = checkedStage(random(3) === 0 ? random(1_200_000) : 1_200_000, seed % 2 === 0 ? LAPTOP : PHONE);
   for (let clicks = 0; clicks < 7; clicks += 1) {
     // Some readers wait for the end, and some click again at once.
     const most = random(2) === 0 ? undefined : 1 + random(3);

@@ -163,7 +163,10 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     /^(S\d) wants to lead, but cannot win\./,
     (frame, id = '') => !canDecide(frame, reachedBy(frame, id), 'election-majority'),
   ],
-  [/^No leader lasts\./, (frame) => longest(frame, 'election-timeout') < longest(frame, 'heartbeat')],
+  [
+    /^No leader lasts\.|^The timeout is shorter than the heartbeat/,
+    (frame) => longest(frame, 'election-timeout') < longest(frame, 'heartbeat'),
+  ],
   [/^The timeout is shorter than the (.+) between heartbeats\./, isSetTo('heartbeat')],
   [
     /^The timeout is over before/,
@@ -190,7 +193,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     each(({ role, term }, inTerm) => role === 'leader' && term === Number(inTerm)),
   ],
   [
-    /^(.+) still leads?, but can commit nothing\./,
+    /^(.+) still acts? as leader, but can commit nothing\./,
     (frame, ids) => names(ids).every((id) => !canDecide(frame, reachedBy(frame, id), 'commit-majority')),
   ],
   [/^(S\d) adds (.+) to its log/, each(isPending)],
