@@ -38,8 +38,8 @@ function bar(props: PageProps): TemplateResult {
 function picture(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state } = props;
   const panel = stagePanel(props);
-  // A reader who looks at something else needs the whole picture.
-  const isBusy = state.selection !== null || state.site !== null || state.gesture !== null;
+  // A reader who has selected something needs the whole picture. During a drag, nothing may move under the pointer.
+  const isBusy = state.selection !== null || state.site !== null;
   const told: Sentence = isBusy ? { text: '' } : said;
   const claims = [...panelClaims(props), ...(told.claims ?? [])];
   const shown = showing(panel ? { ...told, claims, unnamed: [] } : told, viewModel);
