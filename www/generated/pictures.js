@@ -1311,6 +1311,44 @@ var pictures = (function(exports) {
 	var emphasisOfEntry = (server, cell, { entries } = {}) => entries && (entries(server, cell) ? "marked" : "faded");
 	/** What the description of a part for screen readers ends with. */
 	var spokenEmphasis = (emphasis) => emphasis === "marked" ? ", in the spotlight" : "";
+	// www/diagrams/text-size.ts
+	/** The widths of letters, as shares of the font size. */
+	var WIDTHS = [
+		[/[ijlI.,:;'!|/· ]/, .32],
+		[/[frt()-]/, .4],
+		[/[cksvxyz?]/, .56],
+		[/[a-ln-v\d]/, .64],
+		[/[A-LN-VX-Z]/, .74],
+		[/[w=+−→×≤✓✗]/, .84]
+	];
+	var BOLD = 1.14;
+	var known$1 = /* @__PURE__ */ new Map();
+	function letterWidth(letter) {
+		const width = known$1.get(letter) ?? WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? 1;
+		known$1.set(letter, width);
+		return width;
+	}
+	function textWidth(text, size = 11, isBold = false) {
+		let width = 0;
+		for (const letter of text) width += letterWidth(letter);
+		return width * size * (isBold ? BOLD : 1);
+	}
+	/** The box of a centred line of text, with a little space around it. `y` is its baseline. */
+	var lineBox = ({ x, y }, width) => ({
+		x: x - width / 2 - 2,
+		y: y - 11,
+		width: width + 4,
+		height: 15
+	});
+	/** The first text that is at most this wide, or else the last one with an ellipsis for what does not fit. */
+	function fitted(texts, room, size = 11, isBold = false) {
+		const fits = (text) => textWidth(text, size, isBold) <= room;
+		const letters = [...texts.at(-1) ?? ""];
+		const whole = texts.find(fits);
+		if (whole !== void 0) return whole;
+		while (letters.length > 1 && !fits(`${letters.join("")}…`)) letters.pop();
+		return `${letters.join("")}…`;
+	}
 	/** The class that sets a term's colours. Term 0 is grey, because nothing happens in it. */
 	var termClass = (n) => n === 0 ? "term-none" : `term-${(n - 1) % 8}`;
 	/** The newest term in the cluster. It sets the colour of legends. */
@@ -1801,7 +1839,7 @@ var pictures = (function(exports) {
 		const newest = newestTerm(frame);
 		const all = legendOf(frame.protocol, ...activeMarks(frame, flights));
 		const halfWidth = (shape) => shape.heldUs === null ? 9 : 14;
-		const itemWidth = ({ shape, text }) => text.length * 5.8 + 10 + 2 * halfWidth(shape);
+		const itemWidth = ({ shape, text }) => textWidth(text) + 7 + 2 * halfWidth(shape);
 		const ends = all.map((_, i) => all.slice(0, i + 1).reduce((sum, item) => sum + itemWidth(item), 0));
 		const available = 2 * x - 8 - (isPartitioned(frame) ? 2 * HEAL_BUTTON.width : 0);
 		const items = all.filter((_, i) => ends[i] < available);
@@ -2770,44 +2808,6 @@ var pictures = (function(exports) {
 		if (voters.includes(id)) return outgoing.length > 0 && !outgoing.includes(id) ? "joins" : null;
 		if (outgoing.includes(id)) return "leaves";
 		return learners.includes(id) ? "learner" : "not a member";
-	}
-	// www/diagrams/text-size.ts
-	/** The widths of letters, as shares of the font size. */
-	var WIDTHS = [
-		[/[ijlI.,:;'!|/· ]/, .32],
-		[/[frt()-]/, .4],
-		[/[cksvxyz?]/, .56],
-		[/[a-ln-v\d]/, .64],
-		[/[A-LN-VX-Z]/, .74],
-		[/[w=+−→×≤✓✗]/, .84]
-	];
-	var BOLD = 1.14;
-	var known$1 = /* @__PURE__ */ new Map();
-	function letterWidth(letter) {
-		const width = known$1.get(letter) ?? WIDTHS.find(([letters]) => letters.test(letter))?.[1] ?? 1;
-		known$1.set(letter, width);
-		return width;
-	}
-	function textWidth(text, size = 11, isBold = false) {
-		let width = 0;
-		for (const letter of text) width += letterWidth(letter);
-		return width * size * (isBold ? BOLD : 1);
-	}
-	/** The box of a centred line of text, with a little space around it. `y` is its baseline. */
-	var lineBox = ({ x, y }, width) => ({
-		x: x - width / 2 - 2,
-		y: y - 11,
-		width: width + 4,
-		height: 15
-	});
-	/** The first text that is at most this wide, or else the last one with an ellipsis for what does not fit. */
-	function fitted(texts, room, size = 11, isBold = false) {
-		const fits = (text) => textWidth(text, size, isBold) <= room;
-		const letters = [...texts.at(-1) ?? ""];
-		const whole = texts.find(fits);
-		if (whole !== void 0) return whole;
-		while (letters.length > 1 && !fits(`${letters.join("")}…`)) letters.pop();
-		return `${letters.join("")}…`;
 	}
 	// www/diagrams/cluster/islands.ts
 	/**
@@ -4969,7 +4969,7 @@ var pictures = (function(exports) {
 	* Places the text of each mark to the right of its sign, otherwise to its left, otherwise nowhere: it must not hide
 	* other signs or text.
 	*/
-	var placeMarks = ({ lanes, frame }, { scale }) => {
+	var placeMarks = ({ lanes, frame }, { scale }, { isOnStage }) => {
 		let nextFree = -Infinity;
 		const signs = lanes.marks.map((mark) => mark.kind === "violation" ? {
 			...mark,
@@ -4996,7 +4996,7 @@ var pictures = (function(exports) {
 		const covered = /* @__PURE__ */ new Map();
 		return signs.map((sign, i) => {
 			const { mark, lane, x } = sign;
-			const width = mark.text.length * LETTER_WIDTH$1 + 14;
+			const width = (isOnStage ? groundWidth(mark) : mark.text.length * LETTER_WIDTH$1) + 14;
 			const from = covered.get(lane) ?? scale.left;
 			const right = x >= from - 8 && x + width <= ends[i];
 			const left = x - width >= from;
@@ -5010,6 +5010,18 @@ var pictures = (function(exports) {
 			};
 		});
 	};
+	var colourOf = ({ server, atUs }, { lanes }) => termClass(lanes.spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term ?? 0);
+	var label = ({ mark, lane, textSide }) => b`<text class="label ${textSide}" x=${textSide === "left" ? -8 : 8} y=${lane < 0 ? 4 : -6}>${mark.text}</text>`;
+	var groundWidth = ({ kind, text }) => round(textWidth(text, 11, kind !== "said") + 3);
+	/** On a stage, the texts of the events so far are drawn last, each on a ground that hides the lines behind it. */
+	function drawStagedLabels(data, layout, ui, atUs) {
+		return placeMarks(data, layout, ui).filter(({ mark, textSide }) => textSide !== "none" && mark.atUs <= atUs).map((placed) => {
+			const { mark, lane, x, textSide } = placed;
+			const width = groundWidth(mark);
+			return b`<g class=${classes("mark inert", mark.kind, colourOf(mark, data))} aria-hidden="true" transform="translate(${x} ${layout.lanes[lane] ?? layout.notesY})">
+      <rect class="paper" x=${textSide === "left" ? -6.5 - width : 6.5} y=${lane < 0 ? -6 : -16} width=${width} height="13" />${label(placed)}</g>`;
+		});
+	}
 	/** Draws events as signs on the lanes, with text where there is room. */
 	var drawMarks = (data, layout, ui, dispatch) => {
 		const draw = ({ mark, lane, x, offset, textSide }) => {
@@ -5019,19 +5031,22 @@ var pictures = (function(exports) {
 				seq: mark.seq
 			});
 			const y = lane < 0 ? layout.notesY : layout.lanes[lane];
-			const span = data.lanes.spans.findLast((s) => s.server === mark.server && s.fromUs <= mark.atUs);
 			const width = textSide === "right" ? mark.text.length * LETTER_WIDTH$1 + 20 : 16;
-			return b`<g class=${classes("mark", mark.kind, termClass(span?.term ?? 0), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
+			return b`<g class=${classes("mark", mark.kind, colourOf(mark, data), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
         aria-label="${mark.server ?? "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
       ${lane < 0 ? b`<path class="across" d="M${-offset} -14V${round(layout.lanes[0] - layout.notesY - 12)}" />` : A}
       <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round(width)} height="24" />
       <circle class="focus" r="8" />
       ${drawSign(mark)}
-      ${textSide === "none" ? A : b`<text class="label ${textSide}" x=${textSide === "left" ? -8 : 8} y=${lane < 0 ? 4 : -6}>${mark.text}</text>`}
+      ${textSide === "none" || ui.isOnStage ? A : label({
+				mark,
+				lane,
+				textSide
+			})}
       <title>${mark.text}</title>
     </g>`;
 		};
-		return b`${c(placeMarks(data, layout), ({ mark }, i) => ui.flights ? i : mark.seq, draw)}`;
+		return b`${c(placeMarks(data, layout, ui), ({ mark }, i) => ui.flights ? i : mark.seq, draw)}`;
 	};
 	// www/diagrams/space-time/space-time.ts
 	var spaceTimeDiagram = (whole, ui, dispatch) => {
@@ -5081,7 +5096,7 @@ var pictures = (function(exports) {
 			ui.selection
 		], () => laneNames(frame, layout, ui, dispatch))}
     ${i$2(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}
+    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : A}
   </svg>`;
 	};
 	/** The number of axis steps that share one origin. */

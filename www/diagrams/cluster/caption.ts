@@ -5,6 +5,7 @@ import { settingValue } from '../../engine/settings.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { clamp, round } from '../geometry.ts';
 import { FATE_COLUMN, ROW_LENGTH } from '../message-rows.ts';
+import { textWidth } from '../text-size.ts';
 import { newestTerm, termClass, type Ui } from '../types.ts';
 import type { ClusterLayout } from './layout.ts';
 import { glyph } from './message.ts';
@@ -41,7 +42,7 @@ const legend = (frame: Frame, flights: Ui['flights'], x: number, y: number): Tem
   const all = legendOf(frame.protocol, ...activeMarks(frame, flights));
   const halfWidth = (shape: DrawnFields): number => (shape.heldUs === null ? 9 : 14);
   const itemWidth = ({ shape, text }: { shape: DrawnFields; text: string }): number =>
-    text.length * 5.8 + 10 + 2 * halfWidth(shape);
+    textWidth(text) + 7 + 2 * halfWidth(shape);
   // Show as many items as fit, the most common ones first.
   const ends = all.map((_, i) => all.slice(0, i + 1).reduce((sum, item) => sum + itemWidth(item), 0));
   const available = 2 * x - 8 - (isPartitioned(frame) ? 2 * HEAL_BUTTON.width : 0);

@@ -7,6 +7,7 @@ import type { LaneMark } from '../../generated/engine.ts';
 import { round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { openSpans } from '../open-spans.ts';
 import { classes, dispatching, sortedByLook } from '../selectable.ts';
+import { textWidth } from '../text-size.ts';
 import { type Dispatch, type SpaceTimeData, termClass, type Ui } from '../types.ts';
 import { drawSign } from './markers.ts';
 
@@ -52,7 +53,11 @@ const MIN_SIGN_DISTANCE = 15;
  * Places the text of each mark to the right of its sign, otherwise to its left, otherwise nowhere: it must not hide
  * other signs or text.
  */
-const placeMarks = ({ lanes, frame }: SpaceTimeData, { scale }: SpaceTimeLayout): PlacedMark[] => {
+const placeMarks = (
+  { lanes, frame }: SpaceTimeData,
+  { scale }: SpaceTimeLayout,
+  { isOnStage }: Ui,
+): PlacedMark[] => {
   let nextFree = -Infinity;
   const signs = lanes.marks
     .map((mark) => (mark.kind === 'violation' ? { ...mark, text: withSpaces(mark.text) } : mark))
@@ -79,7 +84,7 @@ const placeMarks = ({ lanes, frame }: SpaceTimeData, { scale }: SpaceTimeLayout)
   const covered = new Map<number, number>(); // how far each lane is covered, from left to right
   return signs.map((sign, i) => {
     const { mark, lane, x } = sign;
-    const width = mark.text.length * LETTER_WIDTH + 14;
+    const width = (isOnStage ? groundWidth(mark) : mark.text.length * LETTER_WIDTH) + 14;
     const from = covered.get(lane) ?? scale.left;
     const right = x >= from - 8 && x + width <= (ends[i] as number);
     const left = x - width >= from;
@@ -99,6 +104,32 @@ const placeMarks = ({ lanes, frame }: SpaceTimeData, { scale }: SpaceTimeLayout)
   });
 };
 
+const colourOf = ({ server, atUs }: LaneMark, { lanes }: SpaceTimeData): string =>
+  termClass(lanes.spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term ?? 0);
+
+const label = ({ mark, lane, textSide }: Pick<PlacedMark, 'mark' | 'lane' | 'textSide'>): TemplateResult =>
+  svg`<text class="label ${textSide}" x=${textSide === 'left' ? -8 : 8} y=${lane < 0 ? 4 : -6}>${mark.text}</text>`;
+
+const groundWidth = ({ kind, text }: LaneMark): number => round(textWidth(text, 11, kind !== 'said') + 3);
+
+/** On a stage, the texts of the events so far are drawn last, each on a ground that hides the lines behind it. */
+export function drawStagedLabels(
+  data: SpaceTimeData,
+  layout: SpaceTimeLayout,
+  ui: Ui,
+  atUs: number,
+): TemplateResult[] {
+  const shown = placeMarks(data, layout, ui).filter(
+    ({ mark, textSide }) => textSide !== 'none' && mark.atUs <= atUs,
+  );
+  return shown.map((placed) => {
+    const { mark, lane, x, textSide } = placed;
+    const width = groundWidth(mark);
+    return svg`<g class=${classes('mark inert', mark.kind, colourOf(mark, data))} aria-hidden="true" transform="translate(${x} ${layout.lanes[lane] ?? layout.notesY})">
+      <rect class="paper" x=${textSide === 'left' ? -6.5 - width : 6.5} y=${lane < 0 ? -6 : -16} width=${width} height="13" />${label(placed)}</g>`;
+  });
+}
+
 /** Draws events as signs on the lanes, with text where there is room. */
 export const drawMarks = (
   data: SpaceTimeData,
@@ -110,17 +141,16 @@ export const drawMarks = (
     const isSelected = ui.selection?.type === 'event' && ui.selection.seq === mark.seq;
     const select = dispatching(dispatch, { type: 'eventSelected', seq: mark.seq });
     const y = lane < 0 ? layout.notesY : (layout.lanes[lane] as number);
-    const span = data.lanes.spans.findLast((s) => s.server === mark.server && s.fromUs <= mark.atUs);
     const width = textSide === 'right' ? mark.text.length * LETTER_WIDTH + 20 : 16;
-    return svg`<g class=${classes('mark', mark.kind, termClass(span?.term ?? 0), isSelected && 'selected')} role="button" tabindex=${textSide === 'none' ? -1 : 0}
+    return svg`<g class=${classes('mark', mark.kind, colourOf(mark, data), isSelected && 'selected')} role="button" tabindex=${textSide === 'none' ? -1 : 0}
         aria-label="${mark.server ?? 'Cluster'}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
       ${lane < 0 ? svg`<path class="across" d="M${-offset} -14V${round((layout.lanes[0] as number) - layout.notesY - 12)}" />` : nothing}
       <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round(width)} height="24" />
       <circle class="focus" r="8" />
       ${drawSign(mark)}
-      ${textSide === 'none' ? nothing : svg`<text class="label ${textSide}" x=${textSide === 'left' ? -8 : 8} y=${lane < 0 ? 4 : -6}>${mark.text}</text>`}
+      ${textSide === 'none' || ui.isOnStage ? nothing : label({ mark, lane, textSide })}
       <title>${mark.text}</title>
     </g>`;
   };
-  return svg`${repeat(placeMarks(data, layout), ({ mark }, i) => (ui.flights ? i : mark.seq), draw)}`;
+  return svg`${repeat(placeMarks(data, layout, ui), ({ mark }, i) => (ui.flights ? i : mark.seq), draw)}`;
 };

@@ -17,7 +17,7 @@ import { gestureListeners, type SpaceTimeGestures } from './gestures.ts';
 import { layOutSpaceTime, ticks } from './layout.ts';
 import { drawOutageLabels, drawOutages, drawWalls, hatchings } from './outages.ts';
 import { drawViolationEvents, selectedArrows } from './selection.ts';
-import { drawLanes, drawMarks } from './server-lanes.ts';
+import { drawLanes, drawMarks, drawStagedLabels } from './server-lanes.ts';
 
 export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
   const data = summarizeWindow(whole, ui);
@@ -56,7 +56,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     ${knownFuture(atUs, endUs, layout)}
     ${guard([frame.servers.map(shownName).join(), frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
     ${guard(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}
+    ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : nothing}
   </svg>`;
 };
 

@@ -87,11 +87,22 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
     `${element.localName}.${element.getAttribute('class') ?? element.parentElement?.getAttribute('class')}`;
   const found: string[] = [];
 
+  /** Whether a box is in the window through which a diagram shows this element, if it has one. */
+  const isInWindow = (element: Element, box: DOMRect): boolean => {
+    const group = element.closest<SVGGElement>('[clip-path]');
+    const id = group?.getAttribute('clip-path')?.slice('url('.length, -1);
+    const rect = id && group?.ownerSVGElement?.querySelector<SVGRectElement>(`${id} rect`);
+    if (!group || !rect) return true;
+    const { a: zoom, e: left } = group.getScreenCTM() as DOMMatrix;
+    const [from, width] = [left + zoom * rect.x.baseVal.value, zoom * rect.width.baseVal.value];
+    return box.right > from && box.left < from + width;
+  };
+
   /** Whether a line is whole. One that the reader can scroll to, or that ends with an ellipsis, is no fault. */
   const isInSight = ({ element, name, box }: Line): boolean => {
     for (let around: Element | null = element; around; around = around.parentElement) {
       const { overflow, textOverflow, webkitLineClamp, clipPath } = getComputedStyle(around);
-      if (clipPath !== 'none') return false; // only screen readers get it
+      if (clipPath === 'inset(50%)') return false; // only screen readers get it
       if (
         overflow === 'visible' ||
         around instanceof SVGTextElement ||
@@ -139,7 +150,7 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
   /** A shape behind a text is its ground if it is behind all of it. An opaque ground hides what is behind it. */
   const shapesAt = ({ element, name, box }: Line): string[] => {
     let faults: string[] = [];
-    for (const { shape } of shapes.filter((one) => overlap(one.box, box, -3))) {
+    for (const { shape } of shapes.filter((one) => overlap(one.box, box, -3) && isInWindow(one.shape, box))) {
       const painted = paints(shape, box);
       if (painted === 'nothing') continue;
       const { opacity, fillOpacity } = getComputedStyle(shape);
@@ -151,7 +162,7 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
     return faults;
   };
 
-  const shown = lines.filter(isInSight);
+  const shown = lines.filter((line) => isInWindow(line.element, line.box) && isInSight(line));
   for (const [i, line] of shown.entries()) {
     const others = shown
       .slice(i + 1)
