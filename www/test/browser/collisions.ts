@@ -120,7 +120,9 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
   /** How much of a box a shape paints. */
   const paints = (shape: SVGGeometryElement, box: DOMRect): 'nothing' | 'some' | 'all' => {
     const style = getComputedStyle(shape);
-    const [hasFill, hasStroke] = [style.fill, style.stroke].map((paint) => !/^none$|, 0\)$/.test(paint));
+    const [hasFill, hasStroke] = [style.fill, style.stroke].map(
+      (paint) => !/^(none|rgba\(.*, 0\))$/.test(paint),
+    );
     if (!hasFill && !hasStroke) return 'nothing';
     const matrix = (shape.getScreenCTM() as DOMMatrix).inverse();
     const inShape = (x: number, y: number) => new DOMPoint(x, y).matrixTransform(matrix);
