@@ -197,6 +197,7 @@ pub enum CommandFrame {
 }
 
 impl From<&Command> for CommandFrame {
+    #[expect(clippy::too_many_lines, reason = "one arm for each command")]
     fn from(command: &Command) -> CommandFrame {
         match command {
             Command::Fault(fault, ids) => Self::Fault {
