@@ -128,10 +128,30 @@ interface Encoded {
   readonly length: string | undefined;
 }
 
+/** Whether a link with these first digits of a fingerprint shows the same run as `text` does now. `null` if that takes too long. */
+export async function isRunOf(
+  engine: Pick<Engine, 'open'>,
+  text: string,
+  digits: string,
+): Promise<boolean | null> {
+  const { script, endUs } = parseScenario(text);
+  // Pages until 0.3.0 ended the fingerprint 5 s after the last command that has no range of times.
+  const exact = script.filter(({ atUs, latestUs }) => atUs === latestUs);
+  const earlier = exact.length < script.length ? [(exact.at(-1)?.atUs ?? 0) + 5_000_000] : [];
+  for (const untilUs of [endUs, ...earlier]) {
+    const found = await fingerprintOf(engine, text, untilUs);
+    if (found === null || found.startsWith(digits)) return found === null ? null : true;
+  }
+  return false;
+}
+
 /** The fingerprint that `raft run` prints for this scenario. It is computed in slices, so that the page stays responsive; `null` if that takes too long. */
-export async function fingerprintOf(engine: Pick<Engine, 'open'>, text: string): Promise<string | null> {
+export async function fingerprintOf(
+  engine: Pick<Engine, 'open'>,
+  text: string,
+  endUs = parseScenario(text).endUs, // `engine` may be that of an earlier release
+): Promise<string | null> {
   const run = engine.open(text);
-  const { endUs } = parseScenario(text); // `engine` may be that of an earlier release
   try {
     for (let before = -1, spent = 0; spent < SEARCH_MS; spent += SLICE_MS) {
       const reached = run.playTo(endUs, SLICE_MS / 4);

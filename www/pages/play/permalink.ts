@@ -7,7 +7,7 @@ import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import {
   FIRST_RELEASE,
-  fingerprintOf,
+  isRunOf,
   type LinkNotes,
   type OpenedLink,
   openLink,
@@ -159,8 +159,7 @@ export class LinkOpener {
     if (!/^[\da-f]{4,16}$/.test(is)) return;
     const { engine, session, state, dispatch } = this.#host;
     const shown = session()?.text();
-    const found = await fingerprintOf(engine, text);
-    if (found === null || found.startsWith(is) || session()?.text() !== shown) return;
+    if ((await isRunOf(engine, text, is)) !== false || session()?.text() !== shown) return;
     const message = by === engine.version() ? DIFFERS : otherRelease(by.slice(0, 20), engine.version());
     dispatch({ type: 'commandRefused', message });
     if (state().home === '') return; // only the playground's own website keeps earlier builds

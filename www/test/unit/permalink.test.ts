@@ -160,6 +160,15 @@ test('the page warns if the run differs from the one that was shared', async () 
   ]);
 });
 
+test('a link that the page of 0.3.0 made for a last command with a range of times does not differ', async () => {
+  const text = 'raft 1\nservers 3\n@0ms timeout S1\n@100ms..900ms crash S1\n';
+  const run = ENGINE.open(text);
+  run.seek(5_000_000);
+  const link = `${ENGINE.linkOf(text)}/by=0.3.0/is=${run.fingerprint().slice(0, 8)}`;
+  expect((await openLink(link)).refusals).toEqual([]);
+  expect((await openLink(link.replace(/is=.*/, 'is=01234567'))).refusals).toHaveLength(1);
+});
+
 test('an invalid or damaged link gives an error message and does not change the run', async () => {
   const page = await openLink(ENGINE.linkOf(TEXT));
   const text = page.text();
