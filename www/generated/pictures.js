@@ -3277,7 +3277,7 @@ var pictures = (function(exports) {
 					words,
 					tailLength: freeLength(at, at.turn + 180, longestTail(message, path, at), others)
 				};
-			}),
+			}).sort((a, b) => Number(a.words !== "") - Number(b.words !== "")),
 			texts
 		};
 	}
@@ -3567,7 +3567,7 @@ var pictures = (function(exports) {
 		if (events.size === 0) return [];
 		const mark = (name, outline, x, y) => b`<g class="in-violation inert" role="img" aria-label="${name}: involved in the violation">${outline}<g transform="translate(${round(x)} ${round(y)})"><circle class="badge" r="7" /><path class="sign" d="M-3 -3L3 3M3 -3L-3 3" /></g></g>`;
 		const r = layout.r + 9;
-		const [top, bottom] = [round(-r * .866), layout.r + 5];
+		const [top, bottom] = [round(-r * .866), layout.r < 15 ? 2 : layout.r + 5];
 		const side = (sign) => `M${round(sign * r * .5)} ${top}A${r} ${r} 0 0 ${sign > 0 ? 1 : 0} ${round(sign * Math.sqrt(r * r - bottom * bottom))} ${bottom}`;
 		return [
 			...frame.servers.map(({ id }, i) => {

@@ -72,7 +72,8 @@ export function placeMessages({ frame, layout, ui }: Scene, lettering: readonly 
     const tailLength = freeLength(at, at.turn + 180, longestTail(message, path, at), others);
     return { message, at, size, words, tailLength };
   });
-  return { messages, texts };
+  // A shape that has found no place passes below the words.
+  return { messages: messages.sort((a, b) => Number(a.words !== '') - Number(b.words !== '')), texts };
 }
 
 /** A message in the middle of its path, with nothing in its way. */

@@ -19,8 +19,8 @@ export const violationMarks = (
   const mark = (name: string, outline: TemplateResult, x: number, y: number) =>
     svg`<g class="in-violation inert" role="img" aria-label="${name}: involved in the violation">${outline}<g transform="translate(${round(x)} ${round(y)})"><circle class="badge" r="7" /><path class="sign" d="M-3 -3L3 3M3 -3L-3 3" /></g></g>`;
   const r = layout.r + 9;
-  // Two arcs leave room for a crown or votes at the top, and for the labels at the bottom.
-  const [top, bottom] = [round(-r * 0.866), layout.r + 5];
+  // Two arcs leave room for a crown or votes at the top, and for the labels or the term of a small circle at the bottom.
+  const [top, bottom] = [round(-r * 0.866), layout.r < 15 ? 2 : layout.r + 5];
   const side = (sign: number) =>
     `M${round(sign * r * 0.5)} ${top}A${r} ${r} 0 0 ${sign > 0 ? 1 : 0} ${round(sign * Math.sqrt(r * r - bottom * bottom))} ${bottom}`;
   return [
