@@ -209,10 +209,12 @@ export class Incidents {
     const what = isNamed ? list(texts) : entries(from, through);
     const isHarmless =
       removed.length > 0 && removed.every(({ index, term }) => cluster.wasNeverCommitted(index, term));
+    const claim = (names: readonly string[]): Claim => ({ type: 'removed', names, entries: removed });
+    this.#story.removals.push({ atUs: traceEvent.atUs, claim: claim([server.name]) });
     const say: Say = (names) => ({
       text: `${list(names)} ${verb(names, 'removes', 'remove')} ${what} to match the leader’s log.`,
       aside: isHarmless ? `${verb(texts, 'It was', 'They were')} never committed.` : null,
-      claims: [{ type: 'removed', names, entries: removed }],
+      claims: [claim(names)],
     });
     this.#tell(traceEvent, [server.name], say, `removed ${from} ${removed.map(({ term }) => term)}`);
   }

@@ -2,7 +2,7 @@
 
 import { type EventLookup, packetOf } from '../../engine/causes.ts';
 import type { Event, Packet, Setting, TraceEvent } from '../../generated/engine.ts';
-import { type Claim, type Statement, subjectsOf } from '../claims.ts';
+import { type Claim, mentions, type Statement, subjectsOf } from '../claims.ts';
 import { Cluster } from './cluster.ts';
 import { Loads } from './loads.ts';
 import { Script } from './script.ts';
@@ -74,6 +74,8 @@ interface Options {
 const TOGETHER_US = 5_000;
 /** Between two steps there is at least this much time. Otherwise the second one is left out, or becomes the aside of the first. */
 const SHORTEST_US = 50;
+/** A caption shows the entries that were removed at most this long before it. */
+const RECENT_US = 150_000;
 /** The reader has five seconds for a step, and reads 200 words a minute. */
 const MOST_WORDS = 16;
 
@@ -122,6 +124,8 @@ export class Narration {
   /** The setting that an event has changed. */
   readonly changedSetting: (seq: number) => Setting | null;
   readonly flights: Flight[] = [];
+  /** The entries that servers have removed since the last caption. */
+  readonly removals: { readonly atUs: number; readonly claim: Claim }[] = [];
   /** When the latest incident happened. */
   incidentUs = -1;
   /** How often servers, the network or the settings have been changed from outside. */
@@ -179,11 +183,11 @@ export class Narration {
   /** Adds a caption of the author. It replaces what the story would say about the same moment. */
   caption({ seq, atUs }: TraceEvent, text: string): void {
     const last = this.steps.at(-1);
-    const isReplaced = last && last.kind !== 'caption' && atUs - last.atUs <= TOGETHER_US;
-    // Otherwise nothing would show what has just gone.
-    const claims = isReplaced
-      ? (this.steps.pop()?.claims.filter(({ type }) => type === 'removed') ?? [])
-      : [];
+    if (last && last.kind !== 'caption' && atUs - last.atUs <= TOGETHER_US) this.steps.pop();
+    // A caption has no claims of its own. It may speak of what has just gone, and of any server.
+    const removed = this.removals.splice(0).flatMap((one) => (atUs - one.atUs <= RECENT_US ? one.claim : []));
+    const claims =
+      removed.length > 0 ? [...removed, mentions(...this.cluster.servers.map(({ name }) => name))] : [];
     const before = this.steps.at(-1);
     if (before) before.untilUs = atUs;
     const draft = { aside: null, claims, names: [], topic: undefined, beganUs: atUs };

@@ -49,7 +49,8 @@ function sayChanges(settings: Settings, words: readonly string[]): Statement {
     const time = timeOf(name, settings);
     return time === null ? [] : [{ long: say(time), short: `${label}: ${time}.` }];
   });
-  if (first && settings.length === (second ? 2 : 1)) return { text: first.long, aside: second?.short ?? null };
+  if (first && settings.length === (second ? 2 : 1))
+    return { text: first.long, aside: second?.short ?? null };
   if (settings.length <= MOST_LISTED)
     return { text: `${verb(words, 'A setting', 'The settings')} changed: ${list(words)}.` };
   return { text: `${capitalized(inWords(settings.length))} settings changed.`, aside: first?.long ?? null };

@@ -56,6 +56,16 @@ test('a caption of the author replaces what the story would say about the same m
   expect(told(run.replace('@1s', '@502ms say ""\n@1s'))).toEqual(own);
 });
 
+test.each([
+  ['figure-7', '(c) and (d) have the same', ['S4', 'S5']],
+  ['figure-8', 'S5 has overwritten x=1', ['S2', 'S3']],
+])('in %s, the caption "%s" shows the entries that have just gone', (name, words, servers) => {
+  const step = storyOf(scenario(name)).story.steps.find(({ text }) => text.startsWith(words));
+  expect(step?.claims.flatMap(({ type, names }) => (type === 'removed' ? names : [])).sort()).toEqual(
+    servers,
+  );
+});
+
 test.each(scenarioTexts())('$name: the sentences are short, and each brings something new', ({ text }) => {
   const { steps } = storyOf(uncaptioned(text)).story;
   expect(steps.length).toBeGreaterThan(2);
