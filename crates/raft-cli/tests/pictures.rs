@@ -12,7 +12,7 @@ fn every_view_is_a_picture_with_plain_colours() {
         ("space-time", "leader-crash", ">leader of term 2<"),
         ("logs", "leader-crash", ">no-op<"),
         ("terms", "leader-crash", ">term 2<"),
-        ("reads", "four-ways-to-read", ">read-index<"),
+        ("reads", "four-ways-to-read", ">ReadIndex<"),
     ] {
         let output = raft(Path::new("."), &["picture", scenario, "--view", view]);
         let svg = stdout(&output);

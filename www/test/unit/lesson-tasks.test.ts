@@ -64,8 +64,21 @@ function letTimeRun(page: LessonPage, step: number): void {
   if (page.progress().step === step) throw new Error(`step ${step + 1} never ends\n${stateOf(page)}`);
 }
 
+/** Each mark of the current step points at an entry. shown.test.ts looks for them in the picture. */
+function expectMarksToPoint({ progress, frame }: LessonPage): void {
+  const { lesson, step } = progress();
+  for (const { mark, pictures, text } of lesson?.steps[step]?.screens ?? []) {
+    if (mark === null) continue;
+    expect(pictures.join(), text).toMatch(/logs|terms/);
+    expect(
+      frame().servers.some(({ id, log }) => log.some((entry) => mark(id, entry))),
+      text,
+    ).toBe(true);
+  }
+}
+
 describe.each(LESSONS)('$name', ({ name, steps }) => {
-  test('the condition of each step occurs in the lesson’s run, forwards and backwards', {
+  test('the condition of each step occurs in the lesson’s run, forwards and backwards, with its marked entries', {
     timeout: 0,
   }, async () => {
     const page = await openLesson(name);
@@ -76,9 +89,11 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
     for (let step = 0; step < steps - 1; step++) {
       const { atUs, seq } = frame();
       marks.push({ atUs, seq, fingerprint: session().fingerprint() });
+      expectMarksToPoint(page);
       goToStep(page, step + 1);
       ranUs = Math.max(ranUs, frame().atUs - firstUs);
     }
+    expectMarksToPoint(page);
     const { lesson, completed } = progress();
     expect(completed).toEqual([name]);
     expect(lesson?.minutes, 'how long it takes').toBe(lesson && minutesOf(lesson, ranUs));
@@ -88,21 +103,6 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
       expect((marks[step]?.atUs ?? 0) - atUs, `back at step ${step + 1}`).toBeLessThanOrEqual(1);
       expect(seq, `back at step ${step + 1}`).toBe(marks[step]?.seq);
       expect(session().fingerprint(), `back at step ${step + 1}`).toBe(marks[step]?.fingerprint);
-    }
-  });
-
-  test('each mark points at an entry in the picture', { timeout: 0 }, async () => {
-    const page = await openLesson(name);
-    for (const [step, { screens }] of page.progress().lesson?.steps.entries() ?? []) {
-      for (const { mark, pictures, text } of screens) {
-        if (mark === null) continue;
-        goToStep(page, step);
-        expect(pictures.join(), text).toMatch(/logs|terms/);
-        expect(
-          page.frame().servers.some(({ id, log }) => log.some((entry) => mark(id, entry))),
-          text,
-        ).toBe(true);
-      }
     }
   });
 });

@@ -65,9 +65,9 @@ test('a lesson’s text is parsed completely', () => {
   expect([title, minutes, reading]).toEqual(['A title', 3, [['a paper, §1', 'https://example.org/paper']]]);
   expect(steps.map((step) => step.title)).toEqual(['First', 'Second', 'Last']);
   expect(steps.flatMap(({ screens }) => screens).slice(0, 3)).toEqual([
-    { text: 'One line until its end.', pictures: ['cluster'], mark: null },
-    { text: 'Another one.', pictures: ['cluster', 'logs'], mark: expect.any(Function) },
-    { text: 'Do it.', pictures: ['cluster', 'logs'], mark: null },
+    { text: 'One line until its end.', pictures: ['cluster'], mark: null, nextIndexOf: [] },
+    { text: 'Another one.', pictures: ['cluster', 'logs'], mark: expect.any(Function), nextIndexOf: [] },
+    { text: 'Do it.', pictures: ['cluster', 'logs'], mark: null, nextIndexOf: [] },
   ]);
   const marked = (server: string) =>
     ['no-op', 'y=1', 'y=2', 'y=3', 'x=1'].filter((text, i) =>

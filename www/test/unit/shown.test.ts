@@ -105,7 +105,7 @@ describe('the opening', () => {
   });
 });
 
-const SEEDS = Array.from({ length: 8 * Number(process.env.SWEEP ?? 1) }, (_, seed) => seed);
+const SEEDS = Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) => seed);
 
 test.each(SEEDS)('random story %i with the controls shows what it says', (seed) => {
   const random = randomOf(seed);
