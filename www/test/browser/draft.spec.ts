@@ -31,6 +31,6 @@ freshTest('a part that is not built yet says so, and begins by itself @main', as
   await expect(page.getByRole('button', { name: /^S1, term 0/ })).toBeVisible();
   await expect(notice(page)).toHaveCount(0);
   await expect(experiments.getByRole('row').nth(1)).toContainText('ms');
-  await expect(manual.getByRole('heading', { name: 'Raft Playground' })).toBeVisible();
+  await expect(manual.getByRole('heading', { name: 'Start here' })).toBeVisible();
   server.close();
 });

@@ -192,10 +192,17 @@ test.describe('the five controls', () => {
 test('everything fits and nothing overlaps, also in small windows @main', async ({ page }) => {
   await visit(page);
   await page.keyboard.press('End');
+  await expectToFit(page);
+  await page.keyboard.press('c'); // *Restart* appears
+  await expectToFit(page);
+});
+
+async function expectToFit(page: Page): Promise<void> {
   for (const [width, height] of [
     [1440, 900],
     [1280, 720],
     [390, 844],
+    [320, 568],
     [844, 390],
     [667, 375],
     [640, 400], // 1280 by 800 at 200 %
@@ -204,7 +211,7 @@ test('everything fits and nothing overlaps, also in small windows @main', async 
     await expect(page.locator('svg.cluster')).toBeVisible();
     await expect.poll(() => page.evaluate(overlaps), { message: `${width} by ${height}` }).toEqual([]);
   }
-});
+}
 
 /** Runs in the page. Names the servers, buttons and sentences that overlap or leave the window. */
 function overlaps(): string[] {
