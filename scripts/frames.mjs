@@ -129,12 +129,12 @@ async function measureControls() {
   for (const seconds of [1, 3600]) {
     await page.goto('about:blank');
     await page.goto(
-      `${address}#raft+1/0ms+load+C1+put+every+100ms/${seconds}s+say+.qNow.q/view=stage/at=${seconds}s`,
+      `${address}#raft+1/0ms+load+C1+put+every+100ms/${seconds}s+say+.qNow.q/view=stage/at=${seconds * 1000}ms`,
     );
-    await page.locator('.stage-text', { hasText: 'Now' }).waitFor({ timeout: 120_000 });
+    await page.locator('.stage-text', { hasText: /^Now/ }).waitFor({ timeout: 120_000 });
     const times = [];
     for (let round = 0; round < 3; round += 1)
-      for (const name of ['write', 'crash', 'crash', 'split', 'write', 'split']) {
+      for (const name of ['write', 'crash', 'restart', 'split', 'write', 'split']) {
         await waitForFrames(30);
         times.push(answerTime(await traced(() => page.locator(`[data-control=${name}]`).evaluate(press))));
       }

@@ -149,7 +149,12 @@ export function update(state: State, action: Action): State {
     case 'refusalDismissed':
       return { ...state, refusal: null };
     case 'commandRefused':
-      return { ...state, refusal: action.message, originalRun: action.originalRun ?? null };
+      return {
+        ...state,
+        refusal: action.message,
+        originalRun: action.originalRun ?? null,
+        fields: withoutUnsentSettings(state.fields),
+      };
     case 'playToggled':
       return { ...state, playing: !state.playing };
     case 'stepChosen':

@@ -47,7 +47,7 @@ test('the first story can be completed by keyboard, and ends with a crash of the
 }) => {
   await visit(page);
   const told: string[] = [];
-  const crash = button(page, 'Crash the leader');
+  const crash = button(page, /^Crash the leader$/);
   while ((await crash.count()) === 0) {
     told.push((await sentence(page).textContent()) ?? '');
     expect(told.length).toBeLessThan(30);
@@ -131,7 +131,7 @@ test.describe('by touch', () => {
     const goOn = button(page, /^Continue/);
     await expect(async () => {
       if ((await goOn.count()) > 0) await goOn.tap({ timeout: 1000 });
-      expect(await button(page, 'Crash the leader').count()).toBe(1);
+      expect(await button(page, /^Crash the leader$/).count()).toBe(1);
     }).toPass({ intervals: [20] });
     await leader(page).tap();
     await expect(page.locator('.stage-menu kbd').first()).toBeHidden();
