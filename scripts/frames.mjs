@@ -123,10 +123,10 @@ async function measurePlayback(text, speed, name) {
   row(`${name}, ${flying} messages in flight, ${speed}×`, frames(trace));
 }
 
-/** Presses Write, Crash, Restart, Split, Write and Heal three times, after a second and after an hour of ten writes a second. */
+/** Presses Write, Crash, Restart, Split, Write and Heal three times, after a second and after ten minutes of ten writes a second. */
 async function measureControls() {
   console.log(`${'Main thread time until a control has answered, in ms'.padEnd(56)}clicks   p50   max`);
-  for (const seconds of [1, 3600]) {
+  for (const seconds of [1, 600]) {
     await page.goto('about:blank');
     await page.goto(
       `${address}#raft+1/0ms+load+C1+put+every+100ms/${seconds}s+say+.qNow.q/view=stage/at=${seconds * 1000}ms`,

@@ -55,7 +55,8 @@ function scriptOf(script: readonly TimedCommand[]): Deed[] {
     if (command.type === 'heal') groups = [];
     if (command.type === 'operation' && deed?.verb === 'write') {
       const side = groups.findIndex((group) => group.includes(command.client));
-      if (lastWrite.atUs === atUs && lastWrite.side !== side) deeds.splice(-1, 1, { verb: 'write on each side' });
+      if (lastWrite.atUs === atUs && lastWrite.side !== side)
+        deeds.splice(-1, 1, { verb: 'write on each side' });
       else deeds.push(deed);
       lastWrite = { atUs, side };
     } else if (deed) deeds.push(deed);

@@ -209,12 +209,14 @@ export class Incidents {
     const what = isNamed ? list(texts) : entries(from, through);
     const isHarmless =
       removed.length > 0 && removed.every(({ index, term }) => cluster.wasNeverCommitted(index, term));
+    const packet = this.#story.packetOf(traceEvent);
+    const leader = packet?.type === 'Raft' ? [serverName(packet.message.from)] : [];
     const claim = (names: readonly string[]): Claim => ({ type: 'removed', names, entries: removed });
     this.#story.removals.push({ atUs: traceEvent.atUs, claim: claim([server.name]) });
     const say: Say = (names) => ({
       text: `${list(names)} ${verb(names, 'removes', 'remove')} ${what} to match the leader’s log.`,
       aside: isHarmless ? `${verb(texts, 'It was', 'They were')} never committed.` : null,
-      claims: [claim(names)],
+      claims: [claim(names), mentions(...leader)],
     });
     this.#tell(traceEvent, [server.name], say, `removed ${from} ${removed.map(({ term }) => term)}`);
   }
