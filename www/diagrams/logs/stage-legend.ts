@@ -49,8 +49,10 @@ export function legendItems(
     },
   ];
   if (!isRaft) return states;
+  // The mark has room for one digit.
+  const shortTerms = servers.map(({ log }) => log.findLast(({ term }) => term < 10)?.term ?? 1);
   const term = {
-    mark: svg`<text class="caption term-sample" x="8.5">${Math.min(9, Math.max(1, ...servers.map(({ log }) => log.at(-1)?.term ?? 0)))}</text>`,
+    mark: svg`<text class="caption term-sample" x="8.5">${Math.max(...shortTerms)}</text>`,
     texts: drawn.isPlain ? ['term of the entry', 'term'] : ['term'],
     isShown: isNamed('terms', spotlight),
   };

@@ -173,6 +173,10 @@ describe('the logs', () => {
     ]);
   });
 
+  test('explain the term with one that an entry has', () => {
+    expect(logs(led(withLog('1:x=1 2:x=2 10:x=3'))).texts('.term-sample')).toEqual(['2']);
+  });
+
   test('draw the entries of a crashed server as it knew them when it stopped', () => {
     const drawn = logs(led({ ...withLog('1:no-op 1:x=1'), up: false, role: 'follower', committedAtStop: 1 }));
     expect([drawn.texts('.committed .content'), drawn.texts('.open .content')]).toEqual([['no-op'], ['x=1']]);
