@@ -6,13 +6,13 @@ use crate::input::Files;
 use crate::link;
 use crate::out::{out, outln};
 use raft_lab::Run;
-use raft_own::course::{Exam, STARTER, Stage, WrongStepFrame, stages};
+use raft_own::course::{Exam, NoteFrame, STARTER, Stage, WrongStepFrame, stages};
 use raft_own::host::Refusal;
 use raft_own::js;
 use raft_own::pipe::Piped;
 use raft_own::process::TIMEOUT;
 use raft_scenario::{Program, Scenario, decode, limits};
-use raft_trace::WorldTime;
+use raft_trace::{SafeForm, WorldTime};
 pub(crate) use report::errors;
 use std::fs::File;
 use std::io::{ErrorKind, Read, Write};
@@ -106,7 +106,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
             return Ok(ExitCode::SUCCESS);
         }
     };
-    let mut last_remark = None;
+    let (mut last_remark, mut noted) = (None, Vec::new());
     for mut stage in chosen(arguments, &program)? {
         last_remark = remark(&stage, arguments.runs);
         if piped.is_none() {
@@ -114,7 +114,16 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         }
         let mut exam = Exam::begin(stage, arguments.runs);
         exam.finish();
-        tell(&exam, piped.as_ref(), arguments, home)?;
+        // Each stage has its own notes in JSON. The text says each once, and again if it may explain a failure.
+        let is_brief = !arguments.json && exam.judged().passed();
+        tell(
+            &exam,
+            if is_brief { &noted } else { &[] },
+            piped.as_ref(),
+            arguments,
+            home,
+        )?;
+        noted.extend(exam.judged().notes.iter().filter_map(|note| note.step.safe));
         if !exam.judged().passed() {
             return Ok(ExitCode::FAILURE);
         }
@@ -140,7 +149,14 @@ fn remark(stage: &Stage, runs: u64) -> Option<String> {
 }
 
 /// Prints the result of an exam. If the program has failed, saves and links the run as the user has asked.
-fn tell(exam: &Exam, piped: Option<&Piped>, arguments: &Arguments, home: Option<&str>) -> Result<(), String> {
+/// Leaves out the notes whose forms are `known`.
+fn tell(
+    exam: &Exam,
+    known: &[SafeForm],
+    piped: Option<&Piped>,
+    arguments: &Arguments,
+    home: Option<&str>,
+) -> Result<(), String> {
     let (stage, mut judged) = (exam.stage(), exam.judged().clone());
     let has_failed = !judged.passed();
     // Without a shorter run, the whole scenario shows what is wrong.
@@ -149,6 +165,16 @@ fn tell(exam: &Exam, piped: Option<&Piped>, arguments: &Arguments, home: Option<
         Some(_) => step.into(),
         None => WrongStepFrame::with_line(step, &failed),
     });
+    let notes = judged
+        .notes
+        .iter()
+        .filter(|note| !note.step.safe.is_some_and(|form| known.contains(&form)));
+    let frame = if piped.is_some() {
+        NoteFrame::new
+    } else {
+        NoteFrame::with_line
+    };
+    let notes = notes.filter_map(frame).collect();
     if let Some(piped) = piped.filter(|_| has_failed) {
         // One process serves all servers, so what follows its first error says little.
         if let Some(first) = judged.console.iter().position(|line| line.is_error) {
@@ -171,6 +197,7 @@ fn tell(exam: &Exam, piped: Option<&Piped>, arguments: &Arguments, home: Option<
         stage,
         judged: &judged,
         wrong_step,
+        notes,
         shortest,
         remark: remark(stage, arguments.runs).filter(|_| !has_failed),
     };

@@ -1,7 +1,8 @@
 //! What can be wrong in the run of a program, if a referee judges each of its steps.
 
 use raft_lab::Run;
-use raft_trace::{Event, Property, Referee, StepRule, Weight, WrongStep};
+use raft_scenario::Scenario;
+use raft_trace::{Departure, Event, Property, Referee, StepRule, Weight};
 use std::rc::Rc;
 
 /// The first thing that is wrong in a run.
@@ -15,6 +16,15 @@ pub enum Finding {
     Violation(Property),
     /// All faults have ended, and the cluster does not serve a client.
     Trouble(Probe),
+}
+
+/// A step that gets a note, and a run that has it.
+#[derive(Clone, Debug)]
+pub struct NotedStep {
+    /// The step.
+    pub step: Departure,
+    /// The run, at least up to the step.
+    pub run: Scenario,
 }
 
 /// What the last client of a tour asks for.
@@ -31,7 +41,7 @@ pub enum Probe {
 #[derive(Clone, Debug)]
 pub struct Standard {
     rules: Rc<[StepRule]>,
-    /// If it is set, only a violation counts, and only one after a first wrong step with this rule.
+    /// If it is set, only a violation counts, and only one that follows from a first wrong step with this rule.
     violation_after: Option<StepRule>,
 }
 
@@ -58,27 +68,35 @@ impl Standard {
 
     /// The first step that breaks one of the rules.
     #[must_use]
-    pub fn first_wrong<'a>(&self, referee: &'a Referee) -> Option<&'a WrongStep> {
+    pub fn first_wrong<'a>(&self, referee: &'a Referee) -> Option<&'a Departure> {
         referee
             .wrong_steps()
             .iter()
             .find(|step| self.rules.contains(&step.rule))
     }
 
+    /// The steps that depart from one of the rules in a safe form.
+    pub fn notes<'a>(&self, referee: &'a Referee) -> impl Iterator<Item = &'a Departure> {
+        referee
+            .notes()
+            .iter()
+            .filter(|step| self.rules.contains(&step.rule))
+    }
+
     /// Whether a step has broken an unsafe rule that is not among these.
     pub(crate) fn excuses(&self, referee: &Referee) -> bool {
         let excuses =
-            |step: &WrongStep| step.rule.weight() == Weight::Unsafe && !self.rules.contains(&step.rule);
+            |step: &Departure| step.rule.weight() == Weight::Unsafe && !self.rules.contains(&step.rule);
         referee.wrong_steps().iter().any(excuses)
     }
 
     /// The finding of a run after its last step.
     pub(crate) fn finding(&self, referee: &Referee, run: &Run<()>) -> Option<Finding> {
-        let wrong = self.first_wrong(referee).map(|step| step.rule);
-        let mut properties = run.violations().iter().map(raft_trace::Violation::property);
-        let violation = properties
-            .find(|property| *property != Property::Progress)
-            .map(Finding::Violation);
+        let wrong = self.first_wrong(referee);
+        let violation = run
+            .violations()
+            .iter()
+            .find(|violation| violation.property() != Property::Progress);
         // The world ends the process of a program that has had an error. A crash by command has no cause.
         let has_failed = || {
             run.moment()
@@ -86,10 +104,12 @@ impl Standard {
                 .any(|one| one.cause.is_some() && matches!(one.event, Event::Crashed { .. }))
         };
         let has_error = || has_failed() && run.console().iter().any(|line| line.is_error);
-        let consequence = match self.violation_after {
-            Some(_) => violation.filter(|_| wrong == self.violation_after),
-            None if wrong.is_some() => return wrong.map(Finding::WrongStep),
-            None => violation.or_else(|| has_error().then_some(Finding::Error)),
+        let found = violation.map(|violation| Finding::Violation(violation.property()));
+        let consequence = match (self.violation_after, wrong) {
+            (Some(rule), Some(step)) if step.rule == rule && referee.follows_from(violation?, step) => found,
+            (Some(_), _) => None,
+            (None, Some(step)) => return Some(Finding::WrongStep(step.rule)),
+            (None, None) => found.or_else(|| has_error().then_some(Finding::Error)),
         };
         consequence.filter(|_| !self.excuses(referee))
     }

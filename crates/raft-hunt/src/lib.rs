@@ -21,7 +21,7 @@ mod trial;
 mod wanted;
 
 pub use around::{Around, Broken};
-pub use finding::{Finding, Probe, Standard};
+pub use finding::{Finding, NotedStep, Probe, Standard};
 pub use hunt::{Found, Hunt, Progress, SEEDS};
 pub use report::{FoundRun, SearchReport};
 pub use shrink::{Shrunk, Test, commands, first_violation, property_to_keep, shrink, shrink_while};

@@ -3,23 +3,24 @@
 use raft_core::Rule;
 use raft_lab::Run;
 use raft_scenario::{Scenario, Setting};
-use raft_trace::{Referee, StepRule, WrongStep};
+use raft_trace::{Departure, Referee, StepRule};
 use std::ops::RangeInclusive;
 
-fn wrong_steps(scenario: &Scenario) -> Vec<WrongStep> {
+/// The wrong steps of a run, and those that get a note.
+fn departures(scenario: &Scenario) -> Vec<Departure> {
     let (mut run, mut referee) = (Run::unchecked(scenario), Referee::default());
     run.record_steps();
     while run.world().next_at().is_some_and(|at| at <= scenario.ends_at()) && run.step() {
         run.take_steps().for_each(|step| referee.judge(step));
     }
-    referee.wrong_steps().to_vec()
+    [referee.wrong_steps(), referee.notes()].concat()
 }
 
 fn control(seeds: RangeInclusive<u64>, settings: &[Setting]) {
     let wrong = |seed| {
         let mut scenario = raft_sim::random_scenario(seed);
         scenario.settings.extend(settings);
-        Some(format!("seed {seed}: {:?}", wrong_steps(&scenario).first()?))
+        Some(format!("seed {seed}: {:?}", departures(&scenario).first()?))
     };
     assert_eq!(seeds.filter_map(wrong).take(8).collect::<Vec<_>>().join("\n"), "");
 }
@@ -74,7 +75,7 @@ fn without_a_rule_of_the_core_a_row_that_names_it_finds_a_wrong_step() {
             rule.name()
         );
         let scenario = Scenario::parse(&std::fs::read_to_string(file).expect("a file")).expect("a scenario");
-        let steps = wrong_steps(&scenario);
+        let steps = departures(&scenario);
         if !steps.iter().any(|step| step.rule.core_rules().contains(rule)) {
             missed.push(format!("{}: {steps:?}", rule.name()));
         }

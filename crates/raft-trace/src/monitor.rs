@@ -45,8 +45,7 @@ use votes::Votes;
 #[derive(Clone, Debug, Default)]
 pub struct Monitor {
     servers: Vec<MonitoredServer>,
-    /// The leader of each term.
-    leaders: SortedMap<Term, NodeId>,
+    leaders: Leaders,
     appended: Appended,
     /// The committed entries from index 1, each with the server that was the first to commit it.
     committed: SharedVec<(ChainLink, NodeId)>,
@@ -72,6 +71,9 @@ pub struct Monitor {
     /// The event being checked.
     now: (Seq, WorldTime),
 }
+
+/// The leader of each term.
+type Leaders = SortedMap<Term, NodeId>;
 
 /// The state of a server that the checks need.
 #[derive(Clone, Debug, Default)]
@@ -264,7 +266,7 @@ impl Monitor {
         let servers = &self.servers[..];
         let found = [
             self.terms.start_or_stop(event, servers),
-            self.durability.start_or_stop(event, servers),
+            self.durability.start_or_stop(event, servers, &self.leaders),
             self.quorum_durability.stop(event, servers),
             self.freshness.observe(event),
         ];
@@ -276,9 +278,9 @@ impl Monitor {
     fn observe_message(&mut self, message: &Message) {
         let server = &self.servers[position(message.from)];
         self.durability.observe_message(message, server);
+        let twice = self.votes.observe_message(message, server, &self.leaders);
         let back = self.terms.observe_message(message);
         self.report_if(back);
-        let twice = self.votes.observe_message(message);
         self.report_if(twice);
     }
 
@@ -300,7 +302,9 @@ impl Monitor {
             } => self.server(id).uses = Some(configuration.clone()),
             Note::VoteGranted { candidate } => self.server(id).voted_for = Some(candidate),
             Note::VoteCounted { voter } if voter == id => {
-                let twice = self.votes.count_own(id, &self.servers[position(id)]);
+                let twice = self
+                    .votes
+                    .count_own(id, &self.servers[position(id)], &self.leaders);
                 self.report_if(twice);
             }
             _ => {}

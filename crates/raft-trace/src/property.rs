@@ -33,7 +33,8 @@ pub enum Property {
     /// A server's term never decreases. After a crash it is at least the highest term that the server told others
     /// (§5.1).
     MonotonicTerm,
-    /// A server votes for at most one candidate in a term (§5.2).
+    /// A server votes for at most one candidate in a term (§5.2). Once the term has its leader, a vote for another
+    /// server may change.
     OneVotePerTerm,
     /// While a server is running, its commit index never decreases, and entries that it knows to be committed stay in
     /// its log (Figure 2).

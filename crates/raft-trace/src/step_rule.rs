@@ -13,12 +13,12 @@ pub enum Needs {
     Calls,
 }
 
-/// What is at stake if a step breaks a rule.
+/// What is at stake if a step breaks a rule, and has no [`SafeForm`](crate::SafeForm).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Weight {
     /// The step can lead to a violation of a safety property.
     Unsafe,
-    /// The step only costs time. Some correct libraries take such steps on purpose.
+    /// The step costs time, and can stop a cluster for ever.
     CostsTime,
 }
 

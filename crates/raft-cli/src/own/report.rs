@@ -1,9 +1,10 @@
 //! What `raft own` prints about a stage.
 
 use crate::out::safe;
-use raft_own::course::{Judged, Stage, WrongStepFrame, needs};
+use raft_own::course::{Judged, NoteFrame, Stage, WrongStepFrame, needs};
 use raft_own::host::Refusal;
 use raft_scenario::{ConsoleLine, Scenario};
+use raft_trace::Violation;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -41,6 +42,7 @@ pub(super) struct StageResult<'a> {
     pub(super) stage: &'a Stage,
     pub(super) judged: &'a Judged,
     pub(super) wrong_step: Option<WrongStepFrame>,
+    pub(super) notes: Vec<NoteFrame>,
     /// A short run that shows what is wrong.
     pub(super) shortest: Option<&'a Scenario>,
     /// If it has passed: why that says less than usual.
@@ -53,6 +55,7 @@ pub(super) fn refusal_json(stage: &Stage, refusal: &Refusal) -> Value {
         stage,
         judged: &Judged::default(),
         wrong_step: None,
+        notes: Vec::new(),
         shortest: None,
         remark: None,
     };
@@ -62,17 +65,28 @@ pub(super) fn refusal_json(stage: &Stage, refusal: &Refusal) -> Value {
     object
 }
 
+/// The text of a line of the program, if it is known.
+fn code(line: Option<u32>, stage: &Stage) -> String {
+    let program = stage.scenario.program.as_ref();
+    let shown = |line: u32| {
+        let code = program?.text.lines().nth(line as usize - 1)?;
+        Some(format!("    line {line}: {}\n", safe(code.trim())))
+    };
+    line.and_then(shown).unwrap_or_default()
+}
+
 /// The step, the rule, and what it leads to.
-fn wrong_step(step: &WrongStepFrame, result: &StageResult<'_>) -> String {
+fn wrong_step(step: &WrongStepFrame, &StageResult { stage, judged, .. }: &StageResult<'_>) -> String {
     let mut out = format!("  First wrong step, at {}: {}\n", ms(step.at_us), step.sentence);
-    let program = result.stage.scenario.program.as_ref();
-    let code = |line: u32| program?.text.lines().nth(line as usize - 1);
-    if let Some((line, code)) = step.line.zip(step.line.and_then(code)) {
-        let _ = writeln!(out, "    line {line}: {}", safe(code.trim()));
-    }
+    out += &code(step.line, stage);
     let _ = writeln!(out, "  The rule ({}): {}", step.section, step.demand);
-    let _ = match (result.judged.violations.first(), step.break_raft) {
-        (Some(first), _) => writeln!(out, "  What follows, at {}: {first}", ms(first.at.0)),
+    let follows = judged.violations.first().filter(|_| judged.violation_follows);
+    let _ = match (follows, step.break_raft) {
+        (Some(first), _) => writeln!(
+            out,
+            "  What follows: the violation of {} above.",
+            first.property()
+        ),
         (None, Some(rule)) => writeln!(
             out,
             "  What can follow: {} `raft hunt --off {rule}` shows that with the built-in Raft.",
@@ -83,15 +97,30 @@ fn wrong_step(step: &WrongStepFrame, result: &StageResult<'_>) -> String {
     out
 }
 
-/// The first thing that went wrong. The rest follows from it.
+fn note(note: &NoteFrame, stage: &Stage) -> String {
+    let NoteFrame {
+        sentence,
+        section,
+        demand,
+        reason,
+        cost,
+        ..
+    } = note;
+    format!(
+        "  Note: {sentence}\n{}    The rule ({section}): {demand}\n    Why it is safe: {reason}\n    What it can cost: {cost}\n",
+        code(note.line, stage)
+    )
+}
+
+/// Why the program has failed, the gravest first.
 fn cause(result @ &StageResult { stage, judged, .. }: &StageResult<'_>) -> String {
-    if let Some(step) = &result.wrong_step {
-        return wrong_step(step, result);
-    }
-    let mut out = errors(&judged.console);
-    if let Some(first) = judged.violations.first() {
-        let _ = writeln!(out, "  At {}, {first}", ms(first.at.0));
-    } else if out.is_empty() {
+    let violation = |first: &Violation| format!("  Violation, at {}: {first}\n", ms(first.at.0));
+    let mut out = judged.violations.first().map(violation).unwrap_or_default();
+    out += &match &result.wrong_step {
+        Some(step) => wrong_step(step, result),
+        None => errors(&judged.console),
+    };
+    if out.is_empty() {
         for missed in &judged.missed {
             let _ = writeln!(out, "  {}", safe(missed));
         }
@@ -111,10 +140,11 @@ pub(super) fn text(
     }: &StageResult<'_>,
 ) -> String {
     let title = title(stage);
+    let notes: String = result.notes.iter().map(|one| note(one, stage)).collect();
     if judged.passed() {
-        return format!("✓ {title}\n");
+        return format!("✓ {title}\n{notes}");
     }
-    let mut out = format!("✗ {title}\n  {}\n{}", goal(stage), cause(result));
+    let mut out = format!("✗ {title}\n  {}\n{}{notes}", goal(stage), cause(result));
     let printed: Vec<_> = judged.console.iter().filter(|line| !line.is_error).collect();
     let last = &printed[printed.len().saturating_sub(LINES)..];
     for call in last.chunk_by(|one, next| (one.cause, one.server) == (next.cause, next.server)) {
@@ -176,7 +206,10 @@ pub(super) fn json(
         "title": stage.scenario.title,
         "goal": goal(stage),
         "passed": judged.passed(),
+        "gravity": judged.gravity(),
         "wrongStep": wrong_step,
+        "violationFollows": judged.violation_follows,
+        "notes": result.notes,
         "mistakes": errors.into_iter().map(shown).collect::<Vec<_>>(),
         "violations": violations.collect::<Vec<_>>(),
         "missed": judged.missed,

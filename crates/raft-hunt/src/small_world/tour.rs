@@ -5,7 +5,7 @@ use super::SmallWorld;
 use super::client_phrases::{get, put, read, read_behind, write};
 use super::header::{duplicate, election_timeout, latency, servers};
 use super::phrases::*;
-use crate::{Finding, Probe, Standard, Trial};
+use crate::{Finding, NotedStep, Probe, Standard, Trial};
 use raft_core::{Change, Duration, NodeId, ReadMode};
 use raft_scenario::{Command, Fault, Link, Load, LoadKind, Program, Scenario, Setting};
 use raft_sim::ScenarioRng;
@@ -96,6 +96,8 @@ impl Theme {
 pub struct Toured {
     /// The first finding, and the scenario up to it.
     pub found: Option<(Finding, Scenario)>,
+    /// The first step of each safe form.
+    pub notes: Vec<NotedStep>,
     /// The steps of the simulation.
     pub steps: u64,
 }
@@ -140,11 +142,22 @@ pub fn tour(program: &Program, themes: &[Theme], standard: &Standard, seed: u64)
     let before = world.scenario.clone();
     let is_stuck = is_probed && probe.is_stuck(&mut world, standard);
     let (finding, steps) = (world.trial.finding(), world.trial.steps);
+    let noted = world
+        .trial
+        .referee()
+        .into_iter()
+        .flat_map(|referee| standard.notes(referee));
+    let notes = noted
+        .map(|step| NotedStep {
+            step: step.clone(),
+            run: world.scenario.clone(),
+        })
+        .collect();
     let found = match is_stuck {
         true => Some((Finding::Trouble(probe), before)),
         false => finding.zip(world.tried().scenario),
     };
-    Toured { found, steps }
+    Toured { found, notes, steps }
 }
 
 /// Some of the phrases of these themes, and some of them more often.

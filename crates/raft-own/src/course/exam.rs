@@ -1,6 +1,6 @@
 //! Decides whether a program of the user passes a stage. The page and the command line both name the first stage whose exam fails.
 
-use super::search::ExamSearch;
+use super::search::{ExamSearch, keep_new};
 use super::{Judged, Stage};
 use raft_hunt::Finding;
 use raft_scenario::Scenario;
@@ -44,6 +44,10 @@ impl Exam {
             return false;
         };
         let found = search.advance(steps);
+        let notes = search.take_notes();
+        if self.judged.passed() {
+            keep_new(&mut self.judged.notes, notes);
+        }
         if self.found.is_none() {
             self.attempts = 1 + search.runs();
         }

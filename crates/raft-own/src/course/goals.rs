@@ -2,16 +2,23 @@
 
 use super::Stage;
 use raft_core::{Body, Index, NodeId, Output, Payload, Role};
+use raft_hunt::NotedStep;
 use raft_lab::Run;
 use raft_scenario::{ConsoleLine, Expect, Expected, Fact, Scenario};
-use raft_trace::{ClusterState, Outcome, Referee, ServerState, Step, Violation, WorldTime, WrongStep};
+use raft_trace::{
+    ClusterState, Departure, Gravity, Outcome, Referee, ServerState, Step, Violation, WorldTime,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What became of a program in a run.
 #[derive(Clone, Debug, Default)]
 pub struct Judged {
     /// The first step that breaks a rule of the stage.
-    pub wrong_step: Option<WrongStep>,
+    pub wrong_step: Option<Departure>,
+    /// Whether the first violation follows from that step.
+    pub violation_follows: bool,
+    /// The first step of each safe form. While a program passes, its exam adds those of other runs.
+    pub notes: Vec<NotedStep>,
     /// For each goal that is not reached: what should happen, and what did.
     pub missed: Vec<String>,
     /// The properties that the run has violated.
@@ -28,6 +35,19 @@ impl Judged {
             && self.missed.is_empty()
             && self.violations.is_empty()
             && self.error().is_none()
+    }
+
+    /// The gravest thing that the checks have found. Errors and missed goals fail a program too, but are not on this scale.
+    #[must_use]
+    pub fn gravity(&self) -> Option<Gravity> {
+        let found = [
+            (Gravity::Violation, !self.violations.is_empty()),
+            (Gravity::WrongStep, self.wrong_step.is_some()),
+            (Gravity::Note, !self.notes.is_empty()),
+        ];
+        found
+            .into_iter()
+            .find_map(|(gravity, is_found)| is_found.then_some(gravity))
     }
 
     /// The first error in the program.
@@ -215,9 +235,25 @@ impl Stage {
         let console = run.console();
         // What follows an error says little.
         let error = console.iter().find(|line| line.is_error);
-        let is_first = |step: &&WrongStep| error.is_none_or(|error| step.cause < error.cause);
+        let is_first = |step: &&Departure| error.is_none_or(|error| step.cause < error.cause);
+        let standard = self.standard();
+        let wrong_step = standard.first_wrong(&referee).filter(is_first);
+        // A wrong step says more than a note on the same rule.
+        let is_news = |note: &&Departure| wrong_step.is_none_or(|step| step.rule != note.rule);
+        let noted = |step: &Departure| NotedStep {
+            step: step.clone(),
+            run: scenario.clone(),
+        };
+        let follows = |(violation, step)| referee.follows_from(violation, step);
         Judged {
-            wrong_step: self.standard().first_wrong(&referee).filter(is_first).cloned(),
+            wrong_step: wrong_step.cloned(),
+            violation_follows: run.violations().first().zip(wrong_step).is_some_and(follows),
+            notes: standard
+                .notes(&referee)
+                .filter(is_first)
+                .filter(is_news)
+                .map(noted)
+                .collect(),
             missed,
             violations: run.violations().to_vec(),
             console,

@@ -15,7 +15,7 @@ pub use interface::{Need, needs};
 pub use report::{ConsoleFrame, Course, StageReport, StageState, course};
 pub use solution::{Solution, SolutionPart, solution};
 pub use stages::{SAVES_ITSELF, Stage, stage_of, stages};
-pub use wrong_step::WrongStepFrame;
+pub use wrong_step::{NoteFrame, WrongStepFrame};
 
 /// The program with which a reader begins.
 pub const STARTER: &str = include_str!("starter.js");

@@ -1,6 +1,6 @@
 //! What the page shows of the stages and of an exam. `www/generated/own.ts` has the same types.
 
-use super::{Exam, Need, STARTER, Solution, WrongStepFrame, needs, solution, stages};
+use super::{Exam, Need, NoteFrame, STARTER, Solution, WrongStepFrame, needs, solution, stages};
 use crate::js;
 use raft_core::Duration;
 use raft_hunt::FoundRun;
@@ -47,12 +47,16 @@ pub struct StageReport {
     state: StageState,
     /// How many runs have tried to break it.
     attempts: u64,
-    /// Why it failed: the wrong step, the error, the violation, or the goal that it has missed.
+    /// Why it failed: the violation, the wrong step, the error, or the goal that it has missed.
     sentence: Option<String>,
     /// The first step that breaks a rule of the stage.
     wrong_step: Option<WrongStepFrame>,
     /// The first violation of a property in the run.
     violation: Option<String>,
+    /// Whether that violation follows from the wrong step.
+    violation_follows: bool,
+    /// The steps that depart from Figure 2 in a safe form. If it failed, only those of the run that shows it.
+    notes: Vec<NoteFrame>,
     /// The error that ended a server, if there was one.
     error: Option<ConsoleFrame>,
     /// What the program printed in the run that it failed, or else in the scenario of the stage.
@@ -146,7 +150,7 @@ impl From<&Exam> for StageReport {
             .iter()
             .filter(|line| !line.is_error && line.at <= end);
         let sentence = match (&judged.wrong_step, error) {
-            (Some(step), _) => Some(step.sentence.clone()),
+            (Some(step), _) => evidence.clone().or_else(|| Some(step.sentence.clone())),
             (None, Some(error)) => Some(error.text.clone()),
             (None, None) => evidence.clone().or_else(|| judged.missed.first().cloned()),
         };
@@ -174,7 +178,9 @@ impl From<&Exam> for StageReport {
                 .wrong_step
                 .as_ref()
                 .map(|step| WrongStepFrame::with_line(step, shown)),
+            violation_follows: judged.violation_follows && evidence.is_some(),
             violation: evidence,
+            notes: judged.notes.iter().filter_map(NoteFrame::with_line).collect(),
             error: error.map(ConsoleFrame::from),
             printed: printed.map(ConsoleFrame::from).collect(),
             run,

@@ -2,7 +2,7 @@
 
 use super::{Judged, Stage, stage_of};
 use raft_core::Duration;
-use raft_hunt::{Finding, Standard, Theme, Toured, Tried, tour, try_around, try_program};
+use raft_hunt::{Finding, NotedStep, Standard, Theme, Toured, Tried, tour, try_around, try_program};
 use raft_lab::Run;
 use raft_scenario::{Command, ConsoleLine, Program, Scenario, Timed};
 use raft_trace::StepRule;
@@ -26,6 +26,8 @@ pub(super) struct ExamSearch {
     stage: u64,
     runs: u64,
     steps: u64,
+    /// The notes of the random runs that nobody has taken yet.
+    notes: Vec<NotedStep>,
 }
 
 #[derive(Debug)]
@@ -75,6 +77,7 @@ impl ExamSearch {
             stage: stage.number as u64,
             runs: 0,
             steps: 0,
+            notes: Vec::new(),
         }
     }
 
@@ -94,6 +97,11 @@ impl ExamSearch {
             }
         }
         None
+    }
+
+    /// Takes the steps that have got a note since the last call.
+    pub(super) fn take_notes(&mut self) -> Vec<NotedStep> {
+        std::mem::take(&mut self.notes)
     }
 
     /// How many random runs it has tried.
@@ -123,13 +131,14 @@ impl ExamSearch {
             }
             (Aim::Violation(_, wrong), 1..) => try_around(wrong, seed),
             _ => {
-                let Toured { found, steps } = tour(
+                let Toured { found, notes, steps } = tour(
                     program,
                     self.themes,
                     &self.standard,
                     self.stage * 1_000_000 + seed,
                 );
                 self.steps += steps;
+                keep_new(&mut self.notes, notes);
                 return found.filter(|(finding, scenario)| self.counts(*finding, scenario));
             }
         };
@@ -156,5 +165,14 @@ impl ExamSearch {
     fn finding_in(&mut self, scenario: Scenario) -> Option<(Finding, Scenario)> {
         let (finding, _) = self.standard.first_finding(&scenario, &mut self.steps)?;
         Some((finding, scenario))
+    }
+}
+
+/// Adds the notes whose forms are not known yet.
+pub(super) fn keep_new(known: &mut Vec<NotedStep>, notes: Vec<NotedStep>) {
+    for note in notes {
+        if known.iter().all(|other| other.step.safe != note.step.safe) {
+            known.push(note);
+        }
     }
 }

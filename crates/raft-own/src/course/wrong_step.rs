@@ -1,8 +1,9 @@
-//! A wrong step as its author is told it: what happened, in which line, what the paper demands, and what can follow.
+//! A wrong step or a note as its author is told it: what happened, in which line, what the paper demands, and what can follow.
 
 use crate::js::{self, Ask, Call, Change};
+use raft_hunt::NotedStep;
 use raft_scenario::Scenario;
-use raft_trace::{Effect, StepRule, WorldTime, WrongStep};
+use raft_trace::{Departure, Effect, StepRule, WorldTime};
 use serde::Serialize;
 
 /// The first step of a run that breaks a step rule.
@@ -32,9 +33,9 @@ pub struct WrongStepFrame {
     pub break_raft: Option<&'static str>,
 }
 
-impl From<&WrongStep> for WrongStepFrame {
+impl From<&Departure> for WrongStepFrame {
     /// The step without its line.
-    fn from(step: &WrongStep) -> WrongStepFrame {
+    fn from(step: &Departure) -> WrongStepFrame {
         WrongStepFrame {
             rule: step.rule,
             seq: step.cause.0,
@@ -53,7 +54,7 @@ impl From<&WrongStep> for WrongStepFrame {
 impl WrongStepFrame {
     /// The step with its line. `run` is the scenario in which a program in JavaScript takes it.
     #[must_use]
-    pub fn with_line(step: &WrongStep, run: &Scenario) -> WrongStepFrame {
+    pub fn with_line(step: &Departure, run: &Scenario) -> WrongStepFrame {
         WrongStepFrame {
             line: line_of(step, run),
             ..step.into()
@@ -61,15 +62,61 @@ impl WrongStepFrame {
     }
 }
 
+/// A step that departs from Figure 2, and is safe in this form.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "StepNote"))]
+pub struct NoteFrame {
+    /// The rule from which it departs.
+    pub rule: StepRule,
+    /// What the server did.
+    pub sentence: String,
+    /// The line of the program that did it, from 1 on, if it is known.
+    pub line: Option<u32>,
+    /// What the paper demands.
+    pub demand: &'static str,
+    /// Where it does so, such as `§5.3`.
+    pub section: &'static str,
+    /// Why the step is safe.
+    pub reason: &'static str,
+    /// What it can cost.
+    pub cost: &'static str,
+}
+
+impl NoteFrame {
+    /// The note without its line. `None` for a wrong step.
+    #[must_use]
+    pub fn new(NotedStep { step, .. }: &NotedStep) -> Option<NoteFrame> {
+        let form = step.safe?;
+        Some(NoteFrame {
+            rule: step.rule,
+            sentence: step.sentence.clone(),
+            line: None,
+            demand: step.rule.sentence(),
+            section: step.rule.section(),
+            reason: form.reason(),
+            cost: form.cost(),
+        })
+    }
+
+    /// The note with its line. The program must be in JavaScript.
+    #[must_use]
+    pub fn with_line(noted: &NotedStep) -> Option<NoteFrame> {
+        Some(NoteFrame {
+            line: line_of(&noted.step, &noted.run),
+            ..NoteFrame::new(noted)?
+        })
+    }
+}
+
 /// The calls of the server from this time up to the wrong step.
-fn calls_since(from: WorldTime, step: &WrongStep, run: &Scenario) -> Vec<Call> {
+fn calls_since(from: WorldTime, step: &Departure, run: &Scenario) -> Vec<Call> {
     let mut calls = js::calls(run, from..=step.at);
     calls.retain(|call| call.server == step.server.0 && call.seq <= step.cause.0);
     calls
 }
 
 /// The line with the wrong effect.
-fn line_of(step: &WrongStep, run: &Scenario) -> Option<u32> {
+fn line_of(step: &Departure, run: &Scenario) -> Option<u32> {
     let program = &run.program.as_ref()?.text;
     let calls = calls_since(step.at, step, run);
     let call = &calls.iter().find(|call| call.seq == step.cause.0)?.record;

@@ -1,9 +1,10 @@
 //! Checks Durability: after a crash, a server still has what it told other servers (§5.2, thesis 3.8). This covers its
-//! term, its vote and the entries that it acknowledged.
+//! term, its vote and the entries that it acknowledged. A refusal promises nothing, not even its term.
 
 use super::chain::ChainLink;
-use super::{MonitoredServer, position};
-use crate::{Event, Evidence};
+use super::{Leaders, MonitoredServer, position};
+use crate::referee::is_refusal;
+use crate::{Event, Evidence, vote_may_change};
 use raft_core::{Body, Index, Message, NodeId, Term};
 
 /// Tracks what each server told the others, and checks after each crash that it is still there.
@@ -24,14 +25,23 @@ struct Reported {
 
 impl Durability {
     /// Resets everything at the start of a run. When a server stops, checks the state that it would restart with.
-    pub(super) fn start_or_stop(&mut self, event: &Event, servers: &[MonitoredServer]) -> Option<Evidence> {
+    pub(super) fn start_or_stop(
+        &mut self,
+        event: &Event,
+        servers: &[MonitoredServer],
+        leaders: &Leaders,
+    ) -> Option<Evidence> {
         match event {
             Event::Began { servers, .. } => self.servers = vec![Reported::default(); *servers as usize],
             Event::Crashed { server }
             | Event::PoweredOff { server, .. }
             | Event::Wiped { server }
             | Event::BackupRestored { server, .. } => {
-                return self.servers[position(*server)].forgotten(*server, &servers[position(*server)]);
+                return self.servers[position(*server)].forgotten(
+                    *server,
+                    &servers[position(*server)],
+                    leaders,
+                );
             }
             _ => {}
         }
@@ -58,6 +68,9 @@ impl Durability {
 
 impl Reported {
     fn observe_message(&mut self, message: &Message, server: &MonitoredServer) {
+        if is_refusal(&message.body) {
+            return;
+        }
         self.term = self.term.max(message.term);
         match message.body {
             Body::RequestVoteReply { granted: true } => self.vote = Some((message.term, message.to)),
@@ -79,7 +92,7 @@ impl Reported {
     }
 
     /// Checks the state that the stopped server would restart with.
-    fn forgotten(&self, id: NodeId, server: &MonitoredServer) -> Option<Evidence> {
+    fn forgotten(&self, id: NodeId, server: &MonitoredServer, leaders: &Leaders) -> Option<Evidence> {
         let (index, link) = self.acknowledged;
         let on_disk = server.term;
         if server.log.get(index) != Some(link) {
@@ -89,7 +102,9 @@ impl Reported {
                 term: link.term,
             });
         }
-        match self.vote {
+        let must_stand =
+            |(term, candidate): &(Term, NodeId)| !vote_may_change(*candidate, leaders.get(term).copied());
+        match self.vote.filter(must_stand) {
             Some((term, candidate))
                 if term > on_disk || (term == on_disk && server.voted_for != Some(candidate)) =>
             {

@@ -1,7 +1,8 @@
 //! Checks Monotonic Term: a server's term never decreases, neither while it runs nor below a term that it told others
-//! before a crash (§5.1).
+//! before a crash (§5.1). A refusal promises nothing, not even its term.
 
 use super::{MonitoredServer, position};
+use crate::referee::is_refusal;
 use crate::{Event, Evidence};
 use raft_core::{Message, NodeId, Term};
 
@@ -50,12 +51,14 @@ impl Terms {
     }
 
     /// Checks the term of a message. The message may have waited for the disk while the server's term rose, so it is
-    /// only compared with terms in earlier messages.
+    /// only compared with terms in earlier messages. A reply with an old term does not show that its sender is in that term.
     pub(super) fn observe_message(&mut self, message: &Message) -> Option<Evidence> {
         let known = &mut self.servers[position(message.from)];
         let before = known.told;
-        known.told = before.max(message.term);
-        not_before(message.from, message.term, before)
+        if !is_refusal(&message.body) {
+            known.told = before.max(message.term);
+        }
+        not_before(message.from, message.term, before).filter(|_| !message.body.is_reply())
     }
 }
 

@@ -1,5 +1,6 @@
 //! One step as the rules see it: the states before and after it, what the server got, and what it did.
 
+use super::history::History;
 use super::told::{Told, is_majority};
 use crate::{Got, Memory, Step};
 use raft_core::{
@@ -12,6 +13,7 @@ pub(super) struct Call<'a> {
     pub(super) before: &'a Memory,
     pub(super) after: &'a Memory,
     pub(super) told: &'a Told,
+    pub(super) history: &'a History,
     /// The message that the server got.
     pub(super) got: Option<&'a Message>,
     /// Its reply to that message.
@@ -36,13 +38,14 @@ pub(super) struct Append<'a> {
 }
 
 impl<'a> Call<'a> {
-    pub(super) fn new(step: &'a Step, before: &'a Memory, told: &'a Told) -> Call<'a> {
+    pub(super) fn new(step: &'a Step, before: &'a Memory, told: &'a Told, history: &'a History) -> Call<'a> {
         let mut call = Call {
             me: step.server,
             step,
             before,
             after: &step.after,
             told,
+            history,
             got: match &step.got {
                 Got::Letter(letter) => Some(&letter.message),
                 _ => None,
@@ -143,6 +146,26 @@ impl<'a> Call<'a> {
         indexes
             .map(Index)
             .filter_map(|index| Some((index, log.get(index)?)))
+    }
+
+    pub(super) fn changes_log(&self) -> bool {
+        self.removed.is_some()
+            || self.added().next().is_some()
+            || self.after.log.base() != self.before.log.base()
+    }
+
+    /// Up to where the server has known its log to be committed, at any time before the step.
+    pub(super) fn known_committed(&self) -> Index {
+        let Memory {
+            commit_index, log, ..
+        } = self.before;
+        self.told.committed.max(*commit_index).max(log.base().0)
+    }
+
+    /// The followers that have not confirmed their `matchIndex`, each with that index.
+    pub(super) fn unconfirmed(&self) -> impl Iterator<Item = (NodeId, Index)> {
+        let matched = self.after.matched.iter().copied();
+        matched.filter(|(id, matched)| *matched > self.told.answers(*id).confirmed)
     }
 
     /// Whether the servers that `counts` accepts are a majority, of the members before the step or of those after it. Joint consensus ends only

@@ -2,14 +2,12 @@
 
 use super::call::{Call, has, is_figure_2_reply, request_name, role_name};
 use super::told::Read;
-use super::{Effect, Objection};
+use super::{Effect, Objection, safe_forms};
 use raft_core::{Body, HardState, Index, NodeId, Output};
 
-pub(super) fn match_index_confirmed(&Call { me, after, told, .. }: &Call<'_>) -> Objection {
-    let (follower, matched) = *after
-        .matched
-        .iter()
-        .find(|(id, matched)| *matched > told.answers(*id).confirmed)?;
+pub(super) fn match_index_confirmed(call @ &Call { me, after, told, .. }: &Call<'_>) -> Objection {
+    let is_safe = |one: &(NodeId, Index)| safe_forms::of_match_index(call, *one).is_some();
+    let (follower, matched) = call.unconfirmed().min_by_key(is_safe)?;
     let confirmed = match told.answers(follower).confirmed {
         Index(0) => "no entry".into(),
         Index(index) => format!("only {index}"),
@@ -37,13 +35,19 @@ pub(super) fn commit_never_falls(
 }
 
 /// The index that the server has committed by itself in this step, and not because a leader or a snapshot says so.
-fn counted(call @ &Call { before, after, .. }: &Call<'_>) -> Option<Index> {
-    let known = before.commit_index.max(after.log.base().0);
+fn counted(call @ &Call { after, .. }: &Call<'_>) -> Option<Index> {
+    let known = call.known_committed().max(after.log.base().0);
     (after.commit_index > known && call.leaders_request().is_none()).then_some(after.commit_index)
 }
 
 fn has_confirmed(call: &Call<'_>, id: NodeId, index: Index) -> bool {
     call.told.answers(id).confirmed >= index
+}
+
+/// Whether a leader's own numbers say that a majority has what it has committed.
+pub(super) fn is_matched_by_majority(call @ &Call { me, after, .. }: &Call<'_>) -> bool {
+    let has_it = |id, &(follower, matched): &(NodeId, Index)| follower == id && matched >= after.commit_index;
+    call.is_majority(|id| id == me || after.matched.iter().any(|one| has_it(id, one)))
 }
 
 pub(super) fn commit_majority(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
@@ -71,15 +75,11 @@ pub(super) fn commit_own_term(call @ &Call { me, after, .. }: &Call<'_>) -> Obje
     Some((Effect::Commit, sentence))
 }
 
-pub(super) fn commit_what_was_sent(
-    call @ &Call {
-        me, before, after, ..
-    }: &Call<'_>,
-) -> Objection {
+pub(super) fn commit_what_was_sent(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     let index = after.commit_index;
     let (got, _) = call
         .leaders_request()
-        .filter(|_| index > before.commit_index.max(before.log.base().0))?;
+        .filter(|_| index > call.known_committed())?;
     let leader = got.from;
     let reason = match (call.append(), call.snapshot()) {
         (Some(append), _) if !append.fits => format!("its log does not fit the message of {leader}"),
@@ -182,7 +182,7 @@ pub(super) fn read_confirmed(call @ &Call { me, told, .. }: &Call<'_>) -> Object
 /// Exception: a leader that has committed all entries of earlier terms needs no entry of its own.
 pub(super) fn read_committed(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     answered(call).next()?;
-    let next = after.commit_index.next();
+    let next = after.commit_index.max(call.known_committed()).next();
     let term = after.log.term_at(next).filter(|term| *term < after.term)?;
     let sentence = format!(
         "{me} answered a read with commitIndex {}. The entry of term {} at index {} may be committed too.",

@@ -71,9 +71,7 @@ pub(super) fn old_request(
     }: &Call<'_>,
 ) -> Objection {
     let (got, name) = call.request().filter(|(got, _)| got.term < before.term)?;
-    let (effect, did) = if after.role != before.role {
-        (Effect::Role, format!("became {}", role_name(after.role)))
-    } else if call.removed.is_some() || call.added().next().is_some() {
+    let (effect, did) = if call.removed.is_some() || call.added().next().is_some() {
         (Effect::Log, "changed its log".into())
     } else if after.log.base() != before.log.base() {
         (Effect::Snapshot, "took the snapshot".into())
@@ -81,9 +79,10 @@ pub(super) fn old_request(
         (Effect::Commit, "changed its commitIndex".into())
     } else if call.grants_vote() {
         (Effect::Reply, "granted its vote".into())
-    } else {
-        call.confirms()?;
+    } else if call.confirms().is_some() {
         (Effect::Reply, "reported a success".into())
+    } else {
+        (after.role != before.role).then(|| (Effect::Role, format!("became {}", role_name(after.role))))?
     };
     let (from, old, term) = (got.from, got.term.0, before.term.0);
     Some((

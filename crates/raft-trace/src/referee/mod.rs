@@ -3,28 +3,36 @@
 mod call;
 mod commits;
 mod elections;
+mod history;
 mod logs;
+mod safe_forms;
 mod told;
 
-use crate::{Got, Memory, Seq, Step, StepRule, WorldTime};
+use crate::{Evidence, Got, Memory, Property, SafeForm, Seq, Step, StepRule, Violation, Weight, WorldTime};
 use call::Call;
-use raft_core::NodeId;
+use history::History;
+use raft_core::{NodeId, Term};
+pub(crate) use safe_forms::is_refusal;
 use told::Told;
 
-/// A step that breaks a rule.
+/// A step that departs from a rule: a wrong step, or one that gets a note.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WrongStep {
+pub struct Departure {
     /// The rule.
     pub rule: StepRule,
+    /// The form that makes the step safe. A wrong step has none.
+    pub safe: Option<SafeForm>,
     /// The server.
     pub server: NodeId,
+    /// Its term after the step.
+    pub term: Term,
     /// When.
     pub at: WorldTime,
     /// The event that led to the step.
     pub cause: Seq,
-    /// What the server did, and why it must not.
+    /// What the server did.
     pub sentence: String,
-    /// The part of the step that is wrong.
+    /// The part of the step that departs from the rule.
     pub effect: Effect,
 }
 
@@ -56,12 +64,16 @@ pub enum Effect {
 /// What the function of a rule says about a step: nothing, or what is wrong.
 type Objection = Option<(Effect, String)>;
 
-/// Follows the steps of all servers, and keeps the first wrong step of each rule.
+/// Follows the steps of all servers. It keeps the first wrong step of each rule, and the first step of each safe form.
 #[derive(Clone, Debug, Default)]
 pub struct Referee {
     /// Of each server that has started: its state after its last step, and what it has been told.
     servers: Vec<Option<(Memory, Told)>>,
-    wrong: Vec<WrongStep>,
+    history: History,
+    wrong: Vec<Departure>,
+    notes: Vec<Departure>,
+    /// The unsafe rules that a step has broken by a mistake of its own, each with the event that first led to such a step.
+    mistakes: Vec<(StepRule, Seq)>,
 }
 
 impl Referee {
@@ -70,23 +82,46 @@ impl Referee {
         let place = step.server.0 as usize - 1;
         if self.servers.len() <= place {
             self.servers.resize(place + 1, None);
+            self.history.servers = step.server.0;
         }
         if let Got::Start(disk) = step.got {
-            self.servers[place] = Some((step.after, Told::new(disk)));
+            let mut told = Told::new(disk);
+            if let Some((_, earlier)) = self.servers[place].take_if(|(last, _)| last.term == step.after.term)
+            {
+                told.accepted = earlier.accepted;
+            }
+            self.servers[place] = Some((step.after, told));
             return;
         }
         let Some((before, told)) = &mut self.servers[place] else {
             return;
         };
-        told.hear(&step, before);
-        let call = Call::new(&step, before, told);
+        self.history.follow(&step, before);
+        told.hear(&step, before, &self.history);
+        let call = Call::new(&step, before, told, &self.history);
+        let mut broken = Vec::new();
         for &rule in StepRule::ALL {
-            if let Some((effect, sentence)) = check(rule, &call)
-                && self.wrong.iter().all(|known| known.rule != rule)
-            {
-                self.wrong.push(WrongStep {
+            let Some((effect, sentence)) = check(rule, &call) else {
+                continue;
+            };
+            let safe = safe_forms::of(rule, &call);
+            if safe.is_none() && rule.weight() == Weight::Unsafe {
+                let is_consequence = broken.iter().any(|first| entails(*first, rule, &call));
+                if !is_consequence && self.mistakes.iter().all(|(known, _)| *known != rule) {
+                    self.mistakes.push((rule, step.cause));
+                }
+                broken.push(rule);
+            }
+            let kept = match safe {
+                Some(_) => &mut self.notes,
+                None => &mut self.wrong,
+            };
+            if kept.iter().all(|known| (known.rule, known.safe) != (rule, safe)) {
+                kept.push(Departure {
                     rule,
+                    safe,
                     server: step.server,
+                    term: step.after.term,
                     at: step.at,
                     cause: step.cause,
                     sentence,
@@ -94,14 +129,34 @@ impl Referee {
                 });
             }
         }
-        told.finish(&step);
+        let (accepted, is_from_leader) = (call.confirms(), call.leaders_request().is_some());
+        told.finish(&step, accepted, is_from_leader);
         *before = step.after;
     }
 
     /// The first wrong step of each rule that was broken, in the order of the run.
     #[must_use]
-    pub fn wrong_steps(&self) -> &[WrongStep] {
+    pub fn wrong_steps(&self) -> &[Departure] {
         &self.wrong
+    }
+
+    /// The first step of each safe form, in the order of the run.
+    #[must_use]
+    pub fn notes(&self) -> &[Departure] {
+        &self.notes
+    }
+
+    /// Whether a violation of safety follows from this wrong step. Each one needs a wrong step, so it does if the run has no other mistake before it.
+    #[must_use]
+    pub fn follows_from(&self, violation: &Violation, step: &Departure) -> bool {
+        let is_about_step = match violation.evidence {
+            Evidence::TwoLeaders { term, .. }
+            | Evidence::VotedTwice { term, .. }
+            | Evidence::VoteForgotten { term, .. } => term == step.term,
+            _ => violation.property() != Property::Progress,
+        };
+        let earlier = self.mistakes.iter().filter(|(_, cause)| *cause <= violation.seq);
+        is_about_step && earlier.eq([&(step.rule, step.cause)])
     }
 
     /// The state of a server after its last step.
@@ -109,6 +164,20 @@ impl Referee {
     pub fn memory(&self, server: NodeId) -> Option<&Memory> {
         let (memory, _) = self.servers.get(server.0 as usize - 1)?.as_ref()?;
         Some(memory)
+    }
+}
+
+/// Whether a step that has broken the `first` rule breaks the `second` one by the same mistake.
+fn entails(first: StepRule, second: StepRule, call: &Call<'_>) -> bool {
+    use StepRule::*;
+    match first {
+        LaterTerm | OldRequest => matches!(
+            second,
+            VoteStands | VoteRemembered | RemoveOnlyConflicts | CommitMajority | CommitOwnTerm
+        ),
+        LogCheck => matches!(second, RemoveOnlyConflicts | CommitWhatWasSent),
+        MatchIndexConfirmed => second == CommitMajority && commits::is_matched_by_majority(call),
+        _ => false,
     }
 }
 

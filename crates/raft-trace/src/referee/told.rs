@@ -1,8 +1,9 @@
 //! What a running server has truly been told, by other servers and by its disk.
 
+use super::history::History;
 use crate::{Got, Letter, Memory, Seq, Step};
 use raft_core::{
-    Body, Configuration, Durable, Index, Input, NodeId, Output, ReadId, ReadMode, SortedMap, Write,
+    Body, Configuration, Durable, Index, Input, NodeId, Output, ReadId, ReadMode, SortedMap, Timer, Write,
 };
 use std::collections::VecDeque;
 
@@ -10,6 +11,12 @@ use std::collections::VecDeque;
 pub(super) struct Told {
     /// What each other server has answered to the requests of the current term.
     answers: SortedMap<NodeId, Answers>,
+    /// Up to where it has confirmed the log of its term's leader. A restart does not change that.
+    pub(super) accepted: Index,
+    /// Whether it has heard from a leader since its last election timeout.
+    pub(super) hears_leader: bool,
+    /// The highest commit index that it has had.
+    pub(super) committed: Index,
     /// The reads that wait for an answer.
     reads: VecDeque<Read>,
     /// The disk with all writes so far.
@@ -41,6 +48,9 @@ impl Told {
     pub(super) fn new(disk: Durable) -> Told {
         Told {
             answers: SortedMap::default(),
+            accepted: Index(0),
+            hears_leader: false,
+            committed: Index(0),
             reads: VecDeque::new(),
             written: disk.clone(),
             synced: disk,
@@ -66,12 +76,14 @@ impl Told {
     }
 
     /// Takes in what a step got and what it wrote, before the step is judged.
-    pub(super) fn hear(&mut self, step: &Step, before: &Memory) {
+    pub(super) fn hear(&mut self, step: &Step, before: &Memory, history: &History) {
         if step.after.term != before.term {
             self.answers.clear();
+            self.accepted = Index(0);
         }
         match &step.got {
-            Got::Letter(letter) => self.hear_reply(letter, step),
+            Got::Letter(letter) => self.hear_reply(letter, step, history),
+            Got::Input(Input::TimerFired(Timer::Election)) => self.hears_leader = false,
             // Leases and stale reads promise less.
             &Got::Input(Input::Read { id, mode }) if step.is_program || mode == ReadMode::ReadIndex => {
                 let (came, is_confirmed) = (step.cause, false);
@@ -113,13 +125,13 @@ impl Told {
         }
     }
 
-    fn hear_reply(&mut self, reply: &Letter, step: &Step) {
+    fn hear_reply(&mut self, reply: &Letter, step: &Step, history: &History) {
         let term = step.after.term;
         let is_current = |request: &&Letter| request.message.term == term;
         let Some(request) = reply.request.as_deref().filter(is_current) else {
             return;
         };
-        if reply.message.term > term {
+        if reply.message.term > term || history.misleads(reply, request) {
             return;
         }
         let mut answers = self.answers(reply.message.from);
@@ -140,8 +152,11 @@ impl Told {
         self.answers.insert(reply.message.from, answers);
     }
 
-    /// Forgets the reads that a step has ended, after the step is judged.
-    pub(super) fn finish(&mut self, step: &Step) {
+    /// Takes in the rest of a step, after it is judged. `accepted` is the index that its reply confirms.
+    pub(super) fn finish(&mut self, step: &Step, accepted: Option<Index>, is_from_leader: bool) {
+        self.accepted = self.accepted.max(accepted.unwrap_or_default());
+        self.hears_leader |= is_from_leader;
+        self.committed = self.committed.max(step.after.commit_index);
         for output in &step.outputs {
             if let Output::ReadReady { id, .. } | Output::ReadRefused { id, .. } = output
                 && let Some(place) = self.reads.iter().position(|read| read.id == *id)
