@@ -9,7 +9,7 @@ import { VIEW_NAMES } from '../state/layout.ts';
 import { isEditing, type Sheet, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { allViews, dock, scenarioPage, viewContent } from './arrangement.ts';
-import { diagramArea, type PageProps } from './card.ts';
+import { diagramArea, type PageProps, renderIfChanged } from './card.ts';
 import { clusterContent } from './cluster-card.ts';
 import { levels } from './events.ts';
 import { branchButton, checkResults, editButton, helpButton, viewList } from './header.ts';
@@ -48,14 +48,17 @@ function header(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { frame } = viewModel;
   const { layout } = state;
-  const time =
-    layout === 'narrow'
-      ? nothing
-      : html`${playbackButtons(state, frame, dispatch)} ${state.page.width < 1400 ? speedList(state, dispatch) : speedSlider(state, dispatch)} ${layout === 'wide' ? clock(viewModel.ui.atUs) : nothing}`;
-  const tools = html`${layout === 'narrow' && state.soloView !== null ? nothing : editButton(state, dispatch)} ${time}
-    <span class="spring"></span>
-    ${undoButton(viewModel, dispatch)} ${branchButton(viewModel, state, dispatch)}
+  const isNarrow = layout === 'narrow';
+  const left = () =>
+    html`${isNarrow && state.soloView !== null ? nothing : editButton(state, dispatch)}
+    ${isNarrow ? nothing : html`${playbackButtons(state, frame, dispatch)} ${state.page.width < 1400 ? speedList(state, dispatch) : speedSlider(state, dispatch)}`}`;
+  const right = () =>
+    html`${undoButton(viewModel, dispatch)} ${branchButton(viewModel, state, dispatch)}
     ${checkResults(viewModel, state, dispatch)} ${viewList(state, dispatch)} ${helpButton(state, dispatch)}`;
+  // While time runs, only the clock changes in every frame.
+  const tools = html`${renderIfChanged('cluster', viewModel, left)} ${layout === 'wide' ? clock(viewModel.ui.atUs) : nothing}
+    <span class="spring"></span>
+    ${renderIfChanged('cluster', viewModel, right)}`;
   return titleRow(props, scenarioTitle(props), tools);
 }
 

@@ -8,7 +8,7 @@ import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import type { State } from '../../state/state.ts';
-import { diagramArea, type PageProps } from '../card.ts';
+import { diagramArea, type PageProps, renderIfChanged } from '../card.ts';
 import { openSite } from '../cluster-card.ts';
 import { loading, part } from '../on-demand.ts';
 import { isRoomy, isWholePage } from './parts.ts';
@@ -46,8 +46,10 @@ export function stagePicture(
     logs: shapes ? sizeFor(shapes.logs, logsArea) : reduced(logsArea, zoom),
   };
   const ui: Ui = { ...viewModel.ui, size, isEnlarged: isWholePage(state) };
+  const drawLogs = () =>
+    renderIfChanged('logs', viewModel, () => stageLogs(frame, ui, BESIDE_CLUSTER, dispatch));
   const logs = () =>
-    html`<div class="stage-logs ${drawnCount(frame) > FEW ? 'many' : ''}">${diagramArea('logs', ui, () => stageLogs(frame, ui, BESIDE_CLUSTER, dispatch))}</div>`;
+    html`<div class="stage-logs ${drawnCount(frame) > FEW ? 'many' : ''}">${diagramArea('logs', ui, drawLogs)}</div>`;
   const hasRoom = isRoomy(state);
   return html`<div class="stage-picture ${isStacked(state.page) ? 'stacked' : ''}">
       <div class="stage-cluster">
