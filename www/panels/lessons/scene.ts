@@ -16,6 +16,8 @@ import type { LessonView } from './view.ts';
 /** The size for which the diagrams are made. In a larger area everything in them is drawn larger. */
 const DESIGN_SIZE: Size = { width: 390, height: 270 };
 const LARGEST_ZOOM = 2.4;
+/** An upright page of this height has room for the cluster above the space-time diagram. */
+const TALL = 720;
 
 export function scene(lesson: LessonView): TemplateResult {
   const { screen, state, phase, viewModel } = lesson;
@@ -25,7 +27,7 @@ export function scene(lesson: LessonView): TemplateResult {
   };
   const other = otherPicture(view);
   const isUpright = state.page.height > state.page.width;
-  const hasSpareRoom = isUpright && screen.pictures.includes('space-time');
+  const hasSpareRoom = isUpright && state.page.height >= TALL && screen.pictures.includes('space-time');
   // Menus open in the cluster, and the reader's commands take effect there.
   const hasCluster =
     screen.pictures.includes('cluster') ||
