@@ -136,8 +136,11 @@ export function update(state: State, action: Action): State {
       return afterCommand(state, []);
     case 'commandGiven': {
       const playing = state.playing || (action.plays === true && !state.prefersStill);
+      // On the stage, the menu of the selection would cover what follows from the command.
+      const hasMenu = state.soloView === 'stage' && state.selection !== null;
+      const before = hasMenu ? update(state, { type: 'selectionCleared' }) : state;
       return afterCommand(
-        { ...state, playing, fields: withoutUnsentSettings(state.fields) },
+        { ...before, playing, fields: withoutUnsentSettings(state.fields) },
         action.commands,
       );
     }

@@ -50,11 +50,6 @@ export function stageMenu(
   const last = selection.type === 'server' ? forServers : nothing;
   const needed = heightOf(menu) + (last === nothing ? 0 : 1.5 * ITEM_HEIGHT);
   const { left, top } = placeMenu(needed, selection, frame, ui, viewModel.ui.size.cluster);
-  const choose = (item: Item) => {
-    dispatch(actionOf(item));
-    // The menu would cover what follows from a command.
-    if (Array.isArray(item.does)) dispatch({ type: 'selectionCleared' });
-  };
   // The position is set as a property, because the embedding page may forbid style attributes.
   return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" .style=${`--left:${left}px;--top:${top}px`}>
     <div class="titled"><h2>${menu.title}</h2>
@@ -62,7 +57,7 @@ export function stageMenu(
     ${menu.text ? html`<p>${menu.text}</p>` : nothing}
     ${menu.items.map(
       (item) =>
-        html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => choose(item)}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`,
+        html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => dispatch(actionOf(item))}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`,
     )}
     ${last}
   </div>`;

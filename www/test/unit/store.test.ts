@@ -24,6 +24,12 @@ test('selecting a server inspects it, and selecting it again clears the selectio
   expect(deselected.tab).toBe('events');
 });
 
+test('a command closes the menu of a server on the stage, and keeps the selection in the workbench', () => {
+  const actions: Action[] = [{ type: 'serverSelected', id: 'S2' }, given('timeout S2')];
+  expect(after({ ...INITIAL_STATE, soloView: 'stage' }, ...actions).selection).toBeNull();
+  expect(after({ ...INITIAL_STATE, soloView: null }, ...actions).selection).toMatchObject({ id: 'S2' });
+});
+
 test('the editor opens in the workbench, and a lesson on the stage', () => {
   const open = { type: 'lessonCommanded', command: { type: 'open', name: '01-consensus' } } as const;
   const stage = after(INITIAL_STATE, open);
