@@ -1,6 +1,6 @@
 // Says in a few words what is done in a run: “split, write on each side, heal”.
 
-import { isWithoutEffect } from '../engine/scenario.ts';
+import { identityOf, isWithoutEffect } from '../engine/scenario.ts';
 import { inWords } from '../explain/steps/cluster.ts';
 import type { Command, Scenario, Setting, TimedCommand } from '../generated/engine.ts';
 import { FAULTS } from '../generated/faults.ts';
@@ -18,13 +18,13 @@ interface Deed {
 /** What is done in `scenario`. Of its start, only what differs from `original` is told. */
 export function deedsOf(scenario: Scenario, original: Scenario): string {
   const script = scenario.script.filter(({ command }) => !isWithoutEffect(command));
-  // Most runs first elect a leader and write. That is worth telling only if nothing else happens.
-  const told = script.slice(
-    Math.max(
-      0,
-      script.findIndex(({ command }) => !isRoutine(command)),
-    ),
-  );
+  // Most runs first elect a leader and write. That is worth telling only if nothing else happens, and if the original does not do it.
+  const known = new Set(original.script.map(identityOf));
+  const starts = [
+    script.findIndex(({ command }) => !isRoutine(command)),
+    script.findIndex((line) => !known.has(identityOf(line))),
+  ];
+  const told = script.slice(starts.find((index) => index >= 0) ?? 0);
   const parts = merged([...startOf(scenario, original), ...scriptOf(told)]).map(wordsOf);
   while (parts.length > 1 && parts.join(', ').length > LONGEST) parts.shift();
   return parts.join(', ') || serverCount(scenario.servers);

@@ -45,6 +45,12 @@ test('the title follows the reader’s commands, and undo brings the original ba
   expect(page.shared()).toBeNull();
 });
 
+test('the title does not name the write of the original', () => {
+  const page = opened();
+  page.give('timeout S2');
+  expect(page.shared()?.title).toBe('Your run: time out S2');
+});
+
 test('the link has the title and the same run, without the captions of the original', async () => {
   const page = opened();
   page.press('crash');
