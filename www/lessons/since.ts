@@ -23,6 +23,8 @@ export class Since {
   leaderTerm: number;
   /** The index of the latest configuration in a log. */
   configurationIndex = 0;
+  /** The number of the first event that may have taken entries from a log. */
+  firstRemoval: number | null = null;
   readonly #servers: readonly string[];
   readonly #stopped: Set<string>;
   #groups: readonly (readonly string[])[] | null;
@@ -36,8 +38,9 @@ export class Since {
     this.leaderTerm = Math.max(0, ...servers.filter(({ role }) => role === 'leader').map(({ term }) => term));
   }
 
-  add({ event, atUs }: TraceEvent): void {
+  add({ seq, event, atUs }: TraceEvent): void {
     for (const name of eventNames(event)) this.names.add(name);
+    if (this.names.has('Truncated') || event.type === 'PoweredOff') this.firstRemoval ??= seq;
     switch (event.type) {
       case 'Invoked':
         this.#running.set(event.op, { operation: event.operation, atUs });

@@ -110,8 +110,9 @@ function contentOf({ kind, success, text, to }: MessageFrame, clients: readonly 
       return shortened(text.replace(/^put /, '').replace(/^(get \S+) .*/, '$1'), LONGEST_CONTENT);
     case 'Response': {
       const [verb, key] = clients.find(({ id }) => id === to)?.current?.text.split(' ') ?? [];
-      const hasValue = success && verb === 'get' && text !== 'done';
-      return hasValue ? shortened(`${key} is ${text}`, LONGEST_CONTENT) : success === false ? 'no' : '';
+      if (!success) return 'no';
+      if (verb === 'put') return 'ok';
+      return verb === 'get' && text !== 'done' ? shortened(`${key} is ${text}`, LONGEST_CONTENT) : '';
     }
     default:
       return success === false ? 'no' : '';

@@ -61,7 +61,7 @@ export function legendItems(
     { mark: durabilityMark('on disk', 17, -3), texts: ['on disk'] },
     {
       mark: durabilityMark('only in the page cache', 17, -3),
-      texts: ['not yet'],
+      texts: ['not on disk yet', 'not yet'],
       isShown: servers.some(({ syncedIndex, writtenIndex }) => writtenIndex > syncedIndex),
     },
   ];
@@ -92,6 +92,9 @@ export function placeLegend(items: readonly Item[], width: number, lines: number
   const kept = long.length >= Math.min(2, short.length) && long[1]?.mark === short[1]?.mark ? long : short;
   return kept.length < 2 ? [] : kept; // one item alone explains no difference
 }
+
+export const legendWidth = (items: readonly PlacedItem[]): number =>
+  Math.max(0, ...items.map(({ x, text }) => x + MARK + textWidth(text)));
 
 export const drawLegend = (items: readonly PlacedItem[], top: number): TemplateResult =>
   svg`<g class="log-legend" aria-hidden="true">${items

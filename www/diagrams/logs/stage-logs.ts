@@ -27,7 +27,7 @@ import {
 import { lastIndexOf } from './layout.ts';
 import { snapshotBlock } from './snapshot.ts';
 import { columnsFor } from './stage-columns.ts';
-import { drawLegend, LEGEND_LINE, legendItems, placeLegend } from './stage-legend.ts';
+import { drawLegend, LEGEND_LINE, legendItems, legendWidth, placeLegend } from './stage-legend.ts';
 import { areReplaced, LABEL_LINE, nextIndexLabel, REMOVED_LINE, removedEntry } from './stage-marks.ts';
 
 export interface LogsLook {
@@ -167,7 +167,7 @@ function planFor(frame: Frame, rows: readonly Row[], ui: Ui, look: LogsLook) {
     const spare = free - count * row - legendHeight;
     // The added lines push the later rows down, and leave the earlier ones where they are.
     const y = clamp((spare + added) / 2, 0, spare);
-    const x = legend.length > 0 ? 0 : (width - right - valuesWidth) / 2;
+    const x = (width - Math.max(right + valuesWidth, legendWidth(legend))) / 2;
     return { layout, width, height, x, y, right, legend, legendTop, needed: needed + valuesWidth };
   };
   const plan = at(

@@ -271,9 +271,8 @@ export class LessonRunner {
     const frame = session.frame(1, 0);
     const last = session.events(frame.seq - 1, 1)[0]?.atUs ?? 0;
     const atUs = last === frame.atUs ? frame.atUs : frame.atUs - 1;
-    const fromSeq = this.#starts[step - 1]?.frame.seq;
-    const removed =
-      fromSeq !== undefined && this.#since?.names.has('Truncated') ? removedSince(session, fromSeq) : [];
+    const fromSeq = step > 0 ? (this.#since?.firstRemoval ?? null) : null;
+    const removed = fromSeq === null ? [] : removedSince(session, fromSeq);
     this.#starts = [...this.#starts.slice(0, step), { atUs, frame, text: this.#ownText, removed }];
     this.#enter(step, 0, isJustDone);
     const goal = this.#goalOf();

@@ -306,3 +306,13 @@ test('reports a lesson that does not exist, and works without storage', async ()
   expect(progress().error).toBe('There is no lesson named “no-such”. Choose one of these.');
   expect(progress()).toMatchObject({ name: null, completed: [] });
 });
+
+test('entries that a power failure has destroyed are shown struck out', async () => {
+  const page = await openLesson('10-durability');
+  goToStep(page, (page.progress().lesson?.steps.length ?? 0) - 1);
+  expect(page.progress().removed.map(({ server, text }) => `${server} ${text}`)).toEqual([
+    'S1 x=1',
+    'S2 x=1',
+    'S3 x=1',
+  ]);
+});
