@@ -55,6 +55,7 @@ const GROUP_GAP = 0.4;
 /** The space between two entries that the triangles of nextIndex and matchIndex need. */
 const TRIANGLES = 8;
 const VALUES_WIDTH = 46;
+const VALUE_LINE = 14;
 
 /** The least height at which the logs of this many servers are not scaled down. */
 export const minStageLogsHeight = (servers: number): number => HEADER_HEIGHT + servers * LOWEST_ROW;
@@ -142,14 +143,15 @@ function planFor(frame: Frame, rows: readonly Row[], ui: Ui, look: LogsLook) {
   const [added, valuesWidth] = [addedHeight(rows), hasValues ? VALUES_WIDTH : 0];
   const hasIndexes = rows.some(({ progress }) => progress) || (look.hasIndexes ?? false);
   const triangles = hasIndexes ? TRIANGLES : 0;
+  const hasTwoValues = hasValues && frame.servers.some(({ state }) => state.length > 1);
+  const lowestRow = hasTwoValues ? 2 * VALUE_LINE : LOWEST_ROW + Math.max(0, triangles - 3);
   const items = legendItems(frame, { isPlain, hasOnlyTerms, hasIndexes }, ui.spotlight);
   const subjects = subjectsOf(rows, ui);
   const at = (scale: number) => {
     const [width, height] = [given.width * scale, given.height * scale];
     const free = height - HEADER_HEIGHT - added;
-    const lines = Math.floor(
-      (free - count * (isPlain || hasIndexes ? EASY_ROW : LOWEST_ROW + 4) - 3) / LEGEND_LINE,
-    );
+    const easyRow = Math.max(lowestRow, isPlain || hasIndexes ? EASY_ROW : LOWEST_ROW + 4);
+    const lines = Math.floor((free - count * easyRow - 3) / LEGEND_LINE);
     const legend = placeLegend(items, width, lines);
     const legendHeight = legend.length > 0 ? ((legend.at(-1)?.line ?? 0) + 1) * LEGEND_LINE + 3 : 0;
     const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
@@ -170,9 +172,7 @@ function planFor(frame: Frame, rows: readonly Row[], ui: Ui, look: LogsLook) {
     const x = (width - Math.max(right + valuesWidth, legendWidth(legend))) / 2;
     return { layout, width, height, x, y, right, legend, legendTop, needed: needed + valuesWidth };
   };
-  const plan = at(
-    Math.max(1, (minStageLogsHeight(count) + added + count * Math.max(0, triangles - 3)) / given.height),
-  );
+  const plan = at(Math.max(1, (HEADER_HEIGHT + added + count * lowestRow) / given.height));
   return plan.needed > plan.width ? at(plan.needed / given.width) : plan;
 }
 
@@ -245,6 +245,6 @@ function values({ state, up }: ServerFrame, x: number, row: number): TemplateRes
   const lines = pairs.length > 2 ? [pairs[0], '…'] : pairs;
   return lines.map(
     (line, i) =>
-      svg`<text class="value" x=${x} y=${round(row / 2 + 11 + 14 * i - 7 * lines.length)}>${line}</text>`,
+      svg`<text class="value" x=${x} y=${round(row / 2 + 11 + VALUE_LINE * (i - lines.length / 2))}>${line}</text>`,
   );
 }
