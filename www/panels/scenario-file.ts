@@ -28,7 +28,8 @@ export async function readFile(file: File): Promise<Action> {
 
 /** The action for a dropped or pasted text. `null` if it is not a scenario, because the text was probably not meant for the playground. */
 function readText(text: string): Action | null {
-  const link = /^\S*#(raft\S+)$/.exec(text.trim())?.[1] ?? /^raft(\+|%2)\S+$/.exec(text.trim())?.[0];
+  const line = text.trim().replace(/^[\s>]+|\r?\n/gm, ''); // a mail may have broken a link over lines, and quoted it
+  const link = (/^\S*#(raft\S+)$/.exec(line) ?? /^<?(raft(?:\+|%2)\S+)$/.exec(line))?.[1];
   if (link !== undefined) {
     location.hash = link; // the page opens the link when the hash changes
     return null;

@@ -29,6 +29,8 @@ pub(crate) struct Named {
     pub(crate) expected_fingerprint: Option<String>,
     /// The release that made the link.
     pub(crate) release: Option<String>,
+    /// Whether its link was cut off or changed.
+    pub(crate) is_cut_off: bool,
 }
 
 /// A text that an argument names.
@@ -142,7 +144,7 @@ fn is_scenario(name: &str) -> bool {
     name.contains("://")
         || ["raft ", "raft+", "raft%2", "#"]
             .iter()
-            .any(|start| name.starts_with(start))
+            .any(|start| name.trim_start_matches('<').starts_with(start))
         || name.contains([';', '\n']) && !Path::new(name).exists()
 }
 
@@ -214,7 +216,13 @@ fn bytes(source: impl Read) -> std::io::Result<Vec<u8>> {
 fn parse(source: &Source) -> Result<Named, String> {
     let (text, link) = source.text()?;
     let scenario = Scenario::parse_with(&text, js::engine);
-    let mut scenario = scenario.map_err(|e| format!("{}: {e}", source.name))?;
+    let is_cut_off = link.as_ref().is_some_and(|link| !link.is_whole());
+    let reason = if is_cut_off {
+        "this link was cut off or changed: "
+    } else {
+        ""
+    };
+    let mut scenario = scenario.map_err(|e| format!("{}: {reason}{e}", source.name))?;
     scenario.program = scenario
         .program
         .map(|program| with_deadline(program, source.name.clone()));
@@ -223,6 +231,7 @@ fn parse(source: &Source) -> Result<Named, String> {
         name: source.name.clone(),
         expected_fingerprint: link.as_ref().and_then(expected_fingerprint),
         release: link.as_ref().and_then(|link| link.note("by")).map(printable),
+        is_cut_off,
     })
 }
 

@@ -246,6 +246,29 @@ fn every_released_link_opens() {
 }
 
 #[test]
+fn a_link_that_was_cut_off_is_called_so() {
+    let whole = "https://example.org/#raft+1/by=0.3.0/is=01234567/length=31/servers+3/1000ms+crash+S1";
+    let told = stdout(&raft(&["run", whole.split("/1000ms").next().unwrap()], ""));
+    assert!(
+        told.contains("this link was cut off") && !told.contains("differs"),
+        "{told}"
+    );
+    let refused = raft(&["run", whole.trim_end_matches("sh+S1")], "");
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("this link was cut off or changed: line 3"));
+}
+
+#[test]
+fn a_link_opens_in_brackets_and_over_two_lines() {
+    let clean = stdout(&raft(&["run", "raft+1/servers+3/1000ms+end"], ""));
+    for link in [
+        "<raft+1/servers+3/1000ms+end>.",
+        "https://example.org/#raft+1/serv\ners+3/1000ms+end).",
+    ] {
+        assert_eq!(stdout(&raft(&["run", link], "")), clean, "{link}");
+    }
+}
+
+#[test]
 fn a_link_with_another_fingerprint_gives_a_warning() {
     let differing = stdout(&raft(&["run", "#raft+1/1s+end/is=01234567"], ""));
     assert!(

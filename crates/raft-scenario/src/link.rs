@@ -9,6 +9,8 @@
 //! * A link always ends in a letter or digit.
 //! * Additional parameters have lines of their own, such as `at=1500ms`. No scenario has such lines.
 
+mod tidy;
+
 use crate::protocol::PROGRAM;
 use crate::text::plain::printable;
 use crate::{ParseError, Scenario};
@@ -67,7 +69,7 @@ impl Scenario {
 impl Permalink {
     /// Decodes a full address, or only the part after its `#`. Returns `None` if the text is not a link. `%` and two
     /// hexadecimal digits stand for a byte of UTF-8; any other `%` stands for itself. A scenario on one line, such as
-    /// `raft%201;servers%203`, is accepted as well.
+    /// `raft%201;servers%203`, is accepted as well. So is a link in brackets, before punctuation, or broken over lines.
     ///
     /// # Errors
     /// Returns the first part that cannot be decoded, and its position.
@@ -75,17 +77,35 @@ impl Permalink {
         let Some(fragment) = fragment(text)? else {
             return Ok(None);
         };
-        let decoded = decode(fragment)?;
+        let decoded = decode(&fragment)?;
+        let tidied = tidy::without_ending(&decoded);
         if !is_in_signs(&decoded) {
-            return Ok(Some(Permalink {
-                text: decoded,
-                notes: Vec::new(),
-            }));
+            // A plain scenario may end with punctuation of its own.
+            let is_better = tidied != decoded && !is_scenario(&decoded) && is_scenario(tidied);
+            return Ok(Some(Permalink::plain(if is_better { tidied } else { &decoded })));
         }
-        let mut link = Permalink {
-            text: String::new(),
+        let as_given = Permalink::from_signs(tidied);
+        if !tidied.starts_with("raft+") || !tidied.contains(char::is_whitespace) {
+            return as_given.map(Some);
+        }
+        // A browser turns a line end into a blank. But a person may type blanks into a link, too. Only programs write its length.
+        let is_typed_well = as_given.as_ref().is_ok_and(|link| is_scenario(&link.text));
+        match Permalink::from_signs(&tidied.replace(char::is_whitespace, "")) {
+            Ok(joined) if joined.note("length").is_some() && joined.is_whole() => Ok(Some(joined)),
+            Ok(joined) if !is_typed_well && is_scenario(&joined.text) => Ok(Some(joined)),
+            _ => as_given.map(Some),
+        }
+    }
+
+    fn plain(text: &str) -> Permalink {
+        Permalink {
+            text: text.into(),
             notes: Vec::new(),
-        };
+        }
+    }
+
+    fn from_signs(decoded: &str) -> Result<Permalink, ParseError> {
+        let mut link = Permalink::plain("");
         for line in decoded.split('/') {
             if let Some((name, value)) = note(line) {
                 link.notes.push((name.into(), value.into()));
@@ -99,7 +119,15 @@ impl Permalink {
             }
             read(line, &mut link.text)?;
         }
-        Ok(Some(link))
+        Ok(link)
+    }
+
+    /// False if the text has another length than the link says: then somebody has cut it off or changed it. Older links say no length,
+    /// and that of a packed link is checked when it is unpacked.
+    #[must_use]
+    pub fn is_whole(&self) -> bool {
+        let length = self.note("length").filter(|_| self.note("deflate").is_none());
+        length.is_none_or(|length| length.parse() == Ok(self.text.len()))
     }
 
     /// The additional parameter with this name.
@@ -108,6 +136,10 @@ impl Permalink {
         let found = self.notes.iter().find(|(one, _)| one == name);
         found.map(|(_, value)| value.as_str())
     }
+}
+
+fn is_scenario(text: &str) -> bool {
+    Scenario::parse(text).is_ok()
 }
 
 /// Encodes a line of a scenario.
@@ -234,10 +266,12 @@ fn note(line: &str) -> Option<(&str, &str)> {
 }
 
 /// The part of a link after the `#`. `None` if the text is not a link.
-fn fragment(text: &str) -> Result<Option<&str>, ParseError> {
-    let line = text.trim();
+fn fragment(text: &str) -> Result<Option<String>, ParseError> {
+    let text = tidy::without_opening(text.trim());
+    let rejoined = tidy::rejoined(text);
+    let line = rejoined.as_deref().unwrap_or(text);
     if line.contains('\n') {
-        return Ok(None); // a link has no line ends, and a comment in a scenario may mention a link
+        return Ok(None); // a comment in a scenario may mention a link
     }
     if is_address(line) {
         let (_, fragment) = line.split_once('#').ok_or_else(|| {
@@ -248,13 +282,13 @@ fn fragment(text: &str) -> Result<Option<&str>, ParseError> {
                 "a # and a scenario at the end of the address",
             )
         })?;
-        return Ok(Some(fragment));
+        return Ok(Some(fragment.into()));
     }
     let fragment = line.strip_prefix('#').unwrap_or(line);
     let begins = |start: &&str| fragment.starts_with(start);
     let is_link = ["raft%20", "raft+", "raft%2B"].iter().any(begins)
         || (fragment != line && fragment.starts_with("raft "));
-    Ok(is_link.then_some(fragment))
+    Ok(is_link.then(|| fragment.into()))
 }
 
 /// Whether the text starts like an address, for example with `https://`. A title may also contain an address.
@@ -350,6 +384,78 @@ mod tests {
                 "{text}"
             );
         }
+    }
+
+    #[test]
+    fn a_link_opens_as_it_arrives_in_a_mail_or_a_sentence() {
+        let opened = |text: &str| {
+            let link = Permalink::read(text).ok()??;
+            Some((Scenario::parse(&link.text).ok()?, link.notes))
+        };
+        for clean in [
+            "https://example.org/#raft+1/servers+3/1000ms+end",
+            "https://example.org/#raft+1/length=28/servers+3/1000ms+end/view=stage",
+            "https://example.org/#raft+1/deflate=K0pMK1E-/length=7",
+            "https://example.org/#raft%201;servers%203;@1000ms%20end",
+        ] {
+            assert!(opened(clean).is_some());
+            let mut arrivals = Vec::new();
+            for after in [
+                ".",
+                ").",
+                ",",
+                "!?",
+                "?utm_source=x",
+                "&fbclid=a-b&c=d).",
+                "%3E",
+                "%22.",
+            ] {
+                arrivals.push(format!("{clean}{after}"));
+            }
+            for (before, after) in [
+                ("<", ">"),
+                ("<", ">."),
+                ("(", ")"),
+                ("\"", "\""),
+                ("[a run](", ")."),
+            ] {
+                arrivals.push(format!("{before}{clean}{after}"));
+            }
+            for at in 1..clean.len() {
+                let (first, second) = clean.split_at(at);
+                arrivals.push(format!("{first}\r\n{second}"));
+                arrivals.push(format!("> <{first}\n> {second}>"));
+            }
+            for text in arrivals {
+                assert_eq!(opened(&text), opened(clean), "{text}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_line_end_that_a_browser_made_a_blank_is_removed() {
+        let clean = "#raft+1/length=26/title+abc/servers+3/view=stage";
+        for at in "#raft+".len()..clean.len() {
+            let broken = format!("{}%20{}", &clean[..at], &clean[at..]);
+            assert_eq!(Permalink::read(&broken), Permalink::read(clean), "{broken}");
+        }
+        let text_of = |link| Permalink::read(link).unwrap().unwrap().text;
+        assert_eq!(text_of("#raft+1/1000%20ms+e%20nd"), "raft 1\n@1000ms end");
+        assert_eq!(text_of("#raft+1/title a b"), "raft 1\ntitle a b");
+    }
+
+    #[test]
+    fn punctuation_that_belongs_to_a_typed_scenario_stays() {
+        for text in ["raft 1;title Why (not)?", "raft 1;@1s say \"Is it?x=1\""] {
+            assert_eq!(
+                Scenario::parse_text_or_link(&format!("#{text}")),
+                Scenario::parse(text)
+            );
+        }
+        assert_eq!(
+            Scenario::parse_text_or_link("#raft+1/1s+say+\"Hi!\"."),
+            Scenario::parse("raft 1;@1s say \"Hi!\"")
+        );
     }
 
     #[test]

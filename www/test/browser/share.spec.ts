@@ -152,6 +152,8 @@ test('a scenario is saved as a file and opened again by choosing, dropping and p
   await expect(server(page, /^S\d, /)).toHaveCount(5);
   await give(page, 'paste', { text: 'https://example.org/#raft+1/servers+2' });
   await expect(server(page, /^S\d, /)).toHaveCount(2);
+  await give(page, 'paste', { text: '> <https://example.org/#raft+1/serv\r\n> ers+4>.' });
+  await expect(server(page, /^S\d, /)).toHaveCount(4);
 });
 
 test('files that are not scenarios are refused with a reason, and other texts are ignored', async ({

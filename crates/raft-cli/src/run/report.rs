@@ -31,7 +31,7 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
         run.messages(),
         run.fingerprint()
     );
-    out.push_str(&fingerprint_warning(named, run).unwrap_or_default());
+    out.push_str(&link_warning(named, run).unwrap_or_default());
     out.push_str(&servers_text(&run.state().servers));
     out.push_str(&own::errors(&run.console()));
     if let Some(limit) = run.limit() {
@@ -175,8 +175,11 @@ fn state(server: &ServerState) -> String {
         .join(" ")
 }
 
-/// Returns a warning if the fingerprint differs from the one in the link.
-fn fingerprint_warning(named: &Named, run: &Run) -> Option<String> {
+/// Returns a warning if the run is not the one that the author of its link saw.
+fn link_warning(named: &Named, run: &Run) -> Option<String> {
+    if named.is_cut_off {
+        return Some("  this link was cut off or changed, so you may not see what its author saw\n".into());
+    }
     let expected = named.expected_fingerprint.as_deref()?;
     let same = run.fingerprint().to_string().starts_with(expected);
     let release = named.release.as_deref().unwrap_or("0.1.0"); // the only one whose links do not name it
