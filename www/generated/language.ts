@@ -144,7 +144,7 @@ export const SETTINGS = [
     group: "timing",
     protocol: "raft",
     label: "Leader stickiness",
-    description: "A server that hears from a leader ignores requests for its vote. Leases need this (thesis 4.2.3).",
+    description: "A server that hears from a leader refuses requests for its vote. Leases need this (thesis 4.2.3).",
   },
   {
     name: "promote-at",

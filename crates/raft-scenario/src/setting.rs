@@ -185,7 +185,7 @@ settings! {
     CheckQuorum check_quorum "check-quorum" bool = false, ON_OFF, RAFT, timing "Check quorum"
         "A leader steps down if no majority has replied for an election timeout (thesis 6.2).";
     Stickiness stickiness "stickiness" bool = false, ON_OFF, RAFT, timing "Leader stickiness"
-        "A server that hears from a leader ignores requests for its vote. Leases need this (thesis 4.2.3).";
+        "A server that hears from a leader refuses requests for its vote. Leases need this (thesis 4.2.3).";
     PromoteAt promote_at "promote-at" Ppm = Ppm::ALL, Share, RAFT, log "Learner’s share"
         "Which share of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).";
     Membership changes_when_applied "membership" bool = false, MEMBERSHIP, RAFT, log "A change of members counts"
