@@ -1,7 +1,7 @@
 //! `raft`: runs, checks and measures scenarios from the command line, with the same engine as the web page.
 //!
-//! Exit status: 0 success, 1 an expectation does not hold or a property is violated, 2 unusable input, 141 the reader of standard output
-//! has closed it.
+//! Exit status: 0 success, 1 an expectation does not hold or a property is violated, 2 unusable input, 3 a trace is not fine although it
+//! breaks no rule, 141 the reader of standard output has closed it.
 #![forbid(unsafe_code)]
 
 mod bench;
@@ -62,6 +62,7 @@ Exit status:
   0    success
   1    an expectation does not hold, or a property is violated
   2    the input cannot be used
+  3    `judge` only: no rule is broken, but a test has failed or something was not judged
   141  the reader of standard output has closed it";
 
 #[derive(Subcommand)]

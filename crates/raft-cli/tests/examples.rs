@@ -212,6 +212,7 @@ impl Folder {
         let root = root();
         copy_all(&root.join("scenarios"), &folder.join("scenarios"));
         copy(root.join("README.md"), folder.join("README.md")).expect("a readable file");
+        copy(root.join("examples/first.raft"), folder.join("first.raft")).expect("a readable file");
         write(folder.join("my-run.raft"), "Raft 1\n@1 s  end\n").expect("a writable folder");
         Folder(folder)
     }

@@ -190,7 +190,7 @@ settings! {
         "Which share of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).";
     Membership changes_when_applied "membership" bool = false, MEMBERSHIP, RAFT, log "A change of members counts"
         "From when a server uses a change of members. when-appended: as soon as its log has the entry (§6). when-applied: when it has applied the entry, as in etcd."
-        "With when-applied, the old voters must commit the change, so a cluster without a majority cannot remove a voter. A server that has a committed change starts no election before it has applied it. Changes that are in a log when this setting changes go on counting.";
+        "With when-applied, the old voters must commit the change, so a cluster without a majority cannot remove a voter. A server that has a committed change starts no election before it has applied it. If you switch to when-applied during a run, that concerns only later changes of members.";
     Noop noop "no-op" bool = true, ON_OFF, RAFT, log "No-op of a new leader"
         "A leader begins its term with an entry without a command. Without it, the leader commits nothing until a client writes (§8)."
         "Until then, it commits no entries of earlier terms, answers no linearizable reads and changes no members.";

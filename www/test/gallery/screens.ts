@@ -1,6 +1,8 @@
 // Takes screenshots of the stage and the workbench in `screenshots/`. Look at all of them after each change to the page.
 // Also renews the pictures in docs/gallery, which the README and the previews of links show.
 
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { type Page, test } from '@playwright/test';
 import { chooseScenario, open, usedWorkbench } from '../browser/page.ts';
 
@@ -106,6 +108,36 @@ test('the stage for the README', async ({ page }) => {
   await goOn(page, 3);
   await page.waitForTimeout(300); // animations end
   await page.screenshot({ path: 'docs/gallery/stage.png' });
+});
+
+/** The end of an address that opens a scenario. */
+const linkTo = (text: string): string => `#${encodeURIComponent(text.trim().replace(/\s*\n\s*/g, ';'))}`;
+
+test.describe('the examples of the manual', () => {
+  test.use({ colorScheme: 'light', contextOptions: { reducedMotion: 'reduce' } });
+
+  test('the first scenario', async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto(`./${linkTo(readFileSync('examples/first.raft', 'utf8'))}`);
+    await page.getByRole('button', { name: /^S1, / }).waitFor();
+    await page.getByRole('button', { name: 'Stage', exact: true }).click();
+    await page.keyboard.press('End');
+    await page.getByRole('button', { name: 'Play again' }).waitFor();
+    await page.screenshot({ path: 'docs/gallery/first.png' });
+  });
+
+  test('the element', async ({ page }) => {
+    const [, text = ''] = /<raft-playground .*>([^<]+)/.exec(readFileSync('docs/EMBEDDING.md', 'utf8')) ?? [];
+    await page.setViewportSize({ width: 680, height: 428 });
+    await page.goto(`./?embed&view=stage&at=450ms${linkTo(text)}`);
+    await page.locator('.article .server').first().waitFor();
+    await page.screenshot({ path: 'docs/gallery/embed.png' });
+  });
+
+  test('the command line', () => {
+    const [, flags = ''] = /^raft (picture .*) -o /m.exec(readFileSync('docs/CLI.md', 'utf8')) ?? [];
+    execFileSync('cargo', ['run', '-qp', 'raft-cli', ...`${flags} -o docs/gallery/crash.svg`.split(' ')]);
+  });
 });
 
 /** What chats show next to a link to each part of the playground. */
