@@ -56,6 +56,8 @@ fn main() -> Outcome<()> {
 struct Server {
     node: RawNode<Disk>,
     seed: u64,
+    /// It chooses the election timeout of each term.
+    dice: u64,
     /// How many reads it has begun, if each try gets a new context.
     tries: Option<u64>,
     /// The contexts of the reads that others have forwarded to it.
@@ -91,6 +93,7 @@ impl Server {
         Ok(Server {
             node: RawNode::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!()))?,
             seed: event.seed,
+            dice: event.seed,
             tries: has("new-contexts").then_some(0),
             forwarded: BTreeSet::new(),
             reported: None,
@@ -103,12 +106,7 @@ impl Server {
         match event.event.as_str() {
             "Start" => answer = json!({"electionTimeout": 300, "wake": event.now + 1 + self.seed % TICK_MS}),
             "Tick" => {
-                // The library draws its timeouts from the system. This one depends on the seed alone.
-                let drawn = (self.seed + self.node.raft.term).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 33;
-                self.node
-                    .raft
-                    .set_randomized_election_timeout(ELECTION_TICKS + drawn as usize % ELECTION_TICKS);
-                self.node.tick();
+                self.tick();
                 answer["wake"] = json!(event.now + TICK_MS);
             }
             "Message" => self.receive(unpack(&event.body)?),
@@ -125,6 +123,19 @@ impl Server {
         self.work(&mut answer)?;
         self.report(&mut answer)?;
         Ok(answer)
+    }
+
+    /// The library draws its timeouts from the system. These depend on the seed alone.
+    fn tick(&mut self) {
+        let raft = &mut self.node.raft;
+        let drawn = (self.dice.wrapping_add(raft.term)).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 33;
+        raft.set_randomized_election_timeout(ELECTION_TICKS + drawn as usize % ELECTION_TICKS);
+        let was_candidate = raft.state == StateRole::Candidate;
+        self.node.tick();
+        // Two servers can draw alike for many terms. So a failed election begins another sequence.
+        if was_candidate && self.node.raft.election_elapsed == 0 {
+            self.dice = self.dice.wrapping_mul(6_364_136_223_846_793_005) >> 32;
+        }
     }
 
     fn receive(&mut self, message: Message) {
