@@ -3,6 +3,7 @@
 import type { Name } from '../../diagrams/types.ts';
 import type { Frame, MessageFrame, ServerFrame } from '../../generated/engine.ts';
 import type { LinkedEntry, RecordedState } from '../../generated/recording.ts';
+import { withVisibleConflicts } from './conflicts.ts';
 import { type Cluster, entriesOf, lastOf, type Replay } from './replay.ts';
 import { conditionOf, faultAt, networkOf } from './world.ts';
 
@@ -85,7 +86,9 @@ export function firstIndex({ cluster, entries }: Moment, wanted: number | null, 
 /** The servers without their messages. */
 export const stillFrame = (moment: Moment, part: LogPart): Frame => ({
   ...EMPTY,
-  servers: [...moment.cluster].map(([name, state]) => serverFrame(name, state, moment, part)),
+  servers: withVisibleConflicts(
+    [...moment.cluster].map(([name, state]) => serverFrame(name, state, moment, part)),
+  ),
 });
 
 export function frameAt(replay: Replay, atUs: number, part: LogPart): Frame {
