@@ -6381,6 +6381,35 @@ ${lines.join("\n")}
 		if (2 * holders.filter((name) => voters.includes(name)).length <= voters.length) return `It is only on ${list(holders)}. A commit needs ${majority(voters)} (§5.3).`;
 		return [...replay.clusterAt(at).values()].some(({ role, term }) => role === "leader" && term === entry.term) ? "A majority has it. The leader may commit it once it has their replies (§5.3)." : `A majority has it, but nobody leads its term ${entry.term}. A later leader may commit it only with an entry of its own term (§5.4.2).`;
 	}
+	// www/pages/judge/conflicts.ts
+	/** So many letters stay before the first difference. */
+	var BEFORE = 3;
+	/** Where servers have different commands at one index, each command begins shortly before the difference. */
+	function withVisibleConflicts(servers) {
+		const commands = /* @__PURE__ */ new Map();
+		for (const { index, text } of servers.flatMap(({ log }) => log)) commands.set(index, (commands.get(index) ?? /* @__PURE__ */ new Set()).add(text));
+		return servers.map((server) => ({
+			...server,
+			log: server.log.map((cell) => ({
+				...cell,
+				text: fromDifference(cell.text, commands.get(cell.index) ?? [])
+			}))
+		}));
+	}
+	/** `…x=7` for `put x=7` beside `put x=1`. */
+	function fromDifference(text, all) {
+		const others = [...all].filter((other) => other !== text);
+		if (others.length === 0) return text;
+		const letters = [...text];
+		const common = (other) => {
+			const theirs = [...other];
+			const first = letters.findIndex((letter, i) => letter !== theirs[i]);
+			return first < 0 ? letters.length : first;
+		};
+		const same = Math.max(...others.map(common));
+		const start = Math.max(same - BEFORE, letters.slice(0, same).lastIndexOf(" ") + 1);
+		return start > 1 && start < letters.length ? `…${letters.slice(start).join("")}` : text;
+	}
 	// www/pages/judge/replay.ts
 	/** A server before its first step. */
 	var NEW_SERVER = {
@@ -6657,7 +6686,7 @@ ${lines.join("\n")}
 	/** The servers without their messages. */
 	var stillFrame = (moment, part) => ({
 		...EMPTY,
-		servers: [...moment.cluster].map(([name, state]) => serverFrame(name, state, moment, part))
+		servers: withVisibleConflicts([...moment.cluster].map(([name, state]) => serverFrame(name, state, moment, part)))
 	});
 	function frameAt(replay, atUs, part) {
 		const at = replay.stepAt(atUs);
@@ -7271,7 +7300,7 @@ ${lines.join("\n")}
 	function initialState(replay) {
 		const { steps, failedTest } = replay.run;
 		const last = steps.findLastIndex(({ line }) => failedTest === null || line <= failedTest.line);
-		const atUs = replay.run.simulation ? replay.endUs : replay.timeOf(last);
+		const atUs = replay.run.simulation ? replay.run.simulation.stuckUs ?? replay.endUs : replay.timeOf(last);
 		const state = {
 			atUs,
 			playing: false,
@@ -7723,7 +7752,7 @@ ${lines.join("\n")}
 		return brokenCount > 0 ? "incomplete" : verdict;
 	}
 	/** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
-	var endingOf = ({ run, endUs }) => `${run.simulation?.isStuck ? "Progress is violated" : "The run breaks off"} at ${time(endUs)}`;
+	var endingOf = ({ run, endUs }) => `${run.simulation?.stuckUs ? "Progress is violated" : "The run breaks off"} at ${time(run.simulation?.stuckUs ?? endUs)}`;
 	var toScenario = (props) => props.replay.run.simulation ? toChecks(props, "Repeat this run") : A;
 	function verdictNote(props) {
 		const { run, unit } = props.replay;
@@ -7790,7 +7819,7 @@ ${lines.join("\n")}
 		].filter(Boolean);
 		return T`<div class="fall">
     <p><b>${icons.bad} ${checkName(replay, finding.property)} is violated in ${link(finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ""}:</b>
-      ${withFields(finding.text)} ${demand}
+      ${withFields(finding.text)} ${withFields(finding.conflict ?? "")} ${demand}
       ${finding.contradicts === null ? A : T`This contradicts ${lineLink(props, finding.contradicts)}.`}
       ${vote === void 0 ? A : T`Raft forbids the vote in ${lineLink(props, vote)}.`}
       ${violation ? T`Later, ${checkName(replay, violation.property)} is violated in ${link(violation)}.` : A}

@@ -56,7 +56,9 @@ cuts: Array<[string, string]>, };
 /** A violation or a wrong step in a trace. */
 export type RecordedFinding = {
 /** The name of the property or of the step rule. */
-property: string, text: string, step: number,
+property: string, text: string,
+/** A sentence that quotes the entries that differ. */
+conflict: string | null, step: number,
 /** The earlier step that this one contradicts. */
 contradicts: number | null, servers: Array<string>,
 /** The index of the entry that it is about. */
@@ -155,8 +157,8 @@ export type Simulation = {
 scenario: string,
 /** When the run ended. */
 endUs: number,
-/** Whether it ended because the cluster made no progress. */
-isStuck: boolean,
+/** When the cluster had made no progress for too long. */
+stuckUs: number | null,
 /** The faults and their ends, in order. */
 faults: Array<RecordedFault>, };
 

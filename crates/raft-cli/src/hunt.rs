@@ -12,6 +12,7 @@ use raft_hunt::{Around, Hunt, SEEDS, rules_to_control, violation_with_all_rules}
 use results::Hunted;
 use std::ops::Range;
 use std::process::ExitCode;
+use std::time::Duration;
 
 /// Search for the shortest run that violates a property
 #[derive(clap::Args)]
@@ -43,6 +44,9 @@ pub(crate) struct Arguments {
     merge: bool,
     #[command(flatten)]
     program: library::Program,
+    /// With --program: end after this time, such as 90s or 5min, and print the best find so far
+    #[arg(long, value_name = "TIME", requires = "program", value_parser = library::budget, allow_hyphen_values = true)]
+    budget: Option<Duration>,
     #[command(flatten)]
     page: library::Page,
 }
@@ -51,6 +55,7 @@ const AFTER_HELP: &str = "\
 With --off, prints the run with the fewest commands that does harm without the rule and none with
 it. With a FILE, looks for seeds and faults that break this scenario. With --program, looks
 for a run that breaks a Raft library: in random scenarios, or in FILE with other seeds.
+Ctrl-C then prints the best find so far.
 
 Example:
   raft hunt --off own-term-commit";
@@ -59,8 +64,6 @@ Example:
 const SEEDS_OF_FILE: Range<u64> = 1..10_001;
 /// Each of these is tried for every rule.
 const SEEDS_OF_CONTROL: Range<u64> = 1..1_001;
-/// A library in Python needs minutes for these.
-const SEEDS_OF_LIBRARY: Range<u64> = 1..2_001;
 /// How many steps a search makes at a time.
 const SLICE: u64 = 2_000;
 
@@ -99,24 +102,17 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     Ok(print(&found, arguments.json))
 }
 
-fn hunt_library(library: Library, arguments: &Arguments) -> Result<ExitCode, String> {
+fn hunt_library(mut library: Library, arguments: &Arguments) -> Result<ExitCode, String> {
     let around = (!arguments.files.is_empty())
         .then(|| arguments.files.read_one())
         .transpose()?;
-    let (command, seeds) = (
-        library.command.clone(),
-        arguments.seeds.clone().unwrap_or(SEEDS_OF_LIBRARY),
-    );
-    let find = library.hunt(
-        around.as_ref().map(|named| &named.scenario),
-        seeds,
-        &arguments.page,
-    )?;
+    let around = around.as_ref().map(|named| &named.scenario);
+    let catch = library.hunt(around, arguments.seeds.clone(), arguments.budget, &arguments.page)?;
     match arguments.json {
-        true => outln!("{}", Hunted::of_library(command, &find).json()),
-        false => out!("{}", find.text),
+        true => outln!("{}", Hunted::of_library(library.command, &catch).json()),
+        false => out!("{}", library.text(&catch)),
     }
-    Ok(find.found.map_or(ExitCode::SUCCESS, |_| ExitCode::FAILURE))
+    Ok(catch.status())
 }
 
 /// Runs the random scenarios of all searches with all rules on, and prints the scenarios that violate something.

@@ -1,21 +1,28 @@
 //! The flag `--program` of `raft run`, `check`, `shrink`, `hunt` and `soak`: the servers run a library. Only this flag starts a process.
 
+mod hunt;
+mod messages;
+mod news;
 mod report;
 mod search;
+mod stop;
+mod tally;
 
 use crate::input::Named;
 use crate::judge::html;
 use crate::out::{out, outln};
-use crate::progress::StatusLine;
+pub(crate) use hunt::Catch;
+use news::NewsLine;
 use raft_import::{Check, Recorder};
 use raft_own::library::{Adapter, FindingKind, LibraryRun};
 use raft_own::process::TIMEOUT;
 use raft_scenario::{Expected, Scenario};
-use raft_trace::Property;
-use search::Tally;
-use std::ops::Range;
+use raft_trace::{Property, WorldTime};
+use search::Trials;
+use std::ops::{Range, RangeInclusive};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
+pub(crate) use stop::{StoppedBy, budget};
 
 /// The flags that name an adapter.
 #[derive(clap::Args)]
@@ -42,16 +49,6 @@ pub(crate) struct Library {
     pub(crate) adapter: Adapter,
 }
 
-/// The result of a hunt.
-pub(crate) struct Find {
-    /// The gravest finding, its sentence, and the shortest scenario that has it.
-    pub(crate) found: Option<(FindingKind, String, Scenario)>,
-    pub(crate) runs: u64,
-    pub(crate) events: u64,
-    /// All of it, for people.
-    pub(crate) text: String,
-}
-
 impl Program {
     /// `None` without the flag.
     pub(crate) fn start(&self) -> Result<Option<Library>, String> {
@@ -70,18 +67,15 @@ impl Page {
     }
 
     /// Writes the runs that have begun.
-    fn write(&self, command: &str, mut runs: Vec<(&Scenario, LibraryRun)>) -> Result<(), String> {
+    fn write(&self, command: &str, runs: &[&LibraryRun]) -> Result<(), String> {
         let Some(path) = &self.html else { return Ok(()) };
-        runs.retain(|(_, run)| !run.trace.events.is_empty());
-        if runs.is_empty() {
+        let mut begun = runs.iter().filter(|run| !run.trace.events.is_empty()).peekable();
+        if begun.peek().is_none() {
             eprintln!("raft: {path} is not written, because no server has reported a state");
             return Ok(());
         }
         let mut recorder = Recorder::new(&[command.into()]);
-        for (scenario, LibraryRun { mut trace, .. }) in runs {
-            trace.name = Some(scenario.title.clone()).filter(|title| !title.is_empty());
-            recorder.add(&trace);
-        }
+        begun.for_each(|run| recorder.add(&run.trace));
         html::write(path, &recorder.finish()).map_err(|error| format!("{path}: {error}"))
     }
 }
@@ -92,25 +86,33 @@ impl Library {
         run.map_err(|error| format!("{}: {error}", named.name))
     }
 
-    /// `raft run`
-    pub(crate) fn run(mut self, all: &[Named], as_json: bool, page: &Page) -> Result<ExitCode, String> {
+    /// `raft run`. It prints the messages of these times.
+    pub(crate) fn run(
+        mut self,
+        all: &[Named],
+        as_json: bool,
+        messages: Option<&RangeInclusive<WorldTime>>,
+        page: &Page,
+    ) -> Result<ExitCode, String> {
         page.check()?;
         let mut runs = Vec::new();
         for named in all {
             let run = self.run_twice(named)?;
+            messages.iter().for_each(|times| messages::print(&run, times));
             match as_json {
                 true => outln!("{}", report::json(&named.name, &run)),
                 false => out!("{}", report::text(&named.name, &run)),
             }
-            runs.extend(page.html.is_some().then_some((&named.scenario, run)));
+            runs.extend(page.html.is_some().then_some(run));
         }
-        page.write(&self.command, runs).map(|()| ExitCode::SUCCESS)
+        page.write(&self.command, &Vec::from_iter(&runs))?;
+        Ok(ExitCode::SUCCESS)
     }
 
     /// `raft check`. Returns for each `expect` line the sentence that says why it does not hold.
     pub(crate) fn check(&mut self, named: &Named) -> Result<Vec<Option<String>>, String> {
         let run = self.run_twice(named)?;
-        eprint!("{}", report::not_checked(&named.name, &run));
+        eprint!("{}", report::not_checked(named, &run));
         let lines = named.scenario.expects.iter().zip(run.refutations);
         Ok(lines
             .map(|(expect, why)| {
@@ -140,74 +142,51 @@ impl Library {
             .or(worst)
             .ok_or_else(|| format!("{}: this run has no finding", named.name))?;
         let shortest = self
-            .shortest(&named.scenario, kind)
+            .shortest(&named.scenario, kind, &NewsLine::new(), drop)
             .map_err(|why| format!("{}: {why}", named.name))?;
         shortest.ok_or_else(|| format!("{}: this run does not violate {}", named.name, kind.name()))
     }
 
-    fn shortest(&mut self, scenario: &Scenario, kind: FindingKind) -> Result<Option<Scenario>, String> {
-        let mut line = StatusLine::new();
-        let tell = |shorter: &Scenario| {
-            line.show(&format!(
-                "{}: shortened to {} commands",
+    /// Gives `keep` the run of each shorter scenario.
+    fn shortest(
+        &mut self,
+        scenario: &Scenario,
+        kind: FindingKind,
+        news: &NewsLine,
+        mut keep: impl FnMut(LibraryRun),
+    ) -> Result<Option<Scenario>, String> {
+        let show = |shorter: &Scenario| {
+            news.show(format!(
+                "shortening {}: {}",
                 kind.name(),
-                raft_hunt::commands(shorter)
+                report::commands(shorter)
             ));
         };
-        self.adapter
-            .shrink(scenario, kind, tell)
-            .map_err(|error| error.to_string())
-    }
-
-    /// `raft hunt`: tries random scenarios, or this one with other seeds.
-    pub(crate) fn hunt(
-        mut self,
-        around: Option<&Scenario>,
-        seeds: Range<u64>,
-        page: &Page,
-    ) -> Result<Find, String> {
-        page.check()?;
-        let tally = Tally::until_found(&mut self.adapter, around, seeds)?;
-        let (runs, events) = (tally.runs, tally.events);
-        let Some((kind, seed)) = tally.gravest() else {
-            let text = report::nothing_found(&tally);
-            return Ok(Find {
-                found: None,
-                runs,
-                events,
-                text,
-            });
-        };
-        let of_seed = |why: String| format!("seed {seed}: {why}");
-        let long = search::scenario(&self.adapter, around, seed);
-        let shortest = self.shortest(&long, kind).map_err(of_seed)?.unwrap_or(long);
-        let run = self
-            .adapter
-            .run_twice(&shortest)
-            .map_err(|error| of_seed(error.to_string()))?;
-        let finding = run.findings.iter().find(|finding| finding.kind == kind);
-        let sentence = finding
-            .ok_or_else(|| of_seed(report::not_again(kind)))?
-            .sentence
-            .clone();
-        let text = report::found(&tally, seed, &run, &shortest);
-        page.write(&self.command, vec![(&shortest, run)])?;
-        Ok(Find {
-            found: Some((kind, sentence, shortest)),
-            runs,
-            events,
-            text,
-        })
+        show(scenario);
+        let shortest = self.adapter.shrink(scenario, kind, |shorter, run| {
+            show(shorter);
+            keep(run);
+        });
+        shortest.map_err(|error| error.to_string())
     }
 
     /// `raft soak`
-    pub(crate) fn soak(mut self, seeds: Range<u64>) -> Result<ExitCode, String> {
+    pub(crate) fn soak(self, seeds: Range<u64>) -> Result<ExitCode, String> {
         if seeds.is_empty() {
             return Err("with --program, --count must be at least 1".into());
         }
         let begun = Instant::now();
-        let tally = Tally::through(&mut self.adapter, seeds.clone())?;
-        out!("{}", report::soaked(&tally, &seeds, begun.elapsed()));
+        let trials = Trials {
+            around: None,
+            first: None,
+            seeds,
+        };
+        let tally = trials.run(&self.adapter, &NewsLine::new(), |_| false)?;
+        let may_pause = self.adapter.may_pause();
+        out!(
+            "{}",
+            report::soaked(&tally, &trials.seeds, may_pause, begun.elapsed())
+        );
         Ok(if tally.findings.is_empty() {
             ExitCode::SUCCESS
         } else {

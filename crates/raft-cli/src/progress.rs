@@ -32,13 +32,18 @@ impl StatusLine {
             eprint!("\r{line:0$}", self.width);
         }
     }
+
+    /// Makes room for other text.
+    pub(crate) fn clear(&mut self) {
+        if self.width > 0 {
+            eprint!("\r{:1$}\r", "", std::mem::take(&mut self.width));
+        }
+    }
 }
 
 impl Drop for StatusLine {
     fn drop(&mut self) {
-        if self.width > 0 {
-            eprint!("\r{:1$}\r", "", self.width);
-        }
+        self.clear();
     }
 }
 

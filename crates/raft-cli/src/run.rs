@@ -20,7 +20,7 @@ use std::process::ExitCode;
 
 /// Run scenarios to the end and print the result
 #[derive(clap::Args)]
-#[command(mut_arg("program", |program| program.conflicts_with_all(["trace", "history", "ladder", "from", "to"])))]
+#[command(mut_arg("program", |program| program.conflicts_with_all(["trace", "history", "ladder"])))]
 #[command(override_usage = "raft run [OPTIONS] <FILE>...", after_help = AFTER_HELP)]
 pub(crate) struct Arguments {
     #[command(flatten)]
@@ -37,10 +37,13 @@ pub(crate) struct Arguments {
     /// Print the space-time diagram as text before the result
     #[arg(long)]
     ladder: bool,
-    /// Start the diagram at this time, such as 1500ms or 1.5s
+    /// With --program: print the library's messages, states and faults before the result
+    #[arg(long, requires = "program", conflicts_with = "json")]
+    messages: bool,
+    /// Start the diagram or the messages at this time, such as 1500ms or 1.5s
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true, default_value = "0ms")]
     from: WorldTime,
-    /// End the diagram at this time [default: the end of the run]
+    /// End the diagram or the messages at this time [default: the end of the run]
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
     to: Option<WorldTime>,
     #[command(flatten)]
@@ -64,7 +67,12 @@ Example:
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let scenarios = arguments.files.read()?;
     if let Some(library) = arguments.program.start()? {
-        return library.run(&scenarios, arguments.json, &arguments.page);
+        if !arguments.messages && (arguments.from > WorldTime(0) || arguments.to.is_some()) {
+            return Err("with --program, --from and --to need --messages".into());
+        }
+        let times = arguments.from..=arguments.to.unwrap_or(WorldTime(u64::MAX));
+        let messages = arguments.messages.then_some(&times);
+        return library.run(&scenarios, arguments.json, messages, &arguments.page);
     }
     for (file, flag) in [(&arguments.trace, "--trace"), (&arguments.history, "--history")] {
         if file.is_some() && scenarios.len() != 1 {

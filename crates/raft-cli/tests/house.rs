@@ -125,6 +125,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "rquickjs",
             "serde",
             "serde_json",
+            "signal-hook",
         ],
     ),
 ];

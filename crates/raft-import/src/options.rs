@@ -1,6 +1,7 @@
 //! What the caller knows about the input.
 
 use crate::questions::Answers;
+use std::collections::BTreeSet;
 
 /// How the input is read.
 #[derive(Clone, Debug, Default)]
@@ -14,4 +15,6 @@ pub struct Options {
     /// Whether a simulated world has written the lines. Then they are about one cluster, and each shows a whole step. Their times count from
     /// the start of the scenario, and the names of their messages are only labels.
     pub is_simulated: bool,
+    /// The commands that the clients of this world have sent. Any other entry is no write, so a read need not see it.
+    pub client_commands: BTreeSet<String>,
 }

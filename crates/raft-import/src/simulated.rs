@@ -8,20 +8,25 @@ use crate::lines::transcript::Transcript;
 use crate::options::Options;
 use crate::questions::Answers;
 use crate::verdict::run::{BrokenLine, JudgedRun, Source};
+use std::collections::BTreeSet;
 
-/// Judges these lines. With `quotes`, the run keeps their text for a page. The error is the first broken line, counted from 1.
-pub fn judge_simulated(lines: &[SimulatedLine], quotes: bool) -> Result<JudgedRun, BrokenLine> {
+/// Judges these lines of a world whose clients have sent these commands. The error is the first broken line, counted from 1.
+pub fn judge_simulated(
+    lines: &[SimulatedLine],
+    client_commands: BTreeSet<String>,
+) -> Result<JudgedRun, BrokenLine> {
     let (mut transcript, mut names, mut broken) = (Transcript::default(), Names::default(), Vec::new());
     for (number, line) in (1..).zip(lines) {
-        if let Err(why) = add(&mut transcript, (number, line), &mut names, quotes) {
+        if let Err(why) = add(&mut transcript, (number, line), &mut names) {
             broken.push(BrokenLine { file: 0, number, why });
         }
     }
     let options = Options {
         answers: Answers::WITHOUT_HABITS,
-        quotes,
-        files: Vec::new(),
+        quotes: true,
         is_simulated: true,
+        client_commands,
+        ..Options::default()
     };
     let mut runs = Interpreter::default().runs(transcript, &[Source::of(0, "")], &names, &options);
     runs.iter_mut().for_each(|run| broken.append(&mut run.broken));
@@ -35,7 +40,6 @@ fn add(
     transcript: &mut Transcript,
     (number, simulated): (u32, &SimulatedLine),
     names: &mut Names,
-    quotes: bool,
 ) -> Result<(), LineError> {
     let Some((line, state)) = simulated.read()? else {
         return Ok(());
@@ -44,7 +48,7 @@ fn add(
     if is_news && let Some(state) = &state {
         transcript.note_fields(state);
     }
-    if is_news && quotes {
+    if is_news {
         transcript.quote(number, &simulated.to_string());
     }
     line.field_error.or(log_error).map_or(Ok(()), Err)
@@ -101,7 +105,7 @@ mod tests {
             (2, Activity::BeginsRead(read)),
             (2, Activity::AnswersRead { read, index: 0 }),
         ]);
-        let run = judge_simulated(&lines, false).expect("no broken line");
+        let run = judge_simulated(&lines, BTreeSet::new()).expect("no broken line");
         let stale_read = run
             .findings
             .iter()
@@ -119,6 +123,32 @@ mod tests {
     }
 
     #[test]
+    fn a_cluster_may_begin_with_a_snapshot() {
+        for (index, term) in [(1, 1), (1, 0), (5, 5), (10, 0)] {
+            let report = |rest: &str| {
+                let state = format!(r#"{{"base":[{index},{term}],{rest}}}"#);
+                let state = RawValue::from_string(state).expect("JSON");
+                Activity::Reports {
+                    state,
+                    is_first: false,
+                }
+            };
+            let start = || report(r#""term":0,"role":"follower","commit":0,"log":[]"#);
+            let commits = |term| {
+                let commit = index + 1;
+                report(&format!(
+                    r#""term":7,"role":"follower","commit":{commit},"log":[[{term},"x"]]"#
+                ))
+            };
+            let lines = lines(vec![(1, start()), (2, start()), (1, commits(6)), (2, commits(7))]);
+            let run = judge_simulated(&lines, BTreeSet::new()).expect("no broken line");
+            let found = run.findings.iter().map(|found| (found.check.name(), found.index));
+            assert_eq!(Vec::from_iter(found), [("StateMachineSafety", Some(index + 1))]);
+            assert_eq!(run.gaps, [""; 0]);
+        }
+    }
+
+    #[test]
     fn the_first_broken_line_is_the_error() {
         let (read, index) = (OpId(7), u64::MAX);
         let lines = lines(vec![
@@ -127,7 +157,9 @@ mod tests {
             (2, reports("boss", 0)),
         ]);
         assert_eq!(
-            judge_simulated(&lines, false).err().map(|line| line.number),
+            judge_simulated(&lines, BTreeSet::new())
+                .err()
+                .map(|line| line.number),
             Some(2)
         );
     }

@@ -3,6 +3,7 @@
 mod built_in;
 mod causes;
 mod etcd;
+mod evidence;
 mod failures;
 mod format;
 mod fuzz;

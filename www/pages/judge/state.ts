@@ -51,7 +51,7 @@ const LEAST_SIMULATED_US = 100_000;
 export function initialState(replay: Replay): JudgeState {
   const { steps, failedTest } = replay.run;
   const last = steps.findLastIndex(({ line }) => failedTest === null || line <= failedTest.line);
-  const atUs = replay.run.simulation ? replay.endUs : replay.timeOf(last);
+  const atUs = replay.run.simulation ? (replay.run.simulation.stuckUs ?? replay.endUs) : replay.timeOf(last);
   const state: JudgeState = {
     atUs,
     playing: false,

@@ -35,7 +35,7 @@ export function verdictIn(
 
 /** How a simulated run fails without a step that breaks a rule. A panic or a flood ends it early. */
 const endingOf = ({ run, endUs }: Replay): string =>
-  `${run.simulation?.isStuck ? 'Progress is violated' : 'The run breaks off'} at ${time(endUs)}`;
+  `${run.simulation?.stuckUs ? 'Progress is violated' : 'The run breaks off'} at ${time(run.simulation?.stuckUs ?? endUs)}`;
 
 const toScenario = (props: Props) =>
   props.replay.run.simulation ? toChecks(props, 'Repeat this run') : nothing;
@@ -109,7 +109,7 @@ function findingNote(props: Props, finding: RecordedFinding): TemplateResult {
   ].filter(Boolean);
   return html`<div class="fall">
     <p><b>${icons.bad} ${checkName(replay, finding.property)} is violated in ${link(finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ''}:</b>
-      ${withFields(finding.text)} ${demand}
+      ${withFields(finding.text)} ${withFields(finding.conflict ?? '')} ${demand}
       ${finding.contradicts === null ? nothing : html`This contradicts ${lineLink(props, finding.contradicts)}.`}
       ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`}
       ${violation ? html`Later, ${checkName(replay, violation.property)} is violated in ${link(violation)}.` : nothing}

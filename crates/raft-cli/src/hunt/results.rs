@@ -1,7 +1,7 @@
 //! The results of searches: as text, as a table, and as JSON Lines that can be combined.
 
 use crate::input::Source;
-use crate::library::Find;
+use crate::library::{Catch, StoppedBy};
 use crate::out::safe;
 use raft_core::Rule;
 use raft_hunt::{Around, Found, Hunt, Progress};
@@ -36,6 +36,9 @@ pub(super) struct Hunted {
     work: u64,
     /// The steps until the first find.
     first: Option<u64>,
+    /// What has ended the search with a library early.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    stopped: Option<StoppedBy>,
 }
 
 impl Hunted {
@@ -55,6 +58,7 @@ impl Hunted {
             worlds: progress.worlds,
             work: progress.work,
             first,
+            stopped: None,
         }
     }
 
@@ -73,24 +77,28 @@ impl Hunted {
             worlds: progress.worlds,
             work: progress.work,
             first,
+            stopped: None,
         }
     }
 
-    pub(super) fn of_library(command: String, find: &Find) -> Hunted {
-        let found = find.found.as_ref();
+    pub(super) fn of_library(command: String, catch: &Catch) -> Hunted {
+        let finding = catch.find.as_ref().map(|find| &find.finding);
+        let scenario = catch.find.as_ref().map(|find| &find.scenario);
+        let (worlds, work) = catch.runs_and_events();
         Hunted {
             rule: None,
             file: None,
             program: Some(command),
-            property: found.map(|(kind, ..)| kind.name().into()),
-            harm: found.map(|(kind, sentence, _)| format!("{}: {}", kind.name(), safe(sentence))),
-            commands: found.map(|(.., scenario)| raft_hunt::commands(scenario)),
+            property: finding.map(|finding| finding.kind.name().into()),
+            harm: finding.map(|finding| format!("{}: {}", finding.kind.name(), safe(&finding.sentence))),
+            commands: scenario.map(raft_hunt::commands),
             fewest: false,
-            scenario: found.map(|(.., scenario)| scenario.to_string()),
+            scenario: scenario.map(ToString::to_string),
             plain: None,
-            worlds: find.runs,
-            work: find.events,
+            worlds,
+            work,
             first: None,
+            stopped: catch.stopped_by,
         }
     }
 
@@ -181,6 +189,7 @@ fn add(known: &mut Hunted, other: Hunted) {
     let worlds = known.worlds + other.worlds;
     let work = known.work + other.work;
     let first = known.first.into_iter().chain(other.first).min();
+    let stopped = known.stopped.or(other.stopped);
     let plain = known.plain.take().or_else(|| other.plain.clone());
     if other.is_better_than(known) {
         *known = other;
@@ -188,5 +197,6 @@ fn add(known: &mut Hunted, other: Hunted) {
     known.worlds = worlds;
     known.work = work;
     known.first = first;
+    known.stopped = stopped;
     known.plain = plain;
 }

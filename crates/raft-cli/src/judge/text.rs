@@ -163,6 +163,9 @@ fn finding(name: &str, run: &JudgedRun, found: &TraceFinding) {
     let place = run.place_of(found.seq);
     say!("{name}{} is violated in {place}", found.check.name());
     say!("  {}", run.with_names(&found.why));
+    if let Some(conflict) = run.conflict(found) {
+        say!("  {}", run.with_names(&conflict));
+    }
     if let Some(demand) = found.check.demand() {
         say!("  {demand}");
     }

@@ -1,15 +1,21 @@
 //! What the command line prints about runs with a library.
 
-use super::search::{Coverage, Tally};
+use super::hunt::{Catch, Find};
+use super::stop::StoppedBy;
+use super::tally::{Coverage, Tally};
+use crate::input::Named;
 use crate::out::safe;
-use raft_import::Check;
+use raft_import::{Check, JudgedRun};
 use raft_own::library::{FindingKind, LibraryFinding, LibraryRun};
-use raft_scenario::Scenario;
+use raft_scenario::{Expected, Scenario};
 use raft_trace::Property;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::time::Duration;
+
+/// How to test a repair.
+const RETRY: &str = "`raft hunt --program COMMAND FILE` tries this scenario with other seeds too.";
 
 /// A text with parts from a library, as lines that a terminal only shows. Each further line begins with `margin`.
 pub(super) fn shown(text: &str, margin: &str) -> String {
@@ -19,7 +25,7 @@ pub(super) fn shown(text: &str, margin: &str) -> String {
         .join(&format!("\n{margin}"))
 }
 
-fn with_margin(margin: &str, lines: impl IntoIterator<Item = String>) -> String {
+pub(super) fn with_margin(margin: &str, lines: impl IntoIterator<Item = String>) -> String {
     lines
         .into_iter()
         .map(|line| format!("{margin}{}\n", shown(&line, margin)))
@@ -34,9 +40,12 @@ pub(super) fn text(name: &str, run: &LibraryRun) -> String {
         .into_iter()
         .map(|(server, state)| format!("{server}: {state}"));
     let calm = run.findings.is_empty().then(|| "No finding.".into());
-    let progress = match run.has_recovered {
-        true => "All servers committed something new after the last fault.",
-        false => "Not all servers committed something new after the last fault.",
+    let progress = match (run.has_recovered, run.has_majority_recovered) {
+        (true, _) => "All servers committed something new after the last fault.",
+        (_, true) => {
+            "A majority committed something new after the last fault. The others were down or cut off."
+        }
+        _ => "Not all servers committed something new after the last fault.",
     };
     let lines = servers
         .chain(findings(run))
@@ -51,8 +60,18 @@ pub(super) fn text(name: &str, run: &LibraryRun) -> String {
 }
 
 /// What `expect no-violation` does not cover in this run.
-pub(super) fn not_checked(name: &str, run: &LibraryRun) -> String {
-    with_margin(&format!("{name}: "), limits(&Coverage::of(run)))
+pub(super) fn not_checked(Named { name, scenario, .. }: &Named, run: &LibraryRun) -> String {
+    let is_test = (scenario.expects.iter()).any(|expect| expect.what == Expected::NoViolation);
+    let other_seeds = (is_test && run.findings.is_empty()).then(|| {
+        format!(
+            "Not checked: other seeds than {}. A library whose timing has changed can pass one run and keep its bug. {RETRY}",
+            scenario.seed
+        )
+    });
+    with_margin(
+        &format!("{name}: "),
+        limits(&Coverage::of(run)).into_iter().chain(other_seeds),
+    )
 }
 
 /// The result of `raft run` as one object.
@@ -72,19 +91,60 @@ pub(super) fn json(name: &str, run: &LibraryRun) -> String {
     safe(&object.to_string())
 }
 
+/// How far a search has come.
+pub(super) fn so_far(tally: &Tally) -> String {
+    let gravest = tally.gravest.as_ref().and_then(|(_, run)| run.worst());
+    let found = gravest.map_or("no finding".into(), |finding| {
+        format!("{} found", finding.kind.name())
+    });
+    format!("{} runs, {found}", tally.runs)
+}
+
+/// `5 commands`
+pub(super) fn commands(scenario: &Scenario) -> String {
+    let count = raft_hunt::commands(scenario);
+    format!("{count} command{}", if count == 1 { "" } else { "s" })
+}
+
 /// The result of a hunt with a find: a scenario, after comments that say what it does.
-pub(super) fn found(tally: &Tally, seed: u64, run: &LibraryRun, shortest: &Scenario) -> String {
-    let commands = raft_hunt::commands(shortest);
-    let plural = if commands == 1 { "" } else { "s" };
-    let origin = format!("Found with seed {seed}, and shortened to {commands} command{plural}.");
+pub(super) fn found(
+    catch: &Catch,
+    Find {
+        seed, run, scenario, ..
+    }: &Find,
+) -> String {
+    let commands = commands(scenario);
+    let origin = match catch.stopped_by {
+        None => format!("Found with seed {seed}, and shortened to {commands}."),
+        Some(by) => format!(
+            "Found with seed {seed}. {} at {commands}. `raft shrink --program COMMAND FILE` may shorten it.",
+            stopped(by)
+        ),
+    };
     let is_shown = |kind: &FindingKind| run.findings.iter().any(|finding| finding.kind == *kind);
-    let others = tally.findings.iter().filter(|(kind, _)| !is_shown(kind));
+    let others = catch
+        .tally
+        .in_order()
+        .into_iter()
+        .filter(|(kind, _)| !is_shown(kind));
     let others: Vec<String> = others
         .map(|(kind, (seed, ..))| format!("{} (seed {seed})", kind.name()))
         .collect();
     let others = (!others.is_empty()).then(|| format!("Other findings: {}", others.join(", ")));
-    let comments = with_margin("# ", findings(run).into_iter().chain([origin]).chain(others));
-    format!("{comments}{shortest}")
+    let retry = format!("To test a repair: {RETRY}");
+    let lines = findings(run)
+        .into_iter()
+        .chain([origin])
+        .chain(others)
+        .chain([retry]);
+    format!("{}{scenario}", with_margin("# ", lines))
+}
+
+fn stopped(by: StoppedBy) -> &'static str {
+    match by {
+        StoppedBy::Budget => "The budget ended the hunt",
+        StoppedBy::Signal => "The hunt was interrupted",
+    }
 }
 
 pub(super) fn not_again(kind: FindingKind) -> String {
@@ -95,64 +155,97 @@ pub(super) fn not_again(kind: FindingKind) -> String {
 }
 
 /// The result of a hunt without a find.
-pub(super) fn nothing_found(tally: &Tally) -> String {
-    let first = format!("No finding in {} runs with {} events.", tally.runs, tally.events);
-    with_margin(
-        "",
-        [first, progress(tally)]
-            .into_iter()
-            .chain(coverage(&tally.coverage)),
-    )
+pub(super) fn nothing_found(
+    Catch {
+        tally, stopped_by, ..
+    }: &Catch,
+    may_pause: bool,
+) -> String {
+    let end = stopped_by.map_or(String::new(), |by| format!(" {}.", stopped(by)));
+    let first = format!(
+        "No finding in {} runs with {} events.{end}",
+        tally.runs, tally.events
+    );
+    let details = (tally.runs > 0).then(|| judged(tally, may_pause));
+    with_margin("", [first].into_iter().chain(details.into_iter().flatten()))
 }
 
 /// The result of `raft soak`.
-pub(super) fn soaked(tally: &Tally, seeds: &Range<u64>, took: Duration) -> String {
+pub(super) fn soaked(tally: &Tally, seeds: &Range<u64>, may_pause: bool, took: Duration) -> String {
     let Tally { runs, events, .. } = tally;
     let (first, last, took) = (seeds.start, seeds.end.saturating_sub(1), took.as_secs_f64());
-    let findings = tally.findings.iter().map(|(kind, (seed, sentence, count))| {
-        format!(
-            "{} in {count} runs, first with seed {seed}: {sentence}",
-            kind.name()
-        )
-    });
-    let end = match tally.gravest() {
-        Some((_, seed)) => format!("`raft hunt --program … --seeds {seed}..{seed}` prints a short scenario."),
+    let findings = tally
+        .in_order()
+        .into_iter()
+        .map(|(kind, (seed, sentence, count))| {
+            format!(
+                "{} in {count} runs, first with seed {seed}: {sentence}",
+                kind.name()
+            )
+        });
+    let end = match &tally.gravest {
+        Some((seed, _)) => format!("`raft hunt --program … --seeds {seed}..{seed}` prints a short scenario."),
         None => "No finding.".into(),
     };
-    let lines = [progress(tally)]
-        .into_iter()
-        .chain(coverage(&tally.coverage))
-        .chain(findings)
-        .chain([end]);
+    let lines = findings.chain(judged(tally, may_pause)).chain([end]);
     format!(
         "{runs} random scenarios (seeds {first} to {last}), {events} events in {took:.1} s\n{}",
         with_margin("  ", lines)
     )
 }
 
-/// Each finding of a run. The gravest has the state of its server before and after.
-fn findings(run: &LibraryRun) -> Vec<String> {
-    let (trace, mut lines) = (&run.trace, Vec::new());
-    let worst = run.worst().map(|finding| finding.kind);
-    for (place, LibraryFinding { kind, at, sentence }) in run.findings.iter().enumerate() {
-        lines.push(format!("{} at {} ms: {sentence}", kind.name(), at.0 / 1_000));
-        let finding = trace.findings.get(place).filter(|_| worst == Some(*kind));
-        if let Some(step) = finding
-            .and_then(|finding| trace.step(finding.seq))
-            .filter(|step| step.before != step.after)
-        {
-            lines.push(format!("  {} before: {}", step.server, step.before));
-            lines.push(format!("  {} after:  {}", step.server, step.after));
-        }
-    }
-    lines
+/// The first line about a finding.
+pub(super) fn headline(LibraryFinding { kind, at, sentence }: &LibraryFinding) -> String {
+    format!("{} at {} ms: {sentence}", kind.name(), at.0 / 1_000)
 }
 
-fn progress(tally: &Tally) -> String {
-    format!(
-        "In {} of {} runs, all servers committed something new after the last fault.",
-        tally.recovered, tally.runs
-    )
+/// Each finding of a run. The gravest has its evidence.
+fn findings(run: &LibraryRun) -> Vec<String> {
+    let mut lines = run.findings.iter().map(headline);
+    let gravest = lines.next();
+    let evidence = run.worst().map(|worst| evidence(&run.trace, worst.kind));
+    gravest
+        .into_iter()
+        .chain(evidence.into_iter().flatten())
+        .chain(lines)
+        .collect()
+}
+
+/// The entries that differ, or else the state of the server before and after its step.
+fn evidence(trace: &JudgedRun, kind: FindingKind) -> Vec<String> {
+    let Some(found) = (trace.findings.iter()).find(|found| FindingKind::Broken(found.check) == kind) else {
+        return Vec::new();
+    };
+    match (trace.conflict(found), trace.step(found.seq)) {
+        (Some(conflict), _) => vec![format!("  {}", trace.with_names(&conflict))],
+        (None, Some(step)) if step.before != step.after => vec![
+            format!("  {} before: {}", step.server, step.before),
+            format!("  {} after:  {}", step.server, step.after),
+        ],
+        (None, _) => Vec::new(),
+    }
+}
+
+/// What the runs of a search have shown, and what they have not.
+fn judged(tally: &Tally, may_pause: bool) -> Vec<String> {
+    let recovered = tally.recovered + tally.recovered_in_part;
+    let mut progress = format!(
+        "In {recovered} of {} runs, the servers committed something new after the last fault.",
+        tally.runs
+    );
+    if tally.recovered_in_part > 0 {
+        progress += &format!(
+            " In {} of these, a minority stayed down or cut off.",
+            tally.recovered_in_part
+        );
+    }
+    let pauses =
+        (!may_pause).then(|| "No random scenario pauses a server, because the adapter says so.".into());
+    [progress]
+        .into_iter()
+        .chain(coverage(&tally.coverage))
+        .chain(pauses)
+        .collect()
 }
 
 /// What was checked in all runs, and then what was not.
@@ -171,6 +264,7 @@ fn limits(
         checked,
         lacking,
         gaps,
+        has_write,
     }: &Coverage,
 ) -> Vec<String> {
     let mut lacks: BTreeMap<(u64, &str), Vec<&str>> = BTreeMap::new();
@@ -194,5 +288,9 @@ fn limits(
         .iter()
         .map(|(sentence, runs)| format!("Not all was judged in {runs} of the runs. {sentence}"));
     let never_at_all = "Not checked: changes of the members, and the values that clients get".into();
-    lacks.chain(gaps).chain([never_at_all]).collect()
+    let has_reads = checked.contains_key(&Check::Property(Property::ReadFreshness));
+    let no_write = (has_reads && !has_write).then(|| {
+        "No read could be stale, because no committed entry showed the `command` of a client.".into()
+    });
+    lacks.chain(gaps).chain(no_write).chain([never_at_all]).collect()
 }

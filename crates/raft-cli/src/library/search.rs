@@ -1,168 +1,127 @@
 //! Tries scenarios with a library on all cores. Each core has a process of its own, and the result does not depend on their number.
 
-use crate::progress::StatusLine;
-use raft_import::Check;
-use raft_own::library::{Adapter, FindingKind, LibraryRun};
+use super::news::NewsLine;
+use super::report;
+use super::tally::Tally;
+use raft_own::library::{Adapter, AdapterError, LibraryRun};
 use raft_scenario::Scenario;
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::Mutex;
-use std::sync::mpsc::channel;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{Receiver, Sender, channel};
+use std::sync::{Arc, Mutex};
 
-/// After a finding that clients cannot notice, a hunt tries so many more seeds for a graver one.
-const FOR_GRAVER: u64 = 200;
+/// For each core, so many runs may be under way or wait for an earlier one. They wait in memory.
+const AHEAD: usize = 16;
 
-/// What the runs have shown.
-#[derive(Default)]
-pub(super) struct Tally {
-    pub(super) runs: u64,
-    pub(super) events: u64,
-    /// In so many runs, all servers committed something new after the last fault.
-    pub(super) recovered: u64,
-    /// For each kind of finding: its first seed, its sentence there, and the number of runs that had it.
-    pub(super) findings: BTreeMap<FindingKind, (u64, String, u64)>,
-    pub(super) coverage: Coverage,
+/// A seed, and what came of it.
+type Tried = (u64, Result<LibraryRun, AdapterError>);
+
+/// The scenarios that a hunt or a soak tries.
+pub(super) struct Trials<'a> {
+    /// The user's scenario. Without one, each seed has a random scenario.
+    pub(super) around: Option<&'a Scenario>,
+    /// A seed that comes before all others.
+    pub(super) first: Option<u64>,
+    pub(super) seeds: Range<u64>,
 }
 
-/// What the runs have judged, and what not.
-#[derive(Default)]
-pub(super) struct Coverage {
-    /// The checks that were made, each with its number of runs.
-    pub(super) checked: BTreeMap<Check, u64>,
-    /// The checks that a run did not allow, each with what it lacked.
-    pub(super) lacking: BTreeMap<Check, &'static str>,
-    /// The first sentence about a part of a run that was not judged, and the number of such runs.
-    pub(super) gaps: Option<(String, u64)>,
-}
-
-/// The random scenario of a seed, or the user's scenario with this seed.
-pub(super) fn scenario(adapter: &Adapter, around: Option<&Scenario>, seed: u64) -> Scenario {
-    around.map_or_else(
-        || adapter.random_scenario(seed),
-        |around| Scenario {
-            seed,
-            ..around.clone()
-        },
-    )
-}
-
-impl Tally {
-    /// Tries all seeds.
-    pub(super) fn through(adapter: &mut Adapter, seeds: Range<u64>) -> Result<Tally, String> {
-        Tally::run(adapter, None, seeds, |_, _| false)
+impl Trials<'_> {
+    pub(super) fn scenario(&self, adapter: &Adapter, seed: u64) -> Scenario {
+        self.around.map_or_else(
+            || adapter.random_scenario(seed),
+            |around| Scenario {
+                seed,
+                ..around.clone()
+            },
+        )
     }
 
-    /// Tries seeds until there is a finding that is worth shortening.
-    pub(super) fn until_found(
-        adapter: &mut Adapter,
-        around: Option<&Scenario>,
-        seeds: Range<u64>,
+    fn in_order(&self) -> impl Iterator<Item = u64> {
+        let others = self.seeds.clone().filter(|seed| Some(*seed) != self.first);
+        self.first.into_iter().chain(others)
+    }
+
+    /// Counts the runs in the order of their seeds, until `is_done` says so or the adapter is stopped.
+    pub(super) fn run(
+        &self,
+        adapter: &Adapter,
+        news: &NewsLine,
+        is_done: impl FnMut(&Tally) -> bool,
     ) -> Result<Tally, String> {
-        Tally::run(adapter, around, seeds, |tally, seed| {
-            (tally.findings.iter()).any(|(kind, (first, ..))| kind.rank() == 0 || seed - first >= FOR_GRAVER)
+        let (mut adapter, is_over) = (adapter.clone(), Arc::new(AtomicBool::new(false)));
+        let flag = Arc::clone(&is_over);
+        adapter.stop_when(move || flag.load(Ordering::Relaxed));
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        let ((hand_out, untried), (tell, told)) = (channel(), channel());
+        let untried = Mutex::new(untried);
+        std::thread::scope(|scope| {
+            for tell in std::iter::repeat_n(tell, cores) {
+                let (adapter, untried) = (adapter.clone(), &untried);
+                scope.spawn(move || self.work(adapter, untried, &tell));
+            }
+            let tally = self.collect(cores * AHEAD, &hand_out, &told, news, is_done);
+            is_over.store(true, Ordering::Relaxed);
+            drop((hand_out, told));
+            tally
         })
     }
 
-    /// The gravest kind of finding, and its first seed.
-    pub(super) fn gravest(&self) -> Option<(FindingKind, u64)> {
-        let all = self.findings.iter().map(|(kind, (seed, ..))| (*kind, *seed));
-        all.min_by_key(|(kind, seed)| (kind.rank(), *seed))
+    /// Tries seeds until there are no more, or until the first error. The first seed also shows whether the library repeats itself.
+    fn work(&self, mut adapter: Adapter, untried: &Mutex<Receiver<u64>>, tell: &Sender<Tried>) {
+        let next = || untried.lock().ok()?.recv().ok();
+        while let Some(seed) = next() {
+            let scenario = self.scenario(&adapter, seed);
+            let tried = match self.in_order().next() == Some(seed) {
+                true => adapter.try_out_twice(&scenario),
+                false => adapter.try_out(&scenario),
+            };
+            let is_error = tried.is_err();
+            if tell.send((seed, tried)).is_err() || is_error {
+                return;
+            }
+        }
     }
 
-    /// Counts the runs in the order of their seeds, until `is_done` says so.
-    fn run(
-        adapter: &mut Adapter,
-        around: Option<&Scenario>,
-        seeds: Range<u64>,
-        is_done: impl Fn(&Tally, u64) -> bool,
+    /// Hands out the seeds and counts their runs. It tells of a finding as soon as it arrives, if it is the gravest so far.
+    fn collect(
+        &self,
+        ahead: usize,
+        hand_out: &Sender<u64>,
+        told: &Receiver<Tried>,
+        news: &NewsLine,
+        mut is_done: impl FnMut(&Tally) -> bool,
     ) -> Result<Tally, String> {
-        let first = scenario(adapter, around, seeds.start);
-        adapter
-            .run_twice(&first)
-            .map_err(|error| format!("seed {}: {error}", seeds.start))?;
-        let (untried, (tell, told)) = (Mutex::new(seeds.clone()), channel());
-        let next = || untried.lock().ok()?.next();
-        std::thread::scope(|scope| {
-            for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {
-                let (mut adapter, tell) = (adapter.clone(), tell.clone());
-                scope.spawn(move || {
-                    while let Some(seed) = next() {
-                        let tried = adapter
-                            .try_out(&scenario(&adapter, around, seed))
-                            .map(|run| Tally::of(seed, &run));
-                        let is_error = tried.is_err();
-                        if tell.send((seed, tried)).is_err() || is_error {
-                            return;
-                        }
-                    }
-                });
-            }
-            // When the receiver is gone too, the workers stop.
-            drop(tell);
-            let (mut told, mut early) = (told.into_iter(), BTreeMap::new());
-            let (mut tally, mut line) = (Tally::default(), StatusLine::new());
-            for seed in seeds.clone() {
-                while !early.contains_key(&seed) {
-                    early.extend([told.next().expect("a worker does not panic")]);
+        let (mut tally, mut early, mut said) = (Tally::default(), BTreeMap::new(), None);
+        let mut handed_out = self.in_order().map(|seed| hand_out.send(seed));
+        handed_out.by_ref().take(ahead).for_each(drop);
+        for seed in self.in_order() {
+            news.show(report::so_far(&tally));
+            while !early.contains_key(&seed) {
+                let (seed, tried) = told.recv().expect("a worker does not panic");
+                let worst = tried.as_ref().ok().and_then(LibraryRun::worst);
+                if let Some(worst) = worst.filter(|worst| said.is_none_or(|said| worst.kind.rank() < said)) {
+                    said = Some(worst.kind.rank());
+                    news.say(format!("seed {seed}: {}", report::headline(worst)));
                 }
-                let tried = early.remove(&seed).expect("it has arrived");
-                tally.add(tried.map_err(|error| format!("seed {seed}: {error}"))?);
-                line.show(&format!(
-                    "{} of {} runs, {} kinds of findings",
-                    tally.runs,
-                    seeds.end - seeds.start,
-                    tally.findings.len()
-                ));
-                if is_done(&tally, seed) {
+                early.insert(seed, tried);
+            }
+            match early.remove(&seed).expect("it has arrived") {
+                Ok(run) => tally.add(seed, run),
+                Err(AdapterError::Stopped) => {
+                    // A finding that has been told of must not get lost behind a slow run.
+                    for (seed, tried) in early {
+                        tried.into_iter().for_each(|run| tally.add(seed, run));
+                    }
                     break;
                 }
+                Err(error) => return Err(format!("seed {seed}: {error}")),
             }
-            Ok(tally)
-        })
-    }
-
-    fn of(seed: u64, run: &LibraryRun) -> Tally {
-        let findings = run
-            .findings
-            .iter()
-            .map(|finding| (finding.kind, (seed, finding.sentence.clone(), 1)));
-        Tally {
-            runs: 1,
-            events: run.exchanges.len() as u64,
-            recovered: run.has_recovered.into(),
-            findings: findings.collect(),
-            coverage: Coverage::of(run),
+            if is_done(&tally) {
+                break;
+            }
+            handed_out.next();
         }
-    }
-
-    fn add(&mut self, later: Tally) {
-        self.runs += later.runs;
-        self.events += later.events;
-        self.recovered += later.recovered;
-        for (kind, (seed, sentence, runs)) in later.findings {
-            self.findings.entry(kind).or_insert((seed, sentence, 0)).2 += runs;
-        }
-        let Coverage {
-            checked,
-            lacking,
-            gaps,
-        } = later.coverage;
-        for (check, runs) in checked {
-            *self.coverage.checked.entry(check).or_default() += runs;
-        }
-        self.coverage.lacking.extend(lacking);
-        if let Some((sentence, runs)) = gaps {
-            self.coverage.gaps.get_or_insert((sentence, 0)).1 += runs;
-        }
-    }
-}
-
-impl Coverage {
-    pub(super) fn of(LibraryRun { trace, .. }: &LibraryRun) -> Coverage {
-        Coverage {
-            checked: trace.coverage.checked.iter().map(|check| (*check, 1)).collect(),
-            lacking: trace.coverage.lacking.iter().copied().collect(),
-            gaps: trace.gaps.first().map(|gap| (gap.clone(), 1)),
-        }
+        Ok(tally)
     }
 }

@@ -1,4 +1,4 @@
-//! Our own core as a library behind a pipe. The arguments name the rules to switch off.
+//! Our own core as a library behind a pipe. The arguments name the rules to switch off, and the `Habits` of other libraries.
 //!
 //! The core cannot read messages and disks from text. All servers are in this process, so it keeps them in lists, and the world gets their positions.
 
@@ -13,7 +13,20 @@ struct Kept {
     disks: Vec<Durable>,
 }
 
+#[derive(Clone, Copy, Default)]
+struct Habits {
+    /// The cluster begins with a snapshot at this index.
+    origin: u64,
+    /// A read names the index of the last command, not that of the last entry.
+    reads_skip_no_ops: bool,
+    /// Each server answers a read at once. That is a bug.
+    has_local_reads: bool,
+    /// It changes all random timeouts, as a new version may.
+    salt: u64,
+}
+
 struct Server {
+    habits: Habits,
     raft: Raft,
     disk: Durable,
     /// When each timer fires, in ms.
@@ -23,10 +36,22 @@ struct Server {
 }
 
 fn main() {
-    let off = std::env::args()
-        .skip(1)
-        .map(|name| Rule::named(&name).expect("a rule"));
-    let rules = off.fold(Rules::ALL, Rules::without);
+    let (mut config, mut habits) = (Config::paper(Vec::new()), Habits::default());
+    for argument in std::env::args().skip(1) {
+        match argument.as_str() {
+            "with-pre-vote" => config.pre_vote = true,
+            "from-snapshot" => habits.origin = 1,
+            "reads-skip-no-ops" => habits.reads_skip_no_ops = true,
+            "local-reads" => habits.has_local_reads = true,
+            "other-timing" => habits.salt = 0x5555,
+            name => {
+                let rule = Rule::named(name).expect("a rule");
+                // These rules apply only with PreVote.
+                config.pre_vote |= matches!(rule, Rule::PreVoteAnswered | Rule::PreVoteStickiness);
+                config.rules = config.rules.without(rule);
+            }
+        }
+    }
     let (mut servers, mut kept) = (BTreeMap::new(), Kept::default());
     for line in std::io::stdin().lines() {
         let event: Value = serde_json::from_str(&line.expect("a line")).expect("JSON");
@@ -36,10 +61,10 @@ fn main() {
             if (id, now) == (1, 0) {
                 kept = Kept::default();
             }
-            servers.insert(id, Server::start(&event, rules, &kept, &mut outputs));
+            servers.insert(id, Server::start(&event, &config, habits, &kept, &mut outputs));
         }
         let server = servers.get_mut(&id).expect("a server that has started");
-        if let Some(input) = server.input(&event, &kept) {
+        if let Some(input) = server.input(&event, &kept, &mut outputs) {
             server.raft.step(Instant(now * 1_000), input, &mut outputs);
         }
         println!("{}", server.answer(outputs, now, &mut kept));
@@ -51,12 +76,18 @@ fn number(value: &Value) -> u64 {
 }
 
 impl Server {
-    fn start(event: &Value, rules: Rules, kept: &Kept, outputs: &mut Vec<Output>) -> Server {
+    fn start(
+        event: &Value,
+        config: &Config,
+        habits: Habits,
+        kept: &Kept,
+        outputs: &mut Vec<Output>,
+    ) -> Server {
         let id = |value| NodeId(number(value) as u32);
         let voters = event["servers"].as_array().expect("a list").iter().map(id);
         let config = Config {
-            rules,
-            ..Config::paper(voters.collect())
+            voters: voters.collect(),
+            ..config.clone()
         };
         let disk = event["disk"]["all"]
             .as_u64()
@@ -67,12 +98,13 @@ impl Server {
             raft: Raft::start(id(&event["server"]), config, disk.clone(), now, outputs),
             disk,
             timers: BTreeMap::new(),
-            seed: number(&event["seed"]),
+            habits,
+            seed: number(&event["seed"]) ^ habits.salt,
             state: Value::Null,
         }
     }
 
-    fn input(&mut self, event: &Value, kept: &Kept) -> Option<Input> {
+    fn input(&mut self, event: &Value, kept: &Kept, outputs: &mut Vec<Output>) -> Option<Input> {
         Some(match event["event"].as_str()? {
             "Tick" => {
                 let (&timer, _) = self.timers.iter().find(|(_, at)| **at <= number(&event["now"]))?;
@@ -84,6 +116,11 @@ impl Server {
                 id: ProposalId(0),
                 command: Command::new(event["command"].as_str()?.as_bytes()),
             },
+            "Read" if self.habits.has_local_reads => {
+                let (id, index) = (ReadId(number(&event["read"])), self.raft.commit_index());
+                outputs.push(Output::ReadReady { id, index });
+                return None;
+            }
             "Read" => Input::Read {
                 id: ReadId(number(&event["read"])),
                 mode: ReadMode::ReadIndex,
@@ -124,7 +161,7 @@ impl Server {
                         self.timers.insert(timer, now + wait / 1_000);
                     }
                     Output::StopTimer(timer) => drop(self.timers.remove(&timer)),
-                    Output::ReadReady { id, index } => reads.push([id.0, index.0]),
+                    Output::ReadReady { id, index } => reads.push([id.0, self.read_index(index)]),
                     _ => {}
                 }
             }
@@ -136,18 +173,27 @@ impl Server {
         json!({"electionTimeout": 225, "send": send, "write": write, "wake": wake, "state": news, "reads": reads})
     }
 
+    fn read_index(&self, mut index: Index) -> u64 {
+        let is_no_op = |entry: &Entry| entry.payload == Payload::Noop;
+        while self.habits.reads_skip_no_ops && self.raft.log().get(index).is_some_and(is_no_op) {
+            index.0 -= 1;
+        }
+        self.habits.origin + index.0
+    }
+
     fn state(&self) -> Value {
         let (raft, (base, base_term)) = (&self.raft, self.raft.log().base());
         let entry = |entry: &Entry| match &entry.payload {
             Payload::Command(command) => json!([entry.term.0, String::from_utf8_lossy(command.as_bytes())]),
-            _ => json!([entry.term.0, "no-op"]),
+            _ => json!([entry.term.0, "barrier"]),
         };
+        let origin = self.habits.origin;
         json!({
             "term": raft.current_term().0,
             "role": format!("{:?}", raft.role()),
             "vote": raft.voted_for().map(|id| id.0),
-            "commit": raft.commit_index().0,
-            "base": [base.0, base_term.0],
+            "commit": origin + raft.commit_index().0,
+            "base": [origin + base.0, base_term.0.max(origin)],
             "log": raft.log().iter_from(Index(base.0 + 1)).map(entry).collect::<Value>(),
         })
     }

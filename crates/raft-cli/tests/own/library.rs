@@ -15,26 +15,35 @@ pub(super) fn core(off: &str) -> String {
     format!("{} {off}", quoted(&adapter))
 }
 
-/// Runs a command with an adapter that may take its time, because the machine may be busy.
+/// Runs a command with an adapter that may take its time, because the machine may be busy. The lines about the progress are left out.
 pub(super) fn with(adapter: &str, arguments: &[&str]) -> (i32, String) {
-    raft(
-        &[
-            &arguments[..1],
-            &["--timeout", "120", "--program", adapter],
-            &arguments[1..],
-        ]
-        .concat(),
+    let flags = ["--timeout", "120", "--program", adapter];
+    let (status, text) = raft(&[&arguments[..1], &flags, &arguments[1..]].concat());
+    let is_progress = |line: &&str| {
+        let seconds = line.strip_prefix("# ").and_then(|line| line.split_once(" s: "));
+        seconds.is_some_and(|(seconds, _)| seconds.parse::<u64>().is_ok())
+    };
+    (
+        status,
+        text.split_inclusive('\n')
+            .filter(|line| !is_progress(line))
+            .collect(),
     )
+}
+
+/// The command of the toy in this mode. `None` without Python.
+pub(super) fn toy_command(test: &str, mode: &str) -> Option<String> {
+    let script = python(&format!("toy-{test}.py"), include_str!("toy_adapter.py"))?;
+    Some(format!("{script} '{mode}'"))
 }
 
 /// Runs a command with the toy in this mode. `None` without Python.
 fn toy(test: &str, mode: &str, arguments: &[&str]) -> Option<(i32, String)> {
-    let script = python(&format!("toy-{test}.py"), include_str!("toy_adapter.py"))?;
-    Some(with(&format!("{script} '{mode}'"), arguments))
+    Some(with(&toy_command(test, mode)?, arguments))
 }
 
 #[track_caller]
-fn assert_says(result: Option<(i32, String)>, expected: i32, parts: &[&str]) {
+pub(super) fn assert_says(result: Option<(i32, String)>, expected: i32, parts: &[&str]) {
     let Some((status, text)) = result else { return };
     assert_eq!(status, expected, "{text}");
     for part in parts {
@@ -44,6 +53,10 @@ fn assert_says(result: Option<(i32, String)>, expected: i32, parts: &[&str]) {
 
 const SNAPSHOT: &str = "raft 1;servers 3;@120ms snapshot S2;@200ms end;expect no-violation";
 const AT_SNAPSHOT: &str = r#"{"server":2,"event":"Snapshot","now":120}"#;
+/// Without `up-to-date-vote`, a server that has missed a write can win and replace it.
+const LOST_WRITE: &str = "raft 1;servers 3;clients 2;seed 5;set latency 6ms;set client-retry 112ms;set client-window 20;\
+    set contact random;set reads read-index;@0ms load C1 put every 225ms;@0ms load C2 get every 33ms;\
+    @1s partition S3 | S2;@1210ms end;expect no-violation";
 
 #[test]
 fn the_core_has_no_finding_and_the_verdict_says_what_was_checked() {
@@ -160,6 +173,136 @@ fn progress_is_not_demanded_while_a_fault_lasts_or_nobody_writes() {
     ] {
         assert_says(check(&format!("{load};@1s {fault}")), 0, &[]);
     }
+}
+
+#[test]
+fn progress_is_demanded_of_a_majority_that_nobody_disturbs() {
+    let check = |faults: &str| {
+        let load = "set client-retry 100ms;@0ms load C1 put every 100ms";
+        let scenario = format!("raft 1;servers 3;{load};{faults};@6s end;expect no-violation");
+        toy("minority", "calm", &["check", &scenario])
+    };
+    for faults in [
+        "@1s crash S1",
+        "@1s pause S1",
+        "@1s partition S1 | S2 S3",
+        "@1s crash S1;@5500ms restart S1",
+    ] {
+        assert_says(check(faults), 1, &["Progress", "S2 and S3 are a majority"]);
+    }
+    for faults in [
+        "@1s crash S1 S2",
+        "@1s crash S1;@1s cut S2->S3",
+        "@1s cut S1->S2;@1s cut S2->S1",
+        "@1s cut S2->S1;@1s cut S3->S1",
+        "@1s crash S1;@1s stall S2 4900ms",
+        "@1s crash S1;@1s hold message S2->S3",
+        "@1s crash S1;@1s set latency S2->S3 4s;@1100ms set latency 1ms",
+    ] {
+        assert_says(check(faults), 0, &[]);
+    }
+}
+
+#[test]
+fn two_servers_that_stay_pre_candidates_are_found() {
+    let hunt = ["hunt", "--seeds", "258..258"];
+    let parts = ["# Progress at ", "Nobody leads", "are a majority"];
+    assert_says(Some(with(&core("pre-vote-answered"), &hunt)), 1, &parts);
+    let parts = ["In 1 of these, a minority stayed down"];
+    assert_says(Some(with(&core("with-pre-vote"), &hunt)), 0, &parts);
+}
+
+#[test]
+fn a_cluster_that_begins_with_a_snapshot_loses_no_check() {
+    let verdict = |habit| with(&core(habit), &["hunt", "--seeds", "1..6"]);
+    assert_eq!(verdict("from-snapshot"), verdict(""));
+    let broken = core("from-snapshot up-to-date-vote");
+    assert_says(
+        Some(with(&broken, &["check", LOST_WRITE])),
+        1,
+        &["StateMachineSafety"],
+    );
+}
+
+#[test]
+fn a_read_is_stale_only_if_it_misses_a_write() {
+    let reads = "raft 1;set reads read-index;set contact random;@0ms load C1 get every 20ms;@1s end;expect no-violation";
+    for habit in ["reads-skip-no-ops", "local-reads"] {
+        assert_says(
+            Some(with(&core(habit), &["check", reads])),
+            0,
+            &["No read could be stale"],
+        );
+    }
+    let (status, found) = with(&core("local-reads"), &["hunt"]);
+    let parts = [
+        "# ReadFreshness at ",
+        "A client knew of entry ",
+        ", `put ",
+        "load C1 put",
+    ];
+    assert_says(Some((status, found)), 1, &parts);
+}
+
+#[test]
+fn a_find_that_passes_with_other_timing_is_found_again_with_other_seeds() {
+    let (changed, repaired) = (core("up-to-date-vote other-timing"), core("other-timing"));
+    let parts = [
+        "1 of 1 hold",
+        "Not checked: other seeds than ",
+        "`raft hunt --program",
+    ];
+    assert_says(Some(with(&changed, &["check", LOST_WRITE])), 0, &parts);
+    assert_says(
+        Some(with(&changed, &["hunt", LOST_WRITE])),
+        1,
+        &["StateMachineSafety"],
+    );
+    assert_says(
+        Some(with(&repaired, &["hunt", LOST_WRITE, "--seeds", "1..10"])),
+        0,
+        &[],
+    );
+}
+
+#[test]
+fn a_library_with_leases_can_do_without_pauses() {
+    let soak = |mode| toy("pauses", mode, &["soak", "--seed", "19", "--count", "1"]).map(|(_, text)| text);
+    let Some((without, with)) = soak("no-pauses").zip(soak("needs-no-pauses")) else {
+        return;
+    };
+    assert!(
+        without.contains("No random scenario pauses") && !without.contains("Panic"),
+        "{without}"
+    );
+    assert!(with.contains("a late tick"), "{with}");
+}
+
+#[test]
+fn a_run_prints_the_entries_that_differ() {
+    let run = with(&core("up-to-date-vote"), &["run", LOST_WRITE]);
+    assert_says(
+        Some(run),
+        0,
+        &["At index 6, S3 has `barrier` of term 2, and S2 has `put y=5 (C1.32)` of term 1."],
+    );
+}
+
+#[test]
+fn a_run_prints_the_messages_of_a_time() {
+    let scenario = "raft 1;servers 2;set latency 10ms;set fsync 1ms;@120ms crash S2;@300ms end";
+    let arguments = ["run", "--messages", "--from", "100ms", "--to", "160ms", scenario];
+    let lines = "   101.135 ms  S2 sends count #3 to S1: 2
+   101.164 ms  S1 sends count #2 to S2: 2
+   111.135 ms  S1 gets count #3 from S2
+   111.164 ms  S2 gets count #2 from S1
+   120.000 ms  S2 crashes
+   151.164 ms  S1 sends count #4 to S2 (down): 3
+the command line: ";
+    let Some((_, text)) = toy("messages", "calm", &arguments) else {
+        return;
+    };
+    assert!(text.starts_with(lines), "{text}");
 }
 
 #[test]

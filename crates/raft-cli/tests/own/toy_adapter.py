@@ -6,23 +6,30 @@ import sys
 import time
 
 mode = sys.argv[1]
-counts, heard, links = {}, {}, {}
+counts, heard, links, due = {}, {}, {}, {}
 
 
 def start(event, me):
+    if mode == "one-run" and event["now"] == 0 and me == 2 and 2 in counts:
+        time.sleep(600)
+    due[me] = event["now"] + 50
     counts[me] = event["disk"].get("count", 0)
     if event["now"] == 0:
         heard.clear()
     assert counts[me] >= heard.get(me, 0), "a message left before its write was on disk"
     links[me] = {peer: None for peer in event["servers"] if peer != me}
     state = {"term": counts[me], "role": "follower", "commit": 0, "log": []}
-    return {"electionTimeout": 100, "ordered": mode == "ordered", "wake": event["now"] + 50, "state": state}
+    traits = {"electionTimeout": 100, "ordered": mode == "ordered", "pauses": mode != "no-pauses"}
+    return {**traits, "wake": due[me], "state": state}
 
 
 def tick(event, me):
+    if mode in ("no-pauses", "needs-no-pauses"):
+        assert event["now"] == due[me], "a late tick"
+    due[me] = event["now"] + 50
     counts[me] += 1
     send = [{"to": peer, "label": "count", "body": counts[me]} for peer in links[me]]
-    return {"wake": event["now"] + 50, "write": {"count": counts[me]}, "send": send}
+    return {"wake": due[me], "write": {"count": counts[me]}, "send": send}
 
 
 def message(event, me):

@@ -42,7 +42,7 @@ struct Test<'a> {
     sources: &'a [Source],
     names: &'a Names,
     shows_roles: bool,
-    is_simulated: bool,
+    options: &'a Options,
 }
 
 /// Finds the clusters of a test, and the rows that show no whole step. Returns the positions at which a new cluster may begin.
@@ -98,7 +98,7 @@ impl Interpreter {
             sources,
             names,
             shows_roles: question.is_none(),
-            is_simulated: options.is_simulated,
+            options,
         };
         let (style, mut runs) = test.best_reading(answers, &mut question);
         test.try_killed_lines(style, &mut runs);
@@ -194,7 +194,7 @@ impl Test<'_> {
                 self.sources,
                 style,
                 self.shows_roles,
-                self.is_simulated,
+                self.options,
             );
             let mut cluster = Cluster::new(&context);
             let mut ending = None;

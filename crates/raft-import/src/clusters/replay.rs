@@ -1,6 +1,7 @@
 //! Turns the rows of one cluster into events. A row shows a state, so its events are the differences from the state before.
 
 mod finish;
+mod origin;
 mod restart;
 mod traffic;
 
@@ -14,15 +15,14 @@ use crate::lines::error::LineError;
 use crate::lines::line::{PrintedRole, Service};
 use crate::lines::log_change::Change;
 use crate::lines::row::{Fate, Name, Names, Row, RowLog, RowState};
+use crate::options::Options;
 use crate::questions::Habit;
 use crate::rules::read_freshness::Reads;
 use crate::rules::state_rules::{Observed, StateRules};
 use crate::verdict::finding::TraceFinding;
 use crate::verdict::run::{BrokenLine, Source, locate, place};
 use crate::verdict::words::label;
-use raft_core::{
-    Append, Configuration, Entries, HardState, Index, NodeId, Note, Payload, Role, Term, Write, WriteId,
-};
+use raft_core::{Append, Configuration, Entries, HardState, Index, NodeId, Note, Role, Term, Write, WriteId};
 use raft_trace::{Event, Seq, WorldTime};
 use restart::{Committed, Remark, Saved};
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,6 +48,8 @@ pub(crate) struct Context<'a> {
     has_reads: bool,
     has_acks: bool,
     is_simulated: bool,
+    /// What the clients of a simulated world have asked for.
+    client_commands: Option<&'a BTreeSet<String>>,
 }
 
 impl<'a> Context<'a> {
@@ -57,7 +59,7 @@ impl<'a> Context<'a> {
         sources: &'a [Source],
         style: Style,
         shows_roles: bool,
-        is_simulated: bool,
+        options: &'a Options,
     ) -> Context<'a> {
         let mut printers = BTreeSet::new();
         printers.extend(rows.iter().map(|row| row.server));
@@ -69,7 +71,8 @@ impl<'a> Context<'a> {
             printers,
             is_ordered: sources.len() == 1 && line_order::is_ordered(rows),
             shows_roles,
-            is_simulated,
+            is_simulated: options.is_simulated,
+            client_commands: options.is_simulated.then_some(&options.client_commands),
             has_reads: services().next().is_some(),
             has_acks: services().any(|service| matches!(service, Service::Acked(_))),
         }
@@ -85,7 +88,7 @@ pub(crate) struct Cluster<'a> {
     messages: Messages,
     lengths: Lengths,
     rules: StateRules,
-    reads: Reads,
+    reads: Reads<'a>,
     services: BTreeMap<u32, String>,
     /// The number of the current line.
     line: u32,
@@ -97,6 +100,8 @@ pub(crate) struct Cluster<'a> {
     /// The highest term that had a leader.
     led: u64,
     committed: Option<Committed>,
+    /// The index and the term of the snapshot with which the cluster began.
+    origin: Option<(u64, u64)>,
     /// What the server of the current line had before it restarted.
     saved: Option<Saved>,
     /// The loss of a committed entry.
@@ -124,7 +129,7 @@ impl<'a> Cluster<'a> {
             messages: Messages::default(),
             lengths: Lengths::default(),
             rules: StateRules::new(context.is_ordered),
-            reads: Reads::new(context.has_acks),
+            reads: Reads::new(context.has_acks, context.client_commands),
             services: BTreeMap::new(),
             line: 0,
             steps: 0,
@@ -133,6 +138,7 @@ impl<'a> Cluster<'a> {
             began: context.is_simulated.then_some(0),
             led: 0,
             committed: None,
+            origin: None,
             saved: None,
             lost: None,
             announces: false,
@@ -269,6 +275,7 @@ impl<'a> Cluster<'a> {
             role == Role::Leader && (self.servers[at].role, self.servers[at].term) != (role, state.term);
         self.shows_votes |= vote.is_some();
         self.shows_commits |= commit.is_some();
+        let is_filled = self.fill_origin(at, state);
         let log_step = list.and_then(|list| self.log_step(at, state, list, is_elected));
         // With an old log, the new commit index would commit the wrong entries.
         commit = commit.filter(|_| log_step.is_some());
@@ -277,9 +284,13 @@ impl<'a> Cluster<'a> {
             installed,
             change,
         } = log_step.unwrap_or_default();
-        let kept = change
-            .as_ref()
-            .map(|change| if installed.is_some() { 0 } else { change.kept });
+        let kept = change.as_ref().map(|change| {
+            if installed.is_some() || is_filled {
+                0
+            } else {
+                change.kept
+            }
+        });
         let server = &mut self.servers[at];
         if mem::replace(&mut server.seen, true) {
             let appends = change.as_ref().is_some_and(|change| !change.new.is_empty());
@@ -354,14 +365,9 @@ impl<'a> Cluster<'a> {
         let highest = self.committed.map_or(0, |committed| committed.index);
         let entry = |index: u64| log.get(index - 1).filter(|_| self.logs_until.is_none());
         if index > highest {
-            if self.context.has_reads && self.reads.counts_commits() {
-                // A read need not see a no-op.
-                let is_command =
-                    |index: &u64| entry(*index).is_none_or(|entry| entry.payload != Payload::Noop);
-                let command = (highest + 1..=index).rfind(is_command);
-                command
-                    .into_iter()
-                    .for_each(|index| self.reads.acknowledge(index, seq));
+            if self.context.has_reads {
+                let shown = Some(log).filter(|_| self.logs_until.is_none());
+                self.reads.commit(index, shown, seq);
             }
             let committed = entry(index).map(|entry| Committed {
                 index,

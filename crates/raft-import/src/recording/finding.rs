@@ -3,6 +3,7 @@
 use super::names::{Name, Names};
 use super::steps::StepRecorder;
 use crate::verdict::finding::TraceFinding;
+use crate::verdict::run::JudgedRun;
 use crate::verdict::words::renamed;
 use raft_core::NodeId;
 use serde::Serialize;
@@ -14,6 +15,8 @@ pub(super) struct RecordedFinding {
     /// The name of the property or of the step rule.
     property: &'static str,
     text: String,
+    /// A sentence that quotes the entries that differ.
+    conflict: Option<String>,
     step: usize,
     /// The earlier step that this one contradicts.
     contradicts: Option<usize>,
@@ -33,11 +36,18 @@ struct Election {
 }
 
 impl RecordedFinding {
-    pub(super) fn of(found: &TraceFinding, names: &Names, steps: &StepRecorder) -> RecordedFinding {
+    pub(super) fn of(
+        run: &JudgedRun,
+        found: &TraceFinding,
+        names: &Names,
+        steps: &StepRecorder,
+    ) -> RecordedFinding {
         let all = |servers: &[NodeId]| servers.iter().map(|server| names.get(*server)).collect();
+        let with_names = |sentence: &str| renamed(sentence, |server| names.get(server).to_string());
         RecordedFinding {
             property: found.check.name(),
-            text: renamed(&found.why, |server| names.get(server).to_string()),
+            text: with_names(&found.why),
+            conflict: run.conflict(found).as_deref().map(with_names),
             step: steps.step_of(found.seq),
             contradicts: found.contradicts.map(|seq| steps.step_of(seq)),
             servers: all(&found.servers),

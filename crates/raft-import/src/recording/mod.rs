@@ -197,7 +197,7 @@ impl Recording {
         let findings = run
             .findings
             .iter()
-            .map(|one| RecordedFinding::of(one, &names, &found));
+            .map(|one| RecordedFinding::of(run, one, &names, &found));
         let checked = || run.coverage.checked.iter().copied();
         let all = checked().chain(run.coverage.lacking.iter().map(|(check, _)| *check));
         Recording {

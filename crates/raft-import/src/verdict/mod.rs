@@ -1,6 +1,7 @@
 //! Step 4: what the caller gets. A `run` has the events of one cluster, each `finding`, and the `coverage` of the checks.
 //! The other steps fill in these types.
 
+mod conflict;
 pub(crate) mod coverage;
 pub(crate) mod finding;
 pub(crate) mod run;

@@ -12,8 +12,8 @@ pub struct Simulation {
     pub scenario: String,
     /// When the run ended.
     pub end_us: u64,
-    /// Whether it ended because the cluster made no progress.
-    pub is_stuck: bool,
+    /// When the cluster had made no progress for too long.
+    pub stuck_us: Option<u64>,
     /// The faults and their ends, in order.
     pub faults: Vec<RecordedFault>,
     /// The last that the network knows of each message, by the `id` in its lines.

@@ -12,12 +12,20 @@ pub(crate) fn label(name: &str) -> String {
     }
 }
 
-/// Replaces `S1`, `S2` … in a sentence by other names.
+/// A command as a part of a sentence.
+pub(crate) fn quoted(command: &str) -> String {
+    format!("`{}`", command.replace('`', "'"))
+}
+
+/// Replaces `S1`, `S2` … in a sentence by other names. What it quotes stays as it is.
 pub(crate) fn renamed(sentence: &str, name_of: impl Fn(NodeId) -> String) -> String {
+    let mut is_quoted = false;
     let words = sentence.split_inclusive(|c: char| !c.is_ascii_alphanumeric());
     let renamed = words.map(|word| {
         let name = word.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
         let id = name.strip_prefix('S').and_then(|id| id.parse().ok());
+        let id = id.filter(|_| !is_quoted);
+        is_quoted ^= word.ends_with('`');
         id.map_or_else(|| word.into(), |id| name_of(NodeId(id)) + &word[name.len()..])
     });
     renamed.collect()

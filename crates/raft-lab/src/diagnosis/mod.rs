@@ -22,8 +22,7 @@ mod words;
 pub use cause::{Cause, Measured, WhyUnanswered};
 pub use frame::{DiagnosisFrame, RemedyFrame, TroubleFrame};
 pub use observer::Observer;
-pub use quorum::connected;
-pub use quorum::{Away, Missing, Quorum};
+pub use quorum::{Away, Missing, Quorum, connected, passes};
 pub use remedy::{Remedy, remedies};
 
 use raft_core::Duration;

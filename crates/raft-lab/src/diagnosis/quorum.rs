@@ -201,7 +201,8 @@ pub(super) fn absence(cluster: &ClusterState, server: NodeId) -> Missing {
 }
 
 /// Whether the network lets messages pass in this direction.
-pub(super) fn passes(cluster: &ClusterState, from: Endpoint, to: Endpoint) -> bool {
+#[must_use]
+pub fn passes(cluster: &ClusterState, from: Endpoint, to: Endpoint) -> bool {
     let group = |endpoint| cluster.groups.iter().position(|group| group.contains(&endpoint));
     let apart = matches!((group(from), group(to)), (Some(a), Some(b)) if a != b);
     !apart && !cluster.cuts.contains(&(from, to))

@@ -4,9 +4,10 @@ use super::answer::Answer;
 use super::error::AdapterError;
 use super::event::AdapterEvent;
 use crate::pipe::is_of_a_program;
-use crate::process::{NoAnswer, Process, ProcessError, SpawnError, StartError};
+use crate::process::{NoAnswer, Process, ProcessError, SpawnError, StartError, await_signal};
 use raft_core::{Duration, NodeId};
 use std::fmt;
+use std::sync::Arc;
 
 /// The election timeouts that a library may have, in ms.
 const TIMEOUTS: std::ops::RangeInclusive<u32> = 10..=10_000;
@@ -20,6 +21,8 @@ pub struct Adapter {
     pub(super) election_timeout: Duration,
     /// Whether the library expects connections.
     pub(super) is_ordered: bool,
+    may_pause: bool,
+    must_stop: Arc<dyn Fn() -> bool + Send + Sync>,
 }
 
 impl fmt::Debug for Adapter {
@@ -33,6 +36,7 @@ impl Clone for Adapter {
         Adapter {
             words: self.words.clone(),
             process: None,
+            must_stop: Arc::clone(&self.must_stop),
             ..*self
         }
     }
@@ -48,6 +52,8 @@ impl Adapter {
             process: None,
             election_timeout: Duration(0),
             is_ordered: false,
+            may_pause: true,
+            must_stop: Arc::new(|| false),
         };
         let event = AdapterEvent::FirstStart.line(NodeId(1), 0);
         let line = adapter.exchange(&event)?;
@@ -65,7 +71,20 @@ impl Adapter {
         };
         adapter.election_timeout = Duration::millis(ms.into());
         adapter.is_ordered = answer.ordered.unwrap_or_default();
+        adapter.may_pause = answer.pauses.unwrap_or(true);
         Ok(adapter)
+    }
+
+    /// Whether random scenarios pause its servers.
+    #[must_use]
+    pub fn may_pause(&self) -> bool {
+        self.may_pause
+    }
+
+    /// Adds a reason to stop, also for later clones. While it holds, each run ends with [`AdapterError::Stopped`] and has no result.
+    pub fn stop_when(&mut self, holds: impl Fn() -> bool + Send + Sync + 'static) {
+        let other = Arc::clone(&self.must_stop);
+        self.must_stop = Arc::new(move || other() || holds());
     }
 
     /// Returns the line that answers an event, and what it says.
@@ -87,7 +106,13 @@ impl Adapter {
             Some(process) => process,
             None => self.spawn().map_err(AdapterError::Start)?,
         };
-        let error = match process.ask(event, timeout) {
+        let answer = process.ask_while(event, timeout, &|| !(self.must_stop)());
+        if let Err(NoAnswer::Ended(Some(status))) = answer {
+            await_signal(status, &*self.must_stop);
+        }
+        let error = match answer {
+            // The signal that stops the search may have struck the adapter too. That is no finding.
+            _ if (self.must_stop)() => return Err(AdapterError::Stopped),
             Ok(line) => {
                 self.process = Some(process);
                 return Ok(line);

@@ -15,6 +15,8 @@ pub(super) struct Answer {
     pub(super) election_timeout: Option<u32>,
     /// Whether the library expects connections. Only an answer to `Start` has it.
     pub(super) ordered: Option<bool>,
+    /// Whether random scenarios may pause servers. Only an answer to `Start` has it.
+    pub(super) pauses: Option<bool>,
     pub(super) send: Option<Vec<Sending>>,
     pub(super) write: Option<Disk>,
     /// In ms.

@@ -1,7 +1,8 @@
-//! Steps a world with a library. It tells the host which connections exist, and judges the progress after the last fault.
+//! Steps a world with a library. It tells the host which connections exist, and the judge of progress which faults there are.
 
 use super::error::AdapterError;
 use super::host::Shared;
+use super::progress::ProgressWatch;
 use super::witness::Witness;
 use raft_core::{Duration, NodeId};
 use raft_lab::Run;
@@ -12,10 +13,6 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::rc::Rc;
 
-/// So many election timeouts after the last fault, all servers must have committed something new.
-pub(super) const PATIENCE: u64 = 40;
-/// That holds only if clients have written in so many of these timeouts.
-const TRIES: u64 = 10;
 /// Late messages may still do harm, so a run goes on for so many election timeouts after the last fault.
 const LINGER: u64 = 3;
 
@@ -26,23 +23,12 @@ const MOST_STEPS: u64 = 1_000_000;
 pub(super) struct Driver {
     pub(super) run: Run<()>,
     pub(super) host: Rc<Shared>,
-    /// Only a run that is shown has one.
-    pub(super) witness: Option<Witness>,
+    pub(super) witness: Witness,
+    pub(super) progress: ProgressWatch,
     timeout: Duration,
     /// The envelope of each message on its way, if a loss ends a connection.
     envelopes: BTreeMap<MessageId, EnvelopeId>,
-    calm: Calm,
     steps: u64,
-}
-
-/// The time since the last fault, or since the end of one.
-#[derive(Default)]
-struct Calm {
-    since: WorldTime,
-    /// The highest commit index at that time.
-    commit: u64,
-    /// In how many election timeouts a client has written since, and the last one of them.
-    tries: (u64, u64),
 }
 
 impl Driver {
@@ -52,17 +38,17 @@ impl Driver {
         Driver {
             run: Run::of_library(world),
             host,
-            witness: None,
+            witness: Witness::default(),
+            progress: ProgressWatch::new(timeout),
             timeout,
             envelopes: BTreeMap::new(),
-            calm: Calm::default(),
             steps: 0,
         }
     }
 
     /// Runs to the end. Returns for each `expect` line why the world refutes it.
     ///
-    /// An early end comes when the commands are done and the cluster has recovered.
+    /// An early end comes when the commands are done and the cluster has recovered or is stuck.
     pub(super) fn drive(&mut self, scenario: &Scenario, may_end_early: bool) -> Vec<Option<String>> {
         let end = scenario.ends_at();
         let mut refutations = vec![None; scenario.expects.len()];
@@ -82,13 +68,14 @@ impl Driver {
             .iter()
             .filter(|timed| timed.command != Command::End);
         let last = commands.map(|timed| timed.at).max().unwrap_or_default();
-        while self.step(end)
-            && !(may_end_early
-                && self.run.now() > last
-                && self.has_recovered()
-                && self.calm_timeouts() >= LINGER)
-        {}
+        while self.step(end) && !(may_end_early && self.run.now() > last && self.is_decided()) {}
         refutations
+    }
+
+    fn is_decided(&self) -> bool {
+        let has_lingered = self.progress.calm_timeouts(self.run.now()) >= LINGER;
+        self.progress.stuck.is_some()
+            || has_lingered && self.progress.has_majority_recovered(&self.host.0.borrow())
     }
 
     fn step(&mut self, until: WorldTime) -> bool {
@@ -109,10 +96,9 @@ impl Driver {
     /// Follows the faults of the last step.
     fn follow(&mut self) {
         let (mut host, now) = (self.host.0.borrow_mut(), self.run.now());
-        if let Some(witness) = &mut self.witness {
-            witness.follow(&self.run, host.lines.len());
-        }
-        let (mut is_fault, mut moves_links) = (host.last_slow_disk == now, mem::take(&mut host.has_start));
+        self.witness.follow(&self.run, host.lines.len());
+        let mut moves_links = mem::take(&mut host.has_start);
+        let (mut is_fault, mut is_pause) = (host.last_wait == now, false);
         for event in self.run.moment() {
             match event.event {
                 Event::Sent {
@@ -130,60 +116,31 @@ impl Driver {
             }
             match Disturbance::of(event, self.timeout) {
                 Some(Disturbance::Links) => moves_links = true,
+                Some(Disturbance::Pause) => is_pause = true,
+                Some(Disturbance::SlowMessage(arrival)) => {
+                    is_fault = true;
+                    self.progress.wait_for(arrival);
+                }
                 Some(Disturbance::Timing) => is_fault = true,
                 None => {}
             }
         }
-        if moves_links && host.adapter.is_ordered {
+        if moves_links || is_pause {
             let cluster = self.run.state();
-            pairs(&cluster)
-                .for_each(|(one, other)| host.connections.set(one, other, are_linked(&cluster, one, other)));
+            self.progress.regroup(&cluster);
+            if moves_links && host.adapter.is_ordered {
+                for (one, other) in pairs(&cluster) {
+                    host.connections.set(one, other, are_linked(&cluster, one, other));
+                }
+            }
         }
-        let (tries, last) = self.calm.tries;
-        if is_fault || moves_links {
-            let commit = host.commits().max().unwrap_or_default();
-            self.calm = Calm {
-                since: now,
-                commit,
-                tries: (0, 0),
-            };
-        } else if host.last_write == Some(now) && self.calm_timeouts() > last {
-            self.calm.tries = (tries + 1, self.calm_timeouts());
+        if is_fault || moves_links || is_pause {
+            self.progress.begin_again(now, &host);
         }
-    }
-
-    /// Whether all servers have committed something new since the last fault.
-    pub(super) fn has_recovered(&self) -> bool {
-        self.host
-            .0
-            .borrow()
-            .commits()
-            .all(|commit| commit > self.calm.commit)
-    }
-
-    fn calm_timeouts(&self) -> u64 {
-        (self.run.now() - self.calm.since).0 / self.timeout.0
-    }
-
-    /// The sentence about a cluster without faults that has long committed nothing new.
-    pub(super) fn stuck(&self) -> Option<String> {
-        let (host, cluster) = (self.host.0.borrow(), self.run.state());
-        let is_whole = cluster.servers.iter().all(|server| server.up && !server.paused)
-            && pairs(&cluster).all(|(one, other)| are_linked(&cluster, one, other))
-            && cluster.in_flight.iter().all(|message| message.held.is_none());
-        let has_waited = self.calm_timeouts() >= PATIENCE && self.calm.tries.0 >= TRIES;
-        let (behind, commit) = (1..)
-            .map(NodeId)
-            .zip(host.commits())
-            .find(|(_, commit)| *commit <= self.calm.commit)?;
-        let leader = self
-            .run
-            .world()
-            .leader()
-            .map_or("Nobody".into(), |id| id.to_string());
-        (is_whole && has_waited).then(|| {
-            format!("{PATIENCE} election timeouts after the last fault, {behind} has committed nothing new. Its commit index is {commit}. {leader} leads.")
-        })
+        for server in mem::take(&mut host.asked) {
+            self.progress.count_write(server, now, &host);
+        }
+        self.progress.judge(&self.run, &host);
     }
 }
 
@@ -191,29 +148,36 @@ impl Driver {
 enum Disturbance {
     /// Which servers reach each other.
     Links,
-    /// When things happen, or whether a message arrives.
+    /// Which servers are paused.
+    Pause,
+    /// A message arrives only at this time.
+    SlowMessage(WorldTime),
+    /// When other things happen, or whether a message arrives.
     Timing,
 }
 
 impl Disturbance {
     #[rustfmt::skip] // a table
     fn of(event: &TraceEvent, election_timeout: Duration) -> Option<Disturbance> {
-        use Disturbance::{Links, Timing};
+        use Disturbance::{Links, Pause, SlowMessage, Timing};
         use Event::*;
         match event.event {
             Crashed { .. } | PoweredOff { .. } | Partitioned { .. } | Healed | LinkCut { .. } | LinkMended { .. } => Some(Links),
-            Resumed { .. } | Hastened { .. } | DiskStalled { .. } | ClockJumped { .. } | SettingChanged { .. } => Some(Timing),
-            Sent { arrives, .. } => ((arrives - event.at).0 > election_timeout.0 / 4).then_some(Timing),
-            Lost { because, .. } => (because != LostBecause::LinkFull).then_some(Timing),
+            Paused { .. } | Frozen { .. } | Resumed { .. } => Some(Pause),
+            Hastened { .. } | DiskStalled { .. } | ClockJumped { .. } | SettingChanged { .. } => Some(Timing),
+            Sent { arrives, .. } => ((arrives - event.at).0 > election_timeout.0 / 4).then_some(SlowMessage(arrives)),
+            Lost { because: LostBecause::Loss | LostBecause::Dropped, .. } => Some(Timing),
+            // A server may stay down or cut off, and a full link is the library's own doing.
+            Lost { because: LostBecause::ReceiverDown | LostBecause::Cut | LostBecause::LinkFull, .. } => None,
             // The host tells of starts and of slow disks.
-            Began { .. } | Restarted { .. } | Wiped { .. } | Recovered { .. } | Paused { .. }
+            Began { .. } | Restarted { .. } | Wiped { .. } | Recovered { .. }
             | TimerSet { .. } | TimerMoved { .. } | TimerStopped { .. } | TimerFired { .. } | Written { .. }
             | Synced { .. } | SyncClaimed { .. } | SyncPostponed { .. } | DiskFull { .. } | Committed { .. }
             | Restored { .. } | Applied { .. } | Noted { .. } | Duplicated { .. } | Delivered { .. }
             | Planned { .. } | Held { .. } | Queued { .. } | Invoked { .. } | Returned { .. }
             | Ordered { .. } | OrderLost { .. } | ClientsAdded { .. } | Said { .. } | Ended
             | ProtocolChosen { .. } | ReminderSet { .. } | ReminderFired { .. } | TwoPhaseNoted { .. }
-            | Frozen { .. } | BackedUp { .. } | BackupRestored { .. } | BeganWith { .. } | Kept { .. } => None,
+            | BackedUp { .. } | BackupRestored { .. } | BeganWith { .. } | Kept { .. } => None,
         }
     }
 }

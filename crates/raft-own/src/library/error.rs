@@ -21,6 +21,8 @@ pub enum AdapterError {
     ForStages,
     /// The scenario needs something that libraries do not offer.
     Unfit(String),
+    /// The user wants no more runs.
+    Stopped,
     /// The run has made so many steps by this time, and may make no more.
     TooLong(u64, WorldTime),
     /// The library has given up at this event, with this text.
@@ -61,6 +63,7 @@ impl Display for AdapterError {
                     at.0 / 1_000
                 );
             }
+            AdapterError::Stopped => return f.write_str("the run was stopped"),
             AdapterError::ForStages => return f.write_str(FOR_STAGES),
             AdapterError::Unfit(what) => return write!(f, "a run with a library cannot have {what}"),
             AdapterError::Panic { event, text } => (

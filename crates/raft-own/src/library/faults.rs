@@ -1,7 +1,7 @@
 //! The random scenarios for a library. All times are shares of its election timeout, and each scenario has its own mix of faults.
 
 use super::adapter::Adapter;
-use super::driver::PATIENCE;
+use super::progress::PATIENCE;
 use raft_core::{Duration, NodeId, ReadMode, Span};
 use raft_scenario::{
     Command, Contact, Fault, LEADER, Link, Load, LoadKind, Ppm, Scenario, Scope, Setting, Timed,
@@ -9,8 +9,8 @@ use raft_scenario::{
 use raft_sim::ScenarioRng;
 use raft_trace::{ClientId, Endpoint, Handling, Plan, WorldTime};
 
-/// When faults begin and end, in hundredths of the election timeout.
-const FAULTS: (u32, u32) = (200, 1_400);
+/// When faults begin, in hundredths of the election timeout.
+const BEGIN: u32 = 200;
 /// The latency of a link without a fault, in the same unit.
 const LATENCY: u32 = 3;
 
@@ -22,6 +22,9 @@ struct Script {
     rng: ScenarioRng,
     timeout: Duration,
     servers: u32,
+    may_pause: bool,
+    /// When all faults end.
+    end: u32,
     /// The time of the next fault, and that of its end.
     from: u32,
     until: u32,
@@ -31,7 +34,7 @@ struct Script {
 /// Adds a fault, and its end.
 type AddFault = fn(&mut Script);
 
-const ALL: [AddFault; 10] = [
+const ALL: [AddFault; 11] = [
     isolate,
     cut,
     delay,
@@ -40,6 +43,7 @@ const ALL: [AddFault; 10] = [
     pause,
     crash,
     power_off,
+    failed_elections,
     snapshot,
     snapshot_all,
 ];
@@ -48,17 +52,30 @@ impl Adapter {
     /// The random scenario of this seed, with the faults and the times that fit this library.
     #[must_use]
     pub fn random_scenario(&self, seed: u64) -> Scenario {
-        random_scenario(seed, self.election_timeout, self.is_ordered)
+        random_scenario(seed, self.election_timeout, self.is_ordered, self.may_pause())
     }
 }
 
-fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool) -> Scenario {
+/// When the faults of a seed end, and how many there are at least and at most. The first seeds have short runs, whose finds are shortened
+/// quickly.
+fn size_of(seed: u64) -> (u32, (u32, u32)) {
+    match seed {
+        ..=10 => (600, (1, 3)),
+        11..=30 => (1_000, (2, 6)),
+        _ => (1_400, (3, 12)),
+    }
+}
+
+fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool, may_pause: bool) -> Scenario {
+    let (end, (fewest, most)) = size_of(seed);
     let mut rng = ScenarioRng::for_search(seed, u32::MAX - 2);
     let servers = rng.one_of(&[3, 3, 3, 3, 5]);
     let mut script = Script {
         rng,
         timeout,
         servers,
+        may_pause,
+        end,
         from: 0,
         until: 0,
         commands: Vec::new(),
@@ -68,14 +85,17 @@ fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool) -> Scenario {
         .map(|fault| (script.rng.one_of(&[0, 1, 1, 3]), fault))
         .to_vec();
     faults.push((1, isolate));
-    for _ in 0..script.rng.number(3, 12) {
-        script.from = script.rng.number(FAULTS.0, FAULTS.1 - 10);
+    for _ in 0..script.rng.number(fewest, most) {
+        script.from = script.rng.number(BEGIN, end - 10);
         let lasts = script.rng.one_of(&[20, 100, 300, 500]);
-        script.until = FAULTS.1.min(script.from + script.rng.number(lasts / 2, lasts));
+        script.until = end.min(script.from + script.rng.number(lasts / 2, lasts));
         script.rng.weighted(&faults)(&mut script);
     }
     script.add_clients();
     script.add_recovery(settings.contains(&LOSS));
+    if script.rng.percent(30) {
+        script.lose_minority();
+    }
     Scenario {
         servers,
         clients: 2,
@@ -96,6 +116,10 @@ impl Script {
         Setting::Latency(scope, Span::new(self.time(least), self.time(most)).into())
     }
 
+    fn fsync(&self, least: u32, most: u32) -> Setting {
+        Setting::Fsync(Scope::All, Span::new(self.time(least), self.time(most)).into())
+    }
+
     /// All links are fast again.
     fn usual_latency(&self) -> Command {
         Command::Set(self.latency(Scope::All, LATENCY, LATENCY))
@@ -105,7 +129,7 @@ impl Script {
         let (slowest, fsync) = (self.rng.one_of(&[3, 3, 10, 30]), self.rng.one_of(&[1, 1, 10]));
         let mut settings = vec![
             self.latency(Scope::All, LATENCY, slowest),
-            Setting::Fsync(Scope::All, Span::exactly(self.time(fsync)).into()),
+            self.fsync(fsync, fsync),
             Setting::ClientRetry(Some(self.time(50))),
             Setting::ClientTimeout(self.time(400)),
             Setting::ClientWindow(20),
@@ -126,7 +150,7 @@ impl Script {
         self.add_load(ClientId(1), LoadKind::Put, writes);
         if reads > 0 {
             self.add_load(ClientId(2), LoadKind::Get, reads);
-            self.at(FAULTS.1 + 200, Command::LoadStop(ClientId(2)));
+            self.at(self.end + 200, Command::LoadStop(ClientId(2)));
         }
     }
 
@@ -137,7 +161,7 @@ impl Script {
 
     /// After the faults, everything works.
     fn add_recovery(&mut self, has_loss: bool) {
-        let at = FAULTS.1 + 1;
+        let at = self.end + 1;
         self.at(at, Command::Heal);
         self.at(at, Command::Fault(Fault::Resume, self.all()));
         self.at(at, Command::Fault(Fault::Restart, self.all()));
@@ -145,7 +169,28 @@ impl Script {
         if has_loss {
             self.at(at, Command::Set(Setting::Loss(Scope::All, Ppm(0))));
         }
-        self.at(FAULTS.1 + 100 * (PATIENCE as u32 + 10), Command::End);
+        self.at(self.end + 100 * (PATIENCE as u32 + 10), Command::End);
+    }
+
+    /// A minority stays down or cut off, so the others must go on alone.
+    fn lose_minority(&mut self) {
+        let (one, other) = self.pair();
+        let lost = match self.rng.number(1, self.servers / 2) {
+            1 => vec![self.target()],
+            _ => vec![one, other],
+        };
+        let command = match self.rng.percent(70) {
+            true => Command::Fault(Fault::Crash, lost),
+            false => self.partition(&lost),
+        };
+        self.at(self.end + 1, command);
+    }
+
+    /// Separates these servers from the others.
+    fn partition(&self, side: &[NodeId]) -> Command {
+        let others = self.all().into_iter().filter(|id| !side.contains(id));
+        let side = side.iter().copied().map(Endpoint::Server);
+        Command::Partition(vec![side.collect(), others.map(Endpoint::Server).collect()])
     }
 
     /// The commands in the order of their times.
@@ -207,6 +252,14 @@ impl Script {
         };
         self.fault(Command::Fault(stop, vec![target]), Command::Fault(go_on, stopped));
     }
+
+    /// Pauses a server. If the library must not be paused, the server is cut off.
+    fn pause(&mut self, target: NodeId) {
+        match self.may_pause {
+            true => self.stop(target, Fault::Pause, Fault::Resume),
+            false => self.fault(self.partition(&[target]), Command::Heal),
+        }
+    }
 }
 
 fn link(from: NodeId, to: NodeId) -> Link {
@@ -216,12 +269,7 @@ fn link(from: NodeId, to: NodeId) -> Link {
 
 fn isolate(script: &mut Script) {
     let target = script.target();
-    let others = script.all().into_iter().filter(|id| *id != target);
-    let groups = vec![
-        vec![Endpoint::Server(target)],
-        others.map(Endpoint::Server).collect(),
-    ];
-    script.fault(Command::Partition(groups), Command::Heal);
+    script.fault(script.partition(&[target]), Command::Heal);
 }
 
 fn cut(script: &mut Script) {
@@ -242,9 +290,9 @@ fn lag(script: &mut Script) {
         let slow = script.latency(Scope::Link(link(id, LEADER)), 100, 400);
         script.at(script.from, Command::Set(slow));
     }
-    script.from = FAULTS.1.min(script.from + script.rng.number(0, 300));
-    script.until = FAULTS.1.min(script.from + script.rng.number(150, 300));
-    script.stop(LEADER, Fault::Pause, Fault::Resume);
+    script.from = script.end.min(script.from + script.rng.number(0, 300));
+    script.until = script.end.min(script.from + script.rng.number(150, 300));
+    script.pause(LEADER);
     script.at(script.until, script.usual_latency());
 }
 
@@ -261,12 +309,12 @@ fn hold(script: &mut Script) {
     };
     script.fault(plan(Handling::Hold), plan(Handling::Deliver));
     // A link that is down holds its next message only after the faults.
-    script.at(FAULTS.1 + 200, plan(Handling::Deliver));
+    script.at(script.end + 200, plan(Handling::Deliver));
 }
 
 fn pause(script: &mut Script) {
     let target = script.target();
-    script.stop(target, Fault::Pause, Fault::Resume);
+    script.pause(target);
 }
 
 fn crash(script: &mut Script) {
@@ -277,6 +325,19 @@ fn crash(script: &mut Script) {
 fn power_off(script: &mut Script) {
     let target = script.target();
     script.stop(target, Fault::PowerOff, Fault::PowerOn);
+}
+
+/// The leader is cut off with entries that no other server has, and crashes. The disks of the others are slow, so their terms rise without
+/// a new leader.
+fn failed_elections(script: &mut Script) {
+    script.until = script.end.min(script.from + script.rng.number(400, 1_200));
+    script.fault(script.partition(&[LEADER]), Command::Heal);
+    script.from = script.until.min(script.from + script.rng.number(30, 70));
+    script.stop(LEADER, Fault::Crash, Fault::Restart);
+    script.fault(
+        Command::Set(script.fsync(50, 150)),
+        Command::Set(script.fsync(1, 1)),
+    );
 }
 
 fn snapshot(script: &mut Script) {
@@ -298,7 +359,7 @@ mod tests {
     #[test]
     fn a_random_scenario_can_be_parsed_with_any_election_timeout() {
         for (seed, ms) in (0..300).zip([10, 225, 10_000].into_iter().cycle()) {
-            let scenario = random_scenario(seed, Duration::millis(ms), seed % 2 == 0);
+            let scenario = random_scenario(seed, Duration::millis(ms), seed % 2 == 0, seed % 5 > 0);
             let text = scenario.to_string();
             assert_eq!(Scenario::parse(&text).as_ref(), Ok(&scenario), "{text}");
         }

@@ -12,9 +12,9 @@ use raft_trace::{ClientId, EnvelopeId, OpId, WorldTime};
 use serde_json::value::RawValue;
 use std::cell::RefCell;
 use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::mem;
-use std::rc::Rc;
+use std::sync::Arc;
 
 /// More events than this for each server within one election timeout are a flood.
 const FLOOD: u64 = 2_000;
@@ -37,10 +37,12 @@ pub(super) struct Host {
     pub(super) exchanges: Vec<(String, String)>,
     /// An election timeout of the run, and how many events it has had.
     window: (u64, u64),
-    /// When a write of a client last reached a server that could take it: the leader, or anybody while nobody leads.
-    pub(super) last_write: Option<WorldTime>,
-    /// When a write last took longer than half an election timeout to reach the disk.
-    pub(super) last_slow_disk: WorldTime,
+    /// The commands that clients have sent.
+    pub(super) commands: BTreeSet<String>,
+    /// The servers that have got a command since the driver last looked.
+    pub(super) asked: Vec<NodeId>,
+    /// When a server last had to wait for its disk: to show its first state, or for more than half an election timeout.
+    pub(super) last_wait: WorldTime,
     /// Whether a server has started since the driver last looked.
     pub(super) has_start: bool,
     /// What has ended the run.
@@ -79,7 +81,7 @@ enum News {
 struct Message {
     link: (NodeId, NodeId),
     label: String,
-    body: Rc<RawValue>,
+    body: Arc<RawValue>,
     place: Place,
 }
 
@@ -122,8 +124,8 @@ impl Library for Shared {
     fn confirm(&self, server: NodeId, at: WorldTime) -> Vec<Asker> {
         let mut host = self.0.borrow_mut();
         let (since, all) = host.server(server).waiting.pop_front().unwrap_or_default();
-        if (at - since).0 > host.adapter.election_timeout.0 / 2 {
-            host.last_slow_disk = at;
+        if host.server(server).is_new || host.is_slow(since, at) {
+            host.last_wait = at;
         }
         all.into_iter()
             .flat_map(|news| host.make_known(server, at, news))
@@ -143,8 +145,9 @@ impl Host {
             origins: BTreeMap::new(),
             exchanges: Vec::new(),
             window: (0, 0),
-            last_write: None,
-            last_slow_disk: WorldTime(0),
+            commands: BTreeSet::new(),
+            asked: Vec::new(),
+            last_wait: WorldTime(0),
             has_start: false,
             error: None,
         }
@@ -157,6 +160,32 @@ impl Host {
     /// The commit index of each server, as far as it is known.
     pub(super) fn commits(&self) -> impl Iterator<Item = u64> {
         self.servers.iter().map(|server| server.commit)
+    }
+
+    /// The same for one server.
+    pub(super) fn commit_of(&self, id: NodeId) -> u64 {
+        self.servers[id.0 as usize - 1].commit
+    }
+
+    pub(super) fn leads(&self, id: NodeId) -> bool {
+        self.servers[id.0 as usize - 1].leads
+    }
+
+    /// Whether a server has been waiting for its disk for long.
+    pub(super) fn has_slow_disk(&self, id: NodeId, now: WorldTime) -> bool {
+        let oldest = self.servers[id.0 as usize - 1].waiting.front();
+        oldest.is_some_and(|(since, _)| self.is_slow(*since, now))
+    }
+
+    fn is_slow(&self, since: WorldTime, now: WorldTime) -> bool {
+        (now - since).0 > self.adapter.election_timeout.0 / 2
+    }
+
+    /// What is in each envelope.
+    pub(super) fn bodies(&self) -> Vec<Arc<RawValue>> {
+        (self.messages.iter())
+            .map(|message| Arc::clone(&message.body))
+            .collect()
     }
 
     /// The time of a line of the trace. The first line has number 1.
@@ -205,9 +234,8 @@ impl Host {
                     .writes
                     .entry(command.clone())
                     .or_insert((asker, None));
-                if self.server(me).leads || self.servers.iter().all(|server| !server.leads) {
-                    self.last_write = Some(call.at);
-                }
+                self.asked.push(me);
+                self.commands.insert(command.clone());
                 self.tell(call, AdapterEvent::Command(&command))
             }
             Stimulus::Read(asker @ (_, read)) => {
@@ -246,7 +274,7 @@ impl Host {
         };
         for id in due {
             let Message { label, body, .. } = &self.messages[id.0 as usize];
-            let (from, label, body) = (link.0, label.clone(), Rc::clone(body));
+            let (from, label, body) = (link.0, label.clone(), Arc::clone(body));
             self.note(call.server, call.at, Activity::Receives { from, label, id });
             self.tell(call, AdapterEvent::Message { from, body: &body })?;
         }

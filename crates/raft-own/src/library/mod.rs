@@ -3,7 +3,7 @@
 //! The world is the usual one, but it reads no message. The states that the adapter reports form a trace, and the judge of traces checks it.
 //!
 //! * `run` runs one scenario and judges it. `faults` has the random scenarios, and `unfit` refuses others that a library cannot run.
-//! * `driver` steps the world. `witness` notes its faults for the page.
+//! * `driver` steps the world. `progress` judges whether it commits between its faults, and `witness` notes these for the page.
 //! * `host` stands between the world and the `adapter`. It sends each `event`, reads the `answer`, and keeps the `connections`.
 
 mod adapter;
@@ -14,10 +14,11 @@ mod error;
 mod event;
 mod faults;
 mod host;
+mod progress;
 mod run;
 mod unfit;
 mod witness;
 
 pub use adapter::Adapter;
 pub use error::AdapterError;
-pub use run::{FindingKind, LibraryFinding, LibraryRun};
+pub use run::{FindingKind, LibraryFinding, LibraryRun, as_test};

@@ -6,26 +6,34 @@ use super::driver::Driver;
 use super::error::AdapterError;
 use super::host::{Host, Shared};
 use super::unfit::unfit;
-use raft_import::{Check, FailedTest, JudgedRun, judge_simulated};
+use raft_import::{Check, FailedTest, JudgedRun, SimulatedLine, judge_simulated};
 use raft_scenario::{Expect, Expected, Scenario};
 use raft_trace::{Property, WorldTime};
+use serde_json::value::RawValue;
 use std::cell::RefCell;
 use std::mem;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// What came of a scenario.
 #[derive(Debug)]
 pub struct LibraryRun {
-    /// What is wrong, the earliest first.
+    /// What is wrong, the gravest first.
     pub findings: Vec<LibraryFinding>,
     /// The run as the judge of traces has read it.
     pub trace: JudgedRun,
     /// Whether all servers committed something new after the last fault.
     pub has_recovered: bool,
+    /// The same, but a minority may have stayed down or cut off.
+    pub has_majority_recovered: bool,
     /// For each `expect` line: why it does not hold.
     pub refutations: Vec<Option<String>>,
     /// Each event with its answer.
     pub exchanges: Vec<(String, String)>,
+    /// What the servers did.
+    pub lines: Vec<SimulatedLine>,
+    /// The body of each message, by its id.
+    pub bodies: Vec<Arc<RawValue>>,
 }
 
 /// Something that is wrong with a library.
@@ -82,30 +90,47 @@ impl LibraryRun {
     /// The gravest finding.
     #[must_use]
     pub fn worst(&self) -> Option<&LibraryFinding> {
-        self.findings.iter().min_by_key(|finding| finding.kind.rank())
+        self.findings.first()
     }
 }
 
-/// What a run is for.
+/// How far a scenario runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Purpose {
-    /// It may end as soon as the cluster has recovered from its faults.
-    Tally,
-    Test,
-    /// Its trace keeps the text of the lines.
-    Show,
+enum Until {
+    /// Its commands are done, and the cluster has recovered or is stuck.
+    Decided,
+    End,
+}
+
+/// The scenario with `expect no-violation` as its only expectation. So a find is a test that fails.
+#[must_use]
+pub fn as_test(scenario: Scenario) -> Scenario {
+    let expects = vec![Expect {
+        what: Expected::NoViolation,
+        at: None,
+    }];
+    Scenario { expects, ..scenario }
 }
 
 impl Adapter {
-    /// Runs a scenario until the cluster has recovered from the last fault.
+    /// Runs a scenario until the cluster has recovered from the last fault, or is stuck.
     pub fn try_out(&mut self, scenario: &Scenario) -> Result<LibraryRun, AdapterError> {
-        self.run_for(Purpose::Tally, scenario)
+        self.run(scenario, Until::Decided)
     }
 
-    /// Runs a scenario to its end, and once more in a new process. Fails if the library does not answer alike.
+    /// The same, and once more in a new process. Fails if the library does not answer alike.
+    pub fn try_out_twice(&mut self, scenario: &Scenario) -> Result<LibraryRun, AdapterError> {
+        self.twice(scenario, Until::Decided)
+    }
+
+    /// The same, but both runs go to the end of the scenario.
     pub fn run_twice(&mut self, scenario: &Scenario) -> Result<LibraryRun, AdapterError> {
-        let first = self.run_for(Purpose::Show, scenario)?;
-        let second = self.clone().run_for(Purpose::Test, scenario)?;
+        self.twice(scenario, Until::End)
+    }
+
+    fn twice(&mut self, scenario: &Scenario, until: Until) -> Result<LibraryRun, AdapterError> {
+        let first = self.run(scenario, until)?;
+        let second = self.clone().run(scenario, until)?;
         let mut both = first.exchanges.iter().zip(second.exchanges);
         match both.find(|((_, one), (_, other))| !are_alike(one, other)) {
             Some(((event, one), (_, other))) => Err(AdapterError::Changed {
@@ -116,62 +141,58 @@ impl Adapter {
         }
     }
 
-    /// Removes everything from a scenario that a finding of this kind does not need, and tells `shorter` of each step. The result expects no
-    /// violation, so it is a test that fails until the library is repaired. `None` if the run has no such finding.
+    /// Removes everything from a scenario that a finding of this kind does not need, and tells `shorter` of each step and its run. If the
+    /// adapter is stopped, the result is the shortest scenario so far. `None` if no run has had such a finding.
     pub fn shrink(
         &mut self,
         scenario: &Scenario,
         kind: FindingKind,
-        mut shorter: impl FnMut(&Scenario),
+        mut shorter: impl FnMut(&Scenario, LibraryRun),
     ) -> Result<Option<Scenario>, AdapterError> {
         let mut first_error = None;
         let shortest = raft_hunt::shrink_while(scenario, None, &mut |candidate| {
-            let run = first_error
-                .is_none()
-                .then(|| self.run_for(Purpose::Test, candidate))?;
-            let findings = run.map_err(|error| first_error = Some(error)).ok()?.findings;
-            let at = findings.iter().find(|finding| finding.kind == kind)?.at;
-            shorter(candidate);
+            let run = first_error.is_none().then(|| self.run(candidate, Until::End))?;
+            let run = run.map_err(|error| first_error = Some(error)).ok()?;
+            let at = run.findings.iter().find(|finding| finding.kind == kind)?.at;
+            shorter(candidate, run);
             Some(at)
         });
-        let expects = vec![Expect {
-            what: Expected::NoViolation,
-            at: None,
-        }];
-        first_error.map_or(Ok(shortest.map(|shortest| Scenario { expects, ..shortest })), Err)
+        match first_error {
+            None | Some(AdapterError::Stopped) => Ok(shortest.map(as_test)),
+            Some(error) => Err(error),
+        }
     }
 
-    fn run_for(&mut self, purpose: Purpose, scenario: &Scenario) -> Result<LibraryRun, AdapterError> {
+    fn run(&mut self, scenario: &Scenario, until: Until) -> Result<LibraryRun, AdapterError> {
         unfit(scenario).map_or(Ok(()), |what| Err(AdapterError::Unfit(what)))?;
         self.forget_printed();
         // The world owns its library, so the process goes there for the time of the run.
         let lent = mem::replace(self, self.clone());
         let host = Host::new(lent, scenario.servers, scenario.seed);
         let mut driver = Driver::new(scenario, Rc::new(Shared(RefCell::new(host))));
-        driver.witness = (purpose == Purpose::Show).then(Default::default);
-        let refutations = driver.drive(scenario, purpose == Purpose::Tally);
-        let (at, has_recovered) = (driver.run.now(), driver.has_recovered());
-        let kind = FindingKind::Broken(Check::Property(Property::Progress));
-        let stuck = driver
-            .stuck()
-            .map(|sentence| LibraryFinding { kind, at, sentence });
-        let mut host = driver.host.0.borrow_mut();
+        let refutations = driver.drive(scenario, until == Until::Decided);
+        let (end, mut host) = (driver.run.now(), driver.host.0.borrow_mut());
         mem::swap(self, &mut host.adapter);
-        let last = host
+        let broken_off = host
             .error
             .take()
-            .map(|error| finding_of(error, at))
-            .transpose()?
-            .or(stuck);
-        let mut trace = judge(&host, purpose == Purpose::Show)?;
-        let is_stuck = last.as_ref().is_some_and(|finding| finding.kind == kind);
-        trace.simulation = driver
-            .witness
-            .map(|witness| witness.finish(scenario, at, is_stuck));
-        trace.failure = last.as_ref().map(|finding| FailedTest {
+            .map(|error| finding_of(error, end))
+            .transpose()?;
+        let kind = FindingKind::Broken(Check::Property(Property::Progress));
+        let stuck =
+            (driver.progress.stuck.take()).map(|(at, sentence)| LibraryFinding { kind, at, sentence });
+        let of_world: Vec<LibraryFinding> = stuck.into_iter().chain(broken_off).collect();
+        let mut trace = judge(&mut host)?;
+        let stuck_at = of_world
+            .first()
+            .filter(|first| first.kind == kind)
+            .map(|first| first.at);
+        trace.name = Some(scenario.title.clone()).filter(|title| !title.is_empty());
+        trace.simulation = Some(driver.witness.finish(scenario, end, stuck_at));
+        trace.failure = of_world.first().map(|finding| FailedTest {
             test: Some(finding.kind.name().into()),
             file: 0,
-            line: host.lines.len() as u32,
+            line: host.lines.partition_point(|line| line.at <= finding.at) as u32,
             output: finding.sentence.lines().map(str::to_owned).collect(),
         });
         let found = trace.findings.iter().map(|finding| LibraryFinding {
@@ -179,15 +200,19 @@ impl Adapter {
             at: host.time_of(trace.line_of(finding.seq)),
             sentence: trace.with_names(&finding.why),
         });
-        let findings: Vec<LibraryFinding> = found.chain(last).collect();
+        let mut findings: Vec<LibraryFinding> = found.chain(of_world).collect();
+        findings.sort_by_key(|finding| (finding.kind.rank(), finding.at));
         let refute =
             |(expect, of_world): (&Expect, Option<String>)| refuted_by(&findings, expect).or(of_world);
         Ok(LibraryRun {
             refutations: scenario.expects.iter().zip(refutations).map(refute).collect(),
+            has_recovered: driver.progress.have_all_recovered(&host),
+            has_majority_recovered: driver.progress.has_majority_recovered(&host),
             exchanges: mem::take(&mut host.exchanges),
+            lines: mem::take(&mut host.lines),
+            bodies: host.bodies(),
             findings,
             trace,
-            has_recovered,
         })
     }
 }
@@ -206,8 +231,8 @@ fn finding_of(error: AdapterError, at: WorldTime) -> Result<LibraryFinding, Adap
     })
 }
 
-fn judge(host: &Host, quotes: bool) -> Result<JudgedRun, AdapterError> {
-    judge_simulated(&host.lines, quotes).map_err(|broken| {
+fn judge(host: &mut Host) -> Result<JudgedRun, AdapterError> {
+    judge_simulated(&host.lines, mem::take(&mut host.commands)).map_err(|broken| {
         let (event, answer) = host.origin_of(broken.number);
         AdapterError::nonsense(format!("state: {}", broken.why), event, answer)
     })

@@ -27,11 +27,11 @@ impl Witness {
         self.lines = lines as u32; // a run has at most a million steps
     }
 
-    pub(super) fn finish(self, scenario: &Scenario, end: WorldTime, is_stuck: bool) -> Simulation {
+    pub(super) fn finish(self, scenario: &Scenario, end: WorldTime, stuck: Option<WorldTime>) -> Simulation {
         Simulation {
             scenario: scenario.to_string(),
             end_us: end.0,
-            is_stuck,
+            stuck_us: stuck.map(|at| at.0),
             ..self.simulation
         }
     }

@@ -68,9 +68,19 @@ impl Process {
     }
 
     pub(crate) fn ask(&mut self, line: &str, timeout: Duration) -> Result<String, NoAnswer> {
+        self.ask_while(line, timeout, &|| true)
+    }
+
+    /// The same, but the answer is late as soon as it is no longer wanted.
+    pub(crate) fn ask_while(
+        &mut self,
+        line: &str,
+        timeout: Duration,
+        is_wanted: &dyn Fn() -> bool,
+    ) -> Result<String, NoAnswer> {
         let mut stopwatch = Stopwatch::start();
         let mut go_on = || {
-            if stopwatch.elapsed() < timeout {
+            if stopwatch.elapsed() < timeout && is_wanted() {
                 Ok(())
             } else {
                 Err(NoAnswer::Late)
@@ -163,6 +173,21 @@ impl Drop for Process {
         if self.end(TIME_TO_END).is_none() {
             let _ = self.child.kill().and_then(|()| self.child.wait());
         }
+    }
+}
+
+/// Ctrl-C and `timeout` send their signal to this process and to its children, in any order. If a child has died of such a signal, this
+/// waits a moment for `has_come`, which says whether it has come here too.
+pub(crate) fn await_signal(child: ExitStatus, has_come: &dyn Fn() -> bool) {
+    const SIGINT: i32 = 2;
+    const SIGTERM: i32 = 15;
+    // Shells and Java exit with 128 more than the number of the signal.
+    let signal = child.code().map(|code| code - 128);
+    #[cfg(unix)]
+    let signal = signal.or(std::os::unix::process::ExitStatusExt::signal(&child));
+    let mut stopwatch = Stopwatch::start();
+    while matches!(signal, Some(SIGINT | SIGTERM)) && !has_come() && stopwatch.elapsed() < TIME_TO_END {
+        std::thread::sleep(Duration::from_millis(1));
     }
 }
 
