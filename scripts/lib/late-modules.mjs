@@ -11,6 +11,8 @@ const LATE = [
   'www/pkg/raft_worker_wasm_bg.wasm',
   'www/pkg/raft_import_wasm.js',
   'www/pkg/raft_import_wasm_bg.wasm',
+  'www/pkg/raft_outlook_wasm.js',
+  'www/pkg/raft_outlook_wasm_bg.wasm',
   'www/pkg/quickjs/quickjs.wasm',
 ];
 

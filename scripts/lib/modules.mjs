@@ -12,8 +12,8 @@ import { allSettled, run, Stop, say } from './shell.mjs';
 /** The module that the first page and the element need. */
 export const ENGINE = 'raft-wasm';
 
-/** The engine, what the page runs in workers, and the reader of traces. */
-const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm'];
+/** The engine, what the page runs in workers, the reader of traces, and the answers about logs. */
+const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', 'raft-outlook-wasm'];
 
 /** What the modules are compiled from. */
 export const RUST = [

@@ -530,6 +530,10 @@ export const EXPECTATIONS = [
   'no-state',
   'blocked',
   'not-blocked',
+  'can-win',
+  'entry',
+  'can-arise',
+  'cannot-arise',
 ] as const;
 
 /** Words that can follow measure. */

@@ -48,4 +48,25 @@ export const EXPECTATIONS: readonly Word[] = [
       'Two-phase commit: the server has voted for a transaction, has asked for the decision without success, and keeps the key locked.',
   },
   { name: 'not-blocked', example: '', description: 'Two-phase commit: the server is not blocked.' },
+  {
+    name: 'can-win',
+    example: 'S1 S2',
+    description: 'With the logs on the disks, exactly these servers can win the next election. Or: nobody.',
+  },
+  {
+    name: 'entry',
+    example: '2 safe',
+    description:
+      'This becomes of the entry that the server’s disk has at this index: safe, can-be-lost or will-be-lost.',
+  },
+  {
+    name: 'can-arise',
+    example: '',
+    description: 'Some run reaches the logs on the disks by the highest term that a server has.',
+  },
+  {
+    name: 'cannot-arise',
+    example: '',
+    description: 'No run reaches the logs on the disks by the highest term that a server has.',
+  },
 ];

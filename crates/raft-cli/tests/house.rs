@@ -19,6 +19,14 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     ("raft-import-wasm", &["raft-import", "serde_json", "wasm-bindgen"]),
     ("raft-scenario", &["raft-core", "raft-trace"]),
     (
+        "raft-outlook",
+        &["raft-core", "raft-trace", "raft-scenario", "serde"],
+    ),
+    (
+        "raft-outlook-wasm",
+        &["raft-outlook", "serde", "serde-wasm-bindgen", "wasm-bindgen"],
+    ),
+    (
         "raft-sim",
         &[
             "raft-core",
@@ -37,6 +45,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
             "two-phase",
             "raft-trace",
             "raft-scenario",
+            "raft-outlook",
             "raft-sim",
             "serde",
             "ts-rs",
@@ -138,6 +147,7 @@ const ENGINE: &[&str] = &[
     "raft-import",
     "raft-scenario",
     "raft-sim",
+    "raft-outlook",
     "raft-explore",
     "raft-lab",
     "raft-hunt",

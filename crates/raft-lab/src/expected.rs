@@ -1,20 +1,25 @@
 //! Decides whether something that a scenario expects holds for a cluster: `leader S1`, `state x=1`, `no-violation`.
 
+use crate::expected_logs;
 use raft_core::{Index, NodeId, Role};
+use raft_outlook::RunMoment;
 use raft_scenario::{Ending, Expected, Fact, limits};
 use raft_trace::{ClientId, ClusterState, Outcome, ServerState, Violation, linearizability};
 
-/// Whether this holds for a cluster and what has happened in it.
+/// Whether this holds at a moment, after what has happened before.
 pub(crate) fn is_true(
     what: &Expected,
-    cluster: &ClusterState,
+    moment: RunMoment<'_>,
     violations: &[Violation],
     linearizable: &linearizability::Verdict,
 ) -> bool {
-    refute(what, cluster, violations, linearizable).is_none()
+    match what {
+        Expected::Logs(expected) => expected_logs::is_true(expected, moment),
+        _ => refute(what, moment.cluster, violations, linearizable).is_none(),
+    }
 }
 
-/// If this does not hold, the reason.
+/// If this does not hold, the reason. An expectation about the logs also needs the scenario: see [`expected_logs`].
 pub(crate) fn refute(
     what: &Expected,
     cluster: &ClusterState,
@@ -45,6 +50,7 @@ pub(crate) fn refute(
         Expected::Servers { fact, on } => on
             .iter()
             .find_map(|&id| cluster.server(id).and_then(|server| refute_fact(fact, server))),
+        Expected::Logs(_) => Some("this is checked only for the built-in Raft".to_owned()),
     }
 }
 

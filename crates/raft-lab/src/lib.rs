@@ -8,6 +8,7 @@
 
 pub mod diagnosis;
 mod expected;
+mod expected_logs;
 pub mod experiments;
 mod run;
 pub mod session;

@@ -8,7 +8,7 @@ use std::fmt::{self, Display, Formatter};
 pub struct Begin {
     /// The servers. No server is in two of these lines.
     pub servers: Vec<NodeId>,
-    /// Their current term. `None`: the [latest term in any log](crate::Scenario::latest_term). It is never earlier than that.
+    /// Their current term. `None`: the [latest term in any log](crate::Scenario::latest_term). With an earlier one, they cannot win that term.
     pub term: Option<Term>,
     /// Their vote in that term.
     pub voted_for: Option<NodeId>,

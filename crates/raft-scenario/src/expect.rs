@@ -1,7 +1,7 @@
 //! What a scenario can expect of its run.
 
-use raft_core::{NodeId, Role, Term};
-use raft_trace::{ClientId, Property, Text, WorldTime};
+use raft_core::{Index, NodeId, Role, Term};
+use raft_trace::{ClientId, Fate, Property, Text, WorldTime};
 
 /// An expectation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -35,6 +35,26 @@ pub enum Expected {
         /// The servers. Empty: every server that is up.
         on: Vec<NodeId>,
     },
+    /// An answer about the logs on the disks.
+    Logs(ExpectedOfLogs),
+}
+
+/// What is expected if all servers start again from their disks, and no message is under way.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum ExpectedOfLogs {
+    /// `can-win S1 S2`, `can-win nobody`: exactly these servers can win the next election.
+    CanWin(Vec<NodeId>),
+    /// `entry 2 safe on S1`: what becomes of an entry.
+    Entry {
+        /// Its index.
+        index: Index,
+        /// What becomes of it.
+        fate: Fate,
+        /// The servers whose entries are meant. Empty: every server that is up.
+        on: Vec<NodeId>,
+    },
+    /// `can-arise`, `cannot-arise`: whether a run reaches these logs by the highest term that a server has.
+    CanArise(bool),
 }
 
 /// The expected outcome of an operation.

@@ -48,7 +48,7 @@ pub use begin::Begin;
 pub use command::{Command, Keys, Load, LoadKind, Pace, Timed};
 pub use decode::decode;
 pub use error::ParseError;
-pub use expect::{Ending, Expect, Expected, Fact};
+pub use expect::{Ending, Expect, Expected, ExpectedOfLogs, Fact};
 pub use experiment::{Experiment, Measure, Varied};
 pub use fault::Fault;
 pub use link::Permalink;

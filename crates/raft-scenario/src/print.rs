@@ -4,7 +4,8 @@ use crate::command::ANY_MESSAGE;
 use crate::protocol::{OWN, PROGRAM};
 use crate::text::spelling::{Name, Range, Time};
 use crate::{
-    Command, Ending, Expect, Expected, Fact, Keys, Link, Load, LoadKind, Pace, Scenario, Setting, Timed,
+    Command, Ending, Expect, Expected, ExpectedOfLogs, Fact, Keys, Link, Load, LoadKind, Pace, Scenario,
+    Setting, Timed,
 };
 use raft_core::{Change, Duration, NodeId, Role, Span};
 use raft_trace::{Endpoint, MessageId, PacketKind, Protocol};
@@ -163,6 +164,24 @@ impl Display for Expected {
             Expected::Client(client, ending) => write!(f, "{client} {ending}"),
             Expected::Servers { fact, on } if on.is_empty() => fact.fmt(f),
             Expected::Servers { fact, on } => write!(f, "{fact} on {}", names(on)),
+            Expected::Logs(expected) => expected.fmt(f),
+        }
+    }
+}
+
+impl Display for ExpectedOfLogs {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            ExpectedOfLogs::CanWin(servers) if servers.is_empty() => f.write_str("can-win nobody"),
+            ExpectedOfLogs::CanWin(servers) => write!(f, "can-win {}", names(servers)),
+            ExpectedOfLogs::Entry { index, fate, on } if on.is_empty() => {
+                write!(f, "entry {} {}", index.0, fate.word())
+            }
+            ExpectedOfLogs::Entry { index, fate, on } => {
+                write!(f, "entry {} {} on {}", index.0, fate.word(), names(on))
+            }
+            ExpectedOfLogs::CanArise(true) => f.write_str("can-arise"),
+            ExpectedOfLogs::CanArise(false) => f.write_str("cannot-arise"),
         }
     }
 }

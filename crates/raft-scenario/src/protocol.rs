@@ -56,7 +56,7 @@ impl Expected {
     #[must_use]
     pub fn protocol(&self) -> Option<Protocol> {
         match self {
-            Expected::Leader(_) | Expected::NoLeader => Some(Protocol::Raft),
+            Expected::Leader(_) | Expected::NoLeader | Expected::Logs(_) => Some(Protocol::Raft),
             Expected::Violation(Property::Atomicity) => Some(Protocol::TwoPhaseCommit),
             Expected::Violation(Property::Durability) => None,
             Expected::Violation(_) => Some(Protocol::Raft),

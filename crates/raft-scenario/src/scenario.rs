@@ -82,8 +82,8 @@ impl Scenario {
         commanded.max(expected).unwrap_or_default() + Duration::secs(5)
     }
 
-    /// The latest term in any log at the start of the run. Every server begins at least in this term. So no later leader has the term of an
-    /// earlier one, whose entries are in these logs.
+    /// The latest term in any log at the start of the run. A server begins in this term, unless its `begin` line names another. The
+    /// parser makes sure that no server can win this term or an earlier one again.
     #[must_use]
     pub fn latest_term(&self) -> Term {
         let last = self.begins.iter().filter_map(|begin| begin.log.last());

@@ -70,18 +70,31 @@ fn what_raft_cannot_have_written_is_refused() {
     assert!(refusal("begin S1 log 0 1").contains("expected a term from 1 on"));
     assert_eq!(
         refusal("begin S1 term 3 log 1 4"),
-        "column 15: found \"3\", expected a term from 4 on, the latest term in any log"
+        "column 15: found \"3\", expected a term from 4 on, the last term of this log"
     );
     assert!(refusal("begin S1 log 1 4\nbegin S2 term 3").contains("found \"3\", expected a term from 4 on"));
     assert_eq!(
-        refusal("begin S1 S2 term 3\nbegin S3 log 1 4"),
-        "column 16: found \"4\", expected a term up to 3, because S1 begins in that term"
+        refusal("begin S3 log 1 4\nbegin S1 S2 term 3"),
+        "column 18: found \"3\", expected a term from 4 on, because S1 could otherwise become a second leader of term 4"
     );
     // S1 and S2 would have different entries from the leader of term 4.
     let differs = "column 18: found \"4\", expected the same entries before term 4 as on S1, because one leader wrote the entries of a term";
     assert_eq!(refusal("begin S1 log 1 4 4\nbegin S2 log 1 2 4"), differs);
     assert_eq!(refusal("begin S1 log 1 4 4\nbegin S2 log 1 1 4"), differs);
     canonical("begin S1 log 1 4 4\nbegin S2 log 1 4 4 4\nbegin S3 log 1 2 3");
+}
+
+#[test]
+fn a_server_may_be_in_an_old_term_if_no_term_can_get_a_second_leader() {
+    let old = "begin S1 S2 log 1 3\nbegin S3 term 1 log 1\n";
+    // S4 and S5 are in term 3 without a vote, and would elect S3.
+    assert!(refusal(old).contains("because S3 could otherwise become a second leader of term 3"));
+    for majority in ["log 1 3", "log 1 1", "term 3 voted-for S1", "term 4"] {
+        canonical(&format!("{old}begin S4 {majority}\n"));
+    }
+    assert!(refusal(&format!("begin S4 term 3 voted-for S3\n{old}")).contains("second leader"));
+    canonical(&format!("voters 3\n{old}"));
+    assert!(refusal(&format!("vary voters 3, 5\nmeasure elections\n{old}")).contains("second leader"));
 }
 
 #[test]

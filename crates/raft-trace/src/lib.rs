@@ -7,6 +7,7 @@ mod codec;
 mod delta_codec;
 mod entry_lists;
 mod event;
+mod fate;
 mod fields;
 mod fingerprint;
 mod flights;
@@ -36,6 +37,7 @@ mod violation;
 
 pub use cluster::{ClientState, ClusterState, InFlight, Invocation};
 pub use event::{Event, Order, OrderLostBecause, TraceEvent};
+pub use fate::Fate;
 pub use fingerprint::Fingerprint;
 pub use flights::Flights;
 pub use gravity::Gravity;

@@ -102,6 +102,13 @@ impl Monitor {
         &self.violations
     }
 
+    /// The term of the entry that was committed at this index, if one was.
+    #[must_use]
+    pub fn committed_term(&self, index: Index) -> Option<Term> {
+        let (link, _) = self.committed.get(index.0.checked_sub(1)?)?;
+        Some(link.term)
+    }
+
     /// Stores the parts that the servers' logs have in common only once. This saves memory in long runs and has no
     /// other effect.
     pub fn share_memory(&mut self) {

@@ -145,6 +145,18 @@ impl Session {
         self.0.holds(expectation)
     }
 
+    /// The logs that the disks have at the playhead.
+    #[wasm_bindgen(js_name = diskLogs, unchecked_return_type = "DiskLogs")]
+    pub fn disk_logs(&self) -> JsValue {
+        to_object(&self.0.disk_logs())
+    }
+
+    /// What becomes of the entry that a server has at the playhead. `null` if its disk lacks that entry, or the logs alone do not tell.
+    #[wasm_bindgen(js_name = entryFate, unchecked_return_type = "EntryFate | null")]
+    pub fn entry_fate(&self, server: u32, index: u32) -> JsValue {
+        to_object(&self.0.entry_fate(NodeId(server), Index(index.into())))
+    }
+
     /// The time of the playhead.
     #[wasm_bindgen(js_name = atUs)]
     pub fn at_us(&self) -> f64 {

@@ -1,7 +1,9 @@
 //! Checks the `expect` lines of a scenario.
 
 use super::Run;
-use raft_scenario::{Expect, Scenario};
+use crate::expected_logs;
+use raft_outlook::RunMoment;
+use raft_scenario::{Expect, Expected, Scenario};
 use raft_trace::TraceEvent;
 
 /// The result of one `expect` line.
@@ -36,16 +38,25 @@ pub fn check_expectations_of(
     by_time.sort_by_key(|&i| time_of(i));
     for i in by_time {
         run.observe_until(time_of(i), &mut *observe);
-        results[i] = Some(check(run, &scenario.expects[i]));
+        results[i] = Some(check(run, scenario, &scenario.expects[i]));
     }
     results.into_iter().flatten().collect()
 }
 
 /// Checks one expectation. The run has reached the time of the expectation.
-fn check(run: &Run, expect: &Expect) -> ExpectationResult {
+fn check(run: &Run, scenario: &Scenario, expect: &Expect) -> ExpectationResult {
     let refuted = match &expect.what {
         // The run stopped before this time, so the expectation may or may not hold.
         _ if run.limit().is_some() => run.limit(),
+        Expected::Logs(expected) => {
+            let moment = RunMoment {
+                scenario,
+                at: expect.at.unwrap_or(run.now()),
+                cluster: &run.state(),
+                monitor: run.monitor(),
+            };
+            expected_logs::refute(expected, moment)
+        }
         what => run.refute(what),
     };
     let sentence = match &refuted {

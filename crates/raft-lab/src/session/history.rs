@@ -6,7 +6,7 @@ use crate::view::Timeline;
 use raft_scenario::{Scenario, Timed};
 use raft_sim::SettingChange;
 use raft_trace::linearizability::Verdict;
-use raft_trace::{Fingerprint, Seq, Trace, TraceEvent, Violation, WorldTime};
+use raft_trace::{Fingerprint, Monitor, Seq, Trace, TraceEvent, Violation, WorldTime};
 use std::cell::Cell;
 
 /// The largest number of events in a history. An hour of five servers with ten writes per second has 3.4 million events and takes less
@@ -153,6 +153,11 @@ impl History {
     /// The index of the trace for diagrams.
     pub(crate) fn timeline(&self) -> &Timeline {
         self.live.observer()
+    }
+
+    /// What has checked these events.
+    pub(crate) fn monitor(&self) -> &Monitor {
+        self.live.monitor()
     }
 
     /// The changes of settings so far, in order.

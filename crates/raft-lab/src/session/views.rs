@@ -5,6 +5,7 @@ use crate::expected::is_true;
 use crate::view::View;
 use crate::view::frame::{Frame, Lanes, ViolationContext};
 use raft_core::{Index, NodeId};
+use raft_outlook::{DiskLogs, EntryFate};
 use raft_scenario::Setting;
 use raft_trace::{OpId, Operation, Seq, WorldTime};
 
@@ -21,6 +22,7 @@ impl Session {
             known_until: self.history.known_until(),
             limit: self.history.limit(),
             cluster: &self.state.cluster,
+            monitor: self.history.monitor(),
             seq: self.state.seq,
             at: self.at,
             violations_so_far: self.violations(),
@@ -89,7 +91,19 @@ impl Session {
     #[must_use]
     pub fn holds(&self, expectation: &str) -> bool {
         let expected = self.scenario().parse_expected(expectation);
-        expected.is_ok_and(|it| is_true(&it, &self.state.cluster, self.violations(), self.linearizable()))
+        expected.is_ok_and(|it| is_true(&it, self.view().moment(), self.violations(), self.linearizable()))
+    }
+
+    /// The logs that the disks have at the playhead.
+    #[must_use]
+    pub fn disk_logs(&self) -> DiskLogs {
+        self.view().moment().disk_logs(None)
+    }
+
+    /// What becomes of the entry that a server has at the playhead. `None` if its disk lacks that entry, or the logs alone do not tell.
+    #[must_use]
+    pub fn entry_fate(&self, server: NodeId, index: Index) -> Option<EntryFate> {
+        self.view().moment().entry_fate(server, index)
     }
 
     /// The operation with this number in the current branch.

@@ -88,7 +88,7 @@ impl<'a> View<'a> {
         let violations = self.violations_so_far;
         Some(is_true(
             condition,
-            self.cluster,
+            self.moment(),
             violations,
             self.linearizable_so_far,
         ))

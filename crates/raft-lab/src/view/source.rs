@@ -1,10 +1,11 @@
 //! Everything from which the page's data is computed.
 
 use super::timeline::Timeline;
+use raft_outlook::RunMoment;
 use raft_scenario::Scenario;
 use raft_sim::SettingChange;
 use raft_trace::linearizability::Verdict;
-use raft_trace::{ClusterState, Seq, Trace, Violation, WorldTime};
+use raft_trace::{ClusterState, Monitor, Seq, Trace, Violation, WorldTime};
 
 /// One branch of a session, and the playhead on it.
 pub(crate) struct View<'a> {
@@ -26,6 +27,8 @@ pub(crate) struct View<'a> {
     pub(crate) limit: Option<String>,
     /// The cluster at the playhead.
     pub(crate) cluster: &'a ClusterState,
+    /// What has checked the whole known history.
+    pub(crate) monitor: &'a Monitor,
     /// The position of the playhead.
     pub(crate) seq: Seq,
     /// The time of the playhead.
@@ -34,4 +37,16 @@ pub(crate) struct View<'a> {
     pub(crate) violations_so_far: &'a [Violation],
     /// Whether the results of clients before the playhead are linearizable.
     pub(crate) linearizable_so_far: &'a Verdict,
+}
+
+impl<'a> View<'a> {
+    /// The moment at the playhead.
+    pub(crate) fn moment(&self) -> RunMoment<'a> {
+        RunMoment {
+            scenario: self.scenario,
+            at: self.at,
+            cluster: self.cluster,
+            monitor: self.monitor,
+        }
+    }
 }

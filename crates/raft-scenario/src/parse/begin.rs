@@ -3,7 +3,7 @@
 use super::parser::Parser;
 use crate::text::cursor::Token;
 use crate::text::values;
-use crate::{Begin, ParseError, limits};
+use crate::{Begin, ParseError, Scenario, Varied, limits};
 use raft_core::{NodeId, Term};
 
 impl<'a> Parser<'a> {
@@ -28,14 +28,19 @@ impl<'a> Parser<'a> {
             return Err(self.token().unexpected(expected));
         }
         self.check_log(&log)?;
-        let last = log.last().copied();
+        if let Some((term, token)) = term {
+            if let Some((last, _)) = log.last().filter(|(last, _)| *last > term) {
+                return Err(token.unexpected(format!("a term from {} on, the last term of this log", last.0)));
+            }
+            self.begin_terms.push((self.scenario.begins.len(), token));
+        }
         self.scenario.begins.push(Begin {
             servers,
             term: term.map(|(term, _)| term),
             voted_for,
             log: log.into_iter().map(|(term, _)| term).collect(),
         });
-        self.check_latest_term(term, last)
+        Ok(())
     }
 
     /// Checks that Raft can have produced this log, together with the logs in the lines above.
@@ -70,25 +75,57 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// Checks that no server begins before the latest term in any log. `term` and `last` are of the line that was just read.
-    fn check_latest_term(
-        &self,
-        term: Option<(Term, Token<'_>)>,
-        last: Option<(Term, Token<'_>)>,
-    ) -> Result<(), ParseError> {
-        let latest = self.scenario.latest_term();
-        if let Some((_, token)) = term.filter(|(term, _)| *term < latest) {
-            let expected = format!("a term from {} on, the latest term in any log", latest.0);
-            return Err(token.unexpected(expected));
+    /// Checks that no term can get a second leader, in any case of the experiment. That needs all `begin` lines.
+    pub(crate) fn finish_begins(&self) -> Result<(), ParseError> {
+        let scenario = &self.scenario;
+        let (mut sizes, mut voters) = (vec![scenario.servers], vec![scenario.voters]);
+        for varied in scenario.experiment.iter().flat_map(|it| it.vary.iter().flatten()) {
+            match *varied {
+                Varied::Servers(count) => sizes.push(count),
+                Varied::Voters(count) => voters.push(Some(count)),
+                Varied::Clients(_) | Varied::Protocol(_) | Varied::Setting(_) => {}
+            }
         }
-        let begins = self.scenario.begins.iter();
-        let behind = begins.filter_map(|begin| Some((begin.servers[0], begin.term?)));
-        match (behind.min_by_key(|(_, term)| *term), last) {
-            (Some((server, term)), Some((last, token))) if term < last => Err(token.unexpected(format!(
-                "a term up to {}, because {server} begins in that term",
-                term.0
-            ))),
-            _ => Ok(()),
+        let latest = scenario.latest_term().0;
+        for &(line, token) in &self.begin_terms {
+            let mut cases = sizes
+                .iter()
+                .flat_map(|size| voters.iter().map(|count| count.unwrap_or(*size)));
+            if let Some(server) =
+                cases.find_map(|voters| second_leader(scenario, &scenario.begins[line], voters))
+            {
+                return Err(token.unexpected(format!(
+                    "a term from {latest} on, because {server} could otherwise become a second leader of term {latest}"
+                )));
+            }
         }
+        Ok(())
     }
+}
+
+/// A server of this line that can still win the latest term of any log. An earlier term is no easier to win.
+fn second_leader(scenario: &Scenario, line: &Begin, voters: u32) -> Option<NodeId> {
+    let latest = scenario.latest_term();
+    let end = |begin: &Begin| (begin.log.last().copied(), begin.log.len());
+    let votes_for = |candidate: NodeId, voter: NodeId| {
+        let disk = scenario
+            .begins
+            .iter()
+            .find(|begin| begin.servers.contains(&voter));
+        disk.is_none_or(|disk| {
+            let term = disk.term.unwrap_or(latest);
+            let has_vote =
+                term < latest || (term == latest && disk.voted_for.is_none_or(|one| one == candidate));
+            has_vote && end(disk) <= end(line)
+        })
+    };
+    let wins = |&candidate: &NodeId| {
+        let votes = (1..=voters).filter(|voter| votes_for(candidate, NodeId(*voter)));
+        candidate.0 <= voters && 2 * votes.count() > voters as usize
+    };
+    line.servers
+        .iter()
+        .copied()
+        .filter(|_| line.term < Some(latest))
+        .find(wins)
 }

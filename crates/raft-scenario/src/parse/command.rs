@@ -240,7 +240,7 @@ impl Parser<'_> {
         }
         let text = limited(token, &text, limits::SAY)?.into();
         let condition = match self.cursor.keyword("while") {
-            true => Some(self.expected()?),
+            true => Some(self.condition()?),
             false => None,
         };
         Ok(Command::Say(text, condition))

@@ -3,9 +3,9 @@
 use super::parser::{Keywords, NO_COMMAND, Parser};
 use crate::text::cursor::Token;
 use crate::text::values::{self, is_client};
-use crate::{Ending, Expected, Fact, ParseError, limits};
-use raft_core::{Role, Term};
-use raft_trace::Property;
+use crate::{Ending, Expected, ExpectedOfLogs, Fact, ParseError, limits};
+use raft_core::{Index, NodeId, Role, Term};
+use raft_trace::{Fate, Property};
 
 pub(crate) const EXPECTS: &Keywords<Expected> = &[
     ("violation", |p| {
@@ -39,6 +39,32 @@ pub(crate) const EXPECTS: &Keywords<Expected> = &[
     }),
     ("blocked", |p| p.servers_with(Fact::Blocked)),
     ("not-blocked", |p| p.servers_with(Fact::NotBlocked)),
+    ("can-win", |p| {
+        let winners = match p.cursor.keyword("nobody") {
+            true => Vec::new(),
+            false => p.server_list()?,
+        };
+        Ok(Expected::Logs(ExpectedOfLogs::CanWin(winners)))
+    }),
+    ("entry", |p| {
+        Ok(Expected::Logs(ExpectedOfLogs::Entry {
+            index: Index(values::number(p.token(), 1..=u64::MAX)?),
+            fate: p.choose("what becomes of the entry:", FATES)?,
+            on: p.on_servers()?,
+        }))
+    }),
+    ("can-arise", |_| {
+        Ok(Expected::Logs(ExpectedOfLogs::CanArise(true)))
+    }),
+    ("cannot-arise", |_| {
+        Ok(Expected::Logs(ExpectedOfLogs::CanArise(false)))
+    }),
+];
+
+const FATES: &Keywords<Fate> = &[
+    (Fate::Safe.word(), |_| Ok(Fate::Safe)),
+    (Fate::CanBeLost.word(), |_| Ok(Fate::CanBeLost)),
+    (Fate::WillBeLost.word(), |_| Ok(Fate::WillBeLost)),
 ];
 
 pub(crate) const PROPERTIES: &Keywords<Property> = &[
@@ -102,6 +128,17 @@ impl<'a> Parser<'a> {
         self.check_protocol(token, what, Expected::protocol)
     }
 
+    /// Parses an expectation that the page checks in every frame. It must not need a search.
+    pub(crate) fn condition(&mut self) -> Result<Expected, ParseError> {
+        let token = self.cursor.peek();
+        match self.expected()? {
+            Expected::Logs(ExpectedOfLogs::CanArise(_)) => {
+                Err(token.unexpected("another condition; only expect can ask whether logs can arise"))
+            }
+            condition => Ok(condition),
+        }
+    }
+
     /// Parses `C1 ok`.
     pub(crate) fn ending(&mut self) -> Result<Expected, ParseError> {
         let token = self.token();
@@ -111,12 +148,15 @@ impl<'a> Parser<'a> {
 
     /// Parses the optional `on S1 S2` after a fact.
     fn servers_with(&mut self, fact: Fact) -> Result<Expected, ParseError> {
-        let on = if self.cursor.keyword("on") {
-            self.server_list()?
-        } else {
-            Vec::new()
-        };
+        let on = self.on_servers()?;
         Ok(Expected::Servers { fact, on })
+    }
+
+    fn on_servers(&mut self) -> Result<Vec<NodeId>, ParseError> {
+        match self.cursor.keyword("on") {
+            true => self.server_list(),
+            false => Ok(Vec::new()),
+        }
     }
 
     fn term(&mut self) -> Result<Term, ParseError> {

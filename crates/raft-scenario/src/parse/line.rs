@@ -174,6 +174,7 @@ impl<'a> Parser<'a> {
     /// Checks what needs the whole text: no command and no expectation may come after the `end` command.
     pub(super) fn finish(mut self) -> Result<Scenario, ParseError> {
         self.finish_experiment()?;
+        self.finish_begins()?;
         let mut script = self.scenario.script.iter();
         if let Some(end) = script.position(|timed| matches!(timed.command, Command::End)) {
             let at = self.scenario.script[end].at;

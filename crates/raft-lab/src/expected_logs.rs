@@ -1,0 +1,124 @@
+//! Decides the expectations about the logs on the disks: `can-win S1`, `entry 2 safe`, `can-arise`.
+
+use raft_core::{Index, NodeId};
+use raft_outlook::{BrokenLogRule, Cell, DiskLogs, Gap, GapCause, LogRule, Origin, OriginSearch, RunMoment};
+use raft_scenario::ExpectedOfLogs;
+use raft_trace::Fate;
+
+/// Whether this holds. It does not search for the origin of logs, so the engine of the page need not contain that search.
+pub(crate) fn is_true(expected: &ExpectedOfLogs, moment: RunMoment<'_>) -> bool {
+    match expected {
+        ExpectedOfLogs::CanWin(servers) => winners(moment).is_ok_and(|winners| are_same(&winners, servers)),
+        ExpectedOfLogs::Entry { index, fate, on } => {
+            let servers = meant(on, moment);
+            !servers.is_empty()
+                && servers
+                    .iter()
+                    .all(|server| fate_of(*server, *index, moment) == Ok(Some(*fate)))
+        }
+        ExpectedOfLogs::CanArise(_) => false,
+    }
+}
+
+/// If this does not hold, the reason.
+pub(crate) fn refute(expected: &ExpectedOfLogs, moment: RunMoment<'_>) -> Option<String> {
+    match expected {
+        ExpectedOfLogs::CanWin(servers) => match winners(moment) {
+            Ok(winners) if are_same(&winners, servers) => None,
+            Ok(winners) => Some(format!("the logs give {}", ExpectedOfLogs::CanWin(winners))),
+            Err(gap) => Some(unknown(gap)),
+        },
+        ExpectedOfLogs::Entry { on, .. } if meant(on, moment).is_empty() => {
+            Some("no server is up".to_owned())
+        }
+        ExpectedOfLogs::Entry { index, fate, on } => {
+            meant(on, moment)
+                .into_iter()
+                .find_map(|server| match fate_of(server, *index, moment) {
+                    Ok(Some(found)) => {
+                        (found != *fate).then(|| format!("{server} has entry {} {}", index.0, found.word()))
+                    }
+                    Ok(None) => Some(format!("the disk of {server} has no entry {}", index.0)),
+                    Err(gap) => Some(unknown(gap)),
+                })
+        }
+        ExpectedOfLogs::CanArise(can_arise) => refute_origin(*can_arise, &moment.disk_logs(None)),
+    }
+}
+
+fn winners(moment: RunMoment<'_>) -> Result<Vec<NodeId>, Gap> {
+    let DiskLogs { question, gap, .. } = moment.disk_logs(None);
+    gap.filter(|gap| !gap.winners)
+        .map_or(Ok(question.winners().collect()), Err)
+}
+
+fn are_same(a: &[NodeId], b: &[NodeId]) -> bool {
+    a.len() == b.len() && a.iter().all(|server| b.contains(server))
+}
+
+fn meant(on: &[NodeId], moment: RunMoment<'_>) -> Vec<NodeId> {
+    let servers = moment.cluster.servers.iter();
+    let meant = servers.filter(|server| on.contains(&server.id) || (on.is_empty() && server.up));
+    meant.map(|server| server.id).collect()
+}
+
+fn fate_of(server: NodeId, index: Index, moment: RunMoment<'_>) -> Result<Option<Fate>, Gap> {
+    let disks = moment.disk_logs(Some(index));
+    let fate = disks
+        .cell(server, index)
+        .and_then(|cell| disks.question.fate(cell));
+    disks.gap.filter(|gap| !gap.fates).map_or(Ok(fate), Err)
+}
+
+fn refute_origin(can_arise: bool, disks: &DiskLogs) -> Option<String> {
+    if let Some(gap) = disks.gap.filter(|gap| !gap.origin) {
+        return Some(unknown(gap));
+    }
+    match OriginSearch::by_highest_term(&disks.question).finish() {
+        Origin::NotDecided => Some("this is not decided, because the search has used up its steps".into()),
+        Origin::Story { by_term, .. } => {
+            (!can_arise).then(|| format!("the logs can arise by term {}", by_term.0))
+        }
+        origin => why_not(&origin, disks).filter(|_| can_arise),
+    }
+}
+
+/// Why the logs cannot arise, if it is certain that they cannot.
+pub(crate) fn why_not(origin: &Origin, disks: &DiskLogs) -> Option<String> {
+    let entry = |cell: &Cell| format!("entry {} of {}", disks.indices[cell.index - 1].0, cell.server);
+    Some(match origin {
+        Origin::Story { .. } | Origin::NotDecided => return None,
+        Origin::NoRun { by_term } => format!("no run reaches these logs by term {}", by_term.0),
+        Origin::NoVotes { term, cells } => {
+            let entries: Vec<String> = cells[1..].iter().map(entry).collect();
+            format!(
+                "the leader of term {} cannot have had a majority, because the servers that held {} would have refused",
+                term.0,
+                entries.join(" and ")
+            )
+        }
+        Origin::Broken { broken } => {
+            let BrokenLogRule { rule, cells, .. } = broken;
+            let why = match rule {
+                LogRule::Hole => "is missing",
+                LogRule::FallingTerm => "has an earlier term than the entry before it",
+                LogRule::LogMatching => "breaks Log Matching",
+                LogRule::TwoLeaders => "is from a second leader of its term",
+            };
+            format!("{} {why}", entry(&cells[0]))
+        }
+    })
+}
+
+fn unknown(gap: Gap) -> String {
+    let because = match gap.because {
+        GapCause::OtherProtocol => "the servers do not run Raft",
+        GapCause::Program => "the servers run a program",
+        GapCause::ChangingMembers => "the disks do not agree on the members",
+        GapCause::ChangedMembers => "the members have changed",
+        GapCause::RuleOff => "a rule was switched off",
+        GapCause::LyingDisk => "a server could rely on what its disk had not synced",
+        GapCause::ReplacedDisk => "a disk was replaced",
+    };
+    format!("the logs alone do not tell, because {because}")
+}

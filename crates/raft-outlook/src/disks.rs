@@ -1,0 +1,169 @@
+//! Takes the question from a moment of a run: the logs that the disks have synced.
+
+use crate::gap::{Gap, members};
+use crate::question::{Cell, LogsQuestion};
+use raft_core::{Durable, Index, NodeId, Term};
+use raft_scenario::{Scenario, limits};
+use raft_trace::{ClusterState, Fate, Monitor, WorldTime};
+use serde::Serialize;
+
+/// Of logs that are too long for a scenario, at least so many indices are kept.
+const SHORTENED: usize = 12;
+
+/// A moment of a run.
+#[derive(Clone, Copy)]
+pub struct RunMoment<'a> {
+    /// What the run follows.
+    pub scenario: &'a Scenario,
+    /// The time.
+    pub at: WorldTime,
+    /// The cluster at that time.
+    pub cluster: &'a ClusterState,
+    /// What has followed the run to that time or further. It knows the terms of the entries in snapshots.
+    pub monitor: &'a Monitor,
+}
+
+/// What is on the disks at one moment.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct DiskLogs {
+    /// The logs, with the entries in snapshots. Long logs are cut to where they differ, which changes no winner and no fate.
+    pub question: LogsQuestion,
+    /// For each column of the question, its index in the run.
+    pub indices: Vec<Index>,
+    /// For each server, how many columns are in its snapshot.
+    pub snapshots: Vec<usize>,
+    /// Why some answers do not hold for this run.
+    pub gap: Option<Gap>,
+}
+
+/// What becomes of one entry of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct EntryFate {
+    /// The answer.
+    pub fate: Fate,
+    /// The servers that lack the entry, and can win the next election. If there are none, losing it takes several elections.
+    pub rivals: Vec<NodeId>,
+}
+
+impl DiskLogs {
+    /// The cell for an index of the run, if the question has a column for it.
+    #[must_use]
+    pub fn cell(&self, server: NodeId, index: Index) -> Option<Cell> {
+        let index = self.indices.binary_search(&index).ok()? + 1;
+        Some(Cell { server, index })
+    }
+}
+
+impl RunMoment<'_> {
+    /// What is on the disks. However long the logs are, the index `about` is kept.
+    #[must_use]
+    pub fn disk_logs(&self, about: Option<Index>) -> DiskLogs {
+        let indices = self.kept_indices(about);
+        let log = |disk| {
+            indices
+                .iter()
+                .map_while(|index| self.term_at(disk, *index))
+                .collect()
+        };
+        let in_snapshot = |disk: &Durable| indices.partition_point(|index| *index <= disk.log.base().0);
+        let members = members(self.scenario, self.cluster);
+        let servers = || self.cluster.servers.iter();
+        let question = LogsQuestion {
+            logs: self.disks().map(log).collect(),
+            learners: servers()
+                .map(|server| server.id)
+                .filter(|id| !members.is_voter(*id))
+                .collect(),
+            term: servers().map(|server| server.term).max().unwrap_or_default(),
+        };
+        DiskLogs {
+            gap: Gap::of(self.scenario, self.at, self.cluster, &question),
+            snapshots: self.disks().map(in_snapshot).collect(),
+            question,
+            indices,
+        }
+    }
+
+    /// What becomes of the entry that a server has in its memory. `None` if its disk lacks that entry, or the logs alone do not tell.
+    #[must_use]
+    pub fn entry_fate(&self, server: NodeId, index: Index) -> Option<EntryFate> {
+        let state = self
+            .cluster
+            .server(server)
+            .filter(|state| index <= state.synced_index())?;
+        let disks = self.disk_logs(Some(index));
+        let cell = disks
+            .cell(state.id, index)
+            .filter(|_| disks.gap.is_none_or(|gap| gap.fates))?;
+        let question = &disks.question;
+        let (fate, entry) = (question.fate(cell)?, question.log_through(cell)?);
+        Some(EntryFate {
+            fate,
+            rivals: question
+                .winners()
+                .filter(|winner| !question.log(*winner).starts_with(entry))
+                .collect(),
+        })
+    }
+
+    fn disks(&self) -> impl Iterator<Item = &Durable> {
+        self.cluster.servers.iter().map(|server| &server.durable)
+    }
+
+    fn term_at(&self, disk: &Durable, index: Index) -> Option<Term> {
+        let (last_in_snapshot, its_term) = disk.log.base();
+        match index < last_in_snapshot {
+            true => Some(self.monitor.committed_term(index).unwrap_or(its_term)),
+            false => disk.log.term_at(index),
+        }
+    }
+
+    /// All indices, if a scenario can hold them. Otherwise those at which a log ends, those around each place where two logs part, and the
+    /// newest ones.
+    fn kept_indices(&self, about: Option<Index>) -> Vec<Index> {
+        let longest = self
+            .disks()
+            .map(|disk| disk.log.last_index().0)
+            .max()
+            .unwrap_or(0);
+        if longest <= limits::LOG as u64 {
+            return (1..=longest).map(Index).collect();
+        }
+        let mut kept = Vec::new();
+        let mut keep = |index: Index| {
+            if let (Err(place), true) = (kept.binary_search(&index), (1..=longest).contains(&index.0)) {
+                kept.insert(place, index);
+            }
+            kept.len()
+        };
+        keep(about.unwrap_or_default());
+        for (position, disk) in self.disks().enumerate() {
+            keep(disk.log.last_index());
+            for other in self.disks().take(position) {
+                let shared = self.last_shared(disk, other);
+                keep(shared);
+                keep(shared.next());
+            }
+        }
+        let mut newest = Index(longest);
+        while keep(newest) < SHORTENED {
+            newest = newest.prev();
+        }
+        kept
+    }
+
+    /// The last index at which two logs have the same term. They are equal up to there (§5.3).
+    fn last_shared(&self, a: &Durable, b: &Durable) -> Index {
+        let (mut same, mut different) = (0, a.log.last_index().min(b.log.last_index()).0 + 1);
+        while same + 1 < different {
+            let middle = same.midpoint(different);
+            match self.term_at(a, Index(middle)) == self.term_at(b, Index(middle)) {
+                true => same = middle,
+                false => different = middle,
+            }
+        }
+        Index(same)
+    }
+}

@@ -1,0 +1,232 @@
+//! Says which answers do not hold for a run, because it is not the plain Raft with honest disks that they assume.
+
+use crate::question::{LogEnd, LogsQuestion, common};
+use raft_core::{Configuration, Duration, Index, NodeId, Payload, Protects, Rule};
+use raft_scenario::{Command, DiskMode, Fault, LEADER, Scenario, Scope, Setting};
+use raft_trace::{ClusterState, Protocol, ServerState, WorldTime};
+use serde::Serialize;
+
+/// Why some answers do not hold for a run, and which ones still do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Gap {
+    /// The reason. Of several, the one that leaves the fewest answers.
+    pub because: GapCause,
+    /// The name of the rule that is or was off.
+    pub rule: Option<&'static str>,
+    /// The server whose disk it is about, if the scenario names one.
+    pub server: Option<NodeId>,
+    /// Whether it holds who can win.
+    pub winners: bool,
+    /// Whether it holds what becomes of each entry.
+    pub fates: bool,
+    /// Whether it holds how the logs can arise.
+    pub origin: bool,
+}
+
+/// Why some answers do not hold for a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum GapCause {
+    /// The servers do not run Raft.
+    OtherProtocol,
+    /// The servers run a reader's program.
+    Program,
+    /// After a restart, the servers would not agree on who votes, or a removed server could still win.
+    ChangingMembers,
+    /// Earlier elections had other voters.
+    ChangedMembers,
+    /// A rule about elections or logs is off, or was.
+    RuleOff,
+    /// A disk lies, or a server relies on what it has not synced. Or that was so.
+    LyingDisk,
+    /// A disk was emptied, or replaced by a backup or by `recover`.
+    ReplacedDisk,
+}
+
+/// The answers that still hold. Each one needs those before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Holding {
+    Nothing,
+    Winners,
+    WinnersAndFates,
+}
+
+impl Gap {
+    fn new(because: GapCause, holding: Holding) -> Gap {
+        Gap {
+            because,
+            rule: None,
+            server: None,
+            winners: holding >= Holding::Winners,
+            fates: holding >= Holding::WinnersAndFates,
+            origin: false,
+        }
+    }
+
+    /// `question` has the logs of this cluster.
+    pub(crate) fn of(
+        scenario: &Scenario,
+        at: WorldTime,
+        cluster: &ClusterState,
+        question: &LogsQuestion,
+    ) -> Option<Gap> {
+        if scenario.protocol != Protocol::Raft {
+            return Some(Gap::new(GapCause::OtherProtocol, Holding::Nothing));
+        }
+        if scenario.program.is_some() {
+            return Some(Gap::new(GapCause::Program, Holding::Nothing));
+        }
+        let so_far = scenario.script.iter().take_while(|timed| timed.at <= at);
+        let commands = so_far.map(|timed| &timed.command);
+        let changed = commands.clone().filter_map(|command| match command {
+            Command::Set(setting) => Some(setting),
+            _ => None,
+        });
+        let settings: Vec<&Setting> = scenario.settings.iter().chain(changed).collect();
+        let of_settings =
+            (0..settings.len()).filter_map(|i| of_setting(settings[i], &settings[i..], cluster));
+        let gaps = of_settings.chain(commands.filter_map(of_command));
+        let gaps = gaps.chain(of_members(scenario, &settings, cluster, question));
+        gaps.min_by_key(|gap| (gap.winners, gap.fates))
+    }
+}
+
+fn of_command(command: &Command) -> Option<Gap> {
+    match command {
+        Command::Fault(Fault::Wipe | Fault::RestoreBackup, servers) => Some(Gap {
+            server: servers.first().copied().filter(|server| *server != LEADER),
+            ..Gap::new(GapCause::ReplacedDisk, Holding::Winners)
+        }),
+        Command::Recover(_) => Some(Gap::new(GapCause::ReplacedDisk, Holding::Nothing)),
+        _ => None,
+    }
+}
+
+fn of_setting(setting: &Setting, later: &[&Setting], cluster: &ClusterState) -> Option<Gap> {
+    let lying = Gap::new(GapCause::LyingDisk, Holding::Winners);
+    match *setting {
+        Setting::Disk(Scope::Server(server), DiskMode::Lies) => Some(Gap {
+            server: Some(server).filter(|server| *server != LEADER),
+            ..lying
+        }),
+        Setting::SyncEvery(time) if time > Duration(0) => Some(lying),
+        Setting::Rule(rule, false) => {
+            let is_off = !later
+                .iter()
+                .any(|later| matches!(later, Setting::Rule(it, true) if *it == rule));
+            let has_snapshot = cluster
+                .servers
+                .iter()
+                .any(|server| server.durable.snapshot.is_some());
+            let holding = match decides(rule)? {
+                Decides::Votes if is_off => Holding::Nothing,
+                Decides::Votes | Decides::Logs => Holding::Winners,
+                Decides::Commits if has_snapshot => Holding::Winners,
+                Decides::Commits => return None,
+            };
+            Some(Gap {
+                rule: Some(rule.name()),
+                ..Gap::new(GapCause::RuleOff, holding)
+            })
+        }
+        _ => None,
+    }
+}
+
+enum Decides {
+    Votes,
+    Logs,
+    /// Which entries count as committed. That changes a log only through a snapshot.
+    Commits,
+}
+
+/// `None` if the rule is not about the logs.
+fn decides(rule: Rule) -> Option<Decides> {
+    use Rule::*;
+    Some(match (rule, rule.protects()) {
+        (UpToDateVote | TermBeforeIndex | ElectionMajority | CountVotersOnce, _) => Decides::Votes,
+        (OwnTermCommit | CommitMajority | StaleAck | AckWhatWasSent | SyncedAck | SyncedOwnCopy, _)
+        | (_, Protects::StateMachineSafety | Protects::QuorumDurability) => Decides::Commits,
+        (_, Protects::ElectionSafety | Protects::LogMatching | Protects::LeaderCompleteness) => Decides::Logs,
+        (_, Protects::ReadFreshness | Protects::ExactlyOnce | Protects::Progress) => return None,
+    })
+}
+
+/// The members according to the most up-to-date disk.
+pub(crate) fn members(scenario: &Scenario, cluster: &ClusterState) -> Configuration {
+    let logs = |server: &&ServerState| (server.durable.log.last_term(), server.durable.log.last_index());
+    let newest = cluster.servers.iter().max_by_key(logs);
+    let known = newest.and_then(|server| configurations(scenario, server).pop());
+    known.unwrap_or_default()
+}
+
+/// The configurations on a server's disk, from the one with which it begins.
+fn configurations(scenario: &Scenario, server: &ServerState) -> Vec<Configuration> {
+    let mut all = vec![match &server.durable.snapshot {
+        Some(snapshot) => (*snapshot.configuration).clone(),
+        None => initial(scenario),
+    }];
+    // Most runs have no change, and their logs can be long.
+    if scenario
+        .script
+        .iter()
+        .any(|timed| matches!(timed.command, Command::Change { .. }))
+    {
+        for entry in server.durable.log.iter_from(Index(1)) {
+            if let Payload::Configuration(configuration) = &entry.payload {
+                all.push((**configuration).clone());
+            }
+        }
+    }
+    all
+}
+
+fn initial(scenario: &Scenario) -> Configuration {
+    Configuration {
+        voters: (1..=scenario.voters.unwrap_or(scenario.servers))
+            .map(NodeId)
+            .collect(),
+        ..Configuration::default()
+    }
+}
+
+fn of_members(
+    scenario: &Scenario,
+    settings: &[&Setting],
+    cluster: &ClusterState,
+    question: &LogsQuestion,
+) -> Option<Gap> {
+    let known: Vec<_> = cluster
+        .servers
+        .iter()
+        .map(|server| (server.id, configurations(scenario, server)))
+        .collect();
+    if known.iter().all(|(_, all)| *all == [initial(scenario)]) {
+        return None;
+    }
+    let members = members(scenario, cluster);
+    let first = question.log(question.voters().next()?);
+    let shared = question
+        .voters()
+        .map(|voter| common(first, question.log(voter)))
+        .min()?;
+    let agrees = |(server, all): &(NodeId, Vec<Configuration>)| match members.is_voter(*server) {
+        true => all
+            .last()
+            .is_some_and(|last| last.voters == members.voters && !last.is_joint()),
+        // A removed server that restarts does not know that its removal is committed, so it stands for election (thesis 4.2.2).
+        false => {
+            !all.iter().any(|one| one.is_voter(*server))
+                || question.end(*server) < LogEnd::of(&first[..shared])
+        }
+    };
+    let is_unusual =
+        |setting: &&Setting| matches!(setting, Setting::Membership(true) | Setting::Rule(_, false));
+    Some(
+        match known.iter().all(agrees) && !settings.iter().any(is_unusual) {
+            true => Gap::new(GapCause::ChangedMembers, Holding::WinnersAndFates),
+            false => Gap::new(GapCause::ChangingMembers, Holding::Nothing),
+        },
+    )
+}

@@ -1,0 +1,331 @@
+//! Writes the commands that make the engine hold elections and copy exactly the wanted entries.
+//!
+//! Every message takes the same time, disks take none, and no timer fires by itself. So it is known when each entry arrives, and a follower
+//! can be cut off right after the last one that it is to get.
+
+use super::captions;
+use crate::election::Candidacy;
+use crate::question::{LogsQuestion, common, row};
+use crate::reign::Reign;
+use raft_core::{Duration, NodeId, Span, Term};
+use raft_scenario::{Command, Expect, Expected, Fact, Fault, Scenario, Scope, Setting, Timed, limits};
+use raft_trace::{ClientId, Endpoint, Operation, WorldTime};
+
+/// All times here are in milliseconds. A request and its reply take this long.
+const ROUND: u64 = 20;
+/// The time from one thing to the next.
+const PAUSE: u64 = 40;
+/// Longer than any reign.
+const HEARTBEAT: u64 = 5_000;
+/// The election timeout, and so the longest run.
+const LONGEST: u64 = 60_000;
+/// Up to so many terms without a leader get a `timeout` line each. For more, the timer fires every millisecond.
+const SINGLE_TIMEOUTS: u64 = 3;
+
+/// A scenario, and when each of its elections begins.
+pub(super) struct Staged {
+    pub(super) scenario: Scenario,
+    pub(super) starts: Vec<WorldTime>,
+}
+
+pub(super) struct Script {
+    scenario: Scenario,
+    /// The logs after the commands so far, and the term of the next candidate.
+    logs: LogsQuestion,
+    now: u64,
+    starts: Vec<WorldTime>,
+    /// The leader of the last reign.
+    last_leader: Option<NodeId>,
+    is_partitioned: bool,
+    writes_noop: bool,
+    /// Whether a message carries only one entry.
+    sends_singly: bool,
+}
+
+impl Script {
+    pub(super) fn new(mut scenario: Scenario, logs: LogsQuestion) -> Script {
+        scenario.clients = 0;
+        scenario.settings = vec![
+            Setting::ElectionTimeout(Scope::All, exactly(LONGEST)),
+            Setting::Heartbeat(Duration::millis(HEARTBEAT)),
+            Setting::Latency(Scope::All, exactly(ROUND / 2).into()),
+            Setting::Write(Scope::All, exactly(0).into()),
+            Setting::Fsync(Scope::All, exactly(0).into()),
+        ];
+        Script {
+            scenario,
+            logs,
+            now: 0,
+            starts: Vec::new(),
+            last_leader: None,
+            is_partitioned: false,
+            writes_noop: true,
+            sends_singly: false,
+        }
+    }
+
+    pub(super) fn logs(&self) -> &LogsQuestion {
+        &self.logs
+    }
+
+    /// Plays these terms. `None` if they take too long.
+    pub(super) fn reigns(&mut self, reigns: &[Reign]) -> Option<()> {
+        self.sends_singly = reigns
+            .iter()
+            .any(|reign| reign.copies.iter().any(|copy| copy.to < length(reign)));
+        if self.sends_singly {
+            self.scenario.settings.push(Setting::MaxEntries(1));
+        }
+        if reigns.iter().any(|reign| reign.writes > 1) {
+            // A leader that is cut off never answers, and the client must go on all the same.
+            self.scenario.clients = 1;
+            let settings = [
+                Setting::ClientWindow(limits::CLIENT_WINDOW),
+                Setting::ClientRetry(None),
+            ];
+            self.scenario.settings.extend(settings);
+        }
+        reigns.iter().try_for_each(|reign| self.reign(reign))
+    }
+
+    fn reign(&mut self, reign: &Reign) -> Option<()> {
+        let leader = self.logs.voters().find(|voter| *voter == reign.leader)?;
+        let skipped = reign.term.0.checked_sub(self.logs.highest_term().0 + 1)?;
+        if skipped > 0 && self.logs.majority() == 1 {
+            return self.reign_alone(reign);
+        }
+        self.prepare(reign.writes > 0);
+        self.skip_terms(leader, skipped.min(LONGEST), reign.term);
+        let elected = self.stand(leader);
+        let mut connected: Vec<NodeId> = reign.copies.iter().map(|copy| copy.server).collect();
+        self.now += ROUND / 4;
+        self.expect_now(Expected::Leader(leader));
+        self.partition(leader, &connected);
+        // The first entry is the leader's no-op. The others arrive before any follower has replied.
+        for index in (length(reign) - reign.writes..length(reign)).skip(1) {
+            self.put(leader, index + 1, reign.term);
+        }
+        let done = |server, to| elected + ROUND * self.rounds(leader, server, to) + ROUND / 4;
+        let mut ends: Vec<_> = reign
+            .copies
+            .iter()
+            .map(|copy| (done(copy.server, copy.to), copy.server, copy.to))
+            .collect();
+        ends.sort_unstable();
+        self.now = elected + ROUND + ROUND / 4;
+        for together in ends.chunk_by(|a, b| a.0 == b.0) {
+            self.now = together[0].0;
+            let before = connected.len();
+            connected.retain(|one| {
+                !together
+                    .iter()
+                    .any(|(_, server, to)| server == one && *to < length(reign))
+            });
+            if connected.len() < before {
+                self.partition(leader, &connected);
+            }
+        }
+        self.now += ROUND / 2;
+        self.say(&captions::reign(&self.logs, reign));
+        self.logs.logs.clone_from(&reign.logs);
+        self.logs.term = reign.term;
+        self.last_leader = Some(leader);
+        (self.now < LONGEST).then_some(())
+    }
+
+    /// The only voter wins every election. So it also leads the terms before this reign, and writes nothing in them.
+    fn reign_alone(&mut self, reign: &Reign) -> Option<()> {
+        for term in self.logs.highest_term().0 + 1..reign.term.0 {
+            let idle = self
+                .logs
+                .clone()
+                .reign(Term(term), reign.leader, self.logs.logs.clone());
+            self.reign(&idle)?;
+            self.starts.pop();
+        }
+        self.reign(reign)
+    }
+
+    /// How many round trips after its election the leader knows that a follower has its entries up to `to`.
+    fn rounds(&self, leader: NodeId, follower: NodeId, to: usize) -> u64 {
+        let log = self.logs.log(leader);
+        let shared = common(log, self.logs.log(follower));
+        // It asks for each index from its last one down, until the follower has that entry. It need not ask for index 0.
+        let probes = log.len() + 1 - shared.max(1);
+        let messages = if self.sends_singly {
+            to - shared
+        } else {
+            (to - shared).min(2)
+        };
+        (probes + messages) as u64
+    }
+
+    /// Ends the reign before, so that all servers run and hear each other.
+    fn prepare(&mut self, writes_noop: bool) {
+        self.now += PAUSE;
+        if let Some(leader) = self.last_leader.take() {
+            self.command(Command::Fault(Fault::Crash, vec![leader]));
+            self.now += PAUSE;
+            self.command(Command::Fault(Fault::Restart, vec![leader]));
+        }
+        self.starts.push(time(self.now));
+        if writes_noop != self.writes_noop {
+            self.writes_noop = writes_noop;
+            self.command(Command::Set(Setting::Noop(writes_noop)));
+        }
+    }
+
+    /// The next leader is cut off, and starts elections that nobody hears.
+    fn skip_terms(&mut self, server: NodeId, count: u64, before: Term) {
+        if count == 0 {
+            return;
+        }
+        self.partition(server, &[]);
+        self.say(&captions::skipped(server, Term(before.0 - count), count));
+        if count <= SINGLE_TIMEOUTS {
+            for _ in 0..count {
+                self.command(Command::Timeout(server));
+                self.now += ROUND;
+            }
+            return;
+        }
+        let timeout = |time| Command::Set(Setting::ElectionTimeout(Scope::Server(server), exactly(time)));
+        self.command(timeout(2));
+        self.command(Command::Timeout(server));
+        self.now += 2 * count - 3;
+        self.command(timeout(LONGEST));
+        self.now += ROUND;
+    }
+
+    /// A server asks all others for their votes. Returns when the replies are back.
+    fn stand(&mut self, candidate: NodeId) -> u64 {
+        if std::mem::take(&mut self.is_partitioned) {
+            self.command(Command::Heal);
+        }
+        self.command(Command::Timeout(candidate));
+        self.now += ROUND;
+        self.now
+    }
+
+    /// An election after which the leader, if there is one, is left alone.
+    pub(super) fn last_election(&mut self, candidacy: &Candidacy, caption: &str) {
+        let candidate = candidacy.server;
+        self.prepare(true);
+        self.stand(candidate);
+        self.now += 1;
+        self.say(caption);
+        self.expect_now(Expected::Servers {
+            fact: Fact::VotedFor(Some(candidate)),
+            on: candidacy.votes.clone(),
+        });
+        self.expect_now(if candidacy.wins {
+            Expected::Leader(candidate)
+        } else {
+            Expected::NoLeader
+        });
+    }
+
+    /// Waits until the leader has given its log and its no-op to all voters.
+    pub(super) fn repair(&mut self, leader: NodeId, caption: &str) {
+        let mut log = self.logs.log(leader).to_vec();
+        log.push(Term(self.logs.highest_term().0 + 1));
+        let followers = self.logs.voters().filter(|voter| *voter != leader);
+        let rounds = followers.map(|follower| self.rounds(leader, follower, log.len()));
+        self.now += ROUND * rounds.max().unwrap_or(0);
+        self.say(caption);
+        if log.len() <= limits::LOG {
+            let on = self.logs.voters().collect();
+            self.expect_now(Expected::Servers {
+                fact: Fact::Log(log),
+                on,
+            });
+        }
+    }
+
+    /// Expects that each server has its log now.
+    pub(super) fn expect_logs(&mut self) {
+        for server in self.logs.servers() {
+            let fact = Fact::Log(self.logs.log(server).to_vec());
+            self.expect_now(Expected::Servers {
+                fact,
+                on: vec![server],
+            });
+        }
+    }
+
+    pub(super) fn expect_now(&mut self, what: Expected) {
+        let at = Some(time(self.now));
+        self.scenario.expects.push(Expect { what, at });
+    }
+
+    pub(super) fn say(&mut self, caption: &str) {
+        self.command(say(caption));
+    }
+
+    /// `None` if the run takes too long.
+    pub(super) fn finish(mut self) -> Option<Staged> {
+        self.now += PAUSE;
+        self.command(Command::End);
+        let mut scenario = self.scenario;
+        scenario.expects.push(Expect {
+            what: Expected::NoViolation,
+            at: None,
+        });
+        let starts = self.starts;
+        (self.now < LONGEST).then_some(Staged { scenario, starts })
+    }
+
+    /// Entry 4 of term 2 is `put k4=2`, as after a `begin` line.
+    fn put(&mut self, leader: NodeId, index: usize, term: Term) {
+        self.command(Command::Client {
+            client: ClientId(1),
+            operation: Operation::Put {
+                key: format!("k{index}").into(),
+                value: term.0.to_string().into(),
+            },
+            via: Some(leader),
+            within: None,
+        });
+    }
+
+    /// Cuts the leader off from all but these followers.
+    fn partition(&mut self, leader: NodeId, followers: &[NodeId]) {
+        let is_near = |server: &NodeId| *server == leader || followers.contains(server);
+        let (near, far): (Vec<NodeId>, Vec<NodeId>) = self.logs.servers().partition(is_near);
+        if far.iter().any(|server| self.logs.is_voter(*server)) {
+            let groups = [near, far].map(|group| group.into_iter().map(Endpoint::Server).collect());
+            self.command(Command::Partition(groups.into()));
+            self.is_partitioned = true;
+        }
+    }
+
+    fn command(&mut self, command: Command) {
+        self.scenario.script.push(Timed::new(time(self.now), command));
+    }
+}
+
+/// Begins a scenario with this caption, in place of the one that it begins with.
+pub(super) fn open_with(scenario: &mut Scenario, caption: &str) {
+    let is_opening = |timed: &Timed| timed.at == time(0) && matches!(timed.command, Command::Say(..));
+    scenario.script.retain(|timed| !is_opening(timed));
+    scenario.script.insert(0, Timed::new(time(0), say(caption)));
+}
+
+fn say(caption: &str) -> Command {
+    let short: String = caption.chars().take(limits::SAY).collect();
+    Command::Say(short.into(), None)
+}
+
+/// The length of the leader's log at the end of its term.
+fn length(reign: &Reign) -> usize {
+    reign.logs[row(reign.leader)].len()
+}
+
+fn time(millis: u64) -> WorldTime {
+    WorldTime(0) + Duration::millis(millis)
+}
+
+fn exactly(millis: u64) -> Span {
+    let time = Duration::millis(millis);
+    Span { min: time, max: time }
+}

@@ -1,0 +1,5 @@
+//! The tests of this crate. Those that need the engine are in `raft-lab/tests/outlook.rs`.
+
+mod answers;
+mod every_run;
+mod model;
