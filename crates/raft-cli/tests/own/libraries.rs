@@ -32,8 +32,8 @@ fn built(library: &str) -> String {
     quoted(&target.join(format!("release/{library}-adapter")))
 }
 
-/// The hunt finds this, in at most 15 commands. So does the scenario that the manual names.
-fn assert_finds(adapter: &str, property: &str, kept: &str) {
+/// The hunt finds this, in at most 15 commands. So does the scenario that an earlier release has saved. Returns the find.
+fn assert_finds(adapter: &str, property: &str, kept: &str) -> String {
     let (status, found) = with(adapter, &["hunt"]);
     assert!(
         status == 1 && found.contains(&format!("# {property} at ")),
@@ -45,6 +45,7 @@ fn assert_finds(adapter: &str, property: &str, kept: &str) {
     );
     let (_, run) = with(adapter, &["run", &example(kept).to_string_lossy()]);
     assert!(run.contains(&format!("{property} at ")), "{run}");
+    found
 }
 
 fn assert_calm(adapter: &str) {
@@ -88,11 +89,21 @@ fn pysyncobj_commits_a_wrong_entry() {
         quoted(&folder),
         quoted(&example("pysyncobj_adapter.py"))
     );
-    assert_finds(&adapter, "StateMachineSafety", "pysyncobj-wrong-commit.raft");
+    let found = assert_finds(&adapter, "StateMachineSafety", "pysyncobj-wrong-commit.raft");
+    let manual = include_str!("../../../../docs/LIBRARIES.md");
+    assert!(manual.contains(&found), "the manual does not show:\n{found}");
 }
 
 #[test]
 #[ignore = "slow"]
 fn our_core_has_no_finding() {
     assert_calm(&core(""));
+    assert_calm(&core("with-pre-vote from-snapshot reads-skip-no-ops"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn our_core_makes_no_progress_if_it_ignores_old_pre_votes() {
+    let (status, found) = with(&core("pre-vote-answered"), &["hunt"]);
+    assert!(status == 1 && found.starts_with("# Progress at "), "{found}");
 }
