@@ -1,0 +1,119 @@
+// Reads logs as people type and paste them: `S1: 1 1 2`, `[1,1,2]`, `112 / 11 / 13`, a Markdown table, or the cells of a spreadsheet.
+
+import { type Row, rowsOf, type Unreadable } from './rows.ts';
+
+export const MOST_SERVERS = 9;
+export const MOST_ENTRIES = 64;
+export const HIGHEST_TERM = 1_000_000_000;
+/** Nine full logs need much less. */
+export const LONGEST_LOGS_TEXT = 20_000;
+
+export interface ReadLogs {
+  /** The terms of each server's entries. A hole is 0. */
+  readonly logs: number[][];
+  /** What the text calls each server; empty where it has no name. */
+  readonly names: readonly string[];
+  /** Whether the first row was taken for the indexes. */
+  readonly hasHeader: boolean;
+}
+
+const EXAMPLE = 'Write one log on each line, such as “S1: 1 1 2”.';
+const TERM = /^t?(\d+)$/i;
+/** An entry as its index and its term, in either order: `3.2`, `3:2` or `3@2`. */
+const PAIR = /^(\d+)[.:@](\d+)$/;
+/** What stands for a missing entry. */
+const GAP = /^([-_.?*x∅]*|0|empty|none|nil|null)$/i;
+/** Before every log, this is a bullet, an empty column or the entry 0 with which many programs begin. */
+const PADDING = /^[-*0]?$/;
+const NAMES_INDEXES = /\b(index(es)?|indices|idx|position|slot)\b|^[#i]$/i;
+const NAMES_SERVERS = /^(server|node|peer|replica)s?$/i;
+
+/** The logs in a text, or a sentence that says where it is wrong and what was expected there. */
+export function readLogs(text: string): ReadLogs | Unreadable {
+  if (text.length > LONGEST_LOGS_TEXT)
+    return { error: `This text is too long for ${MOST_SERVERS} logs of ${MOST_ENTRIES} entries.` };
+  if (/^\s*raft \d\s*$/m.test(text))
+    return { error: 'This is a scenario. Close this view, paste it there, and ask its logs.' };
+  const all = rowsOf(text);
+  const hasHeader = beginsWithHeader(all);
+  const rows = inOrder(withoutPadding(hasHeader ? belowHeader(all) : all)).map(withoutIndexes);
+  if (rows.length === 0) return { error: `There is no log yet. ${EXAMPLE}` };
+  const highest = Math.max(0, ...rows.filter((row) => !isRunTogether(row)).flatMap(termsIn));
+  const logs: number[][] = [];
+  for (const row of rows) {
+    const log = logOf(row, highest);
+    if (typeof log === 'string') return { error: `${row.place}: ${log}` };
+    if (logs.push(log) > MOST_SERVERS)
+      return { error: `${row.place}: this is the tenth log. There is room for nine servers.` };
+  }
+  return { logs, names: rows.map(({ name }) => name), hasHeader };
+}
+
+const termsIn = ({ cells }: Row): number[] =>
+  cells.flatMap((cell) => TERM.exec(cell)?.slice(1).map(Number) ?? []);
+
+const countsUp = (numbers: readonly number[], from = numbers[0] ?? 0): boolean =>
+  numbers.every((number, i) => number === from + i);
+
+/** The numbers 1 2 3 are also a log. They are indexes if their name says so, or if the row differs in kind from the others. */
+function beginsWithHeader([first, ...others]: readonly Row[]): boolean {
+  if (first === undefined || others.length === 0) return false;
+  if (first.isAboveRule || NAMES_INDEXES.test(first.name)) return !/^s\d$/i.test(first.name);
+  const indexes = termsIn(first);
+  if (indexes.length === 0 || !countsUp(indexes) || !first.place.startsWith('Line')) return false;
+  if (first.name !== '') return NAMES_SERVERS.test(first.name) || /^(logs?|entry|entries)$/i.test(first.name);
+  if (others.every(({ name }) => name !== '')) return true;
+  return indexes.length > 5 && !others.some((row) => termsIn(row).slice(0, 3).join() === '1,2,3');
+}
+
+/** Below the heading “Server”, the numbers 1, 2, 3 are names. */
+function belowHeader([header, ...rows]: readonly Row[]): readonly Row[] {
+  const isNumbered =
+    NAMES_SERVERS.test(header?.name ?? '') &&
+    rows.every(({ name }) => name === '') &&
+    countsUp(rows.map(({ cells }) => Number(cells[0])));
+  return isNumbered
+    ? rows.map((row) => ({ ...row, name: row.cells[0] ?? '', cells: row.cells.slice(1) }))
+    : rows;
+}
+
+function withoutPadding(rows: readonly Row[]): readonly Row[] {
+  const trimmed = rows.map(({ cells }) => cells.slice(0, cells.findLastIndex((cell) => !GAP.test(cell)) + 1));
+  const filled = trimmed.filter(({ length }) => length > 0);
+  const padding = Math.min(...filled.map((cells) => cells.findIndex((cell) => !PADDING.test(cell))));
+  return rows.map((row, i) => ({ ...row, cells: trimmed[i]?.slice(padding) ?? [] }));
+}
+
+/** Servers that are numbered from 1 keep their numbers, in whatever order the text has them. */
+function inOrder(rows: readonly Row[]): readonly Row[] {
+  const numberOf = ({ name }: Row) => Number(/^\p{L}* ?(\d)\b/u.exec(name)?.[1]);
+  const sorted = rows.toSorted((a, b) => numberOf(a) - numberOf(b));
+  return countsUp(sorted.map(numberOf), 1) ? sorted : rows;
+}
+
+/** Of pairs, the number that counts 1, 2, 3 is the index, and the other is the term. */
+function withoutIndexes(row: Row): Row {
+  const pairs = row.cells.map((cell) => PAIR.exec(cell));
+  const column = (at: number) => pairs.map((pair) => Number(pair?.[at]));
+  const terms = countsUp(column(1), 1) ? column(2) : countsUp(column(2), 1) ? column(1) : null;
+  return terms === null ? row : { ...row, cells: terms.map((term) => `t${term}`) };
+}
+
+/** Whether a row is one number whose digits may be its terms, such as `112`. */
+const isRunTogether = ({ cells }: Row): boolean =>
+  cells.length === 1 && /^[\d_]{2,}$/.test(cells[0] ?? '') && !/^\d0$/.test(cells[0] ?? '');
+
+/** The terms of a row, or what is wrong with it. `highest` is the highest term that other rows have without doubt. */
+function logOf(row: Row, highest: number): number[] | string {
+  const [first = ''] = row.cells;
+  const isDigits = isRunTogether(row) && highest <= 9;
+  if (isRunTogether(row) && !isDigits && first.length > String(highest).length)
+    return `“${first}” can be one term or several, because another log has term ${highest}. Put spaces between the terms.`;
+  const cells = isDigits ? [...first] : row.cells;
+  const wrong = cells.find((cell) => !GAP.test(cell) && !(Number(TERM.exec(cell)?.[1]) <= HIGHEST_TERM));
+  if (wrong !== undefined && TERM.test(wrong)) return `${wrong.slice(0, 20)} is too high for a term.`;
+  if (wrong !== undefined) return `expected a term, such as 2, but found “${wrong.slice(0, 20)}”.`;
+  if (cells.length > MOST_ENTRIES)
+    return `this log has ${cells.length} entries. There is room for ${MOST_ENTRIES}.`;
+  return cells.map((cell) => Number(TERM.exec(cell)?.[1] ?? 0));
+}

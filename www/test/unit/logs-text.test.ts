@@ -1,0 +1,146 @@
+// Logs as people type and paste them.
+
+import { describe, expect, test } from 'vitest';
+import { readLogs } from '../../scenario/logs/read.ts';
+import { logsAsLines, logsInAddress } from '../../scenario/logs/write.ts';
+
+/** The logs as `1 1 2 / 1 1`, or the error. */
+function read(text: string): string {
+  const result = readLogs(text);
+  return 'error' in result ? result.error : result.logs.map((log) => log.join(' ') || '-').join(' / ');
+}
+
+describe('one set of logs in many styles', () => {
+  test.each([
+    'S1: 1 1 2\nS2: 1 1\nS3: -\nS4: 1 3',
+    '\ufeffS1:\u00a01\u00a01\u00a02\r\nS2:\u202f1 1\r\nS3:\r\nS4: 1\u200b 3\r\n\r\n',
+    'S1: 1 1 2\rS2: 1 1\rS3: —\rS4: 1 3',
+    '1,1,2\n1,1\n-\n1,3',
+    '1, 1, 2,\n1, 1,\n∅\n1, 3,',
+    '[1 1 2]\n[1 1]\n[]\n[1 3]',
+    '[[1,1,2],[1,1],[],[1,3]]',
+    '[\n  [1, 1, 2],\n  [1, 1],\n  [],\n  [1, 3]\n]',
+    '{"S1": [1,1,2], "S2": [1,1], "S3": [], "S4": [1,3]}',
+    '{\n  "a": [1,1,2],\n  "b": [1,1],\n  "c": [],\n  "d": [1,3]\n}',
+    '112/11/-/13',
+    '112 / 11 / 0 / 13',
+    '112/11//13',
+    'Logs:\n112/11/-/13',
+    'Ann: 1 1 2\nBob: 1 1\nCy:\nDee: 1 3',
+    '112 11 - 13',
+    '112\n11\n-\n13',
+    '1 1 2 / 11 / – / 13.',
+    '1 1 2; 1 1; empty; 1 3;',
+    '1 1 2 | 1 1 | - | 1 3',
+    'S1: 1 1 2, S2: 1 1, S3: -, S4: 1 3',
+    'S1=[1,1,2] S2=[1,1] S3=[] S4=[1,3]',
+    '(a) 1 1 2 (b) 1 1 (c) - (d) 1 3',
+    'leader 1 1 2\n(a) 1 1\n(b)\n(c) 1 3',
+    'leader for term 8  1 1 2\na) 1 1\nb) (empty)\nc. 1 3',
+    'Leader (term 3): 1 1 2\nFollower A: 1 1\nFollower B: none\nFollower C: 1 3',
+    'Server 1 1 1 2\nServer 2 1 1\nServer 3\nServer 4 1 3',
+    'Server 1 (leader) 1 1 2\nServer 2 1 1\nServer 3 -\nServer 4 1 3',
+    'leader 1 1 2\nfollower 1 1\nfollower -\nfollower 1 3',
+    'Log 1: 1 1 2\nLog 2: 1 1\nLog 3: -\nLog 4: 1 3',
+    'node0 -> 1 1 2\nnode1 -> 1 1\nnode2 -> -\nnode3 -> 1 3',
+    'S1 - 1 1 2\nS2 - 1 1\nS3 -\nS4 - 1 3',
+    'S₁：１ １ ２\nS₂：１ １\nS₃：\nS₄：１ ３',
+    'Сервер А: 1 1 2\nСервер Б: 1 1\nСервер В: -\nСервер Г: 1 3',
+    'S4: 1 3\nS2: 1 1\nS1: 1 1 2\nS3:',
+    '1: 1 1 2\n2: 1 1\n3:\n4: 1 3',
+    '1. 1 1 2\n2. 1 1\n3. -\n4. 1 3',
+    '- S1: 1 1 2\n- S2: 1 1\n- S3: []\n- S4: 1 3',
+    '* **S1**: `1 1 2`\n* **S2**: `1 1`\n* **S3**: empty\n* **S4**: `1 3`',
+    '> S1: 1 1 2\n> S2: 1 1\n> S3:\n> S4: 1 3',
+    'Figure 3\nConsider these 4 logs:\n```\nS1: 1 1 2 <- leader\nS2: 1 1 (crashed)\nS3: // new\nS4: 1 3 # stale\n```\nWho can win?',
+    'S1: 1-1-2\nS2: 1-1\nS3: -\nS4: 1-3',
+    'S1: 1.1.2\nS2: 1.1\nS3: -\nS4: 1.3',
+    'S1: [1][1][2]\nS2: [1][1]\nS3:\nS4: [1][3]',
+    'S1: T1 T1 T2\nS2: t1 t1\nS3:\nS4: term 1, term 3',
+    'S1: 0 1 1 2\nS2: 0 1 1\nS3: 0\nS4: 0 1 3',
+    'S1: 1 1 2\nS2: 1 1 -\nS3: - - -\nS4: 1 3 _',
+    'S1: (1,1) (2,1) (3,2)\nS2: (1,1) (2,1)\nS3:\nS4: (1, 1), (2, 3)',
+    'S1: 1.1 1.2 2.3\nS2: 1.1 1.2\nS3:\nS4: 1.1 3.2',
+    'S1: 1 x=3, 1 y=1, 2 x=2\nS2: 1(x←3) 1(y←1)\nS3:\nS4: 1:x=3 3:y=7',
+    'begin S1 term 3 log 1 1 2\nbegin S2 log 1 1\nS3\nbegin S4 term 3 log 1 3',
+    'S1.log = [1, 1, 2]\nS2.log = [1, 1]\nS3.log = []\nS4.log = [1, 3]',
+    '    1 2 3\nS1: 1 1 2\nS2: 1 1\nS3:\nS4: 1 3',
+    'index: 1 2 3\n1 1 2\n1 1\n-\n1 3',
+    'log index 1 2 3\nS1 1 1 2\nS2 1 1\nS3\nS4 1 3',
+    '1 2 3 4 5 6 7\n1 1 2\n1 1\n-\n1 3',
+    '| | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | | | |\n| S4 | 1 | 3 | |',
+    '| Server | Log |\n|:-:|:--|\n| S1 | 1 1 2 |\n| S2 | 1, 1 |\n| S3 | — |\n| S4 | 13 |',
+    '| Server | 1 | 2 | 3 |\n| - | - | - | - |\n| 1 | 1 | 1 | 2 |\n| 2 | 1 | 1 | |\n| 3 | | | |\n| 4 | 1 | 3 | |',
+    '| S1 | 1 | 1 | 2 |\n|--|--|--|--|\n| S2 | 1 | 1 | |\n| S3 | | | |\n| S4 | 1 | 3 | |',
+    '| index | S1 | S2 | S3 | S4 |\n|--|--|--|--|--|\n| 1 | 1 | 1 | | 1 |\n| 2 | 1 | 1 | | 3 |\n| 3 | 2 | | | |',
+    '   ┌─┬─┬─┐\nS1 │1│1│2│\n   ├─┼─┼─┘\nS2 │1│1│\nS3\nS4 │1│3│\n   └─┴─┘',
+    '+---+---+---+\n| 1 | 1 | 2 |\n+---+---+---+\n| 1 | 1 |\n+---+---+\n| - |\n+---+---+\n| 1 | 3 |',
+    '\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\t\nS3\t\t\t\nS4\t1\t3\t\n',
+    '1\t1\t2\n1\t1\t\n\t\t\n1\t3\t\n',
+    'leader\t1\t1\t2\n(a)\t\t1\t1\n(b)\n(c)\t\t1\t3',
+    'server,1,2,3\n"S1",1,1,2\n"S2",1,1,\n"S3",,,\n"S4",1,3,',
+    'S1;1;1;2\nS2;1;1;\nS3;;;\nS4;1;3;',
+    'S1 & 1 & 1 & 2 \\\\\nS2 & 1 & 1 & \\\\\nS3 & & & \\\\\nS4 & 1 & 3 & \\\\',
+  ])('%j', (text) => expect(read(text)).toBe('1 1 2 / 1 1 / - / 1 3'));
+});
+
+test.each([
+  ['1 2 3\n1 2\n1', '1 2 3 / 1 2 / 1'],
+  ['1 2 3 4 5 6\n1 2 3 4\n1', '1 2 3 4 5 6 / 1 2 3 4 / 1'],
+  ['S1: 1 2 3\nS2: 1 2', '1 2 3 / 1 2'],
+  ['    10 11 12\nS1: 3\nS2: 3 3 4', '3 / 3 3 4'],
+  ['1 1 2', '1 1 2'],
+  ['Ann:\nBob: 1\nFollower C', '- / 1 / -'],
+  ['S1: 1 1 2', '1 1 2'],
+  ['1 9 12 / 12 / 1 10', '1 9 12 / 12 / 1 10'],
+  ['10 / 11', '10 / 11'],
+  ['S1: 1 _ 2\nS2: 1_2\nS3: 1,,2\nS4: 1 - 2\nS5: _ 1', '1 0 2 / 1 0 2 / 1 0 2 / 1 0 2 / 0 1'],
+  ['S1\t1\t\t2\nS2\t\t1\t1\nS3\t1\t1\t2', '1 0 2 / 0 1 1 / 1 1 2'],
+  ['2 1 / 1', '2 1 / 1'],
+])('%j is %s', (text, logs) => expect(read(text)).toBe(logs));
+
+test.each([
+  ['', 'There is no log yet. Write one log on each line, such as “S1: 1 1 2”.'],
+  ['what is this?', 'There is no log yet. Write one log on each line, such as “S1: 1 1 2”.'],
+  ['S1: 1 1\n\nS2: 1 two 3', 'Line 3: expected a term, such as 2, but found “two”.'],
+  ['1 1 / 1 -2', 'Log 2: expected a term, such as 2, but found “-2”.'],
+  ['1 1 / 1 2.5', 'Log 2: expected a term, such as 2, but found “2.5”.'],
+  ['S1: 1 1\nServer B: one two', 'Line 2: expected a term, such as 2, but found “one”.'],
+  [
+    '1 12\n112',
+    'Line 2: “112” can be one term or several, because another log has term 12. Put spaces between the terms.',
+  ],
+  ['S1: 1 99999999999', 'Log 1: 99999999999 is too high for a term.'],
+  ['1\n'.repeat(10), 'Line 10: this is the tenth log. There is room for nine servers.'],
+  [`1\n${'1 '.repeat(65)}`, 'Line 2: this log has 65 entries. There is room for 64.'],
+  ['1 '.repeat(20_000), 'This text is too long for 9 logs of 64 entries.'],
+  ['raft 1\nservers 3', 'This is a scenario. Close this view, paste it there, and ask its logs.'],
+])('an error says where it is and what was expected: %#', (text, error) => expect(read(text)).toBe(error));
+
+test('what is written is read back', () => {
+  const sets = [
+    [[1, 1, 2], [], [1, 3]],
+    [[]],
+    [[], []],
+    [[1, 2]],
+    [[12]],
+    [[12], [12], [3]],
+    [[1, 12], [112], []],
+    [[1, 2, 3, 4, 5, 6, 7], [1], [1, 1]],
+    [[1, 0, 2], [0, 1], [1]],
+    [
+      [0, 1],
+      [0, 2],
+    ],
+    [
+      [111, 222],
+      [111, 333],
+    ],
+    [[111, 222]],
+  ];
+  for (const logs of sets) {
+    expect(readLogs(logsAsLines(logs))).toMatchObject({ logs });
+    expect(readLogs(logsInAddress(logs))).toMatchObject({ logs });
+    expect(logsInAddress(logs)).toMatch(/^[\w:,/]*\d$/);
+  }
+});
