@@ -1,0 +1,112 @@
+// The sizes of a table of logs. The cells shrink until the table fits its area, but not below what a finger can hit: then the area scrolls.
+
+import { clamp } from '../geometry.ts';
+import { textWidth } from '../text-size.ts';
+import type { Size } from '../types.ts';
+
+/** Where a server's chances stand: beside its log on one line or on two, or below it. */
+export type VerdictPlace = 'beside' | 'stacked' | 'below' | 'none';
+
+export interface TableShape {
+  readonly rows: number;
+  readonly columns: number;
+  /** The length of the highest term. */
+  readonly digits: number;
+  /** What follows each log. */
+  readonly side: 'verdicts' | 'boxes' | 'none';
+  /** Whether a line below the logs has the legend, or adds a server. */
+  readonly hasFoot: boolean;
+}
+
+export interface TableLayout extends Size {
+  /** How much larger than its own units the table is drawn. */
+  readonly zoom: number;
+  readonly cell: Size;
+  /** The height of a row, which may hold a verdict below its cells. */
+  readonly row: number;
+  /** Where the first cell is. */
+  readonly left: number;
+  readonly top: number;
+  /** Where the verdicts begin. */
+  readonly right: number;
+  readonly verdicts: VerdictPlace;
+  /** The sizes of words and of terms. */
+  readonly type: number;
+  readonly termType: number;
+  /** The distance from one dot of a vote to the next. */
+  readonly dot: number;
+}
+
+const CELL: Size = { width: 58, height: 52 };
+const SMALLEST: Size = { width: 21, height: 26 };
+const LARGEST_ZOOM = 1.4;
+/** A narrower or lower area gets smaller type. */
+const ROOMY: Size = { width: 600, height: 300 };
+const LINE_BELOW = 22;
+/** Words on two lines need a row of this height. */
+const TWO_LINES = 32;
+export const LONGEST_VERDICT = 'cannot win';
+export const VOTES_HEADING = 'who would vote for it';
+
+export function layOutTable(shape: TableShape, area: Size): TableLayout {
+  const isSmall = area.width < ROOMY.width || area.height < ROOMY.height;
+  const places: VerdictPlace[] =
+    shape.side === 'verdicts'
+      ? ['beside', 'stacked', 'below']
+      : [shape.side === 'boxes' ? 'stacked' : 'none'];
+  const layouts = places.map((place) => layOut(shape, area, place, isSmall));
+  // A later place must be clearly better, because it reads less well. Scrolling sideways hides the verdicts.
+  const worth = ({ width, height, cell, verdicts }: TableLayout) =>
+    Math.min(cell.width, cell.height, 48) *
+    Math.min(1, area.width / width) ** 4 *
+    Math.min(1, area.height / height) *
+    0.88 ** places.indexOf(verdicts);
+  const best = layouts.reduce((a, b) => (worth(b) > worth(a) ? b : a));
+  return {
+    ...best,
+    zoom: clamp(Math.min(area.width / best.width, area.height / best.height), 1, LARGEST_ZOOM),
+  };
+}
+
+function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: boolean): TableLayout {
+  const { rows, columns, digits } = shape;
+  const type = isSmall ? 13 : 17;
+  const dot = verdicts === 'beside' ? type + 6 : isSmall ? 13 : 16;
+  const [left, top, foot] = [2.3 * type, 1.7 * type, shape.hasFoot ? 2.4 * type : 2];
+  const words = textWidth(LONGEST_VERDICT, type) + 2;
+  const votes = rows * dot;
+  const side = {
+    beside: Math.max(words + type + votes, textWidth(VOTES_HEADING, type - 2)),
+    stacked: shape.side === 'boxes' ? textWidth('✓ S1 can win', type, true) + type : Math.max(words, votes),
+    below: 0,
+    none: 0,
+  }[verdicts];
+  const gap = side > 0 ? (isSmall ? 6 : 18) : 0;
+  const below = verdicts === 'below' ? LINE_BELOW : 0;
+  const least = {
+    width: Math.max(SMALLEST.width, 12 + 7.5 * digits),
+    height:
+      verdicts === 'stacked' && shape.side === 'verdicts' ? Math.max(TWO_LINES, 2.4 * type) : SMALLEST.height,
+  };
+  const widest = Math.max(least.width, Math.min(CELL.width, (area.width - left - gap - side - 2) / columns));
+  const height = Math.floor(
+    clamp(Math.min((area.height - top - foot) / rows - below, 1.6 * widest), least.height, CELL.height),
+  );
+  const width = Math.floor(Math.max(least.width, Math.min(widest, 1.3 * height)));
+  const right = left + columns * width + gap;
+  const legend = shape.hasFoot ? 22.5 * type : 0;
+  return {
+    width: Math.floor(Math.max(right + side + 2, legend, below > 0 ? left + words + type + votes : 0)),
+    height: Math.floor(top + rows * (height + below) + foot),
+    zoom: 1,
+    cell: { width, height },
+    row: height + below,
+    left,
+    top,
+    right,
+    verdicts,
+    type,
+    termType: Math.floor(clamp(Math.min(0.46 * height, (0.5 * width) / digits ** 0.75), 11, 20)),
+    dot,
+  };
+}

@@ -1,0 +1,100 @@
+// Says how logs can arise, term by term, or which rule they break.
+
+import type { BrokenLogRule, Cell, Origin, Reign } from '../../generated/outlook.ts';
+import { capitalized, entries, list } from '../format.ts';
+import { inWords } from '../steps/cluster.ts';
+import { type AskedLogs, entryName, highestTerm, servers, shownIndex, termAt, type Words } from './table.ts';
+
+const NOWHERE: Cell = { server: 0, index: 0 };
+
+export function aboutBroken({ rule, term, cells }: BrokenLogRule, asked: AskedLogs): Words {
+  const [cell = NOWHERE, other = NOWHERE] = cells;
+  const index = shownIndex(asked, cell.index);
+  switch (rule) {
+    case 'Hole':
+      return {
+        text: `The log of S${cell.server} has a hole at index ${index}.`,
+        aside: 'No Raft writes this: a server takes an entry only if it has the one before (§5.3).',
+      };
+    case 'FallingTerm':
+      return {
+        text: `In the log of S${cell.server}, the term falls from ${termAt(asked, { ...cell, index: cell.index - 1 })} to ${termAt(asked, cell)} at index ${index}.`,
+        aside: 'No Raft writes this: a leader appends entries of its own term, and terms only rise (§5.1).',
+      };
+    case 'LogMatching':
+      return {
+        text: `S${other.server} and S${cell.server} both have term ${term} at index ${index}, but differ before it.`,
+        aside: 'No Raft writes this: logs that share an entry are equal up to it (Log Matching, §5.3).',
+      };
+    case 'TwoLeaders':
+      return {
+        text: `Term ${term} begins at ${entryName(asked, cell)}, and also at ${entryName(asked, other)}.`,
+        aside:
+          'No Raft writes this: it takes two leaders, and a term has at most one (Election Safety, §5.2).',
+      };
+  }
+}
+
+/** `null` while the search goes on. */
+export function aboutOrigin(origin: Origin | null, asked: AskedLogs): Words {
+  switch (origin?.type) {
+    case undefined:
+      return { text: 'Searching for a way in which these logs arise…', aside: '' };
+    case 'Story': {
+      const { reigns, byTerm, needsLaterTerm } = origin;
+      if (reigns.length === 0) return { text: 'Every cluster begins with these logs.', aside: '' };
+      if (needsLaterTerm)
+        return {
+          text: `These logs can arise in term ${byTerm}, but not by term ${Math.max(asked.term, highestTerm(asked))}.`,
+          aside: 'A later leader copies old entries, and leaves none of its own.',
+        };
+      return {
+        text: `These logs can arise in ${inWords(byTerm)} ${byTerm === 1 ? 'term' : 'terms'}.`,
+        aside:
+          reigns.length < byTerm ? 'This is one way. The other terms have no leader.' : 'This is one way.',
+      };
+    }
+    case 'Broken': {
+      const { text, aside } = aboutBroken(origin.broken, asked);
+      return { text: 'These logs cannot arise.', aside: `${text} ${aside}` };
+    }
+    case 'NoVotes': {
+      const [first = NOWHERE, ...others] = origin.cells;
+      const earlier = list(others.map((cell) => entryName(asked, cell)));
+      return {
+        text: 'These logs cannot arise.',
+        aside: `Nobody can have won term ${origin.term} and written ${entryName(asked, first)}: the servers with ${earlier} were more up to date, and refused (§5.4.1).`,
+      };
+    }
+    case 'NoRun':
+      return {
+        text: `No run reaches these logs by term ${origin.byTerm}.`,
+        aside: 'The search has tried every order of leaders, votes and copies up to that term.',
+      };
+    case 'NotDecided':
+      return {
+        text: 'Whether these logs can arise is not decided.',
+        aside: 'The search ran out of steps. Fewer terms without an entry make it shorter.',
+      };
+  }
+}
+
+/** What one leader of a story does, and who gets its entries. */
+export function aboutReign({ leader, votes, writes, copies, logs }: Reign, asked: AskedLogs): Words {
+  const voters = votes.filter((voter) => voter !== leader);
+  const wins = voters.length === 0 || votes.length === logs.length ? 'wins' : `wins with ${servers(voters)},`;
+  const written = writes === 1 ? 'an entry' : writes === 0 ? 'nothing' : `${inWords(writes)} entries`;
+  const text = `S${leader} ${wins} and writes ${written}.`;
+  if (copies.length === 0)
+    return { text, aside: `Nobody gets ${writes === 1 ? 'it' : writes > 1 ? 'them' : 'an entry'}.` };
+  const rangeOf = ({ from, to }: Reign['copies'][number]) =>
+    entries(shownIndex(asked, from), shownIndex(asked, to));
+  const told = [...new Set(copies.map(rangeOf))].map((range) => {
+    const ids = copies.filter((copy) => rangeOf(copy) === range).map(({ server }) => server);
+    const who = ids.length > 1 && ids.length === logs.length - 1 ? 'all others' : servers(ids);
+    return `${who} ${ids.length > 1 ? 'get' : 'gets'} ${range}`;
+  });
+  const cut = copies.filter(({ removes }) => removes > 0).map(({ server }) => server);
+  const loses = cut.length === 0 ? '' : ` This overwrites entries of ${servers(cut)}.`;
+  return { text, aside: `${capitalized(told.join('; '))}.${loses}` };
+}
