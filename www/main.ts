@@ -1,6 +1,7 @@
 // Entry point of the playground's own page. Shows the page that the address names.
 //
-// `?scenario=leader-crash` opens a scenario, `?lesson=02-elections` a lesson, and `?edit` the editor. `?embed` is for frames.
+// `?scenario=leader-crash` opens a scenario, `?lesson=02-elections` a lesson, `?logs=112/11/13` a question about logs, and `?edit` the
+// editor. `?embed` is for frames.
 // shell/address.ts has the parameters of the other pages.
 
 import { modules } from './engine/compiled.ts';
@@ -64,7 +65,7 @@ helpers.diagnose = async (text, atUs) => (await import('./pages/play/diagnosis.t
 if (import.meta.env.MODE === 'draft')
   modules.fetch = async (address) => (await import('./shell/draft.ts')).fetchWhenBuilt(address);
 
-for (const name of ['scenario', 'lesson', 'edit']) {
+for (const name of ['scenario', 'lesson', 'edit', 'logs', 'ask']) {
   const value = query().get(name);
   if (value !== null) playground.setAttribute(name, value);
 }

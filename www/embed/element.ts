@@ -8,6 +8,8 @@ import { part } from '../panels/on-demand.ts';
 import { loadWorkbench } from '../panels/page.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../scenario/catalog.ts';
 import { LinkMaker } from '../scenario/links.ts';
+import type { LogsAddress } from '../state/ask/asking.ts';
+import { logsQuery } from '../state/ask/query.ts';
 import { parseChrome, parseView } from '../state/layout.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
@@ -16,8 +18,8 @@ import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
 import unseenStyle from './unseen.css?inline';
 
-/** These attributes choose another run. */
-const CHOOSES_RUN = ['scenario', 'src', 'link', 'at'];
+/** These attributes choose another run, or another question. */
+const CHOOSES_RUN = ['scenario', 'src', 'link', 'at', 'logs', 'ask'];
 /** Keys that are typed into the element's fields send these events too. */
 const TYPING = ['keypress', 'keyup'];
 
@@ -57,6 +59,8 @@ export class EmbeddedPlayground extends RaftPlayground {
   #shortLink: string | null = null;
   /** The scenario that the short links contain. */
   #linkedText = (): string => '';
+  /** The open question about logs, which the links then lead to. */
+  #question: LogsAddress | null = null;
   #isArticle = false;
   readonly #sent = new Set<string>();
   #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
@@ -117,12 +121,13 @@ export class EmbeddedPlayground extends RaftPlayground {
       if (name === 'scenario') this.#content.textContent = value; // on paper, if the element has no content
       if (before !== value) void this.reopen();
     } else super.attributeChangedCallback(name, before, value);
-    if (name === 'view' || name === 'controls') this.#chooseLook();
+    if (name === 'view' || name === 'controls' || name === 'logs') this.#chooseLook();
   }
 
   /** A stage for which the page has asked for nothing more is part of an article. Other views have neither its one button nor its footer, but their controls for time. */
   #chooseLook(): void {
-    const isStage = parseView(this.getAttribute('view')) === 'stage' && !this.matches('[lesson], [edit]');
+    const isStage =
+      parseView(this.getAttribute('view')) === 'stage' && !this.matches('[lesson], [edit], [logs]');
     const chrome = parseChrome(this.getAttribute('controls') ?? (isStage ? 'play' : null));
     this.#isArticle = isStage && chrome === 'play';
     this.act({
@@ -182,7 +187,9 @@ export class EmbeddedPlayground extends RaftPlayground {
     const isOtherText = previous.text !== text || previous.branch !== branch;
     this.#reported = { run, text, branch, playing, atUs, seq };
     if (previous.text !== text) this.#shortLink = null;
-    if (previous.text !== text || (this.#isArticle && !playing)) this.#setLinks();
+    const asked = this.#question;
+    this.#question = state.logsView === 'open' ? (state.asking?.address ?? null) : null;
+    if (previous.text !== text || asked !== this.#question || (this.#isArticle && !playing)) this.#setLinks();
     if (previous.text !== text && this.#isArticle) void this.#shortenLinks(); // only a short link can name the moment
     if (isOtherText || previous.playing !== playing || (!playing && previous.atUs !== atUs))
       this.#send('raft-change', { scenario: text, atUs, playing, branch });
@@ -212,11 +219,16 @@ export class EmbeddedPlayground extends RaftPlayground {
   /** Points the links at the scenario that is running. The link of an article opens it on the stage, at the same moment. */
   #setLinks(): void {
     const fragment = this.#shortLink ?? encodeURIComponent(this.#reported.text);
-    const moment = this.#isArticle && this.#shortLink !== null ? `/view=stage/at=${this.currentTime}ms` : '';
+    const namesMoment = (this.#isArticle || this.#question !== null) && this.#shortLink !== null;
+    const moment = namesMoment ? `/view=stage/at=${this.currentTime}ms` : '';
     const home = this.getAttribute('home') ?? EmbeddedPlayground.home;
     this.#open.hidden = this.#remix.hidden = home === '';
     this.#open.href = `${home}#${fragment}${moment}`;
     this.#remix.href = `${home}?edit#${fragment}`;
+    if (this.#question === null) return;
+    const run = this.#question.logs === '' ? `#${fragment}${moment}` : '';
+    this.#open.href = `${home}?${logsQuery(this.#question)}${run}`;
+    this.#remix.hidden = true;
   }
 
   /**

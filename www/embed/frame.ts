@@ -1,6 +1,6 @@
 // The page inside an `iframe`: reads the parameters of its address and reports its preferred height.
 
-import { ARTICLE_HEIGHT, parseView, type View } from '../state/layout.ts';
+import { ARTICLE_HEIGHT, parseView, QUESTION_HEIGHT, type View } from '../state/layout.ts';
 import { EmbeddedPlayground } from './element.ts';
 
 /** Attributes that can be set by address parameters of the same names. Not `home`: a frame links to its own playground. */
@@ -44,7 +44,8 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   if (!query.has('controls') && SHARED_WITH_CONTROLS.test(location.hash))
     element?.setAttribute('controls', 'all');
   const view = parseView(query.get('view'));
-  const isArticle = view === 'stage' && (element?.getAttribute('controls') ?? 'play') === 'play';
+  const isArticle =
+    view === 'stage' && !query.has('logs') && (element?.getAttribute('controls') ?? 'play') === 'play';
   if (isArticle) {
     // The page around the frame shows through beside the link, if both are light or both are dark.
     document.body.style.background = 'none';
@@ -55,6 +56,7 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   customElements.define('raft-playground', EmbeddedPlayground);
   const height = (): number => {
     if (isArticle) return ARTICLE_HEIGHT;
+    if (query.has('logs')) return QUESTION_HEIGHT;
     return view === null ? (innerWidth < 640 ? 700 : 580) : VIEW_HEIGHTS[view];
   };
   if (parent === window) return;

@@ -55,6 +55,10 @@ export interface RaftPlaygroundAttributes {
   poster?: string;
   /** The address of the playground to which the element links. */
   home?: string;
+  /** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. Empty for the logs of the run. */
+  logs?: string;
+  /** Asks the reader before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
+  ask?: string;
   lesson?: string;
   edit?: boolean | '';
 }

@@ -16,6 +16,7 @@ import { readsFitBelowLogs } from '../state/pane-sizes.ts';
 import { isInspecting, type State, type Tab } from '../state/state.ts';
 import { showWholeRunAction } from '../state/time-window.ts';
 import type { ViewModel } from '../state/view-model.ts';
+import { askButton } from './ask-buttons.ts';
 import { diagramArea, type PageProps, renderIfChanged, toolButton } from './card.ts';
 import { clusterCard } from './cluster-card.ts';
 import { controlsPanel } from './controls/controls.ts';
@@ -95,7 +96,11 @@ function comparesReads(scenario: Scenario, { lesson, lessonProgress }: State): b
 
 /** The logs. If the read modes are compared, the comparison is below them, or in a tab if there is no room for both. */
 function logsAndReads({ viewModel, state, dispatch }: PageProps): TemplateResult {
-  const ownLogs = diagramCard('logs', viewContent('logs', viewModel, state, dispatch));
+  const ownLogs = diagramCard(
+    'logs',
+    viewContent('logs', viewModel, state, dispatch, true),
+    state.chrome === 'all' ? askButton({ state, dispatch }) : nothing,
+  );
   if (!comparesReads(viewModel.scenario, state)) return ownLogs;
   if (!readsFitBelowLogs(state)) {
     const chosen = state.tab === 'reads' ? 'reads' : 'logs';
@@ -218,15 +223,17 @@ export function viewContent(
   viewModel: ViewModel,
   state: State,
   dispatch: Dispatch,
+  /** Whether the view's card has a head with its tools. */
+  isHeaded = false,
 ): TemplateResult {
   const { frame, ui } = viewModel;
   switch (tab) {
     case 'logs':
-      return diagramArea('logs', ui, () =>
+      return html`${diagramArea('logs', ui, () =>
         renderIfChanged('logs', viewModel, () =>
           logsDiagram(frame, withMinimumHeight('logs', frame, ui), dispatch),
         ),
-      );
+      )}${state.chrome === 'all' && !isHeaded ? html`<div class="below-logs">${askButton({ state, dispatch })}</div>` : nothing}`;
     case 'cluster':
       return clusterCard({ viewModel, state, dispatch });
     case 'space-time':

@@ -26,6 +26,7 @@ export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...ke
   ['I', 'Split off the selected server or client. Without one, on the stage: Split', 'i'],
   ['H', 'Heal the network', 'h'],
   ['M', 'On the stage: Compare reads', 'm'],
+  ['Q', 'Ask the logs: who can win, what is safe, how did this arise?', 'q'],
   ['D', 'Set the distance from the selected server to the others', 'd'],
   ['A', 'Write with a client', 'a'],
   ['R', 'Read with a client. At a selected server, the value may be stale', 'r'],

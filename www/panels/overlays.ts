@@ -50,7 +50,7 @@ export function overlay(
   }
 }
 
-function sheet(title: string, body: TemplateResult, close: () => void, look = ''): TemplateResult {
+export function sheet(title: string, body: TemplateResult, close: () => void, look = ''): TemplateResult {
   return html`<div class="veil" @click=${close}></div>
     <div class="sheet ${look}" role="dialog" aria-modal="true" aria-label=${title} tabindex="-1">
       <div class="titled"><h2>${title}</h2>

@@ -26,9 +26,18 @@ export async function loadLessons(): Promise<boolean> {
   return true;
 }
 
+let ask: typeof import('./ask/view.ts') | null = null;
+
+/** Loads the view *Ask the logs*. */
+export async function loadAskView(): Promise<void> {
+  ask ??= await import('./ask/view.ts');
+}
+
 const LOADING_PART = html`<div class="page centred">${loading}</div>`;
 
 export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
+  if (state.logsView === 'open')
+    return (state.asking && ask?.askView({ viewModel, state, dispatch }, state.asking)) ?? LOADING_PART;
   if (isLessonOnStage(state)) return lessons?.lessonStage({ viewModel, state, dispatch }) ?? LOADING_PART;
   if (state.soloView === 'stage') return stage(viewModel, state, dispatch);
   const line =

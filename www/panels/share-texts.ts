@@ -57,10 +57,10 @@ export const ownSpeed = ({ view, speed }: Choice): string =>
 /** The moment as a text; empty for the start. */
 const momentOf = ({ atUs }: Choice): string => (atUs > 0 ? `${atUs / 1000}ms` : '');
 
-const quoted = (text: string): string =>
+export const quoted = (text: string): string =>
   text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/"/g, '&quot;');
 
-const attributes = (pairs: Readonly<Record<string, string | boolean>>): string =>
+export const attributes = (pairs: Readonly<Record<string, string | boolean>>): string =>
   Object.entries(pairs)
     .filter(([, value]) => value !== '' && value !== false)
     .map(([name, value]) => (value === true ? ` ${name}` : ` ${name}="${quoted(String(value))}"`))

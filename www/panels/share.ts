@@ -96,17 +96,11 @@ export function share(viewModel: ViewModel, state: State, dispatch: Dispatch): T
     const [file] = (event.target as HTMLInputElement).files ?? [];
     if (file) dispatch(await readFile(file));
   };
-  return html`<div class="row wrap share-ways segments" role="group" aria-label="Share as">${FORMATS.map(
-    (format) =>
-      html`<button type="button" aria-pressed=${format === choice.format} @click=${() => edit('way', format)}>${FORMAT_NAMES[format]}</button>`,
-  )}</div>
-    <p class="soft">${FORMAT_HELP[choice.format]}</p>
+  return html`${formatButtons(choice.format, edit)}
     ${
       tooLong
         ? html`<p role="status">This scenario is too long for a link. Save it as a file, or use the tag.</p>`
-        : html`<textarea class="field mono share-text" aria-label="Text to copy" readonly rows="4" .value=${content} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>
-          <div class="row wrap"><button type="button" class="button primary" ?disabled=${content === ''} @click=${(event: Event) => void copy(event, edit)}>Copy</button>
-            <span class="soft" role="status">${copyStatus(content, fields)}</span></div>`
+        : copyRow(content, fields, edit)
     }
     <div class="share-choices">
       ${selectOption('View', choice.view, VIEW_OPTIONS, (value) => edit('view', value))}
@@ -137,6 +131,22 @@ export function share(viewModel: ViewModel, state: State, dispatch: Dispatch): T
       <span class="soft">You can also drop or paste a file or its text anywhere on the page.</span></div>`;
 }
 
+/** Changes a field of the dialog. */
+type Edit = (name: string, value: string) => void;
+
+export const formatButtons = (chosen: ShareFormat, edit: Edit, help = FORMAT_HELP[chosen]): TemplateResult =>
+  html`<div class="row wrap share-ways segments" role="group" aria-label="Share as">${FORMATS.map(
+    (format) =>
+      html`<button type="button" aria-pressed=${format === chosen} @click=${() => edit('way', format)}>${FORMAT_NAMES[format]}</button>`,
+  )}</div>
+    <p class="soft">${help}</p>`;
+
+/** The text to share, and the button that copies it. */
+export const copyRow = (content: string, fields: State['fields'], edit: Edit): TemplateResult =>
+  html`<textarea class="field mono share-text" aria-label="Text to copy" readonly rows="4" .value=${content} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>
+    <div class="row wrap"><button type="button" class="button primary" ?disabled=${content === ''} @click=${(event: Event) => void copy(event, edit)}>Copy</button>
+      <span class="soft" role="status">${copyStatus(content, fields)}</span></div>`;
+
 /** Whether the text is ready, copied, or selected for the reader to copy. */
 const copyStatus = (content: string, fields: State['fields']): string => {
   if (content === '') return 'Creating the link…';
@@ -154,7 +164,7 @@ const preview = (choice: Choice, fragment: string): TemplateResult => {
   )}`;
 };
 
-const selectOption = (
+export const selectOption = (
   label: string,
   chosen: string,
   options: readonly (readonly [value: string, label: string])[],
@@ -164,10 +174,10 @@ const selectOption = (
     ([value, text]) => html`<option value=${value} .selected=${value === chosen}>${text}</option>`,
   )}</select></label>`;
 
-const checkbox = (label: string, on: boolean, choose: (value: string) => void): TemplateResult =>
+export const checkbox = (label: string, on: boolean, choose: (value: string) => void): TemplateResult =>
   html`<label class="share-check"><input type="checkbox" .checked=${on} @change=${(event: Event) => choose((event.target as HTMLInputElement).checked ? 'yes' : '')} /> ${label}</label>`;
 
-async function copy(event: Event, edit: (name: string, value: string) => void): Promise<void> {
+async function copy(event: Event, edit: Edit): Promise<void> {
   const field = (event.currentTarget as Element).closest('.sheet-body')?.querySelector('textarea');
   if (!field) return;
   const { value } = field;

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Overlay } from '../state/state.ts';
+import { backButton } from './ask-buttons.ts';
 import type { PageProps } from './card.ts';
 import { icons, lines } from './icons.ts';
 import { part } from './on-demand.ts';
@@ -12,10 +13,11 @@ const STAGE = lines('M3 13.5h10', [8, 3, 2], [3.5, 8.5, 2], [12.5, 8.5, 2]);
 const WORKBENCH = lines('M2 2.5h12v11H2zM8 2.5v7M2 9.5h12');
 
 export function titleRow(props: PageProps, title: TemplateResult, tools: Content): TemplateResult {
-  const { isEmbedded } = props.state;
+  const { isEmbedded, isQuestionSet } = props.state;
   return html`<div class="bar title-row" role=${isEmbedded ? nothing : 'region'} aria-label=${isEmbedded ? nothing : 'Tools'}>
+    ${backButton(props)}
     ${isEmbedded ? html`<div class="title">${title}</div>` : html`<h1 class="title">${title}</h1>`}
-    ${tools}${withoutBar(props)}${viewSwitch(props)}
+    ${tools}${isQuestionSet ? nothing : html`${withoutBar(props)}${viewSwitch(props)}`}
   </div>`;
 }
 
@@ -33,6 +35,7 @@ export const titleButton = (
 export function scenarioTitle(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
   const title = part('yourRun')?.titleOf(viewModel, state) ?? viewModel.frame.title;
+  if (state.isQuestionSet) return html`${title}`;
   return titleButton(props, title || 'Your scenario', 'scenarios', 'Choose a scenario');
 }
 

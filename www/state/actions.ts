@@ -9,10 +9,11 @@ import type { Command, DiagnosisFrame, ParseErrorFrame, ReadTable, StaleRead } f
 import type { LessonCommand, LessonProgress } from '../lessons/progress.ts';
 import type { Entered } from '../scenario/entered.ts';
 import type { Group } from '../scenario/vocabulary.ts';
+import type { Answered, AskCommand } from './ask/asking.ts';
 import type { ExportRequest } from './export-request.ts';
 import type { Chrome, Divider, Layout, View, WorkbenchView } from './layout.ts';
 import type { PanelResults, StagePanels } from './stage-panels.ts';
-import type { BranchesState, Overlay, ScenarioText, Sheet, StagePanel, Tab } from './state.ts';
+import type { BranchesState, Overlay, ScenarioText, Sheet, StagePanel, State, Tab } from './state.ts';
 
 /** Applies an action to the page's state and runs its effects. */
 export type Dispatch = (action: Action) => void;
@@ -143,6 +144,16 @@ export type Action =
   | { readonly type: 'readsMadeToDiffer' }
   /** Opens a prepared case of Compare reads. `null` is the reader's own run. */
   | { readonly type: 'readCaseChosen'; readonly name: string | null }
+  /** Opens *Ask the logs* at a `LogsAddress`. With `returns`, a question of this address is found as the reader left it. */
+  | {
+      readonly type: 'logsAsked';
+      readonly logs: string;
+      readonly ask?: string | null;
+      readonly returns?: boolean;
+    }
+  | { readonly type: 'askCommanded'; readonly command: AskCommand }
+  | { readonly type: 'logsAnswered'; readonly asking: Answered }
+  | { readonly type: 'logsViewChanged'; readonly view: 'closed' | 'left' }
   | { readonly type: 'tabChosen'; readonly tab: Tab }
   /** The parts of the page that load on demand are ready to be shown. */
   | { readonly type: 'partsLoaded' }
@@ -162,3 +173,14 @@ export const giving = (commands: Entered): Action =>
   typeof commands === 'string'
     ? { type: 'commandRefused', message: commands }
     : { type: 'commandGiven', commands };
+
+/** Asks about the logs at the playhead. */
+export const ASK_THE_LOGS: Action = { type: 'logsAsked', logs: '' };
+export const CLOSE_QUESTION: Action = { type: 'logsViewChanged', view: 'closed' };
+
+export const backToQuestion = ({ asking }: State): Action => ({
+  type: 'logsAsked',
+  logs: '',
+  ...asking?.address,
+  returns: true,
+});

@@ -46,6 +46,9 @@ export const parseView = (name: string | null): View | null =>
 /** The height of a stage in an article, with the link below it. embed/in-article.css has it too. */
 export const ARTICLE_HEIGHT = 428;
 
+/** The height of *Ask the logs* in a frame. */
+export const QUESTION_HEIGHT = 640;
+
 /** The layout for an element of this size. */
 export function layoutFor({ width, height }: Size): Layout {
   if (width < 640 || height < 460) return 'narrow';

@@ -7,6 +7,7 @@ import type { ViolatingEvent } from '../explain/violations.ts';
 import type { DiagnosisFrame, ParseErrorFrame, ReadTable, Scenario } from '../generated/engine.ts';
 import type { LessonProgress } from '../lessons/progress.ts';
 import type { Group } from '../scenario/vocabulary.ts';
+import type { Answered } from './ask/asking.ts';
 import type { Chrome, Divider, Layout, View, WorkbenchView } from './layout.ts';
 import type { StagePanels } from './stage-panels.ts';
 
@@ -97,6 +98,12 @@ export interface State {
   readonly sheet: Sheet | null;
   readonly stagePanel: StagePanel | null;
   readonly stagePanels: StagePanels;
+  /** Whether *Ask the logs* covers the page, or the reader has `left` it for a run that plays an answer. */
+  readonly logsView: 'closed' | 'open' | 'left';
+  /** What *Ask the logs* shows; `null` while it loads. */
+  readonly asking: Answered | null;
+  /** Whether the page around the element has set the logs. Then the reader cannot leave them for others. */
+  readonly isQuestionSet: boolean;
   readonly window: Ui['window'];
   readonly selection: Selection | null;
   /** Whether the reader has found out that a server can be selected. */
@@ -209,6 +216,9 @@ export const INITIAL_STATE: State = {
   sheet: null,
   stagePanel: null,
   stagePanels: { wish: {}, draft: null, fiveReads: null, report: '' },
+  logsView: 'closed',
+  asking: null,
+  isQuestionSet: false,
   size: { cluster: NO_SIZE, logs: NO_SIZE, 'space-time': NO_SIZE, timeline: NO_SIZE },
   window: { fromUs: 0, toUs: WINDOW_US },
   selection: null,

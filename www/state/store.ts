@@ -204,6 +204,14 @@ export function update(state: State, action: Action): State {
       return { ...state, stagePanels: { ...state.stagePanels, draft: action.draft } };
     case 'readWished':
       return { ...state, stagePanels: { ...state.stagePanels, wish: action.wish } };
+    case 'logsAsked':
+      return { ...state, logsView: 'open', asking: null, playing: false, overlay: null, refusal: null };
+    case 'askCommanded':
+      return { ...state, refusal: null };
+    case 'logsAnswered':
+      return { ...state, asking: action.asking };
+    case 'logsViewChanged':
+      return { ...state, logsView: action.view };
     case 'tabChosen':
       return { ...state, tab: action.tab };
     case 'groupChosen':
@@ -299,7 +307,7 @@ function afterLessonCommand(state: State, command: LessonCommand): State {
   const cleared = { ...update(state, { type: 'selectionCleared' }), refusal: null };
   if (command.type !== 'open') return state.soloView === 'stage' ? cleared : state;
   const soloView = (state.isEmbedded ? state.soloView : null) ?? 'stage';
-  return { ...cleared, lesson: command.name, soloView, overlay: null, editing: false };
+  return { ...cleared, lesson: command.name, logsView: 'closed', soloView, overlay: null, editing: false };
 }
 
 /** Selects something and opens the inspector. Selecting the same thing again clears the selection. */
@@ -374,6 +382,8 @@ function openScenario(
   if (typed) return { ...fresh, selection: belongsToBranch(state.selection) ? null : state.selection };
   return {
     ...fresh,
+    // A question that still waits for its logs is about the new run.
+    logsView: written === null || state.asking === null ? state.logsView : 'closed',
     selection: null,
     partitionChoice: null,
     site: null,

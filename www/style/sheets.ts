@@ -37,6 +37,9 @@ export const laterSheets = {
   workbench: new CSSStyleSheet(),
 };
 
+/** The styles of *Ask the logs*. The view fills this sheet when it loads. */
+export const askSheet = new CSSStyleSheet();
+
 const cache = new Map<string, CSSStyleSheet>();
 
 /** The page's style sheets. Between rules of the same specificity, the later sheet wins. */
@@ -70,6 +73,7 @@ export const sheets: CSSStyleSheet[] = [
   sheetOf(titleRow),
   sheetOf(stagePicture),
   laterSheets.stagePanels,
+  askSheet,
   sheetOf(article),
   laterSheets.overlays,
 ];

@@ -15,12 +15,12 @@ import type { DiagnosisFrame } from '../../generated/engine.ts';
 import { copyText } from '../../panels/clipboard.ts';
 import { loadFind, loadPictures } from '../../panels/gallery/parts.ts';
 import { loadParts } from '../../panels/on-demand.ts';
-import { loadLessons, loadWorkbench } from '../../panels/page.ts';
+import { loadAskView, loadLessons, loadWorkbench } from '../../panels/page.ts';
 import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
 import { catalogNameOf, loadedText, SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
 import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
 import { LINK_PENDING, makeLink } from '../../scenario/links.ts';
-import type { Action } from '../../state/actions.ts';
+import { type Action, CLOSE_QUESTION } from '../../state/actions.ts';
 import type { ExportRequest } from '../../state/export-request.ts';
 import {
   HINT_COUNT,
@@ -32,6 +32,7 @@ import {
   UNDO_SCENARIO_CHANGE,
 } from '../../state/state.ts';
 import type { LessonHost, LessonRunner } from '../lessons/runner.ts';
+import type { AskRunner } from './ask-runner.ts';
 import { helpers } from './helpers.ts';
 import { rememberHintsRead } from './memory.ts';
 import { navigate, SEARCH_BUDGET_MS } from './navigation.ts';
@@ -93,6 +94,8 @@ export class Effects {
   #lessons: LessonRunner | null = null;
   /** Fills the panels of the stage. `null` until a reader opens one. */
   #panels: StagePanelRunner | null = null;
+  /** Answers in *Ask the logs*. `null` until a reader opens it. */
+  #asker: AskRunner | null = null;
   #state = INITIAL_STATE;
   #hintsStored = false;
   #stopWatching = () => {};
@@ -109,10 +112,7 @@ export class Effects {
       ...this.#host(),
       engine,
       previousText: () => this.#history.lastRunText(),
-      resumePrevious: () => {
-        const previous = this.#history.pop();
-        if (previous) this.#resume(previous, true);
-      },
+      resumePrevious: () => this.#resumePrevious(true),
     });
   }
 
@@ -158,6 +158,8 @@ export class Effects {
       this.#perform(action, state);
       if (state.overlay === 'verdict' && !state.playing) void this.#diagnose(state);
       if (state.stagePanel !== null && showsControls(state)) this.#tellPanel(action);
+      if (this.#asker) this.#asker.did(action);
+      else if (action.type === 'logsAsked') void this.#loadAsker(action);
       this.places.did(action);
     } catch (thrown) {
       if (isRefusal(thrown)) this.#dispatch({ type: 'commandRefused', message: thrown.message });
@@ -364,6 +366,11 @@ export class Effects {
     if (draft !== null) this.#dispatch({ type: 'draftEdited', text: draft });
   }
 
+  #resumePrevious(keepsCurrent: boolean): void {
+    const previous = this.#history.pop();
+    if (previous) this.#resume(previous, keepsCurrent);
+  }
+
   /** Returns to a run as the reader left it. The current run is kept in the history, or freed. */
   #resume(previous: PreviousScenario, keepsCurrent: boolean): void {
     const { session, text, preset, written, branches } = previous;
@@ -474,6 +481,20 @@ export class Effects {
         },
         () => this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED }),
       );
+  }
+
+  /** Loads *Ask the logs*, and gives it the first question. */
+  async #loadAsker(asked: Action): Promise<void> {
+    try {
+      const [{ askRunner }] = await Promise.all([import('./ask-runner.ts'), loadAskView()]);
+      const leaveRun = () => this.#resumePrevious(false);
+      const runner = await askRunner({ ...this.#host(), leaveRun, broke: (thrown) => this.broke(thrown) });
+      this.#asker ??= runner;
+      if (this.#state.logsView === 'open') this.#dispatch(asked);
+    } catch {
+      this.#dispatch(CLOSE_QUESTION);
+      this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
+    }
   }
 
   async #export(request: ExportRequest, state: State): Promise<void> {

@@ -7,6 +7,7 @@
 //   playing, speed        starts playback as soon as the element is visible, unless the reader prefers reduced motion
 //   view, controls        shows one view alone; `all`, `explore`, `time`, `play` or `none` of the controls around it
 //   lesson, edit          opens a lesson, or the editor
+//   logs, ask             opens *Ask the logs* with these logs, and asks the reader first
 //   theme                 `light` or `dark`; otherwise the system's setting
 // The engine loads when the element becomes visible.
 
@@ -23,6 +24,7 @@ import {
   unknownScenario,
 } from '../../scenario/catalog.ts';
 import { fetchText } from '../../scenario/fetch-text.ts';
+import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import { hasReads } from '../../scenario/read-modes.ts';
 import { Player } from '../../shell/playback.ts';
 import type { Action } from '../../state/actions.ts';
@@ -154,7 +156,8 @@ export class RaftPlayground extends HTMLElement {
 
   async #load(): Promise<void> {
     try {
-      if (this.#isFirstVisit()) this.#dispatch({ type: 'viewChosen', view: 'stage' });
+      const asksOnStage = this.hasAttribute('logs') && !this.hasAttribute('view');
+      if (asksOnStage || this.#isFirstVisit()) this.#dispatch({ type: 'viewChosen', view: 'stage' });
       const isOnStage = this.#state.soloView === 'stage';
       const [loaded] = await Promise.all([engine(), isOnStage ? null : loadWorkbench()]);
       this.#effects = new Effects(loaded, this.#dispatch);
@@ -193,7 +196,10 @@ export class RaftPlayground extends HTMLElement {
     const lesson = this.getAttribute('lesson');
     if (lesson) this.#dispatch({ type: 'lessonCommanded', command: { type: 'open', name: lesson } });
     else if (lesson === '') this.#dispatch({ type: 'lessonsToggled' });
-    const isStill = restsAtLink || lesson !== null || this.#state.prefersStill;
+    const logs = this.getAttribute('logs');
+    this.#state = { ...this.#state, isQuestionSet: this.guest && logs !== null };
+    if (logs !== null) this.#dispatch({ type: 'logsAsked', logs, ask: this.getAttribute('ask') });
+    const isStill = restsAtLink || lesson !== null || logs !== null || this.#state.prefersStill;
     if (this.hasAttribute('playing') && !isStill) this.#dispatch({ type: 'playToggled' });
   }
 
@@ -345,7 +351,7 @@ export class RaftPlayground extends HTMLElement {
     const { branchComparison, frame, story } = this.#viewModel;
     if (story?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
-    this.#announcer.tell(this.#viewModel, playing, performance.now());
+    if (this.#state.logsView !== 'open') this.#announcer.tell(this.#viewModel, playing, performance.now());
     this.#scrollEvents();
     const sheet = acted ? this.#root.querySelector<HTMLElement>('.sheet') : null;
     if (sheet && !sheet.contains(this.shadowRoot?.activeElement ?? null))
@@ -427,7 +433,7 @@ export class RaftPlayground extends HTMLElement {
     this.#requestRender();
   }
 
-  /** Opens a scenario that is dropped or pasted, as a file or as text. Text that is pasted into a field stays there. */
+  /** Opens a scenario or logs that are dropped or pasted, as a file or as text. Text that is pasted into a field stays there. */
   readonly #scenarioReceived = async (event: Event): Promise<void> => {
     const { dataTransfer, clipboardData } = event as DragEvent & ClipboardEvent;
     if (dataTransfer) event.preventDefault();
@@ -437,7 +443,9 @@ export class RaftPlayground extends HTMLElement {
     if (!given || (await helpers.openTrace?.(given, () => this.leave()))) return;
     await this.#loading;
     this.#follow();
-    void openPasted(given, this.#dispatch);
+    if (this.#state.logsView !== 'open') return openPasted(given, this.#dispatch);
+    const text = typeof given === 'string' ? given : await given.slice(0, LONGEST_TEXT).text();
+    this.#dispatch({ type: 'askCommanded', command: { type: 'textEdited', text } });
   };
 
   /** After the reader's first action, the page's address becomes a link to the run. */

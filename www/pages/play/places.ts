@@ -1,10 +1,12 @@
 // Keeps the page's address a link to the current run, and gives each place an entry in the browser's history: a scenario, the stage or the
-// workbench, the list of lessons, a lesson.
+// workbench, the list of lessons, a lesson, a question about logs.
 
 import { LinkMaker, type LinkNotes } from '../../scenario/links.ts';
 import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
-import type { Action } from '../../state/actions.ts';
+import { type Action, CLOSE_QUESTION } from '../../state/actions.ts';
+import type { LogsAddress } from '../../state/ask/asking.ts';
+import { logsQuery } from '../../state/ask/query.ts';
 import { LinkOpener, linkedText, notesOf, type PermalinkHost } from './permalink.ts';
 
 /** The shortest time between two updates of an entry. */
@@ -17,6 +19,7 @@ interface Place {
   readonly lesson: string | null;
   readonly showsLessons: boolean;
   readonly isOnStage: boolean;
+  readonly asks: boolean;
 }
 
 /** All that an entry is made from. */
@@ -24,6 +27,7 @@ interface Snapshot {
   readonly place: Place;
   readonly text: () => string;
   readonly notes: LinkNotes;
+  readonly question: LogsAddress | null;
 }
 
 const isSame = (a: Place | null, b: Place): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -96,15 +100,25 @@ export class Places {
     return this.#writing;
   }
 
-  /** `null` while the page has no run, or shows the errors of a text. */
+  /** `null` while the page has no run, shows the errors of a text, or loads a question. */
   #snapshot(): Snapshot | null {
     const state = this.#host.state();
     const session = this.#host.session();
     if (session === null || state.errors.length > 0) return null;
-    const { lesson, overlay, soloView } = state;
+    const { overlay, soloView, logsView, asking } = state;
+    const asks = logsView === 'open';
+    if (asks && asking === null) return null;
+    const lesson = asks ? null : state.lesson;
     const run = lesson === null ? this.#run : null;
-    const place = { run, lesson, showsLessons: overlay === 'lessons', isOnStage: soloView === 'stage' };
-    return { place, text: linkedText(session, state), notes: notesOf(state, session.text()) };
+    const place = {
+      run,
+      lesson,
+      showsLessons: overlay === 'lessons',
+      isOnStage: asks || soloView === 'stage',
+      asks,
+    };
+    const question = asks ? (asking?.address ?? null) : null;
+    return { place, question, text: linkedText(session, state), notes: notesOf(state, session.text()) };
   }
 
   #wait(): void {
@@ -130,13 +144,13 @@ export class Places {
     else if (this.#snapshot() !== null) this.#write(last, 'replace');
   }
 
-  #write({ place, text, notes }: Snapshot, how: 'push' | 'replace'): void {
+  #write({ place, question, text, notes }: Snapshot, how: 'push' | 'replace'): void {
     const arrivals = this.#arrivals;
-    const making = place.lesson === null ? this.#links.make(text(), notes, false) : '';
+    const making = place.lesson === null && !question?.logs ? this.#links.make(text(), notes, false) : '';
     this.#writing = this.#writing.then(async () => {
       const link = await making;
       if (arrivals !== this.#arrivals || !this.#history.isCurrent) return;
-      const address = addressOf(place, link ?? ''); // a run that is too long has no link
+      const address = addressOf(place, question, link ?? ''); // a run that is too long has no link
       const isWritten =
         address === location.pathname + location.search + location.hash && isSame(this.#history.state, place);
       if (!isWritten) this.#history[how](address, place);
@@ -168,6 +182,9 @@ export class Places {
     }
     if (place !== null && place.isOnStage !== (state().soloView === 'stage'))
       dispatch({ type: 'viewChosen', view: place.isOnStage ? 'stage' : null });
+    const [logs, ask] = [query().get('logs'), query().get('ask')];
+    if (logs !== null) dispatch({ type: 'logsAsked', logs, ask, returns: true });
+    else if (state().logsView === 'open') dispatch(CLOSE_QUESTION);
     if (place?.showsLessons) dispatch({ type: 'lessonsToggled' });
     this.#isArriving = false;
     this.#last = this.#snapshot() ?? this.#last;
@@ -175,11 +192,12 @@ export class Places {
   }
 }
 
-/** A lesson has its name in the address, and any other run its link. */
-function addressOf({ lesson, showsLessons }: Place, link: string): string {
+/** A lesson has its name in the address, a question its logs, and any other run its link. */
+function addressOf({ lesson, showsLessons }: Place, question: LogsAddress | null, link: string): string {
   const parameters = query();
-  for (const name of ['scenario', 'lesson', 'edit']) parameters.delete(name);
+  for (const name of ['scenario', 'lesson', 'edit', 'logs', 'ask']) parameters.delete(name);
   if (lesson !== null || showsLessons) parameters.set('lesson', lesson ?? '');
-  const search = parameters.size > 0 ? `?${parameters}`.replace(/\blesson=$/, 'lesson') : '';
-  return `${location.pathname}${search}${link && `#${link}`}`;
+  const parts = [`${parameters}`.replace(/\blesson=$/, 'lesson'), question && logsQuery(question)];
+  const search = parts.filter(Boolean).join('&');
+  return `${location.pathname}${search && `?${search}`}${link && `#${link}`}`;
 }

@@ -3,6 +3,7 @@
 import { closeMenu, linkTo, markPage, offerShare } from '../../shell/bar.ts';
 import { carriedScenario } from '../../shell/carried.ts';
 import { opensHere } from '../../shell/history.ts';
+import { CLOSE_QUESTION } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { RaftPlayground } from './element.ts';
@@ -47,6 +48,7 @@ export class PlayPage extends RaftPlayground {
     event.preventDefault();
     closeMenu();
     link.blur(); // the keys are for the playground again
+    if (link === linkTo('play')) this.act(CLOSE_QUESTION);
     if (link === linkTo('lessons')) void this.actForReader({ type: 'lessonsToggled' });
     else if (state.lesson === null) void this.actForReader({ type: 'overlayClosed' });
     else void this.actForReader({ type: 'lessonCommanded', command: { type: 'leave' } });

@@ -13,7 +13,7 @@ import {
   serverActions,
 } from '../../panels/selection-actions.ts';
 import { HEAL } from '../../scenario/commands.ts';
-import type { Action } from '../../state/actions.ts';
+import { type Action, ASK_THE_LOGS, backToQuestion, CLOSE_QUESTION } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
 import { VIEWS } from '../../state/layout.ts';
 import { isLessonOnStage, isTimeHeld, lessonPhase } from '../../state/lesson.ts';
@@ -81,6 +81,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   z: 'undoRequested',
   e: 'editorToggled',
   l: 'lessonsToggled',
+  q: (state) => (state.isQuestionSet ? backToQuestion(state) : ASK_THE_LOGS),
   g: (state) => inLesson(state, { type: 'next' }),
   G: (state) => inLesson(state, { type: 'back' }),
   f: 'pauseAtViolationToggled',
@@ -127,6 +128,16 @@ function lessonKey(key: string, state: State): LessonCommand | null {
   }
 }
 
+/** *Ask the logs* covers the run, so the keys that act on the run do nothing. Its table has keys of its own. */
+function questionKey(key: string, { overlay, isQuestionSet }: State): Action | null {
+  if (overlay !== null) return key === 'Escape' ? { type: 'overlayClosed' } : null;
+  if (key === 'Escape' || key === 'z')
+    return { type: 'askCommanded', command: { type: key === 'z' ? 'undone' : 'cleared' } };
+  if (isQuestionSet) return null;
+  if (key === 's' || key === 'x') return { type: 'overlayToggled', overlay: 'share' };
+  return key === 'q' ? CLOSE_QUESTION : null;
+}
+
 /** The action of a key, or `null` if the key has none. Digits select servers. */
 export function shortcut(
   key: string,
@@ -135,6 +146,7 @@ export function shortcut(
   violation: ShownViolation | null = null,
   story: StoryView | null = null,
 ): Action | null {
+  if (state.logsView === 'open') return questionKey(key, state);
   if (/^[1-9]$/.test(key)) {
     const server = frame.servers[Number(key) - 1];
     return server ? { type: 'serverSelected', id: server.id } : null;

@@ -1,8 +1,10 @@
 // The footer of the stage: the way through the story on the left, and the five controls on the right.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { backToQuestion } from '../../state/actions.ts';
 import { isOwnRun, SPEEDS, showsControls, speedLabel } from '../../state/state.ts';
 import { continueStory, isAtRest, rewindStory, type StoryView } from '../../state/story.ts';
+import { BACK_TO_QUESTION } from '../ask-buttons.ts';
 import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { icons, lines } from '../icons.ts';
@@ -101,6 +103,7 @@ function mainButton(props: PageProps, story: StoryView) {
   if (isInvitation(props, story))
     return button('Crash the leader', 'C', () => dispatch(actionOf(mainActions(viewModel.frame).crash)));
   if (!ended || !live) return button('Continue', '→', () => dispatch(continueStory(state, story)));
+  if (state.logsView === 'left') return button(BACK_TO_QUESTION, '', () => dispatch(backToQuestion(state)));
   if (state.preset === null) return button('Play again', 'Space', () => dispatch({ type: 'playToggled' }));
   const sequel = SEQUELS[state.preset];
   if (!sequel && state.home !== '')

@@ -5,6 +5,7 @@ import type { Dispatch } from '../../state/actions.ts';
 import { type State, showsControls } from '../../state/state.ts';
 import { isAtRest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
+import { askButton } from '../ask-buttons.ts';
 import type { PageProps } from '../card.ts';
 import { helpLink } from '../help-link.ts';
 import { undoButton } from '../shared-tools.ts';
@@ -19,11 +20,12 @@ import { STORY_SHAPES } from './shapes.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
-  if (state.chrome === 'play') return article(props);
+  const hasWayBack = state.logsView === 'left';
+  if (state.chrome === 'play' && !hasWayBack) return article(props);
   const said = panelSentence(props) ?? sentenceOf(viewModel);
   return stagePage(props, {
     look: isWholePage(state) ? 'story' : '',
-    bar: state.chrome === 'all' ? bar(props) : nothing,
+    bar: state.chrome === 'all' || hasWayBack ? bar(props) : nothing,
     main: html`${picture(props, said)}${sentence(props, said)}${state.chrome === 'none' ? nothing : footer(props)}`,
   });
 }
@@ -32,7 +34,7 @@ function bar(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const undo =
     viewModel.undoable === null || showsControls(state) ? nothing : undoButton(viewModel, dispatch);
-  return titleRow(props, scenarioTitle(props), html`<span class="spring"></span>${undo}`);
+  return titleRow(props, scenarioTitle(props), html`<span class="spring"></span>${undo}${askButton(props)}`);
 }
 
 function picture(props: PageProps, said: Sentence): TemplateResult {

@@ -140,6 +140,14 @@ test.describe('the examples of the manual', () => {
   });
 });
 
+test('Ask the logs for the manual', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+  await page.goto('./?logs=figure-7');
+  await page.getByText('These logs can arise').waitFor();
+  await page.screenshot({ path: 'docs/gallery/ask.png' });
+});
+
 /** What chats show next to a link to each part of the playground. */
 const PREVIEWS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   playground: async (page) => {

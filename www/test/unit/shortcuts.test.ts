@@ -28,7 +28,7 @@ test('Space plays, the arrow keys step, and ? opens the help', () => {
   expect(shortcut('ArrowRight', INITIAL_STATE, idleFrame)).toEqual({ type: 'steppedForward' });
   expect(shortcut('ArrowLeft', INITIAL_STATE, idleFrame)).toEqual({ type: 'steppedBack' });
   expect(shortcut('?', INITIAL_STATE, idleFrame)).toEqual({ type: 'overlayToggled', overlay: 'help' });
-  expect(shortcut('q', INITIAL_STATE, idleFrame)).toBeNull();
+  expect(shortcut('y', INITIAL_STATE, idleFrame)).toBeNull();
 });
 
 test('a digit selects the server with this number, if there is one', () => {

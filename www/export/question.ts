@@ -1,0 +1,85 @@
+// A question about logs as a picture: the table, and below it the answers or the questions.
+
+import { svg } from 'lit-html';
+import { label } from '../diagrams/log-table/shapes.ts';
+import { tableContent, tableLayout } from '../diagrams/log-table/table.ts';
+import { textWidth } from '../diagrams/text-size.ts';
+import { SCOPE } from '../explain/logs/answers.ts';
+import { aboutOrigin, aboutReign } from '../explain/logs/origin.ts';
+import { promptWords } from '../explain/logs/prompts.ts';
+import type { Words } from '../explain/logs/table.ts';
+import { logsAsLines } from '../scenario/logs/write.ts';
+import type { Answered, LogsAddress } from '../state/ask/asking.ts';
+import { summaryOf } from '../state/ask/scene.ts';
+import { exerciseOf, promptsIn } from '../state/ask/start.ts';
+import { tableOf } from '../state/ask/table.ts';
+import { pngOf, svgBlob } from './download.ts';
+import type { ExportedFile } from './export.ts';
+import { OffscreenRenderer } from './offscreen.ts';
+
+const MARGIN = 20;
+const NARROWEST = 640;
+const ANY_SIZE = { width: Infinity, height: Infinity };
+const TYPE = { text: 18, aside: 15 };
+
+/** With `ask`, the picture has these questions and no answers. A PNG is light, because most are printed. */
+export async function questionFile(
+  answered: Answered,
+  format: 'svg' | 'png',
+  ask: LogsAddress['ask'],
+): Promise<ExportedFile> {
+  const own = answered.source === 'puzzle' ? answered.exercise?.prompts : undefined;
+  const prompts = ask === null ? [] : (own ?? promptsIn(ask));
+  const shown: Answered = { ...answered, exercise: exerciseOf(prompts), cursor: null, field: null };
+  const table = { ...tableOf(shown), choosing: undefined, isEditable: false };
+  const layout = tableLayout(table, ANY_SIZE);
+  const width = Math.max(NARROWEST, layout.width);
+  const words = ask === null ? answersOf(shown) : prompts.map((prompt) => promptWords(prompt, shown.asked));
+  let y = layout.height;
+  const lines = words.flatMap((one) => {
+    y += one.text === '' ? 0 : 14;
+    return (['text', 'aside'] as const).flatMap((part) =>
+      wrapped(one[part], width, TYPE[part]).map((line) => {
+        y += 1.4 * TYPE[part];
+        return label(
+          line,
+          { x: 0, y: y - TYPE[part] / 2 },
+          TYPE[part],
+          part === 'text' ? 'start' : 'start soft',
+        );
+      }),
+    );
+  });
+  const picture = svg`<svg class="picture log-table" viewBox="0 0 ${width + 2 * MARGIN} ${Math.ceil(y + 2 * MARGIN)}">
+    <g transform="translate(${MARGIN} ${MARGIN})">${tableContent(table, layout, () => {})}${lines}</g></svg>`;
+  const description = `${logsAsLines(shown.asked.logs).replaceAll('\n', '; ')}. ${words.map(({ text }) => text).join(' ')} Made with Raft Playground.`;
+  const renderer = new OffscreenRenderer(format === 'png' ? 'light' : 'both');
+  try {
+    const text = renderer.picture(picture, { title: 'Ask the logs', description });
+    const content = format === 'png' ? await pngOf(text) : svgBlob(text);
+    return { name: `logs.${ask === null ? 'answers' : 'question'}.${format}`, content, remark: null };
+  } finally {
+    renderer.remove();
+  }
+}
+
+function answersOf(answered: Answered): Words[] {
+  const { origin, asked, outlook, gap } = answered;
+  const summary = summaryOf(answered);
+  if (outlook.broken || gap) return [summary];
+  const story = (origin?.type === 'Story' ? origin.reigns : []).map((reign) => {
+    const { text, aside } = aboutReign(reign, asked);
+    return { text: '', aside: `Term ${reign.term}: ${text} ${aside}` };
+  });
+  return [{ text: summary.text, aside: SCOPE }, aboutOrigin(origin, asked), ...story];
+}
+
+function wrapped(text: string, width: number, size: number): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ').filter(Boolean)) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}

@@ -1,0 +1,21 @@
+// The buttons that lead to *Ask the logs*, and back to it from a run that plays one of its answers.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { ASK_THE_LOGS, backToQuestion } from '../state/actions.ts';
+import type { PageProps } from './card.ts';
+import { isRoomy } from './stage/parts.ts';
+
+type Props = Omit<PageProps, 'viewModel'>;
+
+/** A page that has set a question offers no other. */
+export const askButton = ({ state, dispatch }: Props): TemplateResult | typeof nothing =>
+  state.isQuestionSet
+    ? nothing
+    : html`<button type="button" class="button ask-logs" aria-label="Ask the logs" title="Who can win, what is safe, how did this arise? (Q)" @click=${() => dispatch(ASK_THE_LOGS)}>${state.page.width < (state.logsView === 'left' ? 480 : 375) ? 'Ask' : 'Ask the logs'}</button>`;
+
+export const BACK_TO_QUESTION = 'Back to the question';
+
+export const backButton = ({ state, dispatch }: Props): TemplateResult | typeof nothing =>
+  state.logsView === 'left'
+    ? html`<button type="button" class="button ask-logs back" aria-label=${BACK_TO_QUESTION} @click=${() => dispatch(backToQuestion(state))}>‹ ${isRoomy(state) ? BACK_TO_QUESTION : 'Question'}</button>`
+    : nothing;

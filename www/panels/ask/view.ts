@@ -1,0 +1,125 @@
+// The view *Ask the logs*: a table of terms or its story, one sentence, and the buttons that play what it says.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { ref } from 'lit-html/directives/ref.js';
+import { logTable } from '../../diagrams/log-table/table.ts';
+import { classes } from '../../diagrams/selectable.ts';
+import type { Reign } from '../../generated/outlook.ts';
+import { CLOSE_QUESTION } from '../../state/actions.ts';
+import type { Answered, AskCommand } from '../../state/ask/asking.ts';
+import { isOutdated } from '../../state/ask/exercise.ts';
+import { type AskScene, type Offer, sceneOf } from '../../state/ask/scene.ts';
+import { tableOf } from '../../state/ask/table.ts';
+import askStyle from '../../style/ask.css?inline';
+import tableStyle from '../../style/log-table.css?inline';
+import { askSheet } from '../../style/sheets.ts';
+import { diagramArea, type PageProps } from '../card.ts';
+import { icons } from '../icons.ts';
+import { loading, part } from '../on-demand.ts';
+import { choiceButton } from '../stage/choice.ts';
+import { isLow } from '../stage/shapes.ts';
+import { textField, tools } from './editing.ts';
+import type { AskProps } from './props.ts';
+import { shareSheet } from './share.ts';
+import { storyCards } from './story.ts';
+
+/** On a phone that is lower than this, the words give way to the table. */
+const SHORT = 660;
+
+askSheet.replaceSync(tableStyle + askStyle);
+
+export function askView(page: PageProps, answered: Answered): TemplateResult {
+  const { state, dispatch } = page;
+  const props: AskProps = {
+    ...page,
+    answered,
+    command: (command) => dispatch({ type: 'askCommanded', command }),
+  };
+  const scene: AskScene =
+    state.refusal === null
+      ? sceneOf(answered)
+      : { ...sceneOf(answered), text: state.refusal, aside: '', tone: 'bad' };
+  return html`<div class=${classes('page ask', isLow(state.page) && 'low', state.page.height < SHORT && 'short', answered.field && 'typing')}>
+    ${state.chrome === 'all' ? head(props) : nothing}
+    <div class="ask-main" role=${state.isEmbedded ? 'group' : 'main'} aria-label="Ask the logs" tabindex="-1" ${ref(state.isQuestionSet ? undefined : takeFocus)}>
+      <div class="ask-picture">${textField(props)}${picture(props)}</div>
+      ${storyOf(answered) ? nothing : html`<div class="ask-tools">${tools(props)}</div>`}
+      <p class=${classes('ask-text', scene.tone)} role="status"><span>${scene.text}</span> <span class="aside">${scene.aside}</span></p>
+      ${state.chrome === 'none' ? nothing : footer(props, scene)}
+    </div>
+    ${dialog(props)}
+  </div>`;
+}
+
+/** The button that opened the view is gone, and would leave the focus nowhere. */
+const takeFocus = (main?: Element): void =>
+  queueMicrotask(() => (main as HTMLElement | undefined)?.focus({ preventScroll: true }));
+
+function head(props: AskProps): TemplateResult {
+  const { state, dispatch } = props;
+  const share = () => dispatch({ type: 'overlayToggled', overlay: 'share' });
+  return html`<div class="ask-head" role=${state.isEmbedded ? nothing : 'region'} aria-label=${state.isEmbedded ? nothing : 'Tools'}>
+    ${state.isEmbedded ? html`<b class="ask-title">Ask the logs</b>` : html`<h1 class="ask-title">Ask the logs</h1>`}
+    ${state.isQuestionSet ? nothing : sources(props)}
+    ${state.home === '' && !state.isQuestionSet ? html`<button type="button" class="tool" aria-label="Share or embed" title="Share or embed (S)" aria-haspopup="dialog" @click=${share}>${icons.share}</button>` : nothing}
+  </div>`;
+}
+
+function sources({ answered: { source, field, puzzle }, command, state }: AskProps): TemplateResult {
+  const isNarrow = state.page.width < 440;
+  const choice = (label: string, isChosen: boolean, chosen: AskCommand) =>
+    choiceButton(label, isChosen, () => command(chosen));
+  const is = (one: Answered['source']) => field === null && source === one;
+  return html`<div class="ask-sources" role="group" aria-label="Which logs">
+    ${choice('Your run', is('run'), { type: 'runChosen' })}
+    ${choice(isNarrow ? 'Fig. 7' : 'Figure 7', is('figure-7'), { type: 'figureChosen', figure: 'figure-7' })}
+    ${choice(isNarrow ? 'Fig. 8' : 'Figure 8', is('figure-8'), { type: 'figureChosen', figure: 'figure-8' })}
+    ${choice(isNarrow ? 'Puzzle' : 'A puzzle', is('puzzle'), { type: 'puzzleChosen', puzzle })}
+    ${choice(isNarrow ? 'Paste…' : 'Type or paste…', field !== null, { type: 'fieldToggled' })}
+  </div>`;
+}
+
+/** The story to show in place of the table. */
+const storyOf = ({ showsStory, origin }: Answered): Reign[] | null =>
+  showsStory && origin?.type === 'Story' && origin.reigns.length > 0 ? origin.reigns : null;
+
+function picture(props: AskProps): TemplateResult {
+  const { answered, viewModel, command } = props;
+  const [area, reigns] = [viewModel.ui.size.logs, storyOf(answered)];
+  const draw = () => (reigns ? storyCards(reigns, area, props) : logTable(tableOf(answered), area, command));
+  return html`<div class="ask-table" ?inert=${isOutdated(answered)}>${diagramArea('logs', viewModel.ui, draw)}</div>`;
+}
+
+function footer({ state, dispatch, command }: AskProps, { main, others }: AskScene): TemplateResult {
+  const press = (event: Event, offer: Offer) => {
+    const view = (event.currentTarget as Element).closest<HTMLElement>('.ask-main');
+    // The next scene may have no such button.
+    if (offer !== main) view?.focus({ preventScroll: true });
+    command(offer.command);
+  };
+  const button = (offer: Offer) =>
+    html`<button type="button" class=${classes('button', offer === main && 'primary', offer.command.type === 'told' && 'bare')} @click=${(event: Event) => press(event, offer)}>${offer.label}</button>`;
+  const close = () => dispatch(CLOSE_QUESTION);
+  const [quiet, loud] = [others.filter(isTelling), others.filter((offer) => !isTelling(offer))];
+  return html`<div class="ask-footer">
+    <div class="ask-first">${state.isQuestionSet ? nothing : html`<button type="button" class="button bare" title="Close (Q)" @click=${close}>Close</button>`}
+      ${main ? button(main) : nothing}${quiet.map(button)}</div>
+    <div class=${classes('ask-others', quiet.length > 0 && 'guesses')}>${loud.map(button)}</div>
+  </div>`;
+}
+
+const isTelling = ({ command }: Offer): boolean => command.type === 'told';
+
+function dialog(props: AskProps): TemplateResult | typeof nothing {
+  const { viewModel, state, dispatch } = props;
+  const sheets = part('sheets');
+  if (state.overlay === null) return nothing;
+  if (sheets === null) return loading;
+  if (state.overlay !== 'share') return sheets.overlay(viewModel, state, dispatch);
+  return sheets.sheet(
+    'Share or embed',
+    shareSheet(props),
+    () => dispatch({ type: 'overlayClosed' }),
+    'share',
+  );
+}

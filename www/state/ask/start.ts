@@ -1,0 +1,87 @@
+// The logs with which *Ask the logs* begins, and the address that leads to them again.
+
+import { PROMPT_NAMES, type Prompt } from '../../explain/logs/prompts.ts';
+import type { DiskLogs } from '../../generated/outlook.ts';
+import { FIGURES, PUZZLES } from '../../scenario/logs/prepared.ts';
+import { MOST_SERVERS, readLogs } from '../../scenario/logs/read.ts';
+import { logsInAddress } from '../../scenario/logs/write.ts';
+import type { Asking, Exercise, LogsAddress } from './asking.ts';
+
+/** The questions of an address that names none. */
+const THREE_QUESTIONS = ['win', 'safe', 'arise'] as const;
+
+export const BLANK: Asking = {
+  source: 'own',
+  asked: { logs: [[], [], []], learners: [], term: 0 },
+  gap: null,
+  puzzle: 0,
+  exercise: null,
+  cursor: null,
+  typing: 'cell',
+  field: null,
+  earlier: [],
+  showsStory: false,
+  notice: '',
+};
+
+export function exerciseOf([first, ...others]: readonly Prompt[]): Exercise | null {
+  return first ? { prompts: [first, ...others], chosen: [], guess: null, phase: 'open' } : null;
+}
+
+/** A text that cannot be read stays in the field, with its error. */
+function fromText(text: string): Asking {
+  const read = readLogs(text);
+  return 'error' in read
+    ? { ...BLANK, field: { text, read } }
+    : { ...BLANK, asked: { ...BLANK.asked, logs: read.logs } };
+}
+
+export const fromFigure = (figure: keyof typeof FIGURES): Asking => ({
+  ...fromText(FIGURES[figure]),
+  source: figure,
+});
+
+/** After the last puzzle comes the first. */
+export function fromPuzzle(position: number): Asking {
+  const puzzle = (position + PUZZLES.length) % PUZZLES.length;
+  const { logs, prompt } = PUZZLES[puzzle] ?? PUZZLES[0];
+  return { ...fromText(logs), source: 'puzzle', puzzle, exercise: exerciseOf([prompt]) };
+}
+
+export function fromRun({ question, indices, gap }: DiskLogs): Asking {
+  const { length } = question.logs;
+  if (length <= MOST_SERVERS) return { ...BLANK, source: 'run', asked: { ...question, indices }, gap };
+  const notice = `Your run has ${length} servers, and there is room for nine. So this is the paper’s Figure 7.`;
+  return { ...fromFigure('figure-7'), notice };
+}
+
+export function fromAddress({ logs, ask }: LogsAddress, disks: () => DiskLogs): Asking {
+  const asking = fromName(logs.trim(), disks);
+  return ask === null || asking.field !== null ? asking : { ...asking, exercise: exerciseOf(promptsIn(ask)) };
+}
+
+function fromName(logs: string, disks: () => DiskLogs): Asking {
+  const name = logs.toLowerCase();
+  if (name === 'figure-7' || name === 'figure-8') return fromFigure(name);
+  const puzzle = /^puzzle(?:-([1-9]\d*))?$/.exec(name);
+  if (puzzle) return fromPuzzle(Number(puzzle[1] ?? 1) - 1);
+  if (logs !== '') return fromText(logs);
+  const run = fromRun(disks());
+  if (run.gap !== null || run.asked.logs.some(({ length }) => length > 0)) return run;
+  return {
+    ...fromFigure('figure-7'),
+    notice: 'Your run has no entries yet, so this is the paper’s Figure 7.',
+  };
+}
+
+/** Unknown words ask all three questions, so that a slip of the pen gives no answer away. */
+export function promptsIn(ask: string): Prompt[] {
+  const named = PROMPT_NAMES.filter((name) => ask.toLowerCase().split(/\W+/).includes(name));
+  return (named.length > 0 ? named : THREE_QUESTIONS).map((about) => ({ about }));
+}
+
+export function addressOf({ source, asked, puzzle, exercise }: Asking): LogsAddress {
+  if (source === 'puzzle') return { logs: `puzzle-${puzzle + 1}`, ask: null };
+  const logs = source === 'own' ? logsInAddress(asked.logs) : source === 'run' ? '' : source;
+  return { logs, ask: exercise?.prompts.map(({ about }) => about).join('-') ?? null };
+}

@@ -1,0 +1,143 @@
+// Computes the next state of *Ask the logs* from what the reader does. A pure function.
+
+import { highestTerm, isSameCell, isSameEntry, logOf, termAt } from '../../explain/logs/table.ts';
+import type { Cell } from '../../generated/outlook.ts';
+import { HIGHEST_TERM, MOST_ENTRIES, MOST_SERVERS, readLogs } from '../../scenario/logs/read.ts';
+import { logsAsLines } from '../../scenario/logs/write.ts';
+import type { AskEdit, Asking, Exercise } from './asking.ts';
+import { choosingIn } from './exercise.ts';
+import { exerciseOf, fromFigure, fromPuzzle } from './start.ts';
+
+/** So many edits can be undone. */
+const MOST_EARLIER = 100;
+
+export function updateAsking(before: Asking, edit: AskEdit): Asking {
+  const asking: Asking = { ...before, typing: 'cell', notice: '' };
+  const { cursor, exercise, puzzle } = asking;
+  const answered = (changes: Partial<Exercise>) => ({
+    ...asking,
+    cursor: null,
+    exercise: exercise && { ...exercise, ...changes },
+  });
+  switch (edit.type) {
+    case 'moved':
+      return { ...asking, cursor: edit.cell };
+    case 'chosen':
+      return choose(asking, edit.cell);
+    case 'digitTyped':
+      return typeDigit(before, edit.digit);
+    case 'termEnded':
+      return { ...asking, typing: before.typing === 'cell' ? 'cell' : 'next' };
+    case 'termChosen':
+      return cursor ? withTerm(asking, cursor, edit.term) : asking;
+    case 'removed':
+      return cursor ? remove(asking, cursor) : asking;
+    case 'undone': {
+      const last = asking.earlier.at(-1);
+      return last ? { ...withLogs(asking, last.logs, null), earlier: asking.earlier.slice(0, -1) } : asking;
+    }
+    case 'fieldToggled':
+      return {
+        ...asking,
+        cursor: null,
+        showsStory: false,
+        field: asking.field ? null : fieldOf(asking.asked.logs),
+      };
+    case 'textEdited': {
+      const read = readLogs(edit.text);
+      const next = 'error' in read ? asking : withLogs(asking, read.logs, null);
+      return { ...next, cursor: null, showsStory: false, field: { text: edit.text, read } };
+    }
+    case 'figureChosen':
+      return { ...fromFigure(edit.figure), puzzle, showsStory: asking.showsStory && exercise === null };
+    case 'puzzleChosen':
+      return fromPuzzle(edit.puzzle);
+    case 'storyToggled':
+      return { ...asking, showsStory: !asking.showsStory, cursor: null, field: null };
+    case 'checked':
+      return answered({ phase: 'checked', guess: edit.guess });
+    case 'told':
+      return answered({ phase: 'told' });
+    case 'nextAsked':
+      if (asking.source === 'puzzle') return fromPuzzle(puzzle + 1);
+      return {
+        ...asking,
+        cursor: null,
+        showsStory: false,
+        exercise: exerciseOf(exercise?.prompts.slice(1) ?? []),
+      };
+    case 'cleared':
+      return { ...asking, cursor: null, field: null, showsStory: false };
+  }
+}
+
+function choose(asking: Asking, cell: Cell): Asking {
+  const { asked, exercise } = asking;
+  const isEntry = termAt(asked, cell) !== undefined;
+  if (exercise?.phase === 'open') {
+    if (choosingIn(exercise) !== (cell.index === 0 ? 'servers' : 'entries')) return asking;
+    const others = exercise.chosen.filter(
+      (one) => !(isEntry ? isSameEntry(asked, one, cell) : isSameCell(one, cell)),
+    );
+    const chosen = others.length < exercise.chosen.length ? others : [...others, cell];
+    return { ...asking, cursor: isEntry ? cell : null, exercise: { ...exercise, chosen } };
+  }
+  if (cell.server > asked.logs.length) return withLogs(asking, [...asked.logs, []], cell);
+  if (cell.index > 0 && !isEntry) return withTerm(asking, cell, logOf(asked, cell.server).at(-1) || 1);
+  return { ...asking, cursor: isSameCell(asking.cursor, cell) ? null : cell };
+}
+
+/** As in a text, `112` is three entries. A digit goes on with the term if it is 0, or if the logs have a term above 9. */
+function typeDigit(asking: Asking, digit: number): Asking {
+  const { asked, cursor, typing } = asking;
+  if (cursor === null) return asking;
+  const joined = 10 * (termAt(asked, cursor) ?? 0) + digit;
+  const joins = typing === 'term' && (digit === 0 || highestTerm(asked) > 9);
+  if (joins ? joined > HIGHEST_TERM : digit === 0) return asking;
+  const index = cursor.index + Number(cursor.index === 0 || (typing !== 'cell' && !joins));
+  return { ...withTerm(asking, { ...cursor, index }, joins ? joined : digit), typing: 'term' };
+}
+
+/** Changes an entry, or adds it after the last of a log. */
+function withTerm(asking: Asking, cell: Cell, term: number): Asking {
+  if (cell.index < 1 || cell.index > MOST_ENTRIES || cell.server > MOST_SERVERS) return asking;
+  const log = logOf(asking.asked, cell.server).toSpliced(cell.index - 1, 1, term);
+  return withLogs(asking, asking.asked.logs.toSpliced(cell.server - 1, 1, log), cell);
+}
+
+/** Removes the server or the entry at the cursor. After the end of a log, that is its last entry. */
+function remove(asking: Asking, { server, index }: Cell): Asking {
+  const { logs } = asking.asked;
+  const log = logOf(asking.asked, server);
+  if (index === 0)
+    return logs.length > 1 && server <= logs.length
+      ? withLogs(asking, logs.toSpliced(server - 1, 1), null)
+      : asking;
+  if (log.length === 0) return asking;
+  const rest = log.toSpliced(Math.min(index, log.length) - 1, 1);
+  // The cursor stays off the server's name, so that a key that is held removes no server.
+  return withLogs(asking, logs.with(server - 1, rest), {
+    server,
+    index: Math.max(1, Math.min(index, rest.length)),
+  });
+}
+
+/** Edited logs are no longer those of a run, a figure or an exercise. */
+function withLogs(asking: Asking, logs: number[][], cursor: Cell | null): Asking {
+  return {
+    ...asking,
+    source: 'own',
+    asked: { logs, learners: [], term: 0 },
+    gap: null,
+    exercise: null,
+    cursor,
+    field: asking.field && fieldOf(logs),
+    earlier: [...asking.earlier, asking.asked].slice(-MOST_EARLIER),
+    notice: '',
+  };
+}
+
+const fieldOf = (logs: number[][]): Asking['field'] => ({
+  text: logsAsLines(logs),
+  read: { logs, names: [], hasHeader: false },
+});

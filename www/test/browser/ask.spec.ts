@@ -1,0 +1,129 @@
+// The view Ask the logs.
+
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { collisions } from './collisions.ts';
+import { hosts } from './hosts.ts';
+import { accessibilityProblems, expect, freshTest, open, sample, scenarioTitle, test } from './page.ts';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
+const sentence = (page: Page) => page.locator('.ask-text');
+const cell = (page: Page, name: string) => page.getByRole('gridcell', { name });
+
+test('on a phone, pasted logs have their answers after two clicks, and an answer plays @main', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page);
+  await button(page, 'Ask the logs').click();
+  await button(page, 'Paste…').click();
+  await expect(page.getByRole('textbox', { name: 'Logs as text' })).toBeFocused();
+  await page.keyboard.insertText('(a) 1 2 4\r\n(b) 1 2\r\n(c) 1 2\r\n(d) 1\r\n(e) 1 3\r\n');
+  await expect(sentence(page)).toContainText(
+    'Four servers can win the next election. The first entry of S1 is safe. These logs can arise in four terms.',
+  );
+  await expect(page.getByRole('rowheader', { name: 'S4: cannot win, votes: S4' })).toBeVisible();
+  await cell(page, 'S2, index 2, term 2, can be lost').click();
+  expect(await collisions(page)).toEqual([]);
+  await button(page, 'Show how it is lost').click();
+  await expect(page.getByRole('button', { name: /^S5, / })).toBeVisible();
+  await button(page, 'Back to the question').click();
+  await expect(sentence(page)).toContainText(
+    'Entry 2 of S2 is on three of five servers, and can still be lost.',
+  );
+  await expect(page).toHaveURL(/\?logs=124\/12\/12\/1\/13$/);
+  await button(page, 'Close').click();
+  await expect(scenarioTitle(page)).toHaveText('Five servers agree on a value');
+});
+
+test('the keyboard edits the table, and Back of the browser returns from an answer', async ({ page }) => {
+  await page.goto('./?logs=1/1/1');
+  await page.getByRole('grid').focus();
+  for (const key of ['ArrowDown', 'End', '2', '2']) await page.keyboard.press(key);
+  await expect(cell(page, 'S1, index 3, term 2, can be lost')).toHaveAttribute('aria-selected', 'true');
+  await page.keyboard.press('1');
+  await expect(sentence(page)).toContainText('In the log of S1, the term falls from 2 to 1 at index 4.');
+  for (const key of ['Backspace', 'Escape']) await page.keyboard.press(key);
+  await button(page, 'Let S2 win').click();
+  await expect(page).toHaveURL(/#raft/);
+  await page.goBack();
+  await expect(cell(page, 'S1, index 3, term 2')).toBeVisible();
+});
+
+test('a question without its answers is a picture, a link, a frame and an element', async ({ page }) => {
+  await page.goto('./?logs=figure-8');
+  await button(page, 'Play from here').waitFor();
+  await page.keyboard.press('s');
+  const saved = async () => {
+    const download = page.waitForEvent('download');
+    await button(page, 'Save as SVG').click();
+    return readFileSync(await (await download).path(), 'utf8');
+  };
+  expect(await saved()).toMatch(/cannot win.*Term 3: S5 wins/s);
+  await page.getByRole('checkbox', { name: 'With the answers' }).uncheck();
+  const question = await saved();
+  expect(question).toContain('Who can win the next election?');
+  expect(question).not.toMatch(/cannot win|can be lost|Term 3/);
+  const link = await page.getByRole('textbox', { name: 'Text to copy' }).inputValue();
+  for (const address of [link, link.replace('?', '?embed&')]) {
+    await page.goto(address);
+    await page.getByRole('checkbox', { name: 'S4 can win' }).click();
+    await button(page, 'Check my answer').click();
+    await expect(sentence(page)).toContainText('Not quite. S4 cannot win.');
+  }
+  const { empty, close } = await hosts();
+  await page.goto(empty);
+  await page.evaluate(() =>
+    document.body.insertAdjacentHTML(
+      'beforeend',
+      '<raft-playground logs="1 2 / 1 3 / 1 4" ask="arise"></raft-playground>',
+    ),
+  );
+  await button(page, 'They cannot').click();
+  await expect(sentence(page)).toContainText('Right.');
+  await expect(page.getByRole('link', { name: 'Open in the playground' })).toHaveAttribute(
+    'href',
+    /\?logs=12\/13\/14&ask=arise$/,
+  );
+  close();
+});
+
+freshTest('the view and its module load when it is first used', async ({ page }) => {
+  const requests: string[] = [];
+  page.on('request', (request) => requests.push(request.url()));
+  await open(page);
+  await button(page, 'Continue').click();
+  expect(requests.filter((url) => /outlook|ask-runner/.test(url))).toEqual([]);
+  await button(page, 'Ask the logs').click();
+  await expect(page.getByRole('grid')).toBeVisible();
+  expect(requests.filter((url) => /outlook.*wasm$/.test(url))).toHaveLength(1);
+});
+
+const SCREENS = [
+  [320, 568, 'light'],
+  [1280, 720, 'dark'],
+  [390, 844, 'dark'],
+  [844, 390, 'light'],
+  [768, 1024, 'light'],
+  [1920, 1080, 'light'],
+] as const;
+
+for (const [width, height, colorScheme] of sample(SCREENS, 2))
+  test(`no text collides, and each part has its role, at ${width}×${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ colorScheme });
+    await page.goto('./?logs=figure-7');
+    await expect(sentence(page)).toContainText('These logs can arise');
+    const steps = [
+      () => cell(page, 'S7, index 5').click(),
+      () => button(page, 'How can these logs arise?').click(),
+      () => button(page, /puzzle/i).click(),
+      () => button(page, 'Check my answer').click(),
+      () => button(page, /paste/i).click(),
+    ];
+    for (const step of steps) {
+      await step();
+      expect(await collisions(page)).toEqual([]);
+      expect(await accessibilityProblems(page)).toEqual([]);
+    }
+  });

@@ -1,0 +1,275 @@
+// The view Ask the logs with the real engine: its words, editing, exercises, links, and the runs that it plays.
+
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { keyAction } from '../../diagrams/log-table/keys.ts';
+import { modules } from '../../engine/compiled.ts';
+import { cellsOf } from '../../explain/logs/table.ts';
+import { questionText, sharedAddress } from '../../panels/ask/share-texts.ts';
+import { PUZZLES } from '../../scenario/logs/prepared.ts';
+import { logsInAddress } from '../../scenario/logs/write.ts';
+import { backToQuestion } from '../../state/actions.ts';
+import type { Answered, AskCommand } from '../../state/ask/asking.ts';
+import { sceneOf } from '../../state/ask/scene.ts';
+import { tableOf } from '../../state/ask/table.ts';
+import { given, startEngine } from '../engine.ts';
+import { unrenderedPage } from '../unrendered-page.ts';
+
+beforeAll(() => {
+  startEngine();
+  modules.fetch = async () => new Response(readFileSync('www/pkg/raft_outlook_wasm_bg.wasm'));
+});
+
+interface Opening {
+  readonly ask?: string;
+  readonly run?: string;
+  readonly atUs?: number;
+}
+
+/** A page with the open view, after the search for a story. */
+async function asking(logs: string, { ask, run = 'raft 1', atUs = 0 }: Opening = {}) {
+  const page = unrenderedPage();
+  page.dispatch({ type: 'scenarioApplied', text: run });
+  page.dispatch({ type: 'scrubbed', atUs });
+  page.dispatch({ type: 'logsAsked', logs, ask: ask ?? null });
+  const answered = () => page.state().asking as Answered;
+  const searched = () =>
+    vi.waitFor(() => expect(answered().origin).not.toBeNull(), { timeout: 60_000, interval: 2 });
+  const command = (command: AskCommand) => page.dispatch({ type: 'askCommanded', command });
+  const offers = () => [sceneOf(answered()).main ?? [], sceneOf(answered()).others].flat();
+  await searched();
+  return {
+    ...page,
+    answered,
+    searched,
+    command,
+    logs: () => logsInAddress(answered().asked.logs),
+    table: () => tableOf(answered()),
+    said: () => `${sceneOf(answered()).text} ${sceneOf(answered()).aside}`.trim(),
+    labels: () => offers().map(({ label }) => label),
+    choose: (server: number, index = 0) => command({ type: 'chosen', cell: { server, index } }),
+    press: (label: string) => command(offers().find((offer) => offer.label === label)?.command as AskCommand),
+    keys: (...keys: string[]) => {
+      for (const key of keys) command(keyAction(key, tableOf(answered())) as AskCommand);
+    },
+  };
+}
+
+describe('the words', () => {
+  test('Figure 7 has its three answers at once, and a reason for each', async () => {
+    const view = await asking('figure-7');
+    expect(view.said()).toMatch(
+      /^Four servers can win the next election. The first nine entries of S1 are safe. These logs can arise in seven terms./,
+    );
+    view.choose(6);
+    expect(view.said()).toBe(
+      'S6 cannot win. It gets its own vote and those of S3 and S7, and needs four. S1, S2, S4 and S5 refuse: their last terms are later (§5.4.1).',
+    );
+    view.choose(1);
+    expect(view.said()).toContain(
+      'S5 refuses: its last term is later. S4 refuses: its log ends in the same term, and is longer',
+    );
+    view.choose(1, 9);
+    expect(view.said()).toMatch(
+      /^Entry 9 of S1 is safe, whether or not a leader has committed it. S3, S6 and S7 lack it/,
+    );
+    view.choose(7, 4);
+    expect(view.said()).toMatch(/^Entry 4 of S7 will be lost. A majority will always refuse S7 \(§5.4.1\)/);
+  });
+
+  test('an entry that takes two elections to lose names both', async () => {
+    const view = await asking('1144/22/133/-/114');
+    view.choose(1, 1);
+    expect(view.said()).toMatch(
+      /on three of five servers, and can still be lost. It takes two elections. S\d wins, and cuts back the log of S3. Then S2/,
+    );
+  });
+
+  test.each([
+    ['1 _ 2 / 1', 'The log of S1 has a hole at index 2.', { server: 1, index: 2 }],
+    ['1 / 1 3 2', 'In the log of S2, the term falls from 3 to 2 at index 3.', { server: 2, index: 3 }],
+    ['113/123', 'S1 and S2 both have term 3 at index 3, but differ before it.', { server: 2, index: 3 }],
+    ['12/112', 'Term 2 begins at entry 3 of S2, and also at entry 2 of S1.', { server: 2, index: 3 }],
+  ])('%s gets its rule at its cell', async (logs, sentence, cell) => {
+    const view = await asking(logs);
+    expect(view.said()).toContain(`${sentence} No Raft writes this`);
+    expect(view.table().wrong?.[0]).toEqual(cell);
+    expect(view.table().fates).toBeUndefined();
+  });
+
+  test('the story says how far the search went', async () => {
+    const view = await asking('12/12/13');
+    expect(view.said()).toContain('These logs can arise in term 4, but not by term 3.');
+    expect(sceneOf({ ...view.answered(), origin: { type: 'NoRun', byTerm: 6 } }).aside).toContain(
+      'No run reaches these logs by term 6.',
+    );
+    expect(sceneOf({ ...view.answered(), origin: { type: 'NotDecided' } }).aside).toContain('not decided');
+  });
+});
+
+describe('editing', () => {
+  test('digits fill one cell after another, and Backspace and undo take them back', async () => {
+    const view = await asking('1/1/-');
+    view.keys('ArrowDown', 'ArrowDown', 'ArrowDown', ...'129');
+    expect(view.logs()).toBe('1/1/129');
+    view.keys(...'10 11');
+    expect(view.logs()).toBe('1/1/1,2,9,10,11');
+    view.keys('Backspace', 'Backspace', 'ArrowDown', '1', 'ArrowUp', 'ArrowUp', 'Home', 'Delete');
+    expect(view.logs()).toBe('1/129/1');
+    view.command({ type: 'undone' });
+    expect(view.logs()).toBe('1/1/129/1');
+  });
+
+  test('a finger adds entries and up to nine servers', async () => {
+    const view = await asking('12');
+    view.choose(1, 3);
+    view.command({ type: 'termChosen', term: 4 });
+    for (let server = 2; server <= 9; server++) view.choose(server);
+    view.keys('ArrowDown', 'Enter');
+    expect(view.logs()).toBe('124/0/0/0/0/0/0/0/0');
+  });
+
+  test('no answer is shown for other logs than it was found for', async () => {
+    const view = await asking('figure-8');
+    view.command({ type: 'textEdited', text: '12/13/14' });
+    expect(view.said()).toMatch(/^S2 and S3 can win .* Searching/);
+    view.command({ type: 'textEdited', text: '1/1/1' });
+    await view.searched();
+    expect(view.said()).toContain('can arise in one term');
+    view.command({ type: 'textEdited', text: '1/1/1 y' });
+    expect(view.said()).toBe('Log 3: expected a term, such as 2, but found “y”.');
+    expect([view.table().candidacies, view.table().fates, view.labels()]).toEqual([undefined, undefined, []]);
+  });
+});
+
+describe('a run', () => {
+  const RUN = 'raft 1\nservers 3\n@400ms C1 put x=1';
+
+  test('gives the logs of its moment, and is as it was after an answer has been played', async () => {
+    const view = await asking('', { run: RUN, atUs: 900_000 });
+    expect([view.answered().source, view.logs()]).toEqual(['run', '11/11/11']);
+    const own = view.session();
+    view.press('Let S1 win');
+    expect(view.state()).toMatchObject({ logsView: 'left', soloView: 'stage', playing: true });
+    view.dispatch(given('crash S2'));
+    view.dispatch(backToQuestion(view.state()));
+    expect(view.session()).toBe(own);
+    expect(view.state()).toMatchObject({ logsView: 'open', soloView: null, playing: false, atUs: 900_000 });
+  });
+
+  test('without a rule says which answers are missing, and its link needs the run', async () => {
+    const view = await asking('', { run: RUN.replace('\n@', '\noff up-to-date-vote\n@'), atUs: 900_000 });
+    expect(view.said()).toMatch(
+      /^The rule “up-to-date-vote” is or was off, so the logs alone do not tell who can win/,
+    );
+    expect(view.table().fates).toBeUndefined();
+    expect(sharedAddress(view.answered(), null).logs).toBe('');
+  });
+
+  test('without entries gives way to Figure 7', async () => {
+    expect((await asking('')).said()).toContain('Your run has no entries yet');
+  });
+});
+
+test('each button of Figure 8 plays a run that shows what it says', async () => {
+  const view = await asking('figure-8');
+  const atEnd = (label: string) => {
+    view.press(label);
+    view.dispatch({ type: 'jumpedToEnd' });
+    const { servers, violations } = view.frame();
+    view.dispatch(backToQuestion(view.state()));
+    expect(violations).toEqual([]);
+    return {
+      leaders: servers.filter(({ role }) => role === 'leader').map(({ id }) => id),
+      logs: servers.map(({ log }) => log.map(({ term }) => term)),
+    };
+  };
+  view.choose(5);
+  expect(atEnd('Let S5 win').leaders).toEqual(['S5']);
+  view.choose(4);
+  expect(atEnd('Let S4 try').leaders).toEqual([]);
+  view.choose(2, 2);
+  expect(atEnd('Show how it is lost').logs.map((log) => log[1])).not.toContain(2);
+  expect(atEnd('Show how it is kept').logs.map((log) => log[1])).toEqual([2, 2, 2, 2, 2]);
+  view.press('How can these logs arise?');
+  expect(logsInAddress(atEnd('Play the story').logs)).toBe(view.logs());
+});
+
+describe('exercises', () => {
+  test('the ten puzzles hide their answers, and have the ones that their comments describe', async () => {
+    const view = await asking('puzzle');
+    const told: string[] = [];
+    for (const _ of PUZZLES) {
+      await view.searched();
+      expect([view.table().candidacies, view.table().fates, view.table().wrong]).toEqual([
+        undefined,
+        undefined,
+        [],
+      ]);
+      const isAboutOrigin = view.answered().exercise?.prompts[0].about === 'arise';
+      if (!isAboutOrigin) expect(view.answered().origin?.type).toBe('Story');
+      view.press('Tell me');
+      told.push(sceneOf(view.answered()).text);
+      view.command({ type: 'nextAsked' });
+    }
+    expect(told).toEqual([
+      'S2 and S3 can win the next election.',
+      'The first three entries of S1 are safe.',
+      'These logs cannot arise.',
+      'S1, S2 and S4 can win the next election.',
+      'Entry 3 of S3 is on two of three servers, and can still be lost.',
+      'Entry 3 of S3 is safe, whether or not a leader has committed it.',
+      'Entries 3–4 of S3 and entry 3 of S5 will be lost.',
+      'These logs can arise in term 4, but not by term 3.',
+      'These logs cannot arise.',
+      'Entry 2 of S1 is on three of five servers, and can still be lost.',
+    ]);
+  });
+
+  test('a wrong choice is marked, explained and played', async () => {
+    const view = await asking('puzzle-1');
+    for (const server of [1, 2]) view.choose(server);
+    view.press('Check my answer');
+    expect(view.said()).toMatch(/^Not quite. S1 cannot win. .* S2 and S3 refuse: their last terms are later/);
+    expect(view.table().wrong?.map(({ server }) => server)).toEqual([1, 3]);
+    expect(view.labels()).toEqual(['Let S1 try', 'Next puzzle']);
+  });
+
+  test('three questions give no later answer away', async () => {
+    const view = await asking('figure-8', { ask: 'all' });
+    for (const server of [1, 2, 3, 5]) view.choose(server);
+    view.press('Check my answer');
+    expect(view.said()).toMatch(/^Right. Four servers can win the next election. Choose/);
+    for (const { server, index } of cellsOf(view.answered().asked)) {
+      view.choose(server, index);
+      expect(view.said()).not.toMatch(/safe|lost|arise/);
+    }
+    view.press('Next question');
+    view.choose(4, 1);
+    view.press('Check my answer');
+    expect(view.said()).toMatch(/^Right. The first entry of S1 is safe. Choose/);
+    view.press('Next question');
+    view.press('They cannot');
+    expect(view.said()).toMatch(/^Not quite. These logs can arise in four terms./);
+  });
+
+  test('logs that break a rule are only asked whether they can arise', async () => {
+    expect((await asking('21/1', { ask: 'all' })).said()).toMatch(/^Can these logs arise in Raft\?/);
+  });
+});
+
+test('a question is a link, a frame and a tag, with its answers or without them', async () => {
+  const [own, puzzle] = [(await asking('1 1 2\n1\n-')).answered(), (await asking('puzzle-1')).answered()];
+  const where = { page: 'https://a.example/', run: '' };
+  expect(questionText('Link', sharedAddress(own, null), where)).toBe('https://a.example/?logs=112/1/0');
+  expect(questionText('Frame', sharedAddress(own, ''), where)).toContain(
+    'src="https://a.example/?embed&amp;logs=112/1/0&amp;ask=all"',
+  );
+  expect(questionText('Tag', sharedAddress(own, 'win'), where)).toContain(
+    '<raft-playground logs="112/1/0" ask="win">',
+  );
+  expect([sharedAddress(puzzle, '').logs, sharedAddress(puzzle, null).logs]).toEqual([
+    'puzzle-1',
+    '1111/12/12',
+  ]);
+});
