@@ -100,12 +100,16 @@ function scenarioPage(name, title, scenario) {
   };
 }
 
+/** The options of a question, up to the end of its step. */
+const ASKS = /\n\nask (outcome|servers|entries)\b.*/s;
+
 function lessonPage({ name, title, length }, next) {
   const lesson = readFileSync(`lessons/${name}/lesson.md`, 'utf8');
   const [, ...steps] = lesson.split(/^## /m);
-  // A step is its title, its text, and perhaps the condition for the next step.
+  // A step is its title, its text, and perhaps the condition for the next step or the options of a question.
   const [first] = steps.map((step) =>
     step
+      .replace(ASKS, '')
       .replace(/^(show|mark) .*\n/gm, '')
       .split(/\n\n/)
       .slice(1)
@@ -116,7 +120,10 @@ function lessonPage({ name, title, length }, next) {
   const body = about({ path, title, text }, runImage(path, `lessons/${name}`), [
     [`?lesson=${name}`, `Start the lesson (${length})`],
   ]);
-  const titles = steps.map((step) => `<li>${marked.parseInline(step.split('\n', 1)[0])}</li>`);
+  // The titles of the steps after the first question could answer it.
+  const titles = steps
+    .slice(0, steps.findIndex((step) => ASKS.test(step)) + 1 || steps.length)
+    .map((step) => `<li>${marked.parseInline(step.split('\n', 1)[0])}</li>`);
   const following = next
     ? `\n<p>Next lesson: <a href="${next.name}.html">${escaped(next.title)}</a></p>`
     : '';
@@ -130,7 +137,10 @@ function lessonPage({ name, title, length }, next) {
     ),
     path,
     picture: `start/pictures/lessons/${name}.png`,
-    body: body.replace('</main>', () => `<h2>Steps</h2>\n<ol>${titles.join('\n')}</ol>${following}\n</main>`),
+    body: body.replace(
+      '</main>',
+      () => `<h2>First steps</h2>\n<ol>${titles.join('\n')}</ol>${following}\n</main>`,
+    ),
   };
 }
 

@@ -25,9 +25,11 @@ export type { ReadModes, Session };
 // The page's only ways between the text of the scenario language and typed values. They work as soon as `engine()` has resolved.
 export { commandText, editScenario, parseCommands, parseScenario, parseValue, valueText };
 
+/** Starts a run of a scenario. Throws a {@link ParseErrorFrame}. */
+export const openSession = Session.open;
+
 const FUNCTIONS = {
-  /** Starts a run of a scenario. Throws a {@link ParseErrorFrame}. */
-  open: Session.open,
+  open: openSession,
   /** Prepares a comparison of the read modes of a scenario. Throws a {@link ParseErrorFrame}. */
   compareReads: ReadModes.open,
   readLink,

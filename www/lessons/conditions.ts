@@ -122,6 +122,13 @@ const CONDITIONS_SINCE: Readonly<Record<string, (words: Words) => Condition>> = 
     const fits = parseCount(n);
     return ({ since }) => fits(since.unavailable());
   },
+  removed: ([index, on, id]) => {
+    if (!/^\d+$/.test(index ?? '') || on !== 'on') throw new Error('expected "removed INDEX on SERVER"');
+    return ({ since }) =>
+      since.removals.some(
+        ({ server, from, through }) => server === id && from <= Number(index) && Number(index) <= through,
+      );
+  },
   'gave-up': () => (context) => context.since.writes.some((write) => write.outcome === 'Unknown'),
   'lost-write':
     () =>
@@ -146,8 +153,13 @@ const CONDITIONS_SINCE: Readonly<Record<string, (words: Words) => Condition>> = 
   },
   'failed-elections': ([terms]) => {
     const fits = parseCount(terms);
+    // The picture shows a candidate's own vote only when it is on disk.
+    const lacksOwnVote = ({ up, role, votes }: ServerFrame) =>
+      up && role === 'candidate' && votes.length === 0;
     return ({ frame, since }) =>
-      leadersOf(frame).length === 0 && fits(latestTerm(frame) - since.leaderTerm - 1);
+      leadersOf(frame).length === 0 &&
+      !frame.servers.some(lacksOwnVote) &&
+      fits(latestTerm(frame) - since.leaderTerm - 1);
   },
   undisturbed:
     () =>
@@ -207,7 +219,8 @@ function parseClause(text: string): Condition {
   const on = args.indexOf('on');
   const ids = on < 0 ? null : args.slice(on + 1);
   const values = on < 0 ? args : args.slice(0, on);
-  const own = SERVER_CONDITIONS[name]?.(values);
+  const isFate = name === 'entry' && /^\d+$/.test(values[0] ?? ''); // such as `entry 2 safe`
+  const own = isFate ? undefined : SERVER_CONDITIONS[name]?.(values);
   const expectation = [name, ...values].join(' ');
   if (!own && !EXPECTATIONS.some((word) => word === name)) throw new Error(`there is no condition "${name}"`);
   if (!own && !isSome && ids === null) return ({ session }) => session.holds(expectation);

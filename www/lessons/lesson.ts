@@ -2,15 +2,9 @@
 
 import order from '../../lessons/order?raw';
 import { type Condition, type ParsedCondition, parseCondition } from './conditions.ts';
-import {
-  LONGEST_TEXT,
-  type Mark,
-  type Picture,
-  parseMark,
-  parsePictures,
-  parseServers,
-  type Screen,
-} from './screen.ts';
+import { errorAt, joinParagraphs, type NumberedLine, parseAt, splitAtColon, splitAtTime } from './lines.ts';
+import { ASK, type LessonQuestion, parseQuestion } from './question.ts';
+import { type Picture, type Screen, ScreenReader } from './screen.ts';
 
 /** A lesson in the list. */
 export interface LessonSummary {
@@ -53,10 +47,11 @@ export interface TaskButton {
 
 export interface LessonStep {
   readonly title: string;
-  /** One for each paragraph. The last one of a task tells the reader what to do. */
+  /** One for each paragraph. The last one tells the reader what to do in a task, or asks the question. */
   readonly screens: readonly Screen[];
-  /** `null` for a step that the reader only reads, such as the last one. */
+  /** `null` for a step with a question, and for one that the reader only reads, such as the last one. */
   readonly goal: Goal | null;
+  readonly question: LessonQuestion | null;
 }
 
 export interface Lesson {
@@ -67,11 +62,11 @@ export interface Lesson {
   /** Sources for further reading. */
   readonly reading: readonly (readonly [title: string, address: string])[];
   readonly steps: readonly LessonStep[];
+  /** The logs with which the lesson ends in the view *Ask the logs*, such as `figure-7`; `null` if it does not. */
+  readonly endsInLogs: string | null;
   /** The rules that its buttons switch off. */
   readonly rulesOff: readonly string[];
 }
-
-type NumberedLine = [number: number, line: string];
 
 /** Splits a text into its head and its steps, which begin with `## `. */
 function splitIntoParts(text: string): NumberedLine[][] {
@@ -89,15 +84,20 @@ export function parseLesson(text: string): Lesson {
   let title = '';
   let minutes = 0;
   let fromUs = 0;
+  let endsInLogs: string | null = null;
   const reading: [string, string][] = [];
   for (const [number, line] of head) {
     const link = /^read \[(.+)\]\((https:\S+)\)$/.exec(line);
     if (line.startsWith('# ')) title = line.slice(2);
     else if (/^\d+ min$/.test(line)) minutes = Number.parseInt(line, 10);
     else if (/^from \d+ms$/.test(line)) fromUs = Number.parseInt(line.slice(5), 10) * 1000;
+    else if (/^logs \S+$/.test(line)) endsInLogs = line.slice(5);
     else if (link) reading.push([link[1] ?? '', link[2] ?? '']);
     else if (line !== '')
-      throw errorAt(number, `expected "# TITLE", "N min", "from Nms" or "read [WORDS](https://…)"`);
+      throw errorAt(
+        number,
+        `expected "# TITLE", "N min", "from Nms", "logs NAME" or "read [WORDS](https://…)"`,
+      );
   }
   if (title === '' || minutes === 0 || reading.length === 0 || steps.length < 2)
     throw errorAt(
@@ -107,7 +107,11 @@ export function parseLesson(text: string): Lesson {
   const parsed: LessonStep[] = [];
   for (const part of steps) {
     const pictures = parsed.at(-1)?.screens.at(-1)?.pictures ?? ['cluster'];
-    parsed.push(parseStep(part, pictures, part === steps.at(-1)));
+    const step = parseStep(part, pictures, part === steps.at(-1));
+    // After a task, the run is the reader's, and no explanation could describe it.
+    if (step.question && parsed.some(({ goal }) => goal?.isTask))
+      throw errorAt(part[0]?.[0] ?? 0, 'a question must come before the first task');
+    parsed.push(step);
   }
   const commands = parsed.flatMap(
     ({ goal }) => goal?.buttons.flatMap(({ command }) => command.split('\n')) ?? [],
@@ -118,70 +122,46 @@ export function parseLesson(text: string): Lesson {
     fromUs,
     reading,
     steps: parsed,
+    endsInLogs,
     rulesOff: commands.flatMap((command) => /^off (\S+)$/.exec(command.trim())?.[1] ?? []),
   };
 }
 
 const KEYWORD = /^(until|task|button|replay|show|mark next|mark) (.*)$/;
 
-/** Joins the lines of each paragraph, and drops empty lines. Within a paragraph, a line can begin with any word. */
-function joinParagraphs(lines: readonly NumberedLine[]): NumberedLine[] {
-  const joined: NumberedLine[] = [];
-  for (const [number, line] of lines) {
-    const last = joined.at(-1);
-    if (line !== '' && last?.[1] && !KEYWORD.test(last[1])) last[1] += ` ${line}`;
-    else joined.push([number, line]);
-  }
-  return joined.filter(([, line]) => line !== '');
+/** The place of the line with which the question of a step begins; the number of lines if it has none. */
+function questionStart(lines: readonly NumberedLine[]): number {
+  const at = lines.findIndex(([, line], i) => ASK.test(line) && lines[i - 1]?.[1] === '');
+  return at < 0 ? lines.length : at;
 }
 
 /** `shown` are the pictures of the screen before this step. */
 function parseStep(lines: NumberedLine[], shown: readonly Picture[], isLast: boolean): LessonStep {
   const [[first, heading] = [0, '']] = lines;
+  const asksAt = questionStart(lines);
+  const reader = new ScreenReader(shown);
   let goal: Goal | null = null;
-  let pictures = shown;
-  let mark: Mark | null = null;
-  let nextIndexOf: readonly string[] = [];
   const buttons: TaskButton[] = [];
   const screens: Screen[] = [];
-  for (const [number, line] of joinParagraphs(lines.slice(1))) {
+  for (const [number, line] of joinParagraphs(lines.slice(1, asksAt), KEYWORD)) {
     const [, word, rest = ''] = KEYWORD.exec(line) ?? [];
-    if (word === 'show') pictures = parseAt(number, parsePictures, rest);
-    else if (word === 'mark next') nextIndexOf = parseAt(number, parseServers, rest);
-    else if (word === 'mark') mark = parseAt(number, parseMark, rest);
+    if (word === undefined) screens.push(reader.screen(number, line));
     else if (word === 'button' || word === 'replay') buttons.push(parseButton(number, word, rest));
-    else if (word !== undefined) {
+    else if (word === 'until' || word === 'task') {
       if (goal !== null) throw errorAt(number, 'a step can have only one "until" or "task"');
       goal = { ...parseGoal(number, rest), isTask: word === 'task', buttons };
-    } else {
-      const { length } = line.replace(/[*`]/g, '');
-      if (length > LONGEST_TEXT)
-        throw errorAt(number, `a paragraph can have ${LONGEST_TEXT} characters, this one has ${length}`);
-      screens.push({ text: line, pictures, mark, nextIndexOf });
-      [mark, nextIndexOf] = [null, []];
-    }
+    } else reader.direct(number, word, rest);
   }
   if (goal !== null && isLast) throw errorAt(first, 'the last step cannot have "until" or "task"');
   if ((goal?.isTask ?? false) !== buttons.length > 0)
     throw errorAt(first, 'a task needs at least one "button" or "replay", and only a task has them');
-  if (screens.length === 0) throw errorAt(first, 'a step needs a paragraph');
-  return { title: heading.slice(3), screens, goal };
-}
-
-/** Splits `WORDS: REST`. */
-function splitAtColon(number: number, text: string, expected: string): [words: string, rest: string] {
-  const at = text.indexOf(': ');
-  if (at < 1) throw errorAt(number, `expected ${expected}`);
-  return [text.slice(0, at), text.slice(at + 2)];
-}
-
-/** Adds the number of the line to the error of a parser. */
-function parseAt<T>(number: number, parse: (text: string) => T, text: string): T {
-  try {
-    return parse(text);
-  } catch (thrown) {
-    throw errorAt(number, (thrown as Error).message);
-  }
+  const last = screens.at(-1);
+  if (!last) throw errorAt(first, 'a step needs a paragraph');
+  const question = asksAt < lines.length ? parseQuestion(lines.slice(asksAt), last.pictures) : null;
+  if (question && isLast) throw errorAt(first, 'the last step cannot have a question');
+  if (question && goal)
+    throw errorAt(first, 'a step with "ask" has no "task", and its "until" follows "ask"');
+  return { title: heading.slice(3), screens, goal, question };
 }
 
 function parseGoal(number: number, line: string): ParsedCondition & Pick<Goal, 'text'> {
@@ -191,8 +171,8 @@ function parseGoal(number: number, line: string): ParsedCondition & Pick<Goal, '
 
 /** Parses `LABEL: COMMAND when CONDITION` of a button, or `500ms LABEL: COMMAND` of a replay. */
 function parseButton(number: number, word: 'button' | 'replay', line: string): TaskButton {
-  const [, from, rest = ''] = /^(?:(\d+)ms )?(.*)$/.exec(line) ?? [];
-  if ((from === undefined) === (word === 'replay'))
+  const [replayFromUs, rest] = splitAtTime(line);
+  if ((replayFromUs === null) === (word === 'replay'))
     throw errorAt(number, 'expected "button LABEL: COMMAND" or "replay 500ms LABEL: COMMAND"');
   const [label, action] = splitAtColon(number, rest, 'LABEL: COMMAND');
   const [command = '', condition] = action.split(' when ');
@@ -200,11 +180,9 @@ function parseButton(number: number, word: 'button' | 'replay', line: string): T
     label,
     command: command.replaceAll('; ', '\n'),
     when: condition === undefined ? null : parseAt(number, parseCondition, condition).holds,
-    replayFromUs: from === undefined ? null : Number(from) * 1000,
+    replayFromUs,
   };
 }
-
-const errorAt = (line: number, message: string): Error => new Error(`line ${line}: ${message}`);
 
 const TEXTS = import.meta.glob<string>(['../../lessons/*/lesson.md', '../../lessons/*/scenario.raft'], {
   query: '?raw',

@@ -6,6 +6,8 @@ import type { Lesson } from './lesson.ts';
 export interface LessonProgress {
   /** The names of the lessons that the reader has completed. */
   readonly completed: readonly string[];
+  /** The reader's best score in each lesson with an answered question, by its name. */
+  readonly scores: Readonly<Record<string, LessonScore>>;
   /** The name of the lesson that the reader opened last. */
   readonly name: string | null;
   readonly lesson: Lesson | null;
@@ -33,8 +35,33 @@ export interface LessonProgress {
   readonly isSearching: boolean;
   /** The commands that help with the current task, for the cluster as it is. */
   readonly offered: readonly OfferedCommand[];
+  /** The options of the current question that the reader has chosen. */
+  readonly chosen: readonly string[];
+  /** Counts how often the reader has tried to go on without a choice. */
+  readonly reminders: number;
+  /** `null` until the reader has answered the current question, or has asked for the answer. */
+  readonly verdict: QuizVerdict | null;
   /** The latest error message. */
   readonly error: string | null;
+}
+
+export interface LessonScore {
+  /** How many questions the reader has answered correctly, at the first attempt and without *Tell me*. */
+  readonly unaided: number;
+  readonly questions: number;
+}
+
+/** What the engine says about the reader's answer. */
+export interface QuizVerdict {
+  readonly result: 'right' | 'wrong' | 'told';
+  /** The right options. */
+  readonly right: readonly string[];
+  /** The option that the page plays and explains now. */
+  readonly about: string;
+  /** The options that it explains after this one. */
+  readonly ahead: readonly string[];
+  /** The simulated time at which the trial of `about` ends. */
+  readonly endUs: number;
 }
 
 /** A command that a task shows as a button. */
@@ -50,5 +77,7 @@ export type LessonCommand =
   | { readonly type: 'open'; readonly name: string }
   | { readonly type: 'press'; readonly offered: OfferedCommand }
   | { readonly type: 'goTo'; readonly step: number }
-  /** `again` returns to the current screen, without the reader's changes. `help` does the task for the reader. */
+  /** Chooses an option of a question, or takes the choice back. After the answer, it shows why this option is right or wrong. */
+  | { readonly type: 'choose'; readonly option: string }
+  /** `again` returns to the current screen, without the reader's changes. `help` does a task or answers a question for the reader. */
   | { readonly type: 'next' | 'back' | 'again' | 'help' | 'focus' | 'leave' };

@@ -1,9 +1,20 @@
 // What the stage shows at one time in a lesson: a short text, its pictures, and the log entries that the text is about.
 
 import type { LogCell } from '../generated/engine.ts';
+import { errorAt, parseAt } from './lines.ts';
 
 /** `terms` are logs whose entries show only their term. `indexes` adds the leader's nextIndex and matchIndex to the logs, `values` what each server stores. `leases` adds each leader's lease to the cluster. */
-const PICTURES = ['cluster', 'logs', 'terms', 'space-time', 'reads', 'indexes', 'values', 'leases'] as const;
+const PICTURES = [
+  'cluster',
+  'logs',
+  'terms',
+  'space-time',
+  'reads',
+  'costs',
+  'indexes',
+  'values',
+  'leases',
+] as const;
 export type Picture = (typeof PICTURES)[number];
 
 /** Whether a text is about this entry of a server's log. */
@@ -19,17 +30,45 @@ export interface Screen {
 }
 
 /** More characters do not fit into two lines on a projector. */
-export const LONGEST_TEXT = 130;
+const LONGEST_TEXT = 130;
+
+/** Makes screens of paragraphs, and of the lines `show` and `mark` before them. */
+export class ScreenReader {
+  #pictures: readonly Picture[];
+  #mark: Mark | null = null;
+  #nextIndexOf: readonly string[] = [];
+
+  /** `shown` are the pictures of the screen before. */
+  constructor(shown: readonly Picture[]) {
+    this.#pictures = shown;
+  }
+
+  /** Reads a line that begins with `show`, `mark next` or `mark`. */
+  direct(number: number, word: string, rest: string): void {
+    if (word === 'show') this.#pictures = parseAt(number, parsePictures, rest);
+    else if (word === 'mark next') this.#nextIndexOf = parseAt(number, parseServers, rest);
+    else this.#mark = parseAt(number, parseMark, rest);
+  }
+
+  screen(number: number, text: string): Screen {
+    const { length } = text.replace(/[*`]/g, '');
+    if (length > LONGEST_TEXT)
+      throw errorAt(number, `a paragraph can have ${LONGEST_TEXT} characters, this one has ${length}`);
+    const screen = { text, pictures: this.#pictures, mark: this.#mark, nextIndexOf: this.#nextIndexOf };
+    [this.#mark, this.#nextIndexOf] = [null, []];
+    return screen;
+  }
+}
 
 /** Parses the words after `show`. Throws an error message if they are wrong. */
-export function parsePictures(text: string): readonly Picture[] {
+function parsePictures(text: string): readonly Picture[] {
   if (
-    !/^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|reads))$/.test(
+    !/^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|reads)|costs)$/.test(
       text,
     )
   )
     throw new Error(
-      `expected "cluster", one of "logs", "terms", "space-time" and "reads", or both, found "${text}"`,
+      `expected "cluster", one of "logs", "terms", "space-time" and "reads", or both, or "costs", found "${text}"`,
     );
   return PICTURES.filter((picture) => text.split(' ').includes(picture));
 }
@@ -41,7 +80,7 @@ export function parseServers(text: string): readonly string[] {
 }
 
 /** Parses the words after `mark`, such as `x=1` or `S4 S5 11..12, S7`. Throws an error message if they are wrong. */
-export function parseMark(text: string): Mark {
+function parseMark(text: string): Mark {
   const marks = text.split(', ').map((part): Mark => {
     const found = /^((?:S\d+ ?)*)(?:(\d+)(?:\.\.(\d+))?|(no-op|\w+=\w+))?$/.exec(part);
     if (!found)

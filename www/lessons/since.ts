@@ -19,6 +19,8 @@ export class Since {
   readonly writes: EndedWrite[] = [];
   /** For each server that asked for pre-votes: the term in which it last did so. */
   readonly preVoteTerms = new Map<string, number>();
+  /** The entries that servers have removed from their logs. */
+  readonly removals: { readonly server: string; readonly from: number; readonly through: number }[] = [];
   /** The latest term that had a leader. */
   leaderTerm: number;
   /** The index of the latest configuration in a log. */
@@ -51,6 +53,12 @@ export class Since {
       case 'Noted':
         if (event.note.type === 'Became' && event.note.role === 'leader')
           this.leaderTerm = Math.max(this.leaderTerm, event.note.term);
+        if (event.note.type === 'Truncated')
+          this.removals.push({
+            server: nameOf(event.server),
+            from: event.note.from,
+            through: event.note.through,
+          });
         if (event.note.type === 'ConfigurationChanged')
           this.configurationIndex = Math.max(this.configurationIndex, event.note.index);
         break;

@@ -64,7 +64,7 @@ export function help({ frame }: ViewModel, dispatch: Dispatch): TemplateResult {
   const save = () => dispatch({ type: 'overlayToggled', overlay: 'export' });
   return html`<p class="row wrap"><button type="button" class="button small" @click=${save}>Save pictures and data</button></p>
     <dl class="help-keys">${SHORTCUTS.map(([label, effect]) => html`<dt><kbd>${label}</kbd></dt><dd>${effect}</dd>`)}
-      <dt><kbd>1</kbd>–<kbd>9</kbd></dt><dd>Select a server</dd></dl>
+      <dt><kbd>1</kbd>–<kbd>9</kbd></dt><dd>Select a server, or choose an answer in a lesson</dd></dl>
     <ul class="help-shapes">${legendOf(frame.protocol).map(({ shape, text }) => html`<li>${svg`<svg class="picture cluster" width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true"><g class="message term-0">${glyph(shape)}</g></svg>`}${text}</li>`)}</ul>
     <ul class="help-hands">${GESTURES.map(([where, effect]) => html`<li><b>${where}</b> ${effect}</li>`)}</ul>
     <p>Each colour stands for a term. The ring around a server is its election timer: when the ring is empty, the server times out. A command in the past starts a new branch, and the old branch stays unchanged.</p>

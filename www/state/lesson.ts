@@ -7,10 +7,11 @@ import type { State } from './state.ts';
  * - `text`: time stands still, and the reader reads.
  * - `running`: the run is on its way to the next step.
  * - `task`: the reader has to make something happen. `done`: it has just happened.
+ * - `question`: the reader has to choose an answer. `verdict`: the page explains an option.
  * - `own`: the page shows another run or another moment than the text describes.
  * - `end`: the reader has read the last text.
  */
-export type LessonPhase = 'text' | 'running' | 'task' | 'done' | 'own' | 'end';
+export type LessonPhase = 'text' | 'running' | 'task' | 'done' | 'question' | 'verdict' | 'own' | 'end';
 
 /** The last part of the way to a step is played slowly, and so is what follows a command in a task. There a message of 10 ms takes half a second. */
 export const SLOW_PART_US = 40_000;
@@ -27,13 +28,17 @@ export const isLessonOnStage = ({ lesson, soloView }: State): boolean =>
 export function lessonPhase({ lesson, lessonProgress: progress, atUs, playing }: State): LessonPhase | null {
   const step = progress?.lesson?.steps[progress.step];
   if (lesson === null || !progress || !step) return null;
-  const { screen, isChanged } = progress;
+  const { screen, isChanged, verdict } = progress;
   if (!progress.isOriginalRun) return 'own';
   if (screen === step.screens.length) return 'end';
+  if (verdict) {
+    if (isChanged || atUs < progress.atUs - 1 || atUs > verdict.endUs + 1) return 'own';
+    return playing || atUs < verdict.endUs - 1 ? 'running' : 'verdict';
+  }
   const isAsTold = !playing && !isChanged && Math.abs(atUs - progress.atUs) <= 1;
   if (isAsTold && progress.isJustDone) return 'done';
   if (step.goal?.isTask && (!isAsTold || screen === step.screens.length - 1)) return 'task';
-  if (isAsTold) return 'text';
+  if (isAsTold) return step.question && screen === step.screens.length - 1 ? 'question' : 'text';
   return step.goal !== null && !isChanged && atUs >= progress.atUs ? 'running' : 'own';
 }
 
@@ -42,7 +47,16 @@ export function isTimeHeld(state: State): boolean {
   const { lesson, step = 0, screen = 0 } = state.lessonProgress ?? {};
   const { goal, screens = [] } = lesson?.steps[step] ?? {};
   const phase = lessonPhase(state);
-  return phase === 'done' || (phase === 'text' && (!goal || screen < screens.length - 1));
+  if (phase === 'text') return !goal || screen < screens.length - 1;
+  return phase === 'done' || phase === 'question' || phase === 'verdict';
+}
+
+/** The id of the option with this number, while the page asks a question or explains its answer. */
+export function optionWithNumber(state: State, number: number): string | undefined {
+  const { lesson, step = 0 } = state.lessonProgress ?? {};
+  const phase = lessonPhase(state);
+  if ((phase !== 'question' && phase !== 'verdict') || state.overlay !== null) return undefined;
+  return lesson?.steps[step]?.question?.options.find((option) => option.number === number)?.id;
 }
 
 /** The pace of a lesson on the stage, if a part of it is played slowly. */

@@ -9,6 +9,7 @@ import inspector from './inspector.css?inline';
 import lessons from './lessons.css?inline';
 import overlays from './overlays.css?inline';
 import panels from './panels.css?inline';
+import questions from './questions.css?inline';
 import reads from './reads.css?inline';
 import scenario from './scenario.css?inline';
 import settings from './settings.css?inline';
@@ -31,6 +32,7 @@ const texts: Record<keyof typeof laterSheets, string> = {
   lessons,
   overlays,
   panels,
+  questions,
   reads,
   scenario,
   settings,

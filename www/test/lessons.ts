@@ -86,11 +86,13 @@ export async function openLesson(name: string): Promise<LessonPage> {
   return page;
 }
 
-/** Goes to the last text of a step. *Do it for me* completes the tasks before it. */
+/** Goes to the last text of a step. *Do it for me* completes the tasks before it, and *Tell me* answers the questions. */
 export function goToStep({ act, read, progress, expectStep }: LessonPage, step: number): void {
   read();
   for (let at = progress().step; at < step; at++) {
-    act({ type: progress().lesson?.steps[at]?.goal?.isTask ? 'help' : 'next' });
+    const { goal, question } = progress().lesson?.steps[at] ?? {};
+    act({ type: goal?.isTask || question ? 'help' : 'next' });
+    while (progress().verdict !== null) act({ type: 'next' });
     expectStep(at + 1);
     read();
   }

@@ -10,7 +10,7 @@ import { zonesOf } from '../cluster/zones.ts';
 import { clamp, round } from '../geometry.ts';
 import { glide } from '../glide.ts';
 import { shownName, spokenName, summarizeBySide } from '../large-clusters.ts';
-import { classes, isSelected } from '../selectable.ts';
+import { classes, dispatching, isSelected } from '../selectable.ts';
 import { emphasisOfEntry, isNamed, type RemovedEntry, spokenEmphasis } from '../spotlight.ts';
 import { type Dispatch, serverColour, termClass, type Ui } from '../types.ts';
 import {
@@ -223,7 +223,8 @@ function placedEntry(
   const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
   const width = round(layout.column - GAP);
   const termBox =
-    () => svg`<g class="entry only-term ${termClass(cell.term)}" role="img" aria-label="Entry ${cell.index}, term ${cell.term}${spokenEmphasis(emphasis)}">
+    () => svg`<g class="entry only-term ${termClass(cell.term)}" role="img" aria-label="Entry ${cell.index}, term ${cell.term}${spokenEmphasis(emphasis)}"
+      @click=${dispatching(dispatch, { type: 'entrySelected', server: s.id, index: cell.index })}>
     <rect class="body" width=${width} height=${layout.cell} rx="4" />
     <text class="content" x=${round(width / 2)} y=${round(layout.cell / 2 + 4.5)}>${cell.term}</text></g>`;
   return svg`<g class=${emphasis ?? ''} transform="translate(${round(columnAt(cell.index, layout) + GAP / 2)} ${round((layout.row - layout.cell) / 2)})">

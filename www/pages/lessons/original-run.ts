@@ -24,3 +24,9 @@ export function withCommands(text: string, atUs: number, lines: string): string 
   const script = [...parseScenario(text).script, ...given].sort((a, b) => a.atUs - b.atUs);
   return editScenario(text, { script, expects: [] });
 }
+
+/** The same scenario without its commands after a time. It still ends when it did. */
+export function withoutFuture(text: string, atUs: number): string {
+  const script = parseScenario(text).script.filter((one) => one.atUs <= atUs || one.command.type === 'end');
+  return editScenario(text, { script, expects: [] });
+}

@@ -5,14 +5,16 @@ import type { Session } from '../../engine/engine.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { ConditionContext } from '../../lessons/conditions.ts';
 import { fetchLesson, type Goal, LESSONS, type LessonStep } from '../../lessons/lesson.ts';
-import type { LessonCommand, LessonProgress, OfferedCommand } from '../../lessons/progress.ts';
+import type { LessonCommand, LessonProgress, OfferedCommand, QuizVerdict } from '../../lessons/progress.ts';
 import { Since } from '../../lessons/since.ts';
 import type { Action } from '../../state/actions.ts';
-import { isLessonOnStage, lessonPhase, SLOW_PART_US } from '../../state/lesson.ts';
+import { isLessonOnStage, type LessonPhase, lessonPhase, SLOW_PART_US } from '../../state/lesson.ts';
 import type { State } from '../../state/state.ts';
+import { LOG_ENTRIES, nextCheckUs } from './checks.ts';
 import { offeredCommands } from './commands.ts';
-import { completedLessons, storeCompleted } from './completed.ts';
+import { completedLessons, storeCompleted, storedScores, storeScore } from './completed.ts';
 import { firstDifferenceUs, withCommands } from './original-run.ts';
+import { Quiz } from './quiz.ts';
 import { removedSince } from './removed-entries.ts';
 
 /** The functions of the page that the lesson runner uses. */
@@ -45,14 +47,8 @@ export interface PlayResult {
  */
 type Steering = 'reader' | 'help' | 'replay';
 
-/** The simulated time between two checks of a step's condition. The checks are at fixed times, so all readers pause at the same event. */
-const CHECK_US = 1_000;
-/** Checks lie between whole milliseconds, because commands of scenarios happen at whole milliseconds. */
-const CHECK_OFFSET_US = 500;
 /** The simulated time between two checks that only estimate when a step will end. */
 const ESTIMATE_US = 5_000;
-/** How many log entries a condition sees. */
-const LOG_ENTRIES = 64;
 /** The longest time for which fast-forwarding may block the page at once. */
 const SLICE_MS = 60;
 /** How far *Skip ahead* moves the time while the task of a step is still to be done. */
@@ -66,6 +62,7 @@ const unknownLesson = (name: string): string =>
 
 const NO_PROGRESS: LessonProgress = {
   completed: [],
+  scores: {},
   name: null,
   lesson: null,
   step: 0,
@@ -80,16 +77,23 @@ const NO_PROGRESS: LessonProgress = {
   isChanged: false,
   isSearching: false,
   offered: [],
+  chosen: [],
+  reminders: 0,
+  verdict: null,
   error: null,
 };
 
 export class LessonRunner {
   readonly #host: LessonHost;
-  #progress: LessonProgress = { ...NO_PROGRESS, completed: completedLessons() };
+  #progress: LessonProgress = { ...NO_PROGRESS, completed: completedLessons(), scores: storedScores() };
   /** The scenario as its author wrote it, and in canonical form. */
   #scenario = { text: '', canonical: '' };
   /** The lesson's own run in canonical form: its scenario, with the commands that completed its tasks so far. */
   #ownText = '';
+  /** The run that the page shows instead, to explain an option of a question. */
+  #trialText: string | null = null;
+  /** The questions that the reader has reached, by their steps. */
+  #quizzes = new Map<number, Quiz>();
   /** Where each step began, for the steps that the reader has reached. */
   #starts: StepStart[] = [];
   /** The time up to which the condition of a step without a task was checked. */
@@ -133,7 +137,11 @@ export class LessonRunner {
         this.#restartStep();
         break;
       case 'help':
-        if (this.#help()) this.#runOn();
+        if (this.#phase === 'question') this.#answer(true);
+        else if (this.#help()) this.#runOn();
+        break;
+      case 'choose':
+        this.#choose(command.option);
         break;
       case 'press':
         this.#press(command.offered);
@@ -146,6 +154,11 @@ export class LessonRunner {
 
   /** Plays on until the step's condition holds. Returns `null` if the step has no condition. */
   play(session: Session, toUs: number, budgetMs: number, unseenFrom?: number): PlayResult | null {
+    const { verdict } = this.#progress;
+    if (verdict && this.#phase === 'running') {
+      const atUs = session.playTo(Math.min(toUs, verdict.endUs), budgetMs);
+      return { atUs, over: atUs >= verdict.endUs };
+    }
     const goal = this.#goalOf();
     if (goal === null) return null;
     this.#estimateEnd(session, goal);
@@ -153,7 +166,7 @@ export class LessonRunner {
     let atUs = session.atUs();
     let over = false;
     do {
-      const check = Math.floor((atUs - CHECK_OFFSET_US) / CHECK_US + 1) * CHECK_US + CHECK_OFFSET_US;
+      const check = nextCheckUs(atUs);
       const next = Math.min(toUs, check);
       // While the lesson steers, the run goes on to what the task is about.
       const pauseFrom = this.#steering === 'reader' ? unseenFrom : undefined;
@@ -235,6 +248,7 @@ export class LessonRunner {
       this.#ownText = session?.text() ?? '';
       this.#scenario = { text: scenario, canonical: this.#ownText };
       this.#starts = [];
+      this.#quizzes = new Map();
       this.#update({ lesson, isOriginalRun: true });
       if (session === null) return;
       session.seek(lesson.fromUs);
@@ -260,6 +274,15 @@ export class LessonRunner {
     return this.#progress.lesson?.steps[this.#progress.step];
   }
 
+  get #phase(): LessonPhase | null {
+    return lessonPhase(this.#host.state());
+  }
+
+  /** The question of the current step, if it has one. */
+  get #quiz(): Quiz | undefined {
+    return this.#quizzes.get(this.#progress.step);
+  }
+
   /** The condition of the current step, while the lesson is open and shows its own scenario. */
   #goalOf(): Goal | null {
     const isOpen = this.#host.state().lesson !== null;
@@ -274,6 +297,9 @@ export class LessonRunner {
     const fromSeq = step > 0 ? (this.#since?.firstRemoval ?? null) : null;
     const removed = fromSeq === null ? [] : removedSince(session, fromSeq);
     this.#starts = [...this.#starts.slice(0, step), { atUs, frame, text: this.#ownText, removed }];
+    const question = this.#progress.lesson?.steps[step]?.question;
+    if (question && !this.#quizzes.has(step))
+      this.#quizzes.set(step, new Quiz(question, { text: this.#scenario.canonical, atUs }));
     this.#enter(step, 0, isJustDone);
     const goal = this.#goalOf();
     if (goal !== null) this.#offer(session, goal);
@@ -287,6 +313,7 @@ export class LessonRunner {
     this.#since = null;
     this.#checkedUs = start.frame.atUs;
     this.#steering = 'reader';
+    this.#trialText = null;
     if (step === lesson.steps.length - 1 && !completed.includes(name)) {
       this.#update({ completed: [...completed, name] });
       storeCompleted(this.#progress.completed);
@@ -306,6 +333,9 @@ export class LessonRunner {
       captionAtStart,
       isChanged: false,
       offered: [],
+      chosen: this.#quizzes.get(step)?.chosen ?? [],
+      reminders: 0,
+      verdict: null,
     });
     this.#host.dispatch({ type: 'windowMoved', ...windowBefore(this.#host.state().window, atUs) });
   }
@@ -334,7 +364,7 @@ export class LessonRunner {
     this.#followedText = text;
     const { isOriginalRun, isChanged } = this.#progress;
     const isOurs = this.#isLessonRun(session);
-    const differs = isOurs && Number.isFinite(firstDifferenceUs(text, this.#ownText));
+    const differs = isOurs && Number.isFinite(firstDifferenceUs(text, this.#trialText ?? this.#ownText));
     if (isOurs !== isOriginalRun || differs !== isChanged)
       this.#update({ isOriginalRun: isOurs, isChanged: differs });
   }
@@ -374,30 +404,95 @@ export class LessonRunner {
 
   /** Goes on by one screen. After the last screen of a step, time runs to the next step. */
   #next(): void {
-    const { lesson, step, screen } = this.#progress;
-    const [phase, session] = [lessonPhase(this.#host.state()), this.#host.session()];
+    const { lesson, step, screen, verdict } = this.#progress;
+    const [phase, session] = [this.#phase, this.#host.session()];
     if (phase === null || phase === 'end' || !session || !lesson) return;
     const hasMore = screen < this.#lastScreenOf(step) || step === lesson.steps.length - 1;
-    if (phase === 'own' || phase === 'done') this.#returnTo(step, screen);
+    if (verdict) this.#goOnAfter(verdict);
+    else if (phase === 'question') this.#answer(false);
+    else if (phase === 'own' || phase === 'done') this.#returnTo(step, screen);
     else if (phase === 'text' && hasMore) this.#returnTo(step, screen + 1);
     else if (this.#goalOf() !== null) this.#runOn();
     else {
       this.#start(session, step + 1); // no time passes between these two steps
       this.#host.moved(session);
     }
+    if (this.#phase === 'end' && lesson.endsInLogs !== null)
+      this.#host.dispatch({ type: 'logsAsked', logs: lesson.endsInLogs });
+  }
+
+  #choose(option: string): void {
+    const [quiz, { verdict }] = [this.#quiz, this.#progress];
+    if (quiz && verdict) this.#explain(quiz.turnTo(verdict, option));
+    else if (quiz && this.#phase === 'question') this.#update({ chosen: quiz.choose(option), reminders: 0 });
+  }
+
+  /** Judges what the reader has chosen, or tells the answer. */
+  #answer(isTold: boolean): void {
+    const [quiz, { lesson, name, chosen, reminders }] = [this.#quiz, this.#progress];
+    if (!quiz || !lesson || name === null) return;
+    if (!isTold && chosen.length === 0) {
+      this.#update({ reminders: reminders + 1 });
+      return;
+    }
+    const verdict = isTold ? quiz.tell() : quiz.judge();
+    const unaided = [...this.#quizzes.values()].filter(({ isUnaided }) => isUnaided).length;
+    const questions = lesson.steps.filter(({ question }) => question).length;
+    this.#update({
+      chosen: quiz.chosen,
+      scores: storeScore(this.#progress.scores, name, { unaided, questions }),
+    });
+    this.#explain(verdict);
+  }
+
+  /** Shows the trial of the option that a verdict is about. It is played, unless the page is at its end already. */
+  #explain(verdict: QuizVerdict, skips = prefersReducedMotion()): void {
+    const [trial, { atUs }] = [this.#quiz?.trialOf(verdict.about), this.#progress];
+    if (!trial) return;
+    const isThere = this.#phase === 'verdict' && trial.text === this.#trialText;
+    const plays = !skips && !isThere && trial.endUs > atUs;
+    this.#trialText = trial.text;
+    this.#update({ verdict, slowUntilUs: trial.endUs, removed: trial.removed });
+    this.#show(trial.text, plays ? atUs : trial.endUs);
+    const session = this.#host.session();
+    if (session) this.#host.moved(session);
+    this.#host.dispatch({ type: 'windowMoved', ...windowBefore(this.#host.state().window, trial.endUs) });
+    if (plays) this.#host.dispatch({ type: 'playToggled' });
+  }
+
+  /** Goes on to the end of a trial, to the next option to explain, or to the next step. */
+  #goOnAfter(verdict: QuizVerdict): void {
+    const [quiz, phase, [following]] = [this.#quiz, this.#phase, verdict.ahead];
+    if (phase === 'running' && !this.#host.state().playing && !prefersReducedMotion())
+      this.#host.dispatch({ type: 'playToggled' });
+    else if (phase !== 'verdict') this.#explain(verdict, true);
+    else if (quiz && following !== undefined) this.#explain(quiz.turnTo(verdict, following));
+    else if (quiz) this.#leaveQuestion(quiz);
+  }
+
+  /** Starts the step after a question, in the lesson's own run. */
+  #leaveQuestion(quiz: Quiz): void {
+    this.#trialText = null;
+    this.#ownText = this.#scenario.canonical; // all tasks are still to come
+    this.#show(this.#ownText, quiz.nextStepUs());
+    const session = this.#host.session();
+    if (!session) return;
+    this.#context(session, 0); // reads the events on the way
+    this.#start(session, this.#progress.step + 1);
+    this.#host.moved(session);
   }
 
   /** Goes back by one screen, or to the current one if anything has happened since it appeared. */
   #back(): void {
-    const { step, screen, atUs, isChanged } = this.#progress;
+    const { step, screen, atUs, isChanged, verdict } = this.#progress;
     const state = this.#host.state();
-    const hasLeft = isChanged || state.playing || Math.abs(state.atUs - atUs) > 1;
+    const hasLeft = verdict !== null || isChanged || state.playing || Math.abs(state.atUs - atUs) > 1;
     if (hasLeft) this.#restartStep();
     else if (screen > 0) this.#returnTo(step, screen - 1);
     else if (step > 0) this.#returnTo(step - 1, this.#lastScreenOf(step - 1));
   }
 
-  /** Goes to the first screen of any step, and does the tasks on the way there. */
+  /** Goes to the first screen of any step, and does the tasks on the way there. It passes questions without an answer. */
   #goTo(wanted: number): void {
     const { step, lesson } = this.#progress;
     this.#returnTo(Math.min(step, wanted), 0);
@@ -406,7 +501,8 @@ export class LessonRunner {
     const goOn = () => {
       if (this.#progress.step > step) this.#timer = setTimeout(() => this.#goTo(wanted));
     };
-    if (this.#goalOf() === null) this.#start(session, step + 1);
+    if (this.#quiz) this.#leaveQuestion(this.#quiz);
+    else if (this.#goalOf() === null) this.#start(session, step + 1);
     else this.#help();
     if (this.#progress.step > step) goOn();
     else this.#fastForward(Number.MAX_SAFE_INTEGER, goOn);
@@ -442,7 +538,10 @@ export class LessonRunner {
   #returnTo(step: number, screen: number): void {
     const start = this.#starts[step];
     if (!start || this.#progress.lesson === null) return;
-    if (firstDifferenceUs(this.#ownText, start.text) <= start.atUs) this.#ownText = start.text;
+    // A solution cannot stay if it changes the moment at which its step began, because the steps before it lead there.
+    const isChanged = ({ text, frame }: StepStart) => firstDifferenceUs(this.#ownText, text) <= frame.atUs;
+    if (this.#starts.slice(step).some(isChanged)) this.#ownText = start.text;
+    this.#trialText = null;
     this.#starts = this.#starts.slice(0, step + 1);
     this.#show(this.#ownText, start.atUs);
     this.#enter(step, screen);

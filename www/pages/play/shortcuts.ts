@@ -16,7 +16,7 @@ import { HEAL } from '../../scenario/commands.ts';
 import { type Action, ASK_THE_LOGS, backToQuestion, CLOSE_QUESTION } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
 import { VIEWS } from '../../state/layout.ts';
-import { isLessonOnStage, isTimeHeld, lessonPhase } from '../../state/lesson.ts';
+import { isLessonOnStage, isTimeHeld, lessonPhase, optionWithNumber } from '../../state/lesson.ts';
 import { type State, showsControls } from '../../state/state.ts';
 import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
 import { showWholeRunAction, zoomWindowAction } from '../../state/time-window.ts';
@@ -138,7 +138,7 @@ function questionKey(key: string, { overlay, isQuestionSet }: State): Action | n
   return key === 'q' ? CLOSE_QUESTION : null;
 }
 
-/** The action of a key, or `null` if the key has none. Digits select servers. */
+/** The action of a key, or `null` if the key has none. Digits select servers, or the options of a lesson's question. */
 export function shortcut(
   key: string,
   state: State,
@@ -148,6 +148,8 @@ export function shortcut(
 ): Action | null {
   if (state.logsView === 'open') return questionKey(key, state);
   if (/^[1-9]$/.test(key)) {
+    const option = optionWithNumber(state, Number(key));
+    if (option !== undefined) return inLesson(state, { type: 'choose', option });
     const server = frame.servers[Number(key) - 1];
     return server ? { type: 'serverSelected', id: server.id } : null;
   }

@@ -1,18 +1,20 @@
 // The buttons of a lesson. One large button always leads on. It stays the same element in the same place, so it keeps the focus.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { Directive, directive, type ElementPart } from 'lit-html/directive.js';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { isTimeHeld } from '../../state/lesson.ts';
 import { playButton, progressDots } from '../stage/parts.ts';
+import { takeFocus } from './take-focus.ts';
 import type { LessonView } from './view.ts';
 
 export function stageControls(view: LessonView): TemplateResult {
-  const { lesson, step, screen, phase, state, act } = view;
+  const { lesson, step, screen, explained, phase, state, act } = view;
+  const at = lesson.steps.indexOf(step);
   const dots = {
-    steps: lesson.steps.map(({ title }) => ({ text: title })),
-    at: lesson.steps.indexOf(step),
-    filled: (step.screens.indexOf(screen) + 1) / step.screens.length,
+    // The title of a later step could answer a question.
+    steps: lesson.steps.map(({ title }, i) => ({ text: i <= at ? title : 'still ahead' })),
+    at,
+    filled: explained ? 1 : (step.screens.indexOf(screen) + 1) / step.screens.length,
   };
   const choose = (_: unknown, index: number) => {
     act({ type: 'focus' });
@@ -32,21 +34,22 @@ export function stageControls(view: LessonView): TemplateResult {
 /** *Back*, or *Undo* in the reader's own run. */
 export function backButton({ phase, progress, state, dispatch, act }: LessonView): TemplateResult {
   const undoes = phase === 'own' && progress.isChanged;
-  const isFirst = phase === 'text' && progress.step === 0 && progress.screen === 0;
+  const isFirst = (phase === 'text' || phase === 'question') && progress.step === 0 && progress.screen === 0;
   const key = state.soloView === 'stage' ? '←' : 'Shift G';
   const press = () => (undoes ? dispatch({ type: 'undoRequested' }) : act({ type: 'back' }));
   return html`<button type="button" class="button lesson-back" title=${undoes ? 'Undo the last change (Z)' : `Back (${key})`} aria-disabled=${isFirst}
     @click=${press}>${undoes ? 'Undo' : '◂ Back'}</button>`;
 }
 
-/** Does a task for the reader. A task with a single button needs no help. */
+/** Answers a question or does a task for the reader. A task with a single button needs no help. */
 export function helpButton({ phase, step, state, act }: LessonView): TemplateResult | typeof nothing {
-  if (phase !== 'task' || state.playing || step.goal?.buttons.length === 1) return nothing;
+  const canDoTask = phase === 'task' && !state.playing && step.goal?.buttons.length !== 1;
+  if (phase !== 'question' && !canDoTask) return nothing;
   const press = () => {
     act({ type: 'focus' });
     act({ type: 'help' });
   };
-  return html`<button type="button" class="button quiet lesson-help" @click=${press}>Do it for me</button>`;
+  return html`<button type="button" class="button quiet lesson-help" @click=${press}>${canDoTask ? 'Do it for me' : 'Tell me'}</button>`;
 }
 
 export function largeButton(view: LessonView): TemplateResult {
@@ -62,6 +65,8 @@ export function largeButton(view: LessonView): TemplateResult {
 }
 
 function wayOn({
+  lesson,
+  screen,
   phase,
   progress,
   number,
@@ -73,6 +78,9 @@ function wayOn({
   const next = () => act({ type: 'next' });
   const [offered, following] = [progress.offered[0], LESSONS[number]];
   if (phase === 'own') return ['Back to the lesson', next];
+  if (phase === 'question') return ['Check my answer', next];
+  const isLast = phase === 'text' && screen === lesson.steps.at(-1)?.screens.at(-1);
+  if (isLast && lesson.endsInLogs !== null) return ['Ask the logs ▸', next];
   if (phase === 'end' && following)
     return ['Next lesson ▸', () => act({ type: 'open', name: following.name })];
   if (phase === 'end') return ['All lessons', () => dispatch({ type: 'lessonsToggled' })];
@@ -81,22 +89,3 @@ function wayOn({
   if (state.playing) return ['Skip ahead ▸', next];
   return [phase === 'task' ? 'Let time run ▸' : 'Continue ▸', next];
 }
-
-/** Focuses an element when the number of requests has grown. With `isDefault`, also when nothing else has the focus. */
-class TakeFocus extends Directive {
-  #requests = 0;
-
-  render(_requests: number, _isDefault: boolean): void {}
-
-  override update({ element }: ElementPart, [requests, isDefault]: [number, boolean]): void {
-    const isRequested = requests !== this.#requests;
-    this.#requests = requests;
-    // A new element is not in the document yet.
-    queueMicrotask(() => {
-      if (isRequested || (isDefault && document.activeElement === document.body))
-        (element as HTMLElement).focus({ preventScroll: true });
-    });
-  }
-}
-
-const takeFocus = directive(TakeFocus);

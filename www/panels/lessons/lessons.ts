@@ -5,6 +5,7 @@ import type { PageProps } from '../card.ts';
 import { isRoomy, refusalText, stagePage } from '../stage/parts.ts';
 import { titleButton, titleRow } from '../title-row.ts';
 import { backButton, helpButton, largeButton, stageControls } from './buttons.ts';
+import { hasOptions, options } from './options.ts';
 import { scene } from './scene.ts';
 import { type LessonView, lessonView } from './view.ts';
 import { words } from './words.ts';
@@ -14,10 +15,10 @@ export function lessonStage(props: PageProps): TemplateResult {
   const refusal =
     props.state.refusal === null ? null : html`<div class="lesson-words">${refusalText(props)}</div>`;
   return stagePage(props, {
-    look: `lesson lesson-${view?.phase ?? 'loading'}`,
+    look: `lesson lesson-${view?.phase ?? 'loading'} ${view && hasOptions(view) ? 'asks' : ''}`,
     bar: props.state.chrome === 'all' ? bar(props, view) : nothing,
     main: view
-      ? html`${scene(view)}${refusal ?? words(view)}${stageControls(view)}`
+      ? html`${scene(view)}${refusal ?? words(view)}${options(view)}${stageControls(view)}`
       : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),
   });
 }
@@ -38,7 +39,7 @@ export function lessonLine(props: PageProps): TemplateResult | typeof nothing {
   const view = lessonView(props);
   if (view === null) return nothing;
   return html`<section class="lesson-line lesson-${view.phase}" aria-label="Lesson">
-    ${words(view)}
+    ${words(view)}${options(view)}
     <div class="lesson-moves">${backButton(view)}${largeButton(view)}${helpButton(view)}</div>
   </section>`;
 }

@@ -2,12 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { LESSONS, type LessonSummary } from '../../lessons/lesson.ts';
-import type { LessonCommand } from '../../lessons/progress.ts';
+import type { LessonCommand, LessonScore } from '../../lessons/progress.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 
 export function lessonList({ state, dispatch }: PageProps): TemplateResult {
-  const { completed = [], error = null } = state.lessonProgress ?? {};
+  const { completed = [], scores = {}, error = null } = state.lessonProgress ?? {};
   const act = (command: LessonCommand) => dispatch({ type: 'lessonCommanded', command });
   // Each lesson is a link, so that readers can copy its address.
   const item = ({ name, title, minutes }: LessonSummary, i: number) => {
@@ -18,7 +18,7 @@ export function lessonList({ state, dispatch }: PageProps): TemplateResult {
       act({ type: 'focus' });
     };
     return html`<li><a href="?lesson=${name}" aria-current=${name === state.lesson} @click=${open}>
-      <span class="soft" aria-hidden="true">${i + 1}</span><span>${title}</span>
+      <span class="soft" aria-hidden="true">${i + 1}</span><span>${title}${scoreText(scores[name])}</span>
       ${completed.includes(name) ? html`<span role="img" aria-label="done">${icons.good}</span>` : html`<span class="soft">${minutes} min</span>`}</a></li>`;
   };
   return html`<div class="lesson-list">
@@ -26,4 +26,10 @@ export function lessonList({ state, dispatch }: PageProps): TemplateResult {
     ${state.lesson === null ? nothing : html`<button type="button" class="button" @click=${() => act({ type: 'leave' })}>Leave the lesson</button>`}
     <ol>${LESSONS.map(item)}</ol>
   </div>`;
+}
+
+function scoreText(score: LessonScore | undefined): TemplateResult | typeof nothing {
+  if (!score) return nothing;
+  const { unaided, questions } = score;
+  return html` <small class="lesson-score ${unaided === questions ? 'full' : ''}">${unaided} of ${questions} answered without help</small>`;
 }

@@ -11,6 +11,8 @@ import { diagramArea } from '../card.ts';
 import { loading, part } from '../on-demand.ts';
 import { actionOf, serverActions } from '../selection-actions.ts';
 import { stagePicture } from '../stage/picture.ts';
+import { costs } from './costs.ts';
+import { choosingInPicture, chosenInPicture, hasOptions } from './options.ts';
 import type { LessonView } from './view.ts';
 
 /** The size for which the diagrams are made. In a larger area everything in them is drawn larger. */
@@ -18,19 +20,25 @@ const DESIGN_SIZE: Size = { width: 390, height: 270 };
 const LARGEST_ZOOM = 2.4;
 /** An upright page of this height has room for the cluster above the space-time diagram. */
 const TALL = 720;
+/** An upright page of this height has room for two pictures above the options of a question. */
+const TALL_WITH_OPTIONS = 640;
 
 export function scene(lesson: LessonView): TemplateResult {
   const { screen, state, phase, viewModel } = lesson;
   const view = {
     ...lesson,
+    dispatch: choosingInPicture(lesson),
     viewModel: { ...viewModel, ui: { ...viewModel.ui, spotlight: spotlightOf(lesson) } },
   };
   const other = otherPicture(view);
   const isUpright = state.page.height > state.page.width;
   const hasSpareRoom = isUpright && state.page.height >= TALL && screen.pictures.includes('space-time');
+  // On a small phone, the options of a question leave room for only one picture.
+  const isCrowded =
+    isUpright && state.page.height < TALL_WITH_OPTIONS && hasOptions(lesson) && other !== null;
   // Menus open in the cluster, and the reader's commands take effect there.
   const hasCluster =
-    screen.pictures.includes('cluster') ||
+    (screen.pictures.includes('cluster') && !isCrowded) ||
     hasSpareRoom ||
     phase === 'own' ||
     state.selection !== null ||
@@ -42,16 +50,19 @@ export function scene(lesson: LessonView): TemplateResult {
 }
 
 /** What the text is about. Its marks hold only at the moment that it describes. */
-function spotlightOf({ screen, phase, progress, viewModel }: LessonView): Spotlight {
+function spotlightOf(view: LessonView): Spotlight {
+  const { screen, phase, progress, viewModel } = view;
   const { pictures, mark, nextIndexOf } = screen;
-  const isAsTold = phase === 'text' || (phase === 'task' && !progress.isChanged);
+  const isRead = phase === 'text' || phase === 'question' || phase === 'verdict';
+  const isAsTold = isRead || (phase === 'task' && !progress.isChanged);
   const key = viewModel.frame.servers.flatMap(({ state }) => state)[0]?.key;
   const hasValues = pictures.includes('values') && !pictures.includes('logs');
   return {
     hasLeases: pictures.includes('leases'),
     ...(hasValues && key !== undefined && { key }),
     ...(isAsTold && { nextIndexOf, ...(mark && { entries: mark }) }),
-    ...((phase === 'text' || phase === 'done') && { removed: progress.removed }),
+    ...((isRead || phase === 'done') && { removed: progress.removed }),
+    ...chosenInPicture(view),
   };
 }
 
@@ -74,6 +85,7 @@ function otherPicture({ screen, viewModel, state, dispatch }: LessonView): Templ
   const { pictures } = screen;
   if (pictures.includes('reads'))
     return html`<div class="reads-card fill">${part('reads')?.reads(viewModel, state, dispatch) ?? loading}</div>`;
+  if (pictures.includes('costs')) return costs(frame);
   if (pictures.includes('space-time'))
     return html`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${diagramArea('space-time', ui, () => spaceTimeDiagram(spaceTime, zoomed('space-time', ui), dispatch))}</div></div>`;
   if (!pictures.includes('logs') && !pictures.includes('terms')) return null;

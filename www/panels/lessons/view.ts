@@ -2,6 +2,7 @@
 
 import { LESSONS, type Lesson, type LessonStep } from '../../lessons/lesson.ts';
 import type { LessonCommand, LessonProgress } from '../../lessons/progress.ts';
+import type { QuestionOption } from '../../lessons/question.ts';
 import type { Screen } from '../../lessons/screen.ts';
 import { type LessonPhase, lessonPhase } from '../../state/lesson.ts';
 import type { PageProps } from '../card.ts';
@@ -15,6 +16,8 @@ export interface LessonView extends PageProps {
   /** The step on the page. While a task is confirmed, that is still the task's step. */
   readonly step: LessonStep;
   readonly screen: Screen;
+  /** The option of a question that the page plays or explains. */
+  readonly explained: QuestionOption | undefined;
   readonly act: (command: LessonCommand) => void;
 }
 
@@ -26,9 +29,11 @@ export function lessonView(props: PageProps): LessonView | null {
   const { lesson } = progress;
   const step = lesson.steps[phase === 'done' ? progress.step - 1 : progress.step];
   const isWithinText = phase === 'text' || phase === 'own';
-  const screen = (isWithinText ? step?.screens[progress.screen] : null) ?? step?.screens.at(-1);
+  const explained = step?.question?.options.find(({ id }) => id === progress.verdict?.about);
+  const screen =
+    explained?.explanation ?? (isWithinText ? step?.screens[progress.screen] : null) ?? step?.screens.at(-1);
   if (!step || !screen) return null;
   const number = LESSONS.findIndex(({ name }) => name === progress.name) + 1;
   const act = (command: LessonCommand) => dispatch({ type: 'lessonCommanded', command });
-  return { ...props, lesson, number, progress, phase, step, screen, act };
+  return { ...props, lesson, number, progress, phase, step, screen, explained, act };
 }

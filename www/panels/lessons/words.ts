@@ -1,18 +1,22 @@
 // What a lesson says at present: a heading, one large text, and perhaps a smaller line.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { list } from '../../explain/format.ts';
+import { list, verb } from '../../explain/format.ts';
 import { summary } from '../../explain/summary.ts';
 import { type ShownViolation, violationSentence } from '../../explain/violations.ts';
 import type { Command } from '../../generated/engine.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
+import type { QuestionSubject } from '../../lessons/question.ts';
 import { makesClientRead } from '../../scenario/read-modes.ts';
 import { labelOf } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
+import { formatInline } from './inline.ts';
 import type { LessonView } from './view.ts';
 
 interface Words {
   readonly heading: string;
+  /** What the heading does with the reader's answer to a question. */
+  readonly tone?: 'praises' | 'corrects';
   readonly text: string;
   readonly aside?: string | null;
   /** Whether the text tells of a violation. */
@@ -42,22 +46,40 @@ function deedOf(command: Command): string | undefined {
 }
 
 export function words(view: LessonView): TemplateResult {
-  const { heading, text, aside, isBad } = wordsOf(view);
+  const { heading, tone, text, aside, isBad } = wordsOf(view);
   // The smaller line can change many times a second, which is too often to be read aloud.
   return html`<div class="lesson-words">
-    <div role="status"><h2>${heading}</h2> <p class=${isBad ? 'bad' : ''}>${formatInline(text)}</p></div>
+    <div role="status"><h2 class=${tone ?? ''}>${heading}</h2> ${hint(view)} <p class=${isBad ? 'bad' : ''}>${formatInline(text)}</p></div>
     ${aside ? html`<p class="aside">${formatInline(aside)}</p>` : nothing}
     ${view.phase === 'end' ? links(view) : nothing}
   </div>`;
 }
 
+const INSTRUCTIONS: Readonly<Record<QuestionSubject['kind'], string>> = {
+  outcome: 'Choose one',
+  servers: 'Choose one or more servers',
+  entries: 'Choose one or more entries',
+};
+
+/** What the reader can do with the options of a question. */
+function hint({ phase, step, progress }: LessonView): TemplateResult | typeof nothing {
+  if (phase === 'verdict')
+    return html`<span class="lesson-hint optional" aria-hidden="true">Press any option to see why.</span>`;
+  if (phase !== 'question' || !step.question) return nothing;
+  if (progress.reminders > 0) return html`<span class="lesson-hint reminds">Choose an answer first.</span>`;
+  return html`<span class="lesson-hint">${INSTRUCTIONS[step.question.subject.kind]}.</span>`;
+}
+
 function wordsOf(view: LessonView): Words {
-  const { phase, step, screen, progress, number, state, viewModel } = view;
+  const { phase, step, screen, explained, progress, number, state, viewModel } = view;
   const { frame, violation } = viewModel;
-  const goal = step.goal?.text ?? '';
+  const goal = (step.goal ?? explained?.until)?.text ?? '';
   switch (phase) {
     case 'text':
+    case 'question':
       return { heading: step.title, text: screen.text };
+    case 'verdict':
+      return { ...verdictHeading(view), text: screen.text };
     case 'running': {
       const isNew = frame.said !== progress.captionAtStart && frame.saidHolds !== false;
       const heading = state.playing || progress.isSearching ? 'Watch' : 'Paused';
@@ -91,6 +113,26 @@ function wordsOf(view: LessonView): Words {
   }
 }
 
+/** Says how the reader did with the option that the page explains. */
+function verdictHeading({
+  step,
+  progress: { verdict, chosen },
+}: LessonView): Pick<Words, 'heading' | 'tone'> {
+  if (!verdict || !step.question) return { heading: step.title };
+  const { kind } = step.question.subject;
+  const { result, right, about } = verdict;
+  const [isRight, isChosen] = [right.includes(about), chosen.includes(about)];
+  if (kind === 'outcome') {
+    if (!isChosen) return { heading: isRight ? 'The answer' : 'Why not this one?' };
+    return isRight ? { heading: '✓ Right', tone: 'praises' } : { heading: '✗ Not quite', tone: 'corrects' };
+  }
+  const named = (ids: readonly string[]) =>
+    kind === 'servers' ? list(ids) : `${verb(ids, 'entry', 'entries')} ${list(ids)}`;
+  if (result === 'right') return { heading: `✓ Right: ${named(right)}`, tone: 'praises' };
+  if (result === 'told' || isRight === isChosen) return { heading: `The answer: ${named(right)}` };
+  return { heading: `✗ ${isChosen ? 'Not' : 'You missed'} ${named([about])}`, tone: 'corrects' };
+}
+
 function toldOf(violation: ShownViolation): string {
   const { text, aside } = violationSentence(violation);
   return aside ? `${text} ${aside}` : text;
@@ -112,17 +154,3 @@ function links({ lesson, number, state }: LessonView): TemplateResult {
     ${number === LESSONS.length && state.home !== '' ? html`<a class="link" href="?own">Write Raft yourself, and see what breaks it</a>` : nothing}
   </p>`;
 }
-
-/** Keeps a number in one line with its noun or unit. */
-const keepNumbers = (text: string): string =>
-  text.replace(/(?<=entry|term|index|step) (?=\d)|(?<=\d) (?=ms)/g, '\u00a0');
-
-/** Renders `**strong**`, `*emphasized*` and `` `code` `` parts of a text. */
-const formatInline = (text: string): (string | TemplateResult)[] =>
-  keepNumbers(text)
-    .split(/(\*\*.+?\*\*|\*.+?\*|`.+?`)/)
-    .map((part) => {
-      if (part.startsWith('**')) return html`<b>${part.slice(2, -2)}</b>`;
-      if (part.startsWith('*')) return html`<em>${part.slice(1, -1)}</em>`;
-      return part.startsWith('`') ? html`<span class="mono">${part.slice(1, -1)}</span>` : part;
-    });

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { collisions } from './collisions.ts';
+import { goThroughLesson, largeButton } from './lesson-moves.ts';
 import { expect, inTurn, rendered, sample, server, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
@@ -135,12 +136,6 @@ for (const [n, lesson] of sample(LESSONS, 7).entries())
     test(`the lesson ${lesson} at ${sized(size)}`, async ({ page }) => {
       await page.setViewportSize(size);
       await page.goto(`./?lesson=${lesson}`);
-      const next = page.getByLabel('Lesson', { exact: true }).locator('.primary');
-      for (let presses = 0; !/^(Next lesson|All lessons)/.test(await next.innerText()); presses++) {
-        expect(presses).toBeLessThan(200);
-        await expectClear(page);
-        await page.keyboard.press((await next.innerText()).startsWith('Continue') ? 'ArrowRight' : 'Enter');
-        await rendered(page);
-      }
-      await expectClear(page);
+      await expect(largeButton(page)).toBeFocused();
+      await goThroughLesson(page, 'keyboard', () => expectClear(page));
     });

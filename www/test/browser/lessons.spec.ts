@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { goThroughLesson, largeButton, options } from './lesson-moves.ts';
 import { accessibilityProblems, expect, goToPage, inTurn, open, server, test } from './page.ts';
 import { smallTexts } from './small-text.ts';
 
 const LESSONS = readFileSync('lessons/order', 'utf8').match(/^\S+/gm) ?? [];
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
-const largeButton = (page: Page): Locator => page.getByLabel('Lesson', { exact: true }).locator('.primary');
 /** What the lesson says, and what a screen reader hears. */
 const told = (page: Page): Locator => page.getByRole('status').filter({ has: page.getByRole('heading') });
 const list = (page: Page): Locator => page.getByRole('dialog', { name: 'Lessons' });
@@ -19,27 +19,30 @@ async function openLesson(page: Page, name: string): Promise<void> {
 }
 
 async function goToStep(page: Page, title: string): Promise<void> {
-  await page.getByRole('button', { name: title }).click();
+  const name = new URL(page.url()).searchParams.get('lesson');
+  const titles: readonly string[] =
+    readFileSync(`lessons/${name}/lesson.md`, 'utf8').match(/(?<=^## ).*/gm) ?? [];
+  await page.getByRole('button', { name: `Step ${titles.indexOf(title) + 1}:` }).click();
   await expect(told(page).getByRole('heading')).toHaveText(title);
 }
 
 /** Runs in the page: the words and buttons that are not wholly in the window after the next rendering. */
 async function cutOff(stage: Element): Promise<(string | null)[]> {
   await new Promise(requestAnimationFrame);
-  return [...stage.querySelectorAll('.lesson-words *, .stage-controls *')].flatMap((element) => {
-    const { left, right, bottom } = element.getBoundingClientRect();
-    return left < 0 || right > innerWidth || bottom > innerHeight ? [element.textContent] : [];
-  });
+  return [...stage.querySelectorAll('.lesson-words *, .lesson-options *, .stage-controls *')].flatMap(
+    (element) => {
+      const { left, right, bottom } = element.getBoundingClientRect();
+      return left < 0 || right > innerWidth || bottom > innerHeight ? [element.textContent] : [];
+    },
+  );
 }
 
-/** Goes through all screens of the open lesson. */
-async function goThrough(page: Page, goOn: (label: string) => Promise<void>): Promise<void> {
-  for (let presses = 0; presses < 200; presses++) {
+/** Goes through all screens of the open lesson. None is cut off. */
+async function goThrough(page: Page, by: 'keyboard' | 'touch', check = async () => {}): Promise<void> {
+  await goThroughLesson(page, by, async () => {
     await expect.poll(() => page.locator('.stage').evaluate(cutOff)).toEqual([]);
-    const label = await largeButton(page).innerText();
-    if (/^(Next lesson|All lessons)/.test(label)) break;
-    await goOn(label);
-  }
+    await check();
+  });
   await expect(told(page)).toContainText('is complete');
 }
 
@@ -56,10 +59,7 @@ for (const name of process.env.SWEEP ? LESSONS : ['19-figure-7'])
   }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
     await openLesson(page, name);
-    await goThrough(page, async (label) => {
-      await expect.poll(() => smallTexts(page)).toEqual([]);
-      await page.keyboard.press(label.startsWith('Continue') ? 'ArrowRight' : 'Enter');
-    });
+    await goThrough(page, 'keyboard', () => expect.poll(() => smallTexts(page)).toEqual([]));
     await expect(page.getByRole('link', { name: /^Read / }).first()).toHaveAttribute('href', /^https:/);
     await page.keyboard.press('l');
     await expect(list(page).locator(`a[href$="${name}"]`).getByRole('img', { name: 'done' })).toBeVisible();
@@ -78,8 +78,48 @@ test.describe('by touch', () => {
       test(`${name} can be completed at ${viewport.width}×${viewport.height}`, async ({ page }) => {
         await page.setViewportSize(viewport);
         await openLesson(page, name);
-        await goThrough(page, () => largeButton(page).tap());
+        await goThrough(page, 'touch');
       });
+});
+
+test('a question is answered in the picture, is played, and counts in the list', async ({ page }) => {
+  await openLesson(page, '09-quorums');
+  await goToStep(page, 'Committed by S1, S2 and S3');
+  await largeButton(page).click();
+  const question = page.getByRole('group', { name: /Which servers can win the next election\?$/ });
+  await expect(question.getByRole('checkbox')).toHaveCount(3);
+  await expect(page.getByRole('button', { name: /^Step 3: / })).toHaveAccessibleName('Step 3: still ahead');
+  await expectAccessible(page, '.stage');
+  await server(page, /^S3, /).click();
+  await expect(question.getByRole('checkbox', { name: 'S3' })).toBeChecked();
+  await largeButton(page).click();
+  await expect(told(page)).toContainText('✓ Right: S3');
+  await expectAccessible(page, '.stage');
+  await question.getByRole('button', { name: 'S4, wrong' }).click();
+  await expect(server(page, /^S4, .*candidate/)).toBeVisible();
+  await page.reload();
+  await goToPage(page, 'Lessons');
+  await expect(list(page).getByRole('link', { name: /^Why majorities/ })).toContainText(
+    '1 of 1 answered without help',
+  );
+});
+
+test('a question can be answered on the workbench, and Tell me keeps the focus in the lesson', async ({
+  page,
+}) => {
+  await openLesson(page, '02-elections');
+  await goToStep(page, 'A timer runs out too early');
+  await button(page, 'Tell me').click();
+  await expect(told(page).getByRole('heading')).toHaveText('The answer');
+  await expect(largeButton(page)).toBeFocused();
+  await page.keyboard.press('Enter');
+  await button(page, 'Workbench').click();
+  await options(page).first().click();
+  await expectAccessible(page, '.lesson-line');
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('radio', { name: 'They wait in term 1' })).toBeChecked();
+  await page.keyboard.press('Enter');
+  await expect(told(page)).toContainText(/✗ Not quite.*They cannot know/);
 });
 
 test('a double click and a held key skip no text, and Space plays and pauses', async ({ page }) => {
@@ -93,7 +133,7 @@ test('a double click and a held key skip no text, and Space plays and pauses', a
     await page.keyboard.up(key);
     await expect(told(page)).toContainText('Each server has a copy');
   }
-  await goToStep(page, 'Can you store a value?');
+  await goToStep(page, 'Store a value');
   await expect(page.locator('svg.logs .value')).toHaveText(Array(5).fill('x=3'));
   for (let times = 0; times < 6; times++) await page.keyboard.press('-'); // so that the run cannot end
   await page.keyboard.press('ArrowRight');
@@ -151,7 +191,7 @@ test('a reader chooses a lesson in the list, and completes a task on the workben
   await expectAccessible(page, '.sheet');
   await page.getByRole('link', { name: /^Terms and leader election/ }).press('Enter');
   await expect(largeButton(page)).toBeFocused();
-  await goToStep(page, 'What if the leader fails?');
+  await goToStep(page, 'Crash the leader');
   await button(page, 'Workbench').click();
   await page.getByRole('button', { name: 'Power off' }).click();
   await expect(largeButton(page)).toHaveText('Let time run ▸');
@@ -163,7 +203,7 @@ test('a reader chooses a lesson in the list, and completes a task on the workben
 
 test('the menu of a server hands over in the task about it @slow', async ({ page }) => {
   await openLesson(page, '13-transfer');
-  await goToStep(page, 'Can you hand over the leadership?');
+  await goToStep(page, 'Hand over the leadership');
   await server(page, /^S1, /).click();
   await button(page, 'Hand over to it').click();
   await page.keyboard.press('g');
@@ -173,7 +213,7 @@ test('the menu of a server hands over in the task about it @slow', async ({ page
 test('the last lesson leads on to writing a Raft', async ({ page }) => {
   await openLesson(page, LESSONS.at(-1) ?? '');
   await goToStep(page, 'Only the coordinator can end it');
-  await goThrough(page, () => page.keyboard.press('ArrowRight'));
+  await goThrough(page, 'keyboard');
   await expect(page.getByRole('link', { name: /^Write Raft yourself/ })).toHaveAttribute('href', '?own');
 });
 

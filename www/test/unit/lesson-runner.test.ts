@@ -51,7 +51,7 @@ test('lets time run after a command in a task, but not in other steps', async ()
   expect(state().playing).toBe(false);
   page.act({ type: 'again' });
   browser.reducesMotion = true;
-  goToStep(page, 6);
+  goToStep(page, 7);
   browser.reducesMotion = false;
   expect(state().playing).toBe(false);
   dispatch({ type: 'commandsWritten', lines: 'crash S2 S3' });
@@ -61,13 +61,13 @@ test('lets time run after a command in a task, but not in other steps', async ()
 test('confirms a solved task once, and no other step', async () => {
   const page = await openLesson('01-consensus');
   const { act, expectStep, phase } = page;
-  goToStep(page, 6);
+  goToStep(page, 7);
   expect(phase()).toBe('task');
   act({ type: 'help' });
-  expectStep(7);
+  expectStep(8);
   expect(phase()).toBe('done');
   act({ type: 'next' });
-  expectStep(7);
+  expectStep(8);
   expect(phase()).toBe('task');
 });
 
@@ -83,8 +83,12 @@ test('the keys of the story turn the screens, and none of them answers a questio
   expect(keys.map(press)).toEqual(['0.0', '0.1', '0.2', '1.0', '0.2', '0.0']);
   const text = session().text();
   for (let times = 0; times < 30; times++) press('ArrowRight');
-  expect([progress().step, phase(), session().text()]).toEqual([6, 'task', text]);
-  expect(press('End')).toBe('8.0');
+  expect([progress().step, phase(), session().text()]).toEqual([3, 'question', text]);
+  dispatch({ type: 'lessonCommanded', command: { type: 'goTo', step: 6 } });
+  vi.runAllTimers();
+  for (let times = 0; times < 5; times++) press('ArrowRight');
+  expect([progress().step, phase(), session().text()]).toEqual([7, 'task', text]);
+  expect(press('End')).toBe('9.0');
   expect(frame().servers.filter(({ up }) => !up)).toHaveLength(2);
 });
 
@@ -109,7 +113,7 @@ test('plays a long way to the next step in a few seconds, and its end slowly', a
 test('shows no text at a moment that it does not describe', async () => {
   const page = await openLesson('01-consensus');
   const { act, dispatch, phase, frame } = page;
-  goToStep(page, 5);
+  goToStep(page, 6);
   const { seq } = frame();
   for (const atUs of [100_000, 900_000]) {
     dispatch({ type: 'scrubbed', atUs });
@@ -122,11 +126,11 @@ test('shows no text at a moment that it does not describe', async () => {
 test('simulates only a little at a time while a task is open, and can start it again', async () => {
   const page = await openLesson('01-consensus');
   const { act, expectStep, state, progress, dispatch, session } = page;
-  goToStep(page, 6);
+  goToStep(page, 7);
   const { atUs } = state();
   dispatch({ type: 'commandsWritten', lines: 'crash S1 S2 S3' });
   act({ type: 'next' });
-  expectStep(6);
+  expectStep(7);
   expect(Math.abs(state().atUs - atUs - 300_000)).toBeLessThanOrEqual(1);
   expect(progress().isChanged).toBe(true);
   act({ type: 'again' });
@@ -163,8 +167,7 @@ test.each(sample(LESSONS, 8))(
   async ({ name }) => {
     const clean = await openLesson(name);
     const starts: string[] = [];
-    const isStory = ({ progress }: LessonPage) =>
-      progress().lesson?.steps[progress().step]?.goal?.isTask === false;
+    const isStory = ({ progress }: LessonPage) => !progress().lesson?.steps[progress().step]?.goal?.isTask;
     for (; isStory(clean); goToStep(clean, starts.length)) starts.push(clean.session().fingerprint());
     const page = await openLesson(name);
     const { act, dispatch, state, progress, session } = page;
@@ -188,7 +191,7 @@ test.each(sample(LESSONS, 8))(
         dispatch({ type: 'commandsWritten', lines: choose(['set latency 40ms', 'pause S2', 'resume S2']) }),
       () => dispatch({ type: 'scrubbed', atUs: state().atUs + choose([-60_000, -5_000, 5_000, 60_000]) }),
       () => dispatch({ type: choose(['undoRequested', 'steppedBack', 'storyForward']) }),
-      () => act({ type: choose(['back', 'again', 'next']) }),
+      () => act({ type: choose(['back', 'again', 'next', 'help']) }),
       () => act({ type: 'goTo', step: progress().step + 1 }),
     ];
     let stepsSeen = 0;
@@ -208,21 +211,32 @@ test.each(sample(LESSONS, 8))(
 );
 
 test('keeps the solution of a task for the steps after it, also after going back', async () => {
-  const page = await openLesson('02-elections');
+  const page = await openLesson('12-leases');
   const { act, dispatch, expectStep, progress, frame } = page;
-  goToStep(page, 4);
-  dispatch({ type: 'commandsWritten', lines: 'power-off S3' });
-  act({ type: 'next' });
-  expectStep(5);
+  const letTimeRun = () => {
+    act({ type: 'next' });
+    vi.runAllTimers();
+  };
+  goToStep(page, 6);
+  letTimeRun();
+  for (const lines of [
+    'partition S2 C1 | S1 S3 C2',
+    'C2 put x=5 via leader',
+    'clock-jump S2 -10s\nC1 get x lease via S2',
+  ]) {
+    dispatch({ type: 'commandsWritten', lines });
+    letTimeRun();
+  }
+  expectStep(7);
   expect(progress().isChanged).toBe(false);
   const { seq } = frame();
   goBack(page);
   goBack(page);
-  expectStep(3);
-  expect(frame().servers[2]).toMatchObject({ up: true });
-  goToStep(page, 4);
-  act({ type: 'next' }); // time alone brings the solution again
   expectStep(5);
+  expect(frame().violations).toEqual([]);
+  goToStep(page, 6);
+  for (let times = 0; times < 4; times++) letTimeRun(); // time alone brings the solution again
+  expectStep(7);
   expect(frame()).toMatchObject({ seq });
 });
 
@@ -231,7 +245,7 @@ test('offers the controls of a task for the cluster as it is', async () => {
   const { dispatch, act, progress } = page;
   const labels = () => progress().offered.map(({ label }) => label);
   expect(labels()).toEqual([]);
-  goToStep(page, 7);
+  goToStep(page, 8);
   expect(labels()).toEqual(['Crash S5']);
   dispatch({ type: 'commandsWritten', lines: 'crash S5' });
   expect(labels()).toEqual(['Crash S4']);
@@ -246,17 +260,17 @@ test('offers the controls of a task for the cluster as it is', async () => {
 test('replays its run with a rule switched off, and returns to the original run', async () => {
   const page = await openLesson('06-figure-8');
   const { act, expectStep, progress, session, frame } = page;
-  goToStep(page, 6);
+  goToStep(page, 8);
   const { seq } = frame();
   expect(frame().atUs, 'the question shows its moment').toBe(534_000);
   const [replay] = progress().offered;
   expect(replay).toMatchObject({ line: 'off own-term-commit', replayFromUs: 534_000 });
   if (replay) act({ type: 'press', offered: replay });
-  expectStep(7);
+  expectStep(9);
   expect(session().text()).toMatch(/@534ms +off own-term-commit/);
   expect(frame().violations.map(({ property }) => property)).toContain('LeaderCompleteness');
   act({ type: 'back' });
-  expectStep(6);
+  expectStep(8);
   expect(frame()).toMatchObject({ seq, violations: [] });
 });
 
@@ -295,7 +309,7 @@ test('does nothing after the reader has left, and goes on at the same step', asy
 
 test('keeps the lessons that a reader has completed earlier', async () => {
   browser.stored['raft-playground.lessons-done'] = '["06-figure-8"]';
-  goToStep(await openLesson('13-transfer'), 6);
+  goToStep(await openLesson('13-transfer'), 5);
   expect(browser.stored['raft-playground.lessons-done']).toBe('["06-figure-8","13-transfer"]');
 });
 

@@ -25,7 +25,7 @@ afterEach(() => {
 
 /**
  * How long a lesson takes, in minutes: to read it at 200 words a minute and look for ten seconds at each step, to see it run at the page’s
- * speed, and half a minute for each task with ten seconds more for each of its buttons.
+ * speed, half a minute for each task with ten seconds more for each of its buttons, and half a minute for each question.
  */
 function minutesOf({ steps }: Lesson, ranUs: number): number {
   const goals = steps.flatMap(({ goal }) => goal ?? []);
@@ -36,7 +36,10 @@ function minutesOf({ steps }: Lesson, ranUs: number): number {
   const tasks = goals.filter(({ isTask }) => isTask);
   const buttons = tasks.reduce((sum, task) => sum + task.buttons.length, 0);
   const seconds =
-    ranUs / 1e6 / (SPEEDS[DEFAULT_SPEED] ?? 1) + steps.length * 10 + tasks.length * 30 + buttons * 10;
+    ranUs / 1e6 / (SPEEDS[DEFAULT_SPEED] ?? 1) +
+    steps.length * 10 +
+    (tasks.length + steps.filter(({ question }) => question).length) * 30 +
+    buttons * 10;
   return Math.round(words.join(' ').split(/\s+/).length / 200 + seconds / 60);
 }
 
@@ -108,12 +111,14 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
 });
 
 describe.each(sample(LESSONS, 8))('$name', ({ name, steps }) => {
-  test('the large button alone leads to the end', { timeout: 0 }, async () => {
+  test('the large button leads to the end, with a choice at each question', { timeout: 0 }, async () => {
     const page = await openLesson(name);
     const { act, phase, progress, state } = page;
-    for (let presses = 0; presses < 60 && phase() !== 'end'; presses++) {
+    for (let presses = 0; presses < 80 && phase() !== 'end'; presses++) {
       const [offered, ...others] = phase() === 'task' ? progress().offered : [];
       expect(others, 'buttons that the page would not show').toEqual([]);
+      const option = progress().lesson?.steps[progress().step]?.question?.options[0]?.id;
+      if (phase() === 'question' && option) act({ type: 'choose', option });
       act(offered ? { type: 'press', offered } : { type: 'next' });
       vi.runAllTimers();
       expect(state().refusal).toBeNull();
@@ -128,37 +133,34 @@ describe.each(sample(LESSONS, 8))('$name', ({ name, steps }) => {
  * number is the step of the task, from 1.
  */
 const OTHER_SOLUTIONS: readonly (readonly [lesson: string, step: number, solution: string])[] = [
-  ['01-consensus', 7, 'C2 put colour=blue via S4'],
-  ['01-consensus', 7, 'C1 del x'],
-  ['01-consensus', 8, 'power-off S2 S3; C2 put k=v'],
-  ['01-consensus', 8, 'partition S1 S2 S3 | S4 S5; C2 del x'],
-  ['01-consensus', 8, 'pause S4 S5; +100 C1 put a=b'],
-  ['01-consensus', 8, 'crash S1 S2; +400 C1 put a=b'],
-  ['02-elections', 5, 'timeout S1'],
-  ['02-elections', 5, 'power-off S3'],
-  ['02-elections', 5, 'pause S3'],
-  ['02-elections', 5, 'partition S3 | S1 S2 S4 S5'],
-  ['02-elections', 7, 'timeout S1; +200 timeout S2; +200 timeout S1'],
-  ['02-elections', 7, 'partition S1 | S2 | S3 | S4 | S5; +900 heal'],
+  ['01-consensus', 8, 'C2 put colour=blue via S4'],
+  ['01-consensus', 8, 'C1 del x'],
+  ['01-consensus', 9, 'power-off S2 S3; C2 put k=v'],
+  ['01-consensus', 9, 'partition S1 S2 S3 | S4 S5; C2 del x'],
+  ['01-consensus', 9, 'pause S4 S5; +100 C1 put a=b'],
+  ['01-consensus', 9, 'crash S1 S2; +400 C1 put a=b'],
+  ['02-elections', 7, 'timeout S1'],
+  ['02-elections', 7, 'power-off S3'],
+  ['02-elections', 7, 'pause S3'],
+  ['02-elections', 7, 'partition S3 | S1 S2 S4 S5'],
   ['03-split-votes', 6, 'set election-timeout 250ms; +200 power-off S3'],
   ['03-split-votes', 6, 'partition S1 | S2 | S3 | S4 | S5; crash S3'],
   ['03-split-votes', 6, 'set election-timeout 200ms; crash S3'],
   ['04-commitment', 7, 'partition S1 C1 | S2 S3 S4 S5; C1 put note=1 via S1'],
   ['04-commitment', 7, 'pause S2 S3 S4; C1 del x'],
-  ['05-repair', 8, 'restart S1; +100 partition S3 S2 C1 | S1 S4 S5; C1 put q=1 via S3; +600 heal'],
+  ['05-repair', 9, 'restart S1; +100 partition S3 S2 C1 | S1 S4 S5; C1 put q=1 via S3; +600 heal'],
   [
     '06-figure-8',
-    7,
+    9,
     '@500 off own-term-commit; @534 cut S1->S3; @545 crash S1; @565 heal; @585 restart S5; @605 timeout S5; @645 timeout S5',
   ],
-  ['19-figure-7', 9, 'timeout S1; +1 crash S1; +50 timeout S4'],
-  ['19-figure-7', 9, 'timeout S5'],
-  ['07-partitions', 9, 'partition S4 S5 | S1 S2 S3'],
+  ['19-figure-7', 9, '@200 timeout S2'],
+  ['07-partitions', 8, 'partition S4 S5 | S1 S2 S3'],
   ['08-clients', 9, 'cut S1->C1; C1 put note=1 via S1 within 250ms'],
-  ['09-quorums', 6, '@318 off election-majority; @320 timeout S4'],
+  ['09-quorums', 7, '@318 off election-majority; @320 timeout S4'],
   [
     '10-durability',
-    8,
+    10,
     'set fsync 1s; off synced-ack; off synced-own-copy; +50 C1 put w=1; +100 power-off S1 S2 S3; +50 power-on S1 S2 S3',
   ],
   ['11-reading', 8, 'C2 get x stale via S1'],
@@ -167,17 +169,17 @@ const OTHER_SOLUTIONS: readonly (readonly [lesson: string, step: number, solutio
     7,
     'set drift S2 -50%; +100 partition S2 C1 | S1 S3 C2; +210 timeout S1; +15 C2 put x=5 via S1; +20 C1 get x lease via S2',
   ],
-  ['13-transfer', 6, 'transfer S3->S1'],
-  ['14-prevote', 6, 'set pre-vote on; partition S4 | S1 S2 S3 S5; +500 heal'],
+  ['13-transfer', 5, 'transfer S3->S1'],
+  ['14-prevote', 5, 'set pre-vote on; partition S4 | S1 S2 S3 S5; +500 heal'],
   [
     '14-prevote',
-    6,
+    5,
     'partition S4 | S1 S2 S3 S5; +500 set pre-vote on; +300 heal; +600 partition S4 | S1 S2 S3 S5; +600 heal',
   ],
-  ['16-snapshots', 6, 'partition S2 | S1 S3; C1 put k=1; +100 snapshot S1; +50 heal'],
-  ['17-membership', 7, 'restart S3; +100 add S3'],
+  ['16-snapshots', 5, 'partition S2 | S1 S3; C1 put k=1; +100 snapshot S1; +50 heal'],
+  ['17-membership', 9, 'restart S3; +100 add S3'],
   ['15-cost', 7, 'set latency 5ms; C2 put fast=yes'],
-  ['18-two-phase-commit', 8, 'power-on S1'],
+  ['18-two-phase-commit', 9, 'power-on S1'],
 ];
 
 /** Gives the commands of a solution at their times. */
@@ -208,15 +210,15 @@ describe('a task is complete when its goal is reached, no matter how', () => {
   test('while time runs, and while it is paused', async () => {
     for (const reducesMotion of [true, false]) {
       const page = await openLesson('01-consensus');
-      goToStep(page, 6);
+      goToStep(page, 7);
       browser.reducesMotion = reducesMotion;
       page.dispatch(given('C2 put a=1'));
       expect(page.state().playing).toBe(!reducesMotion);
-      for (let ms = 1; ms < 400 && page.progress().step === 6; ms++) {
+      for (let ms = 1; ms < 400 && page.progress().step === 7; ms++) {
         const atUs = page.state().atUs + 1000;
         page.dispatch(page.state().playing ? { type: 'ticked', atUs } : { type: 'scrubbed', atUs });
       }
-      expect(page.progress().step).toBe(7);
+      expect(page.progress().step).toBe(8);
       browser.reducesMotion = true;
     }
   });
@@ -224,15 +226,15 @@ describe('a task is complete when its goal is reached, no matter how', () => {
   test('by a shortcut, a gesture in the cluster, and the editor', async () => {
     const page = await openLesson('01-consensus');
     const { dispatch, state, frame, session, progress } = page;
-    goToStep(page, 6);
+    goToStep(page, 7);
     const write = shortcut('a', state(), frame());
     if (write) dispatch(write);
-    letTimeRun(page, 6);
+    letTimeRun(page, 7);
     dispatch({ type: 'partitionConfirmed', commands: commandsOf('partition S2 S4 | S1 S3 S5') });
     const text = `${session().text()}@${frame().atUs + 1000}us C2 put typed=yes\n`;
     dispatch({ type: 'scenarioApplied', text, typed: true });
-    expect(progress()).toMatchObject({ step: 7, isOriginalRun: true });
-    letTimeRun(page, 7);
-    expect(progress().step).toBe(8);
+    expect(progress()).toMatchObject({ step: 8, isOriginalRun: true });
+    letTimeRun(page, 8);
+    expect(progress().step).toBe(9);
   });
 });

@@ -21,7 +21,11 @@ test('the list agrees with the text of every lesson', async () => {
     expect(lesson).toMatchObject({ title, minutes });
     expect(lesson.steps, name).toHaveLength(steps);
     expect(scenario).toContain(`\ntitle ${title}\n`);
-    expect(lesson.steps.at(-2)?.goal?.isTask, `${name} ends with a question`).toBe(true);
+    expect(lesson.steps.at(-2)?.goal?.isTask, `${name} ends with a task`).toBe(true);
+    expect(
+      lesson.steps.some(({ question }) => question),
+      `${name} asks a question`,
+    ).toBe(true);
   }
 });
 

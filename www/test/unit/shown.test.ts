@@ -9,6 +9,7 @@ import { type Claim, hasRole } from '../../explain/claims.ts';
 import { wordCount } from '../../explain/steps.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
+import type { QuestionOption } from '../../lessons/question.ts';
 import { scene } from '../../panels/lessons/scene.ts';
 import { lessonView } from '../../panels/lessons/view.ts';
 import { isPossible, mainActions } from '../../panels/selection-actions.ts';
@@ -18,7 +19,7 @@ import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.
 import type { Action } from '../../state/actions.ts';
 import { advance } from '../../state/pace.ts';
 import { type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
-import { openLesson, resetBrowser, startLessons } from '../lessons.ts';
+import { type LessonPage, openLesson, resetBrowser, startLessons } from '../lessons.ts';
 import { sample } from '../sample.ts';
 import { stage } from '../stage.ts';
 import { randomOf } from '../truth/interventions.ts';
@@ -166,7 +167,7 @@ function claimsOf(clause: string, { servers }: Frame): Claim[] {
       return names.map((name) => ({
         type: 'entry',
         names: [name],
-        index: entryOf(name)?.index ?? 0,
+        index: entryOf(name)?.index ?? (index || 0),
         is: 'present',
       }));
     case 'committed':
@@ -187,48 +188,77 @@ function claimsOf(clause: string, { servers }: Frame): Claim[] {
   }
 }
 
+/** What holds in a step of a lesson: where it ends, and where the trial of each option ends if that option is right. */
+function clausesOf(step: string, option?: QuestionOption): { atEnd: string[]; ifRight: string[] } {
+  const clauses = (condition = '') =>
+    condition === '' ? [] : condition.replaceAll('IT', option?.id ?? '').split(' and ');
+  const ofOutcomes = [...step.matchAll(/^option .*?: (.*)$/gm)].map(([, condition]) => condition);
+  const endsElsewhere = !option && /^try /m.test(step);
+  return {
+    atEnd: endsElsewhere ? [] : clauses(/^until .*?: (.*)$/m.exec(step)?.[1]),
+    ifRight: clauses(/^ask .*?: (.*)$/m.exec(step)?.[1] ?? ofOutcomes[option?.paragraph ?? -1]),
+  };
+}
+
+/** What the screen of a lesson says, and its picture lacks. */
+function problemsOf(page: LessonPage, steps: readonly string[]): string[] {
+  const state = page.state();
+  const viewModel = withoutGlides(new ViewModelBuilder(page.session()).build(state, null));
+  const view = lessonView({ viewModel, state, dispatch: () => {} });
+  if (view === null) return ['the lesson has closed'];
+  const { screen, phase, progress, explained } = view;
+  // These have texts and tests of their own.
+  if (screen.pictures.includes('reads') || screen.pictures.includes('space-time') || phase === 'done')
+    return [];
+  const [picture, frame] = [drawn(scene(view)), page.frame()];
+  if (screen.pictures.includes('costs')) return numbersNotShown(screen.text, picture);
+  const marked = frame.servers.flatMap(({ id, log }) =>
+    log.filter((cell) => screen.mark?.(id, cell)).map(({ index }) => [id, index] as const),
+  );
+  const { atEnd, ifRight } = clausesOf(steps[explained ? progress.step : progress.step - 1] ?? '', explained);
+  const isRight = explained && progress.verdict?.right.includes(explained.id);
+  const clauses = [...(explained || progress.screen === 0 ? atEnd : []), ...(isRight ? ifRight : [])];
+  const claims = clauses.flatMap((clause) => claimsOf(clause, frame));
+  return [
+    ...(screen.mark && marked.length === 0 ? ['nothing is marked'] : []),
+    ...marked
+      .filter(([id, index]) => !entryAt(picture, id, index)?.closest('.marked'))
+      .map((one) => `${one} is not marked`),
+    ...claimsWithoutSign(picture, [...claims, { type: 'nextIndex', names: screen.nextIndexOf }]),
+  ].map((problem) => `${screen.text.slice(0, 50)}: ${problem}`);
+}
+
+/** The stressed counts and the times of a text that the picture of costs lacks. */
+function numbersNotShown(text: string, picture: Element): string[] {
+  const shown = [...picture.querySelectorAll('td, dd')].map(({ textContent }) => textContent.trim());
+  const named = text.match(/(?<=\*\*)\d+(?=\*\*)|(?<=(took|takes|waited) )\d+ ms/g) ?? [];
+  return named.filter((number) => !shown.includes(number)).map((number) => `${text}: ${number} is not shown`);
+}
+
 describe('lessons', () => {
   beforeEach(resetBrowser);
 
-  test.each(sample(LESSONS, 4))('$name shows its marks and its conditions', async ({ name }) => {
-    const page = await openLesson(name);
-    page.dispatch({ type: 'viewChosen', view: 'stage' });
-    page.dispatch(resized([1280, 668], [620, 440], [620, 440]));
-    const conditions = readFileSync(`lessons/${name}/lesson.md`, 'utf8')
-      .split(/^## /m)
-      .slice(1)
-      .map((step) => /^until .*?: (.*)$/m.exec(step)?.[1]?.split(' and ') ?? []);
-    const problems: string[] = [];
-    while (page.phase() !== 'end') {
-      const state = page.state();
-      const viewModel = withoutGlides(new ViewModelBuilder(page.session()).build(state, null));
-      const view = lessonView({ viewModel, state, dispatch: () => {} });
-      if (view === null) return expect.fail('the lesson has closed');
-      const { screen, phase, progress } = view;
-      // These have texts and tests of their own.
-      const isDrawn = !screen.pictures.includes('reads') && !screen.pictures.includes('space-time');
-      if (isDrawn && phase !== 'done') {
-        const [picture, frame] = [drawn(scene(view)), page.frame()];
-        const marked = frame.servers.flatMap(({ id, log }) =>
-          log.filter((cell) => screen.mark?.(id, cell)).map(({ index }) => [id, index] as const),
-        );
-        const claims =
-          progress.screen === 0
-            ? (conditions[progress.step - 1] ?? []).flatMap((one) => claimsOf(one, frame))
-            : [];
-        problems.push(
-          ...[
-            ...(screen.mark && marked.length === 0 ? ['nothing is marked'] : []),
-            ...marked
-              .filter(([id, index]) => !entryAt(picture, id, index)?.closest('.marked'))
-              .map((one) => `${one} is not marked`),
-            ...claimsWithoutSign(picture, [...claims, { type: 'nextIndex', names: screen.nextIndexOf }]),
-          ].map((problem) => `${screen.text.slice(0, 50)}: ${problem}`),
-        );
+  test.each(sample(LESSONS, 4))(
+    '$name shows its marks, its conditions and its answers',
+    { timeout: 0 },
+    async ({ name }) => {
+      const page = await openLesson(name);
+      page.dispatch({ type: 'viewChosen', view: 'stage' });
+      page.dispatch(resized([1280, 668], [620, 440], [620, 440]));
+      const steps = readFileSync(`lessons/${name}/lesson.md`, 'utf8').split(/^## /m).slice(1);
+      const problems: string[] = [];
+      while (page.phase() !== 'end') {
+        const [phase, { lesson, step }] = [page.phase(), page.progress()];
+        problems.push(...problemsOf(page, steps));
+        page.act({ type: phase === 'task' || phase === 'question' ? 'help' : 'next' });
+        page.expectStep(page.progress().isSearching ? step + 1 : page.progress().step);
+        if (phase === 'question')
+          for (const { id } of lesson?.steps[step]?.question?.options ?? []) {
+            page.act({ type: 'choose', option: id });
+            problems.push(...problemsOf(page, steps));
+          }
       }
-      page.act({ type: phase === 'task' ? 'help' : 'next' });
-      page.expectStep(page.progress().isSearching ? progress.step + 1 : page.progress().step);
-    }
-    expect(problems).toEqual([]);
-  });
+      expect(problems).toEqual([]);
+    },
+  );
 });

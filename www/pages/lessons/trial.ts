@@ -1,0 +1,61 @@
+// Finds out whether an option of a question is right: runs a copy of the moment, and checks the option's condition at its end.
+
+import { openSession } from '../../engine/engine.ts';
+import type { ConditionContext } from '../../lessons/conditions.ts';
+import type { LessonProgress } from '../../lessons/progress.ts';
+import type { QuestionOption } from '../../lessons/question.ts';
+import { Since } from '../../lessons/since.ts';
+import { LOG_ENTRIES, nextCheckUs } from './checks.ts';
+import { withCommands, withoutFuture } from './original-run.ts';
+import { removedSince } from './removed-entries.ts';
+
+/** The lesson's own run, as a scenario, and the time at which it asks a question. */
+export interface AskedAt {
+  readonly text: string;
+  readonly atUs: number;
+}
+
+export interface OptionTrial {
+  /** The run, as a scenario. */
+  readonly text: string;
+  readonly endUs: number;
+  readonly isRight: boolean;
+  /** The entries that servers have removed on the way. */
+  readonly removed: LessonProgress['removed'];
+}
+
+/** The run of an option. Its commands take the place of everything that the lesson's scenario does later. */
+function scenarioOf({ tried }: QuestionOption, { text, atUs }: AskedAt): string {
+  if (tried.length === 0) return text;
+  const nextMillisecondUs = Math.floor(atUs / 1000 + 1) * 1000;
+  return tried.reduce(
+    (run, one) => withCommands(run, one.atUs ?? nextMillisecondUs, one.lines),
+    withoutFuture(text, atUs),
+  );
+}
+
+export function runTrial(option: QuestionOption, asked: AskedAt): OptionTrial {
+  const { until, condition } = option;
+  const text = scenarioOf(option, asked);
+  const session = openSession(text);
+  try {
+    session.seek(asked.atUs);
+    const start = session.frame(1, 0);
+    const since = new Since(start);
+    let readTo = start.seq;
+    const context = (needsLogs: boolean): ConditionContext => {
+      const frame = session.frame(1, needsLogs ? LOG_ENTRIES : 0);
+      for (const event of session.events(readTo, frame.seq - readTo)) since.add(event);
+      readTo = frame.seq;
+      return { session, frame, start, since };
+    };
+    if (until !== null)
+      do session.seek(nextCheckUs(session.atUs()));
+      while (!until.holds(context(until.needsLogs)) && !session.isOver());
+    const isRight = condition.holds(context(condition.needsLogs));
+    const removed = since.firstRemoval === null ? [] : removedSince(session, since.firstRemoval);
+    return { text, endUs: session.atUs(), isRight, removed };
+  } finally {
+    session.free();
+  }
+}
