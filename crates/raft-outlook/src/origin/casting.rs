@@ -66,10 +66,20 @@ struct Demand {
     /// The logs that a server must have for it, before and after the turn.
     before: LogSet,
     after: LogSet,
-    /// The servers that can do it, but need not yet.
-    choices: Vec<NodeId>,
-    /// How many of those it needs.
+    /// How many more servers it needs.
     missing: usize,
+    /// How many servers have the choice to meet it.
+    choices: usize,
+}
+
+impl Demand {
+    fn is_met_by(&self, past: &Past) -> bool {
+        past[self.turn] & !self.before == 0 && past[self.turn + 1] & !self.after == 0
+    }
+
+    fn is_choice_of(&self, past: &Past) -> bool {
+        past[self.turn] & self.before != 0 && past[self.turn + 1] & self.after != 0 && !self.is_met_by(past)
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -115,8 +125,8 @@ impl Casting<'_> {
             let Some(demand) = self.hardest_demand(&pasts) else {
                 return Some(pasts);
             };
-            let spare = demand.choices.len().checked_sub(demand.missing)?;
-            let choices = self.most_natural_first(&demand);
+            let spare = demand.choices.checked_sub(demand.missing)?;
+            let choices = self.natural_choices(&demand, &pasts);
             if spare > 0 {
                 return self.try_each(&demand, &choices, pasts);
             }
@@ -160,39 +170,37 @@ impl Casting<'_> {
         let parts = (0..self.turns.len()).flat_map(|turn| [(turn, Part::Lead), (turn, Part::Vote)]);
         let demands = parts.filter_map(|(turn, part)| self.demand(turn, part, pasts));
         demands.min_by_key(|demand| {
-            let spare = demand.choices.len() as isize - demand.missing as isize;
+            let spare = demand.choices as isize - demand.missing as isize;
             (spare.min(1), demand.part, spare)
         })
     }
 
     /// `None` if it is met.
     fn demand(&self, turn: usize, part: Part, pasts: &[Past]) -> Option<Demand> {
-        let (before, after, mut missing) = match (self.turns[turn], part) {
+        let (before, after, missing) = match (self.turns[turn], part) {
             (Turn::Led { base, tip, .. }, Part::Lead) => (base, tip, 1),
             (Turn::Led { base, .. }, Part::Vote) => (not_above(base), LogSet::MAX, self.voters.len() / 2 + 1),
             (Turn::Open, _) => return None,
         };
-        let mut choices = Vec::new();
-        for &server in &self.voters {
-            let past = &pasts[row(server)];
-            if past[turn] & !before == 0 && past[turn + 1] & !after == 0 {
-                missing = missing.checked_sub(1).filter(|missing| *missing > 0)?;
-            } else if past[turn] & before != 0 && past[turn + 1] & after != 0 {
-                choices.push(server);
-            }
-        }
-        Some(Demand {
+        let mut demand = Demand {
             turn,
             part,
             before,
             after,
-            choices,
             missing,
-        })
+            choices: 0,
+        };
+        for past in self.voters.iter().map(|server| &pasts[row(*server)]) {
+            demand.missing = demand.missing.saturating_sub(demand.is_met_by(past).into());
+            demand.choices += usize::from(demand.is_choice_of(past));
+        }
+        (demand.missing > 0).then_some(demand)
     }
 
-    fn most_natural_first(&self, demand: &Demand) -> Vec<NodeId> {
-        let mut choices = demand.choices.clone();
+    /// The servers that have the choice to meet a demand, the most natural first.
+    fn natural_choices(&self, demand: &Demand, pasts: &[Past]) -> Vec<NodeId> {
+        let mut choices = self.voters.clone();
+        choices.retain(|server| demand.is_choice_of(&pasts[row(*server)]));
         // The natural voter would not have a later entry yet anyway.
         let earlier = self.tree.before(self.draft.slots[demand.turn].term());
         let at_most = |server| self.tree.beginnings(self.goal(server)) & earlier;

@@ -95,20 +95,30 @@ impl Draft {
         Draft { slots }
     }
 
-    /// Each way to fill the first open term, the most natural last.
+    fn with_tenure(mut self, at: usize, base: LogEnd, writes: usize) -> Draft {
+        let term = self.slots[at].term();
+        self.slots[at] = Slot::Filled(Tenure { term, base, writes });
+        self
+    }
+
+    /// Each way to fill one open term, the most natural last.
     fn fillings(&self, ends: &[LogEnd]) -> Vec<Draft> {
+        // The last leader has the fewest choices: nobody overwrites its log, so that is one of the question.
+        if let Some(Slot::Open(_)) = self.slots.last() {
+            let last = |base: &LogEnd| self.clone().with_tenure(self.slots.len() - 1, *base, 0);
+            return ends.iter().map(last).collect();
+        }
         let Some(at) = self.slots.iter().position(|slot| matches!(slot, Slot::Open(_))) else {
             return Vec::new();
         };
-        let (term, bases) = (self.slots[at].term(), self.bases(at, ends));
+        let bases = self.bases(at, ends);
         let mut drafts = Vec::new();
         // One new entry is enough for now. A later hidden leader can make it more.
         for (is_new, writes) in [(true, 1), (true, 0), (false, 1), (false, 0)] {
             for &base in &bases {
                 let mut draft = self.clone();
                 if draft.extend_to(base) == is_new {
-                    draft.slots[at] = Slot::Filled(Tenure { term, base, writes });
-                    drafts.push(draft);
+                    drafts.push(draft.with_tenure(at, base, writes));
                 }
             }
         }
@@ -169,11 +179,14 @@ impl Drafts {
         let terms = || visible.tenures().map(|tenure| tenure.term.0);
         let between = [0].into_iter().chain(terms()).zip(terms().chain([by_term.0 + 1]));
         let gaps = between.filter(|(before, after)| before + 1 < *after);
+        let mut ends: Vec<LogEnd> = question.servers().map(|server| question.end(server)).collect();
+        ends.sort_unstable();
+        ends.dedup();
         Drafts {
             gaps: gaps
                 .map(|(before, after)| Term(before + 1)..=Term(after - 1))
                 .collect(),
-            ends: question.servers().map(|server| question.end(server)).collect(),
+            ends,
             waiting: VecDeque::from([Vec::new()]),
             begun: Vec::new(),
             visible,

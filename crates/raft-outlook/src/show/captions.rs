@@ -5,6 +5,13 @@ use crate::question::{LogEnd, LogsQuestion};
 use crate::reign::Reign;
 use raft_core::{NodeId, Term};
 
+pub(super) const ARISEN: &str = "These are the logs of the question.";
+
+pub(super) fn standing(question: &LogsQuestion, candidate: NodeId) -> String {
+    let (needed, voters) = (question.majority(), question.voters().count());
+    format!("{candidate} stands for election. It needs {needed} of {voters} votes.")
+}
+
 /// How an election ends, and why.
 pub(super) fn election(question: &LogsQuestion, candidacy: &Candidacy) -> String {
     let (candidate, voters) = (candidacy.server, question.voters().count());
@@ -56,13 +63,9 @@ pub(super) fn holders(question: &LogsQuestion, entry: &[Term], holders: &[NodeId
 }
 
 /// The election that decides about an entry.
-pub(super) fn deciding(question: &LogsQuestion, candidacy: &Candidacy, is_kept: bool) -> String {
+pub(super) fn deciding(candidate: NodeId, is_kept: bool) -> String {
     let has = if is_kept { "has" } else { "lacks" };
-    format!(
-        "{} {has} the entry, and wins {}.",
-        candidacy.server,
-        with_votes(question, candidacy.server)
-    )
+    format!("{candidate} {has} the entry, and stands for election.")
 }
 
 pub(super) fn settled(leader: NodeId, entry: &[Term], is_kept: bool) -> String {
@@ -83,33 +86,29 @@ pub(super) fn skipped(server: NodeId, first: Term, count: u64) -> String {
     format!("{terms} no leader: {server} is cut off, and nobody hears it.")
 }
 
-/// What has happened in a term that began with the logs `before`.
+/// What is going to happen in a term that begins with the logs `before`.
 pub(super) fn reign(before: &LogsQuestion, reign: &Reign) -> String {
     let writes = match reign.writes {
         0 => String::new(),
-        1 => ", and writes one entry".into(),
-        count => format!(", and writes {count} entries"),
+        1 => ", and write one entry".into(),
+        count => format!(", and write {count} entries"),
     };
     let (term, leader) = (reign.term.0, reign.leader);
-    let mut text = format!(
-        "Term {term}: {leader} wins {}{writes}.",
-        with_votes(before, leader)
-    );
+    let mut text = format!("Term {term}: {leader} will lead{writes}.");
     let mut ends: Vec<usize> = reign.copies.iter().map(|copy| copy.to).collect();
     ends.sort_unstable();
     ends.dedup();
     for &to in ends.iter().rev() {
         let copies = reign.copies.iter().filter(|copy| copy.to == to);
         let servers: Vec<NodeId> = copies.map(|copy| copy.server).collect();
-        let gets = if servers.len() == 1 { "gets" } else { "get" };
         text += &match to == before.log(leader).len() + reign.writes {
-            true => format!(" {} {gets} its log.", list(&servers)),
-            false => format!(" {} {gets} its log up to entry {to}.", list(&servers)),
+            true => format!(" {} will get its log.", list(&servers)),
+            false => format!(" {} will get its log up to entry {to}.", list(&servers)),
         };
     }
     let cut = reign.copies.iter().filter(|copy| copy.removes > 0);
     text + &match cut.map(|copy| copy.server).collect::<Vec<_>>()[..] {
-        [] if reign.copies.is_empty() && before.logs.len() > 1 => " Nobody gets an entry.".into(),
+        [] if reign.copies.is_empty() && before.logs.len() > 1 => " Its followers will get nothing.".into(),
         [] => String::new(),
         ref servers => format!(" That overwrites entries on {}.", list(servers)),
     }
@@ -123,19 +122,6 @@ pub(super) fn renamed(order: &[NodeId]) -> String {
         "In a scenario, the voters come first. So here {}.",
         list(&changes)
     )
-}
-
-fn with_votes(question: &LogsQuestion, candidate: NodeId) -> String {
-    let others: Vec<NodeId> = question
-        .votes(candidate)
-        .filter(|voter| *voter != candidate)
-        .collect();
-    match others.len() {
-        0 => "with its own vote".into(),
-        count if count + 1 == question.voters().count() => "with all votes".into(),
-        1 => format!("with the vote of {}", others[0]),
-        _ => format!("with the votes of {}", list(&others)),
-    }
 }
 
 /// `S1, S2 and S3`

@@ -113,13 +113,14 @@ impl LogsQuestion {
 
     fn show_election(&self, candidate: NodeId) -> Option<Staged> {
         let candidacy = self.candidacy(self.voters().find(|voter| *voter == candidate)?);
-        let title = format!(
-            "{candidate} {}",
-            if candidacy.wins { "wins" } else { "cannot win" }
-        );
+        let title = match candidacy.wins {
+            true => format!("{candidate} wins the next election"),
+            false => format!("{candidate} stands, and fails"),
+        };
         let mut script = Script::new(self.beginning(title), self.clone());
         script.expect_now(Expected::Logs(ExpectedOfLogs::CanWin(self.winners().collect())));
-        script.last_election(&candidacy, &captions::election(self, &candidacy));
+        script.last_election(&candidacy, &captions::standing(self, candidate));
+        script.say(&captions::election(self, &candidacy));
         if candidacy.wins {
             script.repair(candidate, &captions::repaired(candidate));
         }
@@ -141,13 +142,10 @@ impl LogsQuestion {
             })
         };
         script.expect_now(fact(outlook.fate, cell.server));
-        script.say(&captions::holders(self, entry, &outlook.holders));
+        script.tell(&captions::holders(self, entry, &outlook.holders));
         script.reigns(before)?;
         let candidacy = script.logs().candidacy(last.leader);
-        script.last_election(
-            &candidacy,
-            &captions::deciding(script.logs(), &candidacy, is_kept),
-        );
+        script.last_election(&candidacy, &captions::deciding(last.leader, is_kept));
         script.repair(last.leader, &captions::settled(last.leader, entry, is_kept));
         if is_kept {
             script.expect_now(fact(Fate::Safe, last.leader));
@@ -170,6 +168,7 @@ impl LogsQuestion {
         };
         let mut script = Script::new(empty.beginning("How these logs can arise".into()), empty);
         script.reigns(reigns)?;
+        script.say(captions::ARISEN);
         script.expect_logs();
         (script.logs().logs == self.logs).then(|| script.finish())?
     }

@@ -6,7 +6,7 @@
 use super::captions;
 use crate::election::Candidacy;
 use crate::question::{LogsQuestion, common, row};
-use crate::reign::Reign;
+use crate::reign::{Reign, Replication};
 use raft_core::{Duration, NodeId, Span, Term};
 use raft_scenario::{Command, Expect, Expected, Fact, Fault, Scenario, Scope, Setting, Timed, limits};
 use raft_trace::{ClientId, Endpoint, Operation, WorldTime};
@@ -19,7 +19,7 @@ const PAUSE: u64 = 40;
 const HEARTBEAT: u64 = 5_000;
 /// The election timeout, and so the longest run.
 const LONGEST: u64 = 60_000;
-/// Up to so many terms without a leader get a `timeout` line each. For more, the timer fires every millisecond.
+/// Up to so many terms without a leader get a `timeout` line each. For more, the timer fires every 2 ms.
 const SINGLE_TIMEOUTS: u64 = 3;
 
 /// A scenario, and when each of its elections begins.
@@ -94,43 +94,43 @@ impl Script {
         if skipped > 0 && self.logs.majority() == 1 {
             return self.reign_alone(reign);
         }
-        self.prepare(reign.writes > 0);
+        self.end_reign(reign.writes > 0);
         self.skip_terms(leader, skipped.min(LONGEST), reign.term);
-        let elected = self.stand(leader);
-        let mut connected: Vec<NodeId> = reign.copies.iter().map(|copy| copy.server).collect();
+        let elected = self.stand(leader, &captions::reign(&self.logs, reign));
         self.now += ROUND / 4;
         self.expect_now(Expected::Leader(leader));
-        self.partition(leader, &connected);
-        // The first entry is the leader's no-op. The others arrive before any follower has replied.
-        for index in (length(reign) - reign.writes..length(reign)).skip(1) {
-            self.put(leader, index + 1, reign.term);
-        }
-        let done = |server, to| elected + ROUND * self.rounds(leader, server, to) + ROUND / 4;
-        let mut ends: Vec<_> = reign
-            .copies
-            .iter()
-            .map(|copy| (done(copy.server, copy.to), copy.server, copy.to))
-            .collect();
-        ends.sort_unstable();
-        self.now = elected + ROUND + ROUND / 4;
-        for together in ends.chunk_by(|a, b| a.0 == b.0) {
-            self.now = together[0].0;
-            let before = connected.len();
-            connected.retain(|one| {
-                !together
-                    .iter()
-                    .any(|(_, server, to)| server == one && *to < length(reign))
-            });
-            if connected.len() < before {
-                self.partition(leader, &connected);
-            }
-        }
-        self.now += ROUND / 2;
-        self.say(&captions::reign(&self.logs, reign));
+        self.replicate(reign, elected);
         self.logs.logs.clone_from(&reign.logs);
         self.logs.term = reign.term;
         self.last_leader = Some(leader);
         (self.now < LONGEST).then_some(())
+    }
+
+    /// Gives a new leader its entries, and cuts each follower off when it has what it is to get.
+    fn replicate(&mut self, reign: &Reign, elected: u64) {
+        let (leader, length) = (reign.leader, length(reign));
+        let mut connected: Vec<NodeId> = reign.copies.iter().map(|copy| copy.server).collect();
+        self.partition(leader, &connected);
+        // The first entry is the leader's no-op. The others arrive before any follower has replied.
+        for index in length - reign.writes + 2..=length {
+            self.put(leader, index, reign.term);
+        }
+        let with_rounds = |copy: &Replication| (self.rounds(leader, copy.server, copy.to), *copy);
+        let mut copies: Vec<_> = reign.copies.iter().map(with_rounds).collect();
+        copies.sort_by_key(|(rounds, _)| *rounds);
+        self.now = elected + ROUND;
+        for done in copies.chunk_by(|a, b| a.0 == b.0) {
+            self.now = elected + ROUND * done[0].0 + ROUND / 4;
+            let has_enough = |one: &NodeId| {
+                done.iter()
+                    .any(|(_, copy)| copy.server == *one && copy.to < length)
+            };
+            if connected.iter().any(has_enough) {
+                connected.retain(|one| !has_enough(one));
+                self.partition(leader, &connected);
+            }
+        }
+        self.now += ROUND;
     }
 
     /// The only voter wins every election. So it also leads the terms before this reign, and writes nothing in them.
@@ -160,15 +160,13 @@ impl Script {
         (probes + messages) as u64
     }
 
-    /// Ends the reign before, so that all servers run and hear each other.
-    fn prepare(&mut self, writes_noop: bool) {
-        self.now += PAUSE;
+    /// The last leader crashes and starts again. The next one begins with a no-op, or without.
+    fn end_reign(&mut self, writes_noop: bool) {
         if let Some(leader) = self.last_leader.take() {
             self.command(Command::Fault(Fault::Crash, vec![leader]));
             self.now += PAUSE;
             self.command(Command::Fault(Fault::Restart, vec![leader]));
         }
-        self.starts.push(time(self.now));
         if writes_noop != self.writes_noop {
             self.writes_noop = writes_noop;
             self.command(Command::Set(Setting::Noop(writes_noop)));
@@ -192,13 +190,14 @@ impl Script {
         let timeout = |time| Command::Set(Setting::ElectionTimeout(Scope::Server(server), exactly(time)));
         self.command(timeout(2));
         self.command(Command::Timeout(server));
-        self.now += 2 * count - 3;
+        self.now += 2 * count - 1;
         self.command(timeout(LONGEST));
-        self.now += ROUND;
     }
 
     /// A server asks all others for their votes. Returns when the replies are back.
-    fn stand(&mut self, candidate: NodeId) -> u64 {
+    fn stand(&mut self, candidate: NodeId, caption: &str) -> u64 {
+        self.starts.push(time(self.now));
+        self.say(caption);
         if std::mem::take(&mut self.is_partitioned) {
             self.command(Command::Heal);
         }
@@ -210,10 +209,9 @@ impl Script {
     /// An election after which the leader, if there is one, is left alone.
     pub(super) fn last_election(&mut self, candidacy: &Candidacy, caption: &str) {
         let candidate = candidacy.server;
-        self.prepare(true);
-        self.stand(candidate);
-        self.now += 1;
-        self.say(caption);
+        self.end_reign(true);
+        self.stand(candidate, caption);
+        self.now += ROUND / 4;
         self.expect_now(Expected::Servers {
             fact: Fact::VotedFor(Some(candidate)),
             on: candidacy.votes.clone(),
@@ -256,6 +254,12 @@ impl Script {
     pub(super) fn expect_now(&mut self, what: Expected) {
         let at = Some(time(self.now));
         self.scenario.expects.push(Expect { what, at });
+    }
+
+    /// Shows a caption for a while, before anything else happens.
+    pub(super) fn tell(&mut self, caption: &str) {
+        self.say(caption);
+        self.now += PAUSE;
     }
 
     pub(super) fn say(&mut self, caption: &str) {
@@ -304,11 +308,15 @@ impl Script {
     }
 }
 
-/// Begins a scenario with this caption, in place of the one that it begins with.
-pub(super) fn open_with(scenario: &mut Scenario, caption: &str) {
-    let is_opening = |timed: &Timed| timed.at == time(0) && matches!(timed.command, Command::Say(..));
-    scenario.script.retain(|timed| !is_opening(timed));
-    scenario.script.insert(0, Timed::new(time(0), say(caption)));
+/// Puts a sentence before the caption with which a scenario begins.
+pub(super) fn open_with(scenario: &mut Scenario, sentence: &str) {
+    for timed in &mut scenario.script {
+        if let Command::Say(caption, _) = &timed.command {
+            timed.command = say(&format!("{sentence} {caption}"));
+            return;
+        }
+    }
+    scenario.script.push(Timed::new(time(0), say(sentence)));
 }
 
 fn say(caption: &str) -> Command {
