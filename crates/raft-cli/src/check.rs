@@ -5,7 +5,7 @@ use crate::library;
 use crate::out::outln;
 use crate::progress::Progress;
 use raft_lab::Run;
-use raft_lab::experiments::check_expectations_of;
+use raft_lab::experiments::{check_expectations_of, impossible_beginning};
 use std::process::ExitCode;
 
 /// Run scenarios and check every `expect` in them
@@ -41,6 +41,9 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         outln!("{mark} {}: {held} of {} hold", named.name, refutations.len());
         for sentence in refutations.iter().flatten() {
             outln!("    {sentence}");
+        }
+        if let Some(note) = impossible_beginning(&named.scenario) {
+            outln!("    note: {note}");
         }
         passed += held;
         failed += broken;

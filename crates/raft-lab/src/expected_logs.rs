@@ -79,16 +79,24 @@ fn refute_origin(can_arise: bool, disks: &DiskLogs) -> Option<String> {
         Origin::Story { by_term, .. } => {
             (!can_arise).then(|| format!("the logs can arise by term {}", by_term.0))
         }
-        origin => why_not(&origin, disks).filter(|_| can_arise),
+        origin => can_arise.then(|| Some(format!("the logs cannot arise: {}", why_not(&origin, disks)?)))?,
     }
 }
 
 /// Why the logs cannot arise, if it is certain that they cannot.
-pub(crate) fn why_not(origin: &Origin, disks: &DiskLogs) -> Option<String> {
+pub(crate) fn why_impossible(disks: &DiskLogs) -> Option<String> {
+    let search = disks
+        .gap
+        .is_none()
+        .then(|| OriginSearch::by_highest_term(&disks.question))?;
+    why_not(&search.finish(), disks)
+}
+
+fn why_not(origin: &Origin, disks: &DiskLogs) -> Option<String> {
     let entry = |cell: &Cell| format!("entry {} of {}", disks.indices[cell.index - 1].0, cell.server);
     Some(match origin {
         Origin::Story { .. } | Origin::NotDecided => return None,
-        Origin::NoRun { by_term } => format!("no run reaches these logs by term {}", by_term.0),
+        Origin::NoRun { by_term } => format!("no run reaches them by term {}", by_term.0),
         Origin::NoVotes { term, cells } => {
             let entries: Vec<String> = cells[1..].iter().map(entry).collect();
             format!(

@@ -16,6 +16,7 @@ mod histories;
 mod initial_settings;
 mod large;
 mod look_ahead;
+mod outlook;
 mod progress;
 mod read_comparison;
 mod released;

@@ -5,7 +5,7 @@ use crate::input::Named;
 use crate::own;
 use raft_core::{NodeId, Role};
 use raft_lab::Run;
-use raft_lab::experiments::{Figures, ReadModeStats, RunFigures};
+use raft_lab::experiments::{Figures, ReadModeStats, RunFigures, impossible_beginning};
 use raft_lab::view::ONE_BY_ONE;
 use raft_scenario::Scenario;
 use raft_trace::linearizability::Verdict;
@@ -32,6 +32,9 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
         run.fingerprint()
     );
     out.push_str(&link_warning(named, run).unwrap_or_default());
+    if let Some(note) = impossible_beginning(&named.scenario) {
+        let _ = writeln!(out, "  note: {note}");
+    }
     out.push_str(&servers_text(&run.state().servers));
     out.push_str(&own::errors(&run.console()));
     if let Some(limit) = run.limit() {
@@ -199,6 +202,9 @@ struct Report<'a> {
     simulated_us: u64,
     /// Why the run stopped early, if it did.
     limit: Option<String>,
+    /// Why the logs of the `begin` lines cannot arise.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    impossible_beginning: Option<String>,
     servers: Vec<ServerJson>,
     /// The longest time that a server waited for a decision. Only in two-phase commit.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -282,6 +288,7 @@ pub(crate) fn json(
         messages: run.messages(),
         simulated_us: run.now().0,
         limit: run.limit(),
+        impossible_beginning: impossible_beginning(scenario),
         servers: run.state().servers.iter().map(server).collect(),
         violations: run
             .violations()

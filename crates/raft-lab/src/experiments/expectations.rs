@@ -43,19 +43,36 @@ pub fn check_expectations_of(
     results.into_iter().flatten().collect()
 }
 
+/// If it is certain that no run reaches the logs of the `begin` lines: a sentence that says so.
+#[must_use]
+pub fn impossible_beginning(scenario: &Scenario) -> Option<String> {
+    if scenario.begins.is_empty() || scenario.program.is_some() {
+        return None;
+    }
+    let mut run = Run::new(scenario);
+    run.step();
+    let why = with_moment(&run, scenario, |moment| {
+        expected_logs::why_impossible(&moment.disk_logs(None))
+    })?;
+    Some(format!("the logs of the begin lines cannot arise: {why}"))
+}
+
+fn with_moment<T>(run: &Run, scenario: &Scenario, ask: impl FnOnce(RunMoment<'_>) -> T) -> T {
+    ask(RunMoment {
+        scenario,
+        at: run.now(),
+        cluster: &run.state(),
+        monitor: run.monitor(),
+    })
+}
+
 /// Checks one expectation. The run has reached the time of the expectation.
 fn check(run: &Run, scenario: &Scenario, expect: &Expect) -> ExpectationResult {
     let refuted = match &expect.what {
         // The run stopped before this time, so the expectation may or may not hold.
         _ if run.limit().is_some() => run.limit(),
         Expected::Logs(expected) => {
-            let moment = RunMoment {
-                scenario,
-                at: expect.at.unwrap_or(run.now()),
-                cluster: &run.state(),
-                monitor: run.monitor(),
-            };
-            expected_logs::refute(expected, moment)
+            with_moment(run, scenario, |moment| expected_logs::refute(expected, moment))
         }
         what => run.refute(what),
     };

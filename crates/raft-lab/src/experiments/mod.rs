@@ -12,7 +12,7 @@ pub mod sweep;
 
 use crate::run::Run;
 pub use determinism::{DeterminismError, DeterministicRun, check_determinism};
-pub use expectations::{ExpectationResult, check_expectations, check_expectations_of};
+pub use expectations::{ExpectationResult, check_expectations, check_expectations_of, impossible_beginning};
 pub use figures::{Figures, FiguresAtPlayhead, RaftFigures, RunFigures};
 pub use histories::{CheckerComparison, compare_checkers, is_linearizable, long_history};
 pub use read_comparison::{AnswersRow, READ_MODES, ReadComparison, ReadTable, WayRow, with_read_mode};
