@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { termClass } from '../diagrams/types.ts';
+import { whatBecomesOf } from '../explain/entry-fate.ts';
 import { time } from '../explain/format.ts';
 import { countText, currentConfiguration, majorities, membership, neededText } from '../explain/quorum.ts';
 import { rulesOffIn } from '../explain/rules-off.ts';
@@ -54,6 +55,7 @@ export function aboutEntry(
     ['applied', index <= owner.lastApplied ? 'yes' : committed ? 'not yet' : 'no'],
     ['held by', `${countText(sets, frame)}; ${neededText(sets)}`],
   ])}
+  ${answer('What becomes of it?', whatBecomesOf(cell, entry?.fate ?? null, frame))}
   ${answer('Why is this not known to be committed?', whyNotCommitted(frame, owner, cell))}
   <table class="inspect-table">
     <thead><tr><th scope="col">server</th><th scope="col">entry ${index}</th><th scope="col">committed</th></tr></thead>

@@ -109,7 +109,7 @@ function singleView(parts: PageProps): TemplateResult {
     ${docked}`;
 }
 
-/** The notes above the views: the scenario's caption, a limit of the engine, and one of a refusal, a violation or a hint. */
+/** The notes above the views: the scenario's caption, a beginning that cannot arise, a limit of the engine, and one of a refusal, a violation or a hint. */
 function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult | typeof nothing {
   const { frame, violation } = viewModel;
   const limit = frame.live && frame.limit !== state.refusal ? frame.limit : null;
@@ -122,10 +122,11 @@ function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): Template
   const inLesson = state.lesson !== null; // the lesson explains the run itself
   const help = inLesson ? nothing : helpLink(frame, state, dispatch);
   const caption = inLesson ? null : (captionOf(frame) ?? (help === nothing ? null : summary(frame)));
-  if (caption === null && limit === null && note === nothing) return nothing;
+  const warnings = [state.beginningNote, limit].filter((text) => text !== null);
+  if (caption === null && warnings.length === 0 && note === nothing) return nothing;
   return html`<section class="notes" aria-label="Notes">
     ${caption === null ? nothing : html`<p class="said">${caption}${help}</p>`}
-    ${limit === null ? nothing : html`<p class="said warn">${limit}</p>`}
+    ${warnings.map((text) => html`<p class="said warn">${text}</p>`)}
     ${note}
   </section>`;
 }

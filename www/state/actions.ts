@@ -41,6 +41,8 @@ export type Action =
     }
   /** The edited text means the same as the running scenario, so the run continues. */
   | { readonly type: 'scenarioReworded'; readonly written: ScenarioText }
+  /** The run begins with logs that cannot arise. */
+  | { readonly type: 'beginningNoted'; readonly note: string }
   | {
       readonly type: 'scenarioRefused';
       readonly errors: readonly ParseErrorFrame[];

@@ -157,6 +157,8 @@ export interface State {
   readonly refusal: string | null;
   /** With a refusal: where the run of a link can be seen as its author saw it. */
   readonly originalRun: string | null;
+  /** Says that the run begins with logs that cannot arise. */
+  readonly beginningNote: string | null;
 }
 
 /** What the undo button names if undo returns to the previous scenario. */
@@ -249,6 +251,7 @@ export const INITIAL_STATE: State = {
   errors: [],
   refusal: null,
   originalRun: null,
+  beginningNote: null,
 };
 
 /** Whether the scenario's text is visible. */

@@ -110,6 +110,8 @@ export function update(state: State, action: Action): State {
       return { ...state, draft: null, errors: [] };
     case 'scenarioOpened':
       return openScenario(state, action);
+    case 'beginningNoted':
+      return { ...state, beginningNote: action.note };
     case 'scenarioReworded':
       return { ...state, written: action.written, draft: null, errors: [] };
     case 'scenarioRefused':
@@ -377,7 +379,7 @@ function openScenario(
 ): State {
   const text: Partial<State> = written === null ? {} : { written, draft: null, errors: [] };
   const branches = { ...INITIAL_STATE.branches, names };
-  const fresh = { ...state, ...text, preset, refusal: null, branches };
+  const fresh = { ...state, ...text, preset, refusal: null, beginningNote: null, branches };
   // While the reader types, the selection and the window stay as they are.
   if (typed) return { ...fresh, selection: belongsToBranch(state.selection) ? null : state.selection };
   return {

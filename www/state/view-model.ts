@@ -21,6 +21,7 @@ import type {
   Lanes,
   Scenario,
 } from '../generated/engine.ts';
+import type { EntryFate } from '../generated/outlook.ts';
 import { OPENING } from '../scenario/catalog.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import { isOwnRun, type State, tellsStory, uiOf } from './state.ts';
@@ -35,8 +36,12 @@ export interface ViewModel extends EventList {
   readonly frame: Frame;
   readonly ui: Ui;
   readonly spaceTime: SpaceTimeData;
-  /** For the selected log entry: the logs around its index, and for each server the event by which it learned that the entry is committed. */
-  readonly entry: { readonly frame: Frame; readonly commits: ReadonlyMap<string, number> } | null;
+  /** For the selected log entry: the logs around its index, for each server the event by which it learned that the entry is committed, and its fate. */
+  readonly entry: {
+    readonly frame: Frame;
+    readonly commits: ReadonlyMap<string, number>;
+    readonly fate: EntryFate | null;
+  } | null;
   /** The whole known run, for the timeline. */
   readonly outline: Lanes;
   readonly branches: readonly BranchFrame[];
@@ -252,7 +257,11 @@ export class ViewModelBuilder {
     this.#commits = { index, events };
     const from = Math.floor(this.#logFrom);
     const isInFrame = index >= from && index <= from + logCount;
-    this.#entry = { frame: isInFrame ? frame : this.session.frame(index, 1), commits: events };
+    const fate = this.session.entryFate(
+      frame.servers.findIndex(({ id }) => id === selection.server) + 1,
+      index,
+    );
+    this.#entry = { frame: isInFrame ? frame : this.session.frame(index, 1), commits: events, fate };
     return this.#entry;
   }
 

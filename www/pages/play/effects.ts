@@ -33,6 +33,7 @@ import {
 } from '../../state/state.ts';
 import type { LessonHost, LessonRunner } from '../lessons/runner.ts';
 import type { AskRunner } from './ask-runner.ts';
+import { noteOnBeginning } from './beginning.ts';
 import { helpers } from './helpers.ts';
 import { rememberHintsRead } from './memory.ts';
 import { navigate, SEARCH_BUDGET_MS } from './navigation.ts';
@@ -99,6 +100,8 @@ export class Effects {
   #state = INITIAL_STATE;
   #hintsStored = false;
   #stopWatching = () => {};
+  /** Aborts when another run is shown. */
+  #shown = new AbortController();
 
   constructor(engine: Engine, dispatch: (action: Action) => void) {
     this.#engine = engine;
@@ -316,7 +319,15 @@ export class Effects {
         ? { text, canonical, canonicalAtOpening: canonical, opened: session.scenario() }
         : written;
     this.#show(session, text, { preset, written: shownText, typed });
+    void this.#noteBeginning(session);
     this.#goTo(session, typed ? state.atUs : 0);
+  }
+
+  /** Tells the reader if a run that has not begun has logs that cannot arise. */
+  async #noteBeginning(session: Session): Promise<void> {
+    const { signal } = this.#shown;
+    const note = await noteOnBeginning(session.diskLogs(), signal).catch(() => null); // offline, or aborted
+    if (note !== null && !signal.aborted) this.#dispatch({ type: 'beginningNoted', note });
   }
 
   /** Opens the scenario with another start. If that changes the run, the author's captions may be wrong, so they end. */
@@ -338,6 +349,8 @@ export class Effects {
   ): void {
     this.#session = session;
     this.#text = text;
+    this.#shown.abort();
+    this.#shown = new AbortController();
     this.#stopWatching();
     this.#stopWatching = watchProgram(session, (message) => {
       this.#dispatch({ type: 'paused' });

@@ -7,10 +7,13 @@ import { pathOf } from '../../diagrams/cluster/message-paths.ts';
 import { progressOf } from '../../diagrams/cluster/message-places.ts';
 import { clamp, type Point, pointOnPath } from '../../diagrams/geometry.ts';
 import type { Name, Selection, Size, Ui } from '../../diagrams/types.ts';
+import { whatBecomesOf } from '../../explain/entry-fate.ts';
 import { isDeposed } from '../../explain/quorum.ts';
 import { downReason } from '../../explain/server-down.ts';
 import { whyNotCommitted } from '../../explain/why-not.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import type { EntryFate } from '../../generated/outlook.ts';
+import type { ViewModel } from '../../state/view-model.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import {
@@ -45,7 +48,7 @@ export function stageMenu(
   const { viewModel, state, dispatch } = props;
   const { frame } = viewModel;
   const { selection } = state;
-  const menu = selection && menuOf(selection, frame);
+  const menu = selection && menuOf(selection, viewModel);
   if (!menu) return nothing;
   const last = selection.type === 'server' ? forServers : nothing;
   const needed = heightOf(menu) + (last === nothing ? 0 : 1.5 * ITEM_HEIGHT);
@@ -87,7 +90,7 @@ function placeMenu(needed: number, selection: Selection, frame: Frame, ui: Ui, a
   };
 }
 
-function menuOf(selection: Selection, frame: Frame): Menu | null {
+function menuOf(selection: Selection, { frame, entry }: ViewModel): Menu | null {
   switch (selection.type) {
     case 'server': {
       const server = frame.servers.find(({ id }) => id === selection.id);
@@ -106,7 +109,7 @@ function menuOf(selection: Selection, frame: Frame): Menu | null {
       return { title: `Message ${from} → ${to}`, text: text || null, items: messageItems(message) };
     }
     case 'entry':
-      return entryMenu(selection, frame);
+      return entryMenu(selection, frame, entry?.fate ?? null);
     case 'event':
       return null;
   }
@@ -131,16 +134,21 @@ function serverMenu(server: ServerFrame, frame: Frame): Menu {
   };
 }
 
-function entryMenu({ server, index }: { server: Name; index: number }, frame: Frame): Menu | null {
+function entryMenu(
+  { server, index }: { server: Name; index: number },
+  frame: Frame,
+  fate: EntryFate | null,
+): Menu | null {
   const owner = frame.servers.find(({ id }) => id === server);
   const cell = owner?.log.find((one) => one.index === index);
   if (!owner || !cell) return null;
+  const committed =
+    index <= owner.commitIndex
+      ? `${server} knows that this entry is committed.`
+      : whyNotCommitted(frame, owner, cell);
   return {
     title: `${cell.text} on ${server}`,
-    text:
-      index <= owner.commitIndex
-        ? `${server} knows that this entry is committed.`
-        : whyNotCommitted(frame, owner, cell),
+    text: [whatBecomesOf(cell, fate, frame), committed].filter((text) => text !== null).join(' '),
     items: [],
   };
 }

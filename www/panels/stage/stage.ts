@@ -61,5 +61,8 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   const isStuck = isIdle || story?.steps[story.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
   const help = isStuck && !said.isBad ? helpLink(frame, state, dispatch) : nothing;
   const hint = invites && isIdle ? html` You can also click a server.` : nothing;
+  // The note stands at the beginning and at the end, so that it is not in the way of the story.
+  const note = story?.at === 0 || isIdle || frame.ended ? state.beginningNote : null;
+  if (note !== null && !said.isBad) return stageText({ ...said, aside: note }, help);
   return stageText(said, help === nothing ? hint : help);
 }
