@@ -120,50 +120,60 @@ impl RunMoment<'_> {
         }
     }
 
-    /// All indices, if a scenario can hold them. Otherwise those at which a log ends, those around each place where two logs part, and the
-    /// newest ones.
+    /// All indices, if a scenario can hold them. Otherwise those at which a log ends, and those around each place where two logs part.
+    /// The origin also needs one for each term after the first such place. The newest ones fill up the rest.
     fn kept_indices(&self, about: Option<Index>) -> Vec<Index> {
-        let longest = self
-            .disks()
-            .map(|disk| disk.log.last_index().0)
-            .max()
-            .unwrap_or(0);
-        if longest <= limits::LOG as u64 {
-            return (1..=longest).map(Index).collect();
+        let ends = || self.disks().map(|disk| disk.log.last_index());
+        let longest = ends().max().unwrap_or_default();
+        if longest.0 <= limits::LOG as u64 {
+            return (1..=longest.0).map(Index).collect();
         }
-        let mut kept = Vec::new();
-        let mut keep = |index: Index| {
-            if let (Err(place), true) = (kept.binary_search(&index), (1..=longest).contains(&index.0)) {
-                kept.insert(place, index);
-            }
-            kept.len()
+        let keep = |kept: &mut Vec<Index>, index: Index| match kept.binary_search(&index) {
+            Err(place) if index > Index(0) && index <= longest => kept.insert(place, index),
+            _ => {}
         };
-        keep(about.unwrap_or_default());
+        let mut kept = Vec::new();
+        keep(&mut kept, about.unwrap_or_default());
+        let mut first_conflict = longest;
         for (position, disk) in self.disks().enumerate() {
-            keep(disk.log.last_index());
+            keep(&mut kept, disk.log.last_index());
             for other in self.disks().take(position) {
-                let shared = self.last_shared(disk, other);
-                keep(shared);
-                keep(shared.next());
+                // Logs with the same term at an index are equal up to there (§5.3).
+                let in_both = disk.log.last_index().min(other.log.last_index());
+                let shared = last_where(in_both, |index| {
+                    self.term_at(disk, index) == self.term_at(other, index)
+                });
+                keep(&mut kept, shared);
+                keep(&mut kept, shared.next());
+                if shared < in_both {
+                    first_conflict = first_conflict.min(shared);
+                }
             }
         }
-        let mut newest = Index(longest);
-        while keep(newest) < SHORTENED {
+        for (disk, mut end) in self.disks().zip(ends()) {
+            while end > first_conflict && kept.len() < limits::LOG {
+                keep(&mut kept, end);
+                end = last_where(end, |index| self.term_at(disk, index) < self.term_at(disk, end));
+            }
+        }
+        let mut newest = longest;
+        while kept.len() < SHORTENED {
+            keep(&mut kept, newest);
             newest = newest.prev();
         }
         kept
     }
+}
 
-    /// The last index at which two logs have the same term. They are equal up to there (§5.3).
-    fn last_shared(&self, a: &Durable, b: &Durable) -> Index {
-        let (mut same, mut different) = (0, a.log.last_index().min(b.log.last_index()).0 + 1);
-        while same + 1 < different {
-            let middle = same.midpoint(different);
-            match self.term_at(a, Index(middle)) == self.term_at(b, Index(middle)) {
-                true => same = middle,
-                false => different = middle,
-            }
+/// The last index up to `limit` for which this holds, or 0. It must hold for all earlier ones.
+fn last_where(limit: Index, holds: impl Fn(Index) -> bool) -> Index {
+    let (mut yes, mut no) = (0, limit.0 + 1);
+    while yes + 1 < no {
+        let middle = yes.midpoint(no);
+        match holds(Index(middle)) {
+            true => yes = middle,
+            false => no = middle,
         }
-        Index(same)
     }
+    Index(yes)
 }

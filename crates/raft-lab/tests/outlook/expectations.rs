@@ -122,6 +122,18 @@ fn long_logs_are_cut_to_where_they_differ_and_snapshots_are_filled_in() {
 }
 
 #[test]
+fn long_logs_keep_each_term_after_the_place_where_they_part() {
+    let session = at_end(&format!(
+        "servers 3;begin S1 log 1 2;begin S2 S3 log 1 3 4{};@0ms crash S1;@0ms timeout S2;@0ms load C1 put after 0ms via S2",
+        " 5".repeat(60)
+    ));
+    let mut terms = session.disk_logs().question.logs.swap_remove(1);
+    assert_eq!(terms.len(), 12);
+    terms.dedup();
+    assert_eq!(terms, [1, 3, 4, 5, 6].map(Term));
+}
+
+#[test]
 fn a_run_that_is_not_plain_raft_keeps_only_the_answers_that_hold() {
     use GapCause::*;
     let leader = "@0ms timeout S1";
