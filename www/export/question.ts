@@ -68,7 +68,7 @@ function answersOf(answered: Answered): Words[] {
   const summary = summaryOf(answered);
   if (outlook.broken || gap) return [summary];
   const story = (origin?.type === 'Story' ? origin.reigns : []).map((reign) => {
-    const { text, aside } = aboutReign(reign, asked);
+    const { text, aside } = aboutReign(reign);
     return { text: '', aside: `Term ${reign.term}: ${text} ${aside}` };
   });
   return [{ text: summary.text, aside: SCOPE }, aboutOrigin(origin, asked), ...story];

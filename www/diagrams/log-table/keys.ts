@@ -16,14 +16,17 @@ const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> 
 
 /** `null` for a key that the table leaves to the page. */
 export function keyAction(key: string, table: LogTable): TableAction | null {
-  const { cursor, isEditable } = table;
+  const { asked, cursor, choosing, isEditable } = table;
   const step = STEPS[key];
   if (step) return { type: 'moved', cell: cursor ? moved(cursor, step, table) : { server: 1, index: 0 } };
   if (!cursor) return null;
   if (isEditable && /^\d$/.test(key)) return { type: 'digitTyped', digit: Number(key) };
   if (isEditable && (key === ' ' || key === ',')) return { type: 'termEnded' };
   if (isEditable && (key === 'Backspace' || key === 'Delete')) return { type: 'removed' };
-  return key === 'Enter' || key === ' ' ? { type: 'chosen', cell: cursor } : null;
+  if (key !== 'Enter' && key !== ' ') return null;
+  // What is at the cursor is explained already. A click would let go of it.
+  const isNew = cursor.server > asked.logs.length || cursor.index > logOf(asked, cursor.server).length;
+  return { type: choosing || isNew ? 'chosen' : 'moved', cell: cursor };
 }
 
 function moved({ server, index }: Cell, [rows, columns]: readonly [number, number], table: LogTable): Cell {

@@ -80,15 +80,14 @@ export function aboutOrigin(origin: Origin | null, asked: AskedLogs): Words {
 }
 
 /** What one leader of a story does, and who gets its entries. */
-export function aboutReign({ leader, votes, writes, copies, logs }: Reign, asked: AskedLogs): Words {
+export function aboutReign({ leader, votes, writes, copies, logs }: Reign): Words {
   const voters = votes.filter((voter) => voter !== leader);
   const wins = voters.length === 0 || votes.length === logs.length ? 'wins' : `wins with ${servers(voters)},`;
   const written = writes === 1 ? 'an entry' : writes === 0 ? 'nothing' : `${inWords(writes)} entries`;
   const text = `S${leader} ${wins} and writes ${written}.`;
   if (copies.length === 0)
     return { text, aside: `Nobody gets ${writes === 1 ? 'it' : writes > 1 ? 'them' : 'an entry'}.` };
-  const rangeOf = ({ from, to }: Reign['copies'][number]) =>
-    entries(shownIndex(asked, from), shownIndex(asked, to));
+  const rangeOf = ({ from, to }: Reign['copies'][number]) => entries(from, to);
   const told = [...new Set(copies.map(rangeOf))].map((range) => {
     const ids = copies.filter((copy) => rangeOf(copy) === range).map(({ server }) => server);
     const who = ids.length > 1 && ids.length === logs.length - 1 ? 'all others' : servers(ids);

@@ -24,6 +24,10 @@ export const termAt = (asked: LogsQuestion, { server, index }: Cell): number | u
 /** The index that the reader sees above a column. */
 export const shownIndex = ({ indices }: AskedLogs, index: number): number => indices?.[index - 1] ?? index;
 
+/** Whether some entries of the run are left out. */
+export const isCut = ({ indices }: AskedLogs): boolean =>
+  indices?.some((index, at) => index !== at + 1) ?? false;
+
 export const isSameCell = (a: Cell | null | undefined, b: Cell): boolean =>
   a?.server === b.server && a.index === b.index;
 

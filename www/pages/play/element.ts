@@ -86,6 +86,7 @@ export class RaftPlayground extends HTMLElement {
   #scrolledToEvent = '';
   /** What had the focus before the open menu of the stage. */
   #menuOpener: Element | null = null;
+  #wasAsking = false;
 
   constructor() {
     super();
@@ -357,6 +358,16 @@ export class RaftPlayground extends HTMLElement {
     if (sheet && !sheet.contains(this.shadowRoot?.activeElement ?? null))
       focusFirst(sheet, 'input[type=search]');
     if (acted) this.#focusMenu();
+    this.#focusAfterQuestion();
+  }
+
+  /** The focus was in *Ask the logs*. It goes on to the story that plays an answer, or back to the button that opened the view. */
+  #focusAfterQuestion(): void {
+    const { logsView } = this.#state;
+    const next = logsView === 'left' ? '.stage-controls .primary' : '.ask-logs';
+    if (this.#wasAsking && logsView !== 'open')
+      this.#root.querySelector<HTMLElement>(next)?.focus({ preventScroll: true });
+    this.#wasAsking = logsView === 'open';
   }
 
   /** Moves the focus into a menu that has just opened, and back after it has closed. */

@@ -10,7 +10,7 @@ import { logOf, shownIndex, termAt } from '../../explain/logs/table.ts';
 import type { Cell } from '../../generated/outlook.ts';
 import { PUZZLES } from '../../scenario/logs/prepared.ts';
 import { HIGHEST_TERM, type ReadLogs } from '../../scenario/logs/read.ts';
-import { isEditable } from '../../state/ask/exercise.ts';
+import { isEditable, wrongChoices } from '../../state/ask/exercise.ts';
 import { icons, lines } from '../icons.ts';
 import { isLow } from '../stage/shapes.ts';
 import type { AskProps } from './props.ts';
@@ -54,7 +54,10 @@ function howRead({ names, hasHeader }: ReadLogs): string {
 export function tools(props: AskProps): TemplateResult {
   const { answered } = props;
   const { cursor, source, asked } = answered;
-  if (source === 'puzzle') return puzzles(props);
+  const isMarked = wrongChoices(answered, answered.outlook).length > 0;
+  const marks = isMarked ? html`<p class="soft">Red marks where your answer differs.</p>` : nothing;
+  if (source === 'puzzle') return html`${puzzles(props)}${marks}`;
+  if (marks !== nothing) return marks;
   if (cursor && cursor.server <= asked.logs.length && isEditable(answered)) return keypad(cursor, props);
   return html`<p class="soft">${answered.exercise?.phase === 'open' ? '' : SCOPE}</p>${undoButton(props)}`;
 }
@@ -69,7 +72,7 @@ function puzzles({ answered: { puzzle }, command, state }: AskProps): TemplateRe
     state.isQuestionSet
       ? nothing
       : html`<button type="button" class="tool" aria-label=${label} title=${label} @click=${() => command({ type: 'puzzleChosen', puzzle: puzzle + by })}>${icon}</button>`;
-  return html`${step('Go back one puzzle', -1, PREVIOUS)}<span class="soft">Puzzle ${puzzle + 1} of ${PUZZLES.length}</span>${step('Skip this puzzle', 1, NEXT)}`;
+  return html`${step('Go back one puzzle', -1, PREVIOUS)}<span class="soft count">Puzzle ${puzzle + 1} of ${PUZZLES.length}</span>${step('Skip this puzzle', 1, NEXT)}`;
 }
 
 /** The terms around that of the entry. A phone's own keyboard would cover the table. */

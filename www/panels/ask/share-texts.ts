@@ -1,5 +1,6 @@
 // The texts with which a question about logs is shared: a link, Markdown, a frame or a tag.
 
+import { isCut } from '../../explain/logs/table.ts';
 import { logsInAddress } from '../../scenario/logs/write.ts';
 import type { Answered, LogsAddress } from '../../state/ask/asking.ts';
 import { logsQuery } from '../../state/ask/query.ts';
@@ -15,8 +16,7 @@ export function sharedAddress(
 ): LogsAddress {
   const terms = logsInAddress(asked.logs);
   if (source === 'puzzle') return { logs: ask === null ? terms : address.logs, ask: null };
-  const isCut = asked.indices?.some((index, at) => index !== at + 1);
-  const isPlain = gap === null && asked.learners.length === 0 && !isCut;
+  const isPlain = gap === null && asked.learners.length === 0 && !isCut(asked);
   return { logs: source === 'run' && isPlain ? terms : address.logs, ask };
 }
 

@@ -14,10 +14,10 @@ const NARROWEST_CARD = 150;
 const SMALLEST_CELL = 19;
 const LARGEST_CELL = 48;
 
-export function storyCards(reigns: Reign[], area: Size, { answered, command }: AskProps): TemplateResult {
+export function storyCards(reigns: Reign[], area: Size, command: AskProps['command']): TemplateResult {
   const { across, cell } = arrange(reigns, area);
   const card = (reign: Reign, at: number) => {
-    const { text, aside } = aboutReign(reign, answered.asked);
+    const { text, aside } = aboutReign(reign);
     const play = () => command({ type: 'shown', what: { type: 'Story', reigns }, reign: at });
     return html`<li><button type="button" class=${termClass(reign.term)} title="Play term ${reign.term}" @click=${play}>
       <span class="heading"><b>Term ${reign.term}</b> S${reign.leader} leads</span>${reignLogs(reign, cell)}<span>${text} <span class="soft">${aside}</span></span></button></li>`;

@@ -86,7 +86,8 @@ const storyOf = ({ showsStory, origin }: Answered): Reign[] | null =>
 function picture(props: AskProps): TemplateResult {
   const { answered, viewModel, command } = props;
   const [area, reigns] = [viewModel.ui.size.logs, storyOf(answered)];
-  const draw = () => (reigns ? storyCards(reigns, area, props) : logTable(tableOf(answered), area, command));
+  const draw = () =>
+    reigns ? storyCards(reigns, area, command) : logTable(tableOf(answered), area, command);
   return html`<div class="ask-table" ?inert=${isOutdated(answered)}>${diagramArea('logs', viewModel.ui, draw)}</div>`;
 }
 

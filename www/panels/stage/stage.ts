@@ -57,9 +57,10 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   const invites = showsControls(state) && !state.hasSelected && state.stagePanel === null && !said.isBad;
   const { story, frame } = viewModel;
   const isIdle = story !== null && isAtRest(story, frame);
-  // An ordinary election needs no help.
+  // An ordinary election needs no help, nor does a run that plays an answer.
   const isStuck = isIdle || story?.steps[story.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
-  const help = isStuck && !said.isBad ? helpLink(frame, state, dispatch) : nothing;
+  const help =
+    isStuck && !said.isBad && state.logsView !== 'left' ? helpLink(frame, state, dispatch) : nothing;
   const hint = invites && isIdle ? html` You can also click a server.` : nothing;
   // The note stands at the beginning and at the end, so that it is not in the way of the story.
   const note = story?.at === 0 || isIdle || frame.ended ? state.beginningNote : null;

@@ -12,7 +12,7 @@ import {
 } from '../../explain/logs/answers.ts';
 import { aboutBroken, aboutOrigin } from '../../explain/logs/origin.ts';
 import { aboutGap, promptWords } from '../../explain/logs/prompts.ts';
-import type { Words } from '../../explain/logs/table.ts';
+import { isCut, type Words } from '../../explain/logs/table.ts';
 import type { Fate, Showing } from '../../generated/outlook.ts';
 import { PUZZLES } from '../../scenario/logs/prepared.ts';
 import type { Answered, AskCommand, Exercise, Guess } from './asking.ts';
@@ -69,7 +69,7 @@ export function summaryOf(answered: Answered): Words {
 }
 
 function overview(answered: Answered): AskScene {
-  const { outlook, notice, exercise } = answered;
+  const { outlook, notice, exercise, origin } = answered;
   const about = exercise?.prompts[0].about;
   const answer = about === 'win' ? aboutWinners : about === 'lost' ? aboutLostEntries : aboutSafeEntries;
   const { text, aside } = about ? { text: answer(outlook, answered.asked), aside: '' } : summaryOf(answered);
@@ -79,7 +79,10 @@ function overview(answered: Answered): AskScene {
     : [];
   if (winner === undefined || outlook.broken)
     return { text, aside: `${aside} ${notice}`.trim(), main: null, others: [] };
-  const hint = `Choose an entry or a server to see why${exercise ? '' : ', or to change it'}.`;
+  const hint =
+    origin?.type === 'NoVotes' && exercise === null
+      ? aboutOrigin(origin, answered.asked).aside
+      : `Choose an entry or a server to see why${exercise ? '' : ', or to change it'}.`;
   const { server } = winner;
   return {
     text,
@@ -120,7 +123,8 @@ function story({ origin, asked }: Answered): AskScene {
   const others: Offer[] = [{ label: 'Back to the logs', command: { type: 'storyToggled' } }];
   if (origin?.type !== 'Story' || origin.reigns.length === 0) return { text, aside, main: null, others };
   const main = play('Play the story', { type: 'Story', reigns: origin.reigns });
-  return { text, aside: `${aside} Choose a term to watch it.`, main, others };
+  const cut = isCut(asked) ? ' It has only the entries of the table.' : '';
+  return { text, aside: `${aside}${cut} Choose a term to watch it.`, main, others };
 }
 
 function question(exercise: Exercise, { asked }: Answered): AskScene {
