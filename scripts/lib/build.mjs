@@ -6,7 +6,7 @@ import { DRAFT, PUBLISHED } from './builds.mjs';
 import { digest, ifChanged } from './if-changed.mjs';
 import { copyLateModules } from './late-modules.mjs';
 import { requireUnix } from './machine.mjs';
-import { buildModules, buildQuickjs, ENGINE, RUST } from './modules.mjs';
+import { buildModules, buildQuickjs, ENGINE, OUTLOOK, RUST } from './modules.mjs';
 import { installPackages } from './packages.mjs';
 import { writeServiceWorker } from './service-worker.mjs';
 import { allSettled, npmBin, root, run, Stop, say } from './shell.mjs';
@@ -33,7 +33,7 @@ export async function buildAsDependency() {
   const installsFor = process.env.npm_config_local_prefix ?? root;
   if (realpathSync(installsFor) === realpathSync(root)) return;
   requireUnix();
-  await buildModules(PUBLISHED, [ENGINE]);
+  await buildModules(PUBLISHED, [ENGINE, OUTLOOK]);
   await buildQuickjs();
   await buildEmbeds(PUBLISHED);
 }

@@ -12,8 +12,11 @@ import { allSettled, run, Stop, say } from './shell.mjs';
 /** The module that the first page and the element need. */
 export const ENGINE = 'raft-wasm';
 
+/** The answers about logs. The element needs them too, when it is asked. */
+export const OUTLOOK = 'raft-outlook-wasm';
+
 /** The engine, what the page runs in workers, the reader of traces, and the answers about logs. */
-const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', 'raft-outlook-wasm'];
+const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', OUTLOOK];
 
 /** What the modules are compiled from. */
 export const RUST = [

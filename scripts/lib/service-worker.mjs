@@ -2,9 +2,9 @@
 
 import { Stop } from './shell.mjs';
 
-/** The pages Break Raft, Experiments, Your own Raft and Judge a trace, and the diagnosis of a run, with their own engine. Few readers open them, and they weigh as much as a first visit. */
+/** The pages Break Raft, Experiments, Your own Raft and Judge a trace, the diagnosis of a run and the answers about logs, with their own engine. Few readers open them, and they weigh as much as a first visit. */
 const RARELY_OPENED =
-  'assets/{*worker*,experiment,break-page,write-,programs-,quickjs,judge-,raft_import,search-,diagnosis}*';
+  'assets/{*worker*,experiment,break-page,write-,programs-,quickjs,judge-,raft_import,raft_outlook,search-,diagnosis}*';
 
 /**
  * Writes `sw.js`. When the page is idle, it stores the playground with its lessons, scenarios and editor, so that they work offline. It

@@ -12,13 +12,26 @@ export async function openPasted(given: File | string, dispatch: Dispatch): Prom
   if (action) dispatch(action);
 }
 
+/** Gives dropped or pasted logs to *Ask the logs*. */
+export async function askPasted(given: File | string, dispatch: Dispatch): Promise<void> {
+  const text = typeof given === 'string' ? given : await textOf(given);
+  if (typeof text === 'string') dispatch({ type: 'askCommanded', command: { type: 'textEdited', text } });
+  else dispatch(refusal('This file has no logs. Drop a short text file, such as a CSV file.'));
+}
+
+/** `null` if the file is too large, and `undefined` if it is no text. */
+async function textOf(file: File): Promise<string | null | undefined> {
+  // In UTF-16, a text has twice as many bytes.
+  if (file.size > 2 * LONGEST_TEXT) return null;
+  const bytes = await file.arrayBuffer().catch(() => new ArrayBuffer(1));
+  const text = (await engine()).decodeFile(new Uint8Array(bytes));
+  return text !== undefined && text.length > LONGEST_TEXT ? null : text;
+}
+
 /** The action that opens a file, or that explains why it is refused. */
 export async function readFile(file: File): Promise<Action> {
-  const bytes =
-    file.size > 2 * LONGEST_TEXT ? null : await file.arrayBuffer().catch(() => new ArrayBuffer(1));
-  const text = bytes && (await engine()).decodeFile(new Uint8Array(bytes));
-  // In UTF-16, a text has twice as many bytes.
-  if (text === null || (text !== undefined && text.length > LONGEST_TEXT))
+  const text = await textOf(file);
+  if (text === null)
     return refusal(
       `“${file.name}” is too large: it has ${Math.ceil(file.size / 1024)} KiB, and a scenario has at most 64 KiB.`,
     );

@@ -139,6 +139,14 @@ export class Effects {
     return this.#showLoaded(loadParts(['menu']));
   }
 
+  /** Opens what the reader has dropped or pasted. */
+  async openPasted(given: File | string): Promise<void> {
+    const files = await import('../../panels/scenario-file.ts').catch(() => null);
+    if (files === null) this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
+    else if (this.#state.logsView === 'open') await files.askPasted(given, this.#dispatch);
+    else await files.openPasted(given, this.#dispatch);
+  }
+
   /** The pictures come first, because the reader sees them before typing. */
   async #loadGallery(): Promise<void> {
     await this.#showLoaded(loadPictures());

@@ -15,7 +15,6 @@ import { html, render, type TemplateResult } from 'lit-html';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { engine } from '../../engine/engine.ts';
 import { engineFailure, loadingPage, loadWorkbench, page, unreadableScenario } from '../../panels/page.ts';
-import { openPasted } from '../../panels/scenario-file.ts';
 import {
   DEFAULT_SCENARIO,
   OPENING,
@@ -24,7 +23,6 @@ import {
   unknownScenario,
 } from '../../scenario/catalog.ts';
 import { fetchText } from '../../scenario/fetch-text.ts';
-import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import { hasReads } from '../../scenario/read-modes.ts';
 import { Player } from '../../shell/playback.ts';
 import type { Action } from '../../state/actions.ts';
@@ -454,9 +452,7 @@ export class RaftPlayground extends HTMLElement {
     if (!given || (await helpers.openTrace?.(given, () => this.leave()))) return;
     await this.#loading;
     this.#follow();
-    if (this.#state.logsView !== 'open') return openPasted(given, this.#dispatch);
-    const text = typeof given === 'string' ? given : await given.slice(0, LONGEST_TEXT).text();
-    this.#dispatch({ type: 'askCommanded', command: { type: 'textEdited', text } });
+    await this.#effects?.openPasted(given);
   };
 
   /** After the reader's first action, the page's address becomes a link to the run. */

@@ -6,6 +6,8 @@ import { collisions } from './collisions.ts';
 import { hosts } from './hosts.ts';
 import { accessibilityProblems, expect, freshTest, open, sample, scenarioTitle, test } from './page.ts';
 
+test.use({ isFirstVisit: true });
+
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 const sentence = (page: Page) => page.locator('.ask-text');
 const cell = (page: Page, name: string) => page.getByRole('gridcell', { name });
