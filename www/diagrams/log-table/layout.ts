@@ -30,9 +30,8 @@ export interface TableLayout extends Size {
   /** Where the verdicts begin. */
   readonly right: number;
   readonly verdicts: VerdictPlace;
-  /** The sizes of words and of terms. */
+  /** The size of words. */
   readonly type: number;
-  readonly termType: number;
   /** The distance from one dot of a vote to the next. */
   readonly dot: number;
 }
@@ -42,7 +41,6 @@ const SMALLEST: Size = { width: 21, height: 26 };
 const LARGEST_ZOOM = 1.4;
 /** A narrower or lower area gets smaller type. */
 const ROOMY: Size = { width: 600, height: 300 };
-const LINE_BELOW = 22;
 /** Words on two lines need a row of this height. */
 const TWO_LINES = 32;
 export const LONGEST_VERDICT = 'cannot win';
@@ -82,7 +80,7 @@ function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: 
     none: 0,
   }[verdicts];
   const gap = side > 0 ? (isSmall ? 6 : 18) : 0;
-  const below = verdicts === 'below' ? LINE_BELOW : 0;
+  const below = verdicts === 'below' ? Math.round(1.7 * type) : 0;
   const least = {
     width: Math.max(SMALLEST.width, 12 + 7.5 * digits),
     height:
@@ -106,7 +104,10 @@ function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: 
     right,
     verdicts,
     type,
-    termType: Math.floor(clamp(Math.min(0.46 * height, (0.5 * width) / digits ** 0.75), 11, 20)),
     dot,
   };
 }
+
+/** The size of a term in its cell. */
+export const termType = ({ width, height }: Size, text: string): number =>
+  Math.floor(clamp(Math.min(0.46 * height, (0.5 * width) / text.length ** 0.75), 11, 20));

@@ -10,7 +10,7 @@ import { classes } from '../selectable.ts';
 import { textWidth } from '../text-size.ts';
 import { type Size, termClass } from '../types.ts';
 import { keyAction } from './keys.ts';
-import { layOutTable, type TableLayout, VOTES_HEADING } from './layout.ts';
+import { layOutTable, type TableLayout, termType, VOTES_HEADING } from './layout.ts';
 import { box, label, strike } from './shapes.ts';
 import { canAddEntry, canAddServer, type LogTable, type TableAction } from './types.ts';
 import { choiceBox, spokenVerdict, verdict } from './verdicts.ts';
@@ -89,7 +89,7 @@ function header({ table: { asked }, layout }: Drawing): TemplateResult {
   const indexes = Array.from({ length: longest }, (_, at) => at + 1);
   const size = Math.min(
     type,
-    Math.floor((cell.width - 3) / textWidth(String(shownIndex(asked, longest)), 1)),
+    Math.floor((cell.width - 5) / textWidth(String(shownIndex(asked, longest)), 1)),
   );
   const y = top / 2 - 1;
   return svg`<g aria-hidden="true">${indexes.map((index) => {
@@ -141,14 +141,15 @@ function entry(cell: Cell, drawing: Drawing): TemplateResult {
   ].join(', ');
   const look = classes('log-entry', termClass(term), fate && FATE_CLASSES[fate]);
   const text = term === 0 ? '' : String(term);
-  const shapes = svg`${box(place, margin, 'frame')}${fate === 'WillBeLost' ? strike(place, margin, text, layout.termType) : nothing}${label(text, centreOf(place), layout.termType, 'term')}`;
+  const size = termType(layout.cell, text);
+  const shapes = svg`${box(place, margin, 'frame')}${fate === 'WillBeLost' ? strike(place, margin, text, size) : nothing}${label(text, centreOf(place), size, 'term')}`;
   return gridCell(cell, { role: 'gridcell', name, look, isChosen, isWrong }, drawing, shapes);
 }
 
 function addition(cell: Cell, name: string, drawing: Drawing): TemplateResult {
   const { layout } = drawing;
   const place = cell.index > 0 ? placeOf(cell, layout) : footPlace(layout, cell.server);
-  const shapes = svg`${box(place, marginIn(layout), 'frame')}${label('+', centreOf(place), Math.min(layout.termType, layout.type), 'soft')}<title>${name}</title>`;
+  const shapes = svg`${box(place, marginIn(layout), 'frame')}${label('+', centreOf(place), layout.type, 'soft')}<title>${name}</title>`;
   return gridCell(cell, { role: 'gridcell', name, look: 'addition', place }, drawing, shapes);
 }
 

@@ -13,7 +13,7 @@ import { box, label } from './shapes.ts';
 const NUMBERED_DOT = 19;
 
 const wordsOf = ({ wins }: Candidacy, isLearner: boolean): string =>
-  isLearner ? 'learner' : wins ? 'can win' : LONGEST_VERDICT;
+  isLearner ? 'no voter' : wins ? 'can win' : LONGEST_VERDICT;
 
 export const spokenVerdict = (candidacy: Candidacy, isLearner: boolean): string =>
   `${wordsOf(candidacy, isLearner)}${isLearner ? '' : `, votes: ${servers(candidacy.votes)}`}`;

@@ -61,8 +61,8 @@ export function aboutServer(outlook: Outlook, asked: AskedLogs, server: number):
   const candidacy = outlook.candidacies[server - 1];
   if (candidacy === undefined || asked.learners.includes(server))
     return {
-      text: `S${server} is a learner.`,
-      aside: 'A learner gets the log, but neither votes nor stands.',
+      text: `S${server} is no voter.`,
+      aside: 'A learner, or a server outside the cluster, neither votes nor stands.',
     };
   const others = candidacy.votes.filter((voter) => voter !== server);
   const own =
@@ -111,7 +111,7 @@ export function aboutEntry(entry: EntryOutlook, outlook: Outlook, asked: AskedLo
     case 'WillBeLost':
       return {
         text: `${name} will be lost.`,
-        aside: `A majority will always refuse ${servers(entry.holders) || 'a learner'} (§5.4.1). Whoever wins lacks the entry, and overwrites it (§5.3).`,
+        aside: `Too many servers will always refuse ${servers(entry.holders) || 'a server that is no voter'} (§5.4.1). Whoever wins lacks the entry, and overwrites it (§5.3).`,
       };
   }
 }
@@ -124,7 +124,7 @@ function whySafe({ holders }: EntryOutlook, { logs, learners }: AskedLogs): stri
     return 'Every possible leader has it, and a leader never removes its own entries (§5.3).';
   const lack =
     without.length > 1 ? 'lack it, and can never win without it' : 'lacks it, and can never win without it';
-  return `${servers(without)} ${lack}: a majority has logs that are more up to date (§5.4.1).`;
+  return `${servers(without)} ${lack}: too many logs are more up to date (§5.4.1).`;
 }
 
 /** The elections after which a server without the entry leads. */
@@ -137,6 +137,7 @@ function howLost(reigns: readonly Reign[], asked: AskedLogs): string {
     return `${leader} lacks it, and ${servers(voters)} would vote for ${leader}: ${whyGranted(last.leader, voters, asked)} (§5.4.1).`;
   const before = reigns.slice(0, -1).map(({ leader, copies }) => {
     const cut = copies.filter(({ removes }) => removes > 0).map(({ server }) => server);
+    if (cut.length === 0) return `S${leader} wins, and writes an entry.`;
     return `S${leader} wins, and cuts back the ${cut.length > 1 ? 'logs' : 'log'} of ${servers(cut)}.`;
   });
   return `It takes ${inWords(reigns.length)} elections. ${before.join(' ')} Then ${leader}, which lacks it, wins with ${servers(voters)}.`;

@@ -40,20 +40,8 @@ export function aboutOrigin(origin: Origin | null, asked: AskedLogs): Words {
   switch (origin?.type) {
     case undefined:
       return { text: 'Searching for a way in which these logs arise…', aside: '' };
-    case 'Story': {
-      const { reigns, byTerm, needsLaterTerm } = origin;
-      if (reigns.length === 0) return { text: 'Every cluster begins with these logs.', aside: '' };
-      if (needsLaterTerm)
-        return {
-          text: `These logs can arise in term ${byTerm}, but not by term ${Math.max(asked.term, highestTerm(asked))}.`,
-          aside: 'A later leader copies old entries, and leaves none of its own.',
-        };
-      return {
-        text: `These logs can arise in ${inWords(byTerm)} ${byTerm === 1 ? 'term' : 'terms'}.`,
-        aside:
-          reigns.length < byTerm ? 'This is one way. The other terms have no leader.' : 'This is one way.',
-      };
-    }
+    case 'Story':
+      return aboutStory(origin, Math.max(asked.term, highestTerm(asked)));
     case 'Broken': {
       const { text, aside } = aboutBroken(origin.broken, asked);
       return { text: 'These logs cannot arise.', aside: `${text} ${aside}` };
@@ -77,6 +65,28 @@ export function aboutOrigin(origin: Origin | null, asked: AskedLogs): Words {
         aside: 'The search ran out of steps. Fewer terms without an entry make it shorter.',
       };
   }
+}
+
+/** `latest` is the highest term that a server has. */
+function aboutStory({ reigns, needsLaterTerm }: Origin & { type: 'Story' }, latest: number): Words {
+  const last = reigns.at(-1)?.term;
+  if (last === undefined) return { text: 'Every cluster begins with these logs.', aside: '' };
+  if (last > latest) {
+    const earlier = needsLaterTerm ? `, but not by term ${latest}` : `. By term ${latest}, it is not decided`;
+    return {
+      text: `These logs can arise in term ${last}${earlier}.`,
+      aside: 'A later leader copies old entries, and leaves none of its own.',
+    };
+  }
+  if (reigns.length < last)
+    return {
+      text: `These logs can arise by term ${last}.`,
+      aside: 'This is one way. The other terms have no leader.',
+    };
+  return {
+    text: `These logs can arise in ${inWords(last)} ${last === 1 ? 'term' : 'terms'}.`,
+    aside: 'This is one way.',
+  };
 }
 
 /** What one leader of a story does, and who gets its entries. */

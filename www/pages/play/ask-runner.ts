@@ -34,6 +34,8 @@ export class AskRunner {
   readonly #host: AskHost;
   readonly #answers: Answers;
   #answered: Answered | null = null;
+  /** The address at which the view has opened, until the reader does something. */
+  #untouched: LogsAddress | null = null;
   /** The search for the story of the logs. */
   #search: {
     readonly key: string;
@@ -61,6 +63,7 @@ export class AskRunner {
     if (session === null) return;
     this.#played = null;
     if (!returns || last === null || logsQuery(last.address) !== logsQuery(address)) {
+      this.#untouched = address;
       this.#show(this.#withAnswerable(fromAddress(address, () => session.diskLogs())));
       return;
     }
@@ -84,6 +87,7 @@ export class AskRunner {
   #do(command: AskCommand): void {
     const [session, answered] = [this.#host.session(), this.#answered];
     if (session === null || answered === null) return;
+    this.#untouched = null;
     if (command.type === 'shown') this.#play(command, answered);
     else if (command.type === 'pictureSaved') void this.#save(command, answered);
     else if (command.type === 'runChosen')
@@ -91,12 +95,9 @@ export class AskRunner {
     else this.#show(updateAsking(answered, command));
   }
 
-  /** A link may take a while to reach its moment. */
+  /** A link may take a while to reach its moment, and a page may move the playhead of its element. */
   #followRun(): void {
-    const [session, { logsView, asking }] = [this.#host.session(), this.#host.state()];
-    if (session === null || logsView !== 'open' || asking?.source !== 'run') return;
-    const { asked, gap, source } = fromRun(session.diskLogs());
-    if (source === 'run') this.#show({ ...asking, asked, gap, cursor: null });
+    if (this.#untouched?.logs === '' && this.#host.state().logsView === 'open') this.#open(this.#untouched);
   }
 
   /** Winners and fates take microseconds, so they are never behind the logs. The story follows. */

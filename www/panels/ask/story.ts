@@ -29,6 +29,7 @@ export function storyCards(reigns: Reign[], area: Size, command: AskProps['comma
 function arrange(reigns: readonly Reign[], area: Size): { across: number; cell: Size } {
   const columns = Math.max(1, ...reigns.flatMap(({ logs }) => logs.map(({ length }) => length)));
   const servers = reigns[0]?.logs.length ?? 1;
+  const narrowest = SMALLEST_CELL + 6 * (String(reigns.at(-1)?.term).length - 1);
   const options = reigns.map((_, at) => {
     const across = at + 1;
     const width = (area.width / across - AROUND.width - NAMES_WIDTH) / columns;
@@ -36,12 +37,12 @@ function arrange(reigns: readonly Reign[], area: Size): { across: number; cell: 
     return { across, width, height, size: Math.min(width, height, LARGEST_CELL) };
   });
   const readable = options.filter(
-    ({ across, width }) => across === 1 || (width >= SMALLEST_CELL && area.width / across >= NARROWEST_CARD),
+    ({ across, width }) => across === 1 || (width >= narrowest && area.width / across >= NARROWEST_CARD),
   );
   const best = readable.reduce((a, b) => (b.size >= a.size ? b : a));
   const height = Math.floor(clamp(best.size, SMALLEST_CELL, LARGEST_CELL));
   return {
     across: best.across,
-    cell: { width: Math.floor(clamp(best.width, SMALLEST_CELL, 1.25 * height)), height },
+    cell: { width: Math.floor(Math.max(narrowest, Math.min(best.width, 1.25 * height))), height },
   };
 }

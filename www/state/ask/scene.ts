@@ -69,27 +69,23 @@ export function summaryOf(answered: Answered): Words {
 }
 
 function overview(answered: Answered): AskScene {
-  const { outlook, notice, exercise, origin } = answered;
+  const { outlook, asked, exercise } = answered;
   const about = exercise?.prompts[0].about;
   const answer = about === 'win' ? aboutWinners : about === 'lost' ? aboutLostEntries : aboutSafeEntries;
-  const { text, aside } = about ? { text: answer(outlook, answered.asked), aside: '' } : summaryOf(answered);
+  const { text, aside } = about ? { text: answer(outlook, asked), aside: '' } : summaryOf(answered);
+  const winners = shows(answered, 'winners') && outlook.broken === null ? winnersOf(outlook) : [];
   // The winner with the fewest votes is the one that readers overlook.
-  const [winner] = shows(answered, 'winners')
-    ? winnersOf(outlook).sort((a, b) => a.votes.length - b.votes.length)
-    : [];
-  if (winner === undefined || outlook.broken)
-    return { text, aside: `${aside} ${notice}`.trim(), main: null, others: [] };
-  const hint =
-    origin?.type === 'NoVotes' && exercise === null
-      ? aboutOrigin(origin, answered.asked).aside
-      : `Choose an entry or a server to see why${exercise ? '' : ', or to change it'}.`;
-  const { server } = winner;
-  return {
-    text,
-    aside: `${aside} ${notice || hint}`.trim(),
-    main: play(`Let S${server} win`, { type: 'Election', server }),
-    others: [],
-  };
+  const server = winners.sort((a, b) => a.votes.length - b.votes.length)[0]?.server;
+  const main = server === undefined ? null : play(`Let S${server} win`, { type: 'Election', server });
+  return { text, aside: `${aside} ${remark(answered)}`.trim(), main, others: [] };
+}
+
+/** What follows the answers: a notice, the reason for the marks in the table, or what the reader can do. */
+function remark({ notice, exercise, origin, outlook, gap, asked }: Answered): string {
+  if (notice !== '' || gap !== null || outlook.broken !== null) return notice;
+  if (exercise) return 'Choose an entry or a server to see why.';
+  if (origin?.type === 'NoVotes') return aboutOrigin(origin, asked).aside;
+  return 'Choose an entry or a server to see why, or to change it.';
 }
 
 /** `null` if nothing is chosen about which there is an answer. */

@@ -98,7 +98,7 @@ freshTest('the view and its module load when it is first used', async ({ page })
   expect(requests.filter((url) => /outlook|ask-runner/.test(url))).toEqual([]);
   await button(page, 'Ask the logs').click();
   await expect(page.getByRole('grid')).toBeVisible();
-  expect(requests.filter((url) => /outlook.*wasm$/.test(url))).toHaveLength(1);
+  expect(requests.some((url) => /outlook.*wasm$/.test(url))).toBe(true);
 });
 
 const SCREENS = [

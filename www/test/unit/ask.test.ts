@@ -74,7 +74,9 @@ describe('the words', () => {
       /^Entry 9 of S1 is safe, whether or not a leader has committed it. S3, S6 and S7 lack it/,
     );
     view.choose(7, 4);
-    expect(view.said()).toMatch(/^Entry 4 of S7 will be lost. A majority will always refuse S7 \(§5.4.1\)/);
+    expect(view.said()).toMatch(
+      /^Entry 4 of S7 will be lost. Too many servers will always refuse S7 \(§5.4.1\)/,
+    );
   });
 
   test('an entry that takes two elections to lose names both', async () => {
@@ -83,6 +85,12 @@ describe('the words', () => {
     expect(view.said()).toMatch(
       /on three of five servers, and can still be lost. It takes two elections. S\d wins, and cuts back the log of S3. Then S2/,
     );
+  });
+
+  test('a leader that only writes on the way to a loss says so', async () => {
+    const view = await asking('113/113/113/14/113/113/2');
+    view.choose(1, 1);
+    expect(view.said()).toMatch(/It takes four elections.* wins, and writes an entry\./);
   });
 
   test.each([
@@ -166,8 +174,11 @@ describe('a run', () => {
     expect(sharedAddress(view.answered(), null).logs).toBe('');
   });
 
-  test('without entries gives way to Figure 7', async () => {
-    expect((await asking('')).said()).toContain('Your run has no entries yet');
+  test('without entries gives way to Figure 7, until it has some', async () => {
+    const view = await asking('');
+    expect(view.said()).toContain('Your run has no entries yet');
+    view.dispatch({ type: 'scrubbed', atUs: 900_000 }); // as a link does, in slices
+    expect(view.answered().source).toBe('run');
   });
 });
 
