@@ -29,6 +29,7 @@ mod recording;
 mod rules;
 mod simulated;
 mod verdict;
+mod words;
 
 // The files in `tests/` run in the program of the unit tests.
 #[cfg(test)]

@@ -15,7 +15,7 @@ use crate::questions::{Answers, Habit, Question};
 use crate::verdict::coverage::{self, Shown};
 use crate::verdict::finding::{Check, TraceFinding};
 use crate::verdict::run::{BrokenLine, JudgedRun, Source, locate, place};
-use crate::verdict::words::{label, listed};
+use crate::words::{label, listed};
 use raft_trace::Property;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;

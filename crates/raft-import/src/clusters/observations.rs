@@ -4,7 +4,7 @@
 use super::server::ReplayedServer;
 use crate::verdict::run::Ending;
 use crate::verdict::summary::{LAST_ENTRIES, Summary, term_and_command};
-use crate::verdict::words::{label, listed};
+use crate::words::{label, listed};
 use raft_core::{NodeId, Role};
 use raft_trace::WorldTime;
 

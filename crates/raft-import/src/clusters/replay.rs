@@ -21,7 +21,7 @@ use crate::rules::read_freshness::Reads;
 use crate::rules::state_rules::{Observed, StateRules};
 use crate::verdict::finding::TraceFinding;
 use crate::verdict::run::{BrokenLine, Source, locate, place};
-use crate::verdict::words::label;
+use crate::words::label;
 use raft_core::{Append, Configuration, Entries, HardState, Index, NodeId, Note, Role, Term, Write, WriteId};
 use raft_trace::{Event, Seq, WorldTime};
 use restart::{Committed, Remark, Saved};

@@ -4,7 +4,7 @@ use super::names::{Name, Names};
 use super::steps::StepRecorder;
 use crate::verdict::finding::TraceFinding;
 use crate::verdict::run::JudgedRun;
-use crate::verdict::words::renamed;
+use crate::words::renamed;
 use raft_core::NodeId;
 use serde::Serialize;
 

@@ -1,6 +1,6 @@
 //! Names of servers that are short enough for a diagram, and as close as possible to those in the trace.
 
-use crate::verdict::words::label;
+use crate::words::label;
 use raft_core::NodeId;
 use serde::Serialize;
 use std::collections::BTreeSet;

@@ -3,7 +3,7 @@
 use crate::lines::error::LineError;
 use crate::lines::json::shown;
 use crate::verdict::finding::{Check, TraceFinding};
-use crate::verdict::words::quoted;
+use crate::words::quoted;
 use raft_core::{Command, Entry, NodeId, Payload, SharedVec};
 use raft_trace::{Property, Seq};
 use std::collections::{BTreeMap, BTreeSet};

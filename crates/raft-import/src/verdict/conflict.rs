@@ -3,7 +3,7 @@
 use super::finding::TraceFinding;
 use super::run::{JudgedRun, apply};
 use super::summary::term_and_command;
-use super::words::quoted;
+use crate::words::quoted;
 use raft_core::{Index, Log, NodeId};
 use raft_trace::{ClusterState, Seq};
 use std::ops::Range;

@@ -1,7 +1,7 @@
 //! Says which checks the fields of a run allow, and which lack something.
 
 use super::finding::Check;
-use super::words::listed;
+use crate::words::listed;
 use raft_trace::Property::*;
 use raft_trace::StepRule::*;
 use std::collections::BTreeMap;

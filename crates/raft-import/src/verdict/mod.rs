@@ -7,7 +7,6 @@ pub(crate) mod finding;
 pub(crate) mod run;
 pub(crate) mod simulation;
 pub(crate) mod summary;
-pub(crate) mod words;
 
 use serde::Serialize;
 

@@ -6,7 +6,7 @@ use crate::clusters::server::ReplayedServer;
 use crate::verdict::coverage::{Coverage, Shown};
 use crate::verdict::finding::{Check, TraceFinding};
 use crate::verdict::run::{Ending, JudgedRun};
-use crate::verdict::words::label;
+use crate::words::label;
 use raft_trace::{Event, LostBecause, Property, Seq, StepRule, WorldTime};
 use std::mem;
 

@@ -3,7 +3,7 @@
 use super::{Cluster, id};
 use crate::lines::row::{Row, RowLog, RowState};
 use crate::verdict::finding::{Check, TraceFinding};
-use crate::verdict::words::label;
+use crate::words::label;
 use raft_core::{NodeId, Role};
 use raft_trace::{Event, Property, Seq};
 

@@ -2,7 +2,7 @@
 
 use super::Observed;
 use crate::verdict::finding::{Check, TraceFinding};
-use crate::verdict::words::listed;
+use crate::words::listed;
 use raft_core::NodeId;
 use raft_trace::{Seq, StepRule};
 
