@@ -4544,7 +4544,7 @@ var pictures = (function(exports) {
     <title>${`${result}${inViolation ? ": not linearizable together with the other marked operations" : ""}`}</title>
   </g>`;
 	};
-	var SIGNS$1 = {
+	var SIGNS = {
 		timeout: {
 			path: "M0 -5L5 0L0 5L-5 0Z",
 			text: "election timeout"
@@ -4639,7 +4639,7 @@ var pictures = (function(exports) {
 			text: "blocked"
 		}
 	};
-	var drawSign = (mark) => drawShape(SIGNS$1[mark.kind]);
+	var drawSign = (mark) => drawShape(SIGNS[mark.kind]);
 	var drawShape = ({ path, isHollow }) => b`<path class=${classes("sign", isHollow && "hollow")} d=${path} />`;
 	var OUTAGES = {
 		paused: "paused",
@@ -6218,8 +6218,8 @@ ${lines.join("\n")}
 	}
 	/** What a step rule demands. A property has no such sentence. */
 	var demandOf = ({ run }, check) => run.demands.find(([name]) => name === check)?.[1];
-	/** `Election Safety`, `The rule vote-stands` */
-	var checkName = (replay, check) => demandOf(replay, check) ? `The rule ${check}` : withSpaces(check);
+	/** `Election Safety is violated`, `The rule vote-stands is broken` */
+	var brokenCheck = (replay, check) => demandOf(replay, check) ? `The rule ${check} is broken` : `${withSpaces(check)} is violated`;
 	/** The votes in the election of a finding that Raft forbids. They are usually the bug. */
 	function wrongVotes(replay, { election, step }) {
 		return (election?.candidates.flatMap((name) => replay.votesFor(name, election.term, step)) ?? []).filter((at) => at < step && deedsOf(replay, at).some(({ isWrong }) => isWrong)).sort((a, b) => a - b);
@@ -6290,12 +6290,16 @@ ${lines.join("\n")}
 		const { vote: candidate, term } = after;
 		const earlier = before.term === term ? before.vote : null;
 		if (candidate === earlier) return [];
+		const what = candidate === null ? `forgets its vote for ${earlier}` : `votes for ${candidate === server ? "itself" : candidate}`;
+		const winner = replay.names.find((name) => (replay.first(name, term, "leader") ?? at) < at);
+		if (winner !== void 0 && (replay.first(server, term, `for ${winner}`) ?? at) >= at) return [{
+			what,
+			why: `${winner} has won term ${term} already, so this changes nothing.`
+		}];
 		if (candidate === null) return [{
-			what: `forgets its vote for ${earlier}`,
+			what,
 			why: "A vote counts for the whole term (§5.2)."
 		}];
-		const what = `votes for ${candidate === server ? "itself" : candidate}`;
-		if ((replay.first(candidate, term, "leader") ?? at) < at && !replay.run.findings.some(({ step }) => step === at)) return [{ what }];
 		const others = replay.names.flatMap((name) => name === candidate ? [] : replay.first(server, term, `for ${name}`) ?? []).filter((other) => other < at);
 		if (others.length > 0) return [{
 			what,
@@ -6563,6 +6567,23 @@ ${lines.join("\n")}
 			while (a !== b) if (a.index > b.index) a = lastOf(this.run.entries, a.before);
 			else b = lastOf(this.run.entries, b.before);
 			return a.index;
+		}
+		/** The first index at which two logs have different entries after a step. If there is none: the first one that a log lacks. */
+		firstDifference(at) {
+			const logs = [...new Map([...this.clusterAt(at).values()].map((state) => [state.log, state])).values()];
+			let [conflict, lack] = [Infinity, Infinity];
+			for (const [i, one] of logs.entries()) for (const other of logs.slice(0, i)) {
+				const next = this.commonLength(one, other) + 1;
+				if (next <= Math.min(this.lastEntry(one).index, this.lastEntry(other).index)) conflict = Math.min(conflict, next);
+				lack = Math.min(lack, next);
+			}
+			return [conflict, lack].find(Number.isFinite);
+		}
+		/** The last step before the test failed, or the last one of all. Without `-v`, Go prints the lines of a test after its failure. */
+		lastBeforeFailure() {
+			const { steps, failedTest } = this.run;
+			const last = failedTest ? steps.findLastIndex(({ line }) => line <= failedTest.line) : -1;
+			return last < 0 ? steps.length - 1 : last;
 		}
 		/** The servers that have an entry after a step. */
 		holders(entry, at) {
@@ -7076,7 +7097,7 @@ ${lines.join("\n")}
 		return T`<div class="told"><h2>What happened${finding ? "" : " next"}</h2>
       <ol>${steps.map((step) => T`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
       ${steps.length === 0 ? T`<p class="soft">No later ${replay.unit} changes a server.</p>` : A}
-      ${finding ? outcome(false, `${checkName(replay, finding.property)} is violated.`) : A}</div>
+      ${finding ? outcome(false, `${brokenCheck(replay, finding.property)}.`) : A}</div>
     ${replay.showsLogs(last) ? logs$1({
 			...props,
 			at: last
@@ -7135,6 +7156,45 @@ ${lines.join("\n")}
 		};
 		return logsDiagram(stillFrame(moment, ui), ui, (action) => action.type === "logScrolled" && props.dispatch(action));
 	});
+	// www/pages/judge/gravity.ts
+	/** Only a wrong step has a risk. A violation is the harm itself. */
+	var isViolation = ({ risk }) => risk === null;
+	/** What can be said about a run, with its sign. The page opens the first run of the first kind that it has. */
+	var OUTCOMES = [
+		[
+			"✗",
+			"failed",
+			({ run }) => run.failedTest !== null
+		],
+		[
+			"!",
+			"violation",
+			({ run }) => run.findings.some(isViolation)
+		],
+		[
+			"!",
+			"wrong step",
+			({ run }) => run.findings.some((finding) => !isViolation(finding))
+		],
+		[
+			"?",
+			"not all judged",
+			({ run, file }) => run.gaps.length > 0 || run.question !== null || file.brokenCount > 0
+		],
+		[
+			"✓",
+			"note",
+			({ run }) => run.safeSteps.length > 0
+		]
+	];
+	/** The run with which the page opens. There is at least one. */
+	var firstChoice = (choices) => OUTCOMES.map(([, , applies]) => choices.find(applies)).find(Boolean) ?? choices[0];
+	/** A run in the list of runs: `✗ TestBackup (failed, wrong step)`. Only a failed test has a cross. */
+	function choiceLabel(choice, name) {
+		const outcomes = OUTCOMES.filter(([, , applies]) => applies(choice));
+		const words = outcomes.slice(0, 2).map(([, words]) => words);
+		return `${outcomes[0]?.[0] ?? "✓"} ${name}${words.length === 0 ? "" : ` (${words.join(", ")})`}`;
+	}
 	// www/pages/judge/lanes.ts
 	var [IN_FLIGHT, DELIVERED, LOST, LOST_ON_ARRIVAL] = [
 		0,
@@ -7296,28 +7356,36 @@ ${lines.join("\n")}
 	};
 	/** A simulated run shows at least so much time, because a burst of steps can be shorter than the way of one message. */
 	var LEAST_SIMULATED_US = 1e5;
-	/** A run opens at its first violation, otherwise where its test failed, or at its end. */
+	/** A run opens at its first violation, otherwise where its test failed, at its first wrong step, or at its end. */
 	function initialState(replay) {
-		const { steps, failedTest } = replay.run;
-		const last = steps.findLastIndex(({ line }) => failedTest === null || line <= failedTest.line);
-		const atUs = replay.run.simulation ? replay.run.simulation.stuckUs ?? replay.endUs : replay.timeOf(last);
+		const { findings, failedTest } = replay.run;
 		const state = {
-			atUs,
-			playing: false,
+			...ending(replay),
 			speed: SPEEDS[1],
-			window: windowAround(replay, last, atUs),
-			logFrom: null,
 			selection: null,
-			finding: null,
-			tab: failedTest ? "checks" : "cluster",
-			listsMessages: false,
-			continues: false
+			listsMessages: false
 		};
-		const [finding] = replay.run.findings;
+		const finding = findings.find(isViolation) ?? (failedTest ? void 0 : findings[0]);
 		return finding ? {
 			...showFinding(replay, state, finding),
 			tab: tabFor(finding)
 		} : state;
+	}
+	/** Shows the moment at which the test failed, with the place where the logs differ. A run without a failure shows its end. */
+	function ending(replay) {
+		const { failedTest, simulation } = replay.run;
+		const last = replay.lastBeforeFailure();
+		const atUs = simulation ? simulation.stuckUs ?? replay.endUs : replay.timeOf(last);
+		const differs = failedTest ? replay.firstDifference(last) : void 0;
+		return {
+			atUs,
+			playing: false,
+			window: windowAround(replay, last, atUs),
+			logFrom: differs === void 0 ? null : Math.max(1, differs - 1),
+			finding: null,
+			tab: differs === void 0 ? failedTest ? "checks" : "cluster" : "logs",
+			continues: false
+		};
 	}
 	/** The view that shows a finding. No diagram has a read, so its lines do. */
 	function tabFor({ property, index }) {
@@ -7345,6 +7413,11 @@ ${lines.join("\n")}
 				return goTo(neighbour(evidence, at, action.by) ?? evidence.at(action.by > 0 ? 0 : -1));
 			}
 			case "findingShown": return showFinding(replay, state, action.finding);
+			case "failureShown": return {
+				...state,
+				...ending(replay),
+				selection: null
+			};
 			case "ticked": return state.playing ? play(replay, state, action.atUs) : state;
 			case "playToggled": return {
 				...moveTo(replay, state, state.atUs < replay.endUs ? state.atUs : 0),
@@ -7548,13 +7621,16 @@ ${lines.join("\n")}
 	function checks(props) {
 		const { file, replay: { run } } = props;
 		const renamed = run.servers.filter(({ id, printed }) => id !== printed);
-		const judged = /* @__PURE__ */ new Set([...run.findings.map(({ property }) => property), ...run.judged]);
+		const gravestFirst = [...run.findings.filter(isViolation), ...run.findings];
+		const judged = /* @__PURE__ */ new Set([...gravestFirst.map(({ property }) => property), ...run.judged]);
 		const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
 		const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
 		return T`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
     ${run.simulation ? simulated(props, run.simulation) : run.failedTest ? failedOutput(run.failedTest) : A}
-    ${run.findings.length > 0 ? A : section("What did not happen", run.observations)}
+    ${section("Observations", run.observations)}
+    ${run.observations.length === 0 ? A : T`<p class="soft">The test may have cut links or stopped servers, and a trace does not show that.</p>`}
     ${file.otherFailedTests.map(failedOutput)}
+    ${run.safeSteps.map((step) => note(props, step))}
     ${file.brokenCount === 0 ? A : T`<h2>Not read in full</h2>${brokenLines(file)}`}
     ${section(run.simulation ? "Notes" : "How the lines were read", [...run.notes, ...skipped])}
     <h2>Not judged</h2>
@@ -7577,6 +7653,8 @@ ${lines.join("\n")}
 	}
 	var paragraph = (text) => T`<p>${withFields(text)}</p>`;
 	var section = (title, texts) => texts.length === 0 ? A : T`<h2>${title}</h2>${texts.map(paragraph)}`;
+	var note = (props, { step, text, reason, cost }) => T`<h2>Note on ${lineLink(props, step)}</h2><p>${text}</p>
+    <p><b>Why it is safe:</b> ${reason}</p><p><b>What it can cost:</b> ${cost}</p>`;
 	function lacking(run) {
 		return [...new Set(run.lacking.map(([, needs]) => needs))].map((need) => {
 			return paragraph(`Without ${need}: ${list(run.lacking.filter(([, needs]) => needs === need).map(([name]) => withSpaces(name)))}.`);
@@ -7584,7 +7662,7 @@ ${lines.join("\n")}
 	}
 	function result({ replay, dispatch }, name, isPartial) {
 		const finding = replay.run.findings.find(({ property }) => property === name);
-		const verdict = finding ? T`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({
+		const verdict = finding ? T`<span class="verdict-word">is ${isViolation(finding) ? "violated" : "broken"}</span> in <button type="button" class="link" @click=${() => dispatch({
 			type: "findingShown",
 			finding
 		})}>${replay.place(finding.step)}</button>` : "holds";
@@ -7758,13 +7836,31 @@ ${lines.join("\n")}
 		const { run, unit } = props.replay;
 		if (props.state.finding) return findingNote(props, props.state.finding);
 		if (run.simulation && run.failedTest) return T`<div class="fall"><p><b>${icons.bad} ${endingOf(props.replay)}:</b>
-      ${shortened(run.failedTest.output[0] ?? "", LONGEST_REASON)} ${toChecks(props, "All details")}</p></div>`;
+      ${shortened(run.failedTest.output[0] ?? "", LONGEST_REASON)} ${findingsToo(props)} ${toChecks(props, "All details")}</p></div>`;
 		if (verdictIn(props.file, run) !== "holds") return openNote(props);
 		const lacking = run.lacking.length === 0 ? "" : ` ${run.lacking.length} need more than the ${unit}s show.`;
 		const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? "note" : "notes"}`);
 		return T`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
     ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines, unit)}.${lacking} Another run may still show a bug.
+    ${safeStep(props)}
     ${run.notes.length === 0 ? A : T`See ${notes} on how the ${unit}s were read.`} ${toScenario(props)}</p></div>`;
+	}
+	function safeStep(props) {
+		const [first] = props.replay.run.safeSteps;
+		if (first === void 0) return A;
+		return T`Note on ${lineLink(props, first.step)}: ${first.text} ${toChecks(props, "Why it is safe")}`;
+	}
+	var findingLink = ({ replay, dispatch }, finding) => T`<button type="button" class="link" @click=${() => dispatch({
+		type: "findingShown",
+		finding
+	})}>${replay.place(finding.step)}</button>`;
+	/** The findings of a failed test, while the page shows its failure. */
+	function findingsToo(props) {
+		const { findings } = props.replay.run;
+		const finding = findings.find(isViolation) ?? findings[0];
+		if (finding === void 0) return A;
+		const other = isViolation(finding) ? "" : " That may have nothing to do with the failure.";
+		return T`${brokenCheck(props.replay, finding.property)} in ${findingLink(props, finding)}.${other}`;
 	}
 	function toChecks({ dispatch }, words) {
 		const show = () => {
@@ -7776,15 +7872,17 @@ ${lines.join("\n")}
 		};
 		return T`<button type="button" class="link" @click=${show}>${words}</button>`;
 	}
-	/** No rule is broken, but a test failed or not all was judged. */
+	/** A test failed, or not all was judged. */
 	function openNote(props) {
 		const { file, replay } = props;
-		const { failedTest, observations, gaps, question } = replay.run;
+		const { failedTest, findings, observations, gaps, question } = replay.run;
 		const [other] = file.otherFailedTests;
 		const [firstBroken] = file.brokenLines;
+		const but = failedTest ? `the ${failedTest.test ? "test" : "program"} failed in line ${failedTest.line}` : other ? `${other.test ?? "the program"} failed in line ${other.line}` : "not all was judged";
 		return T`<div class="fall open">
-    <p><b>${WARNING} No broken rule, but ${failedTest ? `the ${failedTest.test ? "test" : "program"} failed in line ${failedTest.line}` : other ? `${other.test ?? "the program"} failed in line ${other.line}` : "not all was judged"}.</b>
-      ${observations.length === 0 ? A : T`${observations[0]} This is an observation: a trace does not show cut links.`}
+    <p><b>${WARNING} ${findings.length === 0 ? `No broken rule, but ${but}` : capital(but)}.</b>
+      ${observations[0] === void 0 ? A : withFields(observations[0])}
+      ${findingsToo(props)}
       ${withFields(gaps[0] ?? "")}
       ${firstBroken ? withFields(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : A}
       ${toChecks(props, "All details")}</p>
@@ -7798,10 +7896,6 @@ ${lines.join("\n")}
 	function findingNote(props, finding) {
 		const { file, replay, state, dispatch } = props;
 		const { findings, failedTest, gaps, question, simulation } = replay.run;
-		const link = (shown) => T`<button type="button" class="link" @click=${() => dispatch({
-			type: "findingShown",
-			finding: shown
-		})}>${replay.place(shown.step)}</button>`;
 		const ask = () => {
 			dispatch({
 				type: "findingShown",
@@ -7811,18 +7905,17 @@ ${lines.join("\n")}
 		};
 		const [vote] = wrongVotes(replay, finding);
 		const demand = demandOf(replay, finding.property);
-		const violation = demand && findings.find(({ step, property }) => step >= finding.step && !demandOf(replay, property));
-		const limits = [
-			failedTest && (simulation ? `${endingOf(replay)}.` : "The test failed."),
-			file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`,
-			(gaps.length > 0 || question) && "Not all was judged."
-		].filter(Boolean);
+		const consequence = findings[finding.leadsTo ?? -1];
+		const cause = findings.find(({ leadsTo }) => findings[leadsTo ?? -1] === finding);
+		const limits = [file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`, (gaps.length > 0 || question) && "Not all was judged."].filter(Boolean);
 		return T`<div class="fall">
-    <p><b>${icons.bad} ${checkName(replay, finding.property)} is violated in ${link(finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ""}:</b>
+    <p><b>${icons.bad} ${isViolation(finding) ? "" : "Wrong step. "}${brokenCheck(replay, finding.property)} in ${findingLink(props, finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ""}:</b>
       ${withFields(finding.text)} ${withFields(finding.conflict ?? "")} ${demand}
       ${finding.contradicts === null ? A : T`This contradicts ${lineLink(props, finding.contradicts)}.`}
       ${vote === void 0 ? A : T`Raft forbids the vote in ${lineLink(props, vote)}.`}
-      ${violation ? T`Later, ${checkName(replay, violation.property)} is violated in ${link(violation)}.` : A}
+      ${cause ? T`It follows from the wrong step in ${findingLink(props, cause)}.` : A}
+      ${consequence ? T`What follows: ${brokenCheck(replay, consequence.property)} in ${findingLink(props, consequence)}.` : finding.risk && `What can follow: ${finding.risk}`}
+      ${failedTest ? T`<button type="button" class="link" @click=${() => dispatch({ type: "failureShown" })}>${simulation ? endingOf(replay) : "The test failed"}.</button>` : A}
       ${limits.length === 0 ? A : toChecks(props, limits.join(" "))} ${toScenario(props)}</p>
     ${NOT_REPEATED.includes(finding.property) ? A : T`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === finding.step} @click=${ask}>What should have happened?</button>`}
     ${question ? asked(props, question) : A}
@@ -7893,7 +7986,8 @@ ${lines.join("\n")}
 	}
 	var oneView = (props) => T`<div class="stack">${tabbed(props, Object.keys(VIEWS))}${inspector(props)}</div>`;
 	function tabbed(props, shown) {
-		const chosen = shown.includes(props.state.tab) ? props.state.tab : "lines";
+		const showsFailure = props.replay.run.failedTest !== null && props.state.finding === null;
+		const chosen = shown.includes(props.state.tab) ? props.state.tab : showsFailure ? "checks" : "lines";
 		return T`<div class="card">
     <div class="head">${tabs("Views", shown.map((id) => ({
 			id,
@@ -7947,13 +8041,6 @@ ${lines.join("\n")}
 	// www/pages/judge/viewer.ts
 	/** Real traces have bursts and long pauses. So for the player, each step takes one second. */
 	var STEP_US = 1e6;
-	/** The sign of each verdict in the list of runs, the worst first. */
-	var SIGNS = {
-		broken: "✗",
-		failed: "!",
-		incomplete: "?",
-		holds: "✓"
-	};
 	var Viewer = class {
 		element = document.createElement("div");
 		requestRender = oncePerFrame(() => this.#render());
@@ -7976,15 +8063,14 @@ ${lines.join("\n")}
 		#shown;
 		#continued = "";
 		#scrolledTo = null;
-		/** Opens the first run with the worst verdict. The files have at least one run. */
+		/** Opens the first failed test, or else the gravest run. The files have at least one run. */
 		constructor(files, host) {
 			this.#host = host;
 			this.#choices = files.flatMap((file) => file.runs.map((run) => ({
 				file,
 				run
 			})));
-			const [worst] = Object.keys(SIGNS).flatMap((verdict) => this.#choices.find(({ run }) => run.verdict === verdict) ?? []);
-			this.#shown = opened(worst);
+			this.#shown = opened(firstChoice(this.#choices));
 			this.element.className = "root";
 			window.addEventListener("keydown", this.#keyPressed);
 			this.requestRender();
@@ -8035,7 +8121,10 @@ ${lines.join("\n")}
 				this.requestRender();
 			};
 			const isOneFile = this.#choices.every((choice) => choice.file === file);
-			const option = ({ file, run }, i) => T`<option .selected=${run === replay.run}>${SIGNS[run.verdict === "holds" && file.brokenCount > 0 ? "incomplete" : run.verdict]} ${isOneFile ? "" : `${file.file}: `}${run.name ?? `run ${i + 1}`}</option>`;
+			const option = (choice, i) => {
+				const name = choice.run.failedTest?.test ?? choice.run.name ?? `run ${i + 1}`;
+				return T`<option .selected=${choice.run === replay.run}>${choiceLabel(choice, isOneFile ? name : `${choice.file.file}: ${name}`)}</option>`;
+			};
 			return T`<h1>${file.file}${this.#choices.length === 1 && replay.run.name ? `: ${replay.run.name}` : ""}</h1>
       ${this.#choices.length === 1 ? A : T`<select class="picker" aria-label="Run" @change=${choose}>${this.#choices.map(option)}</select>`}
       <span class="spring"></span>${this.#host.buttons()}`;

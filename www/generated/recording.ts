@@ -58,7 +58,11 @@ export type RecordedFinding = {
 /** The name of the property or of the step rule. */
 property: string, text: string,
 /** A sentence that quotes the entries that differ. */
-conflict: string | null, step: number,
+conflict: string | null,
+/** For a wrong step: what can follow from it. A violation has none. */
+risk: string | null,
+/** For a wrong step: the position of the violation that follows from it, among the findings of the run. */
+leadsTo: number | null, step: number,
 /** The earlier step that this one contradicts. */
 contradicts: number | null, servers: Array<string>,
 /** The index of the entry that it is about. */
@@ -87,6 +91,13 @@ fate?: MessageFate, };
 export type RecordedQuestion = { text: string,
 /** Each answer as `raft judge --read` takes it, and the number that it stands for. */
 answers: Array<[string, number]>, };
+
+/** A step that departs from a rule in a form that is safe. */
+export type RecordedSafeStep = { rule: string, text: string,
+/** Why it is safe. */
+reason: string,
+/** What it can cost. */
+cost: string, step: number, };
 
 /** A server of a trace. */
 export type RecordedServer = {
@@ -141,6 +152,8 @@ observations: Array<string>,
 logsUntil: number | null, entries: Array<LinkedEntry>, steps: Array<RecordedStep>, messages: Array<RecordedMessage>,
 /** The first time that each check is broken, in order. */
 findings: Array<RecordedFinding>,
+/** The steps that only get a note, in order. */
+safeSteps: Array<RecordedSafeStep>,
 /** The world around the servers, if it was simulated. */
 simulation?: Simulation, };
 

@@ -22,7 +22,7 @@ pub(crate) struct Arguments {
     /// Print one JSON object per file instead of text
     #[arg(long)]
     json: bool,
-    /// Also write a web page with all runs, which opens at the first broken rule
+    /// Also write a web page with all runs, which opens at the first failed test or broken rule
     #[arg(long, value_name = "PAGE", allow_hyphen_values = true)]
     html: Option<String>,
     /// Say how the lines are meant, such as index-from-0 or leader=2. The verdict asks if it needs this

@@ -2,6 +2,7 @@
 
 #[path = "../../../fuzz/src/answers.rs"]
 mod answers;
+mod samples;
 
 use crate::tools::is_installed;
 use std::io::Write;
@@ -280,7 +281,7 @@ fn the_mutex_for_the_labs_prints_a_trace() {
             0,
             "no broken rule in these 2 runs\nChecked: ElectionSafety, LeaderAppendOnly",
         ),
-        ("erases-vote", "TestAgreement", 1, "vote-stands is violated"),
+        ("erases-vote", "TestAgreement", 1, "vote-stands is broken"),
         (
             "never-commits",
             "TestAgreement",

@@ -50,7 +50,7 @@ pub use rules::state_rules::{Observed, StateRules};
 pub use simulated::judge_simulated;
 pub use verdict::TraceVerdict;
 pub use verdict::coverage::Coverage;
-pub use verdict::finding::{Check, TraceFinding};
+pub use verdict::finding::{Check, SafeStep, TraceFinding};
 pub use verdict::run::{BrokenLine, Ending, JudgedRun, LineChange, Source};
 pub use verdict::simulation::{FateKind, MessageFate, RecordedFault, Simulation};
 pub use verdict::summary::Summary;

@@ -3,7 +3,7 @@
 use crate::clusters::interpret::Interpreter;
 use crate::clusters::join_files;
 use crate::lines::error::LineError;
-use crate::lines::failed_test::FailedTest;
+use crate::lines::failed_test::{FailedTest, is_message};
 use crate::lines::json::Object;
 use crate::lines::line::Line;
 use crate::lines::row::Names;
@@ -47,6 +47,8 @@ struct Shared {
 struct Output {
     /// The beginning of a line that has not been reported in full.
     part: String,
+    /// The test that has printed the last part.
+    test: String,
     indented: Indented,
     program: Program,
 }
@@ -71,7 +73,7 @@ impl Reader {
         };
         match &reported {
             None => output.line(self.number, line, &mut self.shared),
-            Some(Reported { part, .. }) => output.part(self.number, part, &mut self.shared),
+            Some(reported) => output.report(self.number, reported, &mut self.shared),
         }
         for transcript in mem::take(&mut output.program.done) {
             self.take(transcript);
@@ -131,10 +133,7 @@ impl Reader {
 
     fn take(&mut self, mut transcript: Transcript) {
         let Shared { file, options, .. } = &self.shared;
-        transcript
-            .failure
-            .iter_mut()
-            .for_each(|failure| failure.file = *file);
+        (transcript.failure.iter_mut()).for_each(|failure| failure.test.file = *file);
         self.leftovers.resize(file + 1, 0);
         self.leftovers[*file] += transcript.leftovers;
         let source = Source::of(*file, options.files.get(*file).map_or("", String::as_str));
@@ -146,7 +145,14 @@ impl Reader {
     }
 
     fn judge(&mut self, sources: &[Source], transcript: Transcript) {
-        let failure = transcript.failure.clone();
+        if transcript.rows.is_empty() {
+            let like_states = transcript
+                .without_role
+                .iter()
+                .filter(|line| line.looks_like_state);
+            like_states.for_each(|line| self.shared.broken(line.line, LineError::NoRole));
+        }
+        let failure = transcript.failure.as_ref().map(|failure| failure.test.clone());
         let Shared {
             options,
             names,
@@ -169,6 +175,20 @@ impl Reader {
 }
 
 impl Output {
+    fn report(&mut self, number: u32, Reported { test, part, .. }: &Reported, shared: &mut Shared) {
+        // The lines about the beginning and the end of a test name it themselves.
+        let is_marker = ["=== ", "--- ", "FAIL\n"]
+            .iter()
+            .any(|start| part.trim_start().starts_with(start));
+        if !part.is_empty() && self.test != *test {
+            self.test = test.to_string();
+            if !is_marker && !test.is_empty() {
+                self.program.continues(test);
+            }
+        }
+        self.part(number, part, shared);
+    }
+
     /// Reads what another program reports as printed. A long line comes in several parts.
     fn part(&mut self, number: u32, part: &str, shared: &mut Shared) {
         for piece in part.split_inclusive('\n') {
@@ -188,16 +208,35 @@ impl Output {
 
 impl Shared {
     fn read(&mut self, number: u32, text: &str, program: &mut Program) {
-        let mut is_broken = false;
+        let (mut is_broken, is_logged) = (false, is_message(text));
         let is_trace = scan(text, &mut |item| match item {
             Item::Prefix(text) => drop(program.mark(number, text)),
-            Item::Line(line, object) => self.add(number, text, (line, object), program),
+            Item::Line(line, object) => {
+                self.add(
+                    number,
+                    text,
+                    (line, object),
+                    program.transcript(line.cluster.as_deref(), is_logged),
+                );
+            }
             Item::Beginning(line, object) => {
                 // The rest of the line may have named another cluster or a killed process.
                 let lacks_cluster = line.cluster.is_none() && program.has_named_clusters();
-                if !lacks_cluster && (line.process.is_some() || !program.transcript(line).has_processes()) {
-                    self.add(number, text, (line, object), program);
+                if lacks_cluster {
+                    return;
                 }
+                let transcript = program.transcript(line.cluster.as_deref(), is_logged);
+                if line.process.is_some() || !transcript.has_processes() {
+                    self.add(number, text, (line, object), transcript);
+                }
+            }
+            Item::LogPart(part) => {
+                (program.transcript(part.cluster.as_deref(), is_logged)).add_part(&part, &mut self.names)
+            }
+            Item::WithoutRole(line) => {
+                program
+                    .transcript(None, is_logged)
+                    .skip(number, line, &mut self.names)
             }
             Item::Broken(why) => {
                 is_broken = true;
@@ -211,8 +250,13 @@ impl Shared {
         }
     }
 
-    fn add(&mut self, number: u32, text: &str, (line, object): (&Line, &Object), program: &mut Program) {
-        let transcript = program.transcript(line);
+    fn add(
+        &mut self,
+        number: u32,
+        text: &str,
+        (line, object): (&Line, &Object),
+        transcript: &mut Transcript,
+    ) {
         let (is_news, field_error) = transcript.add(number, line, &mut self.names);
         if is_news && line.state.is_some() {
             transcript.note_fields(object);

@@ -39,3 +39,12 @@ pub(crate) fn listed(items: impl IntoIterator<Item = impl ToString>) -> String {
         last => last.unwrap_or_default(),
     }
 }
+
+/// `1 line`, `2 lines`
+pub(crate) fn counted(count: u64, thing: &str) -> String {
+    match (count, thing.strip_suffix('y')) {
+        (1, _) => format!("1 {thing}"),
+        (_, Some(stem)) => format!("{count} {stem}ies"),
+        (_, None) => format!("{count} {thing}s"),
+    }
+}

@@ -8,8 +8,10 @@ mod failures;
 mod format;
 mod fuzz;
 mod habits;
+mod observations;
 mod rules;
 mod simulated;
+mod stacks;
 mod tests_apart;
 
 use raft_import::{BrokenLine, FailedTest, JudgedRun, Options, Reader, TraceVerdict};

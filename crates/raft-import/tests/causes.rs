@@ -3,7 +3,7 @@
 use super::{assert_holds, found, read_files, run, trace};
 use raft_core::{NodeId, Role};
 use raft_import::{Observed, StateRules};
-use raft_trace::Seq;
+use raft_trace::{SafeForm, Seq};
 
 /// S1 is elected in term 1 with the vote of S2. These are lines 1 to 5.
 const ELECTED: &str = "1 C 1 1 0 -; 3 F 0 - 0 -; 2 F 1 1 0 -; 1 L 1 1 0 -; 3 F 1 - 0 -";
@@ -202,8 +202,70 @@ fn the_rules_take_states_from_any_source() {
     }
     let found: Vec<_> = rules
         .finish(1)
+        .0
         .iter()
         .map(|found| (found.check.name(), found.seq.0))
         .collect();
     assert_eq!(found, [("commit-never-falls", 1), ("term-never-falls", 2)]);
+}
+
+#[test]
+fn once_a_term_has_its_leader_only_the_votes_for_it_must_stand() {
+    let elected = "1 C 3 1 0 -; 4 C 3 4 0 -; 5 C 3 5 0 -; 2 F 3 1 0 -; 3 F 3 1 0 -; 1 L 3 1 0 -";
+    for later in [
+        "4 F 3 - 0 -",
+        "4 F 3 1 0 -",
+        "4 F 3 5 0 -",
+        "4 F 3 - 0 -; 4 F 3 5 0 -",
+    ] {
+        let text = trace(&format!("{elected}; {later}"));
+        assert_holds(&text);
+        let run = run(&text);
+        let notes: Vec<_> = (run.safe_steps.iter())
+            .map(|step| (step.form, run.line_of(step.finding.seq)))
+            .collect();
+        assert_eq!(notes, [(SafeForm::VoteAfterElection, 7)], "{later}");
+    }
+    for (later, expected) in [
+        ("2 F 3 - 0 -", ("vote-stands", 7)),
+        ("1 L 3 - 0 -", ("vote-stands", 7)),
+        ("2 F 3 4 0 -", ("OneVotePerTerm", 7)),
+        ("4 F 3 1 0 -; 4 F 3 5 0 -", ("OneVotePerTerm", 8)),
+    ] {
+        assert_eq!(findings(&format!("{elected}; {later}")), [expected]);
+    }
+}
+
+#[test]
+fn a_candidate_that_is_killed_may_not_have_saved_its_own_vote() {
+    assert_holds(&trace(
+        r#"1 C 3 1 0 -; 1 F 2 - 0 - "started":true; 2 C 3 2 0 -; 1 F 3 2 0 -"#,
+    ));
+    let wins = r#"1 L 3 1 0 -; 1 F 2 - 0 - "started":true; 2 C 3 2 0 -; 1 F 3 2 0 -"#;
+    assert_eq!(findings(wins), [("OneVotePerTerm", 4)]);
+}
+
+#[test]
+fn an_old_entry_that_all_servers_have_gets_a_note() {
+    let everywhere = "2 F 3 1 0 12; 3 F 3 - 0 1; 1 L 3 1 0 12; 1 L 3 1 1 12";
+    assert_holds(&trace(everywhere));
+    assert_eq!(
+        run(&trace(everywhere)).safe_steps[0].form,
+        SafeForm::StoredEverywhere
+    );
+    assert_eq!(
+        findings(&format!("{everywhere}; 1 L 3 1 2 12")),
+        [("commit-own-term", 5)]
+    );
+    assert_eq!(
+        findings(&format!("{everywhere}; 4 F 3 - 0 -"))[0],
+        ("commit-own-term", 4)
+    );
+}
+
+#[test]
+fn a_lost_entry_follows_from_the_commit_that_it_contradicts() {
+    let lost = format!("{ELECTED}; 1 L 1 1 0 1; 1 L 1 1 1 1; 2 C 2 2 0 -; 3 F 2 2 0 -; 2 L 2 2 0 -");
+    let run = run(&trace(&lost));
+    assert_eq!(run.consequence(&run.findings[0]), Some(1));
 }

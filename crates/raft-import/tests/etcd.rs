@@ -156,12 +156,15 @@ fn a_leader_whose_log_is_suddenly_huge_has_entries_that_no_line_shows() {
 }
 
 #[test]
-fn a_second_vote_counts_even_if_it_is_for_the_leader() {
+fn a_second_vote_counts_until_the_term_has_its_leader() {
     let states = [
-        (1, "Leader", 2, 1, 0, 0),
         (2, "Follower", 2, 3, 0, 0),
         (2, "Follower", 2, 1, 0, 0),
+        (1, "Leader", 2, 1, 0, 0),
     ];
-    let lines = states.map(|state| event("Ready", state, ""));
-    assert_eq!(broken(&lines.join("\n")), [("OneVotePerTerm", 3)]);
+    let mut lines = states.map(|state| event("Ready", state, ""));
+    assert_eq!(broken(&lines.join("\n")), [("OneVotePerTerm", 2)]);
+    lines.rotate_right(1);
+    let late = &runs(&lines.join("\n"))[0];
+    assert_eq!((late.findings.len(), late.safe_steps.len()), (0, 1));
 }

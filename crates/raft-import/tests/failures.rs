@@ -27,7 +27,7 @@ fn the_end_of_a_failed_test_says_what_did_not_happen() {
         ("1 L 3 1 2 13; 2 F 3 1 2 13; 3 F 3 1 1 122", "The leader S1 has entries up to index 2. The log of S3 differs from index 2 on."),
         ("1 L 1 1 0 -; 2 F 1 1 0 -; 3 C 5 3 0 -", "S1 still leads term 1, but S3 reached a later term."),
         ("1 L 1 1 0 -; 2 L 2 2 0 -; 3 F 2 2 0 -", "S2 leads term 2, but S1 did not become its follower."),
-        (r#"1 L 1 1 0 - "t":0; 2 F 1 1 0 - "t":7000; 3 F 1 1 0 - "t":7000"#, "S1 printed nothing in the last 7 s."),
+        (r#"3 F 1 1 0 - "t":0; 2 F 1 1 0 - "t":7000; 1 L 1 1 0 - "t":7000"#, "S3 printed nothing in the last 7 s."),
         (&format!("{AGREED}{}", "; 1 L 1 1 1 1; 2 F 1 1 1 1".repeat(15)), "S3 printed nothing in the last 30 lines"),
         (AGREED, "S1 leads term 1, and the lines show nothing that Raft still has to do."),
     ];

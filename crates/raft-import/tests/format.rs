@@ -244,3 +244,17 @@ fn no_input_crashes_the_reader() {
         }
     }
 }
+
+#[test]
+fn a_long_log_may_come_in_parts_between_the_lines_of_other_processes() {
+    let text = r#"{"s":1,"process":"7.1","logPart":[[1,"a"],[1,"b"]]}
+{"s":2,"process":"8.1","logPart":[[1,"a"]]}
+{"s":1,"process":"7.1","logPart":[[1,"c"]]}
+{"s":2,"process":"8.1","term":1,"role":"follower","log":[]}
+{"s":1,"process":"7.1","term":1,"role":"leader","log":[[1,"d"]]}
+{"s":2,"process":"8.1","logPart":[[1,"b"]]}
+{"s":2,"process":"8.1","term":1,"role":"follower","same":1,"log":[[1,"c"]]}"#;
+    let run = &runs(text)[0];
+    let lengths: Vec<u64> = run.last_states().iter().map(|(_, state)| state.log_len).collect();
+    assert_eq!((lengths, run.findings.len(), run.steps), (vec![3, 4], 0, 3));
+}

@@ -212,3 +212,91 @@ fn logs_that_are_not_judged_to_the_end_make_a_run_incomplete() {
     );
     assert_holds(TWO_LEADERS[0]);
 }
+
+#[test]
+fn an_entry_may_have_its_index_before_or_after_its_term() {
+    let line =
+        |server, term, log: &str| format!(r#"{{"s":{server},"term":{term},"role":"leader","log":{log}}}"#);
+    for [first, second] in [
+        [r#"[[1,1,"a"],[2,1,"b"]]"#, r#"[[1,1,"a"],[2,4,"c"]]"#],
+        [r#"[[1,1,"a"],[1,2,"b"]]"#, r#"[[1,1,"a"],[4,2,"c"]]"#],
+        [r#"[[0,1,7],[1,1,8]]"#, r#"[[0,1,7],[1,4,9]]"#],
+        [
+            r#"[[0,0,null],[1,2,"a"],[2,2,"b"]]"#,
+            r#"[[0,0,null],[1,2,"a"],[2,4,"c"]]"#,
+        ],
+        [
+            r#"[[2,"a",true],[2,"b",true]]"#,
+            r#"[[2,"a",true],[4,"c",false]]"#,
+        ],
+    ] {
+        let run = run(&format!("{}\n{}", line(1, 3, first), line(2, 4, second)));
+        let (_, last) = &run.last_states()[1];
+        assert_eq!(
+            (found(&run), last.log_len, last.log_end[1].0),
+            (Vec::new(), 2, 4),
+            "{second}"
+        );
+    }
+    let differ = format!(
+        "{}\n{}",
+        line(1, 2, r#"[[1,2,"a"]]"#),
+        line(2, 3, r#"[[1,2,"b"]]"#)
+    );
+    assert_eq!(found(&run(&differ)), [("LogMatching", 2)]);
+}
+
+#[test]
+fn one_stale_first_entry_does_not_change_how_the_other_lines_are_read() {
+    let line = |server, role, base, log| {
+        format!(r#"{{"s":{server},"term":2,"role":"{role}","commit":2,"base":{base},"log":{log}}}"#) + "\n"
+    };
+    let whole = line(1, "leader", "[0,0]", r#"[[0,null],[2,"a"],[2,"b"],[2,"c"]]"#);
+    let cut = line(1, "leader", "[2,2]", r#"[[2,"b"],[2,"c"]]"#);
+    let stale = line(2, "follower", "[2,2]", r#"[[1,"x"]]"#);
+    for (lines, number) in [
+        ([&whole, &cut, &stale, &stale], 3),
+        ([&whole, &stale, &cut, &stale], 2),
+    ] {
+        assert_eq!(
+            found(&run(&lines.map(String::as_str).concat())),
+            [("snapshot-replaces", number)]
+        );
+    }
+}
+
+#[test]
+fn the_beginning_of_a_role_is_enough_if_it_fits_only_one() {
+    let role = |name: &str| {
+        let read = read_files(&[format!(r#"{{"s":1,"term":1,"role":"{name}"}}"#)], &[]);
+        read.runs.first().map(|run| run.last_states()[0].1.to_string())
+    };
+    for (name, expected) in [
+        ("LEAD", "leader"),
+        ("Cand.", "candidate"),
+        ("fo", "follower"),
+        ("StatePre", "pre-candidate"),
+    ] {
+        assert_eq!(role(name), Some(format!("{expected}, term 1")));
+    }
+    assert_eq!(
+        ["lea", "", "state", "leaving"].map(role),
+        [None, None, None, None]
+    );
+}
+
+#[test]
+fn a_skipped_line_with_a_server_and_a_term_is_harmless_only_if_the_trace_shows_as_much() {
+    let gaps = |fields: &str| {
+        let state = r#"{"node":1,"term":2,"role":"follower"}"#;
+        run(&format!("{state}\n{{\"msg\":\"x\",{fields}}}")).gaps.len()
+    };
+    assert_eq!([r#""node":1,"term":2"#, r#""node":2"#].map(gaps), [0, 0]);
+    let telling = [
+        r#""s":1,"term":2"#,
+        r#""node":1,"term":3"#,
+        r#""me":2,"term":2"#,
+        r#""node":1,"term":2,"is_leader":true"#,
+    ];
+    assert_eq!(telling.map(gaps), [1; 4]);
+}

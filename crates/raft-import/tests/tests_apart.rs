@@ -230,3 +230,110 @@ fn files_with_one_server_each_are_one_cluster() {
         [TraceVerdict::Incomplete; 3]
     );
 }
+
+/// Two parallel tests that log these rows in turns, as Go 1.20 and later prints them. `B` fails.
+fn parallel(rows: [&str; 2], prefix: &str) -> Vec<(&'static str, String)> {
+    let start = ["RUN  ", "PAUSE"].map(|what| ("A", format!("=== {what} A")));
+    let mut lines: Vec<_> = start.into();
+    lines.extend(["RUN  ", "PAUSE", "CONT "].map(|what| ("B", format!("=== {what} B"))));
+    lines.push(("A", "=== CONT  A".into()));
+    let [first, second] = rows.map(trace);
+    for (test, line) in first
+        .lines()
+        .zip(second.lines())
+        .flat_map(|(a, b)| [("A", a), ("B", b)])
+    {
+        lines.extend([
+            (test, format!("=== NAME  {test}")),
+            (test, format!("{prefix}{line}")),
+        ]);
+    }
+    lines.push(("B", "    a_test.go:9: no agreement".into()));
+    lines.extend([("A", "--- PASS: A (1s)".into()), ("B", "--- FAIL: B (1s)".into())]);
+    lines
+}
+
+#[test]
+fn parallel_tests_are_told_apart_by_what_go_says_about_each_logged_line() {
+    let rows = ["1 L 1 1 0 -; 2 F 1 1 0 -", "2 L 1 2 0 -; 1 F 1 2 0 -"];
+    let plain =
+        |lines: Vec<(&str, String)>| lines.into_iter().map(|(_, line)| line + "\n").collect::<String>();
+    let logged = parallel(rows, "    a_test.go:4: ");
+    // The events of `go test -json` leave out these lines.
+    let events = (logged.iter().filter(|(_, line)| !line.starts_with("=== NAME"))).map(|(test, line)| {
+        format!(
+            r#"{{"Action":"output","Test":"{test}","Output":{}}}"#,
+            json(&format!("{line}\n"))
+        ) + "\n"
+    });
+    let subtests = plain(logged.clone()).replace(" A", " T/A").replace(" B", " T/B");
+    let forms = [
+        events.collect(),
+        plain(logged.clone()),
+        plain(logged).replace("=== NAME", "=== CONT"),
+        format!(
+            "=== RUN   T\n{}",
+            subtests.replace("--- PASS", "--- FAIL: T (1s)\n--- PASS")
+        ),
+    ];
+    for text in forms {
+        let summary = |run: &raft_import::JudgedRun| {
+            (
+                run.name.as_ref().and_then(|name| name.chars().last()),
+                run.steps,
+                run.verdict(),
+            )
+        };
+        let all: Vec<_> = runs(&text).iter().map(summary).collect();
+        assert_eq!(
+            all,
+            [
+                (Some('A'), 2, TraceVerdict::Holds),
+                (Some('B'), 2, TraceVerdict::Failed)
+            ],
+            "{text}"
+        );
+    }
+    let two_leaders = [rows[0], "2 L 1 2 0 -; 1 L 1 1 0 -"];
+    assert_eq!(
+        broken(&plain(parallel(two_leaders, "    a_test.go:4: "))),
+        [("ElectionSafety", 14)]
+    );
+    // Go does not know who has printed a line without `t.Log`.
+    let printed = runs(&plain(parallel(two_leaders, "")));
+    assert!(
+        printed[1].findings.is_empty()
+            && printed[1].gaps[0].contains("would break ElectionSafety in line 14")
+    );
+}
+
+#[test]
+fn without_v_the_logged_lines_follow_the_failure_of_their_test() {
+    let logged = |rows| trace(rows).replace("{\"s", "    a_test.go:4: {\"s");
+    let text = format!(
+        "--- FAIL: A (1s)\n{}\n--- FAIL: B (1s)\n{}\nFAIL",
+        logged("1 L 1 1 0 -; 2 F 1 1 0 -"),
+        logged("2 L 1 2 0 -")
+    );
+    assert_eq!(names(&text), [Some("A".into()), Some("B".into())]);
+    assert_eq!(
+        runs(&text)[0].ending.as_ref().map(|ending| ending.servers.len()),
+        Some(2)
+    );
+}
+
+#[test]
+fn a_time_that_begins_anew_is_a_start_even_if_the_process_is_the_same() {
+    let after = |last: &str| {
+        let rows = format!(r#"1 L 1 1 1 1 "t":900; 2 F 1 1 1 1 "t":870; {last}"#);
+        trace(&rows).replace("\"t\"", "\"process\":1,\"t\"")
+    };
+    for restart in [
+        r#"2 F 1 1 0 1 "t":4"#,
+        r#"2 C 2 2 0 1 "t":600"#,
+        r#"1 F 1 1 0 1 "t":0"#,
+    ] {
+        assert_holds(&after(restart));
+    }
+    assert_eq!(broken(&after(r#"2 F 1 1 0 1 "t":950"#)), [("MonotonicCommit", 3)]);
+}

@@ -4,10 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { list } from '../../explain/format.ts';
 import { propertiesOf } from '../../explain/properties.ts';
 import { withSpaces } from '../../explain/violations.ts';
-import type { Recording, Simulation } from '../../generated/recording.ts';
+import type { RecordedSafeStep, Recording, Simulation } from '../../generated/recording.ts';
 import { icons } from '../../panels/icons.ts';
 import { demandOf } from './explain.ts';
-import { brokenLines, failedOutput, lineCount, type Props, withFields } from './parts.ts';
+import { isViolation } from './gravity.ts';
+import { brokenLines, failedOutput, lineCount, lineLink, type Props, withFields } from './parts.ts';
 
 export function checks(props: Props): TemplateResult {
   const {
@@ -15,13 +16,16 @@ export function checks(props: Props): TemplateResult {
     replay: { run },
   } = props;
   const renamed = run.servers.filter(({ id, printed }) => id !== printed);
-  const judged = new Set([...run.findings.map(({ property }) => property), ...run.judged]);
+  const gravestFirst = [...run.findings.filter(isViolation), ...run.findings];
+  const judged = new Set([...gravestFirst.map(({ property }) => property), ...run.judged]);
   const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
   const skipped = run.skipped === 0 ? [] : [`Skipped: ${lineCount(run.skipped)} of killed servers.`];
   return html`<div class="panel" tabindex="0" role="region" aria-label="Checks of the whole run">
     ${run.simulation ? simulated(props, run.simulation) : run.failedTest ? failedOutput(run.failedTest) : nothing}
-    ${run.findings.length > 0 ? nothing : section('What did not happen', run.observations)}
+    ${section('Observations', run.observations)}
+    ${run.observations.length === 0 ? nothing : html`<p class="soft">The test may have cut links or stopped servers, and a trace does not show that.</p>`}
     ${file.otherFailedTests.map(failedOutput)}
+    ${run.safeSteps.map((step) => note(props, step))}
     ${file.brokenCount === 0 ? nothing : html`<h2>Not read in full</h2>${brokenLines(file)}`}
     ${section(run.simulation ? 'Notes' : 'How the lines were read', [...run.notes, ...skipped])}
     <h2>Not judged</h2>
@@ -51,6 +55,10 @@ const paragraph = (text: string): TemplateResult => html`<p>${withFields(text)}<
 const section = (title: string, texts: readonly string[]) =>
   texts.length === 0 ? nothing : html`<h2>${title}</h2>${texts.map(paragraph)}`;
 
+const note = (props: Props, { step, text, reason, cost }: RecordedSafeStep): TemplateResult =>
+  html`<h2>Note on ${lineLink(props, step)}</h2><p>${text}</p>
+    <p><b>Why it is safe:</b> ${reason}</p><p><b>What it can cost:</b> ${cost}</p>`;
+
 function lacking(run: Recording): TemplateResult[] {
   return [...new Set(run.lacking.map(([, needs]) => needs))].map((need) => {
     const names = run.lacking.filter(([, needs]) => needs === need).map(([name]) => withSpaces(name));
@@ -61,7 +69,7 @@ function lacking(run: Recording): TemplateResult[] {
 function result({ replay, dispatch }: Props, name: string, isPartial: boolean): TemplateResult {
   const finding = replay.run.findings.find(({ property }) => property === name);
   const verdict = finding
-    ? html`<span class="verdict-word">is violated</span> in <button type="button" class="link" @click=${() => dispatch({ type: 'findingShown', finding })}>${replay.place(finding.step)}</button>`
+    ? html`<span class="verdict-word">is ${isViolation(finding) ? 'violated' : 'broken'}</span> in <button type="button" class="link" @click=${() => dispatch({ type: 'findingShown', finding })}>${replay.place(finding.step)}</button>`
     : 'holds';
   const sentence = demandOf(replay, name) ?? new Map<string, string>(propertiesOf('raft')).get(name);
   return html`<li class=${finding ? 'bad' : isPartial ? '' : 'good'}>${finding ? icons.bad : icons.good}

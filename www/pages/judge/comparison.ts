@@ -7,7 +7,7 @@ import type { Clipboard } from '../../panels/clipboard.ts';
 import { icons } from '../../panels/icons.ts';
 import type { Answer } from './answer.ts';
 import { type Continuation, differences, findingAt } from './continuation.ts';
-import { checkName, demandOf, evidenceOf, sentenceOf } from './explain.ts';
+import { brokenCheck, demandOf, evidenceOf, sentenceOf } from './explain.ts';
 import { type Moment, momentAt, stillFrame } from './frames.ts';
 import { area, capital, lineLink, type Props, uiFor } from './parts.ts';
 import { entriesOf, type Replay } from './replay.ts';
@@ -50,7 +50,7 @@ function happened(props: Props, finding: RecordedFinding | undefined): TemplateR
   return html`<div class="told"><h2>What happened${finding ? '' : ' next'}</h2>
       <ol>${steps.map((step) => html`<li>${lineLink(props, step)} ${sentenceOf(replay, step)}</li>`)}</ol>
       ${steps.length === 0 ? html`<p class="soft">No later ${replay.unit} changes a server.</p>` : nothing}
-      ${finding ? outcome(false, `${checkName(replay, finding.property)} is violated.`) : nothing}</div>
+      ${finding ? outcome(false, `${brokenCheck(replay, finding.property)}.`) : nothing}</div>
     ${replay.showsLogs(last) ? logs({ ...props, at: last }, 'happened', momentAt(replay, last)) : nothing}`;
 }
 

@@ -81,9 +81,9 @@ export function causesOf(replay: Replay, at: number): number[] {
 export const demandOf = ({ run }: Replay, check: string): string | undefined =>
   run.demands.find(([name]) => name === check)?.[1];
 
-/** `Election Safety`, `The rule vote-stands` */
-export const checkName = (replay: Replay, check: string): string =>
-  demandOf(replay, check) ? `The rule ${check}` : withSpaces(check);
+/** `Election Safety is violated`, `The rule vote-stands is broken` */
+export const brokenCheck = (replay: Replay, check: string): string =>
+  demandOf(replay, check) ? `The rule ${check} is broken` : `${withSpaces(check)} is violated`;
 
 /** The votes in the election of a finding that Raft forbids. They are usually the bug. */
 export function wrongVotes(replay: Replay, { election, step }: RecordedFinding): number[] {
@@ -188,12 +188,14 @@ function vote({ replay, at, server, before, after }: Change): Deed[] {
   const { vote: candidate, term } = after;
   const earlier = before.term === term ? before.vote : null;
   if (candidate === earlier) return [];
-  if (candidate === null)
-    return [{ what: `forgets its vote for ${earlier}`, why: 'A vote counts for the whole term (§5.2).' }];
-  const what = `votes for ${candidate === server ? 'itself' : candidate}`;
-  // Some programs store the leader as their vote when they learn of it.
-  const isLate = (replay.first(candidate, term, 'leader') ?? at) < at;
-  if (isLate && !replay.run.findings.some(({ step }) => step === at)) return [{ what }];
+  const what =
+    candidate === null
+      ? `forgets its vote for ${earlier}`
+      : `votes for ${candidate === server ? 'itself' : candidate}`;
+  const winner = replay.names.find((name) => (replay.first(name, term, 'leader') ?? at) < at);
+  const isDecided = winner !== undefined && (replay.first(server, term, `for ${winner}`) ?? at) >= at;
+  if (isDecided) return [{ what, why: `${winner} has won term ${term} already, so this changes nothing.` }];
+  if (candidate === null) return [{ what, why: 'A vote counts for the whole term (§5.2).' }];
   const others = replay.names
     .flatMap((name) => (name === candidate ? [] : (replay.first(server, term, `for ${name}`) ?? [])))
     .filter((other) => other < at);

@@ -193,6 +193,27 @@ export class Replay {
     return a.index;
   }
 
+  /** The first index at which two logs have different entries after a step. If there is none: the first one that a log lacks. */
+  firstDifference(at: number): number | undefined {
+    const logs = [...new Map([...this.clusterAt(at).values()].map((state) => [state.log, state])).values()];
+    let [conflict, lack] = [Infinity, Infinity];
+    for (const [i, one] of logs.entries())
+      for (const other of logs.slice(0, i)) {
+        const next = this.commonLength(one, other) + 1;
+        if (next <= Math.min(this.lastEntry(one).index, this.lastEntry(other).index))
+          conflict = Math.min(conflict, next);
+        lack = Math.min(lack, next);
+      }
+    return [conflict, lack].find(Number.isFinite);
+  }
+
+  /** The last step before the test failed, or the last one of all. Without `-v`, Go prints the lines of a test after its failure. */
+  lastBeforeFailure(): number {
+    const { steps, failedTest } = this.run;
+    const last = failedTest ? steps.findLastIndex(({ line }) => line <= failedTest.line) : -1;
+    return last < 0 ? steps.length - 1 : last;
+  }
+
   /** The servers that have an entry after a step. */
   holders(entry: LinkedEntry, at: number): Name[] {
     return this.names.filter((name) => this.entryAt(this.stateOf(name, at), entry.index) === entry);

@@ -4,6 +4,7 @@ import { clamp, clampWindow, followPlayhead, zoomWindow } from '../../diagrams/g
 import type { DiagramAction, Selection, Ui } from '../../diagrams/types.ts';
 import type { RecordedFinding } from '../../generated/recording.ts';
 import { evidenceOf } from './explain.ts';
+import { isViolation } from './gravity.ts';
 import type { Replay } from './replay.ts';
 import { faultSeq } from './world.ts';
 
@@ -18,7 +19,7 @@ export interface JudgeState {
   /** The first log index shown; `null` follows the end. */
   readonly logFrom: number | null;
   readonly selection: Selection | null;
-  /** The violation that the page explains. */
+  /** The violation or wrong step that the page explains. */
   readonly finding: RecordedFinding | null;
   readonly tab: Tab;
   /** Whether the list also has the lines that only tell of a message. */
@@ -31,7 +32,9 @@ export type Action =
   | DiagramAction
   | { readonly type: 'stepped' | 'changeFound' | 'evidenceFound' | 'zoomed'; readonly by: number }
   | { readonly type: 'ticked'; readonly atUs: number }
-  | { readonly type: 'playToggled' | 'continueToggled' | 'messagesToggled' | 'wholeRunShown' }
+  | {
+      readonly type: 'playToggled' | 'continueToggled' | 'messagesToggled' | 'wholeRunShown' | 'failureShown';
+    }
   | { readonly type: 'findingShown'; readonly finding: RecordedFinding }
   /** Goes to a step and shows its explanation. */
   | { readonly type: 'lineShown'; readonly at: number }
@@ -47,25 +50,34 @@ const STEPS_SHOWN = { withMessages: 100, simulated: 60, without: 20 };
 /** A simulated run shows at least so much time, because a burst of steps can be shorter than the way of one message. */
 const LEAST_SIMULATED_US = 100_000;
 
-/** A run opens at its first violation, otherwise where its test failed, or at its end. */
+/** A run opens at its first violation, otherwise where its test failed, at its first wrong step, or at its end. */
 export function initialState(replay: Replay): JudgeState {
-  const { steps, failedTest } = replay.run;
-  const last = steps.findLastIndex(({ line }) => failedTest === null || line <= failedTest.line);
-  const atUs = replay.run.simulation ? (replay.run.simulation.stuckUs ?? replay.endUs) : replay.timeOf(last);
+  const { findings, failedTest } = replay.run;
   const state: JudgeState = {
+    ...ending(replay),
+    speed: SPEEDS[1],
+    selection: null,
+    listsMessages: false,
+  };
+  const finding = findings.find(isViolation) ?? (failedTest ? undefined : findings[0]);
+  return finding ? { ...showFinding(replay, state, finding), tab: tabFor(finding) } : state;
+}
+
+/** Shows the moment at which the test failed, with the place where the logs differ. A run without a failure shows its end. */
+function ending(replay: Replay): Omit<JudgeState, 'speed' | 'selection' | 'listsMessages'> {
+  const { failedTest, simulation } = replay.run;
+  const last = replay.lastBeforeFailure();
+  const atUs = simulation ? (simulation.stuckUs ?? replay.endUs) : replay.timeOf(last);
+  const differs = failedTest ? replay.firstDifference(last) : undefined;
+  return {
     atUs,
     playing: false,
-    speed: SPEEDS[1],
     window: windowAround(replay, last, atUs),
-    logFrom: null,
-    selection: null,
+    logFrom: differs === undefined ? null : Math.max(1, differs - 1),
     finding: null,
-    tab: failedTest ? 'checks' : 'cluster',
-    listsMessages: false,
+    tab: differs === undefined ? (failedTest ? 'checks' : 'cluster') : 'logs',
     continues: false,
   };
-  const [finding] = replay.run.findings;
-  return finding ? { ...showFinding(replay, state, finding), tab: tabFor(finding) } : state;
 }
 
 /** The view that shows a finding. No diagram has a read, so its lines do. */
@@ -95,6 +107,8 @@ export function update(replay: Replay, state: JudgeState, action: Action): Judge
     }
     case 'findingShown':
       return showFinding(replay, state, action.finding);
+    case 'failureShown':
+      return { ...state, ...ending(replay), selection: null };
     case 'ticked':
       return state.playing ? play(replay, state, action.atUs) : state;
     case 'playToggled':

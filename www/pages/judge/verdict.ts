@@ -11,8 +11,9 @@ import type {
   TraceVerdict,
 } from '../../generated/recording.ts';
 import { icons, lines } from '../../panels/icons.ts';
-import { checkName, demandOf, wrongVotes } from './explain.ts';
-import { lineCount, lineLink, type Props, withFields } from './parts.ts';
+import { brokenCheck, demandOf, wrongVotes } from './explain.ts';
+import { isViolation } from './gravity.ts';
+import { capital, lineCount, lineLink, type Props, withFields } from './parts.ts';
 import type { Replay } from './replay.ts';
 
 /** The note quotes so many letters of a library. */
@@ -45,13 +46,32 @@ export function verdictNote(props: Props): TemplateResult {
   if (props.state.finding) return findingNote(props, props.state.finding);
   if (run.simulation && run.failedTest)
     return html`<div class="fall"><p><b>${icons.bad} ${endingOf(props.replay)}:</b>
-      ${shortened(run.failedTest.output[0] ?? '', LONGEST_REASON)} ${toChecks(props, 'All details')}</p></div>`;
+      ${shortened(run.failedTest.output[0] ?? '', LONGEST_REASON)} ${findingsToo(props)} ${toChecks(props, 'All details')}</p></div>`;
   if (verdictIn(props.file, run) !== 'holds') return openNote(props);
   const lacking = run.lacking.length === 0 ? '' : ` ${run.lacking.length} need more than the ${unit}s show.`;
   const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? 'note' : 'notes'}`);
   return html`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
     ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines, unit)}.${lacking} Another run may still show a bug.
+    ${safeStep(props)}
     ${run.notes.length === 0 ? nothing : html`See ${notes} on how the ${unit}s were read.`} ${toScenario(props)}</p></div>`;
+}
+
+function safeStep(props: Props): TemplateResult | typeof nothing {
+  const [first] = props.replay.run.safeSteps;
+  if (first === undefined) return nothing;
+  return html`Note on ${lineLink(props, first.step)}: ${first.text} ${toChecks(props, 'Why it is safe')}`;
+}
+
+const findingLink = ({ replay, dispatch }: Props, finding: RecordedFinding): TemplateResult =>
+  html`<button type="button" class="link" @click=${() => dispatch({ type: 'findingShown', finding })}>${replay.place(finding.step)}</button>`;
+
+/** The findings of a failed test, while the page shows its failure. */
+function findingsToo(props: Props): TemplateResult | typeof nothing {
+  const { findings } = props.replay.run;
+  const finding = findings.find(isViolation) ?? findings[0];
+  if (finding === undefined) return nothing;
+  const other = isViolation(finding) ? '' : ' That may have nothing to do with the failure.';
+  return html`${brokenCheck(props.replay, finding.property)} in ${findingLink(props, finding)}.${other}`;
 }
 
 function toChecks({ dispatch }: Props, words: string): TemplateResult {
@@ -62,10 +82,10 @@ function toChecks({ dispatch }: Props, words: string): TemplateResult {
   return html`<button type="button" class="link" @click=${show}>${words}</button>`;
 }
 
-/** No rule is broken, but a test failed or not all was judged. */
+/** A test failed, or not all was judged. */
 function openNote(props: Props): TemplateResult {
   const { file, replay } = props;
-  const { failedTest, observations, gaps, question } = replay.run;
+  const { failedTest, findings, observations, gaps, question } = replay.run;
   const [other] = file.otherFailedTests;
   const [firstBroken] = file.brokenLines;
   const but = failedTest
@@ -74,8 +94,9 @@ function openNote(props: Props): TemplateResult {
       ? `${other.test ?? 'the program'} failed in line ${other.line}`
       : 'not all was judged';
   return html`<div class="fall open">
-    <p><b>${WARNING} No broken rule, but ${but}.</b>
-      ${observations.length === 0 ? nothing : html`${observations[0]} This is an observation: a trace does not show cut links.`}
+    <p><b>${WARNING} ${findings.length === 0 ? `No broken rule, but ${but}` : capital(but)}.</b>
+      ${observations[0] === undefined ? nothing : withFields(observations[0])}
+      ${findingsToo(props)}
       ${withFields(gaps[0] ?? '')}
       ${firstBroken ? withFields(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : nothing}
       ${toChecks(props, 'All details')}</p>
@@ -92,27 +113,26 @@ function asked({ answer }: Props, { text, answers }: RecordedQuestion): Template
 function findingNote(props: Props, finding: RecordedFinding): TemplateResult {
   const { file, replay, state, dispatch } = props;
   const { findings, failedTest, gaps, question, simulation } = replay.run;
-  const link = (shown: RecordedFinding) =>
-    html`<button type="button" class="link" @click=${() => dispatch({ type: 'findingShown', finding: shown })}>${replay.place(shown.step)}</button>`;
   const ask = () => {
     dispatch({ type: 'findingShown', finding });
     dispatch({ type: 'continueToggled' });
   };
   const [vote] = wrongVotes(replay, finding);
   const demand = demandOf(replay, finding.property);
-  const violation =
-    demand && findings.find(({ step, property }) => step >= finding.step && !demandOf(replay, property));
+  const consequence = findings[finding.leadsTo ?? -1];
+  const cause = findings.find(({ leadsTo }) => findings[leadsTo ?? -1] === finding);
   const limits = [
-    failedTest && (simulation ? `${endingOf(replay)}.` : 'The test failed.'),
     file.brokenCount > 0 && `${lineCount(file.brokenCount)} could not be read in full.`,
     (gaps.length > 0 || question) && 'Not all was judged.',
   ].filter(Boolean);
   return html`<div class="fall">
-    <p><b>${icons.bad} ${checkName(replay, finding.property)} is violated in ${link(finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ''}:</b>
+    <p><b>${icons.bad} ${isViolation(finding) ? '' : 'Wrong step. '}${brokenCheck(replay, finding.property)} in ${findingLink(props, finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ''}:</b>
       ${withFields(finding.text)} ${withFields(finding.conflict ?? '')} ${demand}
       ${finding.contradicts === null ? nothing : html`This contradicts ${lineLink(props, finding.contradicts)}.`}
       ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`}
-      ${violation ? html`Later, ${checkName(replay, violation.property)} is violated in ${link(violation)}.` : nothing}
+      ${cause ? html`It follows from the wrong step in ${findingLink(props, cause)}.` : nothing}
+      ${consequence ? html`What follows: ${brokenCheck(replay, consequence.property)} in ${findingLink(props, consequence)}.` : finding.risk && `What can follow: ${finding.risk}`}
+      ${failedTest ? html`<button type="button" class="link" @click=${() => dispatch({ type: 'failureShown' })}>${simulation ? endingOf(replay) : 'The test failed'}.</button>` : nothing}
       ${limits.length === 0 ? nothing : toChecks(props, limits.join(' '))} ${toScenario(props)}</p>
     ${NOT_REPEATED.includes(finding.property) ? nothing : html`<button type="button" class="button primary" aria-expanded=${state.continues && props.at === finding.step} @click=${ask}>What should have happened?</button>`}
     ${question ? asked(props, question) : nothing}

@@ -77,7 +77,8 @@ const oneView = (props: Props): TemplateResult =>
   html`<div class="stack">${tabbed(props, Object.keys(VIEWS) as Tab[])}${inspector(props)}</div>`;
 
 function tabbed(props: Props, shown: readonly Tab[]): TemplateResult {
-  const chosen = shown.includes(props.state.tab) ? props.state.tab : 'lines';
+  const showsFailure = props.replay.run.failedTest !== null && props.state.finding === null;
+  const chosen = shown.includes(props.state.tab) ? props.state.tab : showsFailure ? 'checks' : 'lines';
   const items = shown.map((id) => ({
     id,
     label: id === 'lines' ? `${capital(props.replay.unit)}s` : VIEWS[id][0],

@@ -3,13 +3,14 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import type { Size } from '../../diagrams/types.ts';
-import type { Recording, Recordings, TraceVerdict } from '../../generated/recording.ts';
+import type { Recordings } from '../../generated/recording.ts';
 import { Clipboard } from '../../panels/clipboard.ts';
 import { oncePerFrame } from '../../shell/once-per-frame.ts';
 import { Player } from '../../shell/playback.ts';
 import { type Continued, comparison } from './comparison.ts';
 import { type Continuation, continuationOf } from './continuation.ts';
 import { sentenceOf } from './explain.ts';
+import { type Choice, choiceLabel, firstChoice } from './gravity.ts';
 import { RunLanes } from './lanes.ts';
 import { capital } from './parts.ts';
 import { Replay } from './replay.ts';
@@ -27,11 +28,6 @@ export interface ViewerHost {
   readonly answer: ((answer: string) => void) | null;
 }
 
-interface Choice {
-  readonly file: Recordings;
-  readonly run: Recording;
-}
-
 interface Shown {
   readonly file: Recordings;
   readonly replay: Replay;
@@ -41,14 +37,6 @@ interface Shown {
 
 /** Real traces have bursts and long pauses. So for the player, each step takes one second. */
 const STEP_US = 1_000_000;
-
-/** The sign of each verdict in the list of runs, the worst first. */
-const SIGNS: Readonly<Record<TraceVerdict, string>> = {
-  broken: '✗',
-  failed: '!',
-  incomplete: '?',
-  holds: '✓',
-};
 
 export class Viewer {
   readonly element = document.createElement('div');
@@ -68,14 +56,11 @@ export class Viewer {
   #continued: Continued | string = '';
   #scrolledTo: Element | null = null;
 
-  /** Opens the first run with the worst verdict. The files have at least one run. */
+  /** Opens the first failed test, or else the gravest run. The files have at least one run. */
   constructor(files: readonly Recordings[], host: ViewerHost) {
     this.#host = host;
     this.#choices = files.flatMap((file) => file.runs.map((run) => ({ file, run })));
-    const [worst] = Object.keys(SIGNS).flatMap(
-      (verdict) => this.#choices.find(({ run }) => run.verdict === verdict) ?? [],
-    );
-    this.#shown = opened(worst as Choice);
+    this.#shown = opened(firstChoice(this.#choices));
     this.element.className = 'root';
     window.addEventListener('keydown', this.#keyPressed);
     this.requestRender();
@@ -139,8 +124,10 @@ export class Viewer {
       this.requestRender();
     };
     const isOneFile = this.#choices.every((choice) => choice.file === file);
-    const option = ({ file, run }: Choice, i: number) =>
-      html`<option .selected=${run === replay.run}>${SIGNS[run.verdict === 'holds' && file.brokenCount > 0 ? 'incomplete' : run.verdict]} ${isOneFile ? '' : `${file.file}: `}${run.name ?? `run ${i + 1}`}</option>`;
+    const option = (choice: Choice, i: number) => {
+      const name = choice.run.failedTest?.test ?? choice.run.name ?? `run ${i + 1}`;
+      return html`<option .selected=${choice.run === replay.run}>${choiceLabel(choice, isOneFile ? name : `${choice.file.file}: ${name}`)}</option>`;
+    };
     return html`<h1>${file.file}${this.#choices.length === 1 && replay.run.name ? `: ${replay.run.name}` : ''}</h1>
       ${this.#choices.length === 1 ? nothing : html`<select class="picker" aria-label="Run" @change=${choose}>${this.#choices.map(option)}</select>`}
       <span class="spring"></span>${this.#host.buttons()}`;

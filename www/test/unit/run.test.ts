@@ -10,6 +10,7 @@ import { verdictOf } from '../../pages/judge/comparison.ts';
 import { continuationOf, differences } from '../../pages/judge/continuation.ts';
 import { causesOf, deedsOf, sentenceOf, whyNotCommitted, wrongVotes } from '../../pages/judge/explain.ts';
 import { frameAt } from '../../pages/judge/frames.ts';
+import { choiceLabel, firstChoice } from '../../pages/judge/gravity.ts';
 import { judgeTask } from '../../pages/judge/judge-task.ts';
 import { RunLanes } from '../../pages/judge/lanes.ts';
 import { entriesOf, Replay } from '../../pages/judge/replay.ts';
@@ -332,6 +333,51 @@ test('the playground tells traces from scenarios', async () => {
   for (const trace of traces) expect(await isTrace(trace)).toBe(true);
   for (const other of ['hello', 'raft 1 # {"term": 1}', 'raft 1\nprogram\nconst m = {"term": 1};'])
     expect(await isTrace(other)).toBe(false);
+});
+
+describe('the output of tests', () => {
+  const sample = (name: string) => readFileSync(`examples/trace/outputs/${name}`, 'utf8');
+  const choicesOf = async (text: string) => {
+    const file = await readFiles([text]);
+    return file.runs.map((run) => ({ file, run }));
+  };
+
+  test.each([
+    ['erased-vote-hides-the-stall.txt', '✗ run (failed, wrong step)', 'S2 voted for nobody'],
+    ['best-log-never-campaigns.txt', '✗ run (failed)', 'S2 has the best log'],
+    ['slow-catch-up.txt', '✗ run (failed)', 'gain 1 entry every 2 s'],
+    ['timeout-hides-own-frames.txt', '✗ run (failed)', 'waits for a lock'],
+    ['one-process-for-each-start.txt', '✓ run', ''],
+    ['parallel-tests.txt', '✓ run', ''],
+    ['one-stale-first-entry.txt', '! run (wrong step)', ''],
+    ['entries-with-their-index.jsonl', '✓ run', ''],
+    ['lines-without-a-role.jsonl', '? run (not all judged)', ''],
+    ['short-role-names.txt', '✓ run', ''],
+  ])('%s is listed as %s', async (name, label, observation) => {
+    const choices = await choicesOf(sample(name));
+    expect([...new Set(choices.map((choice) => choiceLabel(choice, 'run')))]).toEqual([label]);
+    expect(firstChoice(choices).run.observations[0] ?? '').toContain(observation);
+  });
+
+  test('opens at the first failed test, where its logs differ, although all tests break a rule', async () => {
+    const erases = sample('erased-vote-hides-the-stall.txt').split('\n').slice(1, 5).join('\n');
+    const log = (from: number) => logOf(500).map(([, command], i) => [i + 1 < from ? 1 : 2, command]);
+    const line = (s: number, from: number) =>
+      JSON.stringify({ s, term: 2, role: 'follower', log: log(from) });
+    const differ = [erases, line(0, 501), line(1, 501), line(2, 7)].join('\n');
+    const choices = await choicesOf(
+      `=== RUN   A\n${erases}\n--- PASS: A (1s)\n=== RUN   B\n${differ}\n--- FAIL: B (1s)`,
+    );
+    expect(choices.map((choice) => choiceLabel(choice, choice.run.name ?? ''))).toEqual([
+      '! A (wrong step)',
+      '✗ B (failed, wrong step)',
+    ]);
+    const replay = new Replay(firstChoice(choices).run);
+    const state = initialState(replay);
+    expect(state).toMatchObject({ finding: null, logFrom: 6, atUs: replay.endUs });
+    const atStep = update(replay, state, { type: 'findingShown', finding: findingOf(replay) });
+    expect(update(replay, atStep, { type: 'failureShown' })).toEqual(state);
+  });
 });
 
 test('traces of servers that do anything at all are shown as printed, explained and continued', async () => {

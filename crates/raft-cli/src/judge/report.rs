@@ -1,14 +1,18 @@
 //! What `raft judge` has found in one file, as `--json` prints it.
 
 use raft_import::{
-    BrokenLine, FailedTest, JudgedRun, LineError, Question, Source, Summary, TraceFinding, TraceVerdict,
+    BrokenLine, FailedTest, JudgedRun, LineError, Question, SafeStep, Source, Summary, TraceFinding,
+    TraceVerdict,
 };
+use raft_trace::Gravity;
 use serde::{Serialize, Serializer};
 
 #[derive(Default, Serialize)]
 pub(super) struct Report {
     pub(super) file: String,
     pub(super) verdict: TraceVerdict,
+    /// The gravest thing that was found.
+    gravity: Option<Gravity>,
     /// The clusters, in the order in which they ended.
     pub(super) clusters: Vec<Cluster>,
     pub(super) broken_lines: Vec<Broken>,
@@ -27,7 +31,10 @@ pub(super) struct Cluster {
     servers: Vec<String>,
     pub(super) lines: u32,
     pub(super) verdict: TraceVerdict,
+    gravity: Option<Gravity>,
+    /// The violations, and then the wrong steps.
     violations: Vec<FindingJson>,
+    safe_steps: Vec<SafeStepJson>,
     notes: Vec<String>,
     pub(super) gaps: Vec<String>,
     pub(super) question: Option<Question>,
@@ -42,6 +49,7 @@ pub(super) struct Cluster {
 #[derive(Serialize)]
 struct FindingJson {
     property: &'static str,
+    gravity: Gravity,
     line: u32,
     why: String,
     server: Option<String>,
@@ -51,6 +59,19 @@ struct FindingJson {
     contradicts: Option<Earlier>,
     /// What a step rule demands.
     rule: Option<String>,
+    /// The property whose violation follows from this wrong step.
+    leads_to: Option<&'static str>,
+}
+
+/// A step that gets a note.
+#[derive(Serialize)]
+struct SafeStepJson {
+    rule: &'static str,
+    line: u32,
+    server: String,
+    sentence: String,
+    reason: &'static str,
+    cost: &'static str,
 }
 
 #[derive(Serialize)]
@@ -103,7 +124,11 @@ impl Report {
     /// Adds a run that has lines in this file, which is `source`.
     pub(super) fn add(&mut self, run: &JudgedRun, source: &Source) {
         let is_here = |found: &&TraceFinding| run.source_of(found.seq).file == source.file;
-        let violations = run.findings.iter().filter(is_here);
+        let violations = run.gravest_first().into_iter().filter(is_here);
+        let safe_steps = run.safe_steps.iter().filter(|step| is_here(&&step.finding));
+        let safe_steps: Vec<SafeStepJson> = safe_steps.map(|step| SafeStepJson::of(run, step)).collect();
+        let as_sentences = (safe_steps.iter())
+            .map(|step| format!("In line {}, {} {}", step.line, step.sentence, step.reason));
         let lacking = run.coverage.lacking.iter().map(|&(check, needs)| NotChecked {
             property: check.name(),
             needs,
@@ -118,7 +143,9 @@ impl Report {
             },
             verdict: run.verdict(),
             violations: violations.map(|found| FindingJson::of(run, found)).collect(),
-            notes: run.notes.clone(),
+            gravity: run.gravity(),
+            notes: as_sentences.chain(run.notes.iter().cloned()).collect(),
+            safe_steps,
             gaps: run.gaps.clone(),
             question: run.question.clone(),
             checked: run.coverage.checked.iter().map(|check| check.name()).collect(),
@@ -127,6 +154,7 @@ impl Report {
             files: run.sources.iter().map(|source| source.name.clone()).collect(),
         });
         self.verdict = self.verdict.max(run.verdict());
+        self.gravity = self.gravity.into_iter().chain(run.gravity()).min();
         if source.file == run.sources[0].file {
             self.skipped_lines += run.skipped;
         }
@@ -170,6 +198,7 @@ impl FindingJson {
         };
         FindingJson {
             property: found.check.name(),
+            gravity: found.check.gravity(),
             line: run.line_of(found.seq),
             why: run.with_names(&found.why),
             server: step.as_ref().map(|step| step.server.clone()),
@@ -177,6 +206,22 @@ impl FindingJson {
             after: step.map(|step| step.after),
             contradicts: found.contradicts.and_then(earlier),
             rule: found.check.demand(),
+            leads_to: run
+                .consequence(found)
+                .map(|place| run.findings[place].check.name()),
+        }
+    }
+}
+
+impl SafeStepJson {
+    fn of(run: &JudgedRun, SafeStep { form, finding }: &SafeStep) -> SafeStepJson {
+        SafeStepJson {
+            rule: form.rule().name(),
+            line: run.line_of(finding.seq),
+            server: run.name_of(finding.servers[0]),
+            sentence: run.with_names(&finding.why),
+            reason: form.reason(),
+            cost: form.cost(),
         }
     }
 }

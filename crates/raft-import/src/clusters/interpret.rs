@@ -46,7 +46,7 @@ struct Test<'a> {
 }
 
 /// Finds the clusters of a test, and the rows that show no whole step. Returns the positions at which a new cluster may begin.
-fn separate(transcript: &mut Transcript) -> Vec<usize> {
+fn separate(transcript: &mut Transcript, names: &Names) -> Vec<usize> {
     processes::mark_unread_disks(&mut transcript.rows);
     let starts = processes::new_clusters(&transcript.rows);
     // A test that fails after all its servers have started anew has rather lost their disks.
@@ -54,7 +54,10 @@ fn separate(transcript: &mut Transcript) -> Vec<usize> {
     if !is_one_cluster && !starts.is_empty() {
         processes::split(&mut transcript.rows, &starts);
     }
-    (transcript.rows.chunk_by_mut(|_, next| !next.begins_cluster)).for_each(half_steps::smooth);
+    for rows in transcript.rows.chunk_by_mut(|_, next| !next.begins_cluster) {
+        processes::follow_clocks(rows, names);
+        half_steps::smooth(rows);
+    }
     starts
 }
 
@@ -91,7 +94,7 @@ impl Interpreter {
         question = question.filter(|_| broken.is_empty());
         let starts = match options.is_simulated {
             true => Vec::new(),
-            false => separate(&mut transcript),
+            false => separate(&mut transcript, names),
         };
         let test = Test {
             transcript: &transcript,
@@ -137,6 +140,17 @@ fn refuse_stray_numbers(rows: &mut [Row], sources: &[Source]) -> Vec<BrokenLine>
         })
     };
     rows.iter_mut().filter_map(refuse).collect()
+}
+
+/// Lines of several clusters break rules that none of the clusters breaks.
+fn withdraw_findings(run: &mut JudgedRun) {
+    run.safe_steps.clear();
+    if let Some(found) = mem::take(&mut run.findings).first() {
+        let (name, line) = (found.check.name(), run.place_of(found.seq));
+        run.add_gap(format!(
+            "Tests ran at the same time, and their lines do not say which test has printed them. As one cluster, they would break {name} in {line}. Print `cluster`, print with `t.Log`, or run `go test -parallel 1`."
+        ));
+    }
 }
 
 /// How badly a reading explains the lines: the later the first line that does not fit and the fewer such lines, the better. `None` is best.
@@ -186,8 +200,8 @@ impl Test<'_> {
         let mut runs = Vec::new();
         while let Some(rows) = clusters.next() {
             let next = clusters.peek().map(|next| next[0].line);
-            let failure = failure.take_if(|failure| next.is_none_or(|next| next > failure.line));
-            let fails_at = failure.map(|failure| self.rows_before(rows, failure.line));
+            let failure = failure.take_if(|failure| next.is_none_or(|next| next > failure.test.line));
+            let fails_at = failure.map(|failure| self.rows_before(rows, failure.test.line));
             let context = Context::of(
                 rows,
                 self.names,
@@ -201,11 +215,11 @@ impl Test<'_> {
             for (place, row) in rows.iter().enumerate() {
                 cluster.add(row, lists.follow(row, with_killed), with_killed);
                 if fails_at == Some(place + 1) {
-                    ending = Some(cluster.ending());
+                    ending = failure.map(|failure| cluster.ending(failure));
                 }
             }
             let mut run = cluster.finish();
-            (run.failure, run.ending) = (failure.cloned(), ending);
+            (run.failure, run.ending) = (failure.map(|failure| failure.test.clone()), ending);
             runs.push(run);
         }
         runs
@@ -264,7 +278,11 @@ impl Test<'_> {
                 "From {line} on, the servers start with term 0 again. This is read as a new cluster. If it is the old one, it has lost its disks."
             ));
         }
+        if let Some(run) = runs.first_mut() {
+            self.explain_skipped_lines(run);
+        }
         for run in runs {
+            run.notes.extend(self.transcript.layout.note().map(String::from));
             let habits = Habit::ALL.into_iter().filter(|habit| style.has(*habit));
             run.notes.extend(habits.map(|habit| habit.note().into()));
             let missing = mem::take(&mut run.missing);
@@ -276,12 +294,37 @@ impl Test<'_> {
                 run.notes.extend(coverage::unknown_fields(unknown));
             }
             misnamed.into_iter().for_each(|gap| run.add_gap(gap));
-            if self.transcript.is_parallel && !run.findings.is_empty() {
-                run.notes.push(
-                    "Tests ran at the same time. If each has a cluster of its own, print `cluster`.".into(),
-                );
+            if self.transcript.may_be_mixed {
+                withdraw_findings(run);
             }
             self.explain_files(run);
+        }
+    }
+
+    /// A logger's message may have a server and a term. That is harmless only if a line of the trace shows this server in this term.
+    fn explain_skipped_lines(&self, run: &mut JudgedRun) {
+        let Transcript {
+            rows, without_role, ..
+        } = self.transcript;
+        if without_role.is_empty() {
+            return;
+        }
+        let shown: BTreeSet<_> = (rows.iter())
+            .filter_map(|row| Some((row.server, row.state.as_ref()?.term)))
+            .collect();
+        let mut missed = (without_role.iter())
+            .filter(|line| line.looks_like_state || !shown.contains(&(line.server, line.term)));
+        if let Some(first) = missed.next() {
+            let (count, first) = (missed.count() + 1, place(self.sources, first.line));
+            let lines = match count {
+                1 => format!("One line has a server and a term, but no `role`, and was skipped: {first}."),
+                _ => format!(
+                    "{count} lines have a server and a term, but no `role`, and were skipped. The first is {first}."
+                ),
+            };
+            run.add_gap(format!(
+                "{lines} Print `role` in such lines: follower, candidate or leader."
+            ));
         }
     }
 

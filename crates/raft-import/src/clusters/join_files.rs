@@ -40,11 +40,17 @@ fn merge(group: Vec<(Source, Transcript)>) -> (Vec<Source>, Transcript) {
     for (mut source, one) in group {
         source.offset = offset;
         source.lines = one.rows.iter().map(|row| row.count).sum();
-        let last = one.rows.iter().map(|row| row.line).max().unwrap_or(0);
+        let last = one.last_line;
         let quotes = one.quotes.into_iter();
         all.quotes
             .extend(quotes.map(|(line, text)| (line.saturating_add(offset), text)));
         all.unknown.extend(one.unknown);
+        all.layout = one.layout;
+        all.without_role
+            .extend(one.without_role.into_iter().map(|mut skipped| {
+                skipped.line = skipped.line.saturating_add(offset);
+                skipped
+            }));
         (all.name, all.failure) = (one.name, all.failure.or(one.failure));
         for (key, mut row) in keys(&one.rows).into_iter().zip(one.rows) {
             row.line = row.line.saturating_add(offset);

@@ -7,9 +7,28 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Whether nothing says that a line is late.
 pub(crate) fn is_ordered(rows: &[Row]) -> bool {
+    has_rising_times(rows) && !comes_in_blocks(rows) && !has_effect_before_cause(rows)
+}
+
+/// A process can lose its turn between reading the clock and printing. So its line may be older than those since its own last one.
+fn has_rising_times(rows: &[Row]) -> bool {
+    let mut latest = 0;
+    let mut latest_at_last_line = BTreeMap::new();
     // A row that stands for several lines has the time of the last one.
-    let times = rows.iter().filter(|row| row.count == 1).filter_map(|row| row.at);
-    times.is_sorted() && !comes_in_blocks(rows) && !has_effect_before_cause(rows)
+    let mut timed = rows
+        .iter()
+        .filter(|row| row.count == 1)
+        .filter_map(|row| Some((row, row.at?)));
+    timed.all(|(row, at)| {
+        let latest_before = latest;
+        latest = latest.max(at);
+        at >= match row.process {
+            Some(process) => latest_at_last_line
+                .insert((row.server, process), latest)
+                .unwrap_or(0),
+            None => latest_before,
+        }
+    })
 }
 
 /// Whether all lines of a server come before those of the next one.

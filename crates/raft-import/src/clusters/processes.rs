@@ -1,7 +1,39 @@
 //! Follows the processes of servers through a test: which ones are killed, and where a new cluster begins.
 
-use crate::lines::row::{Fate, List, Name, Row, RowLog, RowState, Writer, neighbours};
+use crate::lines::row::{Fate, List, Name, Names, Row, RowLog, RowState, Writer, neighbours};
+use raft_core::Role;
 use std::collections::{BTreeMap, BTreeSet};
+
+/// Whether the value of `process` is new at each start. An address is not: a new process can have that of the one before it.
+pub(crate) fn is_unique(process: Name, names: &Names) -> bool {
+    !names.text(process).starts_with("0x")
+}
+
+/// Finds the starts at which a server's time begins anew, and moves its later times to the clock of the others. If each start is a process of
+/// the operating system, a counter in `process` begins anew too. Then only the time shows the start.
+pub(crate) fn follow_clocks(rows: &mut [Row], names: &Names) {
+    /// The last line of a server: its process, its time as printed, and its commit index.
+    type Last = (Option<Name>, u64, Option<i64>);
+    let mut servers: BTreeMap<Name, (Last, u64)> = BTreeMap::new();
+    let mut now = 0;
+    for row in rows.iter_mut().filter(|row| row.fate != Fate::Killed) {
+        let Some(at) = row.at else { continue };
+        let (last, shift) = servers.entry(row.server).or_default();
+        if let Some(state) = &row.state {
+            let (process, before, commit) = std::mem::replace(last, (row.process, at, state.commit));
+            let can_be_first =
+                state.role() != Role::Leader && state.commit.is_none_or(|commit| commit <= state.base());
+            let is_other = row.started || process != row.process;
+            // Threads can print a little out of order.
+            if can_be_first && (at < before / 2 || at < before && (is_other || state.commit < commit)) {
+                *shift = now - at;
+                row.started |= !is_other && process.is_some_and(|process| is_unique(process, names));
+            }
+        }
+        row.at = Some(at.saturating_add(*shift));
+        now = now.max(at.saturating_add(*shift));
+    }
+}
 
 /// Marks the rows of processes that a newer one has replaced. They may go on printing.
 pub(crate) fn mark_killed(rows: &mut [Row]) {

@@ -19,11 +19,11 @@ use crate::options::Options;
 use crate::questions::Habit;
 use crate::rules::read_freshness::Reads;
 use crate::rules::state_rules::{Observed, StateRules};
-use crate::verdict::finding::TraceFinding;
+use crate::verdict::finding::{Check, TraceFinding};
 use crate::verdict::run::{BrokenLine, Source, locate, place};
 use crate::words::label;
 use raft_core::{Append, Configuration, Entries, HardState, Index, NodeId, Note, Role, Term, Write, WriteId};
-use raft_trace::{Event, Seq, WorldTime};
+use raft_trace::{Event, Seq, StepRule, WorldTime};
 use restart::{Committed, Remark, Saved};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -106,6 +106,8 @@ pub(crate) struct Cluster<'a> {
     saved: Option<Saved>,
     /// The loss of a committed entry.
     lost: Option<TraceFinding>,
+    /// The first log that contradicts its own snapshot.
+    stale_base: Option<TraceFinding>,
     /// Whether the servers say when they start.
     announces: bool,
     shows_votes: bool,
@@ -114,8 +116,6 @@ pub(crate) struct Cluster<'a> {
     logs_until: Option<usize>,
     /// Why that is so.
     gap: Option<String>,
-    /// Whether the lines come from etcd/raft.
-    is_etcd: bool,
     remarks: Vec<(Remark, String)>,
     broken: Vec<BrokenLine>,
 }
@@ -141,12 +141,12 @@ impl<'a> Cluster<'a> {
             origin: None,
             saved: None,
             lost: None,
+            stale_base: None,
             announces: false,
             shows_votes: false,
             shows_commits: false,
             logs_until: None,
             gap: None,
-            is_etcd: false,
             remarks: Vec::new(),
             broken: Vec::new(),
         }
@@ -184,7 +184,6 @@ impl<'a> Cluster<'a> {
         }
         if let Some(state) = &row.state {
             let is_etcd = matches!(state.log, RowLog::Length(_));
-            self.is_etcd |= is_etcd;
             self.restart(at, row, state);
             let reads_disk = is_etcd && state.term == 0 && self.servers[at].term > 0;
             if !reads_disk {
@@ -283,6 +282,7 @@ impl<'a> Cluster<'a> {
             snapshot,
             installed,
             change,
+            stale_base,
         } = log_step.unwrap_or_default();
         let kept = change.as_ref().map(|change| {
             if installed.is_some() || is_filled {
@@ -292,13 +292,7 @@ impl<'a> Cluster<'a> {
             }
         });
         let server = &mut self.servers[at];
-        if mem::replace(&mut server.seen, true) {
-            let appends = change.as_ref().is_some_and(|change| !change.new.is_empty());
-            server.appended_step = Some(self.steps).filter(|_| appends).or(server.appended_step);
-            server.committed_step = Some(self.steps)
-                .filter(|_| commit > Some(server.commit))
-                .or(server.committed_step);
-        }
+        server.seen = true;
         server.needs_log |= role == Role::Leader || commit.is_some_and(|commit| commit > 0);
         server.log = installed.unwrap_or(mem::take(&mut server.log));
         let mut change = change.unwrap_or_else(|| Change::none(&server.log));
@@ -324,6 +318,9 @@ impl<'a> Cluster<'a> {
             self.lengths.lead(state.term, &self.servers[at].log);
         }
         self.check_step(at, state, vote, commit, kept);
+        stale_base
+            .into_iter()
+            .for_each(|term| self.report_stale_base(at, term));
         Ok(())
     }
 
@@ -341,7 +338,6 @@ impl<'a> Cluster<'a> {
         server.log_shown_at = kept.map_or(server.log_shown_at, |_| events);
         let appended = server.log.iter_from(kept.unwrap_or(server.log.len()));
         let terms: Vec<u64> = appended.map(|entry| entry.term.0).collect();
-        self.rules.allow_leader_as_vote(!self.is_etcd);
         self.rules.observe(&Observed {
             server: id(at),
             seq,
@@ -353,6 +349,24 @@ impl<'a> Cluster<'a> {
             commit,
             log: kept.map(|kept| (kept, &terms[..])),
             voters: &server.voters,
+        });
+    }
+
+    /// The list of a server begins with an entry of this term, where the last entry of its snapshot belongs.
+    fn report_stale_base(&mut self, at: usize, stale: u64) {
+        let (server, index, seq) = (id(at), self.servers[at].base, self.last_seq());
+        let Some(last) = self.servers[at].log.get(index.wrapping_sub(1)) else {
+            return;
+        };
+        self.stale_base.get_or_insert_with(|| {
+            let why = format!(
+                "The log of {server} begins with entry {index} of term {stale}, but its snapshot ends with entry {index} of term {}.",
+                last.term.0
+            );
+            TraceFinding {
+                index: Some(index),
+                ..TraceFinding::new(Check::Step(StepRule::SnapshotReplaces), seq, server, why)
+            }
         });
     }
 

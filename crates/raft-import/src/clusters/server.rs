@@ -25,9 +25,6 @@ pub(crate) struct ReplayedServer {
     /// When it printed its last line, and how many lines the cluster had then.
     pub(crate) last_at: WorldTime,
     pub(crate) last_step: u32,
-    /// How many lines the cluster had when this server last appended entries, and when it last committed some.
-    pub(crate) appended_step: Option<u32>,
-    pub(crate) committed_step: Option<u32>,
     /// The last event before it printed its log for the last time.
     pub(crate) log_shown_at: usize,
     pub(crate) term: u64,
@@ -56,6 +53,8 @@ pub(crate) struct LogUpdate {
     /// The entries of the snapshot, if the server did not have them.
     pub(crate) installed: Option<SharedVec<Entry>>,
     pub(crate) change: Option<Change>,
+    /// If the list begins with an entry that stands for the snapshot's last one, but has another term: that term.
+    pub(crate) stale_base: Option<u64>,
 }
 
 /// The entries of a line, counted from 1.
@@ -155,7 +154,10 @@ impl ReplayedServer {
             return Err(Unclear::NoBase);
         }
         let snapshot = base.filter(|(index, _)| *index > server.base || installed.is_some());
+        let base_term = printed.base.map_or(0, |(_, term)| term);
+        let stale_base = entries[..skipped].first().map(|first| first.term.0);
         Ok(LogUpdate {
+            stale_base: stale_base.filter(|term| *term > 0 && base_term > 0 && *term != base_term),
             snapshot,
             installed,
             change: Some(change),
@@ -212,6 +214,7 @@ fn has_lost_beginning(before: &SharedVec<Entry>, commit: u64, change: &Change) -
 #[cfg(test)]
 mod tests {
     use super::has_lost_beginning;
+    use crate::lines::entry::Layout;
     use crate::lines::log_change::Printed;
     use raft_core::SharedVec;
 
@@ -234,9 +237,13 @@ mod tests {
         ];
         for (before, after, expected) in cases {
             let (mut printed, mut log) = (Printed::default(), SharedVec::default());
-            let first = printed.compare(0, before, 1).expect("entries");
+            let first = printed
+                .compare(0, before, 1, &mut Layout::default())
+                .expect("entries");
             first.apply(&mut log);
-            let change = printed.compare(0, after, 1).expect("entries");
+            let change = printed
+                .compare(0, after, 1, &mut Layout::default())
+                .expect("entries");
             assert_eq!(has_lost_beginning(&log, 2, &change), expected, "{after}");
         }
     }

@@ -186,8 +186,12 @@ fn keeps_base(rows: &[Row]) -> Sign {
             .is_some_and(|(term, _)| term == base_term || term == 0 || base_term == 0)
     };
     // A placeholder is skipped in any case.
-    if after_snapshots().all(List::has_placeholder) || !after_snapshots().all(can_be_base) {
+    if after_snapshots().all(List::has_placeholder) || !after_snapshots().any(can_be_base) {
         return Sign::No;
+    }
+    // The others may be the program's mistakes.
+    if !after_snapshots().all(can_be_base) {
+        return Sign::Unlikely;
     }
     let has_command = |list: &List| list.first.is_some_and(|(_, has_command)| has_command);
     let stands_out = all().any(has_command) && !after_snapshots().any(has_command);

@@ -1,5 +1,6 @@
 //! What a program prints when it fails.
 
+use super::goroutines::Goroutines;
 use super::json::cut;
 use serde::Serialize;
 use std::collections::VecDeque;
@@ -8,8 +9,11 @@ use std::collections::VecDeque;
 const MESSAGES_BEFORE: usize = 10;
 const OTHERS_BEFORE: usize = 3;
 
-/// A failure has at most so many lines. That is enough for the stack of a panic.
+/// A failure begins with at most so many lines. That is enough for the stack of an exception.
 const MOST_LINES: usize = 40;
+
+/// Of the lines after those, the last ones are kept that come from the test or tell of a failure.
+const MOST_LATER: usize = 10;
 
 /// So many characters of a line are kept.
 const LONGEST: usize = 400;
@@ -29,15 +33,102 @@ pub struct FailedTest {
     pub output: Vec<String>,
 }
 
-impl FailedTest {
-    /// Adds a line that follows.
-    pub(crate) fn add(&mut self, line: &str) {
-        match self.output.len() {
-            ..MOST_LINES => self.output.push(cut(line, LONGEST)),
-            MOST_LINES => self.output.push("…".into()),
-            _ => {}
+/// How a line tells of a failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Alert {
+    /// The result of a test, or of all tests. The reason has come before.
+    Result,
+    /// The test says what is wrong.
+    Complaint,
+    /// A panic, an exception or a timeout.
+    Crash,
+    /// A data race. The test goes on, and may fail for another reason too.
+    Race,
+}
+
+/// A failure, and what its output shows.
+#[derive(Clone, Debug)]
+pub(crate) struct ExplainedFailure {
+    pub(crate) test: FailedTest,
+    /// Whether the program crashed, hung or had a data race.
+    pub(crate) is_crash: bool,
+    /// What the stacks show.
+    pub(crate) observations: Vec<String>,
+}
+
+/// A failure whose output goes on.
+#[derive(Debug, Default)]
+pub(super) struct Failing {
+    /// The line at which the test failed.
+    line: u32,
+    /// Whether only a data race has happened so far.
+    only_races: bool,
+    /// Whether the report of a data race has begun, and not ended.
+    is_in_race: bool,
+    is_crash: bool,
+    first: Vec<String>,
+    later: VecDeque<String>,
+    is_cut: bool,
+    goroutines: Goroutines,
+    /// How many of the first lines came before the first stack.
+    before_stacks: Option<usize>,
+}
+
+impl Failing {
+    /// Adds a line that follows. `alert` says whether it tells of a failure itself.
+    pub(super) fn add(&mut self, number: u32, line: &str, alert: Option<Alert>) {
+        if alert.is_none() && self.goroutines.add(line) {
+            self.before_stacks.get_or_insert(self.first.len());
+            return;
+        }
+        let is_of_test = is_message(line) && !line.trim_start().starts_with("testing.go:");
+        let has_reason = matches!(alert, Some(Alert::Complaint | Alert::Crash));
+        if self.only_races && (is_of_test || has_reason) {
+            (self.line, self.only_races) = (number, !has_reason);
+        }
+        let repeats_race = alert == Some(Alert::Race) && self.is_crash;
+        self.is_crash |= matches!(alert, Some(Alert::Crash | Alert::Race));
+        self.is_in_race = (self.is_in_race || alert == Some(Alert::Race)) && !line.starts_with("====");
+        // After the report of a data race, the program prints as before.
+        if repeats_race || self.only_races && !self.is_in_race && alert.is_none() && !is_message(line) {
+            return;
+        }
+        if self.first.len() < MOST_LINES {
+            return self.first.push(cut(line, LONGEST));
+        }
+        self.is_cut = true;
+        if alert.is_some() || is_message(line) {
+            keep_last(&mut self.later, cut(line, LONGEST), MOST_LATER);
         }
     }
+
+    /// Ends the output of the test with this name.
+    pub(super) fn finish(self, test: Option<String>) -> ExplainedFailure {
+        let (stacks, observations) = self.goroutines.finish();
+        let mut output = self.first;
+        output.extend(self.is_cut.then(|| "…".into()));
+        output.extend(self.later);
+        let place = self.before_stacks.filter(|place| *place < MOST_LINES);
+        let place = place.unwrap_or(output.len());
+        output.splice(place..place, stacks);
+        ExplainedFailure {
+            test: FailedTest {
+                test,
+                file: 0,
+                line: self.line,
+                output,
+            },
+            is_crash: self.is_crash,
+            observations,
+        }
+    }
+}
+
+fn keep_last<T>(items: &mut VecDeque<T>, item: T, most: usize) {
+    if items.len() == most {
+        items.pop_front();
+    }
+    items.push_back(item);
 }
 
 /// The latest lines of a test that are no trace. They may say why it fails.
@@ -53,34 +144,28 @@ impl Recent {
             true => (&mut self.messages, MESSAGES_BEFORE),
             false => (&mut self.others, OTHERS_BEFORE),
         };
-        if lines.len() == most {
-            lines.pop_front();
-        }
-        lines.push_back((number, cut(line, LONGEST)));
+        keep_last(lines, (number, cut(line, LONGEST)), most);
     }
 
-    /// The failure that this line tells of. Unless it is a crash, it happened at the test's last message.
-    pub(crate) fn fail(&mut self, number: u32, line: &str, is_crash: bool) -> FailedTest {
-        let last_message = self.messages.back().filter(|_| !is_crash);
+    /// The failure that this line tells of. If the line is only a result, the test failed at its last message.
+    pub(super) fn fail(&mut self, number: u32, line: &str, alert: Alert) -> Failing {
+        let last_message = self.messages.back().filter(|_| alert == Alert::Result);
         let moment = last_message.map_or(number, |(number, _)| *number);
         let mut before: Vec<_> = self.messages.drain(..).chain(self.others.drain(..)).collect();
         before.sort();
-        let mut failure = FailedTest {
-            test: None,
-            file: 0,
+        let mut failing = Failing {
             line: moment,
-            output: before.into_iter().map(|(_, line)| line).collect(),
+            only_races: alert == Alert::Race,
+            first: before.into_iter().map(|(_, line)| line).collect(),
+            ..Failing::default()
         };
-        failure.add(line);
-        failure
+        failing.add(number, line, Some(alert));
+        failing
     }
 }
 
 /// Whether a test of Go has printed the line: `    raft_test.go:10: no agreement`.
-fn is_message(line: &str) -> bool {
-    let place = line
-        .split_whitespace()
-        .next()
-        .filter(|_| line.starts_with([' ', '\t']));
-    place.is_some_and(|place| place.contains(".go:") && place.ends_with(':'))
+pub(crate) fn is_message(line: &str) -> bool {
+    let is_place = |word: &str| word.ends_with(':') && word.contains(".go:");
+    line.starts_with([' ', '\t']) && line.split_whitespace().next().is_some_and(is_place)
 }

@@ -26,6 +26,23 @@ pub(crate) struct Line<'a> {
     pub(crate) field_error: Option<LineError>,
 }
 
+/// The first entries of the next `log` of a process. Several processes can share a pipe only with short lines.
+pub(crate) struct LogPart<'a> {
+    pub(crate) server: Cow<'a, str>,
+    pub(crate) process: Option<Cow<'a, str>>,
+    pub(crate) cluster: Option<Cow<'a, str>>,
+    /// The entries as JSON, without the brackets around them.
+    pub(crate) entries: &'a str,
+}
+
+/// A message of a logger with a server and a term, but no role.
+pub(crate) struct WithoutRole<'a> {
+    pub(crate) server: Cow<'a, str>,
+    pub(crate) term: u64,
+    /// Whether it has the field `s` of traces, or seems to say who leads.
+    pub(crate) looks_like_state: bool,
+}
+
 /// What a server does for a client.
 #[derive(Clone, Debug)]
 pub(crate) enum Service {

@@ -1,9 +1,10 @@
 //! Compares the list of entries in a line with the list that the server printed before. So only new entries are stored, and a list that
 //! only grew is not read again.
 
+use super::entry::Layout;
 use super::error::LineError;
-use super::json::{Object, shown, text, whole};
-use raft_core::{Command, Entry, Payload, SharedVec, Term};
+use super::json::shown;
+use raft_core::{Entry, SharedVec};
 use serde_json::value::RawValue;
 
 /// How a log has changed: it keeps its first `kept` entries, and the `new` ones follow.
@@ -36,14 +37,20 @@ pub(crate) struct Printed {
 }
 
 impl Printed {
-    /// How the list has changed if it has these entries after its first `same` ones. `first` is the index of the list, for errors.
-    pub(crate) fn compare(&mut self, same: u64, entries: &str, first: u64) -> Result<Change, LineError> {
+    /// How the list has changed if it has these entries after its first `same` ones. `first` is the index of the list.
+    pub(crate) fn compare(
+        &mut self,
+        same: u64,
+        entries: &str,
+        first: u64,
+        layout: &mut Layout,
+    ) -> Result<Change, LineError> {
         let most = self.list.len();
         let (start, read) = match self.grown(entries).filter(|_| same == 0) {
             Some("]") => (most, Ok(Vec::new())),
-            Some(more) => (most, read(&format!("[{}", &more[1..]), most, first)),
+            Some(more) => (most, read(&format!("[{}", &more[1..]), most, first, layout)),
             None if same > most as u64 => (0, Err(LineError::Same { most })),
-            None => (same as usize, read(entries, same as usize, first)),
+            None => (same as usize, read(entries, same as usize, first, layout)),
         };
         let mut new = read.inspect_err(|_| self.forget())?;
         let old = &self.list[start..];
@@ -75,69 +82,29 @@ impl Printed {
 }
 
 /// Reads entries that follow `before` others in a list whose first entry has the index `first`.
-fn read(entries: &str, before: usize, first: u64) -> Result<Vec<Entry>, LineError> {
+fn read(entries: &str, before: usize, first: u64, layout: &mut Layout) -> Result<Vec<Entry>, LineError> {
     let entries: Vec<&RawValue> = serde_json::from_str(entries).map_err(|_| LineError::Log(None))?;
     let read = |(entry, place): (&RawValue, u64)| {
-        let parts = Parts::of(entry.get()).filter(|parts| parts.term > 0 || place == 0);
-        parts.map(|parts| parts.entry()).ok_or_else(|| match entry.get() {
-            "{}" => LineError::EmptyEntry,
-            other => LineError::Entry {
-                index: first + place,
-                found: shown(other),
-            },
-        })
+        let read = layout.read(entry.get(), first + place);
+        read.filter(|entry| entry.term.0 > 0 || place == 0)
+            .ok_or_else(|| match entry.get() {
+                "{}" => LineError::EmptyEntry,
+                other => LineError::Entry {
+                    index: first + place,
+                    found: shown(other),
+                },
+            })
     };
     entries.into_iter().zip(before as u64..).map(read).collect()
 }
 
-/// Whether a command is the empty value of some language.
-fn is_nothing(command: &str) -> bool {
-    matches!(&*text(command), "null" | "<nil>" | "nil" | "None")
-}
-
-/// An entry as it is printed: `[term, command]`, a term alone, or an object with both.
-struct Parts<'a> {
-    term: u64,
-    command: Option<&'a str>,
-}
-
-impl<'a> Parts<'a> {
-    fn of(entry: &'a str) -> Option<Parts<'a>> {
-        let (term, command) = match entry.as_bytes().first()? {
-            b'[' => {
-                let parts: Vec<&RawValue> = serde_json::from_str(entry).ok()?;
-                (parts.first()?.get(), parts.get(1).map(|command| command.get()))
-            }
-            b'{' => {
-                let entry: Object = serde_json::from_str(entry).ok()?;
-                let names = ["command", "cmd", "value", "data", "op"];
-                let command = names.into_iter().find_map(|name| entry.get(name));
-                (entry.get("term")?, command)
-            }
-            b'n' => ("0", None),
-            _ => (entry, None),
-        };
-        let term = if term == "-1" { 0 } else { whole(term)? };
-        Some(Parts { term, command })
-    }
-
-    fn entry(&self) -> Entry {
-        let command = self.command.filter(|command| !is_nothing(command));
-        let payload = command.map_or(Payload::Noop, |command| {
-            Payload::Command(Command::new(text(command).as_bytes()))
-        });
-        let term = Term(self.term);
-        Entry { term, payload }
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{Change, LineError, Printed};
+    use super::{Change, Layout, LineError, Printed};
     use raft_core::{Entry, SharedVec};
 
     fn read(entries: &str, first: u64) -> Result<Vec<Entry>, LineError> {
-        super::read(entries, 0, first)
+        super::read(entries, 0, first, &mut Layout::default())
     }
 
     #[test]
@@ -158,13 +125,17 @@ mod tests {
         let (mut printed, mut log) = (Printed::default(), SharedVec::default());
         for text in logs {
             let expected = read(text, 1).expect("entries");
-            let change = printed.compare(0, text, 1).expect("entries");
+            let change = printed
+                .compare(0, text, 1, &mut Layout::default())
+                .expect("entries");
             let all = log.len() as usize;
             assert!(change.kept as usize + change.new.len() == expected.len() && change.kept as usize <= all);
             change.apply(&mut log);
             assert_eq!(log.iter().cloned().collect::<Vec<_>>(), expected, "{text}");
         }
-        let same = printed.compare(1, "[[3,4]]", 1).expect("entries");
+        let same = printed
+            .compare(1, "[[3,4]]", 1, &mut Layout::default())
+            .expect("entries");
         assert_eq!(
             same,
             Change {

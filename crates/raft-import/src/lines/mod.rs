@@ -3,11 +3,14 @@
 //! * `split` cuts bytes into lines, and `unwrap` joins what Docker or `go test -json` has cut up.
 //! * `scan` finds the JSON in a line. `simple_format` or `etcd_format` reads its fields into a `line`. A `simulated` line needs neither.
 //! * `test_program` follows which test runs, by each `test_marker`. It gives the line to the `transcript` of that test.
-//! * The transcript keeps the line as a `row`. Of a log, a row keeps only the `log_change`.
+//!   Other lines may tell of a `failed_test`, with the stacks of its `goroutines`.
+//! * The transcript keeps the line as a `row`. Of a log, a row keeps only the `log_change`, with each new `entry`.
 
+pub(crate) mod entry;
 pub(crate) mod error;
 mod etcd_format;
 pub(crate) mod failed_test;
+mod goroutines;
 pub(crate) mod json;
 pub(crate) mod line;
 pub(crate) mod log_change;

@@ -2,7 +2,7 @@
 
 use super::error::LineError;
 use super::json::{Object, text};
-use super::line::{Line, Logged};
+use super::line::{Line, LogPart, Logged, WithoutRole};
 use super::{etcd_format, simple_format};
 
 /// Loggers wrap a line at most so often.
@@ -14,6 +14,10 @@ pub(crate) enum Item<'i, 'a> {
     Line(&'i Line<'a>, &'i Object<'a>),
     /// The beginning of a line of a trace. Its other fields are unknown.
     Beginning(&'i Line<'a>, &'i Object<'a>),
+    /// Entries that belong to the next line of a process.
+    LogPart(LogPart<'a>),
+    /// A message of a logger that has a server and a term. It may be meant as a line of a trace.
+    WithoutRole(WithoutRole<'a>),
     /// Something that only looks like a line of a trace.
     Broken(LineError),
     /// What stands before the first line of a trace. Some test programs print the name of a test without a line end.
@@ -36,6 +40,13 @@ impl Scan<'_> {
     fn report(&mut self, item: Item) {
         self.found += 1;
         (self.each)(item);
+    }
+
+    fn report_after(&mut self, prefix: Option<&str>, item: Item) {
+        prefix
+            .into_iter()
+            .for_each(|text| self.report(Item::Prefix(text)));
+        self.report(item);
     }
 
     fn text(&mut self, line: &str, depth: u8) -> bool {
@@ -74,18 +85,21 @@ impl Scan<'_> {
     }
 
     fn object(&mut self, object: &Object, prefix: Option<&str>, depth: u8) {
-        match read(object) {
-            Ok(Some(line)) => {
-                prefix
-                    .into_iter()
-                    .for_each(|text| self.report(Item::Prefix(text)));
-                self.report(Item::Line(&line, object));
-            }
-            other => {
-                if let (false, Err(why)) = (self.inside(object, depth + 1), other) {
-                    self.report(Item::Broken(why));
-                }
-            }
+        let read = read(object);
+        if let Some(part) = matches!(read, Ok(None))
+            .then(|| simple_format::log_part(object))
+            .flatten()
+        {
+            return self.report_after(prefix, Item::LogPart(part));
+        }
+        match read {
+            Ok(Some(line)) => self.report_after(prefix, Item::Line(&line, object)),
+            _ if self.inside(object, depth + 1) => {}
+            Err(why) => self.report(Item::Broken(why)),
+            // It is not counted, so it can still explain a failure.
+            Ok(None) => simple_format::without_role(object)
+                .into_iter()
+                .for_each(|line| (self.each)(Item::WithoutRole(line))),
         }
     }
 

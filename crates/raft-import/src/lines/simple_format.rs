@@ -2,7 +2,9 @@
 
 use super::error::LineError;
 use super::json::{Object, decimal, index, name, shown, text, whole, yes};
-use super::line::{Bounds, Line, Logged, PrintedRole, PrintedState, Service, TracedMessage};
+use super::line::{
+    Bounds, Line, LogPart, Logged, PrintedRole, PrintedState, Service, TracedMessage, WithoutRole,
+};
 use raft_core::Role;
 use std::borrow::Cow;
 
@@ -180,6 +182,32 @@ pub(super) fn read_about<'a>(
     }))
 }
 
+/// Reads a line that has only a part of a log.
+pub(super) fn log_part<'a>(object: &Object<'a>) -> Option<LogPart<'a>> {
+    let entries = object.get("logpart")?.strip_prefix('[')?.strip_suffix(']')?;
+    let fields = Fields::of(object);
+    Some(LogPart {
+        server: fields.name(Field::Server)?,
+        process: fields.text(Field::Process),
+        cluster: fields.text(Field::Cluster),
+        entries: entries.trim(),
+    })
+}
+
+/// Reads an object that is no line of a trace, if it has a server and a term.
+pub(super) fn without_role<'a>(object: &Object<'a>) -> Option<WithoutRole<'a>> {
+    let fields = Fields::of(object);
+    let says_who_leads =
+        |name: &str, value: &str| name.contains("leader") && text(value).eq_ignore_ascii_case("true");
+    let is_telling =
+        |field: &super::json::Field| field.name == "s" || says_who_leads(&field.name, field.value);
+    fields.get(Field::Role).is_none().then_some(WithoutRole {
+        server: fields.name(Field::Server).or_else(|| fields.name(Field::Id))?,
+        term: fields.get(Field::Term).and_then(whole)?,
+        looks_like_state: object.0.iter().any(is_telling),
+    })
+}
+
 fn read_service(fields: &Fields) -> Result<Option<Service>, LineError> {
     let Some(read) = fields.text(Field::Read) else {
         return Ok(fields.number(Field::Acked, index)?.map(Service::Acked));
@@ -238,7 +266,7 @@ fn vote(value: &str) -> Option<Cow<'_, str>> {
     (!is_nobody).then_some(name)
 }
 
-/// The role as a number, or in any usual spelling: `Leader`, `LEADER`, `StateLeader`, `Role.LEADER`, `L`.
+/// The role as a number, or in any usual spelling: `Leader`, `LEADER`, `StateLeader`, `Role.LEADER`, `L`, `lead`.
 fn role(name: &str) -> Option<PrintedRole> {
     let roles = [
         ("precandidate", PrintedRole::Named(Role::PreCandidate)),
@@ -254,7 +282,12 @@ fn role(name: &str) -> Option<PrintedRole> {
     let found = roles
         .into_iter()
         .find(|(role, _)| name.ends_with(role) || name == role[..1]);
-    found.map(|(_, role)| role)
+    let short = ["state", "role"].iter().find_map(|word| name.strip_prefix(word));
+    let mut fitting = roles
+        .into_iter()
+        .filter(|(role, _)| role.starts_with(short.unwrap_or(&name)));
+    let only = || fitting.next().filter(|_| fitting.next().is_none());
+    found.or_else(only).map(|(_, role)| role)
 }
 
 /// Whether the role says that the server does not run. Such a line is no step of Raft.

@@ -1,5 +1,7 @@
 //! Finds out where a test begins, ends and fails in the output of a test program.
 
+use super::failed_test::Alert;
+
 /// A line that a test program prints between the traces.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Marker<'a> {
@@ -9,7 +11,9 @@ pub(crate) enum Marker<'a> {
     Subtest(&'a str),
     /// This test is running. Its servers may have started before.
     Runs(&'a str),
-    /// A test of Go goes on, perhaps beside others.
+    /// A test of Go waits, to run beside others later.
+    Pauses(&'a str),
+    /// The next output comes from this test of Go. Others may run beside it.
     Continues(&'a str),
     /// A test has ended.
     Ended(Option<&'a str>, TestResult),
@@ -18,7 +22,7 @@ pub(crate) enum Marker<'a> {
     /// All tests of a package of Go have ended.
     Package(TestResult),
     /// A panic, an exception, or another sign of a failure.
-    Crash,
+    Fails(Alert),
     /// Some test has failed. Mostly an earlier line has said which one.
     SomeFailed,
 }
@@ -30,19 +34,20 @@ pub(crate) enum TestResult {
     Failed,
 }
 
-/// How lines begin that tell of a crash, in Go, Python, Java, Node.js and the tests of MIT 6.5840.
-const CRASHES: [&str; 11] = [
-    "panic: ",
-    "fatal error: ",
-    "WARNING: DATA RACE",
-    "Fatal: ",
-    "Traceback (most recent call last)",
-    "Exception in ",
-    "AssertionError",
-    "FAIL: ",
-    "FAILED ",
-    "not ok ",
-    "[  FAILED  ]",
+/// How lines begin that tell of a failure, in Go, Python, Java, Node.js and the tests of MIT 6.5840.
+const ALERTS: [(&str, Alert); 12] = [
+    ("panic: ", Alert::Crash),
+    ("fatal error: ", Alert::Crash),
+    ("SIGQUIT: ", Alert::Crash),
+    ("WARNING: DATA RACE", Alert::Race),
+    ("Fatal:", Alert::Complaint),
+    ("Traceback (most recent call last)", Alert::Crash),
+    ("Exception in ", Alert::Crash),
+    ("AssertionError", Alert::Complaint),
+    ("FAIL: ", Alert::Complaint),
+    ("FAILED ", Alert::Complaint),
+    ("not ok ", Alert::Complaint),
+    ("[  FAILED  ]", Alert::Complaint),
 ];
 
 /// How lines begin that sum up a failure.
@@ -86,7 +91,10 @@ impl<'a> Marker<'a> {
             Some(("FAIL", _)) => Some(Marker::Package(TestResult::Failed)),
             _ if after("... Passed").is_some() => Some(Marker::Ended(None, TestResult::Passed)),
             _ if line.starts_with("Test (") => Some(Marker::Runs(line.trim_end_matches([' ', '.']))),
-            _ => after("=== CONT").map(Marker::Continues),
+            _ => (after("=== CONT")
+                .or_else(|| after("=== NAME"))
+                .map(Marker::Continues))
+            .or_else(|| after("=== PAUSE").map(Marker::Pauses)),
         }
     }
 
@@ -124,7 +132,11 @@ impl<'a> Marker<'a> {
         let panics = line
             .split_once(" panicked at ")
             .is_some_and(|(who, _)| who.contains('\''));
-        (panics || begins(&CRASHES) || line.ends_with("<<< FAILURE!")).then_some(Marker::Crash)
+        let alert = ALERTS.iter().find(|(start, _)| line.starts_with(start));
+        (alert.map(|(_, alert)| *alert))
+            .or(panics.then_some(Alert::Crash))
+            .or(line.ends_with("<<< FAILURE!").then_some(Alert::Complaint))
+            .map(Marker::Fails)
     }
 }
 
@@ -134,6 +146,7 @@ fn word(text: &str) -> Option<&str> {
 
 #[cfg(test)]
 mod tests {
+    use super::Alert::Crash;
     use super::Marker::{self, *};
     use super::TestResult::{Failed, Passed};
 
@@ -155,8 +168,8 @@ mod tests {
             ("test_raft.py::test_election ", Some(Begins("test_raft.py::test_election"))),
             ("test_raft.py::test_election PASSED", Some(Ended(Some("test_raft.py::test_election"), Passed))),
             ("FAILED   [ 50%]", Some(Word(Failed))),
-            ("panic: test timed out after 2m0s", Some(Crash)),
-            ("thread 'main' (7) panicked at src/raft.rs:3:5:", Some(Crash)),
+            ("panic: test timed out after 2m0s", Some(Fails(Crash))),
+            ("thread 'main' (7) panicked at src/raft.rs:3:5:", Some(Fails(Crash))),
             ("exit status 1", Some(SomeFailed)),
             ("test the leader", None),
             ("AppendEntries FAILED for S2", None),

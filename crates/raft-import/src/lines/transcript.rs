@@ -1,9 +1,10 @@
 //! Collects the lines of one test.
 
+use super::entry::Layout;
 use super::error::LineError;
-use super::failed_test::FailedTest;
+use super::failed_test::ExplainedFailure;
 use super::json::{Object, shown};
-use super::line::{Line, Logged, PrintedRole, PrintedState};
+use super::line::{Line, LogPart, Logged, PrintedRole, PrintedState, WithoutRole};
 use super::log_change::Printed;
 use super::row::{Fate, List, Name, Names, Row, RowLog, RowState, Writer};
 use super::simple_format;
@@ -25,9 +26,15 @@ pub(crate) struct Transcript {
     pub(crate) rows: Vec<Row>,
     /// Whether all rows are known to come from one test without subtests.
     pub(crate) is_one_test: bool,
-    /// Whether other tests ran at the same time.
-    pub(crate) is_parallel: bool,
-    pub(crate) failure: Option<FailedTest>,
+    /// Whether some rows may come from other tests that ran at the same time.
+    pub(crate) may_be_mixed: bool,
+    pub(crate) failure: Option<ExplainedFailure>,
+    /// The number of its last line.
+    pub(crate) last_line: u32,
+    /// The skipped lines with a server and a term, but no role.
+    pub(crate) without_role: Vec<SkippedLine>,
+    /// Where an entry has its term.
+    pub(crate) layout: Layout,
     /// The text of each line that changes something, if it was asked for.
     pub(crate) quotes: BTreeMap<u32, Box<str>>,
     /// The fields that the format does not have, by name, each with its first value that is not `null`.
@@ -37,8 +44,19 @@ pub(crate) struct Transcript {
     /// The processes of earlier tests, which may still print.
     pub(crate) earlier: BTreeMap<Writer, Last>,
     writers: BTreeMap<Writer, Process>,
+    /// The first entries of the next `log` of each process, as JSON.
+    parts: BTreeMap<Writer, String>,
     /// The position of the last row that was no repetition.
     last_news: usize,
+}
+
+/// A line with a server and a term, but no role.
+#[derive(Debug)]
+pub(crate) struct SkippedLine {
+    pub(crate) line: u32,
+    pub(crate) server: Name,
+    pub(crate) term: u64,
+    pub(crate) looks_like_state: bool,
 }
 
 /// What a process has printed so far.
@@ -55,6 +73,7 @@ pub(crate) struct Last {
     term: u64,
     role: PrintedRole,
     commit: Option<i64>,
+    at: Option<u64>,
 }
 
 impl Transcript {
@@ -64,15 +83,23 @@ impl Transcript {
             names.add(&line.server),
             line.process.as_ref().map(|name| names.add(name)),
         );
+        let part = line.state.as_ref().and_then(|_| self.parts.remove(&writer));
         let Some(fate) = self.fate(writer, line) else {
             self.leftovers += 1;
             return (false, None);
         };
+        self.last_line = number;
         let process = self.writers.entry(writer).or_default();
         let place_before = process.row;
         let before = place_before.and_then(|place| self.rows[place].state.as_ref());
         let mut field_error = None;
-        let state = (line.state.as_ref()).map(|state| process.state(state, before, names, &mut field_error));
+        let state = line.state.as_ref().map(|state| {
+            let log = process.log(&state.log, part, before, &mut self.layout);
+            let log = log
+                .map_err(|why| field_error = Some(why))
+                .unwrap_or(RowLog::Unreadable);
+            row_state(state, log, before, names)
+        });
         let is_plain = !line.started && line.message.is_none() && line.service.is_none();
         let repeats = is_plain && state.is_some() && state.as_ref() == before;
         // If nothing has happened since the last repetition, that one can stand for this one too.
@@ -111,13 +138,37 @@ impl Transcript {
         let state = line.state.as_ref()?;
         // A new process can have the address of one that is gone.
         let falls = state.term < last.term || state.commit.is_some() && state.commit < last.commit;
-        if line.started || state.term == 0 || falls {
+        let has_new_clock = line.at.zip(last.at).is_some_and(|(at, before)| at < before / 2);
+        if line.started || state.term == 0 || falls || has_new_clock {
             self.earlier.remove(&writer);
             return Some(Fate::Judged);
         }
         let is_elected = state.role != PrintedRole::Named(Role::Candidate)
             && (state.term, state.role) != (last.term, last.role);
         (is_elected || state.commit > last.commit).then_some(Fate::Killed)
+    }
+
+    /// Keeps entries until the line with their state comes.
+    pub(crate) fn add_part(&mut self, part: &LogPart, names: &mut Names) {
+        let writer = (
+            names.add(&part.server),
+            part.process.as_ref().map(|name| names.add(name)),
+        );
+        if !part.entries.is_empty() {
+            let entries = self.parts.entry(writer).or_default();
+            entries.extend([if entries.is_empty() { "" } else { "," }, part.entries]);
+        }
+    }
+
+    /// Remembers a line that lacks the role.
+    pub(crate) fn skip(&mut self, number: u32, line: WithoutRole, names: &mut Names) {
+        self.last_line = number;
+        self.without_role.push(SkippedLine {
+            line: number,
+            server: names.add(&line.server),
+            term: line.term,
+            looks_like_state: line.looks_like_state,
+        });
     }
 
     /// Remembers the fields of a line that the format does not have.
@@ -161,7 +212,16 @@ impl Transcript {
                 term, role, commit, ..
             }) = state.filter(|_| writer.1.is_some())
             {
-                earlier.insert(*writer, Last { term, role, commit });
+                let at = process.row.and_then(|place| self.rows[place].at);
+                earlier.insert(
+                    *writer,
+                    Last {
+                        term,
+                        role,
+                        commit,
+                        at,
+                    },
+                );
             }
         }
         Transcript {
@@ -171,35 +231,32 @@ impl Transcript {
     }
 }
 
-impl Process {
-    fn state(
-        &mut self,
-        state: &PrintedState,
-        before: Option<&RowState>,
-        names: &mut Names,
-        field_error: &mut Option<LineError>,
-    ) -> RowState {
-        let voters = state.voters.as_ref().map(|voters| {
-            let voters: Vec<Name> = voters.iter().map(|name| names.add(name)).collect();
-            let same = before.and_then(|before| before.voters.clone());
-            same.filter(|same| **same == voters)
-                .unwrap_or_else(|| voters.into())
-        });
-        let log = self.log(&state.log, before).unwrap_or_else(|why| {
-            *field_error = Some(why);
-            RowLog::Unreadable
-        });
-        RowState {
-            term: state.term,
-            role: state.role,
-            vote: (state.vote.as_ref()).map(|vote| vote.as_ref().map(|name| names.add(name))),
-            commit: state.commit,
-            log,
-            voters,
-        }
+fn row_state(state: &PrintedState, log: RowLog, before: Option<&RowState>, names: &mut Names) -> RowState {
+    let voters = state.voters.as_ref().map(|voters| {
+        let voters: Vec<Name> = voters.iter().map(|name| names.add(name)).collect();
+        let same = before.and_then(|before| before.voters.clone());
+        same.filter(|same| **same == voters)
+            .unwrap_or_else(|| voters.into())
+    });
+    RowState {
+        term: state.term,
+        role: state.role,
+        vote: (state.vote.as_ref()).map(|vote| vote.as_ref().map(|name| names.add(name))),
+        commit: state.commit,
+        log,
+        voters,
     }
+}
 
-    fn log(&mut self, log: &Logged, before: Option<&RowState>) -> Result<RowLog, LineError> {
+impl Process {
+    /// `part` has the entries that come before those in the line.
+    fn log(
+        &mut self,
+        log: &Logged,
+        part: Option<String>,
+        before: Option<&RowState>,
+        layout: &mut Layout,
+    ) -> Result<RowLog, LineError> {
         let (bounds, same, entries) = match log {
             Logged::Absent => return Ok(RowLog::Absent),
             Logged::Length(length) => return Ok(RowLog::Length(*length)),
@@ -214,7 +271,13 @@ impl Process {
             } => (*bounds, *same, entries),
         };
         let first = bounds.from.unwrap_or(bounds.base.max(0) as u64 + 1);
-        let change = self.printed.compare(same, entries, first)?;
+        let whole = part.map(|part| match entries[1..].trim_start() {
+            "]" => format!("[{part}]"),
+            rest => format!("[{part},{rest}"),
+        });
+        let change = self
+            .printed
+            .compare(same, whole.as_deref().unwrap_or(entries), first, layout)?;
         if let Some(RowLog::List(list)) = before.map(|before| &before.log)
             && (list.bounds, list.len(), &[][..]) == (bounds, change.kept, &change.new[..])
         {

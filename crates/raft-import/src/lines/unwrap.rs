@@ -9,6 +9,8 @@ use std::mem;
 pub(crate) struct Reported<'a> {
     /// The package that is tested. The tests of several packages run at the same time.
     pub(crate) package: Cow<'a, str>,
+    /// The test that has printed it, as far as Go knows.
+    pub(crate) test: Cow<'a, str>,
     pub(crate) part: Cow<'a, str>,
 }
 
@@ -22,10 +24,11 @@ impl<'a> Reported<'a> {
             Some("\"output\"" | "\"build-output\"") => text(object.get("output")?),
             // The output has mostly said so before.
             Some("\"fail\"") => "FAIL\n".into(),
+            Some("\"run\"" | "\"pause\"" | "\"cont\"" | "\"pass\"" | "\"skip\"" | "\"start\"") => "".into(),
             _ => text(object.get("stream").and(object.get("log"))?),
         };
-        let package = object.get("package").map(text).unwrap_or_default();
-        Some(Reported { package, part })
+        let [package, test] = ["package", "test"].map(|name| object.get(name).map(text).unwrap_or_default());
+        Some(Reported { package, test, part })
     }
 }
 

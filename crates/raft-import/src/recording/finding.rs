@@ -2,7 +2,7 @@
 
 use super::names::{Name, Names};
 use super::steps::StepRecorder;
-use crate::verdict::finding::TraceFinding;
+use crate::verdict::finding::{SafeStep, TraceFinding};
 use crate::verdict::run::JudgedRun;
 use crate::words::renamed;
 use raft_core::NodeId;
@@ -10,6 +10,7 @@ use serde::Serialize;
 
 /// A violation or a wrong step in a trace.
 #[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct RecordedFinding {
     /// The name of the property or of the step rule.
@@ -17,6 +18,10 @@ pub(super) struct RecordedFinding {
     text: String,
     /// A sentence that quotes the entries that differ.
     conflict: Option<String>,
+    /// For a wrong step: what can follow from it. A violation has none.
+    risk: Option<&'static str>,
+    /// For a wrong step: the position of the violation that follows from it, among the findings of the run.
+    leads_to: Option<usize>,
     step: usize,
     /// The earlier step that this one contradicts.
     contradicts: Option<usize>,
@@ -48,6 +53,8 @@ impl RecordedFinding {
             property: found.check.name(),
             text: with_names(&found.why),
             conflict: run.conflict(found).as_deref().map(with_names),
+            risk: found.check.risk(),
+            leads_to: run.consequence(found),
             step: steps.step_of(found.seq),
             contradicts: found.contradicts.map(|seq| steps.step_of(seq)),
             servers: all(&found.servers),
@@ -56,6 +63,35 @@ impl RecordedFinding {
                 term: *term,
                 candidates: all(candidates),
             }),
+        }
+    }
+}
+
+/// A step that departs from a rule in a form that is safe.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct RecordedSafeStep {
+    rule: &'static str,
+    text: String,
+    /// Why it is safe.
+    reason: &'static str,
+    /// What it can cost.
+    cost: &'static str,
+    step: usize,
+}
+
+impl RecordedSafeStep {
+    pub(super) fn of(
+        SafeStep { form, finding }: &SafeStep,
+        names: &Names,
+        steps: &StepRecorder,
+    ) -> RecordedSafeStep {
+        RecordedSafeStep {
+            rule: form.rule().name(),
+            text: renamed(&finding.why, |server| names.get(server).to_string()),
+            reason: form.reason(),
+            cost: form.cost(),
+            step: steps.step_of(finding.seq),
         }
     }
 }

@@ -12,8 +12,9 @@ use crate::verdict::TraceVerdict;
 use crate::verdict::finding::Check;
 use crate::verdict::run::{BrokenLine, JudgedRun};
 use crate::verdict::simulation::Simulation;
-use finding::RecordedFinding;
+use finding::{RecordedFinding, RecordedSafeStep};
 use serde::Serialize;
+use std::collections::BTreeSet;
 use steps::{RecordedMessage, RecordedStep, StepRecorder};
 
 /// So many broken lines are named. The others are mostly broken in the same way.
@@ -157,6 +158,8 @@ struct Recording {
     messages: Vec<RecordedMessage>,
     /// The first time that each check is broken, in order.
     findings: Vec<RecordedFinding>,
+    /// The steps that only get a note, in order.
+    safe_steps: Vec<RecordedSafeStep>,
     /// The world around the servers, if it was simulated.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -199,7 +202,9 @@ impl Recording {
             .iter()
             .map(|one| RecordedFinding::of(run, one, &names, &found));
         let checked = || run.coverage.checked.iter().copied();
-        let all = checked().chain(run.coverage.lacking.iter().map(|(check, _)| *check));
+        let mut all: BTreeSet<Check> = run.findings.iter().map(|found| found.check).collect();
+        all.extend(checked().chain(run.coverage.lacking.iter().map(|(check, _)| *check)));
+        let safe_steps = (run.safe_steps.iter()).map(|step| RecordedSafeStep::of(step, &names, &found));
         Recording {
             name: run.name.clone(),
             servers: names.in_order(),
@@ -219,6 +224,7 @@ impl Recording {
                 .map(|(check, needs)| (check.name(), *needs))
                 .collect(),
             demands: all
+                .into_iter()
                 .filter_map(|check| Some((check.name(), check.demand()?)))
                 .collect(),
             skipped: run.skipped,
@@ -230,6 +236,7 @@ impl Recording {
                 .collect(),
             logs_until: run.logs_until.map(|seq| found.step_of(seq)),
             findings: findings.collect(),
+            safe_steps: safe_steps.collect(),
             entries: found.logs.entries,
             steps: found.steps,
             messages: found.messages,

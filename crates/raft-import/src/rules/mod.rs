@@ -2,7 +2,9 @@
 //!
 //! * `state_rules` finds wrong steps, and `read_freshness` finds stale reads. Both follow a cluster while it is replayed.
 //! * `properties` finds violations in the events of the whole run. `contradiction` finds the earlier event that each contradicts.
+//! * `consequence` says which violation follows from which wrong step.
 
+mod consequence;
 mod contradiction;
 mod properties;
 pub(crate) mod read_freshness;

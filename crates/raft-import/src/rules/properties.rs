@@ -3,7 +3,7 @@
 use crate::verdict::finding::{Check, TraceFinding};
 use crate::verdict::run::JudgedRun;
 use raft_core::{NodeId, Note, Role, Term};
-use raft_trace::{Event, Evidence, Monitor, Property, Seq, TraceEvent, Violation};
+use raft_trace::{Event, Evidence, Monitor, Property, Seq, TraceEvent, Violation, vote_may_change};
 use std::collections::BTreeMap;
 
 /// The properties that the monitor judges. A trace does not show what it needs for the others: disks, clients, cut links, and when a
@@ -25,7 +25,7 @@ impl JudgedRun {
     pub fn judge(&self) -> Vec<Violation> {
         let mut monitor = Monitor::default();
         let mut votes = Votes {
-            are_real: self.has_real_votes,
+            shows_only_saved: self.is_simulated,
             ..Votes::default()
         };
         let mut found = Vec::new();
@@ -125,14 +125,19 @@ impl JudgedRun {
 /// Checks One Vote Per Term by the votes that servers remember.
 #[derive(Default)]
 struct Votes {
-    are_real: bool,
+    /// Whether each state is known to be on the server's disk.
+    shows_only_saved: bool,
     terms: BTreeMap<NodeId, Term>,
+    /// The last vote of each server in each term.
     given: BTreeMap<(NodeId, Term), NodeId>,
     leaders: BTreeMap<Term, NodeId>,
 }
 
 impl Votes {
     fn observe(&mut self, event: &TraceEvent) -> Option<Violation> {
+        if let Event::Restarted { server } = event.event {
+            self.restart(server);
+        }
         let Event::Noted { server, note } = &event.event else {
             return None;
         };
@@ -149,11 +154,19 @@ impl Votes {
         }
     }
 
+    /// A test can take the disk of a server just before the server stands. Only the candidate counts its own vote, so that vote ends with it.
+    fn restart(&mut self, server: NodeId) {
+        let term = self.terms.get(&server).copied().unwrap_or_default();
+        let is_own = self.given.get(&(server, term)) == Some(&server);
+        if is_own && !self.shows_only_saved && self.leaders.get(&term) != Some(&server) {
+            self.given.remove(&(server, term));
+        }
+    }
+
     fn vote(&mut self, server: NodeId, second: NodeId, event: &TraceEvent) -> Option<Violation> {
         let term = self.terms.get(&server).copied().unwrap_or_default();
-        let first = *self.given.entry((server, term)).or_insert(second);
-        // Some programs store the leader here when they learn of it. That is no vote.
-        if first == second || !self.are_real && self.leaders.get(&term) == Some(&second) {
+        let first = self.given.insert((server, term), second)?;
+        if first == second || vote_may_change(first, self.leaders.get(&term).copied()) {
             return None;
         }
         let evidence = Evidence::VotedTwice {

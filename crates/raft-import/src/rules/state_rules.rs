@@ -6,11 +6,11 @@
 mod log_terms;
 mod quorum;
 
-use crate::verdict::finding::{Check, TraceFinding};
+use crate::verdict::finding::{Check, SafeStep, TraceFinding};
 use log_terms::LogTerms;
 use quorum::{Claim, Claims, Subject};
 use raft_core::{NodeId, Role};
-use raft_trace::{Seq, StepRule};
+use raft_trace::{SafeForm, Seq, StepRule, vote_may_change};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The state of a server after a step.
@@ -41,8 +41,6 @@ pub struct Observed<'a> {
 /// Follows the states of one cluster.
 #[derive(Debug, Default)]
 pub struct StateRules {
-    /// Whether a server may store the leader as its vote.
-    stores_leader: bool,
     servers: Vec<Known>,
     /// The first leader of each term, and its last known log in that term.
     leaders: BTreeMap<u64, (NodeId, LogTerms)>,
@@ -52,6 +50,10 @@ pub struct StateRules {
     committed: u64,
     claims: Claims,
     found: Vec<TraceFinding>,
+    /// The first vote that changes after its term has a leader.
+    late_vote: Option<TraceFinding>,
+    /// Commits of an earlier term's entry, with the number of servers that had it. Each has fewer than the one before.
+    old_commits: Vec<(usize, TraceFinding)>,
 }
 
 /// The last known state of a server.
@@ -74,11 +76,6 @@ impl StateRules {
             claims: Claims::new(is_ordered),
             ..StateRules::default()
         }
-    }
-
-    /// Allows a server to replace its vote by the leader of the term. Some programs keep both in one field.
-    pub fn allow_leader_as_vote(&mut self, allows: bool) {
-        self.stores_leader = allows;
     }
 
     /// Checks the next state.
@@ -112,15 +109,38 @@ impl StateRules {
         self.committed = self.committed.max(known.commit);
     }
 
-    /// The first step that breaks each rule, in order. `servers` is the number of servers, with those that never showed a state.
+    /// The first step that breaks each rule, and the first one of each safe form, in order. `servers` is the number of servers, with those
+    /// that never showed a state.
     #[must_use]
-    pub fn finish(mut self, servers: u32) -> Vec<TraceFinding> {
-        // A single server may commit whatever it has.
-        self.found
-            .retain(|found| servers > 1 || found.check != Check::Step(StepRule::CommitOwnTerm));
+    pub fn finish(mut self, servers: u32) -> (Vec<TraceFinding>, Vec<SafeStep>) {
+        // A single server may commit whatever it has. A trace of two may lack the third one.
+        let (everywhere, by_counting): (Vec<_>, Vec<_>) = (self.old_commits.into_iter())
+            .filter(|_| servers > 1)
+            .partition(|(holders, _)| *holders == servers as usize && servers > 2);
+        let first = |commits: Vec<(usize, TraceFinding)>| commits.into_iter().next().map(|(_, found)| found);
+        self.found.extend(first(by_counting));
         self.found.extend(self.claims.refuted(servers));
         self.found.sort_by_key(|found| found.seq);
-        self.found
+        let safe = [
+            (SafeForm::VoteAfterElection, self.late_vote),
+            (SafeForm::StoredEverywhere, first(everywhere)),
+        ];
+        let is_wrong_too = |form: SafeForm| {
+            self.found
+                .iter()
+                .any(|found| found.check == Check::Step(form.rule()))
+        };
+        let safe = safe.into_iter().filter(|(form, _)| !is_wrong_too(*form));
+        let mut safe: Vec<SafeStep> = safe
+            .filter_map(|(form, found)| {
+                Some(SafeStep {
+                    form,
+                    finding: found?,
+                })
+            })
+            .collect();
+        safe.sort_by_key(|step| step.finding.seq);
+        (self.found, safe)
     }
 
     /// Adds a finding, unless its rule is broken already.
@@ -157,17 +177,31 @@ impl StateRules {
         let (Some((first, given)), Some(second)) = (known.vote, now.vote) else {
             return;
         };
-        let leader = self.leaders.get(&term).map(|(leader, _)| *leader);
-        let stores_leader = self.stores_leader && second.is_some() && second == leader;
-        if term != known.term || term == 0 || second == Some(first) || stores_leader {
+        if term != known.term || term == 0 || second == Some(first) {
             return;
         }
-        let why = || match second {
-            None => format!("{server} erased its vote for {first} within term {term}, so it can vote again."),
-            Some(second) => format!("{server} changed its vote in term {term} from {first} to {second}."),
+        let leader = self.leaders.get(&term).map(|(leader, _)| *leader);
+        let what = || match second {
+            None => format!("{server} erased its vote for {first} within term {term}"),
+            Some(second) => format!("{server} changed its vote in term {term} from {first} to {second}"),
+        };
+        if let Some(leader) = leader.filter(|_| vote_may_change(first, leader)) {
+            let why = || format!("{}, after {leader} had won that term.", what());
+            let check = Check::Step(StepRule::VoteStands);
+            self.late_vote
+                .get_or_insert_with(|| TraceFinding::new(check, now.seq, server, why()));
+            return;
+        }
+        let why = || {
+            what()
+                + if second.is_none() {
+                    ", so it can vote again."
+                } else {
+                    "."
+                }
         };
         if let Some(found) = self.report(StepRule::VoteStands, now, why) {
-            found.contradicts = Some(given);
+            (found.contradicts, found.election) = (Some(given), Some((term, Vec::new())));
         }
     }
 
@@ -254,14 +288,22 @@ impl StateRules {
         };
         let is_old = counts && term < now.term && now.voters.len() != 1 && !is_covered();
         self.claims.add(copies(index, term));
-        let why = || {
-            let own = now.term;
-            format!(
-                "{server}, the leader of term {own}, committed entry {index} of term {term}, before an entry of its own term."
-            )
+        let holders = || {
+            (self.servers.iter())
+                .filter(|other| other.log.term_at(index) == Some(term))
+                .count()
         };
-        if is_old && let Some(found) = self.report(StepRule::CommitOwnTerm, now, why) {
-            found.index = Some(index);
+        let is_fewer = |holders: &usize| self.old_commits.last().is_none_or(|(before, _)| holders < before);
+        if let Some(holders) = is_old.then(holders).filter(is_fewer) {
+            let own = now.term;
+            let why = format!(
+                "{server}, the leader of term {own}, committed entry {index} of term {term}, before an entry of its own term."
+            );
+            let found = TraceFinding {
+                index: Some(index),
+                ..TraceFinding::new(Check::Step(StepRule::CommitOwnTerm), now.seq, server, why)
+            };
+            self.old_commits.push((holders, found));
         }
     }
 }

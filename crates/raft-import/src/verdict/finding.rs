@@ -1,7 +1,7 @@
 //! What is checked in a trace, and what a check finds.
 
 use raft_core::NodeId;
-use raft_trace::{Property, Seq, StepRule};
+use raft_trace::{Gravity, Property, SafeForm, Seq, StepRule};
 
 /// Something that a run must keep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,6 +20,22 @@ impl Check {
             Check::Property(property) => property.name(),
             Check::Step(rule) => rule.name(),
         }
+    }
+
+    /// How grave it is to break this.
+    #[must_use]
+    pub fn gravity(self) -> Gravity {
+        match self {
+            Check::Property(_) => Gravity::Violation,
+            Check::Step(_) => Gravity::WrongStep,
+        }
+    }
+
+    /// For a step rule: what can follow if it is broken.
+    #[must_use]
+    pub fn risk(self) -> Option<&'static str> {
+        let Check::Step(rule) = self else { return None };
+        Some(rule.risk())
     }
 
     /// For a step rule: what the paper demands, and where.
@@ -51,6 +67,15 @@ pub struct TraceFinding {
     pub index: Option<u64>,
     /// The election that it is about: its term and its candidates.
     pub election: Option<(u64, Vec<NodeId>)>,
+}
+
+/// A step that departs from a rule in a form that is safe. It gets a note.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SafeStep {
+    /// Says why it is safe, and what it can cost.
+    pub form: SafeForm,
+    /// What happened, and where.
+    pub finding: TraceFinding,
 }
 
 impl TraceFinding {

@@ -2,7 +2,7 @@
 
 use super::TraceVerdict;
 use super::coverage::{Coverage, Shown};
-use super::finding::TraceFinding;
+use super::finding::{Check, SafeStep, TraceFinding};
 use super::simulation::Simulation;
 use super::summary::{LAST_ENTRIES, Summary, term_and_command};
 use crate::lines::error::LineError;
@@ -10,7 +10,7 @@ use crate::lines::failed_test::FailedTest;
 use crate::questions::Question;
 use crate::words::{label, renamed};
 use raft_core::{Index, NodeId};
-use raft_trace::{ClusterState, Event, Packet, Seq, ServerState, TraceEvent, WorldTime};
+use raft_trace::{ClusterState, Event, Gravity, Packet, Seq, ServerState, StepRule, TraceEvent, WorldTime};
 use std::collections::BTreeMap;
 
 /// What a trace says about one cluster.
@@ -36,6 +36,8 @@ pub struct JudgedRun {
     pub question: Option<Question>,
     /// The first time that each check is broken, in order.
     pub findings: Vec<TraceFinding>,
+    /// The first step of each form that departs from a rule and is safe, in order. They do not change the verdict.
+    pub safe_steps: Vec<SafeStep>,
     /// What was checked.
     pub coverage: Coverage,
     /// How the test failed.
@@ -56,8 +58,6 @@ pub struct JudgedRun {
     pub(crate) quotes: BTreeMap<u32, Box<str>>,
     /// What servers do for clients, by line.
     pub(crate) services: BTreeMap<u32, String>,
-    /// Whether the program is known to store only real votes as its vote.
-    pub(crate) has_real_votes: bool,
     /// Whether a simulated world has written the lines.
     pub(crate) is_simulated: bool,
     /// Whether the lines say when they were printed.
@@ -167,6 +167,25 @@ impl JudgedRun {
         }
     }
 
+    /// The gravest thing that was found.
+    #[must_use]
+    pub fn gravity(&self) -> Option<Gravity> {
+        let of_notes = self.safe_steps.first().map(|_| Gravity::Note);
+        self.findings
+            .iter()
+            .map(|found| found.check.gravity())
+            .min()
+            .or(of_notes)
+    }
+
+    /// The violations in order, and then the wrong steps in order.
+    #[must_use]
+    pub fn gravest_first(&self) -> Vec<&TraceFinding> {
+        let mut findings: Vec<&TraceFinding> = self.findings.iter().collect();
+        findings.sort_by_key(|found| found.check.gravity());
+        findings
+    }
+
     /// The number of the line that told of this event, in its file.
     #[must_use]
     pub fn line_of(&self, event: Seq) -> u32 {
@@ -198,7 +217,10 @@ impl JudgedRun {
     /// When the first line breaks a rule or does not fit. Only the values of one cluster can be compared.
     pub(crate) fn first_misfit(&self) -> Option<u64> {
         let hidden = self.logs_until.filter(|_| !self.gaps.is_empty());
-        let event = self.findings.iter().map(|found| found.seq).chain(hidden).min();
+        // A stale first entry changes nothing about how the other lines fit.
+        let misfits =
+            (self.findings.iter()).filter(|found| found.check != Check::Step(StepRule::SnapshotReplaces));
+        let event = misfits.map(|found| found.seq).chain(hidden).min();
         let broken = self.broken.first().map(|line| line.number);
         // The lines of several files are not in the order of their numbers. Each takes the same time.
         let (of_event, of_line) = match self.sources.len() {

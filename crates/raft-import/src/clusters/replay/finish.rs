@@ -1,8 +1,9 @@
 //! Ends a cluster: numbers its events, judges them, and says what was checked.
 
 use super::Cluster;
-use crate::clusters::observations::Moment;
+use crate::clusters::observations::{AtFailure, TraceClock, When};
 use crate::clusters::server::ReplayedServer;
+use crate::lines::failed_test::ExplainedFailure;
 use crate::verdict::coverage::{Coverage, Shown};
 use crate::verdict::finding::{Check, TraceFinding};
 use crate::verdict::run::{Ending, JudgedRun};
@@ -12,18 +13,26 @@ use std::mem;
 
 impl Cluster<'_> {
     /// The cluster as it is now.
-    pub(crate) fn ending(&self) -> Ending {
-        let is_one_file = self.context.sources.len() == 1;
-        let moment = Moment {
+    pub(crate) fn ending(&self, failure: &ExplainedFailure) -> Ending {
+        let cluster = AtFailure {
             servers: &self.servers,
             led: self.led,
-            now: self.began.filter(|_| is_one_file).map(|_| self.now),
-            lines: if is_one_file { self.steps } else { 0 },
+            clock: match self.began {
+                _ if self.context.sources.len() > 1 => TraceClock::None,
+                Some(_) => TraceClock::Times,
+                None => TraceClock::Lines,
+            },
+            now: When {
+                line: self.line,
+                at: self.now,
+            },
+            steps: self.steps,
+            shows_votes: self.shows_votes,
             shows_roles: self.context.shows_roles,
             shows_logs: self.logs_until.is_none() && self.shows_logs() && self.without_log().is_none(),
             shows_commits: self.shows_commits,
         };
-        moment.ending()
+        cluster.ending(&self.events, failure)
     }
 
     fn shows_logs(&self) -> bool {
@@ -56,10 +65,11 @@ impl Cluster<'_> {
             .filter(is_missing)
             .collect();
         let servers = self.servers.len() as u32; // at most `MOST_SERVERS`
-        let mut findings = mem::take(&mut self.rules).finish(servers);
+        let (mut findings, mut safe_steps) = mem::take(&mut self.rules).finish(servers);
+        safe_steps.retain(|step| run.coverage.checked.contains(&step.finding.check));
         findings.extend(self.reads.stale.take());
         findings.retain(|found| run.coverage.checked.contains(&found.check));
-        findings.extend(self.lost.take());
+        findings.extend([self.lost.take(), self.stale_base.take()].into_iter().flatten());
         let mut run = JudgedRun {
             servers: self.servers.drain(..).map(|server| server.name).collect(),
             steps: self.steps,
@@ -67,14 +77,14 @@ impl Cluster<'_> {
             sources: self.context.sources.into(),
             broken: mem::take(&mut self.broken),
             services: mem::take(&mut self.services),
-            has_real_votes: self.is_etcd,
             is_simulated: self.context.is_simulated,
             has_times: self.began.is_some(),
             messages: mem::take(&mut self.messages.details),
             ..run
         };
-        self.number_events(&mut run, &mut findings);
-        run.findings = merged(&run, findings);
+        let of_safe_steps = safe_steps.iter_mut().map(|step| &mut step.finding);
+        self.number_events(&mut run, findings.iter_mut().chain(of_safe_steps));
+        (run.findings, run.safe_steps) = (merged(&run, findings), safe_steps);
         run
     }
 
@@ -93,7 +103,7 @@ impl Cluster<'_> {
     }
 
     /// Moves the events to the run, and adds the loss of each message that nobody received. So the findings get new positions.
-    fn number_events(self, run: &mut JudgedRun, findings: &mut [TraceFinding]) {
+    fn number_events<'f>(self, run: &mut JudgedRun, findings: impl Iterator<Item = &'f mut TraceFinding>) {
         let servers = run.servers.len() as u32; // at most `MOST_SERVERS`
         let began = Event::Began {
             servers,

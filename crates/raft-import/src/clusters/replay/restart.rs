@@ -1,6 +1,7 @@
 //! Recognises restarts, and says what a server has lost in one.
 
 use super::{Cluster, id};
+use crate::clusters::processes::is_unique;
 use crate::lines::row::{Row, RowLog, RowState};
 use crate::verdict::finding::{Check, TraceFinding};
 use crate::words::label;
@@ -35,9 +36,7 @@ impl Cluster<'_> {
     /// Finds out whether the server has restarted before this row.
     pub(super) fn restart(&mut self, at: usize, row: &Row, state: &RowState) {
         let super::Context { style, names, .. } = self.context;
-        // A new process can have the address of the one before it.
-        let is_id = |process| !names.text(process).starts_with("0x");
-        self.announces |= row.started || row.process.is_some_and(is_id);
+        self.announces |= row.started || row.process.is_some_and(|process| is_unique(process, names));
         let base = state.list().and_then(|list| style.base(&list.bounds));
         let base = base.map_or(0, |(index, _)| index);
         let server = &mut self.servers[at];
