@@ -2,6 +2,7 @@
 
 #[path = "../../../fuzz/src/answers.rs"]
 mod answers;
+mod labs;
 mod samples;
 
 use crate::tools::is_installed;

@@ -9,6 +9,7 @@ package raft
 import (
 	"math/rand"
 	"os"
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -50,6 +51,7 @@ type message struct {
 type Raft struct {
 	me   int
 	mu   TracedMutex
+	_    sync.Mutex
 	dead int32
 	saved
 	role, commitIndex, votes int
