@@ -211,6 +211,8 @@ impl Folder {
         let folder = std::env::temp_dir().join(format!("raft-examples-{name}-{}", std::process::id()));
         let root = root();
         copy_all(&root.join("scenarios"), &folder.join("scenarios"));
+        let outputs = "examples/trace/outputs";
+        copy_all(&root.join(outputs), &folder.join(outputs));
         copy(root.join("README.md"), folder.join("README.md")).expect("a readable file");
         copy(root.join("examples/first.raft"), folder.join("first.raft")).expect("a readable file");
         write(folder.join("my-run.raft"), "Raft 1\n@1 s  end\n").expect("a writable folder");
