@@ -45,7 +45,7 @@ pub(crate) struct Arguments {
     #[command(flatten)]
     program: library::Program,
     /// With --program: end after this time, such as 90s or 5min, and print the best find so far
-    #[arg(long, value_name = "TIME", requires = "program", value_parser = library::budget, allow_hyphen_values = true)]
+    #[arg(long, value_name = "TIME", requires = "program", conflicts_with_all = ["off", "all", "control", "merge"], value_parser = library::budget, allow_hyphen_values = true)]
     budget: Option<Duration>,
     #[command(flatten)]
     page: library::Page,

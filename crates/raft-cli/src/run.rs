@@ -38,7 +38,7 @@ pub(crate) struct Arguments {
     #[arg(long)]
     ladder: bool,
     /// With --program: print the library's messages, states and faults before the result
-    #[arg(long, requires = "program", conflicts_with = "json")]
+    #[arg(long, requires = "program", conflicts_with_all = ["json", "trace", "history", "ladder"])]
     messages: bool,
     /// Start the diagram or the messages at this time, such as 1500ms or 1.5s
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true, default_value = "0ms")]

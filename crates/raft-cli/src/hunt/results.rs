@@ -5,7 +5,9 @@ use crate::library::{Catch, StoppedBy};
 use crate::out::safe;
 use raft_core::Rule;
 use raft_hunt::{Around, Found, Hunt, Progress};
+use raft_trace::Gravity;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use std::collections::BTreeMap;
 
 /// The result of one search.
@@ -36,8 +38,17 @@ pub(super) struct Hunted {
     work: u64,
     /// The steps until the first find.
     first: Option<u64>,
-    /// What has ended the search with a library early.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(flatten)]
+    of_library: Option<LibraryFields>,
+}
+
+/// What only a search with a library has.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+struct LibraryFields {
+    /// The name of the gravest thing that was found.
+    gravity: Option<String>,
+    notes: Vec<Value>,
+    /// What has ended the search early.
     stopped: Option<StoppedBy>,
 }
 
@@ -58,7 +69,7 @@ impl Hunted {
             worlds: progress.worlds,
             work: progress.work,
             first,
-            stopped: None,
+            of_library: None,
         }
     }
 
@@ -77,7 +88,7 @@ impl Hunted {
             worlds: progress.worlds,
             work: progress.work,
             first,
-            stopped: None,
+            of_library: None,
         }
     }
 
@@ -98,7 +109,11 @@ impl Hunted {
             worlds,
             work,
             first: None,
-            stopped: catch.stopped_by,
+            of_library: Some(LibraryFields {
+                gravity: catch.gravity().map(|gravity| gravity.name().into()),
+                notes: catch.notes_as_json(),
+                stopped: catch.stopped_by,
+            }),
         }
     }
 
@@ -142,7 +157,12 @@ impl Hunted {
     fn is_better_than(&self, other: &Hunted) -> bool {
         let size = |hunted: &Hunted| {
             let length = hunted.scenario.as_ref().map(String::len);
-            (hunted.commands.unwrap_or(usize::MAX), length)
+            let gravity = hunted
+                .of_library
+                .as_ref()
+                .and_then(|fields| fields.gravity.as_deref());
+            let is_wrong_step = gravity == Some(Gravity::WrongStep.name());
+            (hunted.commands.is_none(), is_wrong_step, hunted.commands, length)
         };
         size(self) < size(other)
     }
@@ -185,18 +205,33 @@ pub(super) fn merge(sources: &[Source]) -> Result<Vec<Hunted>, String> {
     Ok(best.into_values().collect())
 }
 
-fn add(known: &mut Hunted, other: Hunted) {
+impl LibraryFields {
+    /// Adds those of a search whose find is no better.
+    fn add(&mut self, other: LibraryFields) {
+        self.gravity = self.gravity.take().or(other.gravity);
+        self.stopped = self.stopped.or(other.stopped);
+        for note in other.notes {
+            if self.notes.iter().all(|known| known["reason"] != note["reason"]) {
+                self.notes.push(note);
+            }
+        }
+    }
+}
+
+fn add(known: &mut Hunted, mut other: Hunted) {
     let worlds = known.worlds + other.worlds;
     let work = known.work + other.work;
     let first = known.first.into_iter().chain(other.first).min();
-    let stopped = known.stopped.or(other.stopped);
     let plain = known.plain.take().or_else(|| other.plain.clone());
     if other.is_better_than(known) {
-        *known = other;
+        std::mem::swap(known, &mut other);
     }
     known.worlds = worlds;
     known.work = work;
     known.first = first;
-    known.stopped = stopped;
+    match (&mut known.of_library, other.of_library) {
+        (Some(fields), Some(more)) => fields.add(more),
+        (fields, more) => *fields = fields.take().or(more),
+    }
     known.plain = plain;
 }

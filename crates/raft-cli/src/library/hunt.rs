@@ -5,8 +5,10 @@ use super::search::Trials;
 use super::stop::{Stop, StoppedBy};
 use super::tally::Tally;
 use super::{Library, Page, report};
-use raft_own::library::{AdapterError, LibraryFinding, LibraryRun, as_test};
+use raft_own::library::{AdapterError, LibraryFinding, LibraryNote, LibraryRun, as_test};
 use raft_scenario::Scenario;
+use raft_trace::Gravity;
+use serde_json::Value;
 use std::ops::Range;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -37,6 +39,22 @@ pub(crate) struct Find {
 impl Catch {
     pub(crate) fn runs_and_events(&self) -> (u64, u64) {
         (self.tally.runs, self.tally.events)
+    }
+
+    /// The gravity of the find, or else that of a note if there is one.
+    pub(crate) fn gravity(&self) -> Option<Gravity> {
+        let of_notes = (!self.tally.notes.is_empty()).then_some(Gravity::Note);
+        (self.find.as_ref().map(|find| find.finding.kind.gravity())).or(of_notes)
+    }
+
+    /// The first note of each form, with its seed.
+    pub(crate) fn notes_as_json(&self) -> Vec<Value> {
+        let with_seed = |(seed, note, _): &(u64, LibraryNote, u64)| {
+            let mut object = report::note_as_json(note);
+            object["seed"] = (*seed).into();
+            object
+        };
+        self.tally.notes.values().map(with_seed).collect()
     }
 
     /// An interrupted hunt without a find has not passed. It ends as the signal would have ended it.
@@ -113,7 +131,8 @@ impl Library {
             Err(AdapterError::Stopped) => run.findings.retain(|finding| finding.at <= scenario.ends_at()),
             Err(error) => return Err(error.to_string()),
         }
-        let finding = run.findings.iter().find(|finding| finding.kind == kind);
+        let has_kind = run.findings.iter().any(|finding| finding.kind == kind);
+        let finding = run.worst().filter(|_| has_kind);
         let finding = finding.ok_or_else(|| report::not_again(kind))?.clone();
         Ok(Find {
             finding,

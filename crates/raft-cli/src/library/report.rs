@@ -6,9 +6,9 @@ use super::tally::{Coverage, Tally};
 use crate::input::Named;
 use crate::out::safe;
 use raft_import::{Check, JudgedRun};
-use raft_own::library::{FindingKind, LibraryFinding, LibraryRun};
+use raft_own::library::{FindingKind, LibraryFinding, LibraryNote, LibraryRun};
 use raft_scenario::{Expected, Scenario};
-use raft_trace::Property;
+use raft_trace::{Gravity, Property};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -50,6 +50,7 @@ pub(super) fn text(name: &str, run: &LibraryRun) -> String {
     let lines = servers
         .chain(findings(run))
         .chain(calm)
+        .chain(notes(run))
         .chain([progress.into()])
         .chain(coverage(&Coverage::of(run)));
     format!(
@@ -59,7 +60,7 @@ pub(super) fn text(name: &str, run: &LibraryRun) -> String {
     )
 }
 
-/// What `expect no-violation` does not cover in this run.
+/// What `expect no-violation` does not cover in this run: notes, checks that were not possible, and other seeds.
 pub(super) fn not_checked(Named { name, scenario, .. }: &Named, run: &LibraryRun) -> String {
     let is_test = (scenario.expects.iter()).any(|expect| expect.what == Expected::NoViolation);
     let other_seeds = (is_test && run.findings.is_empty()).then(|| {
@@ -70,25 +71,35 @@ pub(super) fn not_checked(Named { name, scenario, .. }: &Named, run: &LibraryRun
     });
     with_margin(
         &format!("{name}: "),
-        limits(&Coverage::of(run)).into_iter().chain(other_seeds),
+        notes(run).chain(limits(&Coverage::of(run))).chain(other_seeds),
     )
 }
 
 /// The result of `raft run` as one object.
 pub(super) fn json(name: &str, run: &LibraryRun) -> String {
-    let finding = |finding: &LibraryFinding| json!({"kind": finding.kind.name(), "atUs": finding.at.0, "why": finding.sentence});
+    let finding = |finding: &LibraryFinding| {
+        let LibraryFinding { kind, at, sentence } = finding;
+        json!({"kind": kind.name(), "gravity": kind.gravity(), "atUs": at.0, "why": sentence})
+    };
+    let of_notes = run.notes.first().map(|_| Gravity::Note);
     let coverage = &run.trace.coverage;
     let object = json!({
         "name": name,
         "events": run.exchanges.len(),
         "servers": BTreeMap::from_iter(run.trace.last_states()),
+        "gravity": run.worst().map(|worst| worst.kind.gravity()).or(of_notes),
         "alarms": run.findings.iter().map(finding).collect::<Value>(),
+        "notes": run.notes.iter().map(note_as_json).collect::<Value>(),
         "recovered": run.has_recovered,
         "checked": coverage.checked.iter().map(|check| check.name()).collect::<Value>(),
         "notChecked": coverage.lacking.iter().map(|(check, _)| check.name()).collect::<Value>(),
         "gaps": run.trace.gaps,
     });
     safe(&object.to_string())
+}
+
+pub(super) fn note_as_json(LibraryNote { form, at, sentence }: &LibraryNote) -> Value {
+    json!({"rule": form.rule().name(), "atUs": at.0, "sentence": sentence, "reason": form.reason(), "cost": form.cost()})
 }
 
 /// How far a search has come.
@@ -136,6 +147,7 @@ pub(super) fn found(
         .into_iter()
         .chain([origin])
         .chain(others)
+        .chain(notes_of_all(&catch.tally))
         .chain([retry]);
     format!("{}{scenario}", with_margin("# ", lines))
 }
@@ -196,7 +208,30 @@ pub(super) fn soaked(tally: &Tally, seeds: &Range<u64>, may_pause: bool, took: D
 
 /// The first line about a finding.
 pub(super) fn headline(LibraryFinding { kind, at, sentence }: &LibraryFinding) -> String {
-    format!("{} at {} ms: {sentence}", kind.name(), at.0 / 1_000)
+    let gravity = match kind {
+        FindingKind::Broken(Check::Property(_)) => " (violation)",
+        FindingKind::Broken(Check::Step(_)) => " (wrong step)",
+        FindingKind::Panic | FindingKind::Flood => "",
+    };
+    format!("{} at {} ms{gravity}: {sentence}", kind.name(), at.0 / 1_000)
+}
+
+/// The lines of a note that begins with this text.
+fn note(beginning: &str, LibraryNote { form, sentence, .. }: &LibraryNote) -> [String; 3] {
+    [
+        format!("{beginning}: {sentence}"),
+        format!("  Why it is safe: {}", form.reason()),
+        format!("  What it can cost: {}", form.cost()),
+    ]
+}
+
+fn notes(run: &LibraryRun) -> impl Iterator<Item = String> {
+    (run.notes.iter()).flat_map(|one| note(&format!("Note at {} ms", one.at.0 / 1_000), one))
+}
+
+fn notes_of_all(tally: &Tally) -> impl Iterator<Item = String> {
+    let all = tally.notes.values();
+    all.flat_map(|(seed, one, runs)| note(&format!("Note in {runs} runs, first with seed {seed}"), one))
 }
 
 /// Each finding of a run. The gravest has its evidence.
@@ -211,19 +246,27 @@ fn findings(run: &LibraryRun) -> Vec<String> {
         .collect()
 }
 
-/// The entries that differ, or else the state of the server before and after its step.
+/// The entries that differ, or else the state of the server before and after its step. A wrong step also has its rule.
 fn evidence(trace: &JudgedRun, kind: FindingKind) -> Vec<String> {
     let Some(found) = (trace.findings.iter()).find(|found| FindingKind::Broken(found.check) == kind) else {
         return Vec::new();
     };
-    match (trace.conflict(found), trace.step(found.seq)) {
+    let mut lines = match (trace.conflict(found), trace.step(found.seq)) {
         (Some(conflict), _) => vec![format!("  {}", trace.with_names(&conflict))],
         (None, Some(step)) if step.before != step.after => vec![
             format!("  {} before: {}", step.server, step.before),
             format!("  {} after:  {}", step.server, step.after),
         ],
         (None, _) => Vec::new(),
-    }
+    };
+    lines.extend(found.check.demand().map(|demand| format!("  The rule: {demand}")));
+    lines.extend(
+        found
+            .check
+            .risk()
+            .map(|risk| format!("  What can follow: {risk}")),
+    );
+    lines
 }
 
 /// What the runs of a search have shown, and what they have not.
@@ -241,8 +284,8 @@ fn judged(tally: &Tally, may_pause: bool) -> Vec<String> {
     }
     let pauses =
         (!may_pause).then(|| "No random scenario pauses a server, because the adapter says so.".into());
-    [progress]
-        .into_iter()
+    notes_of_all(tally)
+        .chain([progress])
         .chain(coverage(&tally.coverage))
         .chain(pauses)
         .collect()

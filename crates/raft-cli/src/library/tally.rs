@@ -1,7 +1,8 @@
 //! Sums up runs with a library.
 
 use raft_import::{Activity, Check};
-use raft_own::library::{FindingKind, LibraryRun};
+use raft_own::library::{FindingKind, LibraryNote, LibraryRun};
+use raft_trace::SafeForm;
 use std::collections::BTreeMap;
 
 /// What the runs have shown.
@@ -15,6 +16,8 @@ pub(super) struct Tally {
     pub(super) recovered_in_part: u64,
     /// For each kind of finding: its first seed, its sentence there, and the number of runs that had it.
     pub(super) findings: BTreeMap<FindingKind, (u64, String, u64)>,
+    /// The same for each form of a note.
+    pub(super) notes: BTreeMap<SafeForm, (u64, LibraryNote, u64)>,
     /// The run with the gravest finding, and its seed. Among equally grave ones, it has its finding earliest.
     pub(super) gravest: Option<(u64, LibraryRun)>,
     pub(super) coverage: Coverage,
@@ -42,6 +45,10 @@ impl Tally {
         for finding in &run.findings {
             let first = || (seed, finding.sentence.clone(), 0);
             self.findings.entry(finding.kind).or_insert_with(first).2 += 1;
+        }
+        for note in &run.notes {
+            let first = || (seed, note.clone(), 0);
+            self.notes.entry(note.form).or_insert_with(first).2 += 1;
         }
         self.coverage.add(&run);
         let weight = |run: &LibraryRun| run.worst().map(|worst| (worst.kind.rank(), worst.at));

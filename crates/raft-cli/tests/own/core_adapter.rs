@@ -21,6 +21,8 @@ struct Habits {
     reads_skip_no_ops: bool,
     /// Each server answers a read at once. That is a bug.
     has_local_reads: bool,
+    /// A follower shows no vote if another server has won. That is safe.
+    forgets_lost_votes: bool,
     /// It changes all random timeouts, as a new version may.
     salt: u64,
 }
@@ -43,6 +45,7 @@ fn main() {
             "from-snapshot" => habits.origin = 1,
             "reads-skip-no-ops" => habits.reads_skip_no_ops = true,
             "local-reads" => habits.has_local_reads = true,
+            "forgets-lost-votes" => habits.forgets_lost_votes = true,
             "other-timing" => habits.salt = 0x5555,
             name => {
                 let rule = Rule::named(name).expect("a rule");
@@ -188,10 +191,14 @@ impl Server {
             _ => json!([entry.term.0, "barrier"]),
         };
         let origin = self.habits.origin;
+        let is_lost = |vote: &NodeId| raft.leader().is_some_and(|leader| leader != *vote);
+        let vote = raft
+            .voted_for()
+            .filter(|vote| !(self.habits.forgets_lost_votes && is_lost(vote)));
         json!({
             "term": raft.current_term().0,
             "role": format!("{:?}", raft.role()),
-            "vote": raft.voted_for().map(|id| id.0),
+            "vote": vote.map(|id| id.0),
             "commit": origin + raft.commit_index().0,
             "base": [origin + base.0, base_term.0.max(origin)],
             "log": raft.log().iter_from(Index(base.0 + 1)).map(entry).collect::<Value>(),

@@ -279,6 +279,54 @@ fn a_library_with_leases_can_do_without_pauses() {
 }
 
 #[test]
+fn a_note_says_what_it_can_cost_and_fails_nothing() {
+    let (adapter, split) = (
+        core("forgets-lost-votes"),
+        "raft 1;seed 2;set latency 50ms;@1s end;expect no-violation",
+    );
+    let parts = ["Note ", "Why it is safe: ", "What it can cost: "];
+    for command in [
+        &["run", split][..],
+        &["check", split],
+        &["hunt", split, "--seeds", "2..2"],
+    ] {
+        assert_says(Some(with(&adapter, command)), 0, &parts);
+    }
+    for command in [
+        &["run", "--json", split][..],
+        &["hunt", "--json", split, "--seeds", "2..2"],
+    ] {
+        let json: Value = serde_json::from_str(&with(&adapter, command).1).expect("JSON");
+        assert_eq!(
+            [&json["gravity"], &json["notes"][0]["rule"]],
+            ["note", "vote-stands"]
+        );
+    }
+}
+
+#[test]
+fn a_merge_keeps_the_graver_find_although_it_is_longer() {
+    let result = |property: &str, gravity: &str, commands: u32| {
+        let file = temporary(&format!("merge-{gravity}.json"));
+        let json = serde_json::json!({"program": "p", "property": property, "harm": property, "commands": commands,
+            "fewest": false, "scenario": "raft 1", "worlds": 1, "work": 1, "gravity": gravity, "notes": []});
+        std::fs::write(&file, json.to_string()).expect("a writable folder");
+        file.to_string_lossy().into_owned()
+    };
+    let (step, violation) = (
+        result("vote-stands", "wrong-step", 1),
+        result("ElectionSafety", "violation", 9),
+    );
+    for [one, other] in [[&step, &violation], [&violation, &step]] {
+        assert_says(
+            Some(raft(&["hunt", "--merge", one, other])),
+            1,
+            &["9 commands: ElectionSafety"],
+        );
+    }
+}
+
+#[test]
 fn a_run_prints_the_entries_that_differ() {
     let run = with(&core("up-to-date-vote"), &["run", LOST_WRITE]);
     assert_says(

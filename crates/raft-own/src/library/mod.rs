@@ -21,4 +21,4 @@ mod witness;
 
 pub use adapter::Adapter;
 pub use error::AdapterError;
-pub use run::{FindingKind, LibraryFinding, LibraryRun, as_test};
+pub use run::{FindingKind, LibraryFinding, LibraryNote, LibraryRun, as_test};

@@ -8,7 +8,7 @@ use super::host::{Host, Shared};
 use super::unfit::unfit;
 use raft_import::{Check, FailedTest, JudgedRun, SimulatedLine, judge_simulated};
 use raft_scenario::{Expect, Expected, Scenario};
-use raft_trace::{Property, WorldTime};
+use raft_trace::{Gravity, Property, SafeForm, WorldTime};
 use serde_json::value::RawValue;
 use std::cell::RefCell;
 use std::mem;
@@ -20,6 +20,8 @@ use std::sync::Arc;
 pub struct LibraryRun {
     /// What is wrong, the gravest first.
     pub findings: Vec<LibraryFinding>,
+    /// The steps that depart from a rule, and are safe.
+    pub notes: Vec<LibraryNote>,
     /// The run as the judge of traces has read it.
     pub trace: JudgedRun,
     /// Whether all servers committed something new after the last fault.
@@ -47,6 +49,17 @@ pub struct LibraryFinding {
     pub sentence: String,
 }
 
+/// A step of a library that departs from a rule in a form that is safe.
+#[derive(Clone, Debug)]
+pub struct LibraryNote {
+    /// Says why it is safe, and what it can cost.
+    pub form: SafeForm,
+    /// When.
+    pub at: WorldTime,
+    /// What happened.
+    pub sentence: String,
+}
+
 /// The kinds of findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FindingKind {
@@ -66,6 +79,15 @@ impl FindingKind {
             FindingKind::Broken(check) => check.name(),
             FindingKind::Panic => "Panic",
             FindingKind::Flood => "Flood",
+        }
+    }
+
+    /// Its place on the scale of all verdicts. A panic or a flood keeps the cluster from working, so it counts like a violation of Progress.
+    #[must_use]
+    pub fn gravity(self) -> Gravity {
+        match self {
+            FindingKind::Broken(check) => check.gravity(),
+            FindingKind::Panic | FindingKind::Flood => Gravity::Violation,
         }
     }
 
@@ -202,6 +224,12 @@ impl Adapter {
         });
         let mut findings: Vec<LibraryFinding> = found.chain(of_world).collect();
         findings.sort_by_key(|finding| (finding.kind.rank(), finding.at));
+        let notes = trace.safe_steps.iter().map(|step| LibraryNote {
+            form: step.form,
+            at: host.time_of(trace.line_of(step.finding.seq)),
+            sentence: trace.with_names(&step.finding.why),
+        });
+        let notes = notes.collect();
         let refute =
             |(expect, of_world): (&Expect, Option<String>)| refuted_by(&findings, expect).or(of_world);
         Ok(LibraryRun {
@@ -212,6 +240,7 @@ impl Adapter {
             lines: mem::take(&mut host.lines),
             bodies: host.bodies(),
             findings,
+            notes,
             trace,
         })
     }
