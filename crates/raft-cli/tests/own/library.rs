@@ -205,11 +205,11 @@ fn progress_is_demanded_of_a_majority_that_nobody_disturbs() {
 
 #[test]
 fn two_servers_that_stay_pre_candidates_are_found() {
-    let hunt = ["hunt", "--seeds", "258..258"];
-    let parts = ["# Progress at ", "Nobody leads", "are a majority"];
-    assert_says(Some(with(&core("pre-vote-answered"), &hunt)), 1, &parts);
+    let soak = ["soak", "--seed", "258", "--count", "1"];
+    let parts = ["Progress in 1 runs", "Nobody leads", "are a majority"];
+    assert_says(Some(with(&core("pre-vote-answered"), &soak)), 1, &parts);
     let parts = ["In 1 of these, a minority stayed down"];
-    assert_says(Some(with(&core("with-pre-vote"), &hunt)), 0, &parts);
+    assert_says(Some(with(&core("with-pre-vote"), &soak)), 0, &parts);
 }
 
 #[test]
