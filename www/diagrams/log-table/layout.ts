@@ -43,6 +43,8 @@ const LARGEST_ZOOM = 1.4;
 const ROOMY: Size = { width: 600, height: 300 };
 /** Words on two lines need a row of this height. */
 const TWO_LINES = 32;
+/** The width of the line with the legend, in sizes of the type. */
+export const FOOT_WIDTH = 22.5;
 export const LONGEST_VERDICT = 'cannot win';
 export const VOTES_HEADING = 'who would vote for it';
 
@@ -92,7 +94,7 @@ function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: 
   );
   const width = Math.floor(Math.max(least.width, Math.min(widest, 1.3 * height)));
   const right = left + columns * width + gap;
-  const legend = shape.hasFoot ? 22.5 * type : 0;
+  const legend = shape.hasFoot ? FOOT_WIDTH * type : 0;
   return {
     width: Math.floor(Math.max(right + side + 2, legend, below > 0 ? left + words + type + votes : 0)),
     height: Math.floor(top + rows * (height + below) + foot),

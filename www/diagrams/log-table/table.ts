@@ -10,7 +10,7 @@ import { classes } from '../selectable.ts';
 import { textWidth } from '../text-size.ts';
 import { type Size, termClass } from '../types.ts';
 import { keyAction } from './keys.ts';
-import { layOutTable, type TableLayout, termType, VOTES_HEADING } from './layout.ts';
+import { FOOT_WIDTH, layOutTable, type TableLayout, termType, VOTES_HEADING } from './layout.ts';
 import { box, label, strike } from './shapes.ts';
 import { canAddEntry, canAddServer, type LogTable, type TableAction } from './types.ts';
 import { choiceBox, spokenVerdict, verdict } from './verdicts.ts';
@@ -149,13 +149,15 @@ function entry(cell: Cell, drawing: Drawing): TemplateResult {
 function addition(cell: Cell, name: string, drawing: Drawing): TemplateResult {
   const { layout } = drawing;
   const place = cell.index > 0 ? placeOf(cell, layout) : footPlace(layout, cell.server);
-  const shapes = svg`${box(place, marginIn(layout), 'frame')}${label('+', centreOf(place), layout.type, 'soft')}<title>${name}</title>`;
+  const text = cell.index === 0 && place.width > layout.left ? '+ server' : '+';
+  const shapes = svg`${box(place, marginIn(layout), 'frame')}${label(text, centreOf(place), layout.type - 1, 'soft')}<title>${name}</title>`;
   return gridCell(cell, { role: 'gridcell', name, look: 'addition', place }, drawing, shapes);
 }
 
 function footPlace(layout: TableLayout, server: number): Box {
   const { y, width } = placeOf({ server, index: 0 }, layout);
-  return { x: 0, y: y + 2, width, height: layout.height - y - 2 };
+  const isWide = layout.width >= (FOOT_WIDTH + 5) * layout.type;
+  return { x: 0, y: y + 2, width: isWide ? 6 * layout.type : width, height: layout.height - y - 2 };
 }
 
 interface CellLook {
@@ -187,9 +189,10 @@ const reveal = (element?: Element): void =>
 function foot(drawing: Drawing): TemplateResult {
   const { table, layout } = drawing;
   const server = table.asked.logs.length + 1;
-  const { y } = centreOf(footPlace(layout, server));
+  const place = footPlace(layout, server);
+  const { y } = centreOf(place);
   const size = layout.type - 1;
-  let x = layout.left + 2;
+  let x = canAddServer(table) && place.width > layout.left ? place.width + layout.type : layout.left + 2;
   const legend = (Object.keys(FATE_NAMES) as Fate[]).map((fate) => {
     const sample = { x, y: y - 0.6 * size, width: 1.4 * size, height: 1.2 * size };
     x += textWidth(FATE_NAMES[fate], size) + 2.5 * size;
