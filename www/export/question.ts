@@ -52,7 +52,7 @@ export async function questionFile(
   });
   const picture = svg`<svg class="picture log-table" viewBox="0 0 ${width + 2 * MARGIN} ${Math.ceil(y + 2 * MARGIN)}">
     <g transform="translate(${MARGIN} ${MARGIN})">${tableContent(table, layout, () => {})}${lines}</g></svg>`;
-  const description = `${logsAsLines(shown.asked.logs).replaceAll('\n', '; ')}. ${words.map(({ text }) => text).join(' ')} Made with Raft Playground.`;
+  const description = `${logsAsLines(shown.asked).replaceAll('\n', '; ')}. ${words.map(({ text }) => text).join(' ')} Made with Raft Playground.`;
   const renderer = new OffscreenRenderer(format === 'png' ? 'light' : 'both');
   try {
     const text = renderer.picture(picture, { title: 'Ask the logs', description });

@@ -44,7 +44,7 @@ const ROOMY: Size = { width: 600, height: 300 };
 /** Words on two lines need a row of this height. */
 const TWO_LINES = 32;
 /** The width of the line with the legend, in sizes of the type. */
-export const FOOT_WIDTH = 22.5;
+export const FOOT_WIDTH = 23.4;
 export const LONGEST_VERDICT = 'cannot win';
 export const VOTES_HEADING = 'who would vote for it';
 

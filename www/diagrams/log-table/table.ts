@@ -110,7 +110,7 @@ function row(server: number, drawing: Drawing): TemplateResult {
   const choose = () => act({ type: 'chosen', cell: own });
   const band = { x: 0, y: place.y, width: layout.width, height: layout.row };
   const next = { server, index: logOf(table.asked, server).length + 1 };
-  return svg`<g role="row">
+  return svg`<g role="row" aria-label="Log of S${server}">
     ${isChosen && table.choosing !== 'servers' ? box(band, 1, 'band') : nothing}
     ${gridCell(own, { role: 'rowheader', name, look: 'server-name', isChosen, isWrong }, drawing, label(`S${server}`, centreOf(place), layout.type, 'strong'))}
     ${logOf(table.asked, server).map((_, at) => entry({ server, index: at + 1 }, drawing))}
@@ -137,7 +137,7 @@ function entry(cell: Cell, drawing: Drawing): TemplateResult {
     `S${cell.server}, index ${shownIndex(table.asked, cell.index)}`,
     term === 0 ? 'a hole' : `term ${term}`,
     ...(fate ? [FATE_NAMES[fate]] : []),
-    ...(isWrong ? ['marked as wrong'] : []),
+    ...(isWrong ? ['marked red'] : []),
   ].join(', ');
   const look = classes('log-entry', termClass(term), fate && FATE_CLASSES[fate]);
   const text = term === 0 ? '' : String(term);
@@ -149,15 +149,21 @@ function entry(cell: Cell, drawing: Drawing): TemplateResult {
 function addition(cell: Cell, name: string, drawing: Drawing): TemplateResult {
   const { layout } = drawing;
   const place = cell.index > 0 ? placeOf(cell, layout) : footPlace(layout, cell.server);
-  const text = cell.index === 0 && place.width > layout.left ? '+ server' : '+';
+  const text = cell.index > 0 ? '+' : isFootWide(layout) ? '+ server' : `+ S${cell.server}`;
   const shapes = svg`${box(place, marginIn(layout), 'frame')}${label(text, centreOf(place), layout.type - 1, 'soft')}<title>${name}</title>`;
   return gridCell(cell, { role: 'gridcell', name, look: 'addition', place }, drawing, shapes);
 }
 
+const isFootWide = ({ width, type }: TableLayout): boolean => width >= (FOOT_WIDTH + 3) * type;
+
 function footPlace(layout: TableLayout, server: number): Box {
-  const { y, width } = placeOf({ server, index: 0 }, layout);
-  const isWide = layout.width >= (FOOT_WIDTH + 5) * layout.type;
-  return { x: 0, y: y + 2, width: isWide ? 6 * layout.type : width, height: layout.height - y - 2 };
+  const { y } = placeOf({ server, index: 0 }, layout);
+  return {
+    x: 0,
+    y: y + 2,
+    width: (isFootWide(layout) ? 6 : 3.6) * layout.type,
+    height: layout.height - y - 2,
+  };
 }
 
 interface CellLook {
@@ -192,7 +198,7 @@ function foot(drawing: Drawing): TemplateResult {
   const place = footPlace(layout, server);
   const { y } = centreOf(place);
   const size = layout.type - 1;
-  let x = canAddServer(table) && place.width > layout.left ? place.width + layout.type : layout.left + 2;
+  let x = canAddServer(table) ? place.width + layout.type : layout.left + 2;
   const legend = (Object.keys(FATE_NAMES) as Fate[]).map((fate) => {
     const sample = { x, y: y - 0.6 * size, width: 1.4 * size, height: 1.2 * size };
     x += textWidth(FATE_NAMES[fate], size) + 2.5 * size;

@@ -5,8 +5,10 @@ import { list, serverName } from '../format.ts';
 
 /** Logs as the reader sees them. */
 export interface AskedLogs extends LogsQuestion {
-  /** The index that each column has in a run whose logs were cut. Without them, the columns count from 1. */
+  /** The index that each column has in a run whose logs were cut. */
   readonly indices?: readonly number[];
+  /** Otherwise the columns count from this index, by default from 1. */
+  readonly firstIndex?: number;
 }
 
 /** A sentence, and the reason that stands below it in smaller type. */
@@ -22,11 +24,12 @@ export const termAt = (asked: LogsQuestion, { server, index }: Cell): number | u
   logOf(asked, server)[index - 1];
 
 /** The index that the reader sees above a column. */
-export const shownIndex = ({ indices }: AskedLogs, index: number): number => indices?.[index - 1] ?? index;
+export const shownIndex = ({ indices, firstIndex = 1 }: AskedLogs, index: number): number =>
+  indices?.[index - 1] ?? firstIndex + index - 1;
 
-/** Whether some entries of the run are left out. */
-export const isCut = ({ indices }: AskedLogs): boolean =>
-  indices?.some((index, at) => index !== at + 1) ?? false;
+/** Whether the table leaves out some entries. */
+export const isCut = (asked: AskedLogs): boolean =>
+  cellsOf(asked).some(({ index }) => shownIndex(asked, index) !== index);
 
 export const isSameCell = (a: Cell | null | undefined, b: Cell): boolean =>
   a?.server === b.server && a.index === b.index;

@@ -14,7 +14,7 @@ export function sharedAddress(
   { source, asked, gap, address }: Answered,
   ask: LogsAddress['ask'],
 ): LogsAddress {
-  const terms = logsInAddress(asked.logs);
+  const terms = logsInAddress(asked);
   if (source === 'puzzle') return { logs: ask === null ? terms : address.logs, ask: null };
   const isPlain = gap === null && asked.learners.length === 0 && !isCut(asked);
   return { logs: source === 'run' && isPlain ? terms : address.logs, ask };

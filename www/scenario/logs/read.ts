@@ -13,6 +13,8 @@ export interface ReadLogs {
   readonly logs: number[][];
   /** What the text calls each server; empty where it has no name. */
   readonly names: readonly string[];
+  /** The index of the first column. It is above 1 if a header begins later, as in `10 11 12`. */
+  readonly firstIndex: number;
   /** Whether the first row was taken for the indexes. */
   readonly hasHeader: boolean;
 }
@@ -46,7 +48,9 @@ export function readLogs(text: string): ReadLogs | Unreadable {
     if (logs.push(log) > MOST_SERVERS)
       return { error: `${row.place}: this is the tenth log. There is room for nine servers.` };
   }
-  return { logs, names: rows.map(({ name }) => name), hasHeader };
+  const indexes = hasHeader && all[0] ? termsIn(all[0]) : [];
+  const firstIndex = countsUp(indexes) ? Math.min(indexes[0] || 1, HIGHEST_TERM) : 1;
+  return { logs, firstIndex, names: rows.map(({ name }) => name), hasHeader };
 }
 
 const termsIn = ({ cells }: Row): number[] =>

@@ -19,28 +19,70 @@ interface Line extends Pick<Row, 'place' | 'isAboveRule'> {
   readonly text: string;
 }
 
-/** A line of a table's frame. A single dash is an empty log. */
+// Lines.
+
+/** A line of a table's frame, such as `+--+--+`. A single dash is an empty log. */
 const RULE = /^(?=[\s|:+=-]*$).*(--|==|\+-\+|-:? ?\| ?:?-)/;
+/** `|--|:-:|`. */
 const MARKDOWN_RULE = /^[\s:-]*\|[\s|:-]*$/;
 /** Code fences, comments, captions, and the brackets around a list of logs. */
 const NO_LOG = /^\s*(```|~~~|\/\/|#+\s*\p{L}|(figure|fig\.|question|exercise) ?\d|[[\]{}][\s,;]*$)|^ *$/iu;
 /** A remark after a log, such as `(leader)` or `<- crashed`. */
 const REMARK = /(?<=[\d\]|:] *)(\((?!t\d|term \d)\p{L}[^()]*\)|(<-+|←) *\p{L}.*|(#|\/\/).*) *$/iu;
-/** What an entry holds besides its term, such as `x=3`. */
-const COMMAND = /:?\b\p{L}+ ?(=|:=|<-|←) ?\w+/gu;
-/** A name that a colon, an equals sign or an arrow ends. */
+/** Nine logs of 64 entries fit. A longer line has too many entries, also after it is cut. */
+const LONGEST_LINE = 4000;
+const LONGEST_NAME = 100;
+
+// Between the logs of one line.
+
+/** The place before `S2` in `S1: 1 1, S2: 1`, and before `(b)` in `(a) 1 1 (b) 1`. */
+const BEFORE_NAME = /(?<=[\d\]:-][\s,]+)(?=["']?(?:\bs\d|\b(?:server|node) ?\d|\([a-i]\)))/i;
+/** The second comma of `[1,1], [1]`. */
+const BETWEEN_BRACKETS = /(?<=\])[\s,]*(?=\[)/;
+/** `1 1 | 1`. In `1 | 1 | 1`, the bars separate entries. */
+const LOGS_WITH_BARS = /^(?=.*\d[ ,]\d)[\d ,-]+(\|[\d ,-]+)+$/;
+/** `112` or `-`. */
+const SHORT_LOG = /^([1-9]+|-)$/;
+
+// Names.
+
+/** A name that a colon, an equals sign or an arrow ends: `Leader (term 3):`, `S1 =` or `node0 ->`. */
 const NAME_AND_SIGN = /^([^\p{L}\d]*(?!t\d)\p{L}[^:=→|\t]*?|\s*\d(?=: |:$))\s*(:=?|=>?|->|→)/iu;
-/** The words before the first term, or the `1)` of a list. */
+/** The words before the first term, such as `(a)` or `leader for term 8`, or the `1)` of a list. */
 const WORDS =
   /^(([^\p{L}\d]*(?!t\d|empty|none|x\b)\p{L}[\p{L}\d]*(?![\p{L}\d])( term \d+)?)+[).]?|\s*\(?\d[).](?=\s))/iu;
 /** The number of “Server 2” belongs to its name. */
 const NUMBERED = /^[^\p{L}\d]*(server|node|peer|replica|follower|log|s)[ #]+(\d+)\b(?!,)/iu;
-/** Such a line is a server with an empty log. Other words without entries, before the logs or after them, are prose. */
+/** A server with an empty log: `S3`, `(b)`, `Follower C` or `Ann:`. Other words without entries, before the logs or after them, are prose. */
 const SERVER =
   /^\W*(\p{L}{0,8}[ _-]?\d{1,2}|\p{L}|(leader|follower|server|node|peer|replica)( \p{L})?|(?!logs|terms|servers|question)\p{L}+:)( ?\(.*\))?\W*$/iu;
-/** Nine logs of 64 entries fit. A longer line has too many entries, also after it is cut. */
-const LONGEST_LINE = 4000;
-const LONGEST_NAME = 100;
+/** `S1` or `Node 1`, above a column. */
+const COLUMN_HEAD = /^(s|server|node) ?\d$/i;
+/** All before the terms of `begin S1 term 3 log 1 1 2`. */
+const UP_TO_LOG = /^\W*\p{L}.*\blog\b[\s:=]*(?=[\d[][^:]*$)/iu;
+/** In `S1 1 x=3`, the equals sign does not end the name. */
+const ENDS_IN_COMMAND = /\s\d+\W+\p{L}+\s*=$/u;
+/** The `#` before the indexes of a table. */
+const NUMBER_SIGN = /^\W*?#(?=[\s|])/;
+/** The `(leader)` of `Server 1 (leader)`. */
+const ROLE = /^ ?\((?!t\d)\p{L}[^()]*\)/iu;
+/** The signs of `- **S1**:`. */
+const AROUND_NAME = /^[^\p{L}\d(]+|[^\p{L}\d)]+$/gu;
+/** The `",` of `"S1",1,2`, or the second bar of `| S1 | 1 |`. */
+const END_OF_NAME_CELL = /^[ *"'`]*[|\t,;]/;
+
+// Cells.
+
+/** What an entry holds besides its term, such as `x=3`. */
+const COMMAND = /:?\b\p{L}+ ?(=|:=|<-|←) ?\w+/gu;
+/** A term, or what stands for an empty log. */
+const LOG_START = /[\d[∅-]|empty|none/;
+/** Entries with their indexes: `(1,1) (2,1)`, or a single `(1,3)`. */
+const PAIRS = /\(\d+, ?\d+\).*\(\d+, ?\d+\)|^ ?\[?\((1, ?\d+|\d+, ?1)\)\]? ?$/;
+/** The signs of `[1]`, `**1**`, `1 -> 2` and `1-2`. */
+const DECORATION = /[()[\]{}<"'`]|\*\*|-?>|→|(?<=\d)-(?=\d)|\.\.\./g;
+/** What separates the cells of a table. */
+const BETWEEN_CELLS = /[|\t,;]/;
 
 export function rowsOf(text: string): Row[] {
   const lines = transposed(linesOf(text));
@@ -51,10 +93,10 @@ export function rowsOf(text: string): Row[] {
   const isSheet = new Set(lines.map(({ text }) => text.split('\t').length)).size === 1;
   const rows = lines.map(({ text, ...line }) => {
     const named = nameIn(text.slice(0, LONGEST_NAME), areNumbered);
-    const name = named.replace(/^[^\p{L}\d(]+|[^\p{L}\d)]+$/gu, '');
+    const name = named.replace(AROUND_NAME, '');
     const rest = text.slice(named.length);
-    const body = named === '' ? rest.replace(/^ *\|/, '') : rest.replace(/^[ *"'`]*[|\t,;]/, '');
-    const hasLog = name === '' || line.isAboveRule || /[\d[∅-]|empty|none/.test(rest) || SERVER.test(named);
+    const body = named === '' ? rest.replace(/^ *\|/, '') : rest.replace(END_OF_NAME_CELL, '');
+    const hasLog = name === '' || line.isAboveRule || LOG_START.test(rest) || SERVER.test(named);
     return { row: { ...line, name, cells: cellsOf(isSheet ? body : body.trimStart()) }, hasLog };
   });
   const [first, last] = [rows.findIndex(({ hasLog }) => hasLog), rows.findLastIndex(({ hasLog }) => hasLog)];
@@ -64,15 +106,15 @@ export function rowsOf(text: string): Row[] {
 function linesOf(text: string): Line[] {
   const all = text
     .normalize('NFKC') // non-breaking spaces, wide digits and subscripts
-    .replace(/\p{Cf}/gu, '')
+    .replace(/\p{Cf}/gu, '') // invisible characters, such as a byte order mark
     .replace(/[\p{Pd}−─━═]/gu, '-')
     .replace(/[│┃║&]/g, '|')
     .replace(/\\(\\|hline)/g, '') // a table in LaTeX
     .replace(/(?<=\d)\.(?=\d)/g, /\d\.\d+\.\d/.test(text) ? ' ' : '.') // `1.1.2`
-    .replace(/[\u2500-\u257f]/g, '+')
+    .replace(/[\u2500-\u257f]/g, '+') // the corners of a drawn frame
     .replace(/ {2,}/g, ' ')
     .split(/\r\n?|[\n\u2028]/)
-    .map((line) => line.replace(/^ ?>+/, '').slice(0, LONGEST_LINE));
+    .map((line) => line.replace(/^ ?>+/, '').slice(0, LONGEST_LINE)); // `>` quotes
   const isLog = (line: string) => !NO_LOG.test(line) && !RULE.test(line);
   // An empty row of a spreadsheet is an empty log, unless it is above or below the others.
   const filled = all.flatMap((line, i) => (isLog(line) && line.trim() !== '' ? [i] : []));
@@ -92,19 +134,19 @@ function linesOf(text: string): Line[] {
 function logsOnLine(line: string): string[] {
   const text = line.replace(/[\s;/.]+$/, '');
   if (/[/;]/.test(text)) return text.split(/[/;]/);
-  const named = text.split(/(?<=[\d\]:-][\s,]+)(?=["']?(?:\bs\d|\b(?:server|node) ?\d|\([a-i]\)))/i);
+  const named = text.split(BEFORE_NAME);
   if (named.length > 1) return named;
-  if (/\][\s,]*\[/.test(text)) return text.split(/(?<=\])[\s,]*(?=\[)/);
-  if (/\d[ ,]\d/.test(text) && /^[\d ,-]+(\|[\d ,-]+)+$/.test(text)) return text.split('|');
+  if (BETWEEN_BRACKETS.test(text)) return text.split(BETWEEN_BRACKETS);
+  if (LOGS_WITH_BARS.test(text)) return text.split('|');
   const words = text.trim().split(/[ ,|]+/);
-  const areLogs = words.some(({ length }) => length > 2) && words.every((word) => /^([1-9]+|-)$/.test(word));
+  const areLogs = words.some(({ length }) => length > 2) && words.every((word) => SHORT_LOG.test(word));
   return areLogs ? words : [text];
 }
 
 /** A table with a column for each server becomes one with a row for each. */
 function transposed(lines: readonly Line[]): readonly Line[] {
-  const [heads = [], ...rows] = lines.map(({ text }) => text.split(/[|\t,;]/).map((cell) => cell.trim()));
-  const columns = heads.flatMap((head, at) => (/^(s|server|node) ?\d$/i.test(head) ? [at] : []));
+  const [heads = [], ...rows] = lines.map(({ text }) => text.split(BETWEEN_CELLS).map((cell) => cell.trim()));
+  const columns = heads.flatMap((head, at) => (COLUMN_HEAD.test(head) ? [at] : []));
   if (columns.length < 2 || rows.length === 0) return lines;
   return columns.map((at, n) => ({
     text: `${heads[at]}:${rows.map((cells) => cells[at] ?? '').join('|')}`,
@@ -115,23 +157,23 @@ function transposed(lines: readonly Line[]): readonly Line[] {
 
 /** The start of a line, up to the end of its name. */
 function nameIn(text: string, areNumbered: boolean): string {
-  const asInScenario = /^\W*\p{L}.*\blog\b[\s:=]*(?=[\d[][^:]*$)/iu.exec(text); // `begin S1 term 3 log 1 1 2`
+  const asInScenario = UP_TO_LOG.exec(text);
   const signed = NAME_AND_SIGN.exec(text);
-  const isCommand = signed !== null && /\s\d+\W+\p{L}+\s*=$/u.test(signed[0]); // `S1 1 x=3`
+  const isCommand = signed !== null && ENDS_IN_COMMAND.test(signed[0]);
   const numbered = areNumbered ? NUMBERED.exec(text) : null;
   const found = asInScenario ?? (isCommand ? null : signed) ?? numbered ?? WORDS.exec(text);
-  const name = found?.[0] ?? /^\W*?#(?=[\s|])/.exec(text)?.[0] ?? '';
-  return name + (/^ ?\((?!t\d)\p{L}[^()]*\)/iu.exec(text.slice(name.length))?.[0] ?? ''); // `Server 1 (leader)`
+  const name = found?.[0] ?? NUMBER_SIGN.exec(text)?.[0] ?? '';
+  return name + (ROLE.exec(text.slice(name.length))?.[0] ?? '');
 }
 
 function cellsOf(body: string): string[] {
-  const hasPairs = /\(\d+, ?\d+\).*\(\d+, ?\d+\)|^ ?\[?\((1, ?\d+|\d+, ?1)\)\]? ?$/.test(body);
+  const hasPairs = PAIRS.test(body);
   return (hasPairs ? body.replace(/\((\d+), ?(\d+)\)/g, ' $1:$2 ') : body)
     .replace(COMMAND, '')
     .replace(/\bterm[ :]*/gi, 't')
-    .replace(/[()[\]{}<"'`]|\*\*|-?>|→|(?<=\d)-(?=\d)|\.\.\./g, ' ')
+    .replace(DECORATION, ' ')
     .replace(/\. *$/, '')
-    .split(/[|\t,;]/)
+    .split(BETWEEN_CELLS)
     .flatMap((cell) =>
       cell
         .trim()

@@ -33,7 +33,7 @@ function fromText(text: string): Asking {
   const read = readLogs(text);
   return 'error' in read
     ? { ...BLANK, field: { text, read } }
-    : { ...BLANK, asked: { ...BLANK.asked, logs: read.logs } };
+    : { ...BLANK, asked: { ...BLANK.asked, logs: read.logs, firstIndex: read.firstIndex } };
 }
 
 export const fromFigure = (figure: keyof typeof FIGURES): Asking => ({
@@ -84,6 +84,6 @@ export function promptsIn(ask: string): Prompt[] {
 
 export function addressOf({ source, asked, puzzle, exercise }: Asking): LogsAddress {
   if (source === 'puzzle') return { logs: `puzzle-${puzzle + 1}`, ask: null };
-  const logs = source === 'own' ? logsInAddress(asked.logs) : source === 'run' ? '' : source;
+  const logs = source === 'own' ? logsInAddress(asked) : source === 'run' ? '' : source;
   return { logs, ask: exercise?.prompts.map(({ about }) => about).join('-') ?? null };
 }

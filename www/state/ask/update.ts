@@ -1,6 +1,13 @@
 // Computes the next state of *Ask the logs* from what the reader does. A pure function.
 
-import { highestTerm, isSameCell, isSameEntry, logOf, termAt } from '../../explain/logs/table.ts';
+import {
+  type AskedLogs,
+  highestTerm,
+  isSameCell,
+  isSameEntry,
+  logOf,
+  termAt,
+} from '../../explain/logs/table.ts';
 import type { Cell } from '../../generated/outlook.ts';
 import { HIGHEST_TERM, MOST_ENTRIES, MOST_SERVERS, readLogs } from '../../scenario/logs/read.ts';
 import { logsAsLines } from '../../scenario/logs/write.ts';
@@ -34,18 +41,20 @@ export function updateAsking(before: Asking, edit: AskEdit): Asking {
       return cursor ? remove(asking, cursor) : asking;
     case 'undone': {
       const last = asking.earlier.at(-1);
-      return last ? { ...withLogs(asking, last.logs, null), earlier: asking.earlier.slice(0, -1) } : asking;
+      return last
+        ? { ...withLogs(asking, last.logs, null, last.firstIndex ?? 1), earlier: asking.earlier.slice(0, -1) }
+        : asking;
     }
     case 'fieldToggled':
       return {
         ...asking,
         cursor: null,
         showsStory: false,
-        field: asking.field ? null : fieldOf(asking.asked.logs),
+        field: asking.field ? null : fieldOf(asking.asked),
       };
     case 'textEdited': {
       const read = readLogs(edit.text);
-      const next = 'error' in read ? asking : withLogs(asking, read.logs, null);
+      const next = 'error' in read ? asking : withLogs(asking, read.logs, null, read.firstIndex);
       return { ...next, cursor: null, showsStory: false, field: { text: edit.text, read } };
     }
     case 'figureChosen':
@@ -123,21 +132,27 @@ function remove(asking: Asking, { server, index }: Cell): Asking {
 }
 
 /** Edited logs are no longer those of a run, a figure or an exercise. */
-function withLogs(asking: Asking, logs: number[][], cursor: Cell | null): Asking {
+function withLogs(
+  asking: Asking,
+  logs: number[][],
+  cursor: Cell | null,
+  firstIndex = asking.asked.firstIndex ?? 1,
+): Asking {
+  const asked = { logs, learners: [], term: 0, firstIndex };
   return {
     ...asking,
     source: 'own',
-    asked: { logs, learners: [], term: 0 },
+    asked,
     gap: null,
     exercise: null,
     cursor,
-    field: asking.field && fieldOf(logs),
+    field: asking.field && fieldOf(asked),
     earlier: [...asking.earlier, asking.asked].slice(-MOST_EARLIER),
     notice: '',
   };
 }
 
-const fieldOf = (logs: number[][]): Asking['field'] => ({
-  text: logsAsLines(logs),
-  read: { logs, names: [], hasHeader: false },
+const fieldOf = ({ logs, firstIndex = 1 }: AskedLogs): Asking['field'] => ({
+  text: logsAsLines({ logs, firstIndex }),
+  read: { logs, firstIndex, names: [], hasHeader: false },
 });

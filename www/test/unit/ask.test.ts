@@ -43,7 +43,7 @@ async function asking(logs: string, { ask, run = 'raft 1', atUs = 0 }: Opening =
     answered,
     searched,
     command,
-    logs: () => logsInAddress(answered().asked.logs),
+    logs: () => logsInAddress(answered().asked),
     table: () => tableOf(answered()),
     said: () => `${sceneOf(answered()).text} ${sceneOf(answered()).aside}`.trim(),
     labels: () => offers().map(({ label }) => label),
@@ -128,6 +128,13 @@ describe('editing', () => {
     expect(view.logs()).toBe('1/1/129/1');
   });
 
+  test('the indexes of a pasted header stay', async () => {
+    const view = await asking('    10 11 12\nS1: 3\nS2: 3 3 4\nS3: 3 3 5');
+    view.choose(2, 4);
+    expect(view.said()).toMatch(/^Entry 13 of S2 /);
+    expect(view.answered().address.logs).toBe('index:10/3/3344/335');
+  });
+
   test('a finger adds entries and up to nine servers', async () => {
     const view = await asking('12');
     view.choose(1, 3);
@@ -203,7 +210,7 @@ test('each button of Figure 8 plays a run that shows what it says', async () => 
   expect(atEnd('Show how it is lost').logs.map((log) => log[1])).not.toContain(2);
   expect(atEnd('Show how it is kept').logs.map((log) => log[1])).toEqual([2, 2, 2, 2, 2]);
   view.press('How can these logs arise?');
-  expect(logsInAddress(atEnd('Play the story').logs)).toBe(view.logs());
+  expect(logsInAddress(atEnd('Play the story'))).toBe(view.logs());
 });
 
 describe('exercises', () => {

@@ -138,9 +138,9 @@ test('what is written is read back', () => {
     ],
     [[111, 222]],
   ];
-  for (const logs of sets) {
-    expect(readLogs(logsAsLines(logs))).toMatchObject({ logs });
-    expect(readLogs(logsInAddress(logs))).toMatchObject({ logs });
-    expect(logsInAddress(logs)).toMatch(/^[\w:,/]*\d$/);
+  for (const written of sets.flatMap((logs) => [1, 10].map((firstIndex) => ({ logs, firstIndex })))) {
+    expect(readLogs(logsAsLines(written))).toMatchObject(written);
+    expect(readLogs(logsInAddress(written))).toMatchObject(written);
+    expect(logsInAddress(written)).toMatch(/^[\w:,/]*\d$/);
   }
 });
