@@ -231,12 +231,12 @@ impl Shared {
                 }
             }
             Item::LogPart(part) => {
-                (program.transcript(part.cluster.as_deref(), is_logged)).add_part(&part, &mut self.names)
+                let transcript = program.transcript(part.cluster.as_deref(), is_logged);
+                transcript.add_part(&part, &mut self.names);
             }
             Item::WithoutRole(line) => {
-                program
-                    .transcript(None, is_logged)
-                    .skip(number, line, &mut self.names)
+                let transcript = program.transcript(None, is_logged);
+                transcript.skip(number, &line, &mut self.names);
             }
             Item::Broken(why) => {
                 is_broken = true;

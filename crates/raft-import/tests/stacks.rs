@@ -130,6 +130,12 @@ Goroutine 12 (running) created at:
         )
     );
     assert!(observations.contains("A majority has entry 2"), "{observations}");
+    let crash = stack("7 [running]", &[("lab.(*Raft).send(0xc0)", "raft.go:41")]);
+    assert!(
+        told(&format!("{race}panic: x\n{crash}"))
+            .1
+            .starts_with("The program crashed in")
+    );
     let (output, _) = told(&format!(
         "Fatal: no leader\n{}panic: later",
         "S1 sends\n".repeat(99)

@@ -138,7 +138,7 @@ impl Printer {
         match self.rules.entry((gravity, found.check)) {
             Entry::Vacant(first) => first.insert(Repeated::default()).unsaid = lines(),
             Entry::Occupied(known) => {
-                (known.into_mut().others).push(format!("{name}{}", run.place_of(found.seq)))
+                (known.into_mut().others).push(format!("{name}{}", run.place_of(found.seq)));
             }
         }
     }

@@ -85,17 +85,13 @@ impl AtFailure<'_> {
         servers.sort_by_key(|(name, _)| (name.len(), name.clone()));
         Ending {
             servers,
-            observations: [
-                failure.observations.clone(),
-                moment.observations(failure.is_crash),
-            ]
-            .concat(),
+            observations: [failure.observations.clone(), moment.observations(failure)].concat(),
         }
     }
 }
 
 impl Moment<'_> {
-    fn observations(&self, is_crash: bool) -> Vec<String> {
+    fn observations(&self, failure: &ExplainedFailure) -> Vec<String> {
         let mut found = Vec::new();
         if self.shows_roles && !self.leader().is_some_and(|leader| self.is_followed(leader)) {
             found.extend(self.without_leader());
@@ -122,14 +118,7 @@ impl Moment<'_> {
         found.extend(other_terms);
         found.extend(self.silence());
         if found.is_empty() {
-            let (name, term) = (leader.label(), leader.term);
-            let calm =
-                format!("{name} leads term {term}, and the lines show nothing that Raft still has to do.");
-            let advice = "Look at what the lines do not show, such as how entries are applied.".into();
-            let more = [last_commit, reign.if_unheard(reign.followers()), Some(advice)];
-            found.push(calm);
-            found.extend(more.into_iter().flatten().filter(|_| !is_crash));
-            return vec![found.join(" ")];
+            found.push(calm(&reign, last_commit, failure));
         }
         found
     }
@@ -278,6 +267,17 @@ impl fmt::Display for Lapse {
             (_, tenths) => write!(f, "{}.{} s", tenths / 10, tenths % 10),
         }
     }
+}
+
+/// What can be said if nothing is stuck. After a crash, the stacks say more.
+fn calm(reign: &Reign, last_commit: Option<String>, failure: &ExplainedFailure) -> String {
+    let (name, term) = (reign.leader.label(), reign.leader.term);
+    let calm = format!("{name} leads term {term}, and the lines show nothing that Raft still has to do.");
+    let advice = "Look at what the lines do not show, such as how entries are applied.";
+    let advice = failure.observations.is_empty().then(|| advice.into());
+    let more = [last_commit, reign.if_unheard(reign.followers()), advice];
+    let more = more.into_iter().flatten().filter(|_| !failure.is_crash);
+    [calm].into_iter().chain(more).collect::<Vec<_>>().join(" ")
 }
 
 fn names<'s>(servers: impl IntoIterator<Item = Seen<'s>>) -> String {

@@ -4,6 +4,7 @@ use super::goroutines::Goroutines;
 use super::json::cut;
 use serde::Serialize;
 use std::collections::VecDeque;
+use std::mem;
 
 /// Of the output before a failure, so many messages of the test are kept, and so many other lines.
 const MESSAGES_BEFORE: usize = 10;
@@ -50,7 +51,7 @@ pub(crate) enum Alert {
 #[derive(Clone, Debug)]
 pub(crate) struct ExplainedFailure {
     pub(crate) test: FailedTest,
-    /// Whether the program crashed, hung or had a data race.
+    /// Whether the program crashed or hung.
     pub(crate) is_crash: bool,
     /// What the stacks show.
     pub(crate) observations: Vec<String>,
@@ -65,6 +66,7 @@ pub(super) struct Failing {
     only_races: bool,
     /// Whether the report of a data race has begun, and not ended.
     is_in_race: bool,
+    has_race: bool,
     is_crash: bool,
     first: Vec<String>,
     later: VecDeque<String>,
@@ -86,9 +88,15 @@ impl Failing {
         if self.only_races && (is_of_test || has_reason) {
             (self.line, self.only_races) = (number, !has_reason);
         }
-        let repeats_race = alert == Some(Alert::Race) && self.is_crash;
-        self.is_crash |= matches!(alert, Some(Alert::Crash | Alert::Race));
-        self.is_in_race = (self.is_in_race || alert == Some(Alert::Race)) && !line.starts_with("====");
+        let repeats_race = alert == Some(Alert::Race) && mem::replace(&mut self.has_race, true);
+        self.is_in_race |= alert == Some(Alert::Race);
+        if alert == Some(Alert::Crash) {
+            self.is_crash = true;
+            self.goroutines.crash();
+        } else if self.is_in_race && line.starts_with("====") {
+            self.is_in_race = false;
+            return self.goroutines.close();
+        }
         // After the report of a data race, the program prints as before.
         if repeats_race || self.only_races && !self.is_in_race && alert.is_none() && !is_message(line) {
             return;

@@ -38,6 +38,8 @@ pub(super) struct Goroutines {
     all: Vec<Stack>,
     /// How many stacks have been read.
     read: usize,
+    /// Whether the next stack is the first one after a crash.
+    follows_crash: bool,
 }
 
 #[derive(Debug)]
@@ -86,8 +88,9 @@ impl Goroutines {
     /// Reads a line of output. Returns whether it is a part of a stack.
     pub(super) fn add(&mut self, line: &str) -> bool {
         let line = line.trim();
-        if let Some(state) = Doing::of_header(line, self.read == 0) {
+        if let Some(state) = Doing::of_header(line, self.follows_crash) {
             self.close();
+            self.follows_crash = false;
             self.open = Some(Stack::new(line, state));
             self.read += 1;
             return true;
@@ -100,7 +103,13 @@ impl Goroutines {
         self.open.as_mut().is_some_and(|stack| stack.add(line))
     }
 
-    fn close(&mut self) {
+    /// Notes that the program crashes. Go prints the goroutine that did it first.
+    pub(super) fn crash(&mut self) {
+        self.follows_crash = true;
+    }
+
+    /// Ends the stack that is being read.
+    pub(super) fn close(&mut self) {
         let Some(mut stack) = self.open.take().filter(|stack| stack.state != Doing::Started) else {
             return;
         };
@@ -141,8 +150,8 @@ impl Goroutines {
 }
 
 impl Doing {
-    /// `None` if no stack begins in this line. Go prints the goroutine that crashes first.
-    fn of_header(line: &str, is_first: bool) -> Option<Doing> {
+    /// `None` if no stack begins in this line.
+    fn of_header(line: &str, follows_crash: bool) -> Option<Doing> {
         let line = line.strip_suffix(':')?;
         if line.starts_with("Goroutine ") && line.ends_with(" created at") {
             return Some(Doing::Started);
@@ -152,7 +161,7 @@ impl Doing {
         }
         let (_, state) = line.strip_prefix("goroutine ")?.split_once('[')?;
         Some(match state.split([',', ']']).next()? {
-            "running" if is_first => Doing::Crashes,
+            "running" if follows_crash => Doing::Crashes,
             state if state.starts_with("chan send") => Doing::Sends,
             state if state.contains("Mutex.") => Doing::Locks,
             _ => Doing::Other,

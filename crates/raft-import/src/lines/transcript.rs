@@ -161,7 +161,7 @@ impl Transcript {
     }
 
     /// Remembers a line that lacks the role.
-    pub(crate) fn skip(&mut self, number: u32, line: WithoutRole, names: &mut Names) {
+    pub(crate) fn skip(&mut self, number: u32, line: &WithoutRole, names: &mut Names) {
         self.last_line = number;
         self.without_role.push(SkippedLine {
             line: number,

@@ -17,7 +17,7 @@ const SLOW_US: u64 = 500_000;
 /// A leader and its followers.
 pub(super) struct Reign<'a> {
     moment: &'a Moment<'a>,
-    leader: Seen<'a>,
+    pub(super) leader: Seen<'a>,
     elected: When,
     /// Each follower in its term, with the number of entries that it has in common with the leader.
     followers: Vec<(Seen<'a>, u64)>,
