@@ -65,14 +65,13 @@ function judged(
 export function choosingInPicture({ phase, step, dispatch, act }: LessonView): LessonView['dispatch'] {
   if (phase !== 'question' || !step.question || step.question.subject.kind === 'outcome') return dispatch;
   const { subject, options: all } = step.question;
+  const choose = (id: string) =>
+    all.some((option) => option.id === id) && act({ type: 'choose', option: id });
   return (action) => {
-    let id: string | undefined;
-    if (action.type === 'serverSelected' && subject.kind === 'servers') id = action.id;
-    else if (action.type === 'entrySelected') {
-      if (subject.kind !== 'entries') id = action.server;
-      else if (action.server === subject.server) id = String(action.index);
-    }
-    if (id !== undefined && all.some((option) => option.id === id)) act({ type: 'choose', option: id });
+    // The menu of an entry would tell what becomes of it.
+    if (action.type === 'entrySelected')
+      choose(subject.kind === 'entries' ? String(action.index) : action.server);
+    else if (action.type === 'serverSelected' && subject.kind === 'servers') choose(action.id);
     else dispatch(action);
   };
 }
