@@ -45,6 +45,30 @@ export interface LessonProgress {
   readonly error: string | null;
 }
 
+/** Before the reader has opened a lesson. */
+export const NO_PROGRESS: LessonProgress = {
+  completed: [],
+  scores: {},
+  name: null,
+  lesson: null,
+  step: 0,
+  screen: 0,
+  atUs: 0,
+  slowUntilUs: null,
+  isJustDone: false,
+  removed: [],
+  focusRequests: 0,
+  captionAtStart: null,
+  isOriginalRun: true,
+  isChanged: false,
+  isSearching: false,
+  offered: [],
+  chosen: [],
+  reminders: 0,
+  verdict: null,
+  error: null,
+};
+
 export interface LessonScore {
   /** How many questions the reader has answered correctly, at the first attempt and without *Tell me*. */
   readonly unaided: number;

@@ -1,12 +1,9 @@
-// When the conditions of a lesson are checked, and what they see.
+// When the conditions of a lesson are checked.
 
 /** The simulated time between two checks. The checks are at fixed times, so all readers pause at the same event. */
 const CHECK_US = 1_000;
 /** Checks lie between whole milliseconds, because commands of scenarios happen at whole milliseconds. */
 const CHECK_OFFSET_US = 500;
-
-/** How many log entries a condition sees. */
-export const LOG_ENTRIES = 64;
 
 /** The time of the first check after this one. */
 export const nextCheckUs = (atUs: number): number =>

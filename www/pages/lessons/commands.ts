@@ -19,6 +19,30 @@ export const offeredCommands = (
     return words && line ? [{ label: words, line, replayFromUs }] : [];
   });
 
+/** *Do it for me* gives one command in this time, so that the reader can follow, and repeats a command only after the longer time. */
+const HELP_PAUSE_US = 150_000;
+const HELP_REPEAT_US = 600_000;
+
+/** Chooses the commands with which *Do it for me* completes a task. */
+export class TaskHelper {
+  /** When it last gave each command, by its button's label, and any command. */
+  readonly #given = new Map<string, number>();
+  #lastGivenUs = Number.NEGATIVE_INFINITY;
+
+  /** The first offered command that was not given lately; `undefined` if it is too early for another one. */
+  choose(atUs: number, offered: () => readonly OfferedCommand[]): OfferedCommand | undefined {
+    if (atUs < this.#lastGivenUs + HELP_PAUSE_US) return undefined;
+    const keyOf = ({ label }: OfferedCommand) => label.replace(/=.*/, ''); // a write with another value is the same command
+    const next = offered().find(
+      (one) => atUs >= (this.#given.get(keyOf(one)) ?? Number.NEGATIVE_INFINITY) + HELP_REPEAT_US,
+    );
+    if (!next) return undefined;
+    this.#given.set(keyOf(next), atUs);
+    this.#lastGivenUs = atUs;
+    return next;
+  }
+}
+
 const PLACEHOLDERS = /\b(LEADER|DEPOSED|FOLLOWERS|FOLLOWER|DOWN|CLIENT|PAIR)\b/g;
 
 /** Replaces the words in capitals. Returns `null` if the cluster has nothing that one of them stands for. */

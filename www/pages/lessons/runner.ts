@@ -2,20 +2,23 @@
 // engine decides when a step is complete; a lesson never shows anything that the engine did not do.
 
 import type { Session } from '../../engine/engine.ts';
-import type { Frame } from '../../generated/engine.ts';
-import type { ConditionContext } from '../../lessons/conditions.ts';
 import { fetchLesson, type Goal, LESSONS, type LessonStep } from '../../lessons/lesson.ts';
-import type { LessonCommand, LessonProgress, OfferedCommand, QuizVerdict } from '../../lessons/progress.ts';
-import { Since } from '../../lessons/since.ts';
+import {
+  type LessonCommand,
+  type LessonProgress,
+  NO_PROGRESS,
+  type OfferedCommand,
+  type QuizVerdict,
+} from '../../lessons/progress.ts';
 import type { Action } from '../../state/actions.ts';
 import { isLessonOnStage, type LessonPhase, lessonPhase, SLOW_PART_US } from '../../state/lesson.ts';
 import type { State } from '../../state/state.ts';
-import { LOG_ENTRIES, nextCheckUs } from './checks.ts';
-import { offeredCommands } from './commands.ts';
+import { nextCheckUs } from './checks.ts';
+import { offeredCommands, TaskHelper } from './commands.ts';
 import { completedLessons, storeCompleted, storedScores, storeScore } from './completed.ts';
 import { firstDifferenceUs, withCommands } from './original-run.ts';
 import { Quiz } from './quiz.ts';
-import { removedSince } from './removed-entries.ts';
+import { StepEvents, type StepStart } from './step-events.ts';
 
 /** The functions of the page that the lesson runner uses. */
 export interface LessonHost {
@@ -26,12 +29,8 @@ export interface LessonHost {
   moved(session: Session): void;
 }
 
-/** The moment at which a step began. */
-interface StepStart {
-  readonly atUs: number;
-  readonly frame: Frame;
-  /** The lesson's own run at that time, as a scenario. */
-  readonly text: string;
+/** A step that the reader has reached. */
+interface ReachedStep extends StepStart {
   readonly removed: LessonProgress['removed'];
 }
 
@@ -53,35 +52,9 @@ const ESTIMATE_US = 5_000;
 const SLICE_MS = 60;
 /** How far *Skip ahead* moves the time while the task of a step is still to be done. */
 const SKIP_US = 300_000;
-/** *Do it for me* gives one command in this time, so that the reader can follow, and repeats a command only after the longer time. */
-const HELP_PAUSE_US = 150_000;
-const HELP_REPEAT_US = 600_000;
 const NOT_FETCHED = 'This lesson could not be loaded. Are you offline?';
 const unknownLesson = (name: string): string =>
   `There is no lesson named “${name.slice(0, 40)}”. Choose one of these.`;
-
-const NO_PROGRESS: LessonProgress = {
-  completed: [],
-  scores: {},
-  name: null,
-  lesson: null,
-  step: 0,
-  screen: 0,
-  atUs: 0,
-  slowUntilUs: null,
-  isJustDone: false,
-  removed: [],
-  focusRequests: 0,
-  captionAtStart: null,
-  isOriginalRun: true,
-  isChanged: false,
-  isSearching: false,
-  offered: [],
-  chosen: [],
-  reminders: 0,
-  verdict: null,
-  error: null,
-};
 
 export class LessonRunner {
   readonly #host: LessonHost;
@@ -95,17 +68,14 @@ export class LessonRunner {
   /** The questions that the reader has reached, by their steps. */
   #quizzes = new Map<number, Quiz>();
   /** Where each step began, for the steps that the reader has reached. */
-  #starts: StepStart[] = [];
+  #starts: ReachedStep[] = [];
   /** The time up to which the condition of a step without a task was checked. */
   #checkedUs = 0;
   #steering: Steering = 'reader';
-  /** When *Do it for me* last gave each command, by its button's label, and any command. */
-  #given = new Map<string, number>();
-  #lastGivenUs = Number.NEGATIVE_INFINITY;
-  /** The run whose events `#since` follows, up to the event `#readTo`. */
+  #helper = new TaskHelper();
+  /** The run that `#events` follows. */
   #followedText = '';
-  #since: Since | null = null;
-  #readTo = 0;
+  #events: StepEvents | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(host: LessonHost) {
@@ -294,8 +264,7 @@ export class LessonRunner {
     const frame = session.frame(1, 0);
     const last = session.events(frame.seq - 1, 1)[0]?.atUs ?? 0;
     const atUs = last === frame.atUs ? frame.atUs : frame.atUs - 1;
-    const fromSeq = step > 0 ? (this.#since?.firstRemoval ?? null) : null;
-    const removed = fromSeq === null ? [] : removedSince(session, fromSeq);
+    const removed = step > 0 ? (this.#stepEvents?.removed(session) ?? []) : [];
     this.#starts = [...this.#starts.slice(0, step), { atUs, frame, text: this.#ownText, removed }];
     const question = this.#progress.lesson?.steps[step]?.question;
     if (question && !this.#quizzes.has(step))
@@ -310,7 +279,7 @@ export class LessonRunner {
     const { lesson, name, completed } = this.#progress;
     const [start, session] = [this.#starts[step], this.#host.session()];
     if (!start || !session || !lesson || name === null) return;
-    this.#since = null;
+    this.#events = null;
     this.#checkedUs = start.frame.atUs;
     this.#steering = 'reader';
     this.#trialText = null;
@@ -360,7 +329,7 @@ export class LessonRunner {
   /** Compares the run on the page with the lesson's own run. */
   #compare(session: Session): void {
     const text = session.text();
-    if (text !== this.#followedText) this.#since = null;
+    if (text !== this.#followedText) this.#events = null;
     this.#followedText = text;
     const { isOriginalRun, isChanged } = this.#progress;
     const isOurs = this.#isLessonRun(session);
@@ -372,28 +341,21 @@ export class LessonRunner {
   /** Whether the step's condition holds now. */
   #holds(session: Session, goal: Goal): boolean {
     if (this.#progress.isChanged && !goal.isTask) return false; // the next step would describe another run
-    const context = this.#context(session, goal.needsLogs ? LOG_ENTRIES : 0);
+    const context = this.#stepEvents?.context(session, goal.needsLogs) ?? null;
     return context !== null && goal.holds(context);
   }
 
-  /** What conditions are checked against. `null` before the start of the step, unless the reader has changed the run there. */
-  #context(session: Session, logEntries: number): ConditionContext | null {
+  /** The events since the current step began, in the run on the page. */
+  get #stepEvents(): StepEvents | null {
     const start = this.#starts[this.#progress.step];
-    if (!start) return null;
-    const frame = session.frame(1, logEntries);
-    if (this.#since === null || frame.seq < this.#readTo) {
-      const changedUs = firstDifferenceUs(session.text(), start.text);
-      this.#since = new Since(start.frame);
-      this.#readTo = changedUs < start.atUs ? firstEventFrom(session, changedUs) : start.frame.seq;
-    }
-    if (frame.seq < this.#readTo) return null;
-    for (const event of session.events(this.#readTo, frame.seq - this.#readTo)) this.#since.add(event);
-    this.#readTo = frame.seq;
-    return { session, frame, start: start.frame, since: this.#since };
+    if (start) this.#events ??= new StepEvents(start);
+    return this.#events;
   }
 
   #offeredNow(session: Session, goal: Goal): readonly OfferedCommand[] {
-    return goal.isTask ? offeredCommands(goal.buttons, this.#context(session, 0)) : [];
+    return goal.isTask
+      ? offeredCommands(goal.buttons, this.#stepEvents?.context(session, false) ?? null)
+      : [];
   }
 
   /** Keeps the buttons of a task up to date with the cluster. */
@@ -477,7 +439,6 @@ export class LessonRunner {
     this.#show(this.#ownText, quiz.nextStepUs());
     const session = this.#host.session();
     if (!session) return;
-    this.#context(session, 0); // reads the events on the way
     this.#start(session, this.#progress.step + 1);
     this.#host.moved(session);
   }
@@ -595,26 +556,17 @@ export class LessonRunner {
     if (first && first.replayFromUs !== null) this.#replay(first.command, first.replayFromUs);
     else if (session) {
       this.#steering = 'help';
-      this.#given = new Map();
-      this.#lastGivenUs = Number.NEGATIVE_INFINITY;
+      this.#helper = new TaskHelper();
       this.#giveNextCommand(session, goal);
       this.#host.moved(session);
     }
     return this.#goalOf() === goal;
   }
 
-  /** Gives the first offered command that was not given lately. */
   #giveNextCommand(session: Session, goal: Goal): void {
-    const atUs = session.atUs();
-    if (atUs < this.#lastGivenUs + HELP_PAUSE_US) return;
-    const keyOf = ({ label }: OfferedCommand) => label.replace(/=.*/, ''); // a write with another value is the same command
-    const next = this.#offeredNow(session, goal).find(
-      (one) => atUs >= (this.#given.get(keyOf(one)) ?? Number.NEGATIVE_INFINITY) + HELP_REPEAT_US,
-    );
+    const next = this.#helper.choose(session.atUs(), () => this.#offeredNow(session, goal));
     if (!next) return;
     session.command(next.line);
-    this.#given.set(keyOf(next), atUs);
-    this.#lastGivenUs = atUs;
     this.#compare(session);
   }
 
@@ -626,17 +578,6 @@ export class LessonRunner {
 /** Moves the window of the space-time diagram, so that most of it shows the time before a moment. */
 function windowBefore({ fromUs, toUs }: State['window'], atUs: number): State['window'] {
   return { fromUs: atUs - 0.8 * (toUs - fromUs), toUs: atUs + 0.2 * (toUs - fromUs) };
-}
-
-/** The number of the first event at this time or later. */
-function firstEventFrom(session: Session, atUs: number): number {
-  let [low, high] = [0, session.eventCount()];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if ((session.events(middle, 1)[0]?.atUs ?? 0) < atUs) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** Whether the reader prefers reduced motion. Then nothing plays by itself. */

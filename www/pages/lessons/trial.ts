@@ -1,13 +1,12 @@
 // Finds out whether an option of a question is right: runs a copy of the moment, and checks the option's condition at its end.
 
 import { openSession } from '../../engine/engine.ts';
-import type { ConditionContext } from '../../lessons/conditions.ts';
+import type { ParsedCondition } from '../../lessons/conditions.ts';
 import type { LessonProgress } from '../../lessons/progress.ts';
 import type { QuestionOption } from '../../lessons/question.ts';
-import { Since } from '../../lessons/since.ts';
-import { LOG_ENTRIES, nextCheckUs } from './checks.ts';
+import { nextCheckUs } from './checks.ts';
 import { withCommands, withoutFuture } from './original-run.ts';
-import { removedSince } from './removed-entries.ts';
+import { StepEvents } from './step-events.ts';
 
 /** The lesson's own run, as a scenario, and the time at which it asks a question. */
 export interface AskedAt {
@@ -40,21 +39,15 @@ export function runTrial(option: QuestionOption, asked: AskedAt): OptionTrial {
   const session = openSession(text);
   try {
     session.seek(asked.atUs);
-    const start = session.frame(1, 0);
-    const since = new Since(start);
-    let readTo = start.seq;
-    const context = (needsLogs: boolean): ConditionContext => {
-      const frame = session.frame(1, needsLogs ? LOG_ENTRIES : 0);
-      for (const event of session.events(readTo, frame.seq - readTo)) since.add(event);
-      readTo = frame.seq;
-      return { session, frame, start, since };
+    const events = new StepEvents({ atUs: asked.atUs, frame: session.frame(1, 0), text });
+    const holds = (one: ParsedCondition) => {
+      const context = events.context(session, one.needsLogs);
+      return context !== null && one.holds(context);
     };
     if (until !== null)
       do session.seek(nextCheckUs(session.atUs()));
-      while (!until.holds(context(until.needsLogs)) && !session.isOver());
-    const isRight = condition.holds(context(condition.needsLogs));
-    const removed = since.firstRemoval === null ? [] : removedSince(session, since.firstRemoval);
-    return { text, endUs: session.atUs(), isRight, removed };
+      while (!holds(until) && !session.isOver());
+    return { text, endUs: session.atUs(), isRight: holds(condition), removed: events.removed(session) };
   } finally {
     session.free();
   }
