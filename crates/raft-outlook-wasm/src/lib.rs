@@ -54,7 +54,7 @@ impl OriginSearch {
         )))
     }
 
-    /// Searches for at most a few milliseconds. Returns the answer when the search has ended.
+    /// Searches a little further. Returns the answer when the search has ended.
     #[wasm_bindgen(unchecked_return_type = "Origin | null")]
     pub fn advance(&mut self) -> Result<JsValue, JsError> {
         to_object(&self.0.advance())

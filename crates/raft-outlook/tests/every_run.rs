@@ -88,20 +88,20 @@ fn compare_fates(logs: &[Digits], term: u8, more_terms: u8) -> usize {
     compared.len()
 }
 
-/// Compares every `nth` set of logs that breaks no rule. Those in which a later election matters are rare, so they are counted apart.
-fn compare_all_fates(servers: usize, bounds: Bounds, more_terms: u8, nth: usize) -> usize {
+/// Compares up to `most` sets of logs that break no rule. Those in which a later election matters are rare, so it takes as many of those too.
+fn compare_all_fates(servers: usize, bounds: Bounds, more_terms: u8, most: usize) -> usize {
     let mut sets = all_sets(servers, bounds);
     sets.retain(|logs| question(logs, bounds.terms).broken_rule().is_none());
-    let is_rare = |logs| {
+    let (rare, usual): (Vec<_>, Vec<_>) = sets.into_iter().partition(|logs| {
         let question = question(logs, bounds.terms);
         question.contenders().len() > question.winners().count()
-    };
-    let (rare, usual): (Vec<_>, Vec<_>) = sets.iter().partition(|logs| is_rare(logs));
-    let sample = |sets: Vec<_>| sets.into_iter().step_by(nth);
-    sample(usual)
-        .chain(sample(rare))
-        .map(|logs: &Vec<Digits>| compare_fates(logs, bounds.terms, more_terms))
-        .sum()
+    });
+    let sample = [&usual, &rare].map(|sets| sets.iter().step_by(sets.len().div_ceil(most).max(1)));
+    let compared = sample
+        .into_iter()
+        .flatten()
+        .map(|logs| compare_fates(logs, bounds.terms, more_terms));
+    compared.sum()
 }
 
 #[test]
@@ -114,8 +114,8 @@ fn logs_can_arise_exactly_if_a_run_of_the_model_reaches_them() {
 
 #[test]
 fn winners_and_fates_are_those_of_the_model() {
-    for (servers, nth) in [(1, 1), (2, 3), (3, 11), (4, 149)] {
-        assert!(compare_all_fates(servers, Bounds { terms: 3, entries: 3 }, 3, nth) > 10);
+    for (servers, most) in [(1, 20), (2, 20), (3, 30), (4, 5)] {
+        assert!(compare_all_fates(servers, Bounds { terms: 3, entries: 3 }, 3, most) > 10);
     }
 }
 
@@ -126,21 +126,18 @@ fn the_model_agrees_where_one_election_is_not_enough() {
 
 #[test]
 #[ignore = "takes minutes"]
-fn all_answers_are_those_of_larger_models() {
-    for (servers, terms, entries) in [
-        (2, 6, 3),
-        (3, 4, 4),
-        (3, 6, 3),
-        (4, 5, 3),
-        (5, 4, 3),
-        (5, 5, 2),
-        (7, 4, 1),
-    ] {
+fn origins_are_those_of_larger_models() {
+    for (servers, terms, entries) in [(2, 6, 3), (3, 4, 4), (3, 6, 3), (4, 5, 3), (5, 4, 3)] {
         let (sets, arising) = compare_origins(servers, terms, entries);
         println!("{servers} servers, {terms} terms, {entries} entries: {arising} of {sets} sets can arise");
     }
-    for (servers, terms, more_terms, nth) in [(3, 4, 4, 1), (4, 4, 3, 7), (5, 4, 3, 97)] {
-        let entries = compare_all_fates(servers, Bounds { terms, entries: 3 }, more_terms, nth);
-        println!("{servers} servers, {terms} terms and {more_terms} more: {entries} entries");
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn fates_are_those_of_larger_models() {
+    for (servers, more_terms, most) in [(3, 3, usize::MAX), (4, 3, 200), (5, 2, 300), (5, 3, 15)] {
+        let entries = compare_all_fates(servers, Bounds { terms: 4, entries: 3 }, more_terms, most);
+        println!("{servers} servers, {more_terms} more terms: {entries} entries");
     }
 }

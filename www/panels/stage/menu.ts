@@ -32,6 +32,8 @@ interface Menu {
   readonly title: string;
   /** An explanation, if the selection raises a question. */
   readonly text?: string | null;
+  /** What becomes of an entry. It stands before the explanation. */
+  readonly fate?: string | null;
   readonly items: readonly Item[];
 }
 
@@ -57,7 +59,7 @@ export function stageMenu(
   return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" .style=${`--left:${left}px;--top:${top}px`}>
     <div class="titled"><h2>${menu.title}</h2>
       <button type="button" class="tool small" aria-label="Close the menu" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
-    ${menu.text ? html`<p>${menu.text}</p>` : nothing}
+    ${[menu.fate, menu.text].map((text) => (text ? html`<p>${text}</p>` : nothing))}
     ${menu.items.map(
       (item) =>
         html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => dispatch(actionOf(item))}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`,
@@ -67,9 +69,12 @@ export function stageMenu(
 }
 
 /** About how high a menu is. */
-function heightOf({ title, text, items }: Menu): number {
+function heightOf({ title, fate, text, items }: Menu): number {
   const lines = (words: string) => Math.ceil(words.length / LINE.letters);
-  const wrapped = items.reduce((sum, { label }) => sum + lines(label) - 1, lines(title) + lines(text ?? ''));
+  const wrapped = items.reduce(
+    (sum, { label }) => sum + lines(label) - 1,
+    lines(title) + lines(fate ?? '') + lines(text ?? ''),
+  );
   return 38 + items.length * ITEM_HEIGHT + wrapped * LINE.height;
 }
 
@@ -142,13 +147,13 @@ function entryMenu(
   const owner = frame.servers.find(({ id }) => id === server);
   const cell = owner?.log.find((one) => one.index === index);
   if (!owner || !cell) return null;
-  const committed =
-    index <= owner.commitIndex
-      ? `${server} knows that this entry is committed.`
-      : whyNotCommitted(frame, owner, cell);
   return {
     title: `${cell.text} on ${server}`,
-    text: [whatBecomesOf(cell, fate, frame), committed].filter((text) => text !== null).join(' '),
+    fate: whatBecomesOf(cell, fate, frame),
+    text:
+      index <= owner.commitIndex
+        ? `${server} knows that this entry is committed.`
+        : whyNotCommitted(frame, owner, cell),
     items: [],
   };
 }

@@ -63,7 +63,8 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
     isStuck && !said.isBad && state.logsView !== 'left' ? helpLink(frame, state, dispatch) : nothing;
   const hint = invites && isIdle ? html` You can also click a server.` : nothing;
   // The note stands at the beginning and at the end, so that it is not in the way of the story.
-  const note = story?.at === 0 || isIdle || frame.ended ? state.beginningNote : null;
-  if (note !== null && !said.isBad) return stageText({ ...said, aside: note }, help);
+  const hasNote = story?.at === 0 || ((isIdle || frame.ended) && help === nothing);
+  if (hasNote && state.beginningNote !== null && !said.isBad)
+    return stageText({ ...said, aside: state.beginningNote });
   return stageText(said, help === nothing ? hint : help);
 }

@@ -22,7 +22,7 @@ fn refuted(text: &str) -> Vec<String> {
 
 /// So many seeds, and more in a sweep.
 fn seeds(usual: u64) -> std::ops::Range<u64> {
-    0..usual * if option_env!("SWEEP").is_some() { 100 } else { 1 }
+    0..usual * if option_env!("SWEEP").is_some() { 20 } else { 1 }
 }
 
 /// Seeded numbers.

@@ -116,7 +116,7 @@ impl OriginSearch {
         }
     }
 
-    /// Tries one draft, which takes at most a few milliseconds. Returns the answer when the search has ended.
+    /// Tries one draft. That takes microseconds, and some milliseconds at most. Returns the answer when the search has ended.
     pub fn advance(&mut self) -> Option<Origin> {
         if self.at_once.is_some() {
             return self.at_once.clone();
