@@ -160,6 +160,17 @@ fn long_logs_and_large_terms_can_be_played() {
 }
 
 #[test]
+fn a_reader_can_go_on_after_a_scenario() {
+    let question = ask(&[&[1, 2], &[1, 2], &[1, 3]]);
+    let shown = question
+        .show(&Showing::Election { server: NodeId(1) })
+        .expect("a scenario");
+    let script = shown.text.lines().filter(|line| !line.ends_with(" end"));
+    let text = script.collect::<Vec<_>>().join(";") + ";@1s crash S1;@3s C1 put x=1;expect C1 ok";
+    assert_eq!(refuted(&text), [""; 0]);
+}
+
+#[test]
 fn a_scenario_says_if_it_renames_the_servers() {
     let question = LogsQuestion {
         learners: vec![NodeId(1)],

@@ -16,9 +16,9 @@ const ROUND: u64 = 20;
 /// The time from one thing to the next.
 const PAUSE: u64 = 40;
 /// Longer than any reign.
-const HEARTBEAT: u64 = 5_000;
-/// The election timeout, and so the longest run.
-const LONGEST: u64 = 60_000;
+const LONGEST_REIGN: u64 = 5_000;
+/// The longest run. No election timeout can be much longer.
+const LONGEST: u64 = 50_000;
 /// Up to so many terms without a leader get a `timeout` line each. For more, the timer fires every 2 ms.
 const SINGLE_TIMEOUTS: u64 = 3;
 
@@ -34,6 +34,8 @@ pub(super) struct Script {
     logs: LogsQuestion,
     now: u64,
     starts: Vec<WorldTime>,
+    /// When a short election timeout ends. The usual one is known only at the end.
+    slowed: Vec<WorldTime>,
     /// The leader of the last reign.
     last_leader: Option<NodeId>,
     is_partitioned: bool,
@@ -44,10 +46,7 @@ pub(super) struct Script {
 
 impl Script {
     pub(super) fn new(mut scenario: Scenario, logs: LogsQuestion) -> Script {
-        scenario.clients = 0;
         scenario.settings = vec![
-            Setting::ElectionTimeout(Scope::All, exactly(LONGEST)),
-            Setting::Heartbeat(Duration::millis(HEARTBEAT)),
             Setting::Latency(Scope::All, exactly(ROUND / 2).into()),
             Setting::Write(Scope::All, exactly(0).into()),
             Setting::Fsync(Scope::All, exactly(0).into()),
@@ -57,6 +56,7 @@ impl Script {
             logs,
             now: 0,
             starts: Vec::new(),
+            slowed: Vec::new(),
             last_leader: None,
             is_partitioned: false,
             writes_noop: true,
@@ -78,7 +78,6 @@ impl Script {
         }
         if reigns.iter().any(|reign| reign.writes > 1) {
             // A leader that is cut off never answers, and the client must go on all the same.
-            self.scenario.clients = 1;
             let settings = [
                 Setting::ClientWindow(limits::CLIENT_WINDOW),
                 Setting::ClientRetry(None),
@@ -187,11 +186,13 @@ impl Script {
             }
             return;
         }
-        let timeout = |time| Command::Set(Setting::ElectionTimeout(Scope::Server(server), exactly(time)));
-        self.command(timeout(2));
+        self.command(Command::Set(Setting::ElectionTimeout(
+            Scope::Server(server),
+            exactly(2),
+        )));
         self.command(Command::Timeout(server));
         self.now += 2 * count - 1;
-        self.command(timeout(LONGEST));
+        self.slowed.push(time(self.now));
     }
 
     /// A server asks all others for their votes. Returns when the replies are back.
@@ -270,6 +271,7 @@ impl Script {
     pub(super) fn finish(mut self) -> Option<Staged> {
         self.now += PAUSE;
         self.command(Command::End);
+        self.set_timers();
         let mut scenario = self.scenario;
         scenario.expects.push(Expect {
             what: Expected::NoViolation,
@@ -277,6 +279,25 @@ impl Script {
         });
         let starts = self.starts;
         (self.now < LONGEST).then_some(Staged { scenario, starts })
+    }
+
+    /// No timer may fire within the script. But a reader can go on after it, so the timers are no longer than that needs.
+    fn set_timers(&mut self) {
+        let length = self.now.next_multiple_of(100);
+        let timeout = Setting::ElectionTimeout(
+            Scope::All,
+            Span {
+                min: Duration::millis(LONGEST.min(2 * length)),
+                max: Duration::millis(4 * length).min(*limits::TIMER.end()),
+            },
+        );
+        let heartbeat = Setting::Heartbeat(Duration::millis(length.min(LONGEST_REIGN)));
+        self.scenario.settings.splice(..0, [timeout, heartbeat]);
+        let script = &mut self.scenario.script;
+        for &at in &self.slowed {
+            let first = script.partition_point(|timed| timed.at < at);
+            script.insert(first, Timed::new(at, Command::Set(timeout)));
+        }
     }
 
     /// Entry 4 of term 2 is `put k4=2`, as after a `begin` line.
