@@ -26,13 +26,17 @@ const LESSON_TEXTS: Readonly<Record<string, string>> = import.meta.glob('../../.
 
 const lessons = LESSONS.map(({ name, title }, i): Answer => {
   const { steps } = parseLesson(LESSON_TEXTS[`../../../lessons/${name}/lesson.md`] ?? '');
+  const screens = steps.flatMap((step) => [
+    ...step.screens,
+    ...(step.question?.options ?? []).map(({ explanation }) => explanation),
+  ]);
   return {
     kind: 'lesson',
     name,
     title,
     label: `Lesson ${i + 1}`,
     headings: steps.map((step) => step.title),
-    paragraphs: steps.flatMap(({ screens }) => screens.map(({ text }) => text.replace(/[*`]/g, ''))),
+    paragraphs: [...new Set(screens.map(({ text }) => text.replace(/[*`]/g, '')))],
   };
 });
 

@@ -71,7 +71,7 @@ test('Back and Forward lead through stage, workbench, lessons and other pages, a
   await goToPage(page, 'Play');
   await scenarioTitle(page).click();
   await expect(page.getByRole('searchbox')).toBeFocused();
-  await page.keyboard.type('split vote next');
+  await page.keyboard.type('split vote resolved');
   await page.keyboard.press('Enter');
   await expect(scenarioTitle(page)).toHaveText('A split vote, resolved in the next term');
 });
