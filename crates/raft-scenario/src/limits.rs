@@ -31,8 +31,10 @@ pub const TITLE: usize = 80;
 pub const SAY: usize = 280;
 /// Characters of a key or value.
 pub const WORD: usize = 32;
-/// Terms in an expected log, and in one with which a server begins.
+/// Terms in an expected log.
 pub const LOG: usize = 64;
+/// Terms in a log with which a server begins.
+pub const BEGIN_LOG: usize = 1_000;
 /// The latest term in which a server can begin.
 pub const TERM: u64 = 1_000_000_000;
 /// Characters of the name of a region.

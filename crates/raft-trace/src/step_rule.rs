@@ -142,6 +142,9 @@ step_rules! {
     RemoveOnlyConflicts "remove-only-conflicts" "§5.3" States Unsafe [TruncateOnConflict]
         "A server removes entries only from the first one that conflicts with the leader's."
         "A late message removes entries that the leader has counted, and committed entries are lost.";
+    EntryInPlace "entry-in-place" "§5.3" Calls Unsafe []
+        "A follower appends only entries that are not already in its log. The first entry of a message belongs at prevLogIndex + 1."
+        "The logs differ from there on, and a command is applied twice.";
     LogAsSent "log-as-sent" "§5.3" Calls Unsafe [AckWhatWasSent]
         "A follower puts each entry in its place. An entry that conflicts goes, with all that follow it."
         "The leader counts a copy that does not exist, and a committed entry is lost.";

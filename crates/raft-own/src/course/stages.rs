@@ -25,10 +25,12 @@ const SCENARIOS: [(&str, &str); 14] = [
 ];
 
 /// Runs that a random search seldom finds, with their stages. They have no goals, because a correct program may refuse what happens in them.
-const TRAPS: [(usize, &str); 3] = [
+const TRAPS: [(usize, &str); 5] = [
+    (10, include_str!("traps/long-backlog.raft")),
     (12, include_str!("traps/late-snapshot.raft")),
     (14, include_str!("traps/leaving-leader-reads.raft")),
     (14, include_str!("traps/lost-change-in-snapshot.raft")),
+    (14, include_str!("traps/member-returns.raft")),
 ];
 
 /// From this stage on, a program saves its state itself. Before, the world does so after each call.
@@ -43,7 +45,7 @@ pub const fn stage_of(rule: StepRule) -> usize {
         TimerRestarts => 2,
         VoteStands | VoteRemembered | VoteGranted => 3,
         LaterTerm | LaterTermInReply | OldRequest | CurrentTermSent | CandidateGivesWay => 4,
-        OnlyLeaderLeads | LeaderSendsItsLog | EntriesAccepted => 5,
+        OnlyLeaderLeads | LeaderSendsItsLog | EntryInPlace | EntriesAccepted => 5,
         MatchIndexConfirmed | CommitNeverFalls | CommitMajority => 6,
         VoteUpToDate | CandidateSaysLog | TimerRunsOn => 7,
         LogCheck | RemoveOnlyConflicts | LogAsSent | CommitWhatWasSent => 8,

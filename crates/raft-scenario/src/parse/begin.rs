@@ -22,7 +22,7 @@ impl<'a> Parser<'a> {
             }
         }
         if self.cursor.keyword("log") {
-            log = self.terms(&[])?;
+            log = self.terms(&[], limits::BEGIN_LOG)?;
         } else if term.is_none() {
             let expected = "what is on the disk: term, log or both, as in begin S1 term 3 log 1 1 2";
             return Err(self.token().unexpected(expected));

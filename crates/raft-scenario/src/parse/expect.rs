@@ -25,7 +25,7 @@ pub(crate) const EXPECTS: &Keywords<Expected> = &[
     }),
     ("voted-for", |p| p.vote().and_then(|fact| p.servers_with(fact))),
     ("log", |p| {
-        let terms = p.terms(&["on", "at"])?;
+        let terms = p.terms(&["on", "at"], limits::LOG)?;
         p.servers_with(Fact::Log(terms.into_iter().map(|(term, _)| term).collect()))
     }),
     ("committed", |p| {
@@ -171,14 +171,14 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses `1 1 2` or `empty`, up to one of these keywords or the end of the line.
-    pub(crate) fn terms(&mut self, ends: &[&str]) -> Result<Vec<(Term, Token<'a>)>, ParseError> {
+    pub(crate) fn terms(&mut self, ends: &[&str], most: usize) -> Result<Vec<(Term, Token<'a>)>, ParseError> {
         let mut terms = Vec::new();
         if self.cursor.keyword("empty") {
             return Ok(terms);
         }
         while terms.is_empty() || !self.cursor.comes(ends) {
-            if terms.len() == limits::LOG {
-                return Err(self.token().unexpected(format!("at most {} terms", limits::LOG)));
+            if terms.len() == most {
+                return Err(self.token().unexpected(format!("at most {most} terms")));
             }
             let mut rest = Some(self.token());
             while let Some(token) = rest {

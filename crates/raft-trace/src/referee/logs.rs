@@ -154,6 +154,40 @@ pub(super) fn remove_only_conflicts(call @ &Call { me, before, .. }: &Call<'_>) 
     ))
 }
 
+/// A part of `log_as_sent` that needs no conflict: the log grows beyond the end of the message.
+pub(super) fn entry_in_place(
+    call @ &Call {
+        me, before, after, ..
+    }: &Call<'_>,
+) -> Objection {
+    let Append {
+        leader,
+        prev,
+        entries,
+        end,
+        ..
+    } = call.append().filter(|append| append.fits)?;
+    if after.log.last_index() <= end.max(before.log.last_index()) {
+        return None;
+    }
+    let (index, entry, place) = call.added().find_map(|(index, entry)| {
+        let mut placed = (prev.0 + 1..).map(Index).zip(entries);
+        let (place, _) = placed.find(|(_, sent)| *sent == entry)?;
+        (place != index).then_some((index.0, entry, place))
+    })?;
+    let sentence = match before.log.get(place) == Some(entry) {
+        true => format!(
+            "{me} already had the entry that {leader} sent for index {}, and appended it a second time, at index {index}.",
+            place.0
+        ),
+        false => format!(
+            "{me} put the entry that {leader} sent for index {} at index {index}.",
+            place.0
+        ),
+    };
+    Some((Effect::Log, sentence))
+}
+
 pub(super) fn log_as_sent(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {
     let Append {
         leader,

@@ -64,7 +64,7 @@ pub enum Effect {
 /// What the function of a rule says about a step: nothing, or what is wrong.
 type Objection = Option<(Effect, String)>;
 
-/// Follows the steps of all servers. It keeps the first wrong step of each rule, and the first step of each safe form.
+/// Follows the steps of all servers. Of each rule, it keeps the first wrong step and the first step that gets a note.
 #[derive(Clone, Debug, Default)]
 pub struct Referee {
     /// Of each server that has started: its state after its last step, and what it has been told.
@@ -116,7 +116,7 @@ impl Referee {
                 Some(_) => &mut self.notes,
                 None => &mut self.wrong,
             };
-            if kept.iter().all(|known| (known.rule, known.safe) != (rule, safe)) {
+            if kept.iter().all(|known| known.rule != rule) {
                 kept.push(Departure {
                     rule,
                     safe,
@@ -140,7 +140,7 @@ impl Referee {
         &self.wrong
     }
 
-    /// The first step of each safe form, in the order of the run.
+    /// The first step of each rule that gets a note, in the order of the run.
     #[must_use]
     pub fn notes(&self) -> &[Departure] {
         &self.notes
@@ -149,14 +149,8 @@ impl Referee {
     /// Whether a violation of safety follows from this wrong step. Each one needs a wrong step, so it does if the run has no other mistake before it.
     #[must_use]
     pub fn follows_from(&self, violation: &Violation, step: &Departure) -> bool {
-        let is_about_step = match violation.evidence {
-            Evidence::TwoLeaders { term, .. }
-            | Evidence::VotedTwice { term, .. }
-            | Evidence::VoteForgotten { term, .. } => term == step.term,
-            _ => violation.property() != Property::Progress,
-        };
         let earlier = self.mistakes.iter().filter(|(_, cause)| *cause <= violation.seq);
-        is_about_step && earlier.eq([&(step.rule, step.cause)])
+        can_be_about(violation, step) && earlier.eq([&(step.rule, step.cause)])
     }
 
     /// The state of a server after its last step.
@@ -164,6 +158,23 @@ impl Referee {
     pub fn memory(&self, server: NodeId) -> Option<&Memory> {
         let (memory, _) = self.servers.get(server.0 as usize - 1)?.as_ref()?;
         Some(memory)
+    }
+}
+
+/// One mistake acts on all servers, and in many terms. So a violation can follow from another step than the first with that mistake.
+fn can_be_about(violation: &Violation, step: &Departure) -> bool {
+    let is_step = |server, term| (server, term) == (step.server, step.term);
+    let commits = matches!(step.effect, Effect::Commit | Effect::MatchIndex(_));
+    match violation.evidence {
+        Evidence::VotedTwice { server, term, .. } | Evidence::VoteForgotten { server, term, .. } => {
+            is_step(server, term)
+        }
+        Evidence::TwoLeaders { term, .. } => term == step.term,
+        Evidence::LeaderLacks { by, committed_in, .. } if commits => is_step(by, committed_in),
+        Evidence::TermForgotten { server, .. }
+        | Evidence::EntryForgotten { server, .. }
+        | Evidence::TermWentBack { server, .. } => server == step.server,
+        _ => violation.property() != Property::Progress,
     }
 }
 
@@ -176,6 +187,7 @@ fn entails(first: StepRule, second: StepRule, call: &Call<'_>) -> bool {
             VoteStands | VoteRemembered | RemoveOnlyConflicts | CommitMajority | CommitOwnTerm
         ),
         LogCheck => matches!(second, RemoveOnlyConflicts | CommitWhatWasSent),
+        EntryInPlace => second == LogAsSent,
         MatchIndexConfirmed => second == CommitMajority && commits::is_matched_by_majority(call),
         _ => false,
     }
@@ -201,6 +213,7 @@ fn check(rule: StepRule, call: &Call<'_>) -> Objection {
         StepRule::LeaderSendsItsLog => logs::leader_sends_its_log(call),
         StepRule::LogCheck => logs::log_check(call),
         StepRule::RemoveOnlyConflicts => logs::remove_only_conflicts(call),
+        StepRule::EntryInPlace => logs::entry_in_place(call),
         StepRule::LogAsSent => logs::log_as_sent(call),
         StepRule::EntriesAccepted => logs::entries_accepted(call),
         StepRule::SnapshotKeeps => logs::snapshot_keeps(call),
