@@ -29,7 +29,8 @@ function RequestVote(me, request) {
 function RequestVoteReply(me, reply) {
   newer(me, reply);
   if (me.role != "candidate" || !reply.voteGranted) return;
-  if (reply.term != me.currentTerm || me.votes.includes(reply.from)) return; // old votes
+  if (reply.term != me.currentTerm) return; // old votes
+  if (me.votes.includes(reply.from)) return;
   me.votes.push(reply.from);
   if (me.votes.length > (me.peers.length + 1) / 2) {
     me.role = "leader";

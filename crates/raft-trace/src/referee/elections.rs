@@ -1,6 +1,7 @@
 //! The step rules about terms, votes and the election timer.
 
 use super::call::{Call, is_figure_2_reply, request_name, role_name};
+use super::told::VoidVote;
 use super::{Effect, Objection};
 use crate::Got;
 use raft_core::{Body, Index, Log, Message, Role, Term};
@@ -245,8 +246,9 @@ pub(super) fn leader_has_votes(
     let term = after.term.0;
     let sentence = if !call.is_majority(has_voted) {
         format!(
-            "{me} became the leader of term {term}. In that term it has only the votes of {}.",
-            call.tally(has_voted)
+            "{me} became the leader of term {term}. In that term it has only the votes of {}.{}",
+            call.tally(has_voted),
+            void_votes(call)
         )
     } else if before.role != Role::Candidate && !call.is_majority(|id| id == me) {
         format!("{me} became the leader of term {term}, although it was no longer a candidate.")
@@ -254,6 +256,27 @@ pub(super) fn leader_has_votes(
         return None;
     };
     Some((Effect::Role, sentence))
+}
+
+/// Says which replies do not count. The program may have their senders in its list of votes.
+fn void_votes(&Call { after, told, .. }: &Call<'_>) -> String {
+    let (mut votes, mut refusals) = (String::new(), String::new());
+    for voter in after.configuration.all_voters() {
+        let answers = told.answers(voter);
+        match (answers.void_vote, answers.voted) {
+            (Some(VoidVote::Old(term)), false) => {
+                votes += &format!(" The vote of {voter} is from term {}.", term.0)
+            }
+            (Some(VoidVote::Old(term)), true) => {
+                votes += &format!(" Another vote of {voter} is from term {}.", term.0)
+            }
+            (Some(VoidVote::Repeated), _) => votes += &format!(" The vote of {voter} came twice."),
+            (Some(VoidVote::Refused), false) => refusals += &format!(" {voter} has refused."),
+            _ => {}
+        }
+    }
+    // Few programs count refusals.
+    if votes.is_empty() { refusals } else { votes }
 }
 
 pub(super) fn candidate_gives_way(call @ &Call { me, after, .. }: &Call<'_>) -> Objection {

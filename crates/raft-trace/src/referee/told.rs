@@ -3,7 +3,8 @@
 use super::history::History;
 use crate::{Got, Letter, Memory, Seq, Step};
 use raft_core::{
-    Body, Configuration, Durable, Index, Input, NodeId, Output, ReadId, ReadMode, SortedMap, Timer, Write,
+    Body, Configuration, Durable, Index, Input, NodeId, Output, ReadId, ReadMode, SortedMap, Term, Timer,
+    Write,
 };
 use std::collections::VecDeque;
 
@@ -29,10 +30,22 @@ pub(super) struct Told {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Answers {
     pub(super) voted: bool,
+    /// Its last reply to RequestVote that was no new vote.
+    pub(super) void_vote: Option<VoidVote>,
     /// Up to where it has confirmed that it has the leader's log.
     pub(super) confirmed: Index,
     /// The event that sent the latest request which it has answered.
     pub(super) asked: Seq,
+}
+
+/// A reply that a candidate must not count.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum VoidVote {
+    /// A vote of this earlier term.
+    Old(Term),
+    /// A vote that has come before.
+    Repeated,
+    Refused,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -125,8 +138,24 @@ impl Told {
         }
     }
 
+    fn hear_void_vote(&mut self, reply: &Letter, term: Term) {
+        let (&Body::RequestVoteReply { granted }, Some(request)) = (&reply.message.body, &reply.request)
+        else {
+            return;
+        };
+        let mut answers = self.answers(reply.message.from);
+        answers.void_vote = Some(match request.message.term {
+            _ if !granted => VoidVote::Refused,
+            asked_in if asked_in < term => VoidVote::Old(asked_in),
+            _ if answers.voted => VoidVote::Repeated,
+            _ => return,
+        });
+        self.answers.insert(reply.message.from, answers);
+    }
+
     fn hear_reply(&mut self, reply: &Letter, step: &Step, history: &History) {
         let term = step.after.term;
+        self.hear_void_vote(reply, term);
         let is_current = |request: &&Letter| request.message.term == term;
         let Some(request) = reply.request.as_deref().filter(is_current) else {
             return;

@@ -10,6 +10,7 @@ export const habits = {
   /** The field in which the program keeps the index of an entry, if it does. */
   indexField: undefined,
   namesRole: true,
+  namesNextIndex: false,
   /** Whether the program can change an object in a way that the reader does not see. */
   writesIndirectly: false,
   /** Whether its functions for AppendEntries and for the reply neither keep nor change their messages (`reader/messages.js`). */

@@ -6,6 +6,7 @@ import { FUNCTIONS } from '../common/names.js';
 import { ANSWER, EMPTY, encode, IGNORE, number, out, PRINT, RESET, SAVE, word } from './answer.js';
 import { habits, learnHabits } from './habits.js';
 import { aboutNode, forgetDepth, module, output, prepareLanguage, raftBack, raftDeeper } from './language.js';
+import { aboutNextIndex, raftNoEntry } from './missing.js';
 import { aboutFrozenValue, freezeOutside, raftOutside, raftShared } from './outside.js';
 import {
   AppendEntries,
@@ -188,7 +189,8 @@ function describe(error) {
     return `\n${typeof error === 'string' ? error : 'it threw something that is no error'}`;
   const { message } = error;
   const line = lineOfError(error);
-  return `${line}\n${aboutFrozenValue(message, line) ?? aboutNode(message) ?? message}`;
+  const hint = message.endsWith("'term' of undefined") ? aboutNextIndex() : '';
+  return `${line}\n${aboutFrozenValue(message, line) ?? aboutNode(message) ?? message + hint}`;
 }
 
 /** The program has loaded. `variables` has its functions that are variables. Others are exported. */
@@ -232,6 +234,7 @@ Object.assign(globalThis, {
   raftField,
   raftEnd,
   raftInto,
+  raftNoEntry,
   raftOutside,
   raftShared,
   raftDeeper,

@@ -98,6 +98,7 @@ export function habitsOf(tree) {
       kinds: Object.fromEntries(kinds),
       indexField: indexField(tree, members),
       namesRole: [...members, ...tree.all('Property')].some((node) => keyOf(node) === 'role'),
+      namesNextIndex: members.some((node) => keyOf(node) === 'nextIndex'),
       writesIndirectly: writesIndirectly(tree, members),
       isRecording: tree.text.startsWith('// This is no Raft. It repeats what a program in another language'),
     },

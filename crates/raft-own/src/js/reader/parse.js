@@ -2,6 +2,7 @@
 
 import { Parser } from 'acorn';
 import { fail } from '../common/bridge.js';
+import { unclosedBraces } from './braces.js';
 
 /** A program is a script that may have `export`. Unlike a module, it can declare a function twice. */
 const OPTIONS = {
@@ -51,6 +52,34 @@ function sentenceAbout(error, text) {
     return 'this is TypeScript, but the world runs JavaScript. Remove the types';
   if (/\bawait\s+$/.test(before)) return `await ${NO_WAITING}`;
   return error.message.replace(/ \(\d+:\d+\)$/, '');
+}
+
+/** The error of a text, and its tokens up to there. */
+function tryToParse(text) {
+  const tokens = [];
+  try {
+    TellingParser.parse(text, { ...OPTIONS, onToken: tokens });
+    return { error: undefined, tokens };
+  } catch (error) {
+    return { error, tokens };
+  }
+}
+
+/** Each guess takes a parse of the whole program. */
+const MOST_GUESSES = 3;
+
+/** Fails at a brace if closing it takes the parser past its error. */
+function blameBrace(text, error, lineAt) {
+  let guesses = 0;
+  for (const { brace, before } of unclosedBraces(tryToParse(text).tokens, text)) {
+    if (guesses++ === MOST_GUESSES) return;
+    const closed = `${text.slice(0, before)}\n}${text.slice(before)}`;
+    const left = tryToParse(closed).error;
+    // At the end of the text, a second brace may be open.
+    if (left !== undefined && !(left.pos > error.pos + 2 || left.pos === closed.length)) continue;
+    const where = before === text.length ? 'at the end' : `before line ${lineAt(before)}`;
+    fail(`this "{" is not closed. By the indentation, its "}" belongs ${where}`, lineAt(brace));
+  }
 }
 
 /** A function that tells the line of a place in the text. */
@@ -106,6 +135,7 @@ export function parse(text) {
     root = TellingParser.parse(text, OPTIONS);
   } catch (error) {
     if (error.pos === undefined || /stack/.test(error.message)) throw error;
+    blameBrace(text, error, lineAt);
     fail(sentenceAbout(error, text), lineAt(Math.min(error.pos, text.trimEnd().length)));
   }
   const byType = {};

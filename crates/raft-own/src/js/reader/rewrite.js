@@ -2,6 +2,7 @@
 //
 // * `export` goes away, and `#private` fields become ordinary ones, which the host can copy and freeze.
 // * Whatever may change `me` or its log goes through `raftField`, `raftEnd` or `raftInto` (`host/state.js`). So reading them costs nothing.
+// * Whoever reads a field of an entry that the log does not have ends in `raftNoEntry`, which knows the index.
 // * Functions begin with the checks of `outside.js`, and count their depth if they may call themselves.
 // * A watched program tells which line runs (`host/watch.js`).
 
@@ -36,6 +37,21 @@ function canBeSkipped(node) {
   const inner =
     node.type === 'MemberExpression' ? node.object : node.type === 'CallExpression' && node.callee;
   return inner !== false && (node.optional || canBeSkipped(inner));
+}
+
+/** Whether an expression can be written and computed a second time, for the sentence about an error. */
+const isRepeatable = (node) =>
+  !isFunction(node) &&
+  !/^(?:Update|Assignment|Yield|Sequence)/.test(node.type) &&
+  node.children.every(isRepeatable);
+
+/** Whether this is the `log[a]` of `log[a].b`. A statement must not begin with a bracket, because the line before it may lack its semicolon. */
+function needsEntry(node) {
+  const { computed, object, property, parent, start } = node;
+  const isRead = computed && parent.object === node && !parent.optional && !canBeSkipped(node);
+  if (!isRead || (keyOf(object) ?? object.name) !== 'log') return false;
+  const begins = above(node, (one) => one.type === 'ExpressionStatement' && one.start === start) !== null;
+  return !begins && isRepeatable(property);
 }
 
 class Writer {
@@ -98,6 +114,13 @@ class Writer {
     return ['BlockStatement', 'StaticBlock', 'SwitchCase'].includes(parent.type) ? told : `{${told}}`;
   }
 
+  /** An entry that must be there. */
+  entry(node) {
+    const code = this.text.slice(node.start, node.end);
+    if (code.includes('\n')) return this.inside(node);
+    return `(${this.inside(node)} ?? raftNoEntry(${JSON.stringify(code)}, ${this.write(node.property)}))`;
+  }
+
   // ---- The types of nodes whose text changes ----
 
   Program(node) {
@@ -121,7 +144,7 @@ class Writer {
 
   MemberExpression(node) {
     const gate = gateOf(node);
-    if (gate === undefined) return this.inside(node);
+    if (gate === undefined) return needsEntry(node) ? this.entry(node) : this.inside(node);
     const { object, property } = node;
     const seen = ` ${gate}(${this.write(object)}${gate === 'raftField' ? '' : `, ${this.lineOf(node)}`})`;
     if (node.optional || !canBeSkipped(object))
