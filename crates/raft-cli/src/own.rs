@@ -12,7 +12,7 @@ use raft_own::js;
 use raft_own::pipe::Piped;
 use raft_own::process::TIMEOUT;
 use raft_scenario::{Program, Scenario, decode, limits};
-use raft_trace::{SafeForm, WorldTime};
+use raft_trace::{StepRule, WorldTime};
 pub(crate) use report::errors;
 use std::fs::File;
 use std::io::{ErrorKind, Read, Write};
@@ -123,7 +123,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
             arguments,
             home,
         )?;
-        noted.extend(exam.judged().notes.iter().filter_map(|note| note.step.safe));
+        noted.extend(exam.judged().notes.iter().map(|note| note.step.rule));
         if !exam.judged().passed() {
             return Ok(ExitCode::FAILURE);
         }
@@ -149,10 +149,10 @@ fn remark(stage: &Stage, runs: u64) -> Option<String> {
 }
 
 /// Prints the result of an exam. If the program has failed, saves and links the run as the user has asked.
-/// Leaves out the notes whose forms are `known`.
+/// Leaves out the notes whose rules are `known`.
 fn tell(
     exam: &Exam,
-    known: &[SafeForm],
+    known: &[StepRule],
     piped: Option<&Piped>,
     arguments: &Arguments,
     home: Option<&str>,
@@ -168,7 +168,7 @@ fn tell(
     let notes = judged
         .notes
         .iter()
-        .filter(|note| !note.step.safe.is_some_and(|form| known.contains(&form)));
+        .filter(|note| !known.contains(&note.step.rule));
     let frame = if piped.is_some() {
         NoteFrame::new
     } else {

@@ -215,6 +215,8 @@ impl Folder {
         copy_all(&root.join(outputs), &folder.join(outputs));
         copy(root.join("README.md"), folder.join("README.md")).expect("a readable file");
         copy(root.join("examples/first.raft"), folder.join("first.raft")).expect("a readable file");
+        let course = "crates/raft-own/src/course";
+        copy_all(&root.join(course), &folder.join(course));
         write(folder.join("my-run.raft"), "Raft 1\n@1 s  end\n").expect("a writable folder");
         Folder(folder)
     }

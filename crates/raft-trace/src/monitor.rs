@@ -285,9 +285,9 @@ impl Monitor {
     fn observe_message(&mut self, message: &Message) {
         let server = &self.servers[position(message.from)];
         self.durability.observe_message(message, server);
-        let twice = self.votes.observe_message(message, server, &self.leaders);
         let back = self.terms.observe_message(message);
         self.report_if(back);
+        let twice = self.votes.observe_message(message, &self.leaders);
         self.report_if(twice);
     }
 
@@ -307,7 +307,11 @@ impl Monitor {
             Note::ConfigurationChanged {
                 ref configuration, ..
             } => self.server(id).uses = Some(configuration.clone()),
-            Note::VoteGranted { candidate } => self.server(id).voted_for = Some(candidate),
+            Note::VoteGranted { candidate } => {
+                let server = &mut self.servers[position(id)];
+                server.voted_for = Some(candidate);
+                self.votes.grant(id, candidate, server.term);
+            }
             Note::VoteCounted { voter } if voter == id => {
                 let twice = self
                     .votes

@@ -41,7 +41,7 @@ safe_forms! {
     // Terms.
     RequestIgnored LaterTerm
         "The server agreed to nothing. The network could have lost the request with the same result."
-        "The server learns of the new term later, which can delay an election.";
+        "The server stays behind in its term, which can delay elections for a long time.";
     ReplyIgnored LaterTermInReply
         "The network could have lost the reply with the same result."
         "A leader that was replaced goes on taking writes, which are never committed.";

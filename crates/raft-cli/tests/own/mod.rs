@@ -1,6 +1,7 @@
 //! `raft own` as people use it who write a Raft themselves: what it says about complete, incomplete and wrong programs.
 
 mod deadline;
+mod departures;
 mod interrupted;
 mod learner;
 mod libraries;

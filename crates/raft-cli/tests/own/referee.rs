@@ -21,9 +21,7 @@ const BUGS: &[Bug] = &[
     ("me.matchIndex[peer] = 0;\n    me.nextIndex[peer] = me.log.length;\n  }\n  me.reads", "me.matchIndex[peer] ??= 0;\n    me.nextIndex[peer] = me.log.length;\n  }\n  me.reads", 7, MatchIndexConfirmed, "??= 0"),
     ("request.lastLogTerm < lastLogTerm", "request.lastLogIndex < lastLogIndex", 7, VoteUpToDate, "voteGranted: true"),
     ("request.lastLogTerm === lastLogTerm && ", "", 7, VoteGranted, "return refusal"),
-    ("  const refusal = { term: me.currentTerm, voteG", "  resetElectionTimer(); // early\n  const refusal = { term: me.currentTerm, voteG", 7, TimerRunsOn, "// early"),
     ("  entries.forEach(", "  me.log.length = prevLogIndex + 1;\n  entries.forEach(", 8, RemoveOnlyConflicts, "me.log.length = prevLogIndex + 1"),
-    ("request.term !== me.currentTerm) return;\n  const peer = reply.from;\n  me.matchIndex", "reply.term !== me.currentTerm) return;\n  const peer = reply.from;\n  me.matchIndex", 12, MatchIndexConfirmed, "request.lastIncludedIndex"),
     ("  me.votedFor = request.from;\n  save();\n", "  me.votedFor = request.from;\n", 9, VoteSaved, "me.votedFor = request.from"),
     ("  });\n  save();\n", "  });\n", 9, EntriesSaved, "me.log.push(entry)"),
     ("command });\n  save();\n", "command });\n", 9, OwnCopySaved, "command }"),
@@ -36,7 +34,7 @@ const BUGS: &[Bug] = &[
 ];
 
 /// The exam of a stage, until it has found a run.
-fn examined(program: &str, stage: usize, runs: u64) -> Exam {
+pub(super) fn examined(program: &str, stage: usize, runs: u64) -> Exam {
     let program = Program::new(program, false, raft_own::js::engine);
     let mut exam = Exam::begin(stages(&program).swap_remove(stage - 1), runs);
     while exam.found().is_none() && exam.advance(1_000) {}
@@ -83,22 +81,26 @@ fn a_failure_says_the_step_with_its_line_the_rule_and_what_follows() {
     for part in [
         "S1 leads term 4, and committed the entry of term 2 at index 2 by counting its copies.\n    line ",
         "me.commitIndex = index;\n  The rule (§5.4.2): A leader commits by counting copies only an entry of its own term.\n",
-        "LeaderCompleteness is violated: S5 leads term 5 without the entry of term 2",
+        "What follows: the violation of LeaderCompleteness above.",
     ] {
         assert!(text.contains(part), "{text}");
     }
+    let (gravest, _) = text.split_once("First wrong step").expect("a wrong step");
+    assert!(
+        gravest.contains("LeaderCompleteness is violated: S5 leads term 5 without the entry of term 2"),
+        "{text}"
+    );
 }
 
 #[test]
-fn a_step_that_only_costs_time_leads_to_a_run_of_the_built_in_raft() {
+fn a_wrong_step_without_a_violation_leads_to_a_run_of_the_built_in_raft() {
     let (_, text) = own(
-        "no-timer",
-        &with("  resetElectionTimer();\n  return { term", "  return { term"),
-        "2",
+        "refuses",
+        &with("request.lastLogTerm === lastLogTerm && ", ""),
+        "7",
     );
     assert!(
-        text.contains("did not restart its election timer.")
-            && text.contains("`raft hunt --off timer-on-vote`"),
+        text.contains("What can follow: ") && text.contains("`raft hunt --off learners-vote`"),
         "{text}"
     );
 }
@@ -165,6 +167,14 @@ fn other_correct_designs_pass_the_stage_that_could_take_them_for_wrong() {
             with(
                 "me.log = Array(lastIncludedIndex).fill(null);",
                 "me.log = [];\n    while (me.log.length < lastIncludedIndex) me.log.push(null);",
+            ),
+        ),
+        // A snapshot has only committed entries, so a reply of an earlier term commits nothing.
+        (
+            "12",
+            with(
+                "request.term !== me.currentTerm) return;\n  const peer = reply.from;\n  me.matchIndex",
+                "reply.term !== me.currentTerm) return;\n  const peer = reply.from;\n  me.matchIndex",
             ),
         ),
         // The leader tells a server that it has been removed.

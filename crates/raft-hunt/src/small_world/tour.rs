@@ -96,7 +96,7 @@ impl Theme {
 pub struct Toured {
     /// The first finding, and the scenario up to it.
     pub found: Option<(Finding, Scenario)>,
-    /// The first step of each safe form.
+    /// The first step of each rule that gets a note.
     pub notes: Vec<NotedStep>,
     /// The steps of the simulation.
     pub steps: u64,

@@ -17,7 +17,7 @@ pub struct Judged {
     pub wrong_step: Option<Departure>,
     /// Whether the first violation follows from that step.
     pub violation_follows: bool,
-    /// The first step of each safe form. While a program passes, its exam adds those of other runs.
+    /// The first step of each rule that gets a note. While a program passes, its exam adds those of other runs.
     pub notes: Vec<NotedStep>,
     /// For each goal that is not reached: what should happen, and what did.
     pub missed: Vec<String>,

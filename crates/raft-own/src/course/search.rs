@@ -168,10 +168,10 @@ impl ExamSearch {
     }
 }
 
-/// Adds the notes whose forms are not known yet.
+/// Adds the notes whose rules are not known yet.
 pub(super) fn keep_new(known: &mut Vec<NotedStep>, notes: Vec<NotedStep>) {
     for note in notes {
-        if known.iter().all(|other| other.step.safe != note.step.safe) {
+        if known.iter().all(|other| other.step.rule != note.step.rule) {
             known.push(note);
         }
     }

@@ -139,10 +139,18 @@ fn line_of(step: &Departure, run: &Scenario) -> Option<u32> {
         now.or_else(|| call.lines.iter().find(keeps).copied())
             .or_else(earlier)
     };
+    // A later line may put some of the removed entries back.
+    let removes = || {
+        let is_removal = |change: &&Change| change.name.starts_with("log") && change.now == "undefined";
+        let removal = call.changes.iter().find(is_removal);
+        removal
+            .filter(|_| step.rule == StepRule::RemoveOnlyConflicts)?
+            .line
+    };
     let line = match step.effect {
         Effect::TermOrVote => changed(&["currentTerm", "votedFor"]),
         Effect::Role => changed(&["role"]),
-        Effect::Log => changed(&["log"]),
+        Effect::Log => removes().or_else(|| changed(&["log"])),
         Effect::Snapshot => changed(&["snapshot"]),
         Effect::Commit => changed(&["commitIndex"]),
         Effect::MatchIndex(follower) => changed(&[&format!("matchIndex[{}]", follower.0)]),

@@ -9,6 +9,8 @@ use raft_core::{Body, Message, NodeId, Role, SortedMap, Term};
 #[derive(Clone, Debug, Default)]
 pub(super) struct Votes {
     given: SortedMap<(Term, NodeId), NodeId>,
+    /// For a voter and a candidate: the last term in which the voter has decided for it.
+    granted: SortedMap<(NodeId, NodeId), Term>,
 }
 
 impl Votes {
@@ -31,21 +33,21 @@ impl Votes {
     }
 
     /// Records a vote that a server sends.
-    pub(super) fn observe_message(
-        &mut self,
-        message: &Message,
-        server: &MonitoredServer,
-        leaders: &Leaders,
-    ) -> Option<Evidence> {
+    pub(super) fn observe_message(&mut self, message: &Message, leaders: &Leaders) -> Option<Evidence> {
         let Body::RequestVoteReply { granted: true } = message.body else {
             return None;
         };
         let twice = self.give(message.term, message.from, message.to, leaders)?;
         // A program may fill in its reply before it enters the candidate's term. Then this is the vote of that term.
-        match server.term > message.term && server.voted_for == Some(message.to) {
-            true => self.give(server.term, message.from, message.to, leaders),
-            false => Some(twice),
+        match self.granted.get(&(message.from, message.to)).copied() {
+            Some(term) if term > message.term => self.give(term, message.from, message.to, leaders),
+            _ => Some(twice),
         }
+    }
+
+    /// Records that a server has decided for a candidate. It may send this vote later, or never.
+    pub(super) fn grant(&mut self, id: NodeId, candidate: NodeId, term: Term) {
+        self.granted.insert((id, candidate), term);
     }
 
     fn give(&mut self, term: Term, server: NodeId, second: NodeId, leaders: &Leaders) -> Option<Evidence> {

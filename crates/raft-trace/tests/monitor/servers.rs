@@ -221,6 +221,29 @@ fn a_server_does_not_start_again_or_speak_in_an_earlier_term_than_it_told() {
 // OneVotePerTerm: a server votes for at most one candidate in a term.
 
 #[test]
+fn once_a_term_has_its_leader_only_the_votes_for_it_must_stand() {
+    let mut run = Run::of(5);
+    run.votes(4, 2, 1).votes(5, 1, 1);
+    let (role, term) = (Role::Leader, Term(1));
+    run.note(1, Note::Became { role, term })
+        .votes(4, 3, 1)
+        .votes(4, 1, 1)
+        .whole();
+    run.votes(5, 3, 1);
+    assert_eq!(run.properties(), [Property::OneVotePerTerm]);
+}
+
+#[test]
+fn a_refusal_promises_no_term_and_may_carry_an_old_one() {
+    let refusal = || Body::RequestVoteReply { granted: false };
+    let mut run = Run::of(3);
+    run.has(1, 2, None)
+        .says(1, 2, 2, Body::TimeoutNow)
+        .says(1, 2, 0, refusal());
+    run.follows(1, 3).says(1, 2, 3, refusal()).lose_power(1).whole();
+}
+
+#[test]
 fn a_vote_may_be_repeated_but_not_given_to_another_candidate() {
     let mut run = Run::of(3);
     run.votes(1, 2, 1).votes(1, 2, 1).votes(3, 1, 1).votes(1, 3, 2);
