@@ -126,9 +126,9 @@ export function deliveryText(event: Delivery, cause: number | null, lookup: Even
     case 'Lost':
       return `${messageTo} was lost.`;
     case 'Held':
-      return `A command holds ${messageTo}.`;
+      return `The network holds back ${message}${to && ` on its way to ${to}`}.`;
     case 'Hastened':
-      return `A command delivers ${messageTo} at once.`;
+      return `The network now delivers ${messageTo}.`;
     default:
       return undescribed(event);
   }

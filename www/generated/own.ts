@@ -138,12 +138,16 @@ needs: Array<Need>, solution: Solution, };
 export type StageReport = { stage: number, state: StageState,
 /** How many runs have tried to break it. */
 attempts: number,
-/** Why it failed: the wrong step, the error, the violation, or the goal that it has missed. */
+/** Why it failed: the violation, the wrong step, the error, or the goal that it has missed. */
 sentence: string | null,
 /** The first step that breaks a rule of the stage. */
 wrongStep: WrongStep | null,
 /** The first violation of a property in the run. */
 violation: string | null,
+/** Whether that violation follows from the wrong step. */
+violationFollows: boolean,
+/** The steps that depart from Figure 2 in a safe form. If it failed, only those of the run that shows it. */
+notes: Array<StepNote>,
 /** The error that ended a server, if there was one. */
 error: ConsoleLine | null,
 /** What the program printed in the run that it failed, or else in the scenario of the stage. */
@@ -154,8 +158,25 @@ run: FoundRun | null, };
 /** `searching`: the program has passed the scenario of the stage, and random runs are left to try. */
 export type StageState = "searching" | "passed" | "failed";
 
+/** A step that departs from Figure 2, and is safe in this form. */
+export type StepNote = {
+/** The rule from which it departs. */
+rule: StepRule,
+/** What the server did. */
+sentence: string,
+/** The line of the program that did it, from 1 on, if it is known. */
+line: number | null,
+/** What the paper demands. */
+demand: string,
+/** Where it does so, such as `§5.3`. */
+section: string,
+/** Why the step is safe. */
+reason: string,
+/** What it can cost. */
+cost: string, };
+
 /** One rule about a single step of a server. */
-export type StepRule = "term-never-falls" | "later-term" | "later-term-in-reply" | "old-request" | "current-term-sent" | "vote-stands" | "vote-remembered" | "vote-up-to-date" | "vote-granted" | "candidate-says-log" | "leader-has-votes" | "candidate-gives-way" | "timer-restarts" | "timer-runs-on" | "only-leader-leads" | "leader-sends-its-log" | "log-check" | "remove-only-conflicts" | "log-as-sent" | "entries-accepted" | "snapshot-keeps" | "snapshot-replaces" | "one-change-at-a-time" | "own-term-change" | "match-index-confirmed" | "commit-never-falls" | "commit-majority" | "commit-own-term" | "commit-what-was-sent" | "vote-saved" | "entries-saved" | "own-copy-saved" | "read-confirmed" | "read-committed";
+export type StepRule = "term-never-falls" | "later-term" | "later-term-in-reply" | "old-request" | "current-term-sent" | "vote-stands" | "vote-remembered" | "vote-up-to-date" | "vote-granted" | "candidate-says-log" | "leader-has-votes" | "candidate-gives-way" | "timer-restarts" | "timer-runs-on" | "only-leader-leads" | "leader-sends-its-log" | "log-check" | "remove-only-conflicts" | "entry-in-place" | "log-as-sent" | "entries-accepted" | "snapshot-keeps" | "snapshot-replaces" | "one-change-at-a-time" | "own-term-change" | "match-index-confirmed" | "commit-never-falls" | "commit-majority" | "commit-own-term" | "commit-what-was-sent" | "vote-saved" | "entries-saved" | "own-copy-saved" | "read-confirmed" | "read-committed";
 
 /** The first step of a run that breaks a step rule. */
 export type WrongStep = {

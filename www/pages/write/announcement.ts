@@ -1,10 +1,18 @@
 // What a screen reader says after a run. The focus stays in the program.
 
-import { shownStage, stageNumbered, verdictOf } from './selectors.ts';
+import { shownNotes, shownStage, stageNumbered, verdictOf } from './selectors.ts';
 import type { WriteState } from './state.ts';
 import { errorSentence } from './verdict-view.ts';
 
 export function announcementAfter(state: WriteState): string {
+  const verdict = aboutVerdict(state);
+  const { length } = shownNotes(state);
+  return verdict === '' || length === 0
+    ? verdict
+    : `${verdict} There ${length === 1 ? 'is a note' : `are ${length} notes`}.`;
+}
+
+function aboutVerdict(state: WriteState): string {
   const verdict = verdictOf(state);
   const number = shownStage(state);
   switch (verdict.type) {

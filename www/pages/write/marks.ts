@@ -1,6 +1,15 @@
 // Marks in the program: the lines that ran, the line with an error, and notes below lines.
 
-import { type Extension, type Range, RangeSet, StateEffect, StateField, type Text } from '@codemirror/state';
+import {
+  type EditorState,
+  type Extension,
+  type Line,
+  type Range,
+  RangeSet,
+  StateEffect,
+  StateField,
+  type Text,
+} from '@codemirror/state';
 import {
   Decoration,
   type DecorationSet,
@@ -96,6 +105,17 @@ const field = StateField.define<DecorationSet>({
     effects.reduce((marks, effect) => (effect.is(setMarks) ? effect.value : marks), old.map(changes)),
   provide: (marks) => EditorView.decorations.from(marks),
 });
+
+/** The first line that is marked as wrong. */
+export function wrongLineOf(state: EditorState): Line | null {
+  for (const marks = state.field(field).iter(); marks.value !== null; marks.next())
+    if (marks.value === WRONG) return state.doc.lineAt(marks.from);
+  return null;
+}
+
+/** Scrolls a line to the middle, so that the lines that led to it are in view too. */
+export const centered = ({ to }: Line): StateEffect<unknown> =>
+  EditorView.scrollIntoView(to, { y: 'center' });
 
 /** Marks lines and their numbers. */
 export const markings: Extension = [

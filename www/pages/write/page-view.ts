@@ -18,6 +18,7 @@ export interface Actions {
   share(): void;
   openWorkbench(): void;
   showCode(): void;
+  goToLine(line: number): void;
   /** Opens another program. The reader's own stays among the earlier versions. */
   replace(text: string): void;
   keepGuest(): void;

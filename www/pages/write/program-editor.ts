@@ -21,16 +21,24 @@ import {
   unfoldAll,
   unfoldEffect,
 } from '@codemirror/language';
-import { Annotation, type EditorState, type Extension, type StateEffect } from '@codemirror/state';
+import {
+  Annotation,
+  type EditorState,
+  type Extension,
+  type StateEffect,
+  type Transaction,
+} from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tagHighlighter, tags } from '@lezer/highlight';
 import { completeProgram } from './completion.ts';
 import { type FoldedPart, foldLabel } from './folds.ts';
-import { type CodeMarks, markings, showMarks } from './marks.ts';
+import { type CodeMarks, centered, markings, showMarks } from './marks.ts';
+import { pinnedLine } from './pinned-line.ts';
 
 /** What the page learns from the editor. */
 export interface EditorListener {
-  typed(text: string): void;
+  /** `isPasted`: the reader has pasted or dropped this change, and does not type at the cursor. */
+  typed(text: string, isPasted: boolean): void;
   run(): void;
   /** The cursor is in another line. */
   moved(line: number): void;
@@ -111,11 +119,18 @@ export class ProgramEditor {
     return top !== undefined && top >= start && top <= end ? top : null;
   }
 
-  /** Scrolls a line to the middle, so that the lines that led to it are in view too. */
+  /** Scrolls to a line. */
   show(line: number): void {
     const { doc } = this.#view.state;
-    if (line < 1 || line > doc.lines) return;
-    this.#view.dispatch({ effects: EditorView.scrollIntoView(doc.line(line).to, { y: 'center' }) });
+    if (line >= 1 && line <= doc.lines) this.#view.dispatch({ effects: centered(doc.line(line)) });
+  }
+
+  /** Puts the cursor into a line, and scrolls there. */
+  goTo(line: number): void {
+    const { doc } = this.#view.state;
+    this.#view.dispatch({ selection: { anchor: doc.line(Math.min(line, doc.lines)).to } });
+    this.#view.focus();
+    this.show(line);
   }
 
   get hasFocus(): boolean {
@@ -148,6 +163,7 @@ const extensions = (listener: EditorListener): Extension => [
   folding,
   autocompletion({ override: [completeProgram], icons: false, defaultKeymap: false }),
   markings,
+  pinnedLine,
   keymap.of([
     {
       key: 'Mod-Enter',
@@ -168,10 +184,13 @@ const extensions = (listener: EditorListener): Extension => [
   ]),
   EditorView.updateListener.of(({ docChanged, selectionSet, transactions, state }) => {
     if (docChanged && !transactions.some((one) => one.annotation(fromPage)))
-      listener.typed(state.doc.toString());
+      listener.typed(state.doc.toString(), transactions.some(isPaste));
     if (docChanged || selectionSet) listener.moved(lineOf(state));
   }),
 ];
+
+const isPaste = (change: Transaction): boolean =>
+  change.isUserEvent('input.paste') || change.isUserEvent('input.drop');
 
 const lineOf = ({ doc, selection }: EditorState): number => doc.lineAt(selection.main.head).number;
 

@@ -35,7 +35,7 @@ function stagePane(page: PageView, stage: Stage, actions: Actions): TemplateResu
   const verdict = verdictOf(state);
   const { board } = state;
   const isTold = verdict.type === 'broken' && board !== null && board.text === verdict.report.run?.text;
-  return html`${words(verdict, stage, state)}
+  return html`${words(verdict, stage, state, actions)}
     ${
       isTold
         ? frames(board.panels, state.picture, (at) => actions.dispatch({ type: 'pictureChosen', at }))

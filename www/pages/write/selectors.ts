@@ -1,6 +1,6 @@
 // What follows from the state of the page.
 
-import type { Call, Stage, StageReport, WrongStep } from './exam.ts';
+import type { Call, Stage, StageReport, StepNote, WrongStep } from './exam.ts';
 import { withBuiltIn, withProgram } from './programs.ts';
 import type { WriteState } from './state.ts';
 
@@ -65,6 +65,26 @@ export function verdictOf(state: WriteState): StageVerdict {
   return searched === undefined ? { type: 'begun' } : { type: 'searching', report: searched, attempts };
 }
 
+/** Whether the verdict is about an earlier program than the one in the editor. */
+export const isOutdated = ({ text, judged, reports, incoming, isJudging }: WriteState): boolean =>
+  reports.size > 0 && (text !== judged || (isJudging && reports !== incoming));
+
+/** One note for each rule, up to the stage on the page. Those of that stage come first, because they may explain its verdict. */
+export function shownNotes(state: WriteState): readonly StepNote[] {
+  const reports = [...state.reports.values()].filter(({ stage }) => stage <= shownStage(state));
+  const broken = reports.map(({ wrongStep }) => wrongStep?.rule);
+  const notes = reports.sort((a, b) => b.stage - a.stage).flatMap((report) => report.notes);
+  return notes.filter(
+    ({ rule }, at) => !broken.includes(rule) && notes.findIndex((one) => one.rule === rule) === at,
+  );
+}
+
+/** The report on the page, if a function has ended with an error. A program that does not even load has no run to show. */
+export function failedCall(state: WriteState): StageReport | null {
+  const verdict = verdictOf(state);
+  return verdict.type === 'error' && (verdict.report.error?.atUs ?? 0) > 0 ? verdict.report : null;
+}
+
 /** The wrong step, if the reader looks at its call. The calls of a long run take seconds to arrive, and until then its picture counts. */
 export function shownWrongStep(state: WriteState): WrongStep | null {
   const [verdict, call] = [verdictOf(state), shownCall(state)];
@@ -84,8 +104,10 @@ export function shownRun(state: WriteState): string | null {
   return stageRun(state);
 }
 
-/** The last program that ran, in the scenario of the stage. */
+/** The run up to an error, or else the last program that ran, in the scenario of the stage. */
 export function stageRun(state: WriteState): string | null {
+  const failed = failedCall(state)?.run;
+  if (failed) return failed.text;
   const stage = stageNumbered(state, shownStage(state));
   return stage === undefined || state.running === null
     ? null

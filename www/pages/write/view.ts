@@ -6,7 +6,7 @@ import { codeBar } from './code-bar.ts';
 import { filesPanel } from './files-view.ts';
 import type { Actions, PageView } from './page-view.ts';
 import { runPane } from './run-view.ts';
-import { shownStage, verdictOf } from './selectors.ts';
+import { isOutdated, shownStage, verdictOf } from './selectors.ts';
 import type { View, WriteDispatch, WriteState } from './state.ts';
 
 /** The paper. Its second figure has all of Raft on one page. */
@@ -20,7 +20,7 @@ const VIEWS: readonly (readonly [View, string])[] = [
 
 export function writePage(page: PageView, actions: Actions): TemplateResult {
   const { state } = page;
-  return html`<div class="page stage own show-${state.view}">
+  return html`<div class="page stage own show-${state.view} ${isOutdated(state) ? 'outdated' : ''}">
     ${bar(page, actions)}
     ${unsavedNotice(state, actions)}
     <main class="own-main">
@@ -72,12 +72,12 @@ const guest = ({ guest, notice }: WriteState, actions: Actions): TemplateResult 
 function ladder(state: WriteState, dispatch: WriteDispatch): TemplateResult {
   const { course, reports, ticks } = state;
   const here = shownStage(state);
-  const isBroken = ['broken', 'error'].includes(verdictOf(state).type);
+  const isBroken = !isOutdated(state) && ['broken', 'error'].includes(verdictOf(state).type);
   return html`<nav class="pane-stages" aria-label="Stages"><ol class="ladder">${(course?.stages ?? []).map(
     ({ number, title }) => {
       const isHere = number === here;
       const [tick, standing] =
-        reports.get(number)?.state === 'passed'
+        reports.get(number)?.state === 'passed' && !isOutdated(state)
           ? ['past', ', passed']
           : number <= ticks
             ? ['earlier', ', passed by an earlier version']

@@ -25,6 +25,7 @@ import { withProgram } from './programs.ts';
 import { Runs } from './runs.ts';
 import { SavedPrograms } from './saved-programs.ts';
 import {
+  failedCall,
   passedStages,
   playedRun,
   shownCall,
@@ -62,6 +63,8 @@ class WritePage extends Page {
   #runs: Runs | null = null;
   #editor: ProgramEditor | null = null;
   #typing: ReturnType<typeof setTimeout> | undefined;
+  /** Whether the last change was typed at the cursor. Then the text must not scroll by itself. */
+  #isTyping = false;
   #shown: Shown | null = null;
   #shownBy: unknown[] = [];
   #marks = NO_MARKS;
@@ -128,7 +131,7 @@ class WritePage extends Page {
     if (parent === null || this.shadowRoot === null) return;
     this.#editor?.destroy();
     this.#editor = new ProgramEditor(parent, this.shadowRoot, this.#state.text, {
-      typed: (text) => this.#typed(text),
+      typed: (text, isPasted) => this.#typed(text, isPasted),
       run: () => this.#run(true),
       moved: (line) => this.#dispatch({ type: 'lineChosen', line }),
     });
@@ -152,7 +155,8 @@ class WritePage extends Page {
     return course && stage ? foldsOf(text, course.starter, stage.solution.program) : [];
   }
 
-  #typed(text: string): void {
+  #typed(text: string, isPasted: boolean): void {
+    this.#isTyping = !isPasted;
     this.#dispatch({ type: 'typed', text });
     // Tabs that close together do not see each other's last write to the storage, so no edit waits until then.
     if (this.#state.guest === null) this.#store();
@@ -236,8 +240,9 @@ class WritePage extends Page {
     const text = playedRun(this.#state);
     const { watched } = this.#state;
     if (text === null) return null;
+    const atUs = (watched ?? failedCall(this.#state)?.error)?.atUs ?? 0;
     if (text !== this.#shownBy[0] || watched !== this.#shownBy[1])
-      this.#shown = { text, atUs: watched?.atUs ?? 0, plays: watched === null || watched.atUs === 0 };
+      this.#shown = { text, atUs, plays: atUs === 0 };
     this.#shownBy = [text, watched];
     return this.#shown;
   }
@@ -262,8 +267,8 @@ class WritePage extends Page {
         if (this.#editor === null) return;
         this.#marks = movedMarks(marks, program.trimEnd(), this.#editor.text.trimEnd());
         this.#editor.mark(this.#marks);
-        // After a pause in typing, the text stays where it is.
-        if (state.isByHand || state.watched !== null || !this.#editor.hasFocus) this.#showMarks();
+        const staysInPlace = this.#isTyping && this.#editor.hasFocus;
+        if (state.isByHand || state.watched !== null || !staysInPlace) this.#showMarks();
       },
       state.watched === null ? 0 : SHORTEST_STEP_MS,
     );
@@ -283,6 +288,10 @@ class WritePage extends Page {
     showCode: () => {
       this.#dispatch({ type: 'viewChosen', view: 'code' });
       setTimeout(() => this.#showMarks(), SHORTEST_STEP_MS); // the editor is visible then
+    },
+    goToLine: (line) => {
+      this.#dispatch({ type: 'viewChosen', view: 'code' });
+      setTimeout(() => this.#editor?.goTo(line), SHORTEST_STEP_MS);
     },
     replace: (text) => this.#replace(text),
     keepGuest: () => {

@@ -53,7 +53,9 @@ test('a reader elects a leader with the keyboard alone @main', async ({ page }) 
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
-test('an error marks its line, and the last program goes on', async ({ page }) => {
+test('an error marks its line beside its run, and the last program goes on if this one does not load', async ({
+  page,
+}) => {
   await page.goto('./?own');
   await expect(page.getByText('Elect a leader').first()).toBeVisible();
   await expect(page.getByRole('button', { name: /^S1, term 0/ })).toBeVisible();
@@ -63,8 +65,30 @@ test('an error marks its line, and the last program goes on', async ({ page }) =
     page.getByRole('region', { name: 'Run' }).getByText(/^Line \d+: RequestVote needs lastLogIndex/),
   ).toBeVisible();
   await expect(page.locator('.own-note.error')).toContainText('RequestVote needs lastLogIndex');
+  await expect(page.getByText('This has ended S1, at 100 ms.')).toBeVisible();
+  await page.keyboard.insertText(' )');
   await expect(page.getByText('Your last program that worked still runs.')).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
+});
+
+test('a note leads to its line, and a wrong line stays in sight while the reader types elsewhere', async ({
+  page,
+}) => {
+  const compact = readFileSync('crates/raft-cli/tests/own/compact.js', 'utf8');
+  await page.goto('./?own');
+  await expect(code(page)).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+A');
+  await page.keyboard.insertText(compact.replace('save(); resetElectionTimer();', 'save();'));
+  await expect(page.getByText('Note on line 18:')).toBeVisible();
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Go to line 18' }).click();
+  await expect(line(page, 'voteGranted: true')).toBeInViewport();
+  await expect(code(page)).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.insertText('function RequestVoteReply(me) { see(me, null.term); }');
+  await page.keyboard.press('ControlOrMeta+Home');
+  await page.getByRole('button', { name: /^↓ Line 59: function RequestVoteReply/ }).click();
+  await expect(line(page, 'null.term')).toBeInViewport();
 });
 
 test('a broken rule leads to the code, to the whole run, and to a link', async ({ page }) => {

@@ -460,8 +460,8 @@ export const NETWORK_KINDS: Kinds = {
   '{S} received {any}.': happened('Delivered'),
   '{C} received {any}.': happened('Delivered'),
   'The network duplicated {any}.': happened('Duplicated'),
-  'A command holds {any}.': happened('Held'),
-  'A command delivers {any} at once.': happened('Hastened'),
+  'The network holds back {any}.': happened('Held'),
+  'The network now delivers {any}.': happened('Hastened'),
   '{S} was down.': ([id], moment) => wasDown(numberOf(id), moment),
   'A partition or a cut link blocked its way.': wasBlocked,
   'The network is split: {any}.': ([groups = ''], { frame }) =>

@@ -76,9 +76,11 @@ test('a message is named when it is sent, received, lost, held, delivered and du
   expect(describeLast(sent, { type: 'Lost', message: 7, because: 'dropped' }).why).toBe(
     'A command dropped it.',
   );
-  expect(describeLast(sent, { type: 'Held', message: 7 }).what).toBe('A command holds S1’s heartbeat to S2.');
+  expect(describeLast(sent, { type: 'Held', message: 7 }).what).toBe(
+    'The network holds back S1’s heartbeat on its way to S2.',
+  );
   expect(describeLast(sent, { type: 'Hastened', message: 7 }).what).toBe(
-    'A command delivers S1’s heartbeat to S2 at once.',
+    'The network now delivers S1’s heartbeat to S2.',
   );
   const planned: Event = { type: 'Planned', handling: 'drop', kind: 'AppendEntries', from: 'S1', to: 'S2' };
   expect(describeLast(planned).what).toBe('The next AppendEntries from S1 to S2 will be dropped.');

@@ -2,8 +2,17 @@
 
 import { describe, expect, test } from 'vitest';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
-import type { Call, Course, StageReport, WrongStep } from '../../pages/write/exam.ts';
-import { openStage, shownCall, shownStage, shownWrongStep, verdictOf } from '../../pages/write/selectors.ts';
+import type { Call, Course, StageReport, StepNote, WrongStep } from '../../pages/write/exam.ts';
+import {
+  isOutdated,
+  openStage,
+  playedRun,
+  shownCall,
+  shownNotes,
+  shownStage,
+  shownWrongStep,
+  verdictOf,
+} from '../../pages/write/selectors.ts';
 import { INITIAL_STATE, type WriteAction, type WriteState } from '../../pages/write/state.ts';
 import { update } from '../../pages/write/update.ts';
 import type { Panel } from '../../shell/storyboard.ts';
@@ -31,6 +40,8 @@ const passed = (stage: number): StageReport => ({
   sentence: null,
   wrongStep: null,
   violation: null,
+  violationFollows: false,
+  notes: [],
   error: null,
   printed: [],
   run: null,
@@ -131,6 +142,40 @@ test('after an error, the cluster goes on with the last program that ran', () =>
   const second = ran(typed(first, 'with an error'), withError(1));
   expect(verdictOf(second).type).toBe('error');
   expect(second.running).toBe(COURSE.starter);
+});
+
+test('after an error in a function, the cluster shows the run with that error', () => {
+  const { error, ...report } = withError(1);
+  const { run } = broken(1);
+  const failed = { ...report, run, error: error && { ...error, atUs: 100 } };
+  expect(playedRun(ran(typed(ran(begun, broken(1)), 'with an error'), failed))).toBe(run?.text);
+});
+
+test('a verdict is outdated from the first key until the changed program has its own', () => {
+  const first = ran(begun, passed(1), broken(2));
+  const changed = typed(first, 'other');
+  const judging = given(
+    changed,
+    { type: 'runBegan', byHand: false },
+    { type: 'reported', report: passed(1) },
+  );
+  const judged = given(judging, { type: 'reported', report: broken(2) });
+  expect([first, changed, judging, judged].map(isOutdated)).toEqual([false, true, true, false]);
+});
+
+test('the notes of earlier stages stay on the page, one for each rule', () => {
+  const note = (rule: StepNote['rule'], line: number): StepNote => ({
+    rule,
+    line,
+    sentence: '',
+    demand: '',
+    section: '',
+    reason: '',
+    cost: '',
+  });
+  const first = { ...passed(1), notes: [note('vote-stands', 1), note('timer-runs-on', 2)] };
+  const state = ran(begun, first, { ...broken(2), notes: [note('timer-runs-on', 3)] });
+  expect(shownNotes(state).map(({ line }) => line)).toEqual([3, 1]);
 });
 
 test('a line that is half typed keeps the stage and the ticks', () => {

@@ -85,8 +85,9 @@ test('a program that votes twice is told the rule, the shortest run, and the lin
   const program = COMPLETE.replace(vote, '');
   const report = await lastOf<StageReport>({ type: 'judge', program, stages: [3] });
   expect(report).toMatchObject({ state: 'failed', run: { property: 'OneVotePerTerm' } });
-  expect(report.sentence).toMatch(/had voted for S\d in term \d, and changed its vote/);
+  expect(report.wrongStep?.sentence).toMatch(/had voted for S\d in term \d, and changed its vote/);
   expect(report.violation).toMatch(/voted for both S\d and S\d in term \d/);
+  expect(report).toMatchObject({ sentence: report.violation, violationFollows: true });
   expect(report.run?.commands).toBeLessThanOrEqual(8);
   const calls = await lastOf<readonly Call[]>({
     type: 'calls',
@@ -108,14 +109,46 @@ test('a program that votes twice is told the rule, the shortest run, and the lin
 test('the page names the same stage, sentence and run as the command line', async () => {
   const read = (name: string) => readFileSync(`crates/raft-cli/tests/own/${name}`, 'utf8');
   const program = read('learner.js').replace(/^.*\/\/ old votes\n/m, '');
-  const { stage, sentence, run } = await lastOf<StageReport>({
+  const { stage, wrongStep, run } = await lastOf<StageReport>({
     type: 'judge',
     program,
     stages: [3],
   });
   const lines = run?.text.split('\nprogram\n')[0];
-  expect(`${stage}\n${sentence}\n${lines}\n`).toBe(read('old-votes.txt'));
+  expect(`${stage}\n${wrongStep?.sentence}\n${lines}\n`).toBe(read('old-votes.txt'));
 });
+
+interface Departure {
+  readonly name: string;
+  readonly stage: number;
+  readonly rule?: string;
+  readonly line?: string;
+  /** The last stage that a harmless program passes. */
+  readonly passes?: number;
+  readonly edits: readonly (readonly [string, string])[];
+}
+const DEPARTURES: readonly Departure[] = JSON.parse(
+  readFileSync('crates/raft-cli/tests/own/departures.json', 'utf8'),
+);
+/** The departures of public Rafts. The command line's tests have all. */
+const SEEN =
+  /^(?:steps down after six|restarts its timer|names the leader|clears its own vote when it has lost|refuses a vote with|begins matchIndex at its commitIndex|commits old entries by counting, with batches of 64)/;
+
+test.each(DEPARTURES.filter(({ name }) => SEEN.test(name)))(
+  'a program that $name gets the same verdict as on the command line',
+  async ({ stage, rule, line = '', passes, edits }) => {
+    const compact = readFileSync('crates/raft-cli/tests/own/compact.js', 'utf8');
+    const program = edits.reduce((text, [old, changed]) => text.replace(old, changed), compact);
+    let report: StageReport | undefined;
+    for await (const found of writeTask({ modules, task: { type: 'judge', program, stages: [stage] } })) {
+      report = (found as StageReport | null) ?? report;
+      if (report?.state === 'failed') break;
+    }
+    const step = report?.wrongStep ?? report?.notes[0];
+    expect([report?.state, step?.rule]).toEqual([passes === undefined ? 'failed' : 'passed', rule]);
+    expect(program.split('\n')[(step?.line ?? 1) - 1]).toContain(line);
+  },
+);
 
 test('a search for harm says between its pieces that it goes on', async () => {
   const program = COMPLETE.replace(/^.*me\.matchIndex\[peer\] = 0;\n/m, 'me.matchIndex[peer] ??= 0;\n');
