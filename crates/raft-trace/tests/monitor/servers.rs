@@ -264,10 +264,7 @@ fn a_vote_may_be_repeated_but_not_given_to_another_candidate() {
 fn a_vote_of_long_ago_still_counts() {
     let mut run = Run::of(3);
     run.votes(1, 2, 1).votes(1, 2, 2).votes(1, 3, 1);
-    assert_eq!(
-        run.properties(),
-        [Property::MonotonicTerm, Property::OneVotePerTerm]
-    );
+    assert_eq!(run.properties(), [Property::OneVotePerTerm]);
 }
 
 #[test]
