@@ -265,10 +265,10 @@ fn void_votes(&Call { after, told, .. }: &Call<'_>) -> String {
         let answers = told.answers(voter);
         match (answers.void_vote, answers.voted) {
             (Some(VoidVote::Old(term)), false) => {
-                votes += &format!(" The vote of {voter} is from term {}.", term.0)
+                votes += &format!(" The vote of {voter} is from term {}.", term.0);
             }
             (Some(VoidVote::Old(term)), true) => {
-                votes += &format!(" Another vote of {voter} is from term {}.", term.0)
+                votes += &format!(" Another vote of {voter} is from term {}.", term.0);
             }
             (Some(VoidVote::Repeated), _) => votes += &format!(" The vote of {voter} came twice."),
             (Some(VoidVote::Refused), false) => refusals += &format!(" {voter} has refused."),

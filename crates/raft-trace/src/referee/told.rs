@@ -30,7 +30,7 @@ pub(super) struct Told {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Answers {
     pub(super) voted: bool,
-    /// Its last reply to RequestVote that was no new vote.
+    /// Its last vote that must not count, or else its refusal.
     pub(super) void_vote: Option<VoidVote>,
     /// Up to where it has confirmed that it has the leader's log.
     pub(super) confirmed: Index,
@@ -145,7 +145,7 @@ impl Told {
         };
         let mut answers = self.answers(reply.message.from);
         answers.void_vote = Some(match request.message.term {
-            _ if !granted => VoidVote::Refused,
+            _ if !granted => answers.void_vote.unwrap_or(VoidVote::Refused),
             asked_in if asked_in < term => VoidVote::Old(asked_in),
             _ if answers.voted => VoidVote::Repeated,
             _ => return,
