@@ -211,7 +211,7 @@ const OWNED_NAMES: &[(&str, &str)] = &[
     ("Server", "crates/raft-sim/src/server.rs"),
     ("Step", "crates/raft-trace/src/step.rs"),
     ("Violation", "crates/raft-trace/src/violation.rs"),
-    ("WrongStep", "crates/raft-trace/src/referee/mod.rs"),
+    ("Departure", "crates/raft-trace/src/referee/mod.rs"),
     ("Outcome", "crates/raft-trace/src/types.rs"),
     ("Verdict", "crates/raft-trace/src/linearizability/mod.rs"),
     ("Trouble", "crates/raft-lab/src/diagnosis/mod.rs"),
