@@ -215,7 +215,7 @@ const OWNED_NAMES: &[(&str, &str)] = &[
     ("Outcome", "crates/raft-trace/src/types.rs"),
     ("Verdict", "crates/raft-trace/src/linearizability/mod.rs"),
     ("Trouble", "crates/raft-lab/src/diagnosis/mod.rs"),
-    ("Cause", "crates/raft-lab/src/diagnosis/cause.rs"),
+    ("Mechanism", "crates/raft-lab/src/diagnosis/mechanism.rs"),
     ("Finding", "crates/raft-hunt/src/finding.rs"),
     ("Stage", "crates/raft-own/src/course/stages.rs"),
     ("State", "www/state/state.ts"),

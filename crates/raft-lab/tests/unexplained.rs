@@ -2,7 +2,7 @@
 
 use raft_core::Role;
 use raft_lab::Run;
-use raft_lab::diagnosis::{Cause, Effect, Observer};
+use raft_lab::diagnosis::{Effect, Mechanism, Observer};
 use raft_scenario::Settings;
 use raft_sim::random_scenario;
 use raft_trace::{ClusterState, Event, Outcome, WorldTime};
@@ -33,7 +33,7 @@ fn count(seeds: std::ops::Range<u64>) -> (u32, u32) {
                 let troubles = observer.troubles(event.at);
                 all += 1;
                 let is_named = troubles.iter().any(|one| {
-                    one.cause != Cause::Unknown && effects.contains(&one.effect) && one.last > since
+                    one.cause != Mechanism::Unknown && effects.contains(&one.effect) && one.last > since
                 });
                 unexplained += u32::from(!is_named);
             };

@@ -1,7 +1,7 @@
 //! Finds clients that mostly get no answer while the cluster goes on, and the server or link that they wait for.
 
-use super::cause::{Cause, WhyUnanswered};
 use super::hearing::Hearing;
+use super::mechanism::{Mechanism, WhyUnanswered};
 use super::quorum::{connected, messages_wait, passes};
 use super::tally::Tally;
 use super::waiting;
@@ -80,7 +80,7 @@ struct Drought {
 /// Operations of one client that got no answer.
 pub(super) struct Unanswered {
     pub(super) client: ClientId,
-    pub(super) cause: Cause,
+    pub(super) cause: Mechanism,
     pub(super) operations: u32,
     pub(super) since: WorldTime,
     pub(super) until: WorldTime,
@@ -175,20 +175,20 @@ impl Running {
 
 impl Ask {
     /// Why this request has brought no result.
-    fn why(&self, client: ClientId, scene: Scene<'_>) -> Cause {
+    fn why(&self, client: ClientId, scene: Scene<'_>) -> Mechanism {
         let Scene {
             at, cluster, hearing, ..
         } = scene;
         let Ask { server, .. } = *self;
         let (Some(leader), Some(state)) = (scene.leader, cluster.server(server)) else {
-            return Cause::NoLeaderYet;
+            return Mechanism::NoLeaderYet;
         };
         let (client, there) = (Endpoint::Client(client), Endpoint::Server(server));
         let waited = at - self.since;
         let committed = cluster.server(leader).map(|leader| leader.commit_index);
         let why = match self.why {
             Some(WhyUnanswered::Refuses) if server == leader => match state.transfer {
-                Some(to) => return Cause::HandingOver { leader, to },
+                Some(to) => return Mechanism::HandingOver { leader, to },
                 None => WhyUnanswered::Refuses,
             },
             Some(why) => why,
@@ -212,7 +212,7 @@ impl Ask {
             None if Some(state.commit_index) < committed => WhyUnanswered::Behind,
             None => WhyUnanswered::WaitsForLeader,
         };
-        Cause::AskedServer { server, why }
+        Mechanism::AskedServer { server, why }
     }
 }
 
@@ -253,7 +253,7 @@ impl Record {
         let (cause, _) = drought.causes.longest()?;
         let lasts = drought.answers_in_a_row == 0;
         // Every cluster starts without a leader.
-        let is_usual = cause == Cause::NoLeaderYet && !lasts;
+        let is_usual = cause == Mechanism::NoLeaderYet && !lasts;
         let matters = drought.failures >= MANY_FAILURES || self.failures > self.answers;
         (matters && !is_usual).then_some(Unanswered {
             client,

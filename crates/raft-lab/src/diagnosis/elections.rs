@@ -1,7 +1,7 @@
 //! Why elections fail. The time from the start of one election to the start of the next belongs to what stopped the first.
 
-use super::cause::Cause;
 use super::hearing::Hearing;
+use super::mechanism::Mechanism;
 use super::quorum::{Away, Missing, Quorum, absence, connected, reaches_majority, runs};
 use super::tally::Tally;
 use raft_core::{Duration, NodeId, Note, Refusal, Role};
@@ -15,7 +15,7 @@ pub(super) struct Elections {
     /// Who asked for votes last, and the voters that it reached then.
     latest: Option<(NodeId, Vec<NodeId>)>,
     /// What has stopped that election, if anything has.
-    obstacle: Option<Cause>,
+    obstacle: Option<Mechanism>,
     /// The time up to here is counted.
     since: WorldTime,
     tally: Tally,
@@ -67,7 +67,7 @@ impl Elections {
 
     /// A time without a majority ends. Unless a server has asked for votes meanwhile, the servers now wait for their first timeout.
     pub(super) fn majority_is_back(&mut self, lacked: &Quorum, since: WorldTime, at: WorldTime) {
-        let cause = Cause::NoMajority {
+        let cause = Mechanism::NoMajority {
             quorum: lacked.clone(),
         };
         if let Some(obstacle) = self.obstacle.clone().filter(|_| self.since < since) {
@@ -75,7 +75,7 @@ impl Elections {
         }
         self.tally.add(cause.clone(), at - since);
         self.since = at;
-        if !matches!(self.obstacle, Some(Cause::VotersAway { .. })) {
+        if !matches!(self.obstacle, Some(Mechanism::VotersAway { .. })) {
             (self.latest, self.obstacle) = (None, Some(cause));
         }
     }
@@ -86,7 +86,7 @@ impl Elections {
         at: WorldTime,
         cluster: &ClusterState,
         hearing: &Hearing,
-    ) -> Option<(Cause, Duration)> {
+    ) -> Option<(Mechanism, Duration)> {
         let mut all = self.clone();
         all.count_time(at, cluster, hearing);
         all.tally.longest()
@@ -113,7 +113,7 @@ impl Elections {
             self.count_time(at, cluster, hearing);
         }
         let away = away.into_iter().map(|id| absence(cluster, id)).collect();
-        self.obstacle = (!can_win).then_some(Cause::VotersAway { candidate, away });
+        self.obstacle = (!can_win).then_some(Mechanism::VotersAway { candidate, away });
         self.latest = Some((candidate, reached));
     }
 
@@ -134,7 +134,7 @@ impl Elections {
     }
 
     /// A message does not arrive. That matters if it is between the candidate and a voter that it reached.
-    fn lost(&self, message: MessageId, because: LostBecause, cluster: &ClusterState) -> Option<Cause> {
+    fn lost(&self, message: MessageId, because: LostBecause, cluster: &ClusterState) -> Option<Mechanism> {
         let Packet::Raft { message } = &cluster.message(message)?.packet else {
             return None;
         };
@@ -144,31 +144,33 @@ impl Elections {
             _ => return None,
         };
         match because {
-            LostBecause::Loss | LostBecause::LinkFull | LostBecause::Dropped => Some(Cause::LostMessages),
+            LostBecause::Loss | LostBecause::LinkFull | LostBecause::Dropped => Some(Mechanism::LostMessages),
             LostBecause::Cut => self.lost_voter(other, Away::CutOff),
             LostBecause::ReceiverDown => self.lost_voter(message.to, Away::Down),
         }
     }
 
     /// A server stops taking part in the latest election.
-    fn lost_voter(&self, id: NodeId, because: Away) -> Option<Cause> {
+    fn lost_voter(&self, id: NodeId, because: Away) -> Option<Mechanism> {
         let (candidate, reached) = self.latest.as_ref()?;
         let candidate = *candidate;
         if id == candidate {
-            return Some(Cause::CandidateStopped { candidate });
+            return Some(Mechanism::CandidateStopped { candidate });
         }
         let away = vec![Missing { server: id, because }];
         reached
             .contains(&id)
-            .then_some(Cause::VotersAway { candidate, away })
+            .then_some(Mechanism::VotersAway { candidate, away })
     }
 }
 
-fn refused(candidate: NodeId, voter: NodeId, because: &Refusal) -> Option<Cause> {
+fn refused(candidate: NodeId, voter: NodeId, because: &Refusal) -> Option<Mechanism> {
     match because {
-        Refusal::AlreadyVoted { .. } => Some(Cause::SplitVotes),
-        Refusal::LogBehind { .. } | Refusal::StaleTerm { .. } => Some(Cause::CandidateBehind { candidate }),
-        Refusal::HearsLeader { .. } => Some(Cause::VoterHearsLeader { voter }),
+        Refusal::AlreadyVoted { .. } => Some(Mechanism::SplitVotes),
+        Refusal::LogBehind { .. } | Refusal::StaleTerm { .. } => {
+            Some(Mechanism::CandidateBehind { candidate })
+        }
+        Refusal::HearsLeader { .. } => Some(Mechanism::VoterHearsLeader { voter }),
         Refusal::NoVote | Refusal::LogTooShort { .. } | Refusal::TermMismatch { .. } => None,
     }
 }

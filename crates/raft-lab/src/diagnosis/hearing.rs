@@ -1,6 +1,6 @@
 //! What each server has heard from its leader, as far as it explains why the server starts an election.
 
-use super::cause::Cause;
+use super::mechanism::Mechanism;
 use super::quorum::{messages_wait, needed, passes, reaches_majority, runs};
 use raft_core::{Body, Configuration, Duration, NodeId, Role, Term, Timer};
 use raft_trace::{
@@ -13,7 +13,7 @@ pub(super) struct Hearing {
     servers: Vec<Heard>,
     /// The highest term in which an election was started, and why. `None`: the operator or the old leader told the server to, or there had
     /// never been a leader.
-    newest: Option<(Term, Option<Cause>)>,
+    newest: Option<(Term, Option<Mechanism>)>,
     /// When a link or the network was last mended.
     mended: Option<WorldTime>,
     /// The shortest and the longest election timeout that a server drew.
@@ -46,7 +46,7 @@ struct Heard {
     /// How long the last two messages from a leader travel.
     delays: [Duration; 2],
     /// Why it started its last election.
-    why: Option<Cause>,
+    why: Option<Mechanism>,
 }
 
 impl Hearing {
@@ -163,7 +163,12 @@ impl Hearing {
     }
 
     /// Why votes come too late, if that explains why an election has not succeeded in this time.
-    pub(super) fn why_late(&self, cluster: &ClusterState, at: WorldTime, time: Duration) -> Option<Cause> {
+    pub(super) fn why_late(
+        &self,
+        cluster: &ClusterState,
+        at: WorldTime,
+        time: Duration,
+    ) -> Option<Mechanism> {
         let known = cluster
             .servers
             .iter()
@@ -182,14 +187,14 @@ impl Hearing {
         let mut servers: Vec<NodeId> = slow.map(|(_, id)| *id).collect();
         servers.sort_unstable();
         Some(match servers.len() == disks.len() {
-            _ if self.link >= disk => Cause::SlowLinks,
-            true => Cause::SlowDisks,
-            false => Cause::VotersDisks { servers },
+            _ if self.link >= disk => Mechanism::SlowLinks,
+            true => Mechanism::SlowDisks,
+            false => Mechanism::VotersDisks { servers },
         })
     }
 
     /// Why this leader has heard from no majority.
-    pub(super) fn why_unheard(&self, cluster: &ClusterState, leader: NodeId, at: WorldTime) -> Cause {
+    pub(super) fn why_unheard(&self, cluster: &ClusterState, leader: NodeId, at: WorldTime) -> Mechanism {
         let voters = cluster
             .server(leader)
             .into_iter()
@@ -203,8 +208,8 @@ impl Hearing {
         };
         let servers: Vec<NodeId> = voters.filter(is_silent).collect();
         match servers.is_empty() || !reaches_majority(cluster, leader) {
-            true => Cause::LateReplies { leader },
-            false => Cause::SilentFollowers { leader, servers },
+            true => Mechanism::LateReplies { leader },
+            false => Mechanism::SilentFollowers { leader, servers },
         }
     }
 
@@ -235,12 +240,12 @@ impl Hearing {
     }
 
     /// Why this server started its last election.
-    pub(super) fn why_by(&self, id: NodeId) -> Option<Cause> {
+    pub(super) fn why_by(&self, id: NodeId) -> Option<Mechanism> {
         self.servers.get(place(id))?.why.clone()
     }
 
     /// Why the election of this term was started, if there is no higher one.
-    pub(super) fn why_in(&self, term: Term) -> Option<Cause> {
+    pub(super) fn why_in(&self, term: Term) -> Option<Mechanism> {
         let newest = self.newest.as_ref().filter(|(newest, _)| *newest == term);
         newest.and_then(|(_, why)| why.clone())
     }
@@ -251,7 +256,7 @@ impl Hearing {
         by: NodeId,
         cluster: &ClusterState,
         led: Option<(NodeId, &Configuration)>,
-    ) -> Option<Cause> {
+    ) -> Option<Mechanism> {
         let heard = &self.servers[place(by)];
         let (fired, by_hand, set_at) = heard.fired?;
         let (leader, configuration) = led?;
@@ -265,21 +270,21 @@ impl Hearing {
                 .is_some_and(|busy| busy <= set_at + self.shortest())
         };
         Some(match state {
-            _ if !configuration.is_voter(by) => Cause::Removed { server: by },
-            ServerState { up: false, .. } => Cause::LeaderStopped { leader },
-            ServerState { paused: true, .. } => Cause::LeaderPaused { leader },
+            _ if !configuration.is_voter(by) => Mechanism::Removed { server: by },
+            ServerState { up: false, .. } => Mechanism::LeaderStopped { leader },
+            ServerState { paused: true, .. } => Mechanism::LeaderPaused { leader },
             _ if !passes(cluster, Endpoint::Server(leader), Endpoint::Server(by)) => {
-                Cause::Deaf { server: by }
+                Mechanism::Deaf { server: by }
             }
             _ if by == leader || state.role != Role::Leader => return None,
-            _ if since(self.mended) => Cause::Deaf { server: by },
-            _ if since(heard.resumed) => Cause::StoodStill { server: by },
-            _ if !since(heard.sent) && waits_for_disk(leader) => Cause::SilentDisk { leader },
-            _ if !since(heard.sent) => Cause::RareHeartbeats,
-            _ if since(heard.lost) => Cause::LostMessages,
+            _ if since(self.mended) => Mechanism::Deaf { server: by },
+            _ if since(heard.resumed) => Mechanism::StoodStill { server: by },
+            _ if !since(heard.sent) && waits_for_disk(leader) => Mechanism::SilentDisk { leader },
+            _ if !since(heard.sent) => Mechanism::RareHeartbeats,
+            _ if since(heard.lost) => Mechanism::LostMessages,
             _ if self.is_under_way(cluster, leader, by) => match 2 * self.link.0 >= self.shortest().0 {
-                true => Cause::SlowLinks,
-                false => Cause::RareHeartbeats,
+                true => Mechanism::SlowLinks,
+                false => Mechanism::RareHeartbeats,
             },
             _ => return None,
         })
@@ -308,20 +313,20 @@ fn place(id: NodeId) -> usize {
 
 /// What took the leader away, now that the cluster notices an election that was started for this reason. While a server is cut off, nobody
 /// hears of its elections.
-pub(super) fn effect(why: Cause, cluster: &ClusterState, leader: NodeId) -> Cause {
-    let Cause::Deaf { server } = why else {
+pub(super) fn effect(why: Mechanism, cluster: &ClusterState, leader: NodeId) -> Mechanism {
+    let Mechanism::Deaf { server } = why else {
         return why;
     };
     let reaches = |from, to| passes(cluster, Endpoint::Server(from), Endpoint::Server(to));
     if reaches(leader, server) {
-        return Cause::Returned { server };
+        return Mechanism::Returned { server };
     }
     if !reaches_majority(cluster, leader) {
-        Cause::LeaderCutOff { leader }
+        Mechanism::LeaderCutOff { leader }
     } else if reaches(server, leader) {
-        Cause::Deaf { server }
+        Mechanism::Deaf { server }
     } else {
         let (a, b) = (server.min(leader), server.max(leader));
-        Cause::Apart { a, b }
+        Mechanism::Apart { a, b }
     }
 }

@@ -1,14 +1,14 @@
 //! Says why a cluster had no leader or made no progress, who votes, and what helps.
 //! Causes come from the events of a run alone.
 //!
-//! * [`Observer`] follows a run and finds the times without a leader or without progress, each with its [`Cause`].
+//! * [`Observer`] follows a run and finds the times without a leader or without progress, each with its [`Mechanism`].
 //! * [`remedies`] tries rules, settings and actions that may prevent them.
 
-mod cause;
 mod clients;
 mod elections;
 mod frame;
 mod hearing;
+mod mechanism;
 mod observer;
 mod outage;
 mod quorum;
@@ -19,8 +19,8 @@ mod tally;
 mod waiting;
 mod words;
 
-pub use cause::{Cause, Measured, WhyUnanswered};
 pub use frame::{DiagnosisFrame, RemedyFrame, TroubleFrame};
+pub use mechanism::{Measured, Mechanism, WhyUnanswered};
 pub use observer::Observer;
 pub use quorum::{Away, Missing, Quorum, connected, passes};
 pub use remedy::{Remedy, remedies};
@@ -47,7 +47,7 @@ pub struct Trouble {
     /// The effect.
     pub effect: Effect,
     /// The cause.
-    pub cause: Cause,
+    pub cause: Mechanism,
     /// When it happened first.
     pub first: WorldTime,
     /// Until when it happened last.

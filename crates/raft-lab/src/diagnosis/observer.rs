@@ -1,8 +1,8 @@
 //! Finds the times without a leader or without progress.
 
-use super::cause::{Cause, Measured};
 use super::clients::{Clients, Scene, Unanswered};
 use super::hearing::{Hearing, effect};
+use super::mechanism::{Measured, Mechanism};
 use super::outage::Outage;
 use super::quorum::{self, Quorum};
 use super::reserve::Reserve;
@@ -39,7 +39,7 @@ pub struct Observer {
     /// The leader that has just found that no majority answers it.
     heard_nobody: Option<NodeId>,
     /// Clients wait although there is a leader.
-    stall: Option<(WorldTime, Cause)>,
+    stall: Option<(WorldTime, Mechanism)>,
     /// When the service ended with the last leader, if no other one has committed anything since.
     change: Option<WorldTime>,
     longest_change: Option<Duration>,
@@ -108,9 +108,11 @@ impl Observer {
             .count(&mut quorum, (&self.cluster, &self.hearing), settings, now);
         let mut troubles = self.troubles(now);
         // A short time without a cause says nothing beside a longer one that has a cause.
-        let named = troubles.iter().filter(|trouble| trouble.cause != Cause::Unknown);
+        let named = troubles
+            .iter()
+            .filter(|trouble| trouble.cause != Mechanism::Unknown);
         let longest = named.map(|trouble| trouble.total).max();
-        troubles.retain(|trouble| trouble.cause != Cause::Unknown || Some(trouble.total) > longest);
+        troubles.retain(|trouble| trouble.cause != Mechanism::Unknown || Some(trouble.total) > longest);
         Some(Diagnosis {
             quorum,
             troubles,
@@ -140,7 +142,7 @@ impl Observer {
         }
         for trouble in &mut all.troubles {
             // The disk may have gone on writing long after the leader was replaced.
-            if let Cause::SilentDisk { .. } = trouble.cause {
+            if let Mechanism::SilentDisk { .. } = trouble.cause {
                 trouble.measured.disk = self.hearing.slowest_disk;
             }
         }
@@ -213,7 +215,13 @@ impl Observer {
         let (count, since) = std::mem::replace(&mut self.snapshots[place], (0, at));
         if count >= MANY_SNAPSHOTS {
             let server = self.cluster.servers[place].id;
-            self.add(Effect::Behind, Cause::NeverCatchesUp { server }, since, at, lasts);
+            self.add(
+                Effect::Behind,
+                Mechanism::NeverCatchesUp { server },
+                since,
+                at,
+                lasts,
+            );
         }
     }
 
@@ -291,14 +299,14 @@ impl Observer {
     }
 
     /// What took the leader away, now that this event has done it.
-    fn trigger(&self, event: &TraceEvent) -> Option<Cause> {
+    fn trigger(&self, event: &TraceEvent) -> Option<Mechanism> {
         let (leader, _) = self.led.as_ref()?;
         let leader = *leader;
         let why = match &event.event {
             Event::Crashed { server } | Event::PoweredOff { server, .. } if *server == leader => {
-                Cause::LeaderStopped { leader }
+                Mechanism::LeaderStopped { leader }
             }
-            Event::Paused { server } if *server == leader => Cause::LeaderPaused { leader },
+            Event::Paused { server } if *server == leader => Mechanism::LeaderPaused { leader },
             Event::Noted {
                 server,
                 note: Note::Became { role, term },
@@ -315,10 +323,10 @@ impl Observer {
     }
 
     /// Since when the old leader could do nothing, if that was before its followers noticed.
-    fn useless_since(&self, trigger: Option<&Cause>) -> Option<WorldTime> {
+    fn useless_since(&self, trigger: Option<&Mechanism>) -> Option<WorldTime> {
         let since = match trigger? {
-            Cause::SilentDisk { leader } => self.hearing.disk_busy_since(*leader)?,
-            Cause::LeaderCutOff { .. } => self.cut_at,
+            Mechanism::SilentDisk { leader } => self.hearing.disk_busy_since(*leader)?,
+            Mechanism::LeaderCutOff { .. } => self.cut_at,
             _ => return None,
         };
         self.led_since.map(|led| led.max(since))
@@ -329,7 +337,7 @@ impl Observer {
             return;
         };
         let cause = outage.cause(at, &self.cluster, &self.hearing);
-        if let Some(Cause::NoMajority { .. }) = cause {
+        if let Some(Mechanism::NoMajority { .. }) = cause {
             self.change = None; // this depends on when the servers came back
         }
         if let Some(cause) = cause {
@@ -359,7 +367,7 @@ impl Observer {
         if let Some((since, cause)) = self.stall.take() {
             // The last request may have been under way when this was noticed.
             let grace_period = self.grace_period().unwrap_or_default();
-            if cause == Cause::Unknown && (at - since).0 < 2 * grace_period.0 {
+            if cause == Mechanism::Unknown && (at - since).0 < 2 * grace_period.0 {
                 return;
             }
             self.add(Effect::NoProgress, cause, since, self.waiting.until(at), false);
@@ -378,7 +386,7 @@ impl Observer {
     fn add(
         &mut self,
         effect: Effect,
-        cause: Cause,
+        cause: Mechanism,
         since: WorldTime,
         until: WorldTime,
         lasts: bool,

@@ -1,8 +1,8 @@
 //! A time without a leader, and what explains it.
 
-use super::cause::Cause;
 use super::elections::Elections;
 use super::hearing::Hearing;
+use super::mechanism::Mechanism;
 use super::quorum::{Quorum, reaches_majority, runs};
 use raft_core::{Duration, Role};
 use raft_trace::{ClusterState, TraceEvent, WorldTime};
@@ -15,7 +15,7 @@ const MANY_ELECTIONS: u32 = 4;
 pub(super) struct Outage {
     pub(super) since: WorldTime,
     /// What took the leader away. `None`: an order, or there had never been a leader.
-    trigger: Option<Cause>,
+    trigger: Option<Mechanism>,
     /// The voters as they are now, and since when.
     voters: (WorldTime, Quorum),
     /// For how long there was no majority of voters that run and are connected, before that.
@@ -26,7 +26,7 @@ pub(super) struct Outage {
 }
 
 impl Outage {
-    pub(super) fn new(since: WorldTime, trigger: Option<Cause>, voters: Quorum) -> Outage {
+    pub(super) fn new(since: WorldTime, trigger: Option<Mechanism>, voters: Quorum) -> Outage {
         Outage {
             since,
             trigger,
@@ -67,12 +67,17 @@ impl Outage {
     }
 
     /// The cause, as far as it is known at this time. `None`: the operator wanted it, or it is an ordinary start.
-    pub(super) fn cause(&self, at: WorldTime, cluster: &ClusterState, hearing: &Hearing) -> Option<Cause> {
+    pub(super) fn cause(
+        &self,
+        at: WorldTime,
+        cluster: &ClusterState,
+        hearing: &Hearing,
+    ) -> Option<Mechanism> {
         if let Some(quorum) = self.lacked_mostly(at) {
             let quorum = quorum.clone();
-            return Some(Cause::NoMajority { quorum });
+            return Some(Mechanism::NoMajority { quorum });
         }
-        let silences = |cause: &&Cause| matches!(cause, Cause::SilentFollowers { .. });
+        let silences = |cause: &&Mechanism| matches!(cause, Mechanism::SilentFollowers { .. });
         let trigger = self.trigger.as_ref();
         if let Some(cause) = trigger.filter(|cause| cause.is_disturbance() || silences(cause)) {
             return Some(cause.clone());
@@ -81,10 +86,12 @@ impl Outage {
         let (_, longest) = hearing.timeouts?;
         let is_long = lasted.0 >= 2 * longest.0 || self.elections.count >= MANY_ELECTIONS;
         let obstacle = self.elections.main_obstacle(at, cluster, hearing);
-        let is_main = |(cause, time): &(Cause, Duration)| {
+        let is_main = |(cause, time): &(Mechanism, Duration)| {
             let matters = match cause {
-                Cause::VotersAway { .. } => true, // it costs a whole timeout
-                Cause::SlowDisks | Cause::SlowLinks | Cause::VotersDisks { .. } => lasted > longest,
+                Mechanism::VotersAway { .. } => true, // it costs a whole timeout
+                Mechanism::SlowDisks | Mechanism::SlowLinks | Mechanism::VotersDisks { .. } => {
+                    lasted > longest
+                }
                 _ => false,
             };
             (is_long || matters) && 3 * time.0 >= lasted.0
@@ -107,12 +114,12 @@ impl Outage {
 }
 
 /// Why there is no election. A leader that reaches no majority can still keep the servers that it does reach from starting one.
-fn why_nobody_asks(cluster: &ClusterState) -> Cause {
+fn why_nobody_asks(cluster: &ClusterState) -> Mechanism {
     let leaders = cluster
         .servers
         .iter()
         .filter(|server| server.role == Role::Leader);
     let mut ids = leaders.map(|server| server.id);
     let stranded = ids.find(|id| runs(cluster, *id) && !reaches_majority(cluster, *id));
-    stranded.map_or(Cause::Unknown, |leader| Cause::LeaderCutOff { leader })
+    stranded.map_or(Mechanism::Unknown, |leader| Mechanism::LeaderCutOff { leader })
 }

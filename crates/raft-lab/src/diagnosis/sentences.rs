@@ -1,11 +1,11 @@
 //! Each cause in words.
 
-use super::cause::{Cause, Measured, WhyUnanswered};
+use super::mechanism::{Measured, Mechanism, WhyUnanswered};
 use super::quorum::{missing_text, needed};
 use super::words::{list, ms};
 use raft_core::NodeId;
 
-impl Cause {
+impl Mechanism {
     /// One or two sentences. `now`: it still has its effect.
     #[must_use]
     #[expect(clippy::too_many_lines, reason = "one arm for each cause")]
@@ -14,60 +14,60 @@ impl Cause {
         let verb = |present: &'static str, past: &'static str| if now { present } else { past };
         match self {
             // What the leader does or cannot do.
-            Cause::LeaderStopped { leader } => format!("{leader}, the leader, went down."),
-            Cause::LeaderPaused { leader } => {
+            Mechanism::LeaderStopped { leader } => format!("{leader}, the leader, went down."),
+            Mechanism::LeaderPaused { leader } => {
                 format!("{leader}, the leader, {} still.", verb("stands", "stood"))
             }
-            Cause::LeaderCutOff { leader } => {
+            Mechanism::LeaderCutOff { leader } => {
                 format!(
                     "{leader}, the leader, {} cut off from the majority.",
                     verb("is", "was")
                 )
             }
-            Cause::DeafLeader { leader } => format!(
+            Mechanism::DeafLeader { leader } => format!(
                 "{leader}, the leader, {} from no majority. Its heartbeats arrive, so nobody replaces it.",
                 verb("hears", "heard")
             ),
-            Cause::HungDisk { leader } => format!(
+            Mechanism::HungDisk { leader } => format!(
                 "{leader}, the leader, {} for its disk. Its heartbeats go on, so nobody replaces it.",
                 verb("waits", "waited")
             ),
-            Cause::ClientsCutOff { leader } => format!(
+            Mechanism::ClientsCutOff { leader } => format!(
                 "{} reach {leader}, the leader.",
                 verb(
                     "The clients that wait cannot",
                     "The clients that waited could not"
                 )
             ),
-            Cause::SlowApply { leader } => format!(
+            Mechanism::SlowApply { leader } => format!(
                 "{leader}, the leader, {}. Each answer waits for all entries before it.",
                 verb(
                     "applies entries more slowly than clients write",
                     "applied entries more slowly than clients wrote"
                 )
             ),
-            Cause::LostEntries { leader } => format!(
+            Mechanism::LostEntries { leader } => format!(
                 "The network {} messages between {leader}, the leader, and followers that the majority needs.",
                 verb("loses", "lost")
             ),
-            Cause::SlowReplication { leader } => format!(
+            Mechanism::SlowReplication { leader } => format!(
                 "Messages of {leader}, the leader, {} too long to reach a majority and to be acknowledged.",
                 verb("take", "took")
             ),
-            Cause::NoOwnEntry { leader } => format!(
+            Mechanism::NoOwnEntry { leader } => format!(
                 "{leader}, the leader, {} no entry of its own term. Without one, it commits nothing and answers no linearizable read.",
                 verb("has", "had")
             ),
-            Cause::HandingOver { leader, to } => format!(
+            Mechanism::HandingOver { leader, to } => format!(
                 "{leader}, the leader, {} over to {to}, and refuses everything meanwhile.",
                 verb("hands", "handed")
             ),
-            Cause::Overloaded { leader } => format!(
+            Mechanism::Overloaded { leader } => format!(
                 "{leader}, the leader, {} messages more slowly than they arrive.",
                 verb("handles", "handled")
             ),
             // Who is missing.
-            Cause::NoMajority { quorum } => {
+            Mechanism::NoMajority { quorum } => {
                 let missing = missing_text(&quorum.missing, now);
                 let old = quorum.outgoing.len();
                 match quorum.voters.len() {
@@ -86,92 +86,92 @@ impl Cause {
                     ),
                 }
             }
-            Cause::SlowFollowers { servers } => format!(
+            Mechanism::SlowFollowers { servers } => format!(
                 "{}, and the majority needs {}.",
                 wait_for_disks(servers, now),
                 if servers.len() == 1 { "it" } else { "them" }
             ),
-            Cause::SilentFollowers { leader, servers } => format!(
+            Mechanism::SilentFollowers { leader, servers } => format!(
                 "{} and sent nothing meanwhile. So {leader}, the leader, heard from no majority and stepped down.",
                 wait_for_disks(servers, false)
             ),
-            Cause::CatchingUp { server } => format!(
+            Mechanism::CatchingUp { server } => format!(
                 "The majority {} {server}, which must first get the entries that it lacks.",
                 verb("needs", "needed")
             ),
-            Cause::AskedServer { server, why } => format!(
+            Mechanism::AskedServer { server, why } => format!(
                 "The requests {} to {server}, which {}.",
                 verb("go", "went"),
                 why.text(now)
             ),
-            Cause::Snapshot { server } => format!(
+            Mechanism::Snapshot { server } => format!(
                 "The majority {} {server}, which must receive and restore a snapshot first.",
                 verb("needs", "needed")
             ),
             // Why an election fails.
-            Cause::VotersAway { candidate, away } => format!(
+            Mechanism::VotersAway { candidate, away } => format!(
                 "{candidate} asked for votes while {}. The next election had to wait for an election timeout, at least {timeout}.",
                 missing_text(away, false)
             ),
-            Cause::VotersDisks { servers } => format!(
+            Mechanism::VotersDisks { servers } => format!(
                 "{}, up to {disk}. A vote must be on disk before it counts, and the others are no majority.",
                 wait_for_disks(servers, now)
             ),
-            Cause::CandidateStopped { candidate } => format!(
+            Mechanism::CandidateStopped { candidate } => format!(
                 "{candidate} asked for votes, and stopped before a majority followed it. The next election had to wait for an election timeout, at least {timeout}."
             ),
-            Cause::CandidateBehind { candidate } => format!(
+            Mechanism::CandidateBehind { candidate } => format!(
                 "{candidate} asked for votes, but others refused, because its log or its term was behind theirs."
             ),
-            Cause::VoterHearsLeader { voter } => format!(
+            Mechanism::VoterHearsLeader { voter } => format!(
                 "{voter} refused its vote, because it led itself, had just heard from a leader or had just started."
             ),
             // What takes too long.
-            Cause::SilentDisk { leader } => format!(
+            Mechanism::SilentDisk { leader } => format!(
                 "{leader}, the leader, waited for its disk, up to {disk}, and sent no heartbeats meanwhile. The shortest election timeout was {timeout}."
             ),
-            Cause::RareHeartbeats => format!(
+            Mechanism::RareHeartbeats => format!(
                 "A heartbeat came later than an election timeout after the one before it. The shortest election timeout was {timeout}."
             ),
-            Cause::SlowLinks => format!(
+            Mechanism::SlowLinks => format!(
                 "A message took up to {link}. To get a vote takes two messages and two writes to disk, and the shortest election timeout was {timeout}."
             ),
-            Cause::SlowDisks => format!(
+            Mechanism::SlowDisks => format!(
                 "A disk took up to {disk}. To get a vote takes two writes to disk and two messages, and the shortest election timeout was {timeout}."
             ),
             // These are told in the same way, whether they last or not.
-            Cause::Removed { server } => format!(
+            Mechanism::Removed { server } => format!(
                 "{server} is not a voter of this cluster, but does not know it. It hears no leader, so it asks for votes, and its higher term deposes the leader."
             ),
-            Cause::Returned { server } => format!(
+            Mechanism::Returned { server } => format!(
                 "{server} had been cut off from the leader and had raised its term. When it was back, its higher term deposed the leader."
             ),
-            Cause::Deaf { server } => format!(
+            Mechanism::Deaf { server } => format!(
                 "{server} does not hear the leader, so it asks for votes. The others hear it, and its higher term deposes the leader."
             ),
-            Cause::Apart { a, b } => format!(
+            Mechanism::Apart { a, b } => format!(
                 "{a} and {b} do not hear each other. If one of them leads, the other asks for votes and deposes it."
             ),
-            Cause::StoodStill { server } => format!(
+            Mechanism::StoodStill { server } => format!(
                 "{server} had stood still for longer than its election timeout. When it went on, it asked for votes and deposed the leader."
             ),
-            Cause::LostMessages => "The network lost heartbeats or votes.".into(),
-            Cause::SplitVotes => {
+            Mechanism::LostMessages => "The network lost heartbeats or votes.".into(),
+            Mechanism::SplitVotes => {
                 "Several servers asked for votes at the same time, and none got a majority.".into()
             }
-            Cause::NeverCatchesUp { server } => format!(
+            Mechanism::NeverCatchesUp { server } => format!(
                 "{server} gets one snapshot after the other. When one has arrived, the leader has already removed the entries that follow it."
             ),
-            Cause::NoLeaderYet => {
+            Mechanism::NoLeaderYet => {
                 "No leader had been elected yet. A server waits for an election timeout before it asks for votes.".into()
             }
-            Cause::NotAsked { leader } => format!(
+            Mechanism::NotAsked { leader } => format!(
                 "Their requests did not reach {leader}, the leader. A client that gets no reply waits for its `client-retry` before it asks another server."
             ),
-            Cause::LateReplies { leader } => format!(
+            Mechanism::LateReplies { leader } => format!(
                 "{leader}, the leader, heard from no majority for an election timeout, so it stepped down."
             ),
-            Cause::Unknown => "The events do not show why.".into(),
+            Mechanism::Unknown => "The events do not show why.".into(),
         }
     }
 }

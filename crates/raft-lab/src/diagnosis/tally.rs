@@ -1,6 +1,6 @@
 //! Adds up how long each cause had its effect.
 
-use super::cause::Cause;
+use super::mechanism::Mechanism;
 use raft_core::Duration;
 
 /// More causes than this are counted with the first one of the same kind.
@@ -8,12 +8,12 @@ const MOST_CAUSES: usize = 32;
 
 /// Causes, each with a time.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Tally(Vec<(Cause, Duration)>);
+pub(super) struct Tally(Vec<(Mechanism, Duration)>);
 
 impl Tally {
-    pub(super) fn add(&mut self, cause: Cause, time: Duration) {
+    pub(super) fn add(&mut self, cause: Mechanism, time: Duration) {
         let is_full = self.0.len() >= MOST_CAUSES;
-        let is_same = |known: &Cause| *known == cause || is_full && known.name() == cause.name();
+        let is_same = |known: &Mechanism| *known == cause || is_full && known.name() == cause.name();
         match self.0.iter_mut().find(|(known, _)| is_same(known)) {
             Some((_, total)) => total.0 += time.0,
             None => self.0.push((cause, time)),
@@ -21,8 +21,8 @@ impl Tally {
     }
 
     /// The cause with the longest time among those of the kind with the longest time, and the time of that kind.
-    pub(super) fn longest(&self) -> Option<(Cause, Duration)> {
-        let of_kind = |cause: &Cause| {
+    pub(super) fn longest(&self) -> Option<(Mechanism, Duration)> {
+        let of_kind = |cause: &Mechanism| {
             let same = self.0.iter().filter(|(other, _)| other.name() == cause.name());
             Duration(same.map(|(_, time)| time.0).sum())
         };

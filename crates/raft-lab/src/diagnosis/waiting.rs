@@ -1,7 +1,7 @@
 //! Whether clients wait although there is a leader, and why.
 
-use super::cause::Cause;
 use super::hearing::Hearing;
+use super::mechanism::Mechanism;
 use super::quorum::{connected, messages_wait, needed, passes, reaches_majority, runs};
 use raft_core::{Duration, Index, NodeId, ProgressState};
 use raft_trace::{ClusterState, Endpoint, Event, Outcome, Packet, ServerState, TraceEvent, WorldTime};
@@ -76,9 +76,9 @@ pub(super) fn why(
     leader: NodeId,
     at: WorldTime,
     waited: Duration,
-) -> Cause {
+) -> Mechanism {
     let Some(state) = cluster.server(leader) else {
-        return Cause::Unknown;
+        return Mechanism::Unknown;
     };
     let waits = cluster.clients.iter().filter(|client| client.current.is_some());
     let links = waits.map(|client| {
@@ -88,29 +88,29 @@ pub(super) fn why(
     let backlog = state.commit_index.0.saturating_sub(state.last_applied.0);
     let uncommitted = state.log.last_index().0.saturating_sub(state.commit_index.0);
     if !reaches_majority(cluster, leader) {
-        Cause::DeafLeader { leader }
+        Mechanism::DeafLeader { leader }
     } else if links.reduce(|a, b| a || b) == Some(false) {
-        Cause::ClientsCutOff { leader }
+        Mechanism::ClientsCutOff { leader }
     } else if hearing.disk_is_slow(leader, at, waited) {
-        Cause::HungDisk { leader }
+        Mechanism::HungDisk { leader }
     } else if messages_wait(cluster, leader, at, waited) {
-        Cause::Overloaded { leader }
+        Mechanism::Overloaded { leader }
     } else if backlog > uncommitted {
-        Cause::SlowApply { leader }
+        Mechanism::SlowApply { leader }
     } else if let Some(cause) = why_followers(cluster, hearing, state, (at, waited)) {
         cause
     } else if let Some(to) = state.transfer {
-        Cause::HandingOver { leader, to }
+        Mechanism::HandingOver { leader, to }
     } else if state.log.last_term() < state.term {
-        Cause::NoOwnEntry { leader }
+        Mechanism::NoOwnEntry { leader }
     } else if uncommitted == 0 && !travels_long(cluster, leader, at, waited) {
-        Cause::NotAsked { leader }
+        Mechanism::NotAsked { leader }
     } else if hearing.has_lost(leader, earlier(at, waited)) {
-        Cause::LostEntries { leader }
+        Mechanism::LostEntries { leader }
     } else if travels_long(cluster, leader, at, Duration(0)) {
-        Cause::SlowReplication { leader }
+        Mechanism::SlowReplication { leader }
     } else {
-        Cause::Unknown
+        Mechanism::Unknown
     }
 }
 
@@ -120,7 +120,7 @@ fn why_followers(
     hearing: &Hearing,
     state: &ServerState,
     (at, waited): (WorldTime, Duration),
-) -> Option<Cause> {
+) -> Option<Mechanism> {
     let leader = state.id;
     let is_there = |id: &NodeId| runs(cluster, *id) && connected(cluster, leader, *id);
     let progress = |id: NodeId| state.progress.iter().find(|progress| progress.server == id);
@@ -138,10 +138,10 @@ fn why_followers(
             let servers: Vec<NodeId> = well.extract_if(.., |id| *id != leader && has(*id)).collect();
             let server = *servers.first().filter(|_| well.len() < needed(voters.len()))?;
             Some(match kind {
-                0 => Cause::Snapshot { server },
-                1 => Cause::SlowFollowers { servers },
-                2 => Cause::LostEntries { leader },
-                _ => Cause::CatchingUp { server },
+                0 => Mechanism::Snapshot { server },
+                1 => Mechanism::SlowFollowers { servers },
+                2 => Mechanism::LostEntries { leader },
+                _ => Mechanism::CatchingUp { server },
             })
         })
     })

@@ -3,7 +3,7 @@
 use super::trial::Trial;
 use super::{Remedy, text};
 use crate::diagnosis::words::{list, ms};
-use crate::diagnosis::{Away, Cause, Effect, Quorum, Trouble, WhyUnanswered};
+use crate::diagnosis::{Away, Effect, Mechanism, Quorum, Trouble, WhyUnanswered};
 use raft_core::{Duration, NodeId};
 use raft_scenario::{Command, Fault, Scenario, Settings, Timed};
 use raft_trace::WorldTime;
@@ -15,14 +15,14 @@ const SHORTEST_TRIAL: Duration = Duration::secs(2);
 pub(super) fn actions(trouble: &Trouble, voters: &Quorum) -> Vec<Vec<Command>> {
     let one = |fault, server: &NodeId| vec![vec![Command::Fault(fault, vec![*server])]];
     match &trouble.cause {
-        Cause::Removed { server } => one(Fault::Crash, server),
+        Mechanism::Removed { server } => one(Fault::Crash, server),
         _ if !trouble.lasts => Vec::new(),
         _ if trouble.effect == Effect::NoLeader && voters.may_fail.is_none() => {
             [bring_back(voters)].into_iter().chain(recover(voters)).collect()
         }
-        Cause::HungDisk { leader } => one(Fault::Crash, leader),
-        Cause::DeafLeader { .. } | Cause::ClientsCutOff { .. } => vec![vec![Command::Heal]],
-        Cause::AskedServer { server, why } => match why {
+        Mechanism::HungDisk { leader } => one(Fault::Crash, leader),
+        Mechanism::DeafLeader { .. } | Mechanism::ClientsCutOff { .. } => vec![vec![Command::Heal]],
+        Mechanism::AskedServer { server, why } => match why {
             WhyUnanswered::Down => one(Fault::Restart, server),
             WhyUnanswered::Paused => one(Fault::Resume, server),
             WhyUnanswered::CutOff | WhyUnanswered::NoLeader | WhyUnanswered::Replaced => {
@@ -37,40 +37,40 @@ pub(super) fn actions(trouble: &Trouble, voters: &Quorum) -> Vec<Vec<Command>> {
             | WhyUnanswered::WaitsForLeader
             | WhyUnanswered::Refuses => Vec::new(),
         },
-        Cause::NoMajority { .. }
-        | Cause::LeaderStopped { .. }
-        | Cause::LeaderPaused { .. }
-        | Cause::LeaderCutOff { .. }
-        | Cause::Returned { .. }
-        | Cause::Deaf { .. }
-        | Cause::Apart { .. }
-        | Cause::StoodStill { .. }
-        | Cause::SilentDisk { .. }
-        | Cause::RareHeartbeats
-        | Cause::LostMessages
-        | Cause::SlowLinks
-        | Cause::SlowDisks
-        | Cause::SplitVotes
-        | Cause::LateReplies { .. }
-        | Cause::SlowFollowers { .. }
-        | Cause::Snapshot { .. }
-        | Cause::NeverCatchesUp { .. }
-        | Cause::SlowApply { .. }
-        | Cause::Overloaded { .. }
-        | Cause::HandingOver { .. }
-        | Cause::NotAsked { .. }
-        | Cause::SilentFollowers { .. }
-        | Cause::VotersAway { .. }
-        | Cause::VotersDisks { .. }
-        | Cause::CandidateStopped { .. }
-        | Cause::CandidateBehind { .. }
-        | Cause::VoterHearsLeader { .. }
-        | Cause::NoLeaderYet
-        | Cause::CatchingUp { .. }
-        | Cause::LostEntries { .. }
-        | Cause::SlowReplication { .. }
-        | Cause::NoOwnEntry { .. }
-        | Cause::Unknown => Vec::new(),
+        Mechanism::NoMajority { .. }
+        | Mechanism::LeaderStopped { .. }
+        | Mechanism::LeaderPaused { .. }
+        | Mechanism::LeaderCutOff { .. }
+        | Mechanism::Returned { .. }
+        | Mechanism::Deaf { .. }
+        | Mechanism::Apart { .. }
+        | Mechanism::StoodStill { .. }
+        | Mechanism::SilentDisk { .. }
+        | Mechanism::RareHeartbeats
+        | Mechanism::LostMessages
+        | Mechanism::SlowLinks
+        | Mechanism::SlowDisks
+        | Mechanism::SplitVotes
+        | Mechanism::LateReplies { .. }
+        | Mechanism::SlowFollowers { .. }
+        | Mechanism::Snapshot { .. }
+        | Mechanism::NeverCatchesUp { .. }
+        | Mechanism::SlowApply { .. }
+        | Mechanism::Overloaded { .. }
+        | Mechanism::HandingOver { .. }
+        | Mechanism::NotAsked { .. }
+        | Mechanism::SilentFollowers { .. }
+        | Mechanism::VotersAway { .. }
+        | Mechanism::VotersDisks { .. }
+        | Mechanism::CandidateStopped { .. }
+        | Mechanism::CandidateBehind { .. }
+        | Mechanism::VoterHearsLeader { .. }
+        | Mechanism::NoLeaderYet
+        | Mechanism::CatchingUp { .. }
+        | Mechanism::LostEntries { .. }
+        | Mechanism::SlowReplication { .. }
+        | Mechanism::NoOwnEntry { .. }
+        | Mechanism::Unknown => Vec::new(),
     }
 }
 

@@ -7,7 +7,7 @@ mod settings;
 mod trial;
 
 use super::words::ms;
-use super::{Cause, Diagnosis, Effect, Trouble};
+use super::{Diagnosis, Effect, Mechanism, Trouble};
 use crate::experiments::Figures;
 use actions::{actions, try_action};
 use raft_core::Duration;
@@ -151,7 +151,7 @@ fn gap_of(figures: &Figures) -> u64 {
 fn helps(trouble: &Trouble, before: &Diagnosis, after: &Trial) -> bool {
     // Nothing serves clients while these disks hang. What can help is to keep the leader.
     let keeps_leader = after.time_lost(|effect| effect == Effect::NoLeader).0 * 2 <= trouble.total.0;
-    if matches!(trouble.cause, Cause::SilentFollowers { .. }) && keeps_leader {
+    if matches!(trouble.cause, Mechanism::SilentFollowers { .. }) && keeps_leader {
         return true;
     }
     let total: u64 = before.troubles.iter().map(|trouble| trouble.total.0).sum();

@@ -1,6 +1,6 @@
 //! Settings that would have helped from the start.
 
-use crate::diagnosis::{Cause, Measured, Trouble};
+use crate::diagnosis::{Measured, Mechanism, Trouble};
 use raft_core::{Duration, Span};
 use raft_scenario::{Scenario, Scope, Setting, Settings, Storage};
 
@@ -25,55 +25,59 @@ fn helpful(trouble: &Trouble, now: &Settings) -> Vec<Vec<Setting>> {
     let (pre_vote, check_quorum) = (Setting::PreVote(true), Setting::CheckQuorum(true));
     let parallel = Setting::Storage(Storage::Parallel);
     match &trouble.cause {
-        Cause::Removed { .. }
-        | Cause::Returned { .. }
-        | Cause::Deaf { .. }
-        | Cause::Apart { .. }
-        | Cause::StoodStill { .. } => vec![vec![pre_vote], vec![pre_vote, check_quorum]],
-        Cause::SlowLinks
-        | Cause::SlowDisks
-        | Cause::VotersDisks { .. }
-        | Cause::LostMessages
-        | Cause::SplitVotes
-        | Cause::LateReplies { .. } => vec![vec![longer]],
-        Cause::SilentDisk { .. } | Cause::SilentFollowers { .. } => vec![vec![parallel], vec![longer]],
-        Cause::NoOwnEntry { .. } => vec![vec![Setting::Noop(true)]],
-        Cause::SlowReplication { .. } => vec![vec![Setting::Inflight(8)], vec![Setting::MaxEntries(1_000)]],
-        Cause::RareHeartbeats => {
+        Mechanism::Removed { .. }
+        | Mechanism::Returned { .. }
+        | Mechanism::Deaf { .. }
+        | Mechanism::Apart { .. }
+        | Mechanism::StoodStill { .. } => vec![vec![pre_vote], vec![pre_vote, check_quorum]],
+        Mechanism::SlowLinks
+        | Mechanism::SlowDisks
+        | Mechanism::VotersDisks { .. }
+        | Mechanism::LostMessages
+        | Mechanism::SplitVotes
+        | Mechanism::LateReplies { .. } => vec![vec![longer]],
+        Mechanism::SilentDisk { .. } | Mechanism::SilentFollowers { .. } => {
+            vec![vec![parallel], vec![longer]]
+        }
+        Mechanism::NoOwnEntry { .. } => vec![vec![Setting::Noop(true)]],
+        Mechanism::SlowReplication { .. } => {
+            vec![vec![Setting::Inflight(8)], vec![Setting::MaxEntries(1_000)]]
+        }
+        Mechanism::RareHeartbeats => {
             let more_often = round_down(Duration(now.election_timeouts().min.0 / 3));
             vec![vec![Setting::Heartbeat(more_often)], vec![longer]]
         }
-        Cause::DeafLeader { .. } => vec![vec![check_quorum], vec![check_quorum, pre_vote]],
-        Cause::HungDisk { .. } => vec![vec![parallel]],
-        Cause::NotAsked { .. } | Cause::AskedServer { .. } => {
+        Mechanism::DeafLeader { .. } => vec![vec![check_quorum], vec![check_quorum, pre_vote]],
+        Mechanism::HungDisk { .. } => vec![vec![parallel]],
+        Mechanism::NotAsked { .. } | Mechanism::AskedServer { .. } => {
             let sooner = now.client_retry.map(|retry| round_down(Duration(retry.0 / 4)));
             vec![vec![Setting::ClientRetry(sooner)]]
         }
-        Cause::NeverCatchesUp { .. } => {
+        Mechanism::NeverCatchesUp { .. } => {
             // The leader then removes entries more rarely than a snapshot takes.
             let rarer = now
                 .snapshot_every
                 .map(|every| every.saturating_mul(10).min(1_000_000));
             vec![vec![Setting::SnapshotEvery(rarer)]]
         }
-        Cause::NoMajority { .. }
-        | Cause::LeaderStopped { .. }
-        | Cause::LeaderPaused { .. }
-        | Cause::LeaderCutOff { .. }
-        | Cause::SlowFollowers { .. }
-        | Cause::Snapshot { .. }
-        | Cause::ClientsCutOff { .. }
-        | Cause::SlowApply { .. }
-        | Cause::Overloaded { .. }
-        | Cause::HandingOver { .. }
-        | Cause::VotersAway { .. }
-        | Cause::CandidateStopped { .. }
-        | Cause::CandidateBehind { .. }
-        | Cause::VoterHearsLeader { .. }
-        | Cause::NoLeaderYet
-        | Cause::CatchingUp { .. }
-        | Cause::LostEntries { .. }
-        | Cause::Unknown => Vec::new(),
+        Mechanism::NoMajority { .. }
+        | Mechanism::LeaderStopped { .. }
+        | Mechanism::LeaderPaused { .. }
+        | Mechanism::LeaderCutOff { .. }
+        | Mechanism::SlowFollowers { .. }
+        | Mechanism::Snapshot { .. }
+        | Mechanism::ClientsCutOff { .. }
+        | Mechanism::SlowApply { .. }
+        | Mechanism::Overloaded { .. }
+        | Mechanism::HandingOver { .. }
+        | Mechanism::VotersAway { .. }
+        | Mechanism::CandidateStopped { .. }
+        | Mechanism::CandidateBehind { .. }
+        | Mechanism::VoterHearsLeader { .. }
+        | Mechanism::NoLeaderYet
+        | Mechanism::CatchingUp { .. }
+        | Mechanism::LostEntries { .. }
+        | Mechanism::Unknown => Vec::new(),
     }
 }
 

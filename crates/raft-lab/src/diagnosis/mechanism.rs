@@ -5,7 +5,7 @@ use raft_core::{Duration, NodeId};
 
 /// Why a cluster had no leader, or a leader made no progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Cause {
+pub enum Mechanism {
     /// Too few voters run and are connected.
     NoMajority {
         /// The voters, and which of them are missing.
@@ -245,16 +245,16 @@ impl Measured {
     }
 }
 
-impl Cause {
+impl Mechanism {
     /// Whether a server deposes a leader that could go on.
     pub(super) fn is_disturbance(&self) -> bool {
         matches!(
             self,
-            Cause::Removed { .. }
-                | Cause::Returned { .. }
-                | Cause::Deaf { .. }
-                | Cause::Apart { .. }
-                | Cause::StoodStill { .. }
+            Mechanism::Removed { .. }
+                | Mechanism::Returned { .. }
+                | Mechanism::Deaf { .. }
+                | Mechanism::Apart { .. }
+                | Mechanism::StoodStill { .. }
         )
     }
 
@@ -262,45 +262,45 @@ impl Cause {
     #[must_use]
     pub fn name(&self) -> &'static str {
         match self {
-            Cause::NoMajority { .. } => "no-majority",
-            Cause::LeaderStopped { .. } => "leader-stopped",
-            Cause::LeaderPaused { .. } => "leader-paused",
-            Cause::LeaderCutOff { .. } => "leader-cut-off",
-            Cause::Removed { .. } => "removed-server",
-            Cause::Returned { .. } => "returned-server",
-            Cause::Deaf { .. } => "deaf-server",
-            Cause::Apart { .. } => "servers-apart",
-            Cause::StoodStill { .. } => "server-paused",
-            Cause::SilentDisk { .. } => "leader-waits-for-disk",
-            Cause::RareHeartbeats => "rare-heartbeats",
-            Cause::LostMessages => "lost-messages",
-            Cause::SlowLinks => "slow-links",
-            Cause::SlowDisks => "slow-disks",
-            Cause::SplitVotes => "split-votes",
-            Cause::LateReplies { .. } => "late-replies",
-            Cause::DeafLeader { .. } => "deaf-leader",
-            Cause::HungDisk { .. } => "leader-disk",
-            Cause::SlowFollowers { .. } => "follower-disks",
-            Cause::Snapshot { .. } => "snapshot",
-            Cause::NeverCatchesUp { .. } => "never-catches-up",
-            Cause::ClientsCutOff { .. } => "clients-cut-off",
-            Cause::SlowApply { .. } => "slow-apply",
-            Cause::Overloaded { .. } => "leader-overloaded",
-            Cause::HandingOver { .. } => "handing-over",
-            Cause::NotAsked { .. } => "leader-not-asked",
-            Cause::SilentFollowers { .. } => "followers-wait-for-disks",
-            Cause::VotersAway { .. } => "election-without-voters",
-            Cause::VotersDisks { .. } => "voter-disks",
-            Cause::CandidateStopped { .. } => "candidate-stopped",
-            Cause::CandidateBehind { .. } => "candidate-behind",
-            Cause::VoterHearsLeader { .. } => "voter-hears-leader",
-            Cause::NoLeaderYet => "no-leader-yet",
-            Cause::CatchingUp { .. } => "catching-up",
-            Cause::LostEntries { .. } => "lost-entries",
-            Cause::SlowReplication { .. } => "slow-replication",
-            Cause::NoOwnEntry { .. } => "no-own-entry",
-            Cause::AskedServer { .. } => "asked-server",
-            Cause::Unknown => "unknown",
+            Mechanism::NoMajority { .. } => "no-majority",
+            Mechanism::LeaderStopped { .. } => "leader-stopped",
+            Mechanism::LeaderPaused { .. } => "leader-paused",
+            Mechanism::LeaderCutOff { .. } => "leader-cut-off",
+            Mechanism::Removed { .. } => "removed-server",
+            Mechanism::Returned { .. } => "returned-server",
+            Mechanism::Deaf { .. } => "deaf-server",
+            Mechanism::Apart { .. } => "servers-apart",
+            Mechanism::StoodStill { .. } => "server-paused",
+            Mechanism::SilentDisk { .. } => "leader-waits-for-disk",
+            Mechanism::RareHeartbeats => "rare-heartbeats",
+            Mechanism::LostMessages => "lost-messages",
+            Mechanism::SlowLinks => "slow-links",
+            Mechanism::SlowDisks => "slow-disks",
+            Mechanism::SplitVotes => "split-votes",
+            Mechanism::LateReplies { .. } => "late-replies",
+            Mechanism::DeafLeader { .. } => "deaf-leader",
+            Mechanism::HungDisk { .. } => "leader-disk",
+            Mechanism::SlowFollowers { .. } => "follower-disks",
+            Mechanism::Snapshot { .. } => "snapshot",
+            Mechanism::NeverCatchesUp { .. } => "never-catches-up",
+            Mechanism::ClientsCutOff { .. } => "clients-cut-off",
+            Mechanism::SlowApply { .. } => "slow-apply",
+            Mechanism::Overloaded { .. } => "leader-overloaded",
+            Mechanism::HandingOver { .. } => "handing-over",
+            Mechanism::NotAsked { .. } => "leader-not-asked",
+            Mechanism::SilentFollowers { .. } => "followers-wait-for-disks",
+            Mechanism::VotersAway { .. } => "election-without-voters",
+            Mechanism::VotersDisks { .. } => "voter-disks",
+            Mechanism::CandidateStopped { .. } => "candidate-stopped",
+            Mechanism::CandidateBehind { .. } => "candidate-behind",
+            Mechanism::VoterHearsLeader { .. } => "voter-hears-leader",
+            Mechanism::NoLeaderYet => "no-leader-yet",
+            Mechanism::CatchingUp { .. } => "catching-up",
+            Mechanism::LostEntries { .. } => "lost-entries",
+            Mechanism::SlowReplication { .. } => "slow-replication",
+            Mechanism::NoOwnEntry { .. } => "no-own-entry",
+            Mechanism::AskedServer { .. } => "asked-server",
+            Mechanism::Unknown => "unknown",
         }
     }
 
@@ -308,45 +308,45 @@ impl Cause {
     #[must_use]
     pub fn servers(&self) -> Vec<NodeId> {
         match self {
-            Cause::NoMajority { quorum } => quorum.missing.iter().map(|missing| missing.server).collect(),
-            Cause::LeaderStopped { leader }
-            | Cause::LeaderPaused { leader }
-            | Cause::LeaderCutOff { leader }
-            | Cause::SilentDisk { leader }
-            | Cause::LateReplies { leader }
-            | Cause::DeafLeader { leader }
-            | Cause::HungDisk { leader }
-            | Cause::ClientsCutOff { leader }
-            | Cause::NotAsked { leader }
-            | Cause::Overloaded { leader }
-            | Cause::LostEntries { leader }
-            | Cause::SlowReplication { leader }
-            | Cause::NoOwnEntry { leader }
-            | Cause::SlowApply { leader } => vec![*leader],
-            Cause::HandingOver { leader, to } => vec![*leader, *to],
-            Cause::Removed { server }
-            | Cause::Returned { server }
-            | Cause::Deaf { server }
-            | Cause::StoodStill { server }
-            | Cause::Snapshot { server }
-            | Cause::CatchingUp { server }
-            | Cause::AskedServer { server, .. }
-            | Cause::CandidateStopped { candidate: server }
-            | Cause::CandidateBehind { candidate: server }
-            | Cause::VoterHearsLeader { voter: server }
-            | Cause::NeverCatchesUp { server } => vec![*server],
-            Cause::Apart { a, b } => vec![*a, *b],
-            Cause::SlowFollowers { servers }
-            | Cause::SilentFollowers { servers, .. }
-            | Cause::VotersDisks { servers } => servers.clone(),
-            Cause::VotersAway { away, .. } => away.iter().map(|missing| missing.server).collect(),
-            Cause::RareHeartbeats
-            | Cause::LostMessages
-            | Cause::SlowLinks
-            | Cause::SlowDisks
-            | Cause::SplitVotes
-            | Cause::NoLeaderYet
-            | Cause::Unknown => Vec::new(),
+            Mechanism::NoMajority { quorum } => quorum.missing.iter().map(|missing| missing.server).collect(),
+            Mechanism::LeaderStopped { leader }
+            | Mechanism::LeaderPaused { leader }
+            | Mechanism::LeaderCutOff { leader }
+            | Mechanism::SilentDisk { leader }
+            | Mechanism::LateReplies { leader }
+            | Mechanism::DeafLeader { leader }
+            | Mechanism::HungDisk { leader }
+            | Mechanism::ClientsCutOff { leader }
+            | Mechanism::NotAsked { leader }
+            | Mechanism::Overloaded { leader }
+            | Mechanism::LostEntries { leader }
+            | Mechanism::SlowReplication { leader }
+            | Mechanism::NoOwnEntry { leader }
+            | Mechanism::SlowApply { leader } => vec![*leader],
+            Mechanism::HandingOver { leader, to } => vec![*leader, *to],
+            Mechanism::Removed { server }
+            | Mechanism::Returned { server }
+            | Mechanism::Deaf { server }
+            | Mechanism::StoodStill { server }
+            | Mechanism::Snapshot { server }
+            | Mechanism::CatchingUp { server }
+            | Mechanism::AskedServer { server, .. }
+            | Mechanism::CandidateStopped { candidate: server }
+            | Mechanism::CandidateBehind { candidate: server }
+            | Mechanism::VoterHearsLeader { voter: server }
+            | Mechanism::NeverCatchesUp { server } => vec![*server],
+            Mechanism::Apart { a, b } => vec![*a, *b],
+            Mechanism::SlowFollowers { servers }
+            | Mechanism::SilentFollowers { servers, .. }
+            | Mechanism::VotersDisks { servers } => servers.clone(),
+            Mechanism::VotersAway { away, .. } => away.iter().map(|missing| missing.server).collect(),
+            Mechanism::RareHeartbeats
+            | Mechanism::LostMessages
+            | Mechanism::SlowLinks
+            | Mechanism::SlowDisks
+            | Mechanism::SplitVotes
+            | Mechanism::NoLeaderYet
+            | Mechanism::Unknown => Vec::new(),
         }
     }
 }
