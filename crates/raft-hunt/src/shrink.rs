@@ -7,7 +7,7 @@ mod simpler;
 use crate::Wanted;
 use crate::trial::Judge;
 use raft_core::Duration;
-use raft_lab::Run;
+use raft_lab::{Run, shorten};
 use raft_scenario::{Command, Expect, Expected, Scenario, Setting, Timed};
 use raft_sim::draw_times;
 use raft_trace::{Property, Violation, WorldTime};
@@ -206,24 +206,11 @@ impl Shrinker<'_> {
 
     /// Leaves out commands: first many at once, in the end one by one.
     fn fewer_commands(&mut self) {
-        let mut size = commands(&self.best).div_ceil(2);
-        while size > 0 {
-            let mut from = 0;
-            let mut removed = false;
-            while from < commands(&self.best) {
-                let to = (from + size).min(commands(&self.best));
-                let mut candidate = self.best.clone();
-                candidate.script.drain(from..to);
-                if self.try_out(candidate) {
-                    removed = true;
-                } else {
-                    from = to;
-                }
-            }
-            if !removed || size > 1 {
-                size /= 2;
-            }
-        }
+        shorten(commands(&self.best), |part| {
+            let mut candidate = self.best.clone();
+            candidate.script.drain(part);
+            self.try_out(candidate).then(|| commands(&self.best))
+        });
     }
 
     /// Replaces commands by simpler ones: fewer servers, no chosen server.

@@ -3,7 +3,7 @@
 //! * [`session`]: one run that a person plays, rewinds, steers and branches.
 //! * [`view`]: what the page and the terminal show of a run.
 //! * [`experiments`]: runs and random scenarios in bulk, with every property checked.
-//! * [`diagnosis`]: why a cluster had no leader or made no progress, and what helps.
+//! * [`diagnosis`]: what went wrong in a run, which lines are the cause, and what helps.
 #![forbid(unsafe_code)]
 
 pub mod diagnosis;
@@ -12,10 +12,12 @@ mod expected_logs;
 pub mod experiments;
 mod run;
 pub mod session;
+mod shorten;
 mod stale_read;
 pub mod view;
 
 pub use run::{MAX_EVENTS, Observer, Run, Totals};
+pub use shorten::shorten;
 
 #[cfg(test)]
 mod typescript;
