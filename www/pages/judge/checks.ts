@@ -6,9 +6,10 @@ import { propertiesOf } from '../../explain/properties.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type { RecordedSafeStep, Recording, Simulation } from '../../generated/recording.ts';
 import { icons } from '../../panels/icons.ts';
+import { withCode } from '../../panels/with-code.ts';
 import { demandOf } from './explain.ts';
 import { isViolation } from './gravity.ts';
-import { brokenLines, failedOutput, lineCount, lineLink, type Props, withFields } from './parts.ts';
+import { brokenLines, failedOutput, lineCount, lineLink, type Props } from './parts.ts';
 
 export function checks(props: Props): TemplateResult {
   const {
@@ -50,7 +51,7 @@ function simulated({ file, replay }: Props, { scenario }: Simulation): TemplateR
     <code class="quoted">raft run run.raft --program '${file.file.replaceAll("'", "'\\''")}'</code>`;
 }
 
-const paragraph = (text: string): TemplateResult => html`<p>${withFields(text)}</p>`;
+const paragraph = (text: string): TemplateResult => html`<p>${withCode(text)}</p>`;
 
 const section = (title: string, texts: readonly string[]) =>
   texts.length === 0 ? nothing : html`<h2>${title}</h2>${texts.map(paragraph)}`;

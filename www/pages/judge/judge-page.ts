@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { engine } from '../../engine/engine.ts';
 import { download } from '../../export/download.ts';
 import { MOST_TRACE_BYTES, type Recordings, TRACE_TOO_LARGE } from '../../generated/recording.ts';
+import { withCode } from '../../panels/with-code.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
@@ -17,7 +18,7 @@ import { judgeTrace } from './judge.ts';
 import type { Trace } from './judge-task.ts';
 import { type Kept, keptTraces } from './kept.ts';
 import opening from './opening.css?inline';
-import { brokenLines, failedOutput, withFields } from './parts.ts';
+import { brokenLines, failedOutput } from './parts.ts';
 import { EXAMPLE_LINE, problemNote, progressNote, startPage } from './start-view.ts';
 import { recordingSheet } from './styles.ts';
 import { Viewer, type ViewerHost } from './viewer.ts';
@@ -75,7 +76,7 @@ class JudgePage extends Page {
     const large = files.find(({ size }) => size > MOST_TRACE_BYTES);
     if (large)
       return this.#tell(
-        html`<p><b>“${large.name}” is too large.</b> Raft Playground ${withFields(TRACE_TOO_LARGE)}.</p>`,
+        html`<p><b>“${large.name}” is too large.</b> Raft Playground ${withCode(TRACE_TOO_LARGE)}.</p>`,
       );
     const [first, ...others] = files;
     if (first) await this.#show({ files: [first, ...others], answers: [] }, entry);

@@ -98,10 +98,6 @@ export const brokenLines = ({ brokenLines, brokenCount }: Recordings): TemplateR
   html`<ul class="broken-lines">${brokenLines.map(([line, expected]) => html`<li>Line ${line}: ${expected}</li>`)}
     ${brokenCount > brokenLines.length ? html`<li>… and ${brokenCount - brokenLines.length} more</li>` : nothing}</ul>`;
 
-/** A sentence in which the names of fields stand in backticks. */
-export const withFields = (text: string): unknown[] =>
-  text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`));
-
 /** What a program printed when it failed. */
 export const failedOutput = ({ test, line, output }: FailedTest): TemplateResult =>
   html`<h2>Failed in line ${line}${test === null ? '' : `: ${test}`}</h2><pre class="quoted output">${output.join('\n')}</pre>`;

@@ -11,9 +11,10 @@ import type {
   TraceVerdict,
 } from '../../generated/recording.ts';
 import { icons, lines } from '../../panels/icons.ts';
+import { withCode } from '../../panels/with-code.ts';
 import { brokenCheck, demandOf, wrongVotes } from './explain.ts';
 import { isViolation } from './gravity.ts';
-import { capital, lineCount, lineLink, type Props, withFields } from './parts.ts';
+import { capital, lineCount, lineLink, type Props } from './parts.ts';
 import type { Replay } from './replay.ts';
 
 /** The note quotes so many letters of a library. */
@@ -95,18 +96,18 @@ function openNote(props: Props): TemplateResult {
       : 'not all was judged';
   return html`<div class="fall open">
     <p><b>${WARNING} ${findings.length === 0 ? `No broken rule, but ${but}` : capital(but)}.</b>
-      ${observations[0] === undefined ? nothing : withFields(observations[0])}
+      ${observations[0] === undefined ? nothing : withCode(observations[0])}
       ${findingsToo(props)}
-      ${withFields(gaps[0] ?? '')}
-      ${firstBroken ? withFields(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : nothing}
+      ${withCode(gaps[0] ?? '')}
+      ${firstBroken ? withCode(`${lineCount(file.brokenCount)} could not be read in full. Line ${firstBroken[0]}: ${firstBroken[1]}.`) : nothing}
       ${toChecks(props, 'All details')}</p>
     ${question ? asked(props, question) : nothing}</div>`;
 }
 
 function asked({ answer }: Props, { text, answers }: RecordedQuestion): TemplateResult {
   if (answer === null)
-    return html`<p class="question">${withFields(text)} Answer with <code>raft judge --read ${answers.map(([one]) => one).join(' | ')}</code>.</p>`;
-  return html`<div class="question row wrap" role="group" aria-label=${text}><span>${withFields(text)}</span>
+    return html`<p class="question">${withCode(text)} Answer with <code>raft judge --read ${answers.map(([one]) => one).join(' | ')}</code>.</p>`;
+  return html`<div class="question row wrap" role="group" aria-label=${text}><span>${withCode(text)}</span>
     ${answers.map(([one, number]) => html`<button type="button" class="button" @click=${() => answer(one)}>${number}</button>`)}</div>`;
 }
 
@@ -127,7 +128,7 @@ function findingNote(props: Props, finding: RecordedFinding): TemplateResult {
   ].filter(Boolean);
   return html`<div class="fall">
     <p><b>${icons.bad} ${isViolation(finding) ? '' : 'Wrong step. '}${brokenCheck(replay, finding.property)} in ${findingLink(props, finding)}${simulation ? `, at ${time(replay.timeOf(finding.step))}` : ''}:</b>
-      ${withFields(finding.text)} ${withFields(finding.conflict ?? '')} ${demand}
+      ${withCode(finding.text)} ${withCode(finding.conflict ?? '')} ${demand}
       ${finding.contradicts === null ? nothing : html`This contradicts ${lineLink(props, finding.contradicts)}.`}
       ${vote === undefined ? nothing : html`Raft forbids the vote in ${lineLink(props, vote)}.`}
       ${cause ? html`It follows from the wrong step in ${findingLink(props, cause)}.` : nothing}
