@@ -215,6 +215,8 @@ export type Decision = "commit" | "abort";
 export type DiagnosisFrame = {
 /** Who votes: `3 voters, 2 needed; 1 may fail`. */
 voters: string,
+/** What else an operator should know, in sentences: refused orders, and what was too long to try. */
+remarks: Array<string>,
 /** What went wrong: first what still does, then the longest. */
 troubles: Array<TroubleFrame>,
 /** What helps, each tried in a run of its own. The smallest change comes first. */
@@ -1005,11 +1007,13 @@ ours: Term, };
 export type RemedyFrame = {
 /** Commands as in a scenario, without a time. */
 commands: string,
-/** Whether it is a setting that would have helped from the start. Otherwise it is an action that helps now. */
-isSetting: boolean,
+/** When to give them: `from the start`. A line of the scenario stands between backticks. */
+when: string,
+/** The scenario with them, if they would have helped earlier. `None` for an action that helps now. */
+scenario: string | null,
 /** What happens with it. */
 result: string,
-/** What it can destroy. */
+/** What it can destroy or cost. */
 risk: string | null, };
 
 /** A server's answer to a client. */
@@ -1239,8 +1243,14 @@ messages: Array<ReadMessage>, };
 export type TroubleFrame = {
 /** What happened and when. */
 effect: string,
-/** Why. */
+/** Which lines are the cause. They stand between backticks. */
 cause: string,
+/** How they act, if the events show that. */
+mechanism: string | null,
+/** The scenario without these lines. `None` if no line is named. */
+without: string | null,
+/** How many lines are named. */
+lines: number,
 /** When it happened first. */
 firstUs: number,
 /** Whether it lasts. */

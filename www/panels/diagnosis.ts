@@ -1,16 +1,13 @@
-// Who votes, why there was no leader or no progress, and what helps.
+// Who votes, what went wrong, which lines are the cause, and what helps.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { parseCommands } from '../engine/engine.ts';
+import { parseCommands, parseScenario } from '../engine/engine.ts';
 import { capitalized, duration } from '../explain/format.ts';
 import type { RemedyFrame, TroubleFrame } from '../generated/engine.ts';
-import { withSettings } from '../scenario/with-settings.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
-
-/** More troubles than this are not worth reading. */
-const MOST_TROUBLES = 4;
+import { withCode } from './with-code.ts';
 
 export function diagnosisOf(
   viewModel: ViewModel,
@@ -26,14 +23,15 @@ export function diagnosisOf(
     return viewModel.scenario.protocol !== 'raft' || viewModel.scenario.program !== null
       ? nothing
       : html`<h3>Leaders and voters</h3><p class="soft">No causes were looked for. Either the run has more than 2 million events until here, or this part of the page could not be loaded.</p>`;
-  const { voters, troubles, remedies, longestChangeUs } = result;
+  const { voters, remarks, troubles, remedies, longestChangeUs } = result;
   return html`<h3>Leaders and voters</h3>
     <p>${voters}.</p>
     ${
       troubles.length === 0
         ? nothing
-        : html`<ul class="verdict-properties">${troubles.slice(0, MOST_TROUBLES).map((one) => trouble(one, dispatch))}</ul>`
+        : html`<ul class="verdict-properties troubles">${troubles.map((one) => trouble(one, dispatch))}</ul>`
     }
+    ${remarks.map((remark) => html`<p>${withCode(remark)}</p>`)}
     ${remedies.length === 0 ? nothing : html`<h3>What helps</h3><ul class="remedies">${remedies.map((one) => remedy(one, viewModel, dispatch))}</ul>`}
     ${
       troubles.length === 0 || longestChangeUs === null
@@ -42,27 +40,40 @@ export function diagnosisOf(
     }`;
 }
 
-const trouble = ({ effect, cause, firstUs, lasts }: TroubleFrame, dispatch: Dispatch): TemplateResult =>
-  html`<li class=${lasts ? 'bad' : ''}><span><b class=${lasts ? 'verdict-word' : ''}>${lasts ? 'Now: ' : ''}${lasts ? effect : capitalized(effect)}</b><br />${cause}
-    <button type="button" class="link" @click=${() => dispatch({ type: 'stepChosen', atUs: firstUs, playing: false })}>Go to the beginning</button></span></li>`;
+function trouble(frame: TroubleFrame, dispatch: Dispatch): TemplateResult {
+  const { effect, cause, mechanism, without, lines, firstUs, lasts } = frame;
+  const goThere = (playing: boolean) => dispatch({ type: 'stepChosen', atUs: firstUs, playing });
+  const playWithout = (text: string) => {
+    runAgain(text, dispatch);
+    goThere(true);
+  };
+  return html`<li class=${lasts ? 'bad' : ''}>
+    <p><b class=${lasts ? 'verdict-word' : ''}>${lasts ? `Now: ${effect}` : capitalized(effect)}</b><br />${withCode(cause)}${mechanism === null ? nothing : html`<br />${mechanism}`}</p>
+    <p class="row">
+      ${without === null ? nothing : html`<button type="button" class="button" @click=${() => playWithout(without)}>Play without ${lines === 1 ? 'this line' : 'these lines'}</button>`}
+      <button type="button" class="link" @click=${() => goThere(false)}>Go to the beginning</button>
+    </p></li>`;
+}
 
-/** A setting opens the run again from its start. An action is taken now. */
+/** What would have helped earlier opens the run again from its start. An action is taken now. */
 function remedy(
-  { commands, isSetting, result, risk }: RemedyFrame,
-  { text, scenario }: ViewModel,
+  { commands, when, scenario, result, risk }: RemedyFrame,
+  { text }: ViewModel,
   dispatch: Dispatch,
 ): TemplateResult {
   const apply = () => {
-    const given = parseCommands(text, commands);
-    const settings = given.flatMap((command) => (command.type === 'set' ? [command.setting] : []));
+    if (scenario !== null) return runAgain(scenario, dispatch);
     dispatch({ type: 'overlayClosed' });
-    dispatch(
-      isSetting
-        ? { type: 'startChanged', changes: withSettings(scenario, settings) }
-        : { type: 'commandGiven', commands: given },
-    );
+    dispatch({ type: 'commandGiven', commands: parseCommands(text, commands) });
   };
-  return html`<li><code>${commands}</code>
-    <button type="button" class="button" @click=${apply}>${isSetting ? 'Run again with it' : 'Do it now'}</button>
+  return html`<li><p><code>${commands}</code> ${withCode(when)}</p>
+    <button type="button" class="button" @click=${apply}>${scenario === null ? 'Do it now' : 'Run again with it'}</button>
     <span class="soft">${capitalized(result)}.${risk ? html` <b>Risk:</b> ${risk}` : nothing}</span></li>`;
+}
+
+/** Opens the same cluster with the lines of a trial. What the author expected was expected of other lines, so it goes. */
+function runAgain(trial: string, dispatch: Dispatch): void {
+  const { settings, script } = parseScenario(trial);
+  dispatch({ type: 'overlayClosed' });
+  dispatch({ type: 'startChanged', changes: { settings, script, expects: [], experiment: null } });
 }

@@ -6,16 +6,22 @@ import type { Frame } from '../generated/engine.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 
+/** A client that has waited so long notices it. */
+const LONG_WAIT_US = 500_000;
+
 export const helpLink = (frame: Frame, state: State, dispatch: Dispatch): TemplateResult | typeof nothing =>
   state.home !== '' && !state.playing && hasTrouble(frame)
     ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>Why, and what helps</button>`
     : nothing;
 
-/** Whether nobody leads although somebody did. With a leader: whether a server asks for votes, or a client waits again after it got no result. */
+/** Whether nobody leads although somebody did. With a leader: whether a server asks for votes, or a client waits long, or again after it got no result. */
 function hasTrouble(frame: Frame): boolean {
-  const { protocol, servers, clients } = frame;
+  const { protocol, servers, clients, atUs } = frame;
   const isCandidate = servers.some(({ up, role }) => up && role === 'candidate');
   const hadLeader = servers.some(({ commitIndex, lastIndex }) => commitIndex + lastIndex > 0);
-  const isUnserved = clients.some(({ current, last }) => current !== null && last?.outcome === 'unknown');
+  const isUnserved = clients.some(
+    ({ current, last }) =>
+      current !== null && (last?.outcome === 'unknown' || atUs - current.invokedUs >= LONG_WAIT_US),
+  );
   return protocol === 'raft' && (leaderOf(frame) ? isCandidate || isUnserved : hadLeader);
 }

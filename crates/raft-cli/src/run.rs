@@ -10,7 +10,7 @@ use crate::out::{out, outln};
 use crate::progress::Progress;
 use diagnosis::Diagnosed;
 use raft_lab::Run;
-use raft_lab::diagnosis::{Observer, remedies};
+use raft_lab::diagnosis::{Observer, diagnose, remedies};
 use raft_lab::experiments::RunFigures;
 use raft_lab::view::TextDiagram;
 use raft_trace::WorldTime;
@@ -52,14 +52,11 @@ pub(crate) struct Arguments {
     page: library::Page,
 }
 
-/// How many events the search for remedies may take: less than half a second. Programs that read the JSON may run many scenarios.
-const REMEDY_EVENTS: u64 = 1_000_000;
-const REMEDY_EVENTS_JSON: u64 = 100_000;
-
 const AFTER_HELP: &str = "\
 The result has the role, term, log and state of each server, who votes, figures such as the time
-without a leader, why there was none and what helps, every violated property, whether the clients'
-operations are linearizable, and the fingerprint of the run. A run stops after 20,000,000 events.
+without a leader, the lines that cause each trouble and what helps, every violated property, whether
+the clients' operations are linearizable, and the fingerprint of the run. A run stops after
+20,000,000 events.
 
 Example:
   raft run --ladder --from 780ms --to 1s scenarios/leader-crash.raft";
@@ -129,24 +126,10 @@ fn simulate(named: &Named, arguments: &Arguments) -> Result<(), String> {
     }
     let now = run.now();
     let so_far = figures.until(now);
-    let budget = if arguments.json {
-        REMEDY_EVENTS_JSON
-    } else {
-        REMEDY_EVENTS
-    };
-    let diagnosed = observer
-        .until(now, run.world().settings())
-        .map(|diagnosis| Diagnosed {
-            remedies: remedies(
-                &named.scenario,
-                now,
-                &diagnosis,
-                (&so_far, run.violations()),
-                budget,
-            ),
-            exceeded_budget: (run.events() > budget).then_some(budget),
-            diagnosis,
-        });
+    let diagnosed = diagnose(&named.scenario, &run, &observer, now).map(|diagnosis| Diagnosed {
+        remedies: remedies(&named.scenario, &run, &diagnosis),
+        diagnosis,
+    });
     if arguments.json {
         let report = report::json(&named.scenario, &run, &figures, diagnosed.as_ref())?;
         outln!("{report}");

@@ -2,6 +2,7 @@
 
 mod arguments;
 mod commands;
+mod diagnosis;
 mod examples;
 mod format;
 mod house;

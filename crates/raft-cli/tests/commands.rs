@@ -502,7 +502,7 @@ fn unusable_input_gives_one_line_of_error() {
     }
 }
 
-fn raft(arguments: &[&str], input: &str) -> Output {
+pub(crate) fn raft(arguments: &[&str], input: &str) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_raft"))
         .args(arguments)
         .stdin(Stdio::piped())
@@ -515,7 +515,7 @@ fn raft(arguments: &[&str], input: &str) -> Output {
     child.wait_with_output().expect("raft ends")
 }
 
-fn stdout(output: &Output) -> String {
+pub(crate) fn stdout(output: &Output) -> String {
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
 

@@ -62,6 +62,13 @@ impl<O: Observer> Run<O> {
         }
     }
 
+    /// The same run without the checks of its properties.
+    #[must_use]
+    pub fn without_checks(mut self) -> Run<O> {
+        self.is_checked = false;
+        self
+    }
+
     /// Makes one thing happen. Returns false after the end of the scenario, or if its program is refused.
     pub fn step(&mut self) -> bool {
         self.moment.clear();
@@ -106,6 +113,11 @@ impl<O: Observer> Run<O> {
     /// Continues with another script, like [`World::replan`].
     pub fn replan(&mut self, script: &[Timed]) {
         self.world.replan(script);
+    }
+
+    /// Continues with other random values, like [`World::reseed`].
+    pub fn reseed(&mut self, seed: u64) {
+        self.world.reseed(seed);
     }
 
     /// Stores equal parts of the servers' logs only once.
@@ -244,10 +256,7 @@ impl Run {
     /// A run that checks no property. The benchmark uses it to measure what the checks cost.
     #[must_use]
     pub fn unchecked(scenario: &Scenario) -> Run {
-        Run {
-            is_checked: false,
-            ..Run::new(scenario)
-        }
+        Run::new(scenario).without_checks()
     }
 
     /// The same run with a smaller limit than [`MAX_EVENTS`].

@@ -3,50 +3,38 @@
 
 use crate::progress::systems;
 use raft_lab::Run;
-use raft_lab::diagnosis::{Diagnosis, Effect, Observer, Remedy, remedies};
-use raft_lab::experiments::RunFigures;
+use raft_lab::diagnosis::{Diagnosis, Effect, Observer, Remedy, diagnose, remedies};
 use raft_scenario::Scenario;
 use raft_sim::random_scenario;
 
-/// How many events may be simulated to find remedies.
-const BUDGET: u64 = 1_000_000;
-
-fn examine(scenario: &Scenario) -> (Diagnosis, Vec<Remedy>) {
-    let (mut run, mut figures, mut observer) =
-        (Run::new(scenario), RunFigures::default(), Observer::default());
-    run.observe_until(scenario.ends_at(), |event| {
-        figures.observe(event);
-        observer.observe(event);
-    });
-    let now = run.now();
-    let diagnosis = observer
-        .until(now, run.world().settings())
-        .expect("the servers run Raft");
-    let remedies = remedies(
-        scenario,
-        now,
-        &diagnosis,
-        (&figures.until(now), run.violations()),
-        BUDGET,
-    );
-    (diagnosis, remedies)
+pub(crate) fn diagnosed(scenario: &Scenario) -> (Diagnosis, Run) {
+    let (mut run, mut observer) = (Run::new(scenario), Observer::default());
+    run.observe_until(scenario.ends_at(), |event| observer.observe(event));
+    let diagnosis = diagnose(scenario, &run, &observer, run.now());
+    (diagnosis.expect("the servers run Raft"), run)
 }
 
-fn parse(text: &str) -> Scenario {
+pub(crate) fn examine(scenario: &Scenario) -> (Diagnosis, Vec<Remedy>) {
+    let (diagnosis, run) = diagnosed(scenario);
+    let remedies = remedies(scenario, &run, &diagnosis);
+    (diagnosis, remedies.found)
+}
+
+pub(crate) fn parse(text: &str) -> Scenario {
     Scenario::parse(&format!("raft 1\n{text}")).unwrap_or_else(|error| panic!("{error}: {text}"))
 }
 
-/// The main cause with its servers, and the commands that help: `removed-server S1: set pre-vote on, crash S1`.
+/// The mechanism of the main trouble with its servers, and the commands that help: `removed-server S1: set pre-vote on, crash S1`.
 fn answer(text: &str) -> String {
     let (diagnosis, remedies) = examine(&parse(text));
     let Some(trouble) = diagnosis.troubles.first() else {
         return "nothing".into();
     };
-    let mut answer = trouble.cause.name().to_owned();
-    for server in trouble.cause.servers() {
+    let mut answer = trouble.mechanism.name().to_owned();
+    for server in trouble.mechanism.servers() {
         answer.push_str(&format!(" {server}"));
     }
-    let commands: Vec<&str> = remedies.iter().map(|remedy| &*remedy.commands).collect();
+    let commands: Vec<String> = remedies.iter().map(Remedy::commands_text).collect();
     match commands.is_empty() {
         true => answer,
         false => format!("{answer}: {}", commands.join(", ")),
@@ -82,7 +70,7 @@ fn two_servers_that_do_not_hear_each_other_are_named() {
 #[test]
 fn a_follower_that_hears_nobody_is_named() {
     let text = "set check-quorum on\nset loss S3->S1 50%\nset loss S3->S2 50%\n@100ms timeout S1\n@1s load C1 put every 100ms\n@3s cut S1->S3\n@3s cut S2->S3\n@30s end";
-    assert_eq!(like_etcd(text), "deaf-server S3: set pre-vote on");
+    assert_eq!(like_etcd(text), "deaf-server S3: heal, set pre-vote on");
 }
 
 #[test]
@@ -107,19 +95,22 @@ fn a_leader_whose_disk_hangs_is_named() {
 #[test]
 fn a_leader_that_hears_nobody_is_named() {
     let text = "servers 3\n@100ms timeout S1\n@400ms cut S2->S1\n@400ms cut S3->S1\n@500ms load C1 put every 50ms\n@10s end";
-    assert_eq!(answer(text), "deaf-leader S1: heal, set check-quorum on");
+    assert_eq!(
+        answer(text),
+        "deaf-leader S1: heal, set check-quorum on; set pre-vote on, crash S1"
+    );
 }
 
 #[test]
 fn two_voters_do_not_survive_a_failure() {
     let text = "servers 2\n@300ms load C1 put every 20ms\n@3s crash S2\n@8s end";
     assert_eq!(answer(text), "no-majority S2: restart S2, recover S1");
-    let (diagnosis, _) = examine(&parse(text));
+    let (diagnosis, _) = diagnosed(&parse(text));
     assert_eq!(
         diagnosis.quorum.text(),
         "2 voters, 2 needed; S2 is down, so nobody can lead"
     );
-    let text = diagnosis.troubles[0].cause_text();
+    let text = diagnosis.troubles[0].mechanism_text().expect("a mechanism");
     assert_eq!(
         text,
         "S2 is down, and both voters are needed. Three voters survive the failure of one."
@@ -136,14 +127,14 @@ fn a_leader_that_stands_still_is_named() {
 fn a_leader_that_crashes_is_named_with_the_length_of_the_change() {
     let text = "servers 3\nseed 5\n@100ms timeout S1\n@300ms load C1 put every 20ms\n@1s crash S1\n@3s end";
     assert_eq!(answer(text), "leader-stopped S1");
-    let (diagnosis, _) = examine(&parse(text));
+    let (diagnosis, _) = diagnosed(&parse(text));
     let change = diagnosis.longest_change.expect("the leader changed").0;
     assert!((150_000..500_000).contains(&change), "{change}");
 }
 
 #[test]
 fn a_change_of_leader_begins_with_the_partition_and_not_when_it_is_noticed() {
-    let (diagnosis, _) = examine(&parse(
+    let (diagnosis, _) = diagnosed(&parse(
         "servers 3;@0ms timeout S1;@1s partition S1 | S2 S3;@3s end",
     ));
     assert!(
@@ -174,7 +165,10 @@ fn servers_that_time_out_together_are_named() {
 #[test]
 fn a_follower_that_gets_one_snapshot_after_the_other_is_named() {
     let text = "servers 3\nclients 3\nset election-timeout 1s..2s\nset inflight 2\nset snapshot-every 50\nset bandwidth S1->S3 10kB/s\n@100ms timeout S1\n@500ms load C1 put after 0ms of 1000 keys\n@500ms load C2 put after 0ms of 1000 keys\n@500ms load C3 put after 0ms of 1000 keys\n@5s crash S3\n@15s restart S3\n@30s end";
-    assert_eq!(answer(text), "never-catches-up S3: set snapshot-every 500");
+    assert_eq!(
+        answer(text),
+        "never-catches-up S3: set bandwidth S1->S3 unlimited, transfer S1->S2, set snapshot-every 500"
+    );
 }
 
 #[test]
@@ -195,7 +189,7 @@ fn a_majority_that_needs_a_snapshot_first_is_named() {
 
 #[test]
 fn the_voters_that_count_are_named() {
-    let voters = |text: &str| examine(&parse(text)).0.quorum.text();
+    let voters = |text: &str| diagnosed(&parse(text)).0.quorum.text();
     assert_eq!(voters("@1s end"), "5 voters, 3 needed; 2 may fail");
     assert_eq!(
         voters("servers 3\n@1s crash S2\n@2s end"),
@@ -227,9 +221,9 @@ fn a_quiet_cluster_has_nothing_to_explain() {
 /// The times without a leader that are explained are part of all times without a leader.
 #[test]
 fn no_time_is_explained_twice() {
-    for seed in 0..30 {
+    for seed in 0..if option_env!("SWEEP").is_some() { 30 } else { 3 } {
         let scenario = random_scenario(seed);
-        let (diagnosis, _) = examine(&scenario);
+        let (diagnosis, _) = diagnosed(&scenario);
         let no_leader = diagnosis
             .troubles
             .iter()
@@ -237,7 +231,8 @@ fn no_time_is_explained_twice() {
         let total: u64 = no_leader.map(|trouble| trouble.total.0).sum();
         assert!(total <= scenario.ends_at().0, "seed {seed}");
         for trouble in &diagnosis.troubles {
-            assert!(trouble.cause_text().ends_with('.'), "{}", trouble.cause_text());
+            let told = trouble.mechanism_text().unwrap_or_else(|| trouble.cause.text());
+            assert!(told.ends_with('.'), "{told}");
         }
     }
 }
@@ -253,8 +248,8 @@ fn a_leader_that_applies_more_slowly_than_clients_write_is_named() {
 fn an_election_while_the_others_were_down_is_named() {
     let text = "set pre-vote on;@0ms crash S2 S3;@10ms timeout S1;@100ms restart S2 S3;@4s end";
     assert_eq!(like_etcd(text), "election-without-voters S2 S3");
-    let (diagnosis, _) = examine(&parse(&format!("servers 3;set election-timeout 1s..2s;{text}")));
-    let told = diagnosis.troubles[0].cause_text();
+    let (diagnosis, _) = diagnosed(&parse(&format!("servers 3;set election-timeout 1s..2s;{text}")));
+    let told = diagnosis.troubles[0].mechanism_text().expect("a mechanism");
     assert!(
         told.starts_with("S1 asked for votes while S2 and S3 were down."),
         "{told}"
@@ -282,14 +277,14 @@ fn a_voter_that_does_not_know_of_a_removal_still_needs_the_removed_one() {
 
 #[test]
 fn after_a_recovery_only_its_voters_count() {
-    let (diagnosis, _) = examine(&parse("servers 3;@1s crash S2 S3;@2s recover S1;@2001ms end"));
+    let (diagnosis, _) = diagnosed(&parse("servers 3;@1s crash S2 S3;@2s recover S1;@2001ms end"));
     assert_eq!(diagnosis.quorum.text(), "1 voter, 1 needed; none may fail");
 }
 
 #[test]
 fn a_leader_without_a_majority_that_keeps_others_from_an_election_is_named() {
     let text = "servers 4;voters 3;@0ms timeout S1;@0ms cut S1->S4;@300ms add S4;@400ms crash S3;@3s end";
-    assert_eq!(answer(text), "leader-cut-off S1");
+    assert_eq!(answer(text), "leader-cut-off S1: heal");
 }
 
 #[test]
@@ -314,9 +309,12 @@ fn a_recovery_comes_last_and_says_its_risk() {
     ));
     let told: Vec<_> = remedies
         .iter()
-        .map(|one| (&*one.commands, one.risk.is_some()))
+        .map(|one| (one.commands_text(), one.risk.is_some()))
         .collect();
-    assert_eq!(told, [("restart S2 S3", false), ("recover S1", true)]);
+    assert_eq!(
+        told,
+        [("restart S2 S3".into(), false), ("recover S1".into(), true)]
+    );
 }
 
 #[test]
@@ -327,7 +325,7 @@ fn the_rule_that_is_off_is_the_cure_of_a_violation() {
         text.replace("\noff one-vote", "\noff leave-joint\n@0ms off one-vote"),
     ] {
         let (_, remedies) = examine(&Scenario::parse(&text).expect("a scenario"));
-        assert_eq!(remedies[0].commands, "on one-vote");
+        assert_eq!(remedies[0].commands_text(), "on one-vote");
     }
 }
 
@@ -357,7 +355,7 @@ fn as_many_voters_as_may_fail_can_crash_and_no_more() {
         let start = format!(
             "servers {servers};clients 2;set pre-vote on;set check-quorum on;{fault};@0ms timeout S1;@500ms load C1 put every 50ms"
         );
-        let (diagnosis, _) = examine(&parse(&format!("{start};@4s end")));
+        let (diagnosis, _) = diagnosed(&parse(&format!("{start};@4s end")));
         assert_eq!(diagnosis.quorum.may_fail, Some(may_fail as usize), "{fault}");
         let sets = |size| (0..1u32 << servers).filter(move |set| set.count_ones() == size);
         assert!(sets(may_fail).all(|set| survives(&start, set)), "{fault}");

@@ -264,6 +264,11 @@ impl World {
         }
     }
 
+    /// Takes all further random values from another seed. No scenario replays such a run. It shows what else could have followed.
+    pub fn reseed(&mut self, seed: u64) {
+        self.env.rng = SeededRng::new(seed);
+    }
+
     /// Finds the next step. At equal times, commands come first, then messages, then wakeups.
     fn find_next(&mut self) {
         let mut next = match self.script.get(self.done as usize) {

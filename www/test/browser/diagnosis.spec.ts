@@ -19,6 +19,19 @@ test('the page names the server that disturbs the others, and runs again with th
   await expect.poll(() => page.url()).toContain('set+pre-vote+on/100ms+timeout+S1');
 });
 
+test('the page names the line that causes a trouble, and plays the run without it', async ({ page }) => {
+  await page.goto(
+    '/#raft+1/servers+3/100ms+timeout+S1/500ms+snapshot+S3/1000ms+crash+S1+S2/9000ms+end/at=3000ms',
+  );
+  await page.getByRole('button', { name: 'Why, and what helps' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Properties of Raft' });
+  await expect(dialog).toContainText('The cause is @1000ms crash S1 S2.');
+  await dialog.getByRole('button', { name: 'Play without this line' }).click();
+  await expect(dialog).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible();
+  await expect.poll(() => page.url()).toContain('500ms+snapshot+S3/9000ms+end');
+});
+
 test('a cluster without a majority gets its servers back @slow', async ({ page }) => {
   await page.goto('/#raft+1/servers+3/100ms+timeout+S1/1000ms+crash+S1+S2/5000ms+end/at=3000ms');
   await page.getByRole('button', { name: 'Why, and what helps' }).click();

@@ -21,19 +21,40 @@ test('a run says who votes, what goes wrong and what helps', () => {
   expect(result?.troubles).toEqual([
     {
       effect: 'no working leader since 1000 ms',
-      cause: 'S1 and S2 are down, and 2 of 3 voters are needed.',
+      cause: 'The cause is `@1000ms crash S1 S2`.',
+      mechanism: 'S1 and S2 are down, and 2 of 3 voters are needed.',
+      without: expect.not.stringContaining('crash'),
+      lines: 1,
       firstUs: 1_000_000,
       lasts: true,
     },
   ]);
-  expect(result?.remedies.map(({ commands, isSetting }) => [commands, isSetting])).toEqual([
-    ['restart S1 S2', false],
-    ['recover S3', false],
+  expect(result?.remedies.map(({ commands, scenario }) => [commands, scenario])).toEqual([
+    ['restart S1 S2', null],
+    ['recover S3', null],
   ]);
   expect(result?.remedies[1]?.risk).toMatch(/^Do this only if S1 and S2 are lost for good/);
   const before = explain({ module, text, atUs: 900_000 });
   expect(before?.troubles).toEqual([]);
   expect(before?.longestChangeUs).toBeNull();
+});
+
+test('the scenarios without the cause and with the remedy run, and have no trouble', () => {
+  const text =
+    'raft 1;servers 3;set pre-vote on;@0s timeout S1;@1s load C1 put after 10ms;@2s remove leader;@4s end';
+  const at = (text: string | null | undefined) => explain({ module, text: text ?? '', atUs: 4_000_000 });
+  const result = at(text);
+  expect(result?.troubles.map(({ cause }) => cause)).toEqual(['The cause is `@2000ms remove leader`.']);
+  expect(result?.remedies.map(({ commands }) => commands)).toEqual(['transfer S1->S2']);
+  expect(at(result?.troubles[0]?.without)?.troubles).toEqual([]);
+  expect(at(result?.remedies[0]?.scenario)?.troubles).toEqual([]);
+});
+
+test('a refused order is told', () => {
+  const text = 'raft 1;servers 4;voters 3;@0s timeout S1;@1s add S4;@1s remove S2;@3s end';
+  expect(explain({ module, text, atUs: 3_000_000 })?.remarks).toEqual([
+    expect.stringMatching(/^`remove S2` at 1000 ms was not carried out: S1 refused/),
+  ]);
 });
 
 test('two-phase commit has no leader to explain', () => {
@@ -47,7 +68,7 @@ test('the page keeps the explanation with the moment that it is about', () => {
   expect(update(asked, { type: 'runDiagnosed', moves: 7, result: null }).diagnosis?.result).toBeNull();
 });
 
-test('a remedy becomes part of the header', () => {
+test('settings become part of the header', () => {
   const HEAD = 'raft 1\nservers 3\nclients 1\nseed 1\n';
   const after = (lines: string, ...settings: Settings) =>
     editScenario(HEAD + lines, withSettings(parseScenario(HEAD + lines), settings)).replace(HEAD, '');

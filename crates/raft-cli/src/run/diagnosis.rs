@@ -1,6 +1,8 @@
 //! Who votes, what went wrong and what helps, as text and as JSON.
 
-use raft_lab::diagnosis::{Away, Diagnosis, Effect, Quorum, Remedy, Trouble};
+use raft_lab::diagnosis::{
+    Away, Cause, Diagnosis, Effect, Quorum, RefusedOrder, Remedies, Remedy, ScenarioLine, Trouble, When,
+};
 use serde::Serialize;
 use std::fmt::Write;
 
@@ -10,51 +12,34 @@ const MOST_LINES: usize = 4;
 /// What the diagnosis of a run says.
 pub(crate) struct Diagnosed {
     pub(crate) diagnosis: Diagnosis,
-    pub(crate) remedies: Vec<Remedy>,
-    /// How many events the trials of remedies may have, if the run alone has more.
-    pub(crate) exceeded_budget: Option<u64>,
+    pub(crate) remedies: Remedies,
 }
 
-/// A line about the voters, and one for each thing that went wrong and that helps.
-pub(crate) fn text(diagnosed: &Diagnosed) -> String {
-    let Diagnosed {
-        diagnosis,
-        remedies,
-        exceeded_budget,
-    } = diagnosed;
+/// A line about the voters, and some for each thing that went wrong and that helps.
+pub(crate) fn text(Diagnosed { diagnosis, remedies }: &Diagnosed) -> String {
     let mut out = format!("  {}\n", diagnosis.quorum.text());
     for trouble in diagnosis.troubles.iter().take(MOST_LINES) {
-        let _ = writeln!(out, "  {}: {}", trouble.effect_text(), trouble.cause_text());
-    }
-    if let Some(more) = diagnosis
-        .troubles
-        .len()
-        .checked_sub(MOST_LINES)
-        .filter(|more| *more > 0)
-    {
+        let mechanism = trouble.mechanism_text().map(|text| format!(": {text}"));
         let _ = writeln!(
             out,
-            "  and {more} more such times with other causes (--json lists them)"
+            "  {}{}",
+            trouble.effect_text(),
+            mechanism.unwrap_or_default()
         );
+        let _ = writeln!(out, "    {}", trouble.cause.text());
     }
-    for Remedy {
-        commands,
-        is_setting,
-        result,
-        risk,
-    } in remedies
-    {
-        let when = if *is_setting { "from the start" } else { "now" };
-        let _ = writeln!(out, "  `{commands}` {when} helps: {result}");
-        if let Some(risk) = risk {
+    if let Some(more @ 1..) = diagnosis.troubles.len().checked_sub(MOST_LINES) {
+        let _ = writeln!(out, "  and {more} more with other causes (--json lists them)");
+    }
+    for remedy in &remedies.found {
+        let (commands, when) = (remedy.commands_text(), remedy.when.text());
+        let _ = writeln!(out, "  `{commands}` {when} helps: {}", remedy.result);
+        if let Some(risk) = &remedy.risk {
             let _ = writeln!(out, "    {risk}");
         }
     }
-    if let Some(most) = exceeded_budget.filter(|_| remedies.is_empty() && !diagnosis.troubles.is_empty()) {
-        let _ = writeln!(
-            out,
-            "  no remedy was tried, because the run has more than {most} events: let it end earlier"
-        );
+    for remark in diagnosis.remarks(remedies) {
+        let _ = writeln!(out, "  {remark}");
     }
     if let Some(longest) = diagnosis
         .longest_change
@@ -88,9 +73,15 @@ struct MissingVoter {
 pub(crate) struct TroubleJson {
     effect: &'static str,
     cause: &'static str,
+    /// Whether lines are to blame.
+    blame: &'static str,
+    lines: Vec<String>,
+    other_lines: Vec<Vec<String>>,
     servers: Vec<String>,
     clients: Vec<String>,
     operations: u32,
+    answers: Option<u64>,
+    answers_without_faults: Option<u64>,
     first_us: u64,
     times: u32,
     total_us: u64,
@@ -102,8 +93,17 @@ pub(crate) struct TroubleJson {
 pub(crate) struct RemedyJson {
     commands: String,
     when: &'static str,
+    line: Option<String>,
+    before_us: Option<u64>,
     result: String,
     risk: Option<String>,
+}
+
+#[derive(Serialize)]
+pub(crate) struct RefusedJson {
+    at_us: u64,
+    command: String,
+    why: String,
 }
 
 pub(crate) fn voters(quorum: &Quorum) -> Voters {
@@ -127,31 +127,59 @@ pub(crate) fn voters(quorum: &Quorum) -> Voters {
 }
 
 pub(crate) fn trouble(trouble: &Trouble) -> TroubleJson {
+    let mut sets = trouble.cause.sets().iter().map(|set| names(set));
     TroubleJson {
         effect: match trouble.effect {
             Effect::NoLeader => "no-leader",
             Effect::NoProgress => "no-progress",
             Effect::Behind => "behind",
             Effect::NoAnswer => "no-answer",
+            Effect::FewAnswers => "few-answers",
         },
-        cause: trouble.cause.name(),
-        servers: names(&trouble.cause.servers()),
-        clients: names(&trouble.unanswered.0),
-        operations: trouble.unanswered.1,
+        cause: trouble.mechanism.name(),
+        blame: match trouble.cause {
+            Cause::Lines(_) => "lines",
+            Cause::NoLine => "no-line",
+            Cause::Chance => "chance",
+            Cause::Untried => "too-long",
+        },
+        lines: sets.next().unwrap_or_default(),
+        other_lines: sets.collect(),
+        servers: names(&trouble.mechanism.servers()),
+        clients: names(&trouble.clients),
+        operations: trouble.operations,
+        answers: trouble.answers.map(|(got, _)| got),
+        answers_without_faults: trouble.answers.map(|(_, expected)| expected),
         first_us: trouble.first.0,
         times: trouble.times,
         total_us: trouble.total.0,
         lasts: trouble.lasts,
-        text: trouble.cause_text(),
+        text: trouble.mechanism_text().unwrap_or_else(|| trouble.cause.text()),
     }
 }
 
 pub(crate) fn remedy(remedy: &Remedy) -> RemedyJson {
+    let (when, line, before) = match &remedy.when {
+        When::Start => ("start", None, None),
+        When::End => ("end", None, None),
+        When::Before(lead, line) => ("before", Some(line), Some(lead.0)),
+        When::Instead(line) => ("instead", Some(line), None),
+    };
     RemedyJson {
-        commands: remedy.commands.clone(),
-        when: if remedy.is_setting { "start" } else { "end" },
+        commands: remedy.commands_text(),
+        when,
+        line: line.map(ScenarioLine::to_string),
+        before_us: before,
         result: remedy.result.clone(),
         risk: remedy.risk.clone(),
+    }
+}
+
+pub(crate) fn refused(order: &RefusedOrder) -> RefusedJson {
+    RefusedJson {
+        at_us: order.at.0,
+        command: order.command.clone(),
+        why: order.why.clone(),
     }
 }
 

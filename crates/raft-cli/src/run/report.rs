@@ -102,10 +102,10 @@ fn names(ids: &[NodeId]) -> String {
 fn server_text(server: &ServerState) -> String {
     if server.two_phase.is_some() {
         let records = server.log.last_index().0;
-        return format!("{:<12}log {records:<5}{}", role(server), state(server));
+        return format!("{:<11} log {records:<4} {}", role(server), state(server));
     }
     format!(
-        "{:<9} term {:<4}log {:<5}committed {:<5}applied {:<5}{}",
+        "{:<9} term {:<3} log {:<4} committed {:<4} applied {:<4} {}",
         role(server),
         server.term.0,
         server.log.last_index().0,
@@ -221,6 +221,8 @@ struct Report<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     remedies: Option<Vec<diagnosis::RemedyJson>>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    refused_orders: Option<Vec<diagnosis::RefusedJson>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     longest_leader_change_us: Option<u64>,
 }
 
@@ -311,7 +313,8 @@ pub(crate) fn json(
             .collect(),
         voters: diagnosis.map(|diagnosis| diagnosis::voters(&diagnosis.quorum)),
         problems: diagnosis.map(|diagnosis| diagnosis.troubles.iter().map(diagnosis::trouble).collect()),
-        remedies: diagnosed.map(|diagnosed| diagnosed.remedies.iter().map(diagnosis::remedy).collect()),
+        remedies: diagnosed.map(|diagnosed| diagnosed.remedies.found.iter().map(diagnosis::remedy).collect()),
+        refused_orders: diagnosis.map(|diagnosis| diagnosis.refused.iter().map(diagnosis::refused).collect()),
         longest_leader_change_us: diagnosis.and_then(|diagnosis| Some(diagnosis.longest_change?.0)),
     };
     serde_json::to_string(&report).map_err(|e| e.to_string())

@@ -1,7 +1,6 @@
 //! The diagnosis as the page shows it.
 
-use super::{Diagnosis, Observer, Remedy, Trouble, remedies};
-use crate::experiments::RunFigures;
+use super::{Observer, Remedy, Trouble, When, diagnose, remedies, without};
 use crate::run::Run;
 use raft_scenario::Scenario;
 use raft_trace::WorldTime;
@@ -9,8 +8,10 @@ use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// How many events the run and all trials may have together: less than a second in a browser.
+/// How many events the run may have: less than a second in a browser.
 const MOST_EVENTS: u64 = 2_000_000;
+/// More troubles than this are not worth reading.
+const MOST_TROUBLES: usize = 4;
 
 /// Who votes, what went wrong until now, and what helps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -19,6 +20,8 @@ const MOST_EVENTS: u64 = 2_000_000;
 pub struct DiagnosisFrame {
     /// Who votes: `3 voters, 2 needed; 1 may fail`.
     pub voters: String,
+    /// What else an operator should know, in sentences: refused orders, and what was too long to try.
+    pub remarks: Vec<String>,
     /// What went wrong: first what still does, then the longest.
     pub troubles: Vec<TroubleFrame>,
     /// What helps, each tried in a run of its own. The smallest change comes first.
@@ -34,8 +37,14 @@ pub struct DiagnosisFrame {
 pub struct TroubleFrame {
     /// What happened and when.
     pub effect: String,
-    /// Why.
+    /// Which lines are the cause. They stand between backticks.
     pub cause: String,
+    /// How they act, if the events show that.
+    pub mechanism: Option<String>,
+    /// The scenario without these lines. `None` if no line is named.
+    pub without: Option<String>,
+    /// How many lines are named.
+    pub lines: u32,
     /// When it happened first.
     pub first_us: u64,
     /// Whether it lasts.
@@ -49,11 +58,13 @@ pub struct TroubleFrame {
 pub struct RemedyFrame {
     /// Commands as in a scenario, without a time.
     pub commands: String,
-    /// Whether it is a setting that would have helped from the start. Otherwise it is an action that helps now.
-    pub is_setting: bool,
+    /// When to give them: `from the start`. A line of the scenario stands between backticks.
+    pub when: String,
+    /// The scenario with them, if they would have helped earlier. `None` for an action that helps now.
+    pub scenario: Option<String>,
     /// What happens with it.
     pub result: String,
-    /// What it can destroy.
+    /// What it can destroy or cost.
     pub risk: Option<String>,
 }
 
@@ -62,44 +73,44 @@ impl DiagnosisFrame {
     #[must_use]
     pub fn of(scenario: &Scenario, until: WorldTime) -> Option<DiagnosisFrame> {
         let mut run = Run::new(scenario).with_max_events(MOST_EVENTS);
-        let (mut figures, mut observer) = (RunFigures::default(), Observer::default());
-        run.observe_until(until, |event| {
-            figures.observe(event);
-            observer.observe(event);
-        });
+        let mut observer = Observer::default();
+        run.observe_until(until, |event| observer.observe(event));
         if run.limit().is_some() {
             return None;
         }
-        let diagnosis = observer.until(until, run.world().settings())?;
-        let left = MOST_EVENTS - run.events();
-        let remedies = remedies(
-            scenario,
-            until,
-            &diagnosis,
-            (&figures.until(until), run.violations()),
-            left,
-        );
-        Some(DiagnosisFrame::new(&diagnosis, remedies))
-    }
-
-    fn new(diagnosis: &Diagnosis, remedies: Vec<Remedy>) -> DiagnosisFrame {
-        let trouble = |trouble: &Trouble| TroubleFrame {
-            effect: trouble.effect_text(),
-            cause: trouble.cause_text(),
-            first_us: trouble.first.0,
-            lasts: trouble.lasts,
+        let diagnosis = diagnose(scenario, &run, &observer, until)?;
+        let remedies = remedies(scenario, &run, &diagnosis);
+        let trouble = |trouble: &Trouble| {
+            let lines = trouble.cause.lines().count() as u32;
+            TroubleFrame {
+                effect: trouble.effect_text(),
+                cause: trouble.cause.text(),
+                mechanism: trouble.mechanism_text(),
+                without: (lines > 0).then(|| without(scenario, trouble.cause.lines()).to_string()),
+                lines,
+                first_us: trouble.first.0,
+                lasts: trouble.lasts,
+            }
         };
-        let remedy = |remedy: Remedy| RemedyFrame {
-            commands: remedy.commands,
-            is_setting: remedy.is_setting,
-            result: remedy.result,
-            risk: remedy.risk,
+        let remedy = |remedy: &Remedy| RemedyFrame {
+            commands: remedy.commands_text(),
+            when: remedy.when.text(),
+            scenario: (remedy.when != When::End)
+                .then(|| remedy.when.apply(&remedy.commands, scenario, until).to_string()),
+            result: remedy.result.clone(),
+            risk: remedy.risk.clone(),
         };
-        DiagnosisFrame {
+        Some(DiagnosisFrame {
             voters: diagnosis.quorum.text(),
-            troubles: diagnosis.troubles.iter().map(trouble).collect(),
-            remedies: remedies.into_iter().map(remedy).collect(),
+            remarks: diagnosis.remarks(&remedies),
+            troubles: diagnosis
+                .troubles
+                .iter()
+                .take(MOST_TROUBLES)
+                .map(trouble)
+                .collect(),
+            remedies: remedies.found.iter().map(remedy).collect(),
             longest_change_us: diagnosis.longest_change.map(|change| change.0),
-        }
+        })
     }
 }

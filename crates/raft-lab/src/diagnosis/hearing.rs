@@ -2,6 +2,7 @@
 
 use super::mechanism::Mechanism;
 use super::quorum::{messages_wait, needed, passes, reaches_majority, runs};
+use super::service::{Period, length};
 use raft_core::{Body, Configuration, Duration, NodeId, Role, Term, Timer};
 use raft_trace::{
     ClusterState, Endpoint, Event, LostBecause, Packet, Seq, ServerState, TraceEvent, WorldTime,
@@ -18,9 +19,9 @@ pub(super) struct Hearing {
     mended: Option<WorldTime>,
     /// The shortest and the longest election timeout that a server drew.
     pub(super) timeouts: Option<(Duration, Duration)>,
-    /// The longest time that a disk needed for its writes in the whole run.
-    pub(super) slowest_disk: Duration,
-    /// The same since the last [`Hearing::forget_slowest`].
+    /// Each time that a disk was busy for at least half of the shortest election timeout.
+    long_waits: Vec<(NodeId, Period)>,
+    /// The longest time that a disk needed for its writes since the last [`Hearing::forget_slowest`].
     pub(super) disk: Duration,
     /// The same for a message between two servers.
     pub(super) link: Duration,
@@ -43,6 +44,8 @@ struct Heard {
     last_disk: Duration,
     /// How much longer its disk needs for the current writes, or the next ones.
     stall: Duration,
+    /// Whether a write has found no space.
+    disk_full: bool,
     /// How long the last two messages from a leader travel.
     delays: [Duration; 2],
     /// Why it started its last election.
@@ -104,18 +107,45 @@ impl Hearing {
             Event::Synced { server, .. }
             | Event::SyncClaimed { server, .. }
             | Event::SyncPostponed { server, .. } => {
-                if let Some(since) = self.server(*server).disk.take() {
-                    let heard = self.server(*server);
-                    (heard.last_disk, heard.stall) = (at - since, Duration(0));
-                    self.disk = self.disk.max(at - since);
-                    self.slowest_disk = self.slowest_disk.max(self.disk);
-                }
+                self.end_wait(*server, at);
             }
-            Event::Crashed { server } | Event::PoweredOff { server, .. } => {
-                *self.server(*server) = Heard::default();
-            }
+            Event::DiskFull { server } => self.server(*server).disk_full = true,
+            Event::Crashed { server } | Event::PoweredOff { server, .. } => self.end_wait(*server, at),
+            Event::Restarted { server } => *self.server(*server) = Heard::default(),
             _ => {}
         }
+    }
+
+    fn end_wait(&mut self, id: NodeId, at: WorldTime) {
+        let heard = self.server(id);
+        let Some(since) = heard.disk.take() else {
+            return;
+        };
+        (heard.last_disk, heard.stall) = (at - since, Duration(0));
+        self.disk = self.disk.max(at - since);
+        if 2 * (at - since).0 >= self.shortest().0 {
+            self.long_waits.push((id, since..at));
+        }
+    }
+
+    /// The whole length of the longest wait for the disk of this server that reaches into this period, as far as it is known now.
+    pub(super) fn longest_wait(&self, server: NodeId, period: &Period, now: WorldTime) -> Duration {
+        let later = &self.long_waits[self
+            .long_waits
+            .partition_point(|(_, wait)| wait.end <= period.start)..];
+        let ended = later
+            .iter()
+            .filter(|(id, _)| *id == server)
+            .map(|(_, wait)| wait.clone());
+        let open = self.disk_busy_since(server).map(|since| since..now);
+        let waits = ended.chain(open).take_while(|wait| wait.start < period.end);
+        waits.map(|wait| length(&wait)).max().unwrap_or_default()
+    }
+
+    /// How the events tell that this leader went down.
+    pub(super) fn stopped(&self, leader: NodeId) -> Mechanism {
+        let disk_full = self.servers[place(leader)].disk_full;
+        Mechanism::LeaderStopped { leader, disk_full }
     }
 
     /// Begins to look for the slowest disk and message again.
@@ -157,18 +187,8 @@ impl Hearing {
         busy.max(*stall) >= time || delays[0].min(delays[1]) >= time
     }
 
-    /// Whether a message to this server got lost at this time or later.
-    pub(super) fn has_lost(&self, id: NodeId, since: WorldTime) -> bool {
-        self.servers[place(id)].lost.is_some_and(|lost| lost >= since)
-    }
-
-    /// Why votes come too late, if that explains why an election has not succeeded in this time.
-    pub(super) fn why_late(
-        &self,
-        cluster: &ClusterState,
-        at: WorldTime,
-        time: Duration,
-    ) -> Option<Mechanism> {
+    /// Why votes come too late, if they need longer than an election timeout.
+    pub(super) fn why_late(&self, cluster: &ClusterState, at: WorldTime) -> Option<Mechanism> {
         let known = cluster
             .servers
             .iter()
@@ -180,7 +200,7 @@ impl Hearing {
         // The election waits for the slowest disk of the fastest majority.
         let (disk, _) = *disks.get(needed(known.configuration.voters.len()) - 1)?;
         let round = 2 * (disk.0 + self.link.0);
-        if round < self.shortest().0 || 3 * round < time.0 && 2 * round < 3 * self.timeouts?.1.0 {
+        if round < self.shortest().0 {
             return None;
         }
         let slow = disks.iter().filter(|(takes, _)| 4 * takes.0 >= disk.0);
@@ -207,7 +227,8 @@ impl Hearing {
                 && messages_wait(cluster, *id, at, self.shortest())
         };
         let servers: Vec<NodeId> = voters.filter(is_silent).collect();
-        match servers.is_empty() || !reaches_majority(cluster, leader) {
+        match servers.is_empty() {
+            _ if !reaches_majority(cluster, leader) => Mechanism::LeaderCutOff { leader },
             true => Mechanism::LateReplies { leader },
             false => Mechanism::SilentFollowers { leader, servers },
         }
@@ -271,7 +292,7 @@ impl Hearing {
         };
         Some(match state {
             _ if !configuration.is_voter(by) => Mechanism::Removed { server: by },
-            ServerState { up: false, .. } => Mechanism::LeaderStopped { leader },
+            ServerState { up: false, .. } => self.stopped(leader),
             ServerState { paused: true, .. } => Mechanism::LeaderPaused { leader },
             _ if !passes(cluster, Endpoint::Server(leader), Endpoint::Server(by)) => {
                 Mechanism::Deaf { server: by }
@@ -298,7 +319,8 @@ impl Hearing {
         })
     }
 
-    fn shortest(&self) -> Duration {
+    /// The shortest election timeout that a server drew.
+    pub(super) fn shortest(&self) -> Duration {
         self.timeouts.map_or(Duration(0), |(shortest, _)| shortest)
     }
 

@@ -1,9 +1,10 @@
-//! The causes of a time without a leader, without progress or without answers.
+//! How a trouble comes about, as far as the events of the run show it.
 
 use super::quorum::{Missing, Quorum};
 use raft_core::{Duration, NodeId};
+use raft_scenario::{Command, Fault, Scope, Setting};
 
-/// Why a cluster had no leader, or a leader made no progress.
+/// What the observer saw while a cluster had no leader, or a leader made no progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mechanism {
     /// Too few voters run and are connected.
@@ -13,6 +14,13 @@ pub enum Mechanism {
     },
     /// The leader went down.
     LeaderStopped {
+        /// The leader.
+        leader: NodeId,
+        /// Whether it stopped itself, because its disk was full.
+        disk_full: bool,
+    },
+    /// The leader removed itself, and stepped down.
+    LeaderRemoved {
         /// The leader.
         leader: NodeId,
     },
@@ -26,7 +34,7 @@ pub enum Mechanism {
         /// The leader.
         leader: NodeId,
     },
-    /// A removed server, or one that was never a voter, asks for votes.
+    /// A removed server asks for votes.
     Removed {
         /// The server.
         server: NodeId,
@@ -98,6 +106,11 @@ pub enum Mechanism {
         /// The follower.
         server: NodeId,
     },
+    /// A follower stores entries more slowly than the others commit them.
+    FallsBehind {
+        /// The follower.
+        server: NodeId,
+    },
     /// No client that waits can reach the leader.
     ClientsCutOff {
         /// The leader.
@@ -144,86 +157,23 @@ pub enum Mechanism {
         /// The voters.
         servers: Vec<NodeId>,
     },
-    /// A server stopped during its election, or just after it.
-    CandidateStopped {
-        /// The server.
-        candidate: NodeId,
-    },
-    /// A server asks for votes, but others have a later log or term.
-    CandidateBehind {
-        /// The server.
-        candidate: NodeId,
-    },
-    /// A voter refuses its vote, because it has just heard from a leader.
-    VoterHearsLeader {
-        /// The voter.
-        voter: NodeId,
-    },
     /// The servers wait for their first leader.
     NoLeaderYet,
-    /// A follower that the majority needs lacks entries that are already committed.
-    CatchingUp {
-        /// The follower.
-        server: NodeId,
-    },
-    /// The network loses entries or their acknowledgements.
-    LostEntries {
-        /// The leader.
-        leader: NodeId,
-    },
-    /// Entries reach a majority later than clients need them there.
-    SlowReplication {
-        /// The leader.
-        leader: NodeId,
-    },
     /// The leader has no entry of its own term, so it commits nothing and answers no read.
     NoOwnEntry {
         /// The leader.
         leader: NodeId,
     },
-    /// A client waits for one server, while the cluster goes on.
+    /// A client asks a server that does not lead, and never the leader.
     AskedServer {
         /// The server.
         server: NodeId,
-        /// What is wrong with it.
-        why: WhyUnanswered,
     },
-    /// The events do not show why.
+    /// The events do not show how, or what they suggest does not agree with the cause.
     Unknown,
 }
 
-/// Why a server gives a client no result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WhyUnanswered {
-    /// It is down.
-    Down,
-    /// Its process is paused.
-    Paused,
-    /// Messages between it and the client do not pass.
-    CutOff,
-    /// The messages of the operation travel for too long.
-    SlowLink,
-    /// The network loses messages of the operation.
-    LossyLink,
-    /// It waits for its disk.
-    Disk,
-    /// Messages arrive faster than it handles them.
-    Busy,
-    /// It has committed more than it has applied.
-    Applies,
-    /// It lacks entries that the leader has committed.
-    Behind,
-    /// It has no contact with the leader.
-    NoLeader,
-    /// It has asked the leader and waits for the answer.
-    WaitsForLeader,
-    /// It believes that it leads, but the majority follows another server.
-    Replaced,
-    /// It does not lead, and says so.
-    Refuses,
-}
-
-/// What was measured while a cause had its effect.
+/// What was measured during a trouble.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Measured {
     /// The longest time that a disk needed.
@@ -258,12 +208,95 @@ impl Mechanism {
         )
     }
 
+    /// Whether it only states what happened, and so holds whatever the cause is.
+    pub(super) fn is_plain_fact(&self) -> bool {
+        matches!(
+            self,
+            Mechanism::NoMajority { .. }
+                | Mechanism::LeaderStopped { .. }
+                | Mechanism::LeaderRemoved { .. }
+                | Mechanism::LeaderPaused { .. }
+                | Mechanism::Removed { .. }
+                | Mechanism::LateReplies { .. }
+                | Mechanism::Snapshot { .. }
+                | Mechanism::NeverCatchesUp { .. }
+                | Mechanism::FallsBehind { .. }
+                | Mechanism::VotersAway { .. }
+                | Mechanism::SplitVotes
+                | Mechanism::NoLeaderYet
+                | Mechanism::NoOwnEntry { .. }
+                | Mechanism::AskedServer { .. }
+        )
+    }
+
+    /// Whether this line of a scenario can act in this way.
+    pub(super) fn can_follow_from(&self, command: &Command) -> bool {
+        use Command::{Cut, Handle, Partition, Plan, Set};
+        let slows_disk = |id: &NodeId| match command {
+            Command::Stall(server, _) => server == id,
+            Set(Setting::Write(scope, _) | Setting::Fsync(scope, _)) => {
+                [Scope::All, Scope::Server(*id)].contains(scope)
+            }
+            _ => false,
+        };
+        let loses_messages = matches!(
+            command,
+            Partition(_) | Cut(_) | Plan(_) | Handle(..) | Set(Setting::Loss(..))
+        );
+        match self {
+            Mechanism::SilentDisk { .. }
+            | Mechanism::HungDisk { .. }
+            | Mechanism::SlowFollowers { .. }
+            | Mechanism::SilentFollowers { .. }
+            | Mechanism::VotersDisks { .. } => self.servers().iter().any(slows_disk),
+            Mechanism::SlowDisks => matches!(
+                command,
+                Command::Stall(..) | Set(Setting::Write(..) | Setting::Fsync(..))
+            ),
+            Mechanism::LeaderCutOff { .. }
+            | Mechanism::Returned { .. }
+            | Mechanism::Deaf { .. }
+            | Mechanism::Apart { .. }
+            | Mechanism::DeafLeader { .. }
+            | Mechanism::ClientsCutOff { .. }
+            | Mechanism::LostMessages => loses_messages,
+            Mechanism::NotAsked { .. } => loses_messages || matches!(command, Command::Fault(..)),
+            Mechanism::SlowLinks => matches!(command, Set(Setting::Latency(..) | Setting::Bandwidth(..))),
+            Mechanism::StoodStill { .. } => {
+                matches!(command, Command::Fault(Fault::Pause | Fault::Freeze, _))
+            }
+            Mechanism::RareHeartbeats => {
+                matches!(command, Set(Setting::Heartbeat(_) | Setting::ElectionTimeout(..)))
+            }
+            Mechanism::SlowApply { .. } => matches!(command, Set(Setting::Apply(_))),
+            Mechanism::Overloaded { .. } => matches!(command, Set(Setting::MessageCost(_))),
+            Mechanism::HandingOver { .. } => matches!(command, Command::Transfer(..)),
+            Mechanism::Snapshot { .. } | Mechanism::NeverCatchesUp { .. } => {
+                matches!(command, Set(Setting::Restore(_) | Setting::Bandwidth(..)))
+            }
+            Mechanism::NoMajority { .. }
+            | Mechanism::LeaderStopped { .. }
+            | Mechanism::LeaderRemoved { .. }
+            | Mechanism::LeaderPaused { .. }
+            | Mechanism::Removed { .. }
+            | Mechanism::LateReplies { .. }
+            | Mechanism::FallsBehind { .. }
+            | Mechanism::VotersAway { .. }
+            | Mechanism::SplitVotes
+            | Mechanism::NoLeaderYet
+            | Mechanism::NoOwnEntry { .. }
+            | Mechanism::AskedServer { .. }
+            | Mechanism::Unknown => false,
+        }
+    }
+
     /// A word for programs, which does not change.
     #[must_use]
     pub fn name(&self) -> &'static str {
         match self {
             Mechanism::NoMajority { .. } => "no-majority",
             Mechanism::LeaderStopped { .. } => "leader-stopped",
+            Mechanism::LeaderRemoved { .. } => "leader-removed",
             Mechanism::LeaderPaused { .. } => "leader-paused",
             Mechanism::LeaderCutOff { .. } => "leader-cut-off",
             Mechanism::Removed { .. } => "removed-server",
@@ -283,6 +316,7 @@ impl Mechanism {
             Mechanism::SlowFollowers { .. } => "follower-disks",
             Mechanism::Snapshot { .. } => "snapshot",
             Mechanism::NeverCatchesUp { .. } => "never-catches-up",
+            Mechanism::FallsBehind { .. } => "falls-behind",
             Mechanism::ClientsCutOff { .. } => "clients-cut-off",
             Mechanism::SlowApply { .. } => "slow-apply",
             Mechanism::Overloaded { .. } => "leader-overloaded",
@@ -291,13 +325,7 @@ impl Mechanism {
             Mechanism::SilentFollowers { .. } => "followers-wait-for-disks",
             Mechanism::VotersAway { .. } => "election-without-voters",
             Mechanism::VotersDisks { .. } => "voter-disks",
-            Mechanism::CandidateStopped { .. } => "candidate-stopped",
-            Mechanism::CandidateBehind { .. } => "candidate-behind",
-            Mechanism::VoterHearsLeader { .. } => "voter-hears-leader",
             Mechanism::NoLeaderYet => "no-leader-yet",
-            Mechanism::CatchingUp { .. } => "catching-up",
-            Mechanism::LostEntries { .. } => "lost-entries",
-            Mechanism::SlowReplication { .. } => "slow-replication",
             Mechanism::NoOwnEntry { .. } => "no-own-entry",
             Mechanism::AskedServer { .. } => "asked-server",
             Mechanism::Unknown => "unknown",
@@ -309,7 +337,8 @@ impl Mechanism {
     pub fn servers(&self) -> Vec<NodeId> {
         match self {
             Mechanism::NoMajority { quorum } => quorum.missing.iter().map(|missing| missing.server).collect(),
-            Mechanism::LeaderStopped { leader }
+            Mechanism::LeaderStopped { leader, .. }
+            | Mechanism::LeaderRemoved { leader }
             | Mechanism::LeaderPaused { leader }
             | Mechanism::LeaderCutOff { leader }
             | Mechanism::SilentDisk { leader }
@@ -319,8 +348,6 @@ impl Mechanism {
             | Mechanism::ClientsCutOff { leader }
             | Mechanism::NotAsked { leader }
             | Mechanism::Overloaded { leader }
-            | Mechanism::LostEntries { leader }
-            | Mechanism::SlowReplication { leader }
             | Mechanism::NoOwnEntry { leader }
             | Mechanism::SlowApply { leader } => vec![*leader],
             Mechanism::HandingOver { leader, to } => vec![*leader, *to],
@@ -329,11 +356,8 @@ impl Mechanism {
             | Mechanism::Deaf { server }
             | Mechanism::StoodStill { server }
             | Mechanism::Snapshot { server }
-            | Mechanism::CatchingUp { server }
-            | Mechanism::AskedServer { server, .. }
-            | Mechanism::CandidateStopped { candidate: server }
-            | Mechanism::CandidateBehind { candidate: server }
-            | Mechanism::VoterHearsLeader { voter: server }
+            | Mechanism::AskedServer { server }
+            | Mechanism::FallsBehind { server }
             | Mechanism::NeverCatchesUp { server } => vec![*server],
             Mechanism::Apart { a, b } => vec![*a, *b],
             Mechanism::SlowFollowers { servers }

@@ -1,110 +1,139 @@
-//! Says why a cluster had no leader or made no progress, who votes, and what helps.
-//! Causes come from the events of a run alone.
+//! Says what went wrong in a run, which lines of its scenario are the cause, and what helps.
 //!
-//! * [`Observer`] follows a run and finds the times without a leader or without progress, each with its [`Mechanism`].
-//! * [`remedies`] tries rules, settings and actions that may prevent them.
+//! 1. The [`Observer`] follows the run. It finds the spells without a leader or without answers, and the [`Mechanism`] of each.
+//! 2. [`diagnose`] makes [`Trouble`]s of them. It finds the [`Cause`] of each in trials: runs without some of the scenario's lines.
+//! 3. [`remedies`] tries settings and actions in further trials.
 
+mod cause;
 mod clients;
-mod elections;
+mod followers;
 mod frame;
 mod hearing;
+mod investigation;
+mod lines;
 mod mechanism;
 mod observer;
+mod orders;
 mod outage;
 mod quorum;
 mod remedy;
+mod reruns;
 mod reserve;
 mod sentences;
-mod tally;
+mod service;
+mod sign;
+mod trial;
+mod trouble;
 mod waiting;
 mod words;
 
-pub use frame::{DiagnosisFrame, RemedyFrame, TroubleFrame};
-pub use mechanism::{Measured, Mechanism, WhyUnanswered};
+pub use cause::Cause;
+pub use frame::DiagnosisFrame;
+pub use lines::{ScenarioLine, without};
+pub use mechanism::{Measured, Mechanism};
 pub use observer::Observer;
+pub use orders::RefusedOrder;
 pub use quorum::{Away, Missing, Quorum, connected, passes};
-pub use remedy::{Remedy, remedies};
+pub use remedy::{Remedies, Remedy, When, remedies};
+pub use service::Effect;
+pub use trouble::Trouble;
 
-use raft_core::Duration;
-use raft_trace::{ClientId, WorldTime};
-use words::{list, ms};
+use crate::Run;
+use investigation::Investigation;
+use lines::Lines;
+use raft_core::{Duration, NodeId};
+use raft_scenario::Scenario;
+use raft_trace::{Protocol, WorldTime};
+use trial::Budget;
+use words::plural;
+
+/// More refused orders than this are only counted.
+const MOST_ORDERS: usize = 4;
 
 /// What is known about a run up to some time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
+    /// That time.
+    pub until: WorldTime,
     /// Who votes now.
     pub quorum: Quorum,
-    /// What went wrong: first what still does, then the longest.
+    /// The server that a majority follows now.
+    pub leader: Option<NodeId>,
+    /// The servers that were removed, but ask for votes now.
+    pub removed: Vec<NodeId>,
+    /// The orders that nobody carried out.
+    pub refused: Vec<RefusedOrder>,
+    /// What went wrong: first what still does, then the longest. Followers that stay behind come last, because clients do not notice them.
     pub troubles: Vec<Trouble>,
+    /// Whether the run has faults and clients, but is too long to compare their answers with those of a run without the faults.
+    pub is_uncompared: bool,
     /// The longest time from the loss of a leader until the next one committed something. A client that was already waiting counts from
     /// when it began to wait.
     pub longest_change: Option<Duration>,
 }
 
-/// All times in which the cluster did not serve, with the same effect and the same cause.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Trouble {
-    /// The effect.
-    pub effect: Effect,
-    /// The cause.
-    pub cause: Mechanism,
-    /// When it happened first.
-    pub first: WorldTime,
-    /// Until when it happened last.
-    pub last: WorldTime,
-    /// With [`Effect::NoAnswer`]: the clients, and how many of their operations ended without a result.
-    pub unanswered: (Vec<ClientId>, u32),
-    /// How often it happened.
-    pub times: u32,
-    /// How long it lasted altogether.
-    pub total: Duration,
-    /// What was measured meanwhile.
-    pub measured: Measured,
-    /// Whether it lasts.
-    pub lasts: bool,
-}
-
-/// What a cause did to the cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Effect {
-    /// No majority followed a leader.
-    NoLeader,
-    /// Clients waited although there was a leader.
-    NoProgress,
-    /// A follower did not reach the leader's log.
-    Behind,
-    /// Clients mostly got no answer, although the cluster may have gone on.
-    NoAnswer,
-}
-
-impl Trouble {
-    /// What happened and when: `no leader for 208 ms from 600 ms on`.
-    #[must_use]
-    pub fn effect_text(&self) -> String {
-        let (total, first) = (ms(self.total), ms(Duration(self.first.0)));
-        let what = match self.effect {
-            Effect::NoLeader => "no working leader",
-            Effect::NoProgress => "clients waited",
-            Effect::Behind => "a follower stayed behind",
-            Effect::NoAnswer => {
-                let (clients, count) = &self.unanswered;
-                let plural = if *count == 1 { "" } else { "s" };
-                return format!(
-                    "{} got no result for {count} operation{plural} from {first} on",
-                    list(clients)
-                );
-            }
-        };
-        match (self.times, self.lasts) {
-            (1, true) => format!("{what} since {first}"),
-            (1, false) => format!("{what} for {total} from {first} on"),
-            (times, _) => format!("{what} {times} times from {first} on, {total} in all"),
-        }
+/// Explains a run of this scenario, which the observer has followed until this time. `None` with another protocol than Raft.
+#[must_use]
+pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: WorldTime) -> Option<Diagnosis> {
+    if scenario.protocol != Protocol::Raft {
+        return None;
     }
+    let lines = Lines::of(scenario, until, |at| observer.leader_before(at));
+    let mut investigation = Investigation::new(
+        &lines,
+        observer.service(until),
+        Budget::of(scenario),
+        run.events(),
+    );
+    let is_compared = investigation
+        .compare_answers(|at| observer.leader_before(at))
+        .is_ok();
+    Some(Diagnosis {
+        until,
+        quorum: observer.able_voters(until, run.world().settings()),
+        leader: observer.leader(),
+        removed: observer.removed_candidates(),
+        refused: observer.refused_orders().to_vec(),
+        troubles: investigation.troubles(),
+        is_uncompared: !is_compared,
+        longest_change: observer.longest_change(),
+    })
+}
 
-    /// Why it happened.
+impl Diagnosis {
+    /// What an operator should know beside the troubles and their remedies, in sentences.
     #[must_use]
-    pub fn cause_text(&self) -> String {
-        self.cause.text(&self.measured, self.lasts)
+    pub fn remarks(&self, remedies: &Remedies) -> Vec<String> {
+        let mut remarks: Vec<String> = self
+            .refused
+            .iter()
+            .take(MOST_ORDERS)
+            .map(RefusedOrder::text)
+            .collect();
+        if let Some(more @ 1..) = self.refused.len().checked_sub(MOST_ORDERS) {
+            remarks.push(format!(
+                "The same goes for {}.",
+                plural(more as u64, "more order")
+            ));
+        }
+        let is_told = |server| {
+            self.troubles
+                .iter()
+                .any(|trouble| trouble.mechanism == Mechanism::Removed { server })
+        };
+        for server in self.removed.iter().filter(|server| !is_told(**server)) {
+            remarks.push(format!(
+                "{server} was removed, but does not know it, and asks for votes."
+            ));
+        }
+        if self.is_uncompared {
+            remarks.push(
+                "The run is too long to compare its answers with those of a run without its faults.".into(),
+            );
+        }
+        if remedies.is_cut_short {
+            remarks.push("The run is too long to try every remedy: let it end earlier.".into());
+        }
+        remarks
     }
 }

@@ -1,21 +1,18 @@
-//! Finds the times without a leader or without progress.
+//! Follows a run, and finds the spells without a leader or without progress.
 
-use super::clients::{Clients, Scene, Unanswered};
+use super::clients::{Clients, Scene};
+use super::followers::Followers;
 use super::hearing::{Hearing, effect};
 use super::mechanism::{Measured, Mechanism};
+use super::orders::{Orders, RefusedOrder};
 use super::outage::Outage;
-use super::quorum::{self, Quorum};
+use super::quorum::{self, Quorum, reaches_majority, runs};
 use super::reserve::Reserve;
+use super::service::{Effect, Service, Spell, length};
 use super::waiting::{self, Waiting};
-use super::{Diagnosis, Effect, Trouble};
-use raft_core::{Configuration, Duration, NodeId, Note, ProgressState, Role};
+use raft_core::{Configuration, Duration, NodeId, Note, Role};
 use raft_scenario::Settings;
-use raft_trace::{ClusterState, Event, Protocol, TraceEvent, WorldTime};
-
-/// A follower that got this many snapshots in a row does not catch up.
-const MANY_SNAPSHOTS: u32 = 3;
-/// Different causes beyond this number are counted with those of the same kind.
-const MOST_TROUBLES: usize = 50;
+use raft_trace::{ClusterState, Event, TraceEvent, WorldTime};
 
 /// Follows a run from its first event.
 #[derive(Clone, Debug, Default)]
@@ -24,6 +21,8 @@ pub struct Observer {
     hearing: Hearing,
     waiting: Waiting,
     clients: Clients,
+    followers: Followers,
+    orders: Orders,
     reserve: Reserve,
     /// The last time without a leader or without progress that has a trouble.
     explained: Option<(WorldTime, WorldTime)>,
@@ -31,11 +30,11 @@ pub struct Observer {
     led: Option<(NodeId, Configuration)>,
     /// Since when it has been followed. `None` without a leader.
     leads_since: Option<WorldTime>,
-    /// Since when the last leader had been followed.
-    led_since: Option<WorldTime>,
+    /// Each server that a majority began to follow, and when.
+    reigns: Vec<(WorldTime, NodeId)>,
     outage: Option<Outage>,
-    /// When the network was last cut.
-    cut_at: WorldTime,
+    /// Since when the leader has reached no majority.
+    cut_off: Option<WorldTime>,
     /// The leader that has just found that no majority answers it.
     heard_nobody: Option<NodeId>,
     /// Clients wait although there is a leader.
@@ -43,9 +42,8 @@ pub struct Observer {
     /// When the service ended with the last leader, if no other one has committed anything since.
     change: Option<WorldTime>,
     longest_change: Option<Duration>,
-    /// For each server: how many snapshots it got in a row, and since when.
-    snapshots: Vec<(u32, WorldTime)>,
-    troubles: Vec<Trouble>,
+    /// The spells that have ended.
+    spells: Vec<Spell>,
 }
 
 impl Observer {
@@ -59,16 +57,16 @@ impl Observer {
         if let Some(outage) = &mut self.outage {
             outage.observe(event, &self.cluster, &self.hearing);
         }
-        let mut clients = std::mem::take(&mut self.clients);
-        let unanswered = self.with_scene(at, |scene| clients.observe(event, scene));
-        self.clients = clients;
-        unanswered.into_iter().for_each(|one| self.add_unanswered(one));
+        self.orders.observe(event);
+        if Clients::need(&event.event) {
+            let mut clients = std::mem::take(&mut self.clients);
+            let ended = self.with_scene(at, |scene| clients.observe(event, scene));
+            self.clients = clients;
+            self.add(ended);
+        }
         self.cluster.apply(event);
         if let Event::Began { servers, .. } = &event.event {
-            self.snapshots = vec![(0, at); *servers as usize];
-        }
-        if let Event::Partitioned { .. } | Event::LinkCut { .. } = event.event {
-            self.cut_at = at;
+            self.followers = Followers::new(*servers);
         }
         if can_change_leader(&event.event) {
             self.look_for_leader(event);
@@ -80,11 +78,14 @@ impl Observer {
                 self.heard_nobody = None;
             }
         }
-        if let Event::Committed { through, .. } = event.event
+        if let Event::Committed { server, through } = event.event
             && through > self.waiting.committed
             && let Some((_, longest)) = self.hearing.timeouts
         {
             self.reserve.committed(at, through, longest);
+            if let Some(leader) = self.cluster.server(server) {
+                self.followers.look(&self.cluster, leader, at);
+            }
         }
         if self.waiting.observe(event, &self.cluster) {
             self.end_stall(at);
@@ -97,67 +98,101 @@ impl Observer {
         self.look_for_stall(at);
     }
 
-    /// What is known at this time, which is not before the last event. `settings` are those in force. `None` with another protocol than Raft.
-    #[must_use]
-    pub fn until(&self, now: WorldTime, settings: &Settings) -> Option<Diagnosis> {
-        if self.cluster.protocol != Protocol::Raft {
-            return None;
+    /// How the run has served its clients until this time, which is not before the last event.
+    pub(super) fn service(&self, now: WorldTime) -> Service {
+        let outage = self
+            .outage
+            .as_ref()
+            .and_then(|outage| self.spell_of(outage, now, true));
+        let stall = self.stall.clone().map(|(since, mechanism)| {
+            let until = self.waiting.until(now);
+            Spell::new(Effect::NoProgress, mechanism, since..until, until == now)
+        });
+        let unanswered = self.with_scene(now, |scene| self.clients.unanswered(scene));
+        let open = outage
+            .into_iter()
+            .chain(stall)
+            .chain(unanswered)
+            .chain(self.followers.lasting(now));
+        let mut spells = self.spells.clone();
+        spells.extend(open.map(|spell| self.measure(spell)));
+        for spell in &mut spells {
+            // A disk can go on writing long after the spell has ended.
+            let disks = match &spell.mechanism {
+                Mechanism::SilentDisk { .. } | Mechanism::VotersDisks { .. } => spell.mechanism.servers(),
+                Mechanism::SlowDisks => self.cluster.servers.iter().map(|state| state.id).collect(),
+                _ => continue,
+            };
+            let waits = disks
+                .into_iter()
+                .map(|id| self.hearing.longest_wait(id, &spell.period, now));
+            spell.measured.disk = waits
+                .max()
+                .filter(|wait| wait.0 > 0)
+                .unwrap_or(spell.measured.disk);
         }
+        Service {
+            until: now,
+            spells,
+            answers: self.clients.answers.clone(),
+        }
+    }
+
+    /// Who votes at this time, and how many more may fail. `settings` are those in force.
+    pub(super) fn able_voters(&self, now: WorldTime, settings: &Settings) -> Quorum {
         let mut quorum = self.quorum();
         self.reserve
             .count(&mut quorum, (&self.cluster, &self.hearing), settings, now);
-        let mut troubles = self.troubles(now);
-        // A short time without a cause says nothing beside a longer one that has a cause.
-        let named = troubles
-            .iter()
-            .filter(|trouble| trouble.cause != Mechanism::Unknown);
-        let longest = named.map(|trouble| trouble.total).max();
-        troubles.retain(|trouble| trouble.cause != Mechanism::Unknown || Some(trouble.total) > longest);
-        Some(Diagnosis {
-            quorum,
-            troubles,
-            longest_change: self.longest_change,
-        })
+        quorum
     }
 
-    /// What went wrong until this time: first what still does, then the longest. That includes all times without a known cause.
-    #[must_use]
-    pub fn troubles(&self, now: WorldTime) -> Vec<Trouble> {
-        let mut all = self.clone();
-        if let Some(outage) = &all.outage
-            && let Some(cause) = outage.cause(now, &all.cluster, &all.hearing)
-        {
-            let since = outage.since;
-            all.add(Effect::NoLeader, cause, since, now, true);
-        }
-        if let Some((since, cause)) = all.stall.take() {
-            let until = all.waiting.until(now);
-            all.add(Effect::NoProgress, cause, since, until, until == now);
-        }
-        for unanswered in self.with_scene(now, |scene| self.clients.clone().unanswered(scene)) {
-            all.add_unanswered(unanswered);
-        }
-        for place in 0..all.snapshots.len() {
-            all.end_snapshots(place, now, true);
-        }
-        for trouble in &mut all.troubles {
-            // The disk may have gone on writing long after the leader was replaced.
-            if let Mechanism::SilentDisk { .. } = trouble.cause {
-                trouble.measured.disk = self.hearing.slowest_disk;
-            }
-        }
-        all.troubles
-            .sort_by_key(|trouble| (!trouble.lasts, std::cmp::Reverse(trouble.total)));
-        all.troubles
+    /// The server that a majority follows.
+    pub(super) fn leader(&self) -> Option<NodeId> {
+        self.leads_since.and(self.led.as_ref()).map(|(leader, _)| *leader)
+    }
+
+    /// The last server that a majority followed before this time.
+    pub(super) fn leader_before(&self, at: WorldTime) -> Option<NodeId> {
+        let earlier = &self.reigns[..self.reigns.partition_point(|(since, _)| *since < at)];
+        earlier.last().map(|(_, leader)| *leader)
+    }
+
+    /// The servers that ask for votes, although they are no voters.
+    pub(super) fn removed_candidates(&self) -> Vec<NodeId> {
+        let servers = self.cluster.servers.iter();
+        let asking = servers.filter(|state| matches!(state.role, Role::Candidate | Role::PreCandidate));
+        asking
+            .map(|state| state.id)
+            .filter(|id| runs(&self.cluster, *id) && self.is_removed(*id))
+            .collect()
+    }
+
+    pub(super) fn refused_orders(&self) -> &[RefusedOrder] {
+        &self.orders.refused
+    }
+
+    pub(super) fn longest_change(&self) -> Option<Duration> {
+        self.longest_change
+    }
+
+    fn is_removed(&self, id: NodeId) -> bool {
+        self.led
+            .as_ref()
+            .is_some_and(|(_, configuration)| !configuration.is_voter(id))
+    }
+
+    /// When the latest leader got its majority.
+    fn led_since(&self) -> WorldTime {
+        self.reigns.last().map_or(WorldTime(0), |(since, _)| *since)
     }
 
     fn with_scene<T>(&self, at: WorldTime, look: impl FnOnce(Scene<'_>) -> T) -> T {
         let is_explained = |since: WorldTime| {
-            let has_cause = |outage: &&Outage| outage.cause(at, &self.cluster, &self.hearing).is_some();
+            let is_trouble = |outage: &&Outage| outage.mechanism(at, &self.cluster, &self.hearing).is_some();
             let outage = self
                 .outage
                 .as_ref()
-                .filter(has_cause)
+                .filter(is_trouble)
                 .map(|outage| (outage.since, at));
             let stall = self.stall.as_ref().map(|(from, _)| (*from, at));
             let times = [outage, stall, self.explained].into_iter().flatten();
@@ -170,7 +205,8 @@ impl Observer {
             at,
             cluster: &self.cluster,
             hearing: &self.hearing,
-            leader: self.leads_since.and(self.led.as_ref()).map(|(leader, _)| *leader),
+            leader: self.leader(),
+            led_since: self.led_since(),
             is_explained: &is_explained,
         })
     }
@@ -194,34 +230,14 @@ impl Observer {
                 match_index,
                 ..
             } => {
-                let place = follower.0 as usize - 1;
                 let known = self.cluster.server(id).map_or(&[][..], |leader| &leader.progress);
                 let before = known.iter().find(|progress| progress.server == *follower);
-                let next = before.is_some_and(|before| before.match_index < *match_index);
-                match state {
-                    ProgressState::Snapshot if self.snapshots[place].0 == 0 => {
-                        self.snapshots[place] = (1, event.at);
-                    }
-                    ProgressState::Snapshot => self.snapshots[place].0 += u32::from(next),
-                    _ => self.end_snapshots(place, event.at, false),
-                }
+                let is_further = before.is_some_and(|before| before.match_index < *match_index);
+                let ended = self.followers.progress(*follower, *state, is_further, event.at);
+                self.add(ended);
             }
             Note::QuorumLost => self.heard_nobody = Some(id),
             _ => {}
-        }
-    }
-
-    fn end_snapshots(&mut self, place: usize, at: WorldTime, lasts: bool) {
-        let (count, since) = std::mem::replace(&mut self.snapshots[place], (0, at));
-        if count >= MANY_SNAPSHOTS {
-            let server = self.cluster.servers[place].id;
-            self.add(
-                Effect::Behind,
-                Mechanism::NeverCatchesUp { server },
-                since,
-                at,
-                lasts,
-            );
         }
     }
 
@@ -240,20 +256,36 @@ impl Observer {
                 {
                     self.led = Some((leader, configuration.clone()));
                 }
+                if since.is_none() || self.reigns.last().is_some_and(|(_, last)| *last != leader) {
+                    self.reigns.push((at, leader));
+                }
                 if since.is_none() {
                     self.leads_since = Some(at);
-                    self.led_since = Some(at);
                     self.end_outage(at);
                 }
+                self.cut_off = (!reaches_majority(&self.cluster, leader)).then(|| self.cut_off.unwrap_or(at));
             }
             (None, Some(_)) => {
-                self.end_stall(at);
-                self.leads_since = None;
                 let trigger = self.trigger(event);
-                let since = self.useless_since(trigger.as_ref()).unwrap_or(at).min(at);
+                let useless = trigger
+                    .as_ref()
+                    .and_then(|trigger| self.useless_since(trigger, at));
+                let since = useless.map_or(at, |since| since.clamp(self.led_since(), at));
+                match &self.stall {
+                    // The time without a leader takes the place of the stall.
+                    Some((stalled, _))
+                        if since < at && since <= *stalled + self.grace_period().unwrap_or_default() =>
+                    {
+                        self.stall = None;
+                    }
+                    _ => self.end_stall(since),
+                }
+                (self.leads_since, self.cut_off) = (None, None);
+                if trigger != Some(Mechanism::SlowLinks) {
+                    self.hearing.forget_slowest();
+                }
                 self.outage = Some(Outage::new(since, trigger, self.quorum()));
                 self.change = Some(self.waiting.since.map_or(since, |waits| waits.min(since)));
-                self.hearing.forget_slowest();
             }
             (None, None) if self.outage.is_none() => self.outage = Some(Outage::new(at, None, self.quorum())),
             (None, None) if is_fault(&event.event) || changes_voters(&event.event) => self.count_voters(at),
@@ -304,9 +336,12 @@ impl Observer {
         let leader = *leader;
         let why = match &event.event {
             Event::Crashed { server } | Event::PoweredOff { server, .. } if *server == leader => {
-                Mechanism::LeaderStopped { leader }
+                self.hearing.stopped(leader)
             }
             Event::Paused { server } if *server == leader => Mechanism::LeaderPaused { leader },
+            Event::Noted { server, .. } if *server == leader && self.is_removed(leader) => {
+                Mechanism::LeaderRemoved { leader }
+            }
             Event::Noted {
                 server,
                 note: Note::Became { role, term },
@@ -319,30 +354,49 @@ impl Observer {
             },
             _ => return None,
         };
-        Some(effect(why, &self.cluster, leader))
+        Some(match effect(why, &self.cluster, leader) {
+            // It may have started its election before it was removed.
+            Mechanism::Returned { server }
+            | Mechanism::Deaf { server }
+            | Mechanism::StoodStill { server }
+                if self.is_removed(server) =>
+            {
+                Mechanism::Removed { server }
+            }
+            mechanism => mechanism,
+        })
     }
 
     /// Since when the old leader could do nothing, if that was before its followers noticed.
-    fn useless_since(&self, trigger: Option<&Mechanism>) -> Option<WorldTime> {
-        let since = match trigger? {
-            Mechanism::SilentDisk { leader } => self.hearing.disk_busy_since(*leader)?,
-            Mechanism::LeaderCutOff { .. } => self.cut_at,
-            _ => return None,
-        };
-        self.led_since.map(|led| led.max(since))
+    fn useless_since(&self, trigger: &Mechanism, at: WorldTime) -> Option<WorldTime> {
+        match trigger {
+            Mechanism::SilentDisk { leader } => self.hearing.disk_busy_since(*leader),
+            Mechanism::LeaderCutOff { .. } => self.cut_off,
+            Mechanism::LateReplies { .. } | Mechanism::SilentFollowers { .. } => self.waiting.since,
+            // Before the followers missed the leader, clients may have waited for messages of their own.
+            Mechanism::LostMessages | Mechanism::SlowLinks => {
+                let (_, longest) = self.hearing.timeouts?;
+                Some(self.waiting.since?.max(WorldTime(at.0.saturating_sub(longest.0))))
+            }
+            _ => None,
+        }
+    }
+
+    fn spell_of(&self, outage: &Outage, at: WorldTime, lasts: bool) -> Option<Spell> {
+        let mechanism = outage.mechanism(at, &self.cluster, &self.hearing)?;
+        Some(Spell::new(Effect::NoLeader, mechanism, outage.since..at, lasts))
     }
 
     fn end_outage(&mut self, at: WorldTime) {
-        let Some(outage) = self.outage.take() else {
-            return;
-        };
-        let cause = outage.cause(at, &self.cluster, &self.hearing);
-        if let Some(Mechanism::NoMajority { .. }) = cause {
+        let spell = self
+            .outage
+            .take()
+            .and_then(|outage| self.spell_of(&outage, at, false));
+        if let Some(Mechanism::NoMajority { .. }) = spell.as_ref().map(|spell| &spell.mechanism) {
             self.change = None; // this depends on when the servers came back
         }
-        if let Some(cause) = cause {
-            self.add(Effect::NoLeader, cause, outage.since, at, false);
-        }
+        // Between two leaders of one moment, nobody misses one.
+        self.add(spell.filter(|spell| length(&spell.period) >= Duration::millis(1)));
     }
 
     /// How long a client may wait while nothing is wrong: until the others would have replaced a leader that does not work.
@@ -358,76 +412,43 @@ impl Observer {
             && at >= waits.max(leads) + grace_period
             && let Some((leader, _)) = self.led
         {
-            let cause = waiting::why(&self.cluster, &self.hearing, leader, at, grace_period);
-            self.stall = Some((waits.max(leads), cause));
+            let mechanism = waiting::why(&self.cluster, &self.hearing, leader, at, grace_period);
+            self.stall = Some((waits.max(leads), mechanism));
         }
     }
 
     fn end_stall(&mut self, at: WorldTime) {
-        if let Some((since, cause)) = self.stall.take() {
+        if let Some((since, mechanism)) = self.stall.take() {
             // The last request may have been under way when this was noticed.
             let grace_period = self.grace_period().unwrap_or_default();
-            if cause == Mechanism::Unknown && (at - since).0 < 2 * grace_period.0 {
-                return;
+            if mechanism != Mechanism::Unknown || at >= since + Duration(2 * grace_period.0) {
+                let until = self.waiting.until(at).min(at);
+                self.add(Some(Spell::new(
+                    Effect::NoProgress,
+                    mechanism,
+                    since..until,
+                    false,
+                )));
             }
-            self.add(Effect::NoProgress, cause, since, self.waiting.until(at), false);
         }
     }
 
-    fn add_unanswered(&mut self, one: Unanswered) {
-        let trouble = self.add(Effect::NoAnswer, one.cause, one.since, one.until, one.lasts);
-        let (clients, operations) = &mut trouble.unanswered;
-        *operations += one.operations;
-        if let Err(place) = clients.binary_search(&one.client) {
-            clients.insert(place, one.client);
+    /// Keeps the spell that has just ended, if one has.
+    fn add(&mut self, ended: Option<Spell>) {
+        let Some(spell) = ended else { return };
+        if matches!(spell.effect, Effect::NoLeader | Effect::NoProgress) {
+            self.explained = Some((spell.period.start, spell.period.end));
         }
+        self.spells.push(self.measure(spell));
     }
 
-    fn add(
-        &mut self,
-        effect: Effect,
-        cause: Mechanism,
-        since: WorldTime,
-        until: WorldTime,
-        lasts: bool,
-    ) -> &mut Trouble {
-        if matches!(effect, Effect::NoLeader | Effect::NoProgress) {
-            self.explained = Some((since, until));
-        }
-        let shortest = self
-            .hearing
-            .timeouts
-            .map_or(Duration(0), |(shortest, _)| shortest);
+    fn measure(&self, spell: Spell) -> Spell {
         let measured = Measured {
-            disk: self.hearing.disk_until(until),
+            disk: self.hearing.disk_until(spell.period.end),
             link: self.hearing.link,
-            timeout: shortest,
+            timeout: self.hearing.shortest(),
         };
-        let is_full = self.troubles.len() >= MOST_TROUBLES;
-        let same = self.troubles.iter().position(|known| {
-            known.effect == effect && (known.cause == cause || is_full && known.cause.name() == cause.name())
-        });
-        let place = same.unwrap_or(self.troubles.len());
-        if same.is_none() {
-            self.troubles.push(Trouble {
-                effect,
-                cause,
-                first: since,
-                last: since,
-                unanswered: (Vec::new(), 0),
-                times: 0,
-                total: Duration(0),
-                measured,
-                lasts,
-            });
-        }
-        let known = &mut self.troubles[place];
-        known.times += 1;
-        known.total.0 += until.0.saturating_sub(since.max(known.last).0); // several clients can wait at once
-        (known.first, known.last) = (known.first.min(since), known.last.max(until));
-        known.lasts |= lasts;
-        known.measured = known.measured.max(measured);
-        known
+        Spell { measured, ..spell }
     }
 }
 

@@ -1,11 +1,10 @@
 //! A time without a leader, and what explains it.
 
-use super::elections::Elections;
 use super::hearing::Hearing;
 use super::mechanism::Mechanism;
-use super::quorum::{Quorum, reaches_majority, runs};
-use raft_core::{Duration, Role};
-use raft_trace::{ClusterState, TraceEvent, WorldTime};
+use super::quorum::{Quorum, absence, connected, reaches_majority, runs};
+use raft_core::{Duration, NodeId, Note, Refusal, Role};
+use raft_trace::{ClusterState, Event, TraceEvent, WorldTime};
 
 /// So many elections for one leader are no chance.
 const MANY_ELECTIONS: u32 = 4;
@@ -22,7 +21,14 @@ pub(super) struct Outage {
     lacked: Duration,
     /// The longest of these times, and who was missing.
     longest: Option<(Duration, Quorum)>,
-    elections: Elections,
+    /// How many elections there were. Pre-votes do not count.
+    elections: u32,
+    /// How often a voter refused, because it had voted for another server.
+    rivalries: u32,
+    /// Why votes came too late for the latest election in which they did.
+    late: Option<Mechanism>,
+    /// The latest election that was started while too few voters took part.
+    vain: Option<Mechanism>,
 }
 
 impl Outage {
@@ -33,15 +39,35 @@ impl Outage {
             voters: (since, voters),
             lacked: Duration(0),
             longest: None,
-            elections: Elections::new(since),
+            elections: 0,
+            rivalries: 0,
+            late: None,
+            vain: None,
         }
     }
 
     /// Follows what prevents a new leader. `cluster` is the state before the event.
     pub(super) fn observe(&mut self, event: &TraceEvent, cluster: &ClusterState, hearing: &Hearing) {
-        let (_, voters) = &self.voters;
-        self.elections
-            .observe((&event.event, event.at), voters, cluster, hearing);
+        let Event::Noted { server, note } = &event.event else {
+            return;
+        };
+        match note {
+            Note::Became {
+                role: role @ (Role::Candidate | Role::PreCandidate),
+                ..
+            } => {
+                self.elections += u32::from(*role == Role::Candidate);
+                self.late = hearing.why_late(cluster, event.at).or(self.late.take());
+                if self.lacks().is_some() && !reaches_majority(cluster, *server) {
+                    self.vain = Some(vain_election(cluster, *server));
+                }
+            }
+            Note::VoteRefused {
+                because: Refusal::AlreadyVoted { .. },
+                ..
+            } => self.rivalries += 1,
+            _ => {}
+        }
     }
 
     /// The voters that run, or their connections, may have changed.
@@ -53,7 +79,6 @@ impl Outage {
         if before.may_fail.is_none() {
             let lasted = at - since;
             self.lacked.0 += lasted.0;
-            self.elections.majority_is_back(&before, since, at);
             if self.longest.as_ref().is_none_or(|(longest, _)| *longest < lasted) {
                 self.longest = Some((lasted, before));
             }
@@ -66,8 +91,8 @@ impl Outage {
         quorum.may_fail.is_none().then_some((*since, quorum))
     }
 
-    /// The cause, as far as it is known at this time. `None`: the operator wanted it, or it is an ordinary start.
-    pub(super) fn cause(
+    /// How it came about, as far as that is known at this time. `None`: it is an ordinary start, or a quick change that the operator wanted.
+    pub(super) fn mechanism(
         &self,
         at: WorldTime,
         cluster: &ClusterState,
@@ -77,30 +102,27 @@ impl Outage {
             let quorum = quorum.clone();
             return Some(Mechanism::NoMajority { quorum });
         }
-        let silences = |cause: &&Mechanism| matches!(cause, Mechanism::SilentFollowers { .. });
-        let trigger = self.trigger.as_ref();
-        if let Some(cause) = trigger.filter(|cause| cause.is_disturbance() || silences(cause)) {
-            return Some(cause.clone());
+        let silences = |trigger: &&Mechanism| matches!(trigger, Mechanism::SilentFollowers { .. });
+        if let Some(trigger) = self
+            .trigger
+            .as_ref()
+            .filter(|one| one.is_disturbance() || silences(one))
+        {
+            return Some(trigger.clone());
         }
         let lasted = at - self.since;
-        let (_, longest) = hearing.timeouts?;
-        let is_long = lasted.0 >= 2 * longest.0 || self.elections.count >= MANY_ELECTIONS;
-        let obstacle = self.elections.main_obstacle(at, cluster, hearing);
-        let is_main = |(cause, time): &(Mechanism, Duration)| {
-            let matters = match cause {
-                Mechanism::VotersAway { .. } => true, // it costs a whole timeout
-                Mechanism::SlowDisks | Mechanism::SlowLinks | Mechanism::VotersDisks { .. } => {
-                    lasted > longest
-                }
-                _ => false,
-            };
-            (is_long || matters) && 3 * time.0 >= lasted.0
-        };
-        match obstacle {
-            Some(main) if is_main(&main) => Some(main.0),
-            _ if trigger.is_some() => trigger.cloned(),
-            _ => is_long.then(|| obstacle.map_or_else(|| why_nobody_asks(cluster), |(cause, _)| cause)),
-        }
+        let (shortest, longest) = hearing.timeouts?;
+        let is_long = lasted.0 >= 2 * longest.0 || self.elections >= MANY_ELECTIONS;
+        let is_start = self.since == WorldTime(0);
+        let late = hearing.why_late(cluster, at).or_else(|| self.late.clone());
+        let is_split = is_long && self.rivalries >= self.elections.max(MANY_ELECTIONS);
+        late.filter(|_| is_long || lasted > longest)
+            .or(is_split.then_some(Mechanism::SplitVotes))
+            .or_else(|| self.trigger.clone())
+            .or_else(|| self.vain.clone())
+            .or_else(|| {
+                (is_long || !is_start && 2 * lasted.0 >= shortest.0).then(|| why_nobody_asks(cluster))
+            })
     }
 
     /// Who was missing, if there was no majority for at least half of the time. If there is none now, those who are missing now.
@@ -111,6 +133,16 @@ impl Outage {
         let quorum = current.map(|(_, quorum)| quorum).or(before)?;
         (2 * lacked >= (at - self.since).0).then_some(quorum)
     }
+}
+
+fn vain_election(cluster: &ClusterState, candidate: NodeId) -> Mechanism {
+    let voters = cluster
+        .server(candidate)
+        .into_iter()
+        .flat_map(|state| state.configuration.all_voters());
+    let away = voters.filter(|id| !runs(cluster, *id) || !connected(cluster, candidate, *id));
+    let away = away.map(|id| absence(cluster, id)).collect();
+    Mechanism::VotersAway { candidate, away }
 }
 
 /// Why there is no election. A leader that reaches no majority can still keep the servers that it does reach from starting one.

@@ -1,7 +1,7 @@
 //! Who votes, how many of them are needed, and how many more may fail.
 
 use super::words::{are, list};
-use raft_core::{Configuration, Duration, NodeId};
+use raft_core::{Configuration, Duration, Index, NodeId};
 use raft_trace::{ClusterState, Endpoint, ServerState, WorldTime};
 
 /// The voters of a cluster at one moment, and whether enough of them can work together.
@@ -184,6 +184,11 @@ pub(super) fn runs(cluster: &ClusterState, id: NodeId) -> bool {
     cluster
         .server(id)
         .is_some_and(|server| server.up && !server.paused)
+}
+
+/// The last entry that this server takes for stored.
+pub(super) fn stored_through(state: &ServerState) -> Index {
+    state.claimed.as_ref().unwrap_or(&state.durable).log.last_index()
 }
 
 /// Why a voter that does not answer is missing.

@@ -1,7 +1,7 @@
 //! How many more voters may fail, whichever they are. Only those count that could take the place of the others.
 
 use super::hearing::Hearing;
-use super::quorum::{Away, Missing, Quorum, connected, needed};
+use super::quorum::{Away, Missing, Quorum, connected, needed, stored_through};
 use raft_core::{Duration, Index, NodeId};
 use raft_scenario::{DiskMode, Ppm, Settings};
 use raft_trace::{ClusterState, Endpoint, WorldTime};
@@ -55,14 +55,13 @@ impl Reserve {
         {
             let server = state.id;
             let disk = settings.write.of(server).usual.min.0 + settings.fsync.of(server).usual.min.0;
-            let stored = state.claimed.as_ref().unwrap_or(&state.durable).log.last_index();
             let because = if *settings.disk.of(server) == DiskMode::Full {
                 Away::DiskFull
             } else if disk >= timeout.0 && settings.sync_every == Duration(0)
                 || hearing.is_held_up(server, now, timeout)
             {
                 Away::Slow
-            } else if stored < committed {
+            } else if stored_through(state) < committed {
                 Away::Behind
             } else {
                 able.push(server);

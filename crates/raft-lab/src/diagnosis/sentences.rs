@@ -1,20 +1,26 @@
-//! Each cause in words.
+//! Each mechanism in words.
 
-use super::mechanism::{Measured, Mechanism, WhyUnanswered};
+use super::mechanism::{Measured, Mechanism};
 use super::quorum::{missing_text, needed};
 use super::words::{list, ms};
 use raft_core::NodeId;
 
 impl Mechanism {
-    /// One or two sentences. `now`: it still has its effect.
+    /// One or two sentences. `now`: it still has its effect. `None` if it is unknown.
     #[must_use]
-    #[expect(clippy::too_many_lines, reason = "one arm for each cause")]
-    pub fn text(&self, measured: &Measured, now: bool) -> String {
+    #[expect(clippy::too_many_lines, reason = "one arm for each mechanism")]
+    pub fn text(&self, measured: &Measured, now: bool) -> Option<String> {
         let (disk, link, timeout) = (ms(measured.disk), ms(measured.link), ms(measured.timeout));
         let verb = |present: &'static str, past: &'static str| if now { present } else { past };
-        match self {
+        Some(match self {
             // What the leader does or cannot do.
-            Mechanism::LeaderStopped { leader } => format!("{leader}, the leader, went down."),
+            Mechanism::LeaderStopped { leader, disk_full } => match disk_full {
+                true => format!("{leader}, the leader, stopped itself, because its disk was full."),
+                false => format!("{leader}, the leader, went down."),
+            },
+            Mechanism::LeaderRemoved { leader } => format!(
+                "{leader}, the leader, was removed and stepped down. The others ask for votes only after an election timeout."
+            ),
             Mechanism::LeaderPaused { leader } => {
                 format!("{leader}, the leader, {} still.", verb("stands", "stood"))
             }
@@ -45,14 +51,6 @@ impl Mechanism {
                     "applies entries more slowly than clients write",
                     "applied entries more slowly than clients wrote"
                 )
-            ),
-            Mechanism::LostEntries { leader } => format!(
-                "The network {} messages between {leader}, the leader, and followers that the majority needs.",
-                verb("loses", "lost")
-            ),
-            Mechanism::SlowReplication { leader } => format!(
-                "Messages of {leader}, the leader, {} too long to reach a majority and to be acknowledged.",
-                verb("take", "took")
             ),
             Mechanism::NoOwnEntry { leader } => format!(
                 "{leader}, the leader, {} no entry of its own term. Without one, it commits nothing and answers no linearizable read.",
@@ -95,15 +93,9 @@ impl Mechanism {
                 "{} and sent nothing meanwhile. So {leader}, the leader, heard from no majority and stepped down.",
                 wait_for_disks(servers, false)
             ),
-            Mechanism::CatchingUp { server } => format!(
-                "The majority {} {server}, which must first get the entries that it lacks.",
-                verb("needs", "needed")
-            ),
-            Mechanism::AskedServer { server, why } => format!(
-                "The requests {} to {server}, which {}.",
-                verb("go", "went"),
-                why.text(now)
-            ),
+            Mechanism::AskedServer { server } => {
+                format!("The requests {} to {server}, and not to the leader.", verb("go", "went"))
+            }
             Mechanism::Snapshot { server } => format!(
                 "The majority {} {server}, which must receive and restore a snapshot first.",
                 verb("needs", "needed")
@@ -116,15 +108,6 @@ impl Mechanism {
             Mechanism::VotersDisks { servers } => format!(
                 "{}, up to {disk}. A vote must be on disk before it counts, and the others are no majority.",
                 wait_for_disks(servers, now)
-            ),
-            Mechanism::CandidateStopped { candidate } => format!(
-                "{candidate} asked for votes, and stopped before a majority followed it. The next election had to wait for an election timeout, at least {timeout}."
-            ),
-            Mechanism::CandidateBehind { candidate } => format!(
-                "{candidate} asked for votes, but others refused, because its log or its term was behind theirs."
-            ),
-            Mechanism::VoterHearsLeader { voter } => format!(
-                "{voter} refused its vote, because it led itself, had just heard from a leader or had just started."
             ),
             // What takes too long.
             Mechanism::SilentDisk { leader } => format!(
@@ -141,7 +124,7 @@ impl Mechanism {
             ),
             // These are told in the same way, whether they last or not.
             Mechanism::Removed { server } => format!(
-                "{server} is not a voter of this cluster, but does not know it. It hears no leader, so it asks for votes, and its higher term deposes the leader."
+                "{server} is not a voter of this cluster, but does not know it. It was removed and hears no leader, so it asks for votes, and its higher term deposes the leader."
             ),
             Mechanism::Returned { server } => format!(
                 "{server} had been cut off from the leader and had raised its term. When it was back, its higher term deposed the leader."
@@ -162,6 +145,9 @@ impl Mechanism {
             Mechanism::NeverCatchesUp { server } => format!(
                 "{server} gets one snapshot after the other. When one has arrived, the leader has already removed the entries that follow it."
             ),
+            Mechanism::FallsBehind { server } => {
+                format!("{server} stores entries more slowly than the others commit them.")
+            }
             Mechanism::NoLeaderYet => {
                 "No leader had been elected yet. A server waits for an election timeout before it asks for votes.".into()
             }
@@ -171,46 +157,8 @@ impl Mechanism {
             Mechanism::LateReplies { leader } => format!(
                 "{leader}, the leader, heard from no majority for an election timeout, so it stepped down."
             ),
-            Mechanism::Unknown => "The events do not show why.".into(),
-        }
-    }
-}
-
-impl WhyUnanswered {
-    /// What the server does.
-    fn text(self, now: bool) -> String {
-        let (present, past, rest) = match self {
-            WhyUnanswered::Down => ("is", "was", "down"),
-            WhyUnanswered::Paused => ("stands", "stood", "still"),
-            WhyUnanswered::CutOff => ("is", "was", "cut off from the client"),
-            WhyUnanswered::SlowLink => (
-                "is",
-                "was",
-                "behind a link that is too slow for the client's timeouts",
-            ),
-            WhyUnanswered::LossyLink => ("is", "was", "behind a link that loses messages"),
-            WhyUnanswered::Disk => ("waits", "waited", "for its disk"),
-            WhyUnanswered::Busy => ("handles", "handled", "messages more slowly than they arrive"),
-            WhyUnanswered::Applies => (
-                "applies",
-                "applied",
-                "entries more slowly than they are committed",
-            ),
-            WhyUnanswered::Behind => ("lacks", "lacked", "entries that the leader has committed"),
-            WhyUnanswered::NoLeader => ("has", "had", "no contact with the leader"),
-            WhyUnanswered::WaitsForLeader => (
-                "does",
-                "did",
-                "not lead, and got no answer from the leader in time",
-            ),
-            WhyUnanswered::Replaced => (
-                "does",
-                "did",
-                "not know that another server has replaced it as leader",
-            ),
-            WhyUnanswered::Refuses => ("refuses", "refused", "them as a server that does not lead"),
-        };
-        format!("{} {rest}", if now { present } else { past })
+            Mechanism::Unknown => return None,
+        })
     }
 }
 

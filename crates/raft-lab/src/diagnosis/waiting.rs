@@ -4,7 +4,7 @@ use super::hearing::Hearing;
 use super::mechanism::Mechanism;
 use super::quorum::{connected, messages_wait, needed, passes, reaches_majority, runs};
 use raft_core::{Duration, Index, NodeId, ProgressState};
-use raft_trace::{ClusterState, Endpoint, Event, Outcome, Packet, ServerState, TraceEvent, WorldTime};
+use raft_trace::{ClusterState, Endpoint, Event, Outcome, ServerState, TraceEvent, WorldTime};
 
 /// Follows what clients wait for.
 #[derive(Clone, Debug, Default)]
@@ -103,12 +103,8 @@ pub(super) fn why(
         Mechanism::HandingOver { leader, to }
     } else if state.log.last_term() < state.term {
         Mechanism::NoOwnEntry { leader }
-    } else if uncommitted == 0 && !travels_long(cluster, leader, at, waited) {
+    } else if uncommitted == 0 {
         Mechanism::NotAsked { leader }
-    } else if hearing.has_lost(leader, earlier(at, waited)) {
-        Mechanism::LostEntries { leader }
-    } else if travels_long(cluster, leader, at, Duration(0)) {
-        Mechanism::SlowReplication { leader }
     } else {
         Mechanism::Unknown
     }
@@ -126,38 +122,17 @@ fn why_followers(
     let progress = |id: NodeId| state.progress.iter().find(|progress| progress.server == id);
     let snapshot = |id| progress(id).is_some_and(|known| known.state == ProgressState::Snapshot);
     let disk = |id| hearing.disk_is_slow(id, at, waited);
-    let behind = |id| progress(id).is_some_and(|known| known.match_index < state.commit_index);
-    let has_work = state.commit_index < state.log.last_index();
-    let loses = |id| has_work && hearing.has_lost(id, earlier(at, waited));
-    let hindrances: [&dyn Fn(NodeId) -> bool; 4] = [&snapshot, &disk, &loses, &behind];
     let lists = [&state.configuration.voters, &state.configuration.outgoing];
-    // Each kind of hindrance counts if it costs the majority, together with the kinds before it.
     lists.into_iter().find_map(|voters| {
         let mut well: Vec<NodeId> = voters.iter().copied().filter(is_there).collect();
-        hindrances.iter().enumerate().find_map(|(kind, has)| {
+        // Takes out the followers with this hindrance, and returns them if that costs the majority.
+        let mut hindered = |has: &dyn Fn(NodeId) -> bool| {
             let servers: Vec<NodeId> = well.extract_if(.., |id| *id != leader && has(*id)).collect();
-            let server = *servers.first().filter(|_| well.len() < needed(voters.len()))?;
-            Some(match kind {
-                0 => Mechanism::Snapshot { server },
-                1 => Mechanism::SlowFollowers { servers },
-                2 => Mechanism::LostEntries { leader },
-                _ => Mechanism::CatchingUp { server },
-            })
-        })
+            (!servers.is_empty() && well.len() < needed(voters.len())).then_some(servers)
+        };
+        match hindered(&snapshot) {
+            Some(servers) => Some(Mechanism::Snapshot { server: servers[0] }),
+            None => hindered(&disk).map(|servers| Mechanism::SlowFollowers { servers }),
+        }
     })
-}
-
-/// Whether a message between the leader and another server is under way that travels for at least a quarter of this time.
-fn travels_long(cluster: &ClusterState, leader: NodeId, at: WorldTime, time: Duration) -> bool {
-    cluster.in_flight.iter().any(|message| {
-        let ends = [message.packet.from(), message.packet.to()];
-        let travels = message.arrives.max(at) - message.sent_at;
-        matches!(message.packet, Packet::Raft { .. })
-            && ends.contains(&Endpoint::Server(leader))
-            && 4 * travels.0 >= time.0
-    })
-}
-
-fn earlier(at: WorldTime, by: Duration) -> WorldTime {
-    WorldTime(at.0.saturating_sub(by.0))
 }

@@ -33,3 +33,13 @@ pub(super) fn are(ids: &[NodeId], now: bool) -> &'static str {
 pub(super) fn ms(time: Duration) -> String {
     format!("{} ms", time.0 / 1000)
 }
+
+/// `1 answer`, `2 answers`
+pub(super) fn plural(count: u64, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+/// Text of a scenario inside a sentence.
+pub(super) fn quoted(text: impl Display) -> String {
+    format!("`{text}`")
+}

@@ -1,77 +1,113 @@
-//! Actions that help now: what an operator can do at the end of the run.
+//! What an operator can do about a trouble: at the end of the run, or before its cause.
 
-use super::trial::Trial;
-use super::{Remedy, text};
-use crate::diagnosis::words::{list, ms};
-use crate::diagnosis::{Away, Effect, Mechanism, Quorum, Trouble, WhyUnanswered};
-use raft_core::{Duration, NodeId};
-use raft_scenario::{Command, Fault, Scenario, Settings, Timed};
-use raft_trace::WorldTime;
+use super::{Proposal, When};
+use crate::diagnosis::lines::{LineKind, ScenarioLine, usual_settings, usual_value};
+use crate::diagnosis::words::list;
+use crate::diagnosis::{Away, Diagnosis, Mechanism, Quorum, Trouble};
+use raft_core::{Change, Duration, NodeId};
+use raft_scenario::{Command, Fault, Scenario, Settings};
+use raft_trace::Endpoint;
 
-/// How long an action is tried at least.
-const SHORTEST_TRIAL: Duration = Duration::secs(2);
+/// So many servers are tried as the next leader.
+const MOST_HEIRS: usize = 2;
 
-/// The actions that may remove a cause. Each has one or more commands. `voters` are those at the end of the run.
-pub(super) fn actions(trouble: &Trouble, voters: &Quorum) -> Vec<Vec<Command>> {
-    let one = |fault, server: &NodeId| vec![vec![Command::Fault(fault, vec![*server])]];
-    match &trouble.cause {
-        Mechanism::Removed { server } => one(Fault::Crash, server),
-        _ if !trouble.lasts => Vec::new(),
-        _ if trouble.effect == Effect::NoLeader && voters.may_fail.is_none() => {
-            [bring_back(voters)].into_iter().chain(recover(voters)).collect()
-        }
-        Mechanism::HungDisk { leader } => one(Fault::Crash, leader),
-        Mechanism::DeafLeader { .. } | Mechanism::ClientsCutOff { .. } => vec![vec![Command::Heal]],
-        Mechanism::AskedServer { server, why } => match why {
-            WhyUnanswered::Down => one(Fault::Restart, server),
-            WhyUnanswered::Paused => one(Fault::Resume, server),
-            WhyUnanswered::CutOff | WhyUnanswered::NoLeader | WhyUnanswered::Replaced => {
-                vec![vec![Command::Heal]]
-            }
-            WhyUnanswered::SlowLink
-            | WhyUnanswered::LossyLink
-            | WhyUnanswered::Disk
-            | WhyUnanswered::Busy
-            | WhyUnanswered::Applies
-            | WhyUnanswered::Behind
-            | WhyUnanswered::WaitsForLeader
-            | WhyUnanswered::Refuses => Vec::new(),
-        },
-        Mechanism::NoMajority { .. }
-        | Mechanism::LeaderStopped { .. }
-        | Mechanism::LeaderPaused { .. }
-        | Mechanism::LeaderCutOff { .. }
-        | Mechanism::Returned { .. }
-        | Mechanism::Deaf { .. }
-        | Mechanism::Apart { .. }
-        | Mechanism::StoodStill { .. }
-        | Mechanism::SilentDisk { .. }
-        | Mechanism::RareHeartbeats
-        | Mechanism::LostMessages
-        | Mechanism::SlowLinks
-        | Mechanism::SlowDisks
-        | Mechanism::SplitVotes
-        | Mechanism::LateReplies { .. }
-        | Mechanism::SlowFollowers { .. }
-        | Mechanism::Snapshot { .. }
-        | Mechanism::NeverCatchesUp { .. }
-        | Mechanism::SlowApply { .. }
-        | Mechanism::Overloaded { .. }
-        | Mechanism::HandingOver { .. }
-        | Mechanism::NotAsked { .. }
-        | Mechanism::SilentFollowers { .. }
-        | Mechanism::VotersAway { .. }
-        | Mechanism::VotersDisks { .. }
-        | Mechanism::CandidateStopped { .. }
-        | Mechanism::CandidateBehind { .. }
-        | Mechanism::VoterHearsLeader { .. }
-        | Mechanism::NoLeaderYet
-        | Mechanism::CatchingUp { .. }
-        | Mechanism::LostEntries { .. }
-        | Mechanism::SlowReplication { .. }
-        | Mechanism::NoOwnEntry { .. }
-        | Mechanism::Unknown => Vec::new(),
+/// Several choices of proposals. Those of one choice do much the same, and the smallest comes first.
+pub(super) fn proposals(scenario: &Scenario, diagnosis: &Diagnosis, trouble: &Trouble) -> Vec<Vec<Proposal>> {
+    let Diagnosis { quorum, .. } = diagnosis;
+    let usual = usual_settings(scenario);
+    let mut choices: Vec<Vec<Proposal>> = trouble
+        .cause
+        .lines()
+        .map(|line| hand_over_first(line, quorum, &usual))
+        .collect();
+    let now = |choice: Vec<Vec<Command>>| {
+        let choice = choice.into_iter().filter(|commands| !commands.is_empty());
+        choice
+            .map(|commands| Proposal {
+                commands,
+                when: When::End,
+            })
+            .collect()
+    };
+    let stop = |id: NodeId| now(vec![vec![Command::Fault(Fault::Crash, vec![id])]]);
+    if let Mechanism::Removed { server } = trouble.mechanism {
+        choices.push(stop(server));
     }
+    if !trouble.lasts && trouble.times == 1 {
+        return choices;
+    }
+    choices.push(now(repairs(trouble, quorum, &usual)));
+    // A server that is singled out by the cause can stop leading, or stop altogether.
+    let is_blamed = |id: &NodeId| {
+        trouble
+            .cause
+            .lines()
+            .any(|line| line.resolved().names(Endpoint::Server(*id)))
+    };
+    if let Some(leader) = diagnosis.leader.filter(is_blamed) {
+        let transfers = heirs(quorum, leader).map(|heir| vec![Command::Transfer(leader, heir)]);
+        choices.push(now(transfers
+            .chain([vec![Command::Fault(Fault::Crash, vec![leader])]])
+            .collect()));
+    }
+    if quorum.may_fail.is_none() {
+        choices.push(now(Vec::from_iter(recover(quorum))));
+    }
+    choices
+}
+
+/// For the removal of the leader: transfers shortly before it.
+fn hand_over_first(line: &ScenarioLine, quorum: &Quorum, usual: &Settings) -> Vec<Proposal> {
+    let removes = |leader: &NodeId| match line.resolved() {
+        Command::Change {
+            change: Change::Remove(id),
+            via: None,
+        } => id == *leader,
+        Command::Change {
+            change: Change::Voters(ids),
+            via: None,
+        } => !ids.contains(leader),
+        _ => false,
+    };
+    let Some((leader, at)) = line.leader.filter(removes).zip(line.at) else {
+        return Vec::new();
+    };
+    let lead = Duration(usual.election_timeouts().min.0.min(at.0 / 2) / 1_000 * 1_000);
+    let proposal = |heir| Proposal {
+        commands: vec![Command::Transfer(leader, heir)],
+        when: When::Before(lead, line.clone()),
+    };
+    heirs(quorum, leader).map(proposal).collect()
+}
+
+fn heirs(quorum: &Quorum, leader: NodeId) -> impl Iterator<Item = NodeId> {
+    let voters = quorum.voters.iter().copied();
+    voters
+        .filter(move |id| *id != leader && quorum.takes_part(*id))
+        .take(MOST_HEIRS)
+}
+
+/// Ways to end faults: take back the lines of the cause, bring back the voters that are missing, or both.
+fn repairs(trouble: &Trouble, quorum: &Quorum, usual: &Settings) -> Vec<Vec<Command>> {
+    let faults = trouble.cause.lines().filter(|line| line.kind == LineKind::Fault);
+    let undone = faults.filter_map(|line| match line.resolved() {
+        Command::Partition(_) | Command::Cut(_) => Some(Command::Heal),
+        Command::Set(setting) => usual_value(&setting, usual).map(Command::Set),
+        _ => None,
+    });
+    let undone = distinct(undone);
+    let both = distinct(undone.iter().cloned().chain(bring_back(quorum)));
+    distinct([undone, bring_back(quorum), both])
+}
+
+fn distinct<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut distinct = Vec::new();
+    for one in all {
+        if !distinct.contains(&one) {
+            distinct.push(one);
+        }
+    }
+    distinct
 }
 
 fn bring_back(voters: &Quorum) -> Vec<Command> {
@@ -98,51 +134,9 @@ fn recover(voters: &Quorum) -> Option<Vec<Command>> {
     is_only_way.then(|| heal.into_iter().chain([Command::Recover(left)]).collect())
 }
 
-/// Tries an action after the end of the run. Returns it if it halves the time that is lost.
-pub(super) fn try_action(
-    (scenario, until): (&Scenario, WorldTime),
-    (trouble, voters): (&Trouble, &Quorum),
-    commands: &[Command],
-    left: &mut u64,
-) -> Option<Remedy> {
-    let longest = Settings::of(scenario).election_timeouts().max;
-    let end = until + SHORTEST_TRIAL.max(Duration(10 * longest.0));
-    let mut run = |commands: &[Command]| {
-        let mut longer = scenario.clone();
-        longer.expects.clear();
-        let script = &mut longer.script;
-        script.retain(|timed| timed.at <= until && !matches!(timed.command, Command::End));
-        let at = until + Duration::micros(1);
-        script.extend(commands.iter().map(|command| Timed::new(at, command.clone())));
-        script.push(Timed::new(end, Command::End));
-        Trial::of(&longer, until, end, left)
-    };
-    let (without, with) = (run(&[])?, run(commands)?);
-    let of_client = trouble.effect == Effect::NoAnswer;
-    let time_lost = |trial: &Trial| trial.time_lost(|effect| (effect == Effect::NoAnswer) == of_client);
-    if time_lost(&without).0 == 0 || 2 * time_lost(&with).0 > time_lost(&without).0 {
-        return None;
-    }
-    let recovers = matches!(commands.last(), Some(Command::Recover(_)));
-    let loses = with
-        .violated
-        .iter()
-        .any(|property| !without.violated.contains(property));
-    Some(Remedy {
-        commands: text(commands.iter().cloned()),
-        is_setting: false,
-        result: format!(
-            "in the next {}, {} without {} instead of {}",
-            ms(end - until),
-            ms(time_lost(&with)),
-            if of_client { "answers" } else { "service" },
-            ms(time_lost(&without))
-        ),
-        risk: recovers.then(|| risk_of_recovery(&voters.those(Away::Down), loses)),
-    })
-}
-
-fn risk_of_recovery(down: &[NodeId], loses: bool) -> String {
+/// What `recover` can destroy. `loses`: it has done so in its trial.
+pub(super) fn risk_of_recovery(voters: &Quorum, loses: bool) -> String {
+    let down = &voters.those(Away::Down)[..];
     let (are, have, they) = match down {
         [_] => ("is", "has", "it starts again with its"),
         _ => ("are", "have", "they start again with their"),

@@ -1,38 +1,63 @@
-//! Finds remedies, and tries each in a `trial` of its own. A remedy switches `rules` on or changes `settings` from the start, or it is one
-//! of the `actions` that an operator can take now.
+//! Finds remedies. `settings` and `actions` make proposals for a trouble, and `proof` keeps those with which clients are better off.
+//! `violation` finds what prevents a violation.
 
 mod actions;
-mod rules;
+mod proof;
 mod settings;
-mod trial;
+mod violation;
 
-use super::words::ms;
-use super::{Diagnosis, Effect, Mechanism, Trouble};
-use crate::experiments::Figures;
-use actions::{actions, try_action};
+use super::lines::{ScenarioLine, as_one_run};
+use super::trial::{Budget, TooLong};
+use super::words::{ms, quoted};
+use super::{Diagnosis, Trouble};
+use crate::Run;
+use proof::Proof;
 use raft_core::Duration;
-use raft_scenario::{Command, Fault, Scenario, Setting};
-use raft_trace::{Violation, WorldTime};
-use rules::{rules_off, try_rules, with_rules};
-use settings::settings;
-use trial::Trial;
+use raft_scenario::{Command, Fault, Scenario, Setting, Timed};
+use raft_trace::WorldTime;
 
 /// How many troubles are worth a search for remedies.
 const MOST_TROUBLES: usize = 3;
-/// A gap between writes may be longer by so many µs.
-const SHORT_GAP: u64 = 100_000;
+
+/// What helps.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Remedies {
+    /// The smallest change comes first.
+    pub found: Vec<Remedy>,
+    /// Whether the budget of the trials ran out before all proposals were tried.
+    pub is_cut_short: bool,
+}
 
 /// Something that helps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
-    /// Commands as in a scenario, without a time: `set pre-vote on`, `crash S1`.
-    pub commands: String,
-    /// Whether it is a setting that would have helped from the start. Otherwise it is an action that helps now.
-    pub is_setting: bool,
+    /// What to do.
+    pub commands: Vec<Command>,
+    /// When to do it.
+    pub when: When,
     /// What happens with it: `1 election instead of 79`.
     pub result: String,
-    /// What it can destroy, in a few sentences.
+    /// What it can destroy or cost, in a few sentences.
     pub risk: Option<String>,
+}
+
+/// When the commands of a remedy are given.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum When {
+    /// They are settings that would have helped from the start.
+    Start,
+    /// They help now, at the end of the run.
+    End,
+    /// They would have helped so long before this line.
+    Before(Duration, ScenarioLine),
+    /// They would have helped in the place of this line.
+    Instead(ScenarioLine),
+}
+
+/// A remedy that has not been tried.
+struct Proposal {
+    commands: Vec<Command>,
+    when: When,
 }
 
 /// How much a remedy changes, least first.
@@ -40,7 +65,7 @@ pub struct Remedy {
 enum Change {
     /// It switches on a rule of Raft that the scenario has switched off.
     Rule,
-    /// It ends a fault.
+    /// It ends a fault, or moves the leadership.
     Repair,
     /// It changes what servers do, but none of their times and sizes.
     Switch,
@@ -52,10 +77,22 @@ enum Change {
     Recovery,
 }
 
-impl Change {
-    fn of(command: &Command) -> Change {
-        match command {
+impl Remedy {
+    /// The commands as in a scenario, on one line and without a time: `set pre-vote on`, `crash S1`.
+    #[must_use]
+    pub fn commands_text(&self) -> String {
+        self.commands
+            .iter()
+            .map(ToString::to_string)
+            .collect::<Vec<_>>()
+            .join("; ")
+    }
+
+    /// The largest change among its commands, and their number.
+    fn size(&self) -> (Option<Change>, usize) {
+        let change = |command: &Command| match command {
             Command::Set(Setting::Rule(..)) => Change::Rule,
+            Command::Set(_) if self.when == When::End => Change::Repair,
             Command::Set(
                 Setting::PreVote(_) | Setting::CheckQuorum(_) | Setting::Storage(_) | Setting::Noop(_),
             ) => Change::Switch,
@@ -63,148 +100,118 @@ impl Change {
             Command::Fault(Fault::Crash, _) => Change::Stop,
             Command::Recover(_) => Change::Recovery,
             _ => Change::Repair,
-        }
-    }
-
-    /// The largest change among these commands, and their number.
-    fn of_all(commands: &[Command]) -> (Option<Change>, usize) {
-        (commands.iter().map(Change::of).max(), commands.len())
+        };
+        (self.commands.iter().map(change).max(), self.commands.len())
     }
 }
 
-/// Runs a scenario with settings and actions that may remove the violations and what the diagnosis found. Returns those that do, the smallest
-/// change first. `figures` and `violations` are those of the run until this time. All trials together have at most `budget` events.
-#[must_use]
-pub fn remedies(
-    scenario: &Scenario,
-    until: WorldTime,
-    diagnosis: &Diagnosis,
-    (figures, violations): (&Figures, &[Violation]),
-    budget: u64,
-) -> Vec<Remedy> {
-    let mut left = budget;
-    let of_violation = try_rules(scenario, until, violations, &mut left);
-    let mut found = Vec::from_iter(of_violation.map(|remedy| ((None, 0), remedy)));
-    let is_known = |found: &[(_, Remedy)], commands: &[Command]| {
-        let commands = text(commands.iter().cloned());
-        found.iter().any(|(_, remedy)| remedy.commands == commands)
-    };
-    for trouble in diagnosis.troubles.iter().take(MOST_TROUBLES) {
-        for (commands, changed) in changed_scenarios(scenario, until, trouble) {
-            if is_known(&found, &commands) {
-                break;
-            }
-            let Some(with) = Trial::of(&changed, WorldTime(0), until, &mut left) else {
-                continue;
-            };
-            let is_slower = gap_of(&with.figures) > gap_of(figures) + SHORT_GAP;
-            if helps(trouble, diagnosis, &with) && !is_slower {
-                let remedy = Remedy {
-                    commands: text(commands.iter().cloned()),
-                    is_setting: true,
-                    result: comparison(&with, figures, trouble),
-                    risk: None,
+impl When {
+    /// `from the start`, `now`
+    #[must_use]
+    pub fn text(&self) -> String {
+        match self {
+            When::Start => "from the start".into(),
+            When::End => "now".into(),
+            When::Before(lead, line) => {
+                let line = ScenarioLine {
+                    command: line.resolved(),
+                    ..line.clone()
                 };
-                found.push((Change::of_all(&commands), remedy));
+                format!("{} before {}", ms(*lead), quoted(line))
+            }
+            When::Instead(line) => format!("instead of {}", quoted(line)),
+        }
+    }
+
+    /// The scenario with these commands at this time. `until` is the end of the run.
+    #[must_use]
+    pub fn apply(&self, commands: &[Command], scenario: &Scenario, until: WorldTime) -> Scenario {
+        let mut changed = as_one_run(scenario);
+        let at = match self {
+            When::Start => {
+                commands
+                    .iter()
+                    .for_each(|command| set_from_start(&mut changed, command));
+                return changed;
+            }
+            When::End => until + Duration(1),
+            When::Before(lead, line) => {
+                // `leader` would be the next leader by then.
+                changed.script[line.place - changed.settings.len()].command = line.resolved();
+                WorldTime(line.at.unwrap_or_default().0 - lead.0)
+            }
+            When::Instead(line) => changed.script.remove(line.place - changed.settings.len()).at,
+        };
+        for command in commands {
+            Timed::new(at, command.clone()).add_to(&mut changed.script);
+        }
+        changed
+    }
+}
+
+/// Puts a setting into the header. A rule that is switched on stays on.
+fn set_from_start(scenario: &mut Scenario, command: &Command) {
+    let Command::Set(setting) = command else { return };
+    scenario.settings.retain(|old| !setting.replaces(old));
+    match setting {
+        Setting::Rule(..) => (scenario.script)
+            .retain(|timed| !matches!(&timed.command, Command::Set(old) if setting.replaces(old))),
+        _ => scenario.settings.push(*setting),
+    }
+}
+
+/// Tries what may prevent the first violation of a run, and what may remove its main troubles.
+#[must_use]
+pub fn remedies(scenario: &Scenario, run: &Run, diagnosis: &Diagnosis) -> Remedies {
+    let mut budget = Budget::of(scenario);
+    if run.events() > budget.0 {
+        budget.0 = 0;
+    }
+    let of_violation = violation::remedy(scenario, diagnosis, run.violations(), &mut budget);
+    let mut found = Vec::from_iter(of_violation);
+    let sorted_from = found.len();
+    let troubles = &diagnosis.troubles[..diagnosis.troubles.len().min(MOST_TROUBLES)];
+    let mut is_cut_short = false;
+    if !troubles.is_empty() {
+        let mut proof = Proof::new(scenario, diagnosis.until, troubles, budget);
+        let mut add = |trouble| add_remedies(scenario, diagnosis, trouble, &mut proof, &mut found);
+        is_cut_short = troubles.iter().try_for_each(&mut add).is_err();
+    }
+    found[sorted_from..].sort_by_key(Remedy::size);
+    Remedies { found, is_cut_short }
+}
+
+fn add_remedies(
+    scenario: &Scenario,
+    diagnosis: &Diagnosis,
+    trouble: &Trouble,
+    proof: &mut Proof,
+    found: &mut Vec<Remedy>,
+) -> Result<(), TooLong> {
+    let mut choices = actions::proposals(scenario, diagnosis, trouble);
+    choices.push(settings::proposals(scenario, diagnosis.until, trouble));
+    // Of each choice, the first proposal that helps is enough.
+    for choice in choices {
+        for Proposal { commands, when } in choice {
+            if found
+                .iter()
+                .any(|known| known.commands == commands && known.when == when)
+            {
                 break;
             }
-        }
-        for commands in actions(trouble, &diagnosis.quorum) {
-            if !is_known(&found, &commands) {
-                let remedy = try_action(
-                    (scenario, until),
-                    (trouble, &diagnosis.quorum),
-                    &commands,
-                    &mut left,
-                );
-                found.extend(remedy.map(|remedy| (Change::of_all(&commands), remedy)));
+            if let Some(gain) = proof.gain(trouble, &commands, &when)? {
+                let recovers = matches!(commands.last(), Some(Command::Recover(_)));
+                if recovers || !gain.violates {
+                    found.push(Remedy {
+                        risk: recovers.then(|| actions::risk_of_recovery(&diagnosis.quorum, gain.violates)),
+                        result: gain.text,
+                        commands,
+                        when,
+                    });
+                    break;
+                }
             }
         }
     }
-    found.sort_by_key(|(change, _)| *change);
-    found.into_iter().map(|(_, remedy)| remedy).collect()
-}
-
-/// The scenario with each change that may remove this cause, the smallest change first.
-fn changed_scenarios(
-    scenario: &Scenario,
-    until: WorldTime,
-    trouble: &Trouble,
-) -> impl Iterator<Item = (Vec<Command>, Scenario)> {
-    let rules = rules_off(scenario, until).into_iter().map(|rule| {
-        let command = Command::Set(Setting::Rule(rule, true));
-        (vec![command], with_rules(scenario, &[rule]))
-    });
-    rules.chain(settings(scenario, trouble).into_iter().map(|settings| {
-        let mut changed = scenario.clone();
-        changed.settings.extend(&settings);
-        (settings.into_iter().map(Command::Set).collect(), changed)
-    }))
-}
-
-/// The longest time in µs without an acknowledged write.
-fn gap_of(figures: &Figures) -> u64 {
-    figures.longest_write_gap_us.unwrap_or_default()
-}
-
-/// Whether this removes at least a third of the time that one trouble lasted, and adds no other.
-fn helps(trouble: &Trouble, before: &Diagnosis, after: &Trial) -> bool {
-    // Nothing serves clients while these disks hang. What can help is to keep the leader.
-    let keeps_leader = after.time_lost(|effect| effect == Effect::NoLeader).0 * 2 <= trouble.total.0;
-    if matches!(trouble.cause, Mechanism::SilentFollowers { .. }) && keeps_leader {
-        return true;
-    }
-    let total: u64 = before.troubles.iter().map(|trouble| trouble.total.0).sum();
-    after.time_lost(|_| true).0 + trouble.total.0.div_ceil(3).max(1) <= total
-}
-
-/// Commands as in a scenario, on one line.
-fn text(commands: impl Iterator<Item = Command>) -> String {
-    commands
-        .map(|command| command.to_string())
-        .collect::<Vec<_>>()
-        .join("; ")
-}
-
-/// `1 election instead of 79, 190 ms without a leader instead of 4474 ms`
-fn comparison(trial: &Trial, without: &Figures, trouble: &Trouble) -> String {
-    let with = &trial.figures;
-    let mut parts = Vec::new();
-    if let (Some(with), Some(without)) = (&with.raft, &without.raft) {
-        if 2 * with.elections <= without.elections {
-            let noun = if with.elections == 1 {
-                "election"
-            } else {
-                "elections"
-            };
-            parts.push(format!(
-                "{} {noun} instead of {}",
-                with.elections, without.elections
-            ));
-        }
-        let (now, before) = (with.without_leader_us, without.without_leader_us);
-        if 4 * now <= 3 * before {
-            parts.push(format!(
-                "{} without a leader instead of {}",
-                ms(Duration(now)),
-                ms(Duration(before))
-            ));
-        }
-    }
-    if let (Some(now), Some(before)) = (with.longest_write_gap_us, without.longest_write_gap_us)
-        && 2 * now <= before
-    {
-        parts.push(format!(
-            "no write for {} instead of {}",
-            ms(Duration(now)),
-            ms(Duration(before))
-        ));
-    }
-    match parts.is_empty() {
-        true => match trial.time_lost(|effect| effect == trouble.effect) {
-            Duration(0) => "this does not happen".into(),
-            left => format!("this lasts {} instead of {}", ms(left), ms(trouble.total)),
-        },
-        false => parts.join(", "),
-    }
+    Ok(())
 }

@@ -1,11 +1,13 @@
 //! Settings that would have helped from the start.
 
-use crate::diagnosis::{Measured, Mechanism, Trouble};
-use raft_core::{Duration, Span};
-use raft_scenario::{Scenario, Scope, Setting, Settings, Storage};
+use super::{Proposal, When};
+use crate::diagnosis::{Effect, Measured, Mechanism, Trouble};
+use raft_core::{Duration, Repair, Rule, Span};
+use raft_scenario::{Command, Scenario, Scope, Setting, Settings, Storage, limits};
+use raft_trace::WorldTime;
 
-/// The settings that may remove this cause, the smallest change first. Some only help together.
-pub(super) fn settings(scenario: &Scenario, trouble: &Trouble) -> Vec<Vec<Setting>> {
+/// The rules and settings that may prevent this trouble, the smallest change first. Some only help together.
+pub(super) fn proposals(scenario: &Scenario, until: WorldTime, trouble: &Trouble) -> Vec<Proposal> {
     let now = Settings::of(scenario);
     // Each of them must change something.
     let changes = |setting: &Setting| {
@@ -13,18 +15,36 @@ pub(super) fn settings(scenario: &Scenario, trouble: &Trouble) -> Vec<Vec<Settin
         with.apply(setting);
         with != now
     };
-    helpful(trouble, &now)
+    let rules = rules_off(scenario, until)
         .into_iter()
-        .filter(|settings| settings.iter().all(changes))
-        .collect()
+        .map(|rule| vec![Setting::Rule(rule, true)]);
+    let others = helpful(trouble, &now)
+        .into_iter()
+        .filter(|settings| settings.iter().all(changes));
+    let proposal = |settings: Vec<Setting>| Proposal {
+        commands: settings.into_iter().map(Command::Set).collect(),
+        when: When::Start,
+    };
+    rules.chain(others).map(proposal).collect()
 }
 
-/// For each cause, the settings that can help.
+/// The rules that the scenario switches off until this time.
+pub(super) fn rules_off(scenario: &Scenario, until: WorldTime) -> Vec<Rule> {
+    let is_off = |rule: &Rule| {
+        let off = Setting::Rule(*rule, false);
+        let mut script = scenario.script.iter().take_while(|timed| timed.at <= until);
+        scenario.settings.contains(&off) || script.any(|timed| timed.command == Command::Set(off))
+    };
+    Rule::ALL.iter().copied().filter(is_off).collect()
+}
+
+/// For each mechanism, the settings that can help.
 fn helpful(trouble: &Trouble, now: &Settings) -> Vec<Vec<Setting>> {
     let longer = longer_timeout(now.election_timeouts(), &trouble.measured);
     let (pre_vote, check_quorum) = (Setting::PreVote(true), Setting::CheckQuorum(true));
+    let more_in_flight = Setting::Inflight(now.inflight.max(8));
     let parallel = Setting::Storage(Storage::Parallel);
-    match &trouble.cause {
+    match &trouble.mechanism {
         Mechanism::Removed { .. }
         | Mechanism::Returned { .. }
         | Mechanism::Deaf { .. }
@@ -36,19 +56,31 @@ fn helpful(trouble: &Trouble, now: &Settings) -> Vec<Vec<Setting>> {
         | Mechanism::LostMessages
         | Mechanism::SplitVotes
         | Mechanism::LateReplies { .. } => vec![vec![longer]],
-        Mechanism::SilentDisk { .. } | Mechanism::SilentFollowers { .. } => {
+        Mechanism::SilentDisk { .. } => {
             vec![vec![parallel], vec![longer]]
         }
         Mechanism::NoOwnEntry { .. } => vec![vec![Setting::Noop(true)]],
-        Mechanism::SlowReplication { .. } => {
-            vec![vec![Setting::Inflight(8)], vec![Setting::MaxEntries(1_000)]]
+        Mechanism::FallsBehind { .. } => vec![
+            vec![Setting::Repair(Repair::ConflictHint)],
+            vec![more_in_flight],
+            vec![Setting::MaxEntries(now.max_entries.max(1_000))],
+        ],
+        Mechanism::Unknown if trouble.effect == Effect::NoAnswer => {
+            let patience = round_up(Duration(4 * now.client_timeout.0)).min(*limits::CLIENT.end());
+            vec![vec![more_in_flight], vec![Setting::ClientTimeout(patience)]]
         }
+        Mechanism::Unknown => vec![
+            vec![pre_vote],
+            vec![check_quorum],
+            vec![parallel],
+            vec![more_in_flight],
+        ],
         Mechanism::RareHeartbeats => {
             let more_often = round_down(Duration(now.election_timeouts().min.0 / 3));
             vec![vec![Setting::Heartbeat(more_often)], vec![longer]]
         }
         Mechanism::DeafLeader { .. } => vec![vec![check_quorum], vec![check_quorum, pre_vote]],
-        Mechanism::HungDisk { .. } => vec![vec![parallel]],
+        Mechanism::HungDisk { .. } | Mechanism::SilentFollowers { .. } => vec![vec![parallel]],
         Mechanism::NotAsked { .. } | Mechanism::AskedServer { .. } => {
             let sooner = now.client_retry.map(|retry| round_down(Duration(retry.0 / 4)));
             vec![vec![Setting::ClientRetry(sooner)]]
@@ -71,13 +103,8 @@ fn helpful(trouble: &Trouble, now: &Settings) -> Vec<Vec<Setting>> {
         | Mechanism::Overloaded { .. }
         | Mechanism::HandingOver { .. }
         | Mechanism::VotersAway { .. }
-        | Mechanism::CandidateStopped { .. }
-        | Mechanism::CandidateBehind { .. }
-        | Mechanism::VoterHearsLeader { .. }
         | Mechanism::NoLeaderYet
-        | Mechanism::CatchingUp { .. }
-        | Mechanism::LostEntries { .. }
-        | Mechanism::Unknown => Vec::new(),
+        | Mechanism::LeaderRemoved { .. } => Vec::new(),
     }
 }
 

@@ -1,0 +1,35 @@
+//! What `raft run` says about the state and the troubles of a cluster.
+
+use crate::commands::{raft, stdout};
+
+#[test]
+fn run_names_the_lines_of_a_cause_and_the_refused_orders() {
+    let scenario = "raft 1;servers 3;set pre-vote on;@0s timeout S1;@1s load C1 put after 10ms;@2s remove S1;@2s remove S2;@4s end";
+    let text = stdout(&raft(&["run", scenario], ""));
+    assert!(
+        text.contains("\n    The cause is `@2000ms remove S1`.\n"),
+        "{text}"
+    );
+    assert!(
+        text.contains("\n  `remove S2` at 2000 ms was not carried out: S1 refused"),
+        "{text}"
+    );
+    let json: serde_json::Value =
+        serde_json::from_str(&stdout(&raft(&["run", "--json", scenario], ""))).expect("one JSON object");
+    let problem = &json["problems"][0];
+    assert_eq!(
+        (&problem["blame"], &problem["cause"]),
+        (&"lines".into(), &"leader-removed".into())
+    );
+    assert_eq!(problem["lines"], serde_json::json!(["@2000ms remove S1"]));
+    assert_eq!(json["refused_orders"][0]["command"], "remove S2");
+}
+
+#[test]
+fn run_keeps_large_numbers_apart_from_the_next_word() {
+    let text = stdout(&raft(
+        &["run", "raft 1;servers 1;begin S1 term 1750369;@1s end"],
+        "",
+    ));
+    assert!(text.contains(" term 1750370 log 1 "), "{text}");
+}

@@ -1,0 +1,335 @@
+//! Finds the lines of a scenario that bring a trouble about, by running it without the others.
+//!
+//! Any line shifts what follows it, so one run can lose a trouble by chance. Therefore a line counts as needed only if the trouble stays
+//! away without it with several seeds. These seeds take over at the first fault, so that the same server leads when it happens.
+
+use super::lines::{LineGroup, LineKind, ScenarioLine};
+use super::mechanism::Mechanism;
+use super::reruns::{Luck, Reruns};
+use super::service::Service;
+use super::sign::Sign;
+use super::trial::TooLong;
+use super::trouble::Trouble;
+use super::words::{list, quoted};
+use crate::shorten;
+use raft_core::Duration;
+use raft_scenario::Settings;
+use raft_trace::WorldTime;
+
+/// With how many seeds a set of lines is tried, if the run is short enough.
+const SEEDS: u64 = 4;
+/// The same for a trouble that comes at random times.
+const SEEDS_IF_ERRATIC: u64 = 8;
+/// The budget should last for so many sets of lines. Otherwise each gets fewer seeds.
+const USUAL_SETS: u64 = 5;
+/// So many sets of lines are named, of which each alone brings the trouble about.
+const MOST_SETS: usize = 3;
+
+/// What brings a trouble about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// Sets of lines, usually one. Each set brings the trouble about, and no line of it can go.
+    Lines(Vec<Vec<ScenarioLine>>),
+    /// It happens without any line that could be left out, and with other seeds.
+    NoLine,
+    /// It hardly happens with other seeds, and no single fault is enough for it.
+    Chance,
+    /// The trials would take too long.
+    Untried,
+}
+
+impl Cause {
+    /// The lines of all its sets.
+    pub fn lines(&self) -> impl Iterator<Item = &ScenarioLine> {
+        self.sets().iter().flatten()
+    }
+
+    /// Its sets of lines.
+    #[must_use]
+    pub fn sets(&self) -> &[Vec<ScenarioLine>] {
+        match self {
+            Cause::Lines(sets) => sets,
+            Cause::NoLine | Cause::Chance | Cause::Untried => &[],
+        }
+    }
+
+    /// One sentence for each set of lines, or one that says why there is none.
+    #[must_use]
+    pub fn text(&self) -> String {
+        let sentence = |(place, set): (usize, &Vec<ScenarioLine>)| {
+            let lines = list(&set.iter().map(quoted).collect::<Vec<_>>());
+            match (place, set.len()) {
+                (0, 1) => format!("The cause is {lines}."),
+                (0, _) => format!("The cause is {lines} together."),
+                (_, 1) => format!("{lines} alone does the same."),
+                _ => format!("{lines} alone do the same."),
+            }
+        };
+        match self {
+            Cause::Lines(sets) => sets
+                .iter()
+                .enumerate()
+                .map(sentence)
+                .collect::<Vec<_>>()
+                .join(" "),
+            Cause::NoLine => "No line of the scenario is to blame.".into(),
+            Cause::Chance => "No single line is to blame. This is chance, and rare with other seeds.".into(),
+            Cause::Untried => "The run is too long to find the lines that cause this.".into(),
+        }
+    }
+
+    /// Whether the lines can act in this way. A setting of the protocol can act in any way.
+    pub(super) fn agrees_with(&self, mechanism: &Mechanism) -> bool {
+        let mut lines = self.lines();
+        *mechanism != Mechanism::Unknown
+            && (self.sets().is_empty()
+                || mechanism.is_plain_fact()
+                || lines
+                    .any(|line| line.kind == LineKind::Tuning || mechanism.can_follow_from(&line.resolved())))
+    }
+}
+
+/// A trouble to look for in trials, and the seeds with which to look. The first is the scenario's own.
+struct Question<'a> {
+    sign: Sign<'a>,
+    lucks: Vec<Luck>,
+    /// Whether the trouble happens with none of the other seeds.
+    is_fluke: bool,
+}
+
+impl Question<'_> {
+    /// Asks for another sign, with the same seeds.
+    fn with<'t>(&self, sign: Sign<'t>) -> Question<'t> {
+        Question {
+            sign,
+            lucks: self.lucks.clone(),
+            is_fluke: self.is_fluke,
+        }
+    }
+}
+
+impl<'a> Reruns<'a> {
+    /// What causes this trouble of the real run.
+    pub(super) fn cause(
+        &mut self,
+        trouble: &Trouble,
+        real: &Service,
+        healthy: Option<&Service>,
+    ) -> Result<Cause, TooLong> {
+        let lines = self.lines;
+        let faults: LineGroup<'a> = lines.of_kind(LineKind::Fault).collect();
+        let later = &faults[faults.partition_point(|line| line.at <= Some(trouble.last))..];
+        let question = self.question(trouble, later, real, healthy)?;
+        let suspects = |kind| by_suspicion(lines.groups(kind, trouble.last), trouble.first);
+        let mut sets = self.sufficient_sets(&question, suspects(LineKind::Fault), later)?;
+        if let Some(set) = sets.first_mut() {
+            // Of several faults, a fluke does not show which do harm and which only shift the random values.
+            if question.is_fluke && set.iter().any(|line| line.at != set[0].at) {
+                return Ok(Cause::Chance);
+            }
+            if let Ok(fewer) = self.without_mere_delays(&question, trouble, real, set) {
+                *set = fewer;
+            }
+            self.add_conditions(&question, &trouble.mechanism, set)?;
+        } else {
+            sets = self.sufficient_sets(&question, suspects(LineKind::Condition), &faults)?;
+        }
+        if sets.is_empty() {
+            if question.sign.is_erratic && trouble.times == 1 {
+                return Ok(Cause::Chance);
+            }
+            // Settings of the protocol depend on each other. Without two of them, a run can have another trouble that looks the same.
+            let needed = self.each_needed(&question, lines.of_kind(LineKind::Tuning), &faults)?;
+            if needed.is_empty() {
+                return Ok(Cause::NoLine);
+            }
+            sets.push(needed);
+        }
+        sets.iter_mut().for_each(|set| set.sort_by_key(|line| line.place));
+        sets.sort_by_key(|set| set.last().map(|line| line.place));
+        Ok(Cause::Lines(
+            sets.into_iter()
+                .map(|set| set.into_iter().cloned().collect())
+                .collect(),
+        ))
+    }
+
+    /// Finds out what the trouble looks like with other seeds. The `later` faults cannot be its cause.
+    fn question<'t>(
+        &mut self,
+        trouble: &'t Trouble,
+        later: &[&ScenarioLine],
+        real: &Service,
+        healthy: Option<&'t Service>,
+    ) -> Result<Question<'t>, TooLong> {
+        let from = self
+            .first_fault
+            .filter(|at| *at <= trouble.first)
+            .unwrap_or_default();
+        let most = (self.affordable / USUAL_SETS).max(1);
+        let others = |count: u64| (1..count.min(most)).map(|n| Luck(from, n));
+        let mut sign = Sign::at_same_time(trouble, healthy);
+        let mut lucks: Vec<Luck> = [Luck::OWN].into_iter().chain(others(SEEDS)).collect();
+        let mut runs = self.services(later, &lucks[1..], &sign)?;
+        runs.push(real.clone());
+        if !runs.iter().all(|run| sign.has_trace_in(run)) {
+            sign = sign.at_any_time(real);
+            lucks.splice(1.., others(SEEDS_IF_ERRATIC));
+            runs = self.services(later, &lucks, &sign)?;
+        }
+        let is_fluke = sign.is_erratic && !runs[1..].iter().any(|run| sign.has_trace_in(run));
+        let sign = sign.typical_of(&runs);
+        Ok(Question {
+            sign,
+            lucks,
+            is_fluke,
+        })
+    }
+
+    /// Sets of suspects that bring the trouble about while the `absent` lines are left out. No set if it happens without all suspects.
+    fn sufficient_sets(
+        &mut self,
+        question: &Question<'_>,
+        mut suspects: Vec<LineGroup<'a>>,
+        absent: &[&'a ScenarioLine],
+    ) -> Result<Vec<LineGroup<'a>>, TooLong> {
+        let mut absent = absent.to_vec();
+        if suspects.is_empty() || self.happens(question, &[absent.clone(), suspects.concat()].concat())? {
+            return Ok(Vec::new());
+        }
+        let mut sets = vec![self.smallest_set(question, &suspects, &absent)?];
+        // Other lines may do the same.
+        let question = question.with(question.sign.without_onset());
+        while let Some(found) = sets.last().filter(|_| sets.len() < MOST_SETS) {
+            suspects.retain(|group| !found.contains(&group[0]));
+            absent.extend(found);
+            let runs = self.services(
+                &absent,
+                &question.lucks[..question.lucks.len().min(2)],
+                &question.sign,
+            )?;
+            let is_needless =
+                |trials: &mut Self| trials.happens(&question, &[absent.clone(), suspects.concat()].concat());
+            if !runs.iter().all(|run| question.sign.is_in(run)) || is_needless(self)? {
+                break;
+            }
+            sets.push(self.smallest_set(&question, &suspects, &absent)?);
+        }
+        Ok(sets)
+    }
+
+    /// Leaves out suspects as long as the trouble stays.
+    fn smallest_set(
+        &mut self,
+        question: &Question<'_>,
+        suspects: &[LineGroup<'a>],
+        absent: &[&'a ScenarioLine],
+    ) -> Result<LineGroup<'a>, TooLong> {
+        let (mut kept, mut absent, mut result) = (suspects.to_vec(), absent.to_vec(), Ok(()));
+        shorten(kept.len(), |part| {
+            let fewer = [absent.clone(), kept[part.clone()].concat()].concat();
+            let stays = result.and_then(|()| self.happens(question, &fewer));
+            result = stays.map(|_| ());
+            stays.unwrap_or(false).then(|| {
+                absent = fewer;
+                kept.drain(part);
+                kept.len()
+            })
+        });
+        result.map(|()| kept.concat())
+    }
+
+    /// Leaves out the faults of a set that only decide when the others bring the trouble about.
+    fn without_mere_delays(
+        &mut self,
+        question: &Question<'_>,
+        trouble: &Trouble,
+        real: &Service,
+        set: &LineGroup<'a>,
+    ) -> Result<LineGroup<'a>, TooLong> {
+        let mut suspects = self.lines.groups(LineKind::Fault, trouble.last);
+        suspects.retain(|group| set.contains(&group[0]));
+        if suspects.len() < 2 || set.iter().any(|line| line.at > Some(trouble.first)) {
+            return Ok(set.clone());
+        }
+        let question = question.with(question.sign.clone().at_any_time(real));
+        self.smallest_set(&question, &suspects, &self.other_faults(set))
+    }
+
+    fn other_faults(&self, set: &[&ScenarioLine]) -> LineGroup<'a> {
+        let faults = self.lines.of_kind(LineKind::Fault);
+        faults.filter(|line| !set.contains(line)).collect()
+    }
+
+    /// Adds the lines of the header that the mechanism points to, if the faults need them: a crash does more harm if all disks are slow.
+    fn add_conditions(
+        &mut self,
+        question: &Question<'_>,
+        mechanism: &Mechanism,
+        set: &mut LineGroup<'a>,
+    ) -> Result<(), TooLong> {
+        let lines = self.lines;
+        let header = lines.of_kind(LineKind::Condition);
+        let pointed_to = header.filter(|line| line.at.is_none() && mechanism.can_follow_from(&line.command));
+        let others = self.other_faults(set);
+        set.extend(self.each_needed(question, pointed_to, &others)?);
+        Ok(())
+    }
+
+    /// Those of the lines without which the trouble does not happen, while the `absent` ones are left out too.
+    fn each_needed(
+        &mut self,
+        question: &Question<'_>,
+        lines: impl Iterator<Item = &'a ScenarioLine>,
+        absent: &[&'a ScenarioLine],
+    ) -> Result<LineGroup<'a>, TooLong> {
+        let mut needed = Vec::new();
+        for line in lines {
+            if !self.happens(question, &[absent, &[line]].concat())? {
+                needed.push(line);
+            }
+        }
+        Ok(needed)
+    }
+
+    /// Whether the trouble happens without these lines, with any of the seeds.
+    fn happens(&mut self, question: &Question<'_>, absent: &[&ScenarioLine]) -> Result<bool, TooLong> {
+        for luck in &question.lucks {
+            if question
+                .sign
+                .is_in(&self.service(absent, *luck, self.horizon(&question.sign))?)
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    fn services(
+        &mut self,
+        absent: &[&ScenarioLine],
+        lucks: &[Luck],
+        sign: &Sign<'_>,
+    ) -> Result<Vec<Service>, TooLong> {
+        let until = self.horizon(sign);
+        lucks
+            .iter()
+            .map(|luck| self.service(absent, *luck, until))
+            .collect()
+    }
+
+    /// Until when a trial must run. A spell is noticed only when a timeout has passed.
+    fn horizon(&self, sign: &Sign<'_>) -> WorldTime {
+        let settings = Settings::of(&self.lines.scenario);
+        let delay = Duration(2 * settings.election_timeouts().max.0 + settings.client_timeout.0);
+        self.until.min(sign.period.end + delay)
+    }
+}
+
+/// Puts those first that are least likely to be the cause: lines after the trouble began, and then those long before it.
+fn by_suspicion(mut groups: Vec<LineGroup<'_>>, began: WorldTime) -> Vec<LineGroup<'_>> {
+    let earlier = groups.partition_point(|group| group[0].at <= Some(began));
+    groups[earlier..].reverse();
+    groups.rotate_left(earlier);
+    groups
+}

@@ -1,0 +1,278 @@
+//! The lines of a scenario that can be to blame, and the scenario without some of them.
+
+use raft_core::{Duration, NodeId};
+use raft_scenario::{
+    Command, Delay, DiskMode, Fault, LEADER, Link, Pace, Scenario, Scope, Setting, Settings, Timed,
+};
+use raft_sim::draw_times;
+use raft_trace::{Endpoint, WorldTime};
+use std::fmt::{self, Display, Formatter};
+
+/// The time between the operations of a load that is left out. Without any operation, nobody would notice a trouble.
+const GENTLE: Duration = Duration::millis(500);
+
+/// A setting of the header, or a command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScenarioLine {
+    /// The time of the command in this run. `None` in the header.
+    pub at: Option<WorldTime>,
+    /// What the line says.
+    pub command: Command,
+    /// Its position among the settings of the header, followed by the commands.
+    pub(super) place: usize,
+    /// Who led when it was carried out.
+    pub(super) leader: Option<NodeId>,
+    pub(super) kind: LineKind,
+}
+
+/// Which lines are tried together. The search for a cause goes through the first three kinds in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum LineKind {
+    /// A fault, an order, or a change of a setting. In the header: lost messages, or a single bad disk, link or clock.
+    Fault,
+    /// A load, a rule that is off, or how fast all disks, links or servers are.
+    Condition,
+    /// Any other setting of the header, such as a timeout.
+    Tuning,
+    /// It stays in every trial: a repair, a single operation, the timeout that chooses the first leader.
+    Fixed,
+}
+
+impl ScenarioLine {
+    /// The command, with a server in the place of `leader`.
+    pub(super) fn resolved(&self) -> Command {
+        let uses_leader = self.command.names(Endpoint::Server(LEADER));
+        let resolved = self
+            .leader
+            .filter(|_| uses_leader)
+            .and_then(|id| self.command.led_by(id));
+        resolved.unwrap_or_else(|| self.command.clone())
+    }
+
+    /// Whether both lines are one fault: the cuts of one moment, or one setting for several links.
+    fn goes_with(&self, other: &ScenarioLine) -> bool {
+        let is_of_link = |setting: &Setting| matches!(setting.scope(), Scope::Link(_) | Scope::Regions(..));
+        self.at == other.at
+            && match (&self.command, &other.command) {
+                (Command::Cut(_), Command::Cut(_)) => true,
+                (Command::Set(a), Command::Set(b)) => a.word() == b.word() && is_of_link(a) && is_of_link(b),
+                _ => false,
+            }
+    }
+}
+
+/// As in a scenario: `@2000ms crash S1`.
+impl Display for ScenarioLine {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self.at {
+            Some(WorldTime(us)) if us % 1_000 == 0 => write!(f, "@{}ms {}", us / 1_000, self.command),
+            Some(WorldTime(us)) => write!(f, "@{us}us {}", self.command),
+            None => self.command.fmt(f),
+        }
+    }
+}
+
+/// Lines that stay or go together.
+pub(super) type LineGroup<'a> = Vec<&'a ScenarioLine>;
+
+/// The lines of a scenario up to some time.
+pub(super) struct Lines {
+    pub(super) scenario: Scenario,
+    all: Vec<ScenarioLine>,
+}
+
+impl Lines {
+    pub(super) fn of(
+        scenario: &Scenario,
+        until: WorldTime,
+        leader_before: impl Fn(WorldTime) -> Option<NodeId>,
+    ) -> Lines {
+        let scenario = as_one_run(scenario);
+        let usual = usual_settings(&scenario);
+        let header = scenario
+            .settings
+            .iter()
+            .map(|setting| (None, Command::Set(*setting)));
+        let script = scenario.script.iter().take_while(|timed| timed.at <= until);
+        let script = script.map(|timed| (Some(timed.at), timed.command.clone()));
+        let mut all: Vec<ScenarioLine> = Vec::new();
+        for (place, (at, command)) in header.chain(script).enumerate() {
+            let leader = at.and_then(&leader_before);
+            let kind = match (&command, at) {
+                (Command::Set(setting), None) => kind_in_header(setting),
+                (Command::Set(setting), Some(_)) if is_repair(setting, &all, &usual) => LineKind::Fixed,
+                _ => kind_of_command(&command, leader.is_some()),
+            };
+            all.push(ScenarioLine {
+                at,
+                command,
+                place,
+                leader,
+                kind,
+            });
+        }
+        Lines { scenario, all }
+    }
+
+    pub(super) fn of_kind(&self, kind: LineKind) -> impl Iterator<Item = &ScenarioLine> {
+        self.all.iter().filter(move |line| line.kind == kind)
+    }
+
+    /// The lines of this kind up to this time, in their order.
+    pub(super) fn groups(&self, kind: LineKind, until: WorldTime) -> Vec<LineGroup<'_>> {
+        let mut groups: Vec<LineGroup<'_>> = Vec::new();
+        for line in self.of_kind(kind).take_while(|line| line.at <= Some(until)) {
+            let mut of_moment = groups.iter_mut().rev().take_while(|group| group[0].at == line.at);
+            match of_moment.find(|group| group[0].goes_with(line)) {
+                Some(group) => group.push(line),
+                None => groups.push(vec![line]),
+            }
+        }
+        groups
+    }
+}
+
+/// The scenario with the times that its seed draws, and without what its author expects. Its run is the same.
+pub(super) fn as_one_run(scenario: &Scenario) -> Scenario {
+    let mut scenario = Scenario {
+        experiment: None,
+        expects: Vec::new(),
+        ..scenario.clone()
+    };
+    draw_times(&mut scenario);
+    scenario
+}
+
+/// The scenario without these of its lines. A load becomes one of two operations a second.
+#[must_use]
+pub fn without<'a>(scenario: &Scenario, lines: impl IntoIterator<Item = &'a ScenarioLine>) -> Scenario {
+    let mut places: Vec<usize> = lines.into_iter().map(|line| line.place).collect();
+    places.sort_unstable();
+    let mut goes = (0..).map(|place| places.binary_search(&place).is_ok());
+    let mut shorter = as_one_run(scenario);
+    shorter.settings.retain(|_| goes.next() == Some(false));
+    shorter.script.retain_mut(|timed| match (goes.next(), timed) {
+        (
+            Some(true),
+            Timed {
+                command: Command::Load { load, .. },
+                ..
+            },
+        ) => {
+            load.pace = Pace::Every {
+                time: GENTLE,
+                queue: 1,
+            };
+            true
+        }
+        (goes, _) => goes == Some(false),
+    });
+    shorter
+}
+
+fn kind_in_header(setting: &Setting) -> LineKind {
+    match (setting, setting.scope(), burden(setting)) {
+        (Setting::Rule(_, false), ..) => LineKind::Condition,
+        (.., None) => LineKind::Tuning,
+        (.., Some(0)) => LineKind::Fixed,
+        (Setting::Loss(..), ..) | (_, Scope::Server(_) | Scope::Link(_), _) => LineKind::Fault,
+        _ => LineKind::Condition,
+    }
+}
+
+fn kind_of_command(command: &Command, had_leader: bool) -> LineKind {
+    match command {
+        Command::Fault(fault, _) if fault.ends_another() || *fault == Fault::Backup => LineKind::Fixed,
+        Command::Timeout(_) if !had_leader => LineKind::Fixed,
+        Command::Load { load, .. } => match load.pace {
+            Pace::Every { time, .. } | Pace::After(time) if time < GENTLE => LineKind::Condition,
+            _ => LineKind::Fixed,
+        },
+        Command::Fault(..)
+        | Command::Stall(..)
+        | Command::ClockJump(..)
+        | Command::Timeout(_)
+        | Command::Transfer(..)
+        | Command::Change { .. }
+        | Command::Recover(_)
+        | Command::Snapshot(_)
+        | Command::Partition(_)
+        | Command::Cut(_)
+        | Command::Plan(_)
+        | Command::Handle(..)
+        | Command::Set(_) => LineKind::Fault,
+        Command::Heal
+        | Command::Mend(_)
+        | Command::Clients(_)
+        | Command::Client { .. }
+        | Command::LoadStop(_)
+        | Command::Say(..)
+        | Command::End => LineKind::Fixed,
+    }
+}
+
+/// Whether a setting takes back an earlier fault, and returns to about the usual value.
+fn is_repair(setting: &Setting, earlier: &[ScenarioLine], usual: &Settings) -> bool {
+    let is_replaced = |line: &ScenarioLine| {
+        line.kind == LineKind::Fault && matches!(&line.command, Command::Set(old) if setting.replaces(old))
+    };
+    let normal = usual_value(setting, usual).and_then(|normal| burden(&normal));
+    let is_mild = burden(setting)
+        .zip(normal)
+        .is_some_and(|(now, normal)| now <= 2 * normal);
+    (is_mild || matches!(setting, Setting::Rule(_, true))) && earlier.iter().any(is_replaced)
+}
+
+/// The settings of the header without its faults.
+pub(super) fn usual_settings(scenario: &Scenario) -> Settings {
+    let mut healthy = scenario.world();
+    healthy.settings.clone_from(&scenario.settings);
+    healthy
+        .settings
+        .retain(|setting| kind_in_header(setting) != LineKind::Fault);
+    Settings::of(&healthy)
+}
+
+/// How bad a setting of disks, links, clocks or processors is. Only values of the same setting can be compared. `None` for other settings.
+fn burden(setting: &Setting) -> Option<u64> {
+    let longest = |delay: Delay| delay.rare.map_or(delay.usual.max, |(rare, _)| rare.max).0;
+    Some(match *setting {
+        Setting::Latency(_, delay) | Setting::Write(_, delay) | Setting::Fsync(_, delay) => longest(delay),
+        Setting::Loss(_, share) | Setting::Duplicate(_, share) => share.0.into(),
+        Setting::Bandwidth(_, rate) => rate.map_or(0, |rate| (u32::MAX / rate.0).into()),
+        Setting::Disk(_, mode) => (mode != DiskMode::Honest).into(),
+        Setting::Drift(_, drift) => drift.unsigned_abs().into(),
+        Setting::MessageCost(time) | Setting::Restore(time) => time.0,
+        Setting::Apply(time) => time.max.0,
+        _ => return None,
+    })
+}
+
+/// Such a setting with its usual value.
+pub(super) fn usual_value(setting: &Setting, usual: &Settings) -> Option<Setting> {
+    let known = |id| if id == LEADER { NodeId(1) } else { id };
+    let known_end = |end| match end {
+        Endpoint::Server(id) => Endpoint::Server(known(id)),
+        client => client,
+    };
+    let (scope, first) = (setting.scope(), Endpoint::Server(NodeId(1)));
+    let (server, from, to) = match scope {
+        Scope::Server(id) => (known(id), first, first),
+        Scope::Link(Link { from, to }) => (NodeId(1), known_end(from), known_end(to)),
+        Scope::All | Scope::Regions(..) => (NodeId(1), first, first),
+    };
+    Some(match setting {
+        Setting::Latency(..) => Setting::Latency(scope, *usual.latency.of(from, to)),
+        Setting::Loss(..) => Setting::Loss(scope, *usual.loss.of(from, to)),
+        Setting::Duplicate(..) => Setting::Duplicate(scope, *usual.duplicate.of(from, to)),
+        Setting::Bandwidth(..) => Setting::Bandwidth(scope, *usual.bandwidth.of(from, to)),
+        Setting::Write(..) => Setting::Write(scope, *usual.write.of(server)),
+        Setting::Fsync(..) => Setting::Fsync(scope, *usual.fsync.of(server)),
+        Setting::Disk(..) => Setting::Disk(scope, *usual.disk.of(server)),
+        Setting::Drift(..) => Setting::Drift(scope, *usual.drift.of(server)),
+        Setting::MessageCost(_) => Setting::MessageCost(usual.message_cost),
+        Setting::Restore(_) => Setting::Restore(usual.restore),
+        Setting::Apply(_) => Setting::Apply(usual.apply),
+        _ => return None,
+    })
+}

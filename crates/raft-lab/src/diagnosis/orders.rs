@@ -1,0 +1,122 @@
+//! The operator's orders that nobody carried out.
+
+use super::words::{ms, quoted};
+use raft_core::{ChangeRefusal, Duration, NodeId, Note, TransferRefusal};
+use raft_scenario::{Command, LEADER};
+use raft_trace::{Event, Order, OrderLostBecause, Seq, TraceEvent, WorldTime};
+
+/// An order that was refused, reached no server, or was given up.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RefusedOrder {
+    /// When it was given.
+    pub at: WorldTime,
+    /// The order as in a scenario: `remove S2`.
+    pub command: String,
+    /// Why nothing came of it: `S1 refused, because it is not the leader`.
+    pub why: String,
+}
+
+impl RefusedOrder {
+    /// All of it as a sentence.
+    #[must_use]
+    pub fn text(&self) -> String {
+        let at = ms(Duration(self.at.0));
+        format!(
+            "{} at {at} was not carried out: {}.",
+            quoted(&self.command),
+            self.why
+        )
+    }
+}
+
+/// Follows the orders and their answers.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Orders {
+    given: Vec<(Seq, WorldTime, NodeId, Order)>,
+    pub(super) refused: Vec<RefusedOrder>,
+}
+
+impl Orders {
+    pub(super) fn observe(&mut self, event: &TraceEvent) {
+        match &event.event {
+            Event::Ordered { server, order } => {
+                self.given.push((event.seq, event.at, *server, order.clone()));
+            }
+            Event::OrderLost { order, because } => {
+                let (server, why) = why_lost(*because);
+                self.refuse(event.at, command(order, server), why);
+            }
+            Event::Noted { server, note } => {
+                let Some(why) = why_refused(note, *server) else {
+                    return;
+                };
+                // A server gives up a transfer after a timeout, so that note has no order as its cause.
+                let is_answered = |(seq, _, to, order): &&(Seq, WorldTime, NodeId, Order)| match note {
+                    Note::TransferAborted { to: heir } => {
+                        to == server && *order == Order::Transfer { to: *heir }
+                    }
+                    _ => event.cause == Some(*seq),
+                };
+                if let Some((_, at, _, order)) = self.given.iter().rfind(is_answered) {
+                    self.refuse(*at, command(order, *server), why);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn refuse(&mut self, at: WorldTime, command: String, why: String) {
+        self.refused.push(RefusedOrder { at, command, why });
+    }
+}
+
+/// The command that gives this order to this server.
+fn command(order: &Order, server: NodeId) -> String {
+    match order {
+        Order::Snapshot => Command::Snapshot(server).to_string(),
+        Order::Transfer { to } => Command::Transfer(server, *to).to_string(),
+        Order::Change { change } => Command::Change {
+            change: change.clone(),
+            via: None,
+        }
+        .to_string(),
+        Order::Stop => "stop the leader".into(),
+        Order::Command { command } => command.to_string(),
+    }
+}
+
+/// The server for which the order was, and why it did nothing.
+fn why_lost(because: OrderLostBecause) -> (NodeId, String) {
+    match because {
+        OrderLostBecause::NoLeader => (LEADER, "nobody led".into()),
+        OrderLostBecause::Down { server } => (server, format!("{server} was down")),
+        OrderLostBecause::Paused { server } => (server, format!("{server} was paused")),
+        OrderLostBecause::NoBackup { server } => (server, format!("{server} had no backup")),
+        OrderLostBecause::IsLeader { server } => (server, format!("{server} was the leader itself")),
+    }
+}
+
+fn why_refused(note: &Note, server: NodeId) -> Option<String> {
+    let because = match note {
+        Note::ChangeRefused { because } => match because {
+            ChangeRefusal::NotLeader => "it was not the leader",
+            ChangeRefusal::HandingOver => "it was handing over to another leader",
+            ChangeRefusal::ChangeUnderWay => "the change of members before it was not complete",
+            ChangeRefusal::NothingCommitted => "it had not yet committed an entry of its term",
+            ChangeRefusal::NoVoters => "no voter would have been left",
+            ChangeRefusal::NothingToChange => "there was nothing to change",
+            ChangeRefusal::NotCaughtUp => "the learner had not caught up",
+        },
+        Note::TransferRefused { because, .. } => match because {
+            TransferRefusal::NotLeader => "it was not the leader",
+            TransferRefusal::NotAnotherVoter => "only another voter can take over",
+        },
+        Note::TransferAborted { to } => {
+            return Some(format!(
+                "{server} gave up, because {to} did not take over in time"
+            ));
+        }
+        _ => return None,
+    };
+    Some(format!("{server} refused, because {because}"))
+}

@@ -1,0 +1,127 @@
+//! How to recognise a trouble in another run.
+
+use super::service::{Effect, Period, Service, Spell, covered, length, overlap};
+use super::trouble::Trouble;
+use raft_core::Duration;
+use raft_trace::WorldTime;
+
+/// A trouble that begins so much later still begins at the same time.
+const SHORT_DELAY: Duration = Duration::millis(500);
+
+/// What a trial must show to have the same trouble.
+#[derive(Clone)]
+pub(super) struct Sign<'a> {
+    trouble: &'a Trouble,
+    /// The run without faults, if answers are counted.
+    healthy: Option<&'a Service>,
+    /// Where to look.
+    pub(super) period: Period,
+    /// Whether chance decides when it happens. Then all spells count that begin in the period.
+    pub(super) is_erratic: bool,
+    /// The first part of the period, if the trial must have the trouble there too. So a later fault cannot stand for an earlier one.
+    onset: Option<Period>,
+    /// The least [harm](Sign::harm).
+    enough: u64,
+}
+
+impl<'a> Sign<'a> {
+    /// Looks where the trouble was.
+    pub(super) fn at_same_time(trouble: &'a Trouble, healthy: Option<&'a Service>) -> Sign<'a> {
+        let delay = SHORT_DELAY.max(Duration(length(&trouble.period()).0 / 10));
+        Sign {
+            trouble,
+            healthy: healthy.filter(|_| trouble.effect == Effect::FewAnswers),
+            period: trouble.period(),
+            is_erratic: false,
+            onset: Some(trouble.first..trouble.first + delay),
+            enough: 1,
+        }
+    }
+
+    /// Looks from the end of the spell before the trouble to the end of the real run.
+    pub(super) fn at_any_time(self, real: &Service) -> Sign<'a> {
+        let ends = self.spells(real).into_iter().map(|spell| spell.period.end);
+        let before = ends.filter(|end| *end <= self.trouble.first).max();
+        Sign {
+            period: before.unwrap_or(WorldTime(0))..real.until,
+            is_erratic: true,
+            onset: None,
+            ..self
+        }
+    }
+
+    /// Demands what is typical of these runs, which have all lines but different seeds: two thirds of their median harm.
+    pub(super) fn typical_of(mut self, runs: &[Service]) -> Sign<'a> {
+        let mut harms: Vec<u64> = runs.iter().map(|run| self.harm(run)).collect();
+        harms.retain(|harm| *harm > 0);
+        harms.sort_unstable();
+        let median = harms.get(harms.len().saturating_sub(1) / 2);
+        self.enough = median.map_or(1, |harm| (2 * harm).div_ceil(3));
+        if !runs.iter().all(|run| self.begins_in_time(run)) {
+            self.onset = None;
+        }
+        self
+    }
+
+    /// The same, but the trouble may begin late.
+    pub(super) fn without_onset(&self) -> Sign<'a> {
+        Sign {
+            onset: None,
+            ..self.clone()
+        }
+    }
+
+    /// Whether this run has any of the trouble.
+    pub(super) fn has_trace_in(&self, run: &Service) -> bool {
+        self.harm_of_spells(run, &self.period) > 0
+    }
+
+    pub(super) fn is_in(&self, run: &Service) -> bool {
+        self.harm(run) >= self.enough && self.begins_in_time(run)
+    }
+
+    fn begins_in_time(&self, run: &Service) -> bool {
+        self.onset
+            .as_ref()
+            .is_none_or(|onset| self.harm_of_spells(run, onset) > 0)
+    }
+
+    /// How much of the trouble a run has: missing answers, or else µs.
+    fn harm(&self, run: &Service) -> u64 {
+        let answers = |run: &Service| run.answers(&self.trouble.clients, &self.period);
+        match self.healthy {
+            // A run with 51 % of the answers has no slump, but nearly the trouble of one with 49 %.
+            Some(healthy) if !self.is_erratic => answers(healthy).saturating_sub(answers(run)),
+            _ => self.harm_of_spells(run, &self.period),
+        }
+    }
+
+    fn harm_of_spells(&self, run: &Service, period: &Period) -> u64 {
+        let mut spells = self.spells(run);
+        spells.retain(|spell| !self.is_erratic || spell.period.start >= period.start);
+        let Some(healthy) = self.healthy else {
+            return covered(spells.iter(), period).0;
+        };
+        let missing = |spell: &Spell| {
+            let answers =
+                |run: &Service| run.answers(spell.client.as_slice(), &overlap(&spell.period, period));
+            answers(healthy).saturating_sub(answers(run))
+        };
+        spells.iter().map(missing).sum()
+    }
+
+    /// The spells of a run that are like those of the trouble.
+    fn spells(&self, run: &Service) -> Vec<Spell> {
+        let Trouble { effect, clients, .. } = self.trouble;
+        let mut spells = self
+            .healthy
+            .map_or_else(|| run.spells.clone(), |healthy| run.slumps(healthy));
+        spells.retain(|spell| match effect {
+            Effect::NoProgress | Effect::NoAnswer => spell.stops(clients),
+            Effect::NoLeader | Effect::Behind | Effect::FewAnswers => {
+                spell.effect == *effect && spell.concerns(clients)
+            }
+        });
+        spells
+    }
+}

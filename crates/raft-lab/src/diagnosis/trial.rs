@@ -1,0 +1,119 @@
+//! Runs that try a change of the scenario, and the budget that they share.
+
+use super::observer::Observer;
+use super::service::Service;
+use crate::experiments::{Figures, RunFigures};
+use crate::run::{self, Run};
+use raft_scenario::{Scenario, Timed};
+use raft_trace::{Property, TraceEvent, Violation, WorldTime};
+
+/// How many events the trials for causes may have together. Those for remedies may have as many again.
+const TRIAL_EVENTS: u64 = 1_500_000;
+/// An event of a reader's program takes about so many times as long as one of the built-in Raft.
+const PROGRAM_COST: u64 = 10;
+/// To set up a trial takes about as long as so many events.
+const SETUP_COST: u64 = 200;
+
+/// The trials have used up their budget.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct TooLong;
+
+/// How many events the trials may still have. It counts no time, so every machine gives the same answer.
+#[derive(Debug)]
+pub(super) struct Budget(pub(super) u64);
+
+impl Budget {
+    pub(super) fn of(scenario: &Scenario) -> Budget {
+        Budget(TRIAL_EVENTS / scenario.program.as_ref().map_or(1, |_| PROGRAM_COST))
+    }
+
+    fn spend(&mut self, events: u64) -> Result<(), TooLong> {
+        let left = self.0.checked_sub(events);
+        self.0 = left.unwrap_or(0);
+        left.map(|_| ()).ok_or(TooLong)
+    }
+}
+
+/// A run that can be continued and copied.
+#[derive(Clone)]
+pub(super) struct Trial {
+    run: Run<Witness>,
+    until: WorldTime,
+}
+
+#[derive(Clone, Default)]
+struct Witness {
+    observer: Observer,
+    figures: Option<RunFigures>,
+}
+
+impl run::Observer for Witness {
+    fn observe(&mut self, moment: &[TraceEvent]) {
+        for event in moment {
+            self.observer.observe(event);
+            self.figures.iter_mut().for_each(|figures| figures.observe(event));
+        }
+    }
+}
+
+impl Trial {
+    /// A trial that only looks at the service.
+    pub(super) fn new(scenario: &Scenario) -> Trial {
+        Trial {
+            run: Run::with_observer(scenario, Witness::default()).without_checks(),
+            until: WorldTime(0),
+        }
+    }
+
+    /// A trial that also checks the properties, and has figures.
+    pub(super) fn checked(scenario: &Scenario) -> Trial {
+        let witness = Witness {
+            figures: Some(RunFigures::default()),
+            ..Witness::default()
+        };
+        Trial {
+            run: Run::with_observer(scenario, witness),
+            until: WorldTime(0),
+        }
+    }
+
+    /// A copy that goes on with another script. What has been carried out must be the same in it.
+    pub(super) fn branch(&self, script: &[Timed]) -> Trial {
+        let mut copy = self.clone();
+        copy.run.replan(script);
+        copy
+    }
+
+    /// From now on, the random values are those of this seed.
+    pub(super) fn reseed(&mut self, seed: u64) {
+        self.run.reseed(seed);
+    }
+
+    /// Goes on until this time has passed, unless it already has.
+    pub(super) fn advance(&mut self, until: WorldTime, budget: &mut Budget) -> Result<(), TooLong> {
+        budget.spend(SETUP_COST)?;
+        while self.run.world().next_at().is_some_and(|at| at <= until) {
+            self.run.step();
+            budget.spend(self.run.moment().len().max(1) as u64)?;
+        }
+        self.until = self.until.max(until);
+        self.run.world().refusal().map_or(Ok(()), |_| Err(TooLong))
+    }
+
+    pub(super) fn service(&self) -> Service {
+        self.run.observer().observer.service(self.until)
+    }
+
+    /// The figures so far, if the trial is [checked](Trial::checked).
+    pub(super) fn figures(&self) -> Option<Figures> {
+        self.run
+            .observer()
+            .figures
+            .as_ref()
+            .map(|figures| figures.until(self.until))
+    }
+
+    pub(super) fn violated(&self) -> Vec<Property> {
+        self.run.violations().iter().map(Violation::property).collect()
+    }
+}

@@ -1,0 +1,325 @@
+//! Which lines the diagnosis blames, and what it advises. Most scenarios rebuild what operators of real clusters have reported.
+
+use crate::diagnosis::{diagnosed, examine, parse};
+use crate::progress::systems;
+use raft_lab::diagnosis::{Cause, DiagnosisFrame, Effect, RefusedOrder, Remedy, Trouble, remedies, without};
+use raft_scenario::Scenario;
+
+/// Three servers with the settings of a preset. S1 leads, and a client writes all the time.
+fn like(system: &str, script: &str) -> Scenario {
+    let presets = systems();
+    let is_it = |(path, _): &&(String, String)| path.ends_with(&format!("{system}.raft"));
+    let (_, settings) = presets.iter().find(is_it).expect("a preset");
+    parse(&format!(
+        "{settings}servers 3;{script};@0s timeout S1;@1s load C1 put after 20ms"
+    ))
+}
+
+/// The lines of each trouble: `+` joins those of a set, and `|` the sets.
+fn blamed(scenario: &Scenario) -> Vec<String> {
+    let lines = |trouble: &Trouble| {
+        let sets = trouble.cause.sets().iter();
+        let sets = sets.map(|set| {
+            set.iter()
+                .map(ToString::to_string)
+                .collect::<Vec<_>>()
+                .join(" + ")
+        });
+        sets.collect::<Vec<_>>().join(" | ")
+    };
+    let mut all: Vec<String> = diagnosed(scenario).0.troubles.iter().map(lines).collect();
+    all.dedup();
+    all
+}
+
+fn advice(remedies: &[Remedy]) -> Vec<String> {
+    remedies
+        .iter()
+        .map(|one| format!("{} {}", one.commands_text(), one.when.text()))
+        .collect()
+}
+
+/// The main trouble in words.
+fn told(scenario: &Scenario) -> String {
+    let trouble = &diagnosed(scenario).0.troubles[0];
+    let mechanism = trouble.mechanism_text().unwrap_or_default();
+    format!("{}: {mechanism} {}", trouble.effect_text(), trouble.cause.text())
+}
+
+/// All disks are slow from 5 s on.
+const SLOW_DISKS: &str = "servers 3;set election-timeout 1s..3s;set heartbeat 150ms;set storage write-first;@0s timeout S1;@1s load C1 put every 500ms;@5s set fsync 2500ms;@40s end";
+
+#[test]
+fn a_full_disk_is_named() {
+    let scenario = parse("servers 3;@0s timeout S1;@1s load C1 put every 100ms;@2s set disk S1 full;@5s end");
+    assert_eq!(
+        told(&scenario),
+        "no working leader for 185 ms from 2010 ms on: S1, the leader, stopped itself, because its disk was full. The cause is `@2000ms set disk S1 full`."
+    );
+}
+
+#[test]
+fn the_wait_for_a_disk_that_hangs_is_told_in_full() {
+    let scenario = like("etcd", "@5s stall S1 60s;@20s end");
+    assert_eq!(blamed(&scenario), ["@5000ms stall S1 60000ms"]);
+    let waited = diagnosed(&scenario).0.troubles[0].measured.disk;
+    assert!(
+        (14_900_000..=15_000_000).contains(&waited.0),
+        "{}",
+        told(&scenario)
+    );
+}
+
+#[test]
+fn a_leader_should_hand_over_before_it_is_removed() {
+    for leader in ["S1", "leader"] {
+        let scenario = like("etcd", &format!("@5s remove {leader};@15s end"));
+        assert_eq!(blamed(&scenario), [format!("@5000ms remove {leader}")]);
+        assert_eq!(
+            advice(&examine(&scenario).1),
+            ["transfer S1->S2 1000 ms before `@5000ms remove S1`"]
+        );
+    }
+}
+
+#[test]
+fn orders_that_come_to_nothing_are_told() {
+    let refused = |text: &str| {
+        diagnosed(&parse(text))
+            .0
+            .refused
+            .iter()
+            .map(RefusedOrder::text)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        refused("servers 4;voters 3;@0s timeout S1;@1s add S4;@1s remove S2;@3s end"),
+        [
+            "`remove S2` at 1000 ms was not carried out: S1 refused, because the change of members before it was not complete."
+        ]
+    );
+    assert_eq!(
+        refused(
+            "servers 3;set storage blocking;@0s remove S2;@0s timeout S1;@1s crash S3;@1s transfer S1->S3;@2s stall S1 50ms;@2s C1 put x=1;@2030ms transfer S1->S3;@2030ms remove S3;@3s end"
+        ),
+        [
+            "`remove S2` at 0 ms was not carried out: nobody led.",
+            "`transfer S1->S3` at 1000 ms was not carried out: S1 gave up, because S3 did not take over in time.",
+            "`remove S3` at 2030 ms was not carried out: S1 refused, because it was handing over to another leader.",
+            "`transfer S1->S3` at 2030 ms was not carried out: S1 gave up, because S3 did not take over in time.",
+        ]
+    );
+}
+
+#[test]
+fn nobody_is_told_to_crash_a_leader_whose_successors_are_as_slow() {
+    assert_eq!(advice(&examine(&parse(SLOW_DISKS)).1), ["set fsync 1ms..3ms now"]);
+    // Here the leader is singled out, so its crash is tried.
+    let each = SLOW_DISKS.replace(
+        "@5s set fsync 2500ms",
+        "@5s set fsync S1 2500ms;@5s set fsync S2 2500ms;@5s set fsync S3 2500ms",
+    );
+    let advice = advice(&examine(&parse(&each)).1);
+    assert!(advice.iter().all(|one| one.starts_with("set ")), "{advice:?}");
+}
+
+#[test]
+fn slow_disks_are_not_blamed_on_links_that_would_do() {
+    let scenario = parse(&format!("{SLOW_DISKS};@5s set latency 300ms"));
+    assert_eq!(blamed(&scenario), ["@5000ms set fsync 2500ms"]);
+    assert!(!told(&scenario).contains("link"), "{}", told(&scenario));
+}
+
+#[test]
+fn a_leader_with_a_slow_disk_should_hand_over() {
+    let (diagnosis, remedies) = examine(&like("etcd", "@5s set fsync S1 500ms;@30s end"));
+    let [trouble] = &diagnosis.troubles[..] else {
+        panic!("{diagnosis:?}")
+    };
+    assert_eq!((trouble.effect, trouble.lasts), (Effect::FewAnswers, true));
+    assert_eq!(trouble.cause.text(), "The cause is `@5000ms set fsync S1 500ms`.");
+    assert!(
+        advice(&remedies).contains(&"transfer S1->S2 now".into()),
+        "{remedies:?}"
+    );
+}
+
+#[test]
+fn a_leader_that_is_cut_off_is_missed_from_the_cut_on() {
+    for seed in 1..=6 {
+        for cut in ["@5s partition S1 | S2 S3 C1", "@5s cut S2->S1;@5s cut S3->S1"] {
+            let scenario = like("kafka", &format!("seed {seed};{cut};@15s end"));
+            let trouble = &diagnosed(&scenario).0.troubles[0];
+            assert!(
+                trouble.first.0 == 5_000_000 && trouble.total.0 > 1_500_000,
+                "{}",
+                told(&scenario)
+            );
+        }
+    }
+}
+
+#[test]
+fn a_follower_that_was_removed_and_returns_is_called_removed() {
+    let away = "@5s partition S3 | S1 S2 C1;@10s remove S3;@10100ms heal;@20s end";
+    for system in ["etcd", "raft-rs", "openraft"] {
+        let scenario = like(system, away);
+        let frame = DiagnosisFrame::of(&scenario, scenario.ends_at()).expect("a diagnosis");
+        let mut sentences = frame
+            .troubles
+            .iter()
+            .filter_map(|one| one.mechanism.as_ref())
+            .chain(&frame.remarks);
+        assert!(
+            sentences
+                .next()
+                .is_some_and(|text| text.starts_with("S3") && text.contains("was removed")),
+            "{frame:?}"
+        );
+    }
+}
+
+#[test]
+fn a_write_that_an_emptied_disk_lost_gets_advice() {
+    let scenario = parse(
+        "servers 3;@0s timeout S1;@500ms crash S3;@1s C1 put x=1;@2s wipe S2;@2s crash S1;@2s restart S3;@4s C1 get x;@6s end",
+    );
+    let (_, remedies) = examine(&scenario);
+    assert_eq!(advice(&remedies)[0], "crash S2 instead of `@2000ms wipe S2`");
+    assert!(
+        remedies[0]
+            .risk
+            .as_ref()
+            .is_some_and(|text| text.contains("add it as a new member"))
+    );
+    let unsynced = like("nats", "@5s power-off S1 S2 S3;@6s power-on S1 S2 S3;@20s end");
+    assert_eq!(
+        advice(&examine(&unsynced).1)[0],
+        "set sync-every 0ms from the start"
+    );
+}
+
+#[test]
+fn only_the_lines_that_matter_are_blamed() {
+    for (system, script, lines) in [
+        // A rolling restart hurts only at the leader,
+        (
+            "etcd",
+            "@5s crash S2;@8s restart S2;@10s crash S3;@13s restart S3;@15s crash S1;@18s restart S1;@25s end",
+            &["@15000ms crash S1"][..],
+        ),
+        // unless it is too fast.
+        (
+            "consul",
+            "@10s crash S2;@15s crash S3;@40s restart S2 S3;@60s end",
+            &["@10000ms crash S2 + @15000ms crash S3"],
+        ),
+        // A slow disk shows only when the majority needs it.
+        (
+            "etcd",
+            "@3s set fsync S3 800ms;@10s crash S2;@20s end",
+            &["@3000ms set fsync S3 800ms + @10000ms crash S2"],
+        ),
+        // The leader hands over to a server that is down.
+        (
+            "etcd",
+            "@4s crash S3;@5s transfer S1->S3;@12s end",
+            &["@4000ms crash S3 + @5000ms transfer S1->S3"],
+        ),
+        // A fault that has ended is not blamed for a later trouble.
+        (
+            "kafka",
+            "@5s set latency 150ms;@15s set latency 10ms..15ms;@20s crash leader;@30s end",
+            &["@5000ms set latency 150ms", "@20000ms crash leader"],
+        ),
+        // Each flap of a link is a trouble of its own.
+        (
+            "nats",
+            "set repair conflict-hint;@10s partition S3 | S1 S2;@25s heal;@35s partition S3 | S1 S2;@50s heal;@65s end",
+            &["@10000ms partition S3 | S1 S2", "@35000ms partition S3 | S1 S2"],
+        ),
+        // The cuts of one moment go together.
+        (
+            "etcd",
+            "@5s cut S1->S2;@5s cut S2->S1;@5s cut S1->S3;@5s cut S3->S1;@10s end",
+            &["@5000ms cut S1->S2 + @5000ms cut S2->S1 + @5000ms cut S1->S3 + @5000ms cut S3->S1"],
+        ),
+        // Either of two faults is enough.
+        (
+            "etcd",
+            "@5s crash S1;@5s partition S1 | S2 S3;@10s end",
+            &["@5000ms crash S1 | @5000ms partition S1 | S2 S3"],
+        ),
+        // Harmless lines shift the random elections under lost messages, but do not cause them.
+        (
+            "paper",
+            "@2s set loss 25%;@3s snapshot S2;@6s set duplicate 5%;@12s end",
+            &["@2000ms set loss 25%"],
+        ),
+        // A follower behind a thin link never catches up.
+        (
+            "hashicorp-raft",
+            "@5s set bandwidth S1->S3 100B/s;@20s end",
+            &["@5000ms set bandwidth S1->S3 100B/s"],
+        ),
+        // A single slow disk in the header is a fault too.
+        ("etcd", "set fsync S1 300ms;@10s end", &["set fsync S1 300ms"]),
+        // Nobody notices these.
+        (
+            "etcd",
+            "@3s crash S3;@5s restart S3;@6s transfer S1->S2;@8s clock-jump S3 -1s;@12s end",
+            &[],
+        ),
+    ] {
+        assert_eq!(blamed(&like(system, script)), lines, "{script}");
+    }
+}
+
+#[test]
+fn without_a_fault_a_setting_or_a_load_is_blamed() {
+    let of = |text: &str| {
+        blamed(&parse(&format!(
+            "servers 3;set pre-vote on;set max-entries 10;{text};@8s end"
+        )))
+    };
+    assert_eq!(of("set latency 2ms;set fsync 400ms"), ["set fsync 400ms"]);
+    assert_eq!(
+        of("set election-timeout 200ms;set latency 10ms;set fsync 1ms;set write 0ms"),
+        ["set election-timeout 200ms"]
+    );
+    assert_eq!(
+        of(
+            "set apply 20ms;set client-window 100;@0s timeout S1;@500ms load C1 put every 100ms;@1s load C1 put every 5ms"
+        ),
+        ["set apply 20ms + @1000ms load C1 put every 5ms"]
+    );
+}
+
+#[test]
+fn a_range_of_times_is_named_with_the_time_of_this_run() {
+    let scenario = like(
+        "etcd",
+        "@3s..4s crash S3;@3s..6s crash leader;@8s restart S3;@15s end",
+    );
+    let trouble = &diagnosed(&scenario).0.troubles[0];
+    assert!(
+        trouble.cause.lines().any(|line| line.at == Some(trouble.first)),
+        "{}",
+        told(&scenario)
+    );
+    assert_eq!(
+        diagnosed(&without(&scenario, trouble.cause.lines())).0.troubles,
+        []
+    );
+}
+
+#[test]
+fn a_run_that_is_too_long_for_trials_says_so() {
+    let scenario = parse(
+        "servers 9;set heartbeat 2ms;@0s timeout S1;@1s load C1 put every 1s;@70s crash S1 S2 S3 S4 S5;@71s end",
+    );
+    let (diagnosis, run) = diagnosed(&scenario);
+    assert_eq!(diagnosis.troubles[0].cause, Cause::Untried);
+    assert_eq!(diagnosis.troubles[0].mechanism.name(), "no-majority");
+    assert_eq!(diagnosis.remarks(&remedies(&scenario, &run, &diagnosis)).len(), 2);
+}
