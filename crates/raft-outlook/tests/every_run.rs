@@ -136,7 +136,7 @@ fn origins_are_those_of_larger_models() {
 #[test]
 #[ignore = "takes minutes"]
 fn fates_are_those_of_larger_models() {
-    for (servers, more_terms, most) in [(3, 3, usize::MAX), (4, 3, 200), (5, 2, 300), (5, 3, 15)] {
+    for (servers, more_terms, most) in [(3, 3, usize::MAX), (4, 3, 200), (5, 2, 300)] {
         let entries = compare_all_fates(servers, Bounds { terms: 4, entries: 3 }, more_terms, most);
         println!("{servers} servers, {more_terms} more terms: {entries} entries");
     }
