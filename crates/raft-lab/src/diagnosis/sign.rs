@@ -81,9 +81,12 @@ impl<'a> Sign<'a> {
     }
 
     fn begins_in_time(&self, run: &Service) -> bool {
-        self.onset
-            .as_ref()
-            .is_none_or(|onset| self.harm_of_spells(run, onset) > 0)
+        let Some(onset) = &self.onset else { return true };
+        let answers = |run: &Service| run.answers(&self.trouble.clients, onset);
+        match self.healthy {
+            Some(healthy) => 4 * answers(run) <= 3 * answers(healthy),
+            None => self.harm_of_spells(run, onset) > 0,
+        }
     }
 
     /// How much of the trouble a run has: missing answers, or else µs.
