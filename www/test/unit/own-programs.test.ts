@@ -118,7 +118,7 @@ test('the page names the same stage, sentence and run as the command line', asyn
   expect(`${stage}\n${wrongStep?.sentence}\n${lines}\n`).toBe(read('old-votes.txt'));
 });
 
-interface Departure {
+interface EditedProgram {
   readonly name: string;
   readonly stage: number;
   readonly rule?: string;
@@ -127,7 +127,7 @@ interface Departure {
   readonly passes?: number;
   readonly edits: readonly (readonly [string, string])[];
 }
-const DEPARTURES: readonly Departure[] = JSON.parse(
+const DEPARTURES: readonly EditedProgram[] = JSON.parse(
   readFileSync('crates/raft-cli/tests/own/departures.json', 'utf8'),
 );
 /** The departures of public Rafts. The command line's tests have all. */
