@@ -78,6 +78,7 @@ test('a note leads to its line, and a wrong line stays in sight while the reader
   await page.goto('./?own');
   await expect(code(page)).toBeFocused();
   await page.keyboard.press('ControlOrMeta+A');
+  await page.keyboard.press('Delete');
   await page.keyboard.insertText(compact.replace('save(); resetElectionTimer();', 'save();'));
   await expect(page.getByText('Note on line 18:')).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
