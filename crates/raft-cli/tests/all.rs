@@ -7,6 +7,7 @@ mod examples;
 mod format;
 mod house;
 mod judge;
+mod links;
 mod own;
 mod pictures;
 mod sweep;
