@@ -73,7 +73,7 @@ impl<'a> Sign<'a> {
 
     /// Whether this run has any of the trouble.
     pub(super) fn has_trace_in(&self, run: &Service) -> bool {
-        self.harm_of_spells(run, &self.period) > 0
+        self.shows(run, &self.period)
     }
 
     pub(super) fn is_in(&self, run: &Service) -> bool {
@@ -81,11 +81,15 @@ impl<'a> Sign<'a> {
     }
 
     fn begins_in_time(&self, run: &Service) -> bool {
-        let Some(onset) = &self.onset else { return true };
-        let answers = |run: &Service| run.answers(&self.trouble.clients, onset);
+        self.onset.as_ref().is_none_or(|onset| self.shows(run, onset))
+    }
+
+    /// Whether a run has some of the trouble in this period. Of few answers, that is if a quarter is missing.
+    fn shows(&self, run: &Service, period: &Period) -> bool {
+        let answers = |run: &Service| run.answers(&self.trouble.clients, period);
         match self.healthy {
-            Some(healthy) => 4 * answers(run) <= 3 * answers(healthy),
-            None => self.harm_of_spells(run, onset) > 0,
+            Some(healthy) if !self.is_erratic => 4 * answers(run) <= 3 * answers(healthy),
+            _ => self.harm_of_spells(run, period) > 0,
         }
     }
 
