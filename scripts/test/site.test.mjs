@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } 
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { FIGURES } from '../../www/scenario/logs/prepared.ts';
 import { summary } from '../lib/html.mjs';
 import { writeSite } from '../lib/site.mjs';
 
@@ -13,6 +14,7 @@ const OPENS = {
   scenario: (name) => existsSync(`scenarios/${name}.raft`),
   lesson: (name) => name === '' || existsSync(`lessons/${name}/lesson.md`),
   break: (rule) => rule === '' || existsSync(`scenarios/broken/${rule}.raft`),
+  logs: (name) => Object.hasOwn(FIGURES, name),
   experiments: (name) => name === '',
   own: (name) => name === '',
   run: (name) => name === '',

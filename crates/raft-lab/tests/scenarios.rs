@@ -118,8 +118,8 @@ fn every_example_in_the_documentation_can_be_parsed() {
 
 #[test]
 fn the_expectations_of_the_example_in_the_language_description_hold() {
-    let page = include_str!("../../../docs/SCENARIO.md");
-    let example = page.split("```").nth(1).expect("an example");
+    let example = include_str!("../../../examples/first.raft");
+    assert!(include_str!("../../../docs/SCENARIO.md").contains(example));
     let results = check_expectations(&parse("docs/SCENARIO.md", example));
     let failed: Vec<_> = results.iter().filter(|v| !v.holds).map(|v| &v.sentence).collect();
     assert!(!results.is_empty() && failed.is_empty(), "{failed:?}");

@@ -340,7 +340,7 @@ const isCut = (cuts: Frame['cuts'], link: string): boolean =>
 
 /** Sentences about something that passes and leaves no trace in the state. */
 const PASSING =
-  /to match the leader’s log|One election after another|one request after another|from term|tries? |settings? changed|was lost|A command |duplicated|ignores|disk stalls|clock jumped|clock is behind|is backed up|missed|vote on|All have voted|aborts|has to wait|cancels the transfer|refuses to change|is told to|the log, but cannot vote|The change to|The voters are/;
+  /to match the leader’s log|One election after another|one request after another|from term|tries? |settings? changed|was lost|A command |The network (holds back|now delivers)|duplicated|ignores|disk stalls|clock jumped|clock is behind|is backed up|missed|vote on|All have voted|aborts|has to wait|cancels the transfer|refuses to change|is told to|the log, but cannot vote|The change to|The voters are/;
 
 const isLarger = (part = '', of = ''): boolean =>
   NUMBERS.indexOf(part.toLowerCase()) > NUMBERS.indexOf(of) / 2;
