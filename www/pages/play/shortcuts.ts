@@ -187,7 +187,7 @@ export function belongsToFocus(event: KeyboardEvent, target = event.composedPath
   if (target.closest('textarea')) return event.key !== 'Escape';
   const input = target.closest('input');
   if (input?.dataset.keys === 'number') return NUMBER_KEYS.test(event.key);
-  if (input && !['range', 'checkbox'].includes(input.type))
+  if (input && !['range', 'checkbox', 'radio'].includes(input.type))
     return event.key !== 'Escape' && event.key !== '?';
   if (input && / |Arrow|Home|End|Page/.test(event.key)) return true;
   if (event.key === 'Escape' || event.key === '?') return false;

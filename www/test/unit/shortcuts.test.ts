@@ -110,6 +110,8 @@ test('a focused control gets its keys first', () => {
   expect(isTaken('<input type="range" />', 'k')).toBe(false);
   expect(isTaken('<input type="checkbox" />', ' ')).toBe(true);
   expect(isTaken('<input type="checkbox" />', 'e')).toBe(false);
+  expect(isTaken('<input type="radio" />', 'ArrowRight')).toBe(true);
+  expect(isTaken('<input type="radio" />', '2')).toBe(false);
   expect(isTaken('<button></button>', ' ')).toBe(true);
   expect(isTaken('<button></button>', 'ArrowRight')).toBe(false);
   expect(isTaken('<div role="slider"></div>', 'ArrowRight')).toBe(true);
