@@ -4,7 +4,7 @@
 //! away without it with several seeds. These seeds take over at the first fault, so that the same server leads when it happens.
 
 use super::lines::{LineGroup, LineKind, ScenarioLine};
-use super::mechanism::Mechanism;
+use super::mechanism::{Fit, Mechanism};
 use super::reruns::{Luck, Reruns};
 use super::service::Service;
 use super::sign::Sign;
@@ -80,12 +80,10 @@ impl Cause {
 
     /// Whether the lines can act in this way. A setting of the protocol can act in any way.
     pub(super) fn agrees_with(&self, mechanism: &Mechanism) -> bool {
-        let mut lines = self.lines();
-        *mechanism != Mechanism::Unknown
-            && (self.sets().is_empty()
-                || mechanism.is_plain_fact()
-                || lines
-                    .any(|line| line.kind == LineKind::Tuning || mechanism.can_follow_from(&line.resolved())))
+        let fits = |line: &ScenarioLine| {
+            line.kind == LineKind::Tuning || mechanism.fit(&line.resolved()) != Fit::Unrelated
+        };
+        *mechanism != Mechanism::Unknown && (self.sets().is_empty() || self.lines().any(fits))
     }
 }
 
@@ -270,7 +268,8 @@ impl<'a> Reruns<'a> {
     ) -> Result<(), TooLong> {
         let lines = self.lines;
         let header = lines.of_kind(LineKind::Condition);
-        let pointed_to = header.filter(|line| line.at.is_none() && mechanism.can_follow_from(&line.command));
+        let pointed_to =
+            header.filter(|line| line.at.is_none() && mechanism.fit(&line.command) == Fit::Suspect);
         let others = self.other_faults(set);
         set.extend(self.each_needed(question, pointed_to, &others)?);
         Ok(())

@@ -173,6 +173,17 @@ pub enum Mechanism {
     Unknown,
 }
 
+/// How a line of a scenario fits a mechanism.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Fit {
+    /// It is the kind of line that acts in this way: a slow disk, for a leader that waits for its disk.
+    Suspect,
+    /// The mechanism only states what happened, such as that the leader went down. So it holds whatever the line is.
+    Possible,
+    /// The line cannot act in this way.
+    Unrelated,
+}
+
 /// What was measured during a trouble.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Measured {
@@ -208,29 +219,8 @@ impl Mechanism {
         )
     }
 
-    /// Whether it only states what happened, and so holds whatever the cause is.
-    pub(super) fn is_plain_fact(&self) -> bool {
-        matches!(
-            self,
-            Mechanism::NoMajority { .. }
-                | Mechanism::LeaderStopped { .. }
-                | Mechanism::LeaderRemoved { .. }
-                | Mechanism::LeaderPaused { .. }
-                | Mechanism::Removed { .. }
-                | Mechanism::LateReplies { .. }
-                | Mechanism::Snapshot { .. }
-                | Mechanism::NeverCatchesUp { .. }
-                | Mechanism::FallsBehind { .. }
-                | Mechanism::VotersAway { .. }
-                | Mechanism::SplitVotes
-                | Mechanism::NoLeaderYet
-                | Mechanism::NoOwnEntry { .. }
-                | Mechanism::AskedServer { .. }
-        )
-    }
-
-    /// Whether this line of a scenario can act in this way.
-    pub(super) fn can_follow_from(&self, command: &Command) -> bool {
+    /// What it says about this line of a scenario.
+    pub(super) fn fit(&self, command: &Command) -> Fit {
         use Command::{Cut, Handle, Partition, Plan, Set};
         let slows_disk = |id: &NodeId| match command {
             Command::Stall(server, _) => server == id,
@@ -243,37 +233,49 @@ impl Mechanism {
             command,
             Partition(_) | Cut(_) | Plan(_) | Handle(..) | Set(Setting::Loss(..))
         );
+        let needs = |is_such_a_line| {
+            if is_such_a_line {
+                Fit::Suspect
+            } else {
+                Fit::Unrelated
+            }
+        };
         match self {
             Mechanism::SilentDisk { .. }
             | Mechanism::HungDisk { .. }
             | Mechanism::SlowFollowers { .. }
             | Mechanism::SilentFollowers { .. }
-            | Mechanism::VotersDisks { .. } => self.servers().iter().any(slows_disk),
-            Mechanism::SlowDisks => matches!(
+            | Mechanism::VotersDisks { .. } => needs(self.servers().iter().any(slows_disk)),
+            Mechanism::SlowDisks => needs(matches!(
                 command,
                 Command::Stall(..) | Set(Setting::Write(..) | Setting::Fsync(..))
-            ),
+            )),
             Mechanism::LeaderCutOff { .. }
             | Mechanism::Returned { .. }
             | Mechanism::Deaf { .. }
             | Mechanism::Apart { .. }
             | Mechanism::DeafLeader { .. }
             | Mechanism::ClientsCutOff { .. }
-            | Mechanism::LostMessages => loses_messages,
-            Mechanism::NotAsked { .. } => loses_messages || matches!(command, Command::Fault(..)),
-            Mechanism::SlowLinks => matches!(command, Set(Setting::Latency(..) | Setting::Bandwidth(..))),
+            | Mechanism::LostMessages => needs(loses_messages),
+            Mechanism::NotAsked { .. } => needs(loses_messages || matches!(command, Command::Fault(..))),
+            Mechanism::SlowLinks => needs(matches!(
+                command,
+                Set(Setting::Latency(..) | Setting::Bandwidth(..))
+            )),
             Mechanism::StoodStill { .. } => {
-                matches!(command, Command::Fault(Fault::Pause | Fault::Freeze, _))
+                needs(matches!(command, Command::Fault(Fault::Pause | Fault::Freeze, _)))
             }
-            Mechanism::RareHeartbeats => {
-                matches!(command, Set(Setting::Heartbeat(_) | Setting::ElectionTimeout(..)))
-            }
-            Mechanism::SlowApply { .. } => matches!(command, Set(Setting::Apply(_))),
-            Mechanism::Overloaded { .. } => matches!(command, Set(Setting::MessageCost(_))),
-            Mechanism::HandingOver { .. } => matches!(command, Command::Transfer(..)),
-            Mechanism::Snapshot { .. } | Mechanism::NeverCatchesUp { .. } => {
-                matches!(command, Set(Setting::Restore(_) | Setting::Bandwidth(..)))
-            }
+            Mechanism::RareHeartbeats => needs(matches!(
+                command,
+                Set(Setting::Heartbeat(_) | Setting::ElectionTimeout(..))
+            )),
+            Mechanism::SlowApply { .. } => needs(matches!(command, Set(Setting::Apply(_)))),
+            Mechanism::Overloaded { .. } => needs(matches!(command, Set(Setting::MessageCost(_)))),
+            Mechanism::HandingOver { .. } => needs(matches!(command, Command::Transfer(..))),
+            Mechanism::Snapshot { .. } | Mechanism::NeverCatchesUp { .. } => match command {
+                Set(Setting::Restore(_) | Setting::Bandwidth(..)) => Fit::Suspect,
+                _ => Fit::Possible,
+            },
             Mechanism::NoMajority { .. }
             | Mechanism::LeaderStopped { .. }
             | Mechanism::LeaderRemoved { .. }
@@ -285,8 +287,8 @@ impl Mechanism {
             | Mechanism::SplitVotes
             | Mechanism::NoLeaderYet
             | Mechanism::NoOwnEntry { .. }
-            | Mechanism::AskedServer { .. }
-            | Mechanism::Unknown => false,
+            | Mechanism::AskedServer { .. } => Fit::Possible,
+            Mechanism::Unknown => Fit::Unrelated,
         }
     }
 
