@@ -30,8 +30,6 @@ pub trait AnyCluster {
     fn name(&self) -> &'static str;
     fn take(&mut self, step: &Step);
     fn views(&self) -> Vec<View>;
-    /// Each server's vote in its current term.
-    fn votes(&self) -> Vec<Option<u64>>;
     /// How many reads each server has answered.
     fn reads(&self) -> Vec<u64>;
 }
@@ -78,10 +76,6 @@ impl<S: Server> AnyCluster for ScheduledCluster<S> {
 
     fn views(&self) -> Vec<View> {
         self.cluster.views()
-    }
-
-    fn votes(&self) -> Vec<Option<u64>> {
-        self.cluster.servers.iter().map(S::voted_for).collect()
     }
 
     fn reads(&self) -> Vec<u64> {
@@ -139,29 +133,27 @@ pub struct Schedule {
     rng: Rng,
     servers: u64,
     cut: BTreeSet<(u64, u64)>,
-    /// Whether to leave out the steps that noraft 0.4.0 does not support (reads) and those where it departs from the paper. Before it
-    /// votes, noraft compares the lengths of the logs, not their last terms (§5.4.1). In a term in which it voted for another server or for
-    /// itself, it ignores the leader (§5.2).
-    avoid_noraft_bugs: bool,
+    /// Whether it has reads, which noraft leaves to its host.
+    has_reads: bool,
 }
 
 impl Schedule {
     #[must_use]
-    pub fn new(seed: u64, servers: u64, avoid_noraft_bugs: bool) -> Schedule {
+    pub fn new(seed: u64, servers: u64, has_reads: bool) -> Schedule {
         Schedule {
             rng: Rng(seed),
             servers,
             cut: BTreeSet::new(),
-            avoid_noraft_bugs,
+            has_reads,
         }
     }
 
-    /// The next step, for servers with these states and votes.
-    pub fn next(&mut self, views: &[View], votes: &[Option<u64>]) -> Step {
+    /// The next step, for servers with these states.
+    pub fn next(&mut self, views: &[View]) -> Step {
         loop {
             let id = 1 + self.rng.below(self.servers);
             let view = &views[id as usize - 1];
-            match self.rng.below(if self.avoid_noraft_bugs { 12 } else { 13 }) {
+            match self.rng.below(if self.has_reads { 13 } else { 12 }) {
                 0..=2 if self.may_campaign(id, views) => return Step::Elect(id, self.lossy()),
                 3..=7 if view.leads => return Step::Propose(id, 1 + self.rng.below(4), self.lossy()),
                 8 => return Step::Restart(id),
@@ -175,10 +167,8 @@ impl Schedule {
                 11 if !self.cut.is_empty() => {
                     let nth = self.rng.below(self.cut.len() as u64) as usize;
                     let link = *self.cut.iter().nth(nth).expect("there are more");
-                    if self.may_meet(link, views, votes) {
-                        self.cut.remove(&link);
-                        return Step::Heal(link.0, link.1);
-                    }
+                    self.cut.remove(&link);
+                    return Step::Heal(link.0, link.1);
                 }
                 _ => {}
             }
@@ -193,24 +183,10 @@ impl Schedule {
 
     fn may_campaign(&self, id: u64, views: &[View]) -> bool {
         let own = &views[id as usize - 1];
-        let in_reach = (1..)
+        let mut in_reach = (1..)
             .zip(views)
             .filter(|(peer, _)| *peer != id && !self.cut.contains(&pair(id, *peer)));
-        !own.leads
-            && in_reach.into_iter().all(|(_, peer)| {
-                let by_length = own.log.len() >= peer.log.len();
-                peer.term <= own.term
-                    && (!self.avoid_noraft_bugs || by_length == (own.log_end() >= peer.log_end()))
-            })
-    }
-
-    fn may_meet(&self, (a, b): (u64, u64), views: &[View], votes: &[Option<u64>]) -> bool {
-        let deaf = |leader: u64, other: u64| {
-            let (led, other_view) = (&views[leader as usize - 1], &views[other as usize - 1]);
-            let vote = votes[other as usize - 1];
-            led.leads && led.term == other_view.term && vote.is_some_and(|vote| vote != leader)
-        };
-        !self.avoid_noraft_bugs || !(deaf(a, b) || deaf(b, a))
+        !own.leads && in_reach.all(|(_, peer)| peer.term <= own.term)
     }
 
     fn link(&mut self) -> (u64, u64) {

@@ -1,4 +1,4 @@
-//! `raft-core` and its host.
+//! The core and its host.
 
 use crate::network::Outbox;
 use crate::{Command, Durable, Server, View, number};
@@ -75,9 +75,9 @@ fn number_of(entry: &Entry) -> u64 {
 impl<const INFLIGHT: u32, const CAUTIOUS: bool> Server for Core<INFLIGHT, CAUTIOUS> {
     type Message = Message;
     const NAME: &'static str = if INFLIGHT == 1 {
-        "raft-core, as the paper"
+        "the core, as the paper"
     } else {
-        "raft-core"
+        "the core"
     };
 
     fn start(id: u64, servers: u64, durable: &Durable) -> Self {
@@ -181,10 +181,6 @@ impl<const INFLIGHT: u32, const CAUTIOUS: bool> Server for Core<INFLIGHT, CAUTIO
 
     fn commit(&self) -> u64 {
         self.raft.commit_index().0
-    }
-
-    fn voted_for(&self) -> Option<u64> {
-        self.raft.voted_for().map(|id| u64::from(id.0))
     }
 
     fn view(&self) -> View {

@@ -22,8 +22,8 @@ pub(crate) fn table() -> Result<(), Box<dyn Error>> {
             crate::row(case, servers, figures);
         }
     }
-    println!("\nOf these in raft-core itself, without its host\n");
-    println!("| unit | servers | raft-core | as the paper |");
+    println!("\nOf these in the core itself, without its host\n");
+    println!("| unit | servers | the core | as the paper |");
     println!("| --- | ---: | ---: | ---: |");
     for case in Case::ALL {
         let [pipelined, paper] = ["core", "paper"].map(|name| per_unit(name, case, 3, &[WITHIN]));

@@ -1,4 +1,4 @@
-//! Compares `raft-core` with two other implementations of Raft, the crates `raft` (raft-rs) and `noraft`. Each one runs behind the same
+//! Compares the core with two other implementations of Raft, the crates `raft` (raft-rs) and `noraft`. Each one runs behind the same
 //! small host.
 //!
 //! The tests check that the same schedules end in the same state. The program measures what each implementation costs.
@@ -53,14 +53,6 @@ pub struct View {
     pub applied: u64,
 }
 
-impl View {
-    /// The last entry's term and index. Votes depend on them (§5.4.1).
-    #[must_use]
-    pub fn log_end(&self) -> (u64, usize) {
-        (self.log.last().map_or(0, |(term, _)| *term), self.log.len())
-    }
-}
-
 /// An implementation behind the simplest correct host. Writes are durable at once. Commands are 16 bytes, are sent in messages and kept in
 /// logs, and are applied by adding them up. There is no clock: the caller starts elections and heartbeats.
 pub trait Server {
@@ -85,7 +77,5 @@ pub trait Server {
     /// How many reads could be answered so far.
     fn reads(&self) -> u64;
     fn commit(&self) -> u64;
-    /// The vote in the current term.
-    fn voted_for(&self) -> Option<u64>;
     fn view(&self) -> View;
 }

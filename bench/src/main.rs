@@ -1,4 +1,4 @@
-//! Measures `raft-core`, raft-rs and noraft in one run.
+//! Measures the core, raft-rs and noraft in one run.
 //!
 //! ```text
 //! core-bench                                  times, allocations, and memory per entry
@@ -60,7 +60,7 @@ fn one(implementation: &str, case: Case, servers: u64, count: u64) -> Result<(),
     Ok(())
 }
 
-/// Nanoseconds per unit, and how many times as long as `raft-core` the others take. The implementations take turns. The best round counts,
+/// Nanoseconds per unit, and how many times as long as the core the others take. The implementations take turns. The best round counts,
 /// because other load on the machine only ever adds time.
 fn times() {
     println!("Nanoseconds per unit, the best of {ROUNDS} rounds\n");
@@ -87,11 +87,11 @@ fn times() {
 
 /// The header of every table.
 fn heading() {
-    println!("| unit | servers | raft-core | as the paper | raft (raft-rs) | noraft |");
+    println!("| unit | servers | the core | as the paper | raft (raft-rs) | noraft |");
     println!("| --- | ---: | ---: | ---: | ---: | ---: |");
 }
 
-/// One row of a table. Each figure is followed by its ratio to that of `raft-core`.
+/// One row of a table. Each figure is followed by its ratio to that of the core.
 fn row(case: Case, servers: u64, figures: [Option<f64>; 4]) {
     let ours = figures[0].unwrap_or(f64::NAN);
     let cells = figures.map(|figure| match figure {

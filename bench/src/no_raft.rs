@@ -3,10 +3,7 @@
 
 use crate::network::Outbox;
 use crate::{Command, Durable, Server, View, command, number};
-use noraft::{
-    Action, ClusterConfig, Log, LogEntries, LogEntry, LogIndex, LogPosition, Node, NodeGeneration, NodeId,
-    Term,
-};
+use noraft::{Action, ClusterConfig, Log, LogEntries, LogEntry, LogIndex, LogPosition, Node, NodeId, Term};
 use std::sync::Arc;
 
 pub struct NoRaft {
@@ -98,7 +95,7 @@ impl Server for NoRaft {
         }
         let (term, voted_for) = (Term::new(durable.term), durable.voted_for.map(NodeId::new));
         let log = Log::new(config, entries);
-        let mut node = Node::restart(NodeId::new(id), NodeGeneration::ZERO, term, voted_for, log);
+        let mut node = Node::restart(NodeId::new(id), term, voted_for, log);
         node.actions_mut().for_each(drop);
         let commands = durable.log.iter().map(|(_, n)| command(*n)).collect();
         NoRaft {
@@ -110,10 +107,8 @@ impl Server for NoRaft {
 
     fn restart(&mut self) {
         let node = &self.node;
-        let generation = NodeGeneration::new(node.generation().get() + 1);
         self.node = Node::restart(
             node.id(),
-            generation,
             node.current_term(),
             node.voted_for(),
             node.log().clone(),
@@ -145,7 +140,9 @@ impl Server for NoRaft {
     }
 
     fn receive(&mut self, message: Envelope, out: &mut Outbox<Envelope>) {
-        self.node.handle_message(&message.0);
+        self.node
+            .handle_message(&message.0)
+            .expect("only a snapshot can cause an error");
         self.fit(); // noraft may have truncated its log, or won an election and appended a no-op
         self.work(Some(&message), out);
     }
@@ -159,10 +156,6 @@ impl Server for NoRaft {
 
     fn commit(&self) -> u64 {
         self.node.commit_index().get()
-    }
-
-    fn voted_for(&self) -> Option<u64> {
-        self.node.voted_for().map(NodeId::get)
     }
 
     fn view(&self) -> View {

@@ -154,10 +154,6 @@ impl<const CAUTIOUS: bool> Server for Hosted<CAUTIOUS> {
         self.node.raft.raft_log.committed
     }
 
-    fn voted_for(&self) -> Option<u64> {
-        Some(self.node.raft.vote).filter(|id| *id != INVALID_ID)
-    }
-
     fn view(&self) -> View {
         let raft = &self.node.raft;
         View {

@@ -1,4 +1,4 @@
-//! Runs the same schedules on `raft-core`, raft-rs and noraft. After every step they must agree on terms, leaders, logs, commit indexes and
+//! Runs the same schedules on the core, raft-rs and noraft. After every step they must agree on terms, leaders, logs, commit indexes and
 //! the applied state.
 
 use core_bench::agree::{AnyCluster, Schedule, Step, cluster_of};
@@ -175,10 +175,9 @@ fn a_candidate_without_a_majority_only_raises_the_term() {
     );
 }
 
-/// A server whose log is longer but older must not win an election (§5.4.1). noraft 0.4.0 compares only the lengths, so it elects such a
-/// server, and a committed entry is lost. Random schedules with noraft leave out such elections.
+/// A server whose log is longer but older must not win an election (§5.4.1).
 #[test]
-fn noraft_alone_elects_a_longer_but_older_log() {
+fn nobody_elects_a_longer_but_older_log() {
     let stale_and_long = [
         elect(1),
         Step::Cut(1, 2),
@@ -189,24 +188,16 @@ fn noraft_alone_elects_a_longer_but_older_log() {
         Step::Heal(1, 3),
         Step::Cut(2, 3),
     ];
-    for (mut clusters, wins) in [
-        (without_noraft(&empty(3)), false),
-        (vec![cluster_of::<NoRaft>(&empty(3))], true),
-    ] {
-        let before = play(&mut clusters, &stale_and_long);
-        assert_eq!(
-            (terms(&before[0]), terms(&before[2])),
-            (vec![1; 6], vec![1, 2, 2])
-        );
-        assert_eq!(before[2].commit, 3);
-        let after = play(&mut clusters, &[elect(1)]);
-        assert_eq!(leaders(&after).contains(&1), wins);
-        assert_eq!(
-            after[2].log[..3] == before[2].log[..3],
-            !wins,
-            "only noraft loses a committed entry"
-        );
-    }
+    let mut clusters = all_implementations(&empty(3));
+    let before = play(&mut clusters, &stale_and_long);
+    assert_eq!(
+        (terms(&before[0]), terms(&before[2])),
+        (vec![1; 6], vec![1, 2, 2])
+    );
+    assert_eq!(before[2].commit, 3);
+    let after = play(&mut clusters, &[elect(1)]);
+    assert!(!leaders(&after).contains(&1));
+    assert_eq!(after[2].log[..3], before[2].log[..3]);
 }
 
 /// Runs random schedules and returns the total number of committed entries.
@@ -214,49 +205,48 @@ fn random(
     seeds: u64,
     servers: u64,
     cluster: fn(&[Durable]) -> Vec<Box<dyn AnyCluster>>,
-    avoid_noraft_bugs: bool,
+    has_reads: bool,
 ) -> u64 {
     let (mut committed, mut reads) = (0, 0);
     for seed in 0..seeds {
         let mut clusters = cluster(&empty(servers));
-        let mut schedule = Schedule::new(seed, servers, avoid_noraft_bugs);
+        let mut schedule = Schedule::new(seed, servers, has_reads);
         let mut steps = Vec::new();
         let mut views = clusters[0].views();
         for _ in 0..60 {
-            let step = schedule.next(&views, &clusters[0].votes());
+            let step = schedule.next(&views);
             views = take(&mut clusters, &step, &steps);
             steps.push(step);
         }
         committed += views.iter().map(|view| view.commit).max().unwrap_or(0);
         reads += clusters[0].reads().iter().sum::<u64>();
     }
-    assert!(avoid_noraft_bugs || reads > seeds, "{reads} reads were answered");
+    assert!(!has_reads || reads > seeds, "{reads} reads were answered");
     committed
 }
 
 #[test]
 fn all_agree_on_random_schedules_of_3() {
-    assert!(random(300, 3, all_implementations, true) > 300 * 10);
+    assert!(random(300, 3, all_implementations, false) > 300 * 10);
 }
 
 #[test]
 fn all_agree_on_random_schedules_of_5() {
-    assert!(random(300, 5, all_implementations, true) > 300 * 10);
-}
-
-/// All elections that the paper allows, without exceptions.
-#[test]
-fn raft_core_and_raft_rs_agree_on_any_random_schedule_of_3() {
-    assert!(random(300, 3, without_noraft, false) > 300 * 10);
+    assert!(random(300, 5, all_implementations, false) > 300 * 10);
 }
 
 #[test]
-fn raft_core_and_raft_rs_agree_on_any_random_schedule_of_5() {
-    assert!(random(300, 5, without_noraft, false) > 300 * 10);
+fn the_core_and_raft_rs_agree_on_random_schedules_with_reads_of_3() {
+    assert!(random(300, 3, without_noraft, true) > 300 * 10);
 }
 
 #[test]
-fn raft_core_and_raft_rs_agree_on_elections_with_pre_vote() {
-    assert!(random(300, 3, cautious, false) > 300 * 10);
-    assert!(random(300, 5, cautious, false) > 300 * 10);
+fn the_core_and_raft_rs_agree_on_random_schedules_with_reads_of_5() {
+    assert!(random(300, 5, without_noraft, true) > 300 * 10);
+}
+
+#[test]
+fn the_core_and_raft_rs_agree_on_elections_with_pre_vote() {
+    assert!(random(300, 3, cautious, true) > 300 * 10);
+    assert!(random(300, 5, cautious, true) > 300 * 10);
 }
