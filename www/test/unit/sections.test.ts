@@ -1,4 +1,4 @@
-// Every citation of the paper or the thesis names an existing section. docs/SECTIONS.md lists them.
+// Every citation of the paper or the thesis names an existing section. ../sections.txt lists them.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -16,7 +16,7 @@ const PLACES = [
 ];
 const TEXT = /\.(rs|ts|js|md|raft|html|css)$|^order$/;
 /** Generated files, and files with numbers that are not citations. */
-const SKIPPED = /^(target|node_modules|pkg|gallery|SECTIONS\.md|sections\.test\.ts)$/;
+const SKIPPED = /^(target|node_modules|pkg|gallery|sections\.test\.ts)$/;
 
 function textsIn(place: string): string[] {
   const name = place.split('/').at(-1) ?? '';
@@ -27,16 +27,6 @@ function textsIn(place: string): string[] {
     .filter((one) => one.isDirectory() || TEXT.test(one.name))
     .flatMap(({ name }) => textsIn(`${place}/${name}`));
 }
-
-/** The first column of each table in docs/SECTIONS.md, by the column's title. */
-const KNOWN = new Map<string, Set<string>>();
-for (const table of readFileSync('docs/SECTIONS.md', 'utf8').matchAll(
-  /^\| (.+) \| .+ \|\n\|---.*\n((?:\|.*\n)+)/gm,
-))
-  KNOWN.set(
-    table[1] ?? '',
-    new Set([...(table[2] ?? '').matchAll(/^\| (\S+) \|/gm)].map(([, first = '']) => first)),
-  );
 
 const NUMBERS = String.raw`\d+(?:\.\d+)*`;
 const LIST = String.raw`(?:§|ch(?:apter|\.) )?${NUMBERS}(?:(?:,| and|, and) §?${NUMBERS})*`;
@@ -56,6 +46,11 @@ function citations(text: string): (readonly [table: string, number: string])[] {
     return numbers.map((number) => [TABLES[which - 1] ?? '', number] as const);
   });
 }
+
+const KNOWN = new Map<string, Set<string>>();
+for (const line of readFileSync('www/test/sections.txt', 'utf8').split('\n'))
+  for (const [table, number] of citations(line).slice(0, 1))
+    KNOWN.set(table, (KNOWN.get(table) ?? new Set<string>()).add(number));
 
 test('citations are found in every form, also across lines', () => {
   expect(
