@@ -52,7 +52,7 @@ export async function fuzzFor(minutes) {
 
 /** The words of the scenario language's grammar, as a dictionary for libFuzzer. */
 function dictionary() {
-  const [, grammar] = readFileSync('docs/SCENARIO.md', 'utf8').split(/```ebnf\n([\s\S]*?)```/);
+  const grammar = readFileSync('docs/scenario.ebnf', 'utf8');
   const words = [...grammar.matchAll(/"([^"]+)"/g)].map(([, word]) => word);
   const all = [...new Set([...words, ...MORE_WORDS, ...ACTIONS])];
   return all.map((word) => `${JSON.stringify(word).replaceAll('\\n', '\\x0a')}\n`).join('');

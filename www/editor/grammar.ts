@@ -1,5 +1,5 @@
 // Knows which words can follow each other in a scenario, and what they mean. The editor's completion and help use it. The words, their
-// limits and their descriptions come from the tables in scenario/; this file adds only their order, as in docs/SCENARIO.md. The engine's
+// limits and their descriptions come from the tables in scenario/; this file adds only their order, as in docs/scenario.ebnf. The engine's
 // parser decides what is correct. This grammar may accept too much, but a test checks that it accepts every shipped scenario.
 
 import { valueText } from '../engine/engine.ts';
@@ -51,7 +51,7 @@ export interface ScenarioContext {
 const isLimited = ([first = '']: readonly string[]): boolean => /^(number|text)$/.test(first);
 
 /**
- * The grammar of a statement, in the notation of docs/SCENARIO.md. A word in capitals is a variable, `<name>` refers to another rule,
+ * The grammar of a statement, in the notation of docs/scenario.ebnf. A word in capitals is a variable, `<name>` refers to another rule,
  * `(a|b)` is a choice, `[a]` is optional, and `a+` repeats.
  */
 const GRAMMAR: Readonly<Record<string, string>> = {

@@ -1,21 +1,41 @@
-//! Writes the settings to `docs/SCENARIO.md`, as tables and as a part of the grammar.
+//! Writes the settings to the tables of `docs/SCENARIO.md`, and to the grammar in `docs/scenario.ebnf`.
 
 use crate::kind::Form;
 use crate::scope::Scopes;
 use crate::setting::{Row, rows};
+use raft_trace::Protocol;
 
-/// The manual with the table of settings and the grammar for them.
+/// The manual with new tables of the settings.
 pub(crate) fn manual(page: &str) -> String {
-    let page = with_part(page, "\n### ", "\n## Rules", &tables());
-    with_part(&page, "\nset       = ", "\ncommand   = ", &grammar())
+    let (before, chapter) = page.split_at(page.find("\n## Settings").expect("a chapter about settings"));
+    let settings = tables() + &protocols();
+    before.to_owned() + &with_part(chapter, "\n### ", "\n## Rules", &settings)
 }
 
-/// Replaces what stands between the first `start` after `## Settings` and the next `end`, with the start.
-fn with_part(page: &str, start: &str, end: &str, part: &str) -> String {
-    let settings = page.find("\n## Settings").expect("a chapter about settings");
-    let from = settings + page[settings..].find(start).expect("the start of the part");
-    let to = from + page[from..].find(end).expect("the end of the part");
-    format!("{}{part}{}", &page[..from], &page[to..])
+/// The grammar with a new rule for the settings.
+pub(crate) fn grammar(rules: &str) -> String {
+    with_part(rules, "\nset       = ", "\ncommand   = ", &alternatives())
+}
+
+/// Replaces what stands between the first `start` and the next `end`, with the start.
+fn with_part(text: &str, start: &str, end: &str, part: &str) -> String {
+    let from = text.find(start).expect("the start of the part");
+    let to = from + text[from..].find(end).expect("the end of the part");
+    format!("{}{part}{}", &text[..from], &text[to..])
+}
+
+/// Says which settings each protocol has.
+fn protocols() -> String {
+    let words = |protocol| {
+        let rows = rows().into_iter().filter(|row| row.protocol == protocol);
+        let words: Vec<String> = rows.map(|row| format!("`{}`", row.word)).collect();
+        words.join(", ")
+    };
+    let (own, shared) = (words(Some(Protocol::TwoPhaseCommit)), words(None));
+    let sentences = format!(
+        "Only [two-phase commit](#two-phase-commit) has these: {own}. It shares these with Raft: {shared}."
+    );
+    format!("\n### In each protocol\n\n{sentences}\n")
 }
 
 /// A table for each group of settings.
@@ -30,7 +50,7 @@ fn tables() -> String {
     }
     let tables = groups.into_iter().map(|(name, lines)| {
         let (first, rest) = name.split_at(1);
-        let head = "| setting | meaning | values | default | only in |\n|---|---|---|---|---|";
+        let head = "| setting | meaning | values | default |\n|---|---|---|---|";
         format!("\n### {}{rest}\n\n{head}\n{lines}", first.to_uppercase())
     });
     tables.collect()
@@ -48,10 +68,10 @@ fn line(row: &Row) -> String {
             for word in words {
                 meaning = meaning.replace(&format!("{word}: "), &format!("`{word}`: "));
             }
-            ("WORD".to_owned(), words.join(", "))
+            ("WORD".to_owned(), format!("`{}`", words.join("`, `")))
         }
         (_, [least, most, word @ ..]) => {
-            let word: String = word.iter().map(|word| format!(", or {word}")).collect();
+            let word: String = word.iter().map(|word| format!(", or `{word}`")).collect();
             (
                 symbol(row).replace("[ \"-\" ] ", "").to_uppercase(),
                 format!("{least} to {most}{word}"),
@@ -65,11 +85,8 @@ fn line(row: &Row) -> String {
         Some(Scopes::Servers) => " [SERVER]",
         Some(Scopes::OneServer) => " SERVER",
     };
-    let protocol = row
-        .protocol
-        .map_or(String::new(), |protocol| format!("{} ", protocol.name()));
     let (word, meaning, initial) = (row.word, meaning.trim_end(), brief(&row.initial));
-    format!("| `{word}{scope} {form}` | {meaning} | {values} | {initial} | {protocol}|\n")
+    format!("| `{word}{scope} {form}` | {meaning} | {values} | {initial} |\n")
 }
 
 /// What the grammar calls the value of a setting.
@@ -93,7 +110,7 @@ fn scope(row: &Row) -> &'static str {
 }
 
 /// What can follow `set`, one setting a line.
-fn grammar() -> String {
+fn alternatives() -> String {
     let lines = rows().into_iter().map(|row| {
         let Form(kind, values) = &row.form;
         let quoted = |values: &[String]| {

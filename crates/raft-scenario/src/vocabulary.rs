@@ -2,7 +2,7 @@
 
 use crate::fault::CONTROLS;
 use crate::kind::Form;
-use crate::manual::{brief, manual};
+use crate::manual::{brief, grammar, manual};
 use crate::parse::command::{OPERATIONS, command_words};
 use crate::parse::expect::{EXPECTS, PROPERTIES};
 use crate::parse::line::LINES;
@@ -27,6 +27,7 @@ fn the_committed_words_are_these() {
         ("www/generated/rules.ts", rules()),
         ("www/generated/faults.ts", faults()),
         ("docs/SCENARIO.md", manual(&read("docs/SCENARIO.md"))),
+        ("docs/scenario.ebnf", grammar(&read("docs/scenario.ebnf"))),
     ];
     old.retain(|(name, text)| read(name) != *text);
     for (name, text) in &old {

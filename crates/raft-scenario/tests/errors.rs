@@ -564,7 +564,7 @@ fn a_message_is_named_by_its_number_or_by_kind_and_link() {
 
 #[test]
 fn every_word_is_in_the_grammar() {
-    let page = include_str!("../../../docs/SCENARIO.md");
+    let grammar = include_str!("../../../docs/scenario.ebnf");
     for line in [
         "?",
         "@0ms ?",
@@ -592,8 +592,8 @@ fn every_word_is_in_the_grammar() {
             .filter(|word| !word.is_empty() && !word.contains(' '))
         {
             assert!(
-                page.contains(&format!("\"{word}\"")),
-                "{word} is not in the grammar of docs/SCENARIO.md"
+                grammar.contains(&format!("\"{word}\"")),
+                "{word} is not in docs/scenario.ebnf"
             );
         }
     }
