@@ -1,7 +1,7 @@
 // Takes screenshots of the stage and the workbench in `screenshots/`. Look at all of them after each change to the page.
 // Also renews the pictures in docs/gallery, which the README and the previews of links show.
 
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Page, test } from '@playwright/test';
 import { chooseScenario, open, usedWorkbench } from '../browser/page.ts';
@@ -137,6 +137,19 @@ test.describe('the examples of the manual', () => {
   test('the command line', () => {
     const [, flags = ''] = /^raft (picture .*) -o /m.exec(readFileSync('docs/CLI.md', 'utf8')) ?? [];
     execFileSync('cargo', ['run', '-qp', 'raft-cli', ...`${flags} -o docs/gallery/crash.svg`.split(' ')]);
+  });
+
+  test('the hunt in a library', async ({ page }, info) => {
+    test.slow();
+    const [library, file] = [info.outputPath('library'), info.outputPath('failure.html')];
+    execFileSync('python3', ['-m', 'pip', 'install', '--quiet', '--target', library, 'pysyncobj==0.3.17']);
+    const hunt = ['hunt', '--program', 'python3 pysyncobj_adapter.py', '--html', file];
+    const env = { ...process.env, PYTHONPATH: library };
+    spawnSync('cargo', ['run', '-qp', 'raft-cli', '--', ...hunt], { cwd: 'examples/libraries', env });
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto(`file://${file}`);
+    await page.locator('.server').first().waitFor();
+    await page.screenshot({ path: 'docs/gallery/library.png' });
   });
 });
 
