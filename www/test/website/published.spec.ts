@@ -67,22 +67,26 @@ test('a blog on another origin shows the element and a frame', async ({ page }) 
   await expect(firstServer(page.frameLocator('iframe'))).toBeVisible();
 });
 
-/** Opens a scenario in an earlier release, and returns the link that this release makes for it. */
-async function linkOf(page: Page, release: string, scenario: string): Promise<string> {
-  await page.goto(`${site}releases/${release}/?scenario=${scenario}`);
+/** What follows the `#` of the link that the page shares. It ends with the fingerprint of the page's own run. */
+async function sharedLink(page: Page): Promise<string> {
   await expect(firstServer(page)).toBeVisible();
-  await page.keyboard.press('End');
-  await expect(page).toHaveURL(/#raft.*\/is=/);
-  return new URL(page.url()).hash;
+  await page.keyboard.press('s');
+  const field = page.getByRole('textbox', { name: /to copy/i });
+  await expect(field).toHaveValue(/#raft.*\/is=/);
+  const { hash } = new URL(await field.inputValue());
+  await page.keyboard.press('Escape');
+  return hash;
 }
 
-/** A scenario of this version whose run differs today, if there is one. */
+const fingerprintIn = (link: string) => /\/is=\w+/.exec(link)?.[0];
+
+/** A scenario of this version whose run differs today, if there is one. 0.1.0 opens none of a subfolder by its name. */
 function changedSince(version: string): string | undefined {
   const lines = (file: string) =>
     readFileSync(`crates/raft-lab/tests/released/${version}/${file}`, 'utf8').split('\n');
   const today = lines('today.txt');
   const changed = lines('fingerprints.txt').find(
-    (line) => line.startsWith('scenarios/') && !today.includes(line),
+    (line) => /^scenarios\/[^/]+$/.test(line) && !today.includes(line),
   );
   return changed?.split(' ')[0]?.replace('scenarios/', '');
 }
@@ -92,17 +96,14 @@ for (const { name } of builds(JSON.parse(readFileSync('scripts/releases.json', '
   test(`a link of ${name} ${changed ? 'leads to the release that made it' : 'opens its run'}`, async ({
     page,
   }) => {
-    const link = await linkOf(page, name, changed ?? 'leader-crash');
+    await page.goto(`${site}releases/${name}/?scenario=${changed ?? 'leader-crash'}`);
+    const link = await sharedLink(page);
     await page.goto(site + link);
     if (changed) {
       await page.getByRole('link', { name: 'Open the original run' }).click();
       await expect(page).toHaveURL((url) => url.href.startsWith(`${site}releases/${name}/#`));
     }
-    await expect(firstServer(page)).toBeVisible();
-    // The page writes the fingerprint of its own run into the address after a step.
-    await page.keyboard.press('Home');
-    await expect(page).not.toHaveURL((url) => url.hash === link);
-    expect(/\/is=\w+/.exec(page.url())?.[0]).toBe(/\/is=\w+/.exec(link)?.[0]);
+    expect(fingerprintIn(await sharedLink(page))).toBe(fingerprintIn(link));
     await expect(page.getByRole('alert')).toHaveCount(0);
   });
 }
