@@ -42,7 +42,9 @@ function stuckWrite(frame: Frame): Statement | null {
     const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === 'command');
     if (!entry || hasMajority(frame, id)) continue;
     const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)));
-    const other = ableLeader(frame)?.id;
+    // A leader of an earlier term has been replaced, whomever it reaches.
+    const able = ableLeader(frame);
+    const other = able && able.term > server.term ? able.id : undefined;
     return {
       text: `${id} reaches only ${reached} servers, so it cannot commit ${entry.text}.`,
       aside: other ? `${other} leads the majority.` : null,

@@ -114,10 +114,15 @@ export class StoryTeller implements Story {
   #begin(event: TraceEvent): void {
     const { servers } = this.#narration.cluster;
     const names = `${inWords(servers.length)} server${servers.length === 1 ? '' : 's'}`;
-    const isRaft = this.#narration.lookup.event(1)?.event.type !== 'ProtocolChosen';
+    const { lookup } = this.#narration;
+    const isRaft = lookup.event(1)?.event.type !== 'ProtocolChosen';
+    const isStarted = lookup
+      .scenario()
+      .script.some(({ latestUs, command }) => latestUs === 0 && command.type === 'timeout');
+    const waiting = isStarted ? null : 'Each waits for a random time.';
     this.#narration.tell(event, 'start', [], () => ({
       text: `${capitalized(names)} start${servers.length === 1 ? 's' : ''}${isRaft ? ' without a leader' : ''}.`,
-      aside: isRaft ? 'Each waits for a random time.' : 'S1 coordinates all writes.',
+      aside: isRaft ? waiting : 'S1 coordinates all writes.',
     }));
   }
 }

@@ -72,13 +72,15 @@ export class Mishaps {
     const { cluster, script } = this.#story;
     if (left.length === 0 || !cluster.isRaft) return null;
     const are = `${cluster.share(left)} ${verb(left, 'is', 'are')} left`;
-    if (!cluster.canDecide(left)) return `Only ${are}: no majority.`;
+    // During a change of members, the servers may count differently. Then no single share explains the outcome.
+    const [isMajority, canDecide] = [cluster.isMajority(left), cluster.canDecide(left)];
+    if (!isMajority && !canDecide) return `Only ${are}: no majority.`;
     const newest = Math.max(...cluster.servers.map(({ role, term }) => (role === 'leader' ? term : 0)));
     const leader = cluster.servers.find(
       ({ name, role, term }) => names.includes(name) && role === 'leader' && term === newest,
     );
     const led = leader && `${verb(names, 'It', leader.name)} was the leader.`;
-    const isNews = script.isOpen && cluster.groups.length === 0;
+    const isNews = isMajority && canDecide && script.isOpen && cluster.groups.length === 0;
     return [led, isNews && `${capitalized(are)}: still a majority.`].filter(Boolean).join(' ') || null;
   }
 }

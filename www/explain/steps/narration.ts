@@ -241,7 +241,10 @@ export class Narration {
 function asOneStep(last: Draft, next: Draft): Draft {
   const { kind, names, text, seq, atUs } = next;
   const [name] = names;
-  const isSame = name !== undefined && last.names.join() === name && text.startsWith(name);
+  const isSame =
+    name !== undefined &&
+    last.names.join() === name &&
+    [last.text, text].every((one) => one.startsWith(name));
   const aside = isSame ? `It${text.slice(name.length)}` : text;
   const isViolation = kind === 'violation' && last.kind !== 'violation' && last.kind !== 'violating';
   if (fits(last.text, aside) && (last.aside === null || (isViolation && last.kind !== 'answered'))) {

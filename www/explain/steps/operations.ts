@@ -368,20 +368,27 @@ export class Operations {
     const goesOn = [...this.#story.rest(traceEvent)].some(
       (next) => next.type === 'Invoked' && clientName(next.client) === client,
     );
-    const { claims = [], ...words } = this.#aboutAnswer(request, outcome);
+    const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
     const result: Claim = goesOn
       ? mentions(client)
       : { type: 'client', names: [client], is: RESULTS[outcome.type] };
     this.#story.tell(traceEvent, 'answered', [client], () => ({ ...words, claims: [result, ...claims] }));
   }
 
-  #aboutAnswer(request: Request, outcome: Of<'Returned'>['outcome']): Statement {
+  /** If the client goes on at once, the picture no longer shows what it had asked for. So the sentence does not name that. */
+  #aboutAnswer(request: Request, outcome: Of<'Returned'>['outcome'], goesOn: boolean): Statement {
     const { client, operation } = request;
-    if (outcome.type === 'Failed') return { text: `${client} learns that it could not ${wish(operation)}.` };
+    const isUnseen = goesOn && !isRead(operation);
+    if (outcome.type === 'Failed')
+      return {
+        text: `${client} learns that ${isUnseen ? 'its write has failed' : `it could not ${wish(operation)}`}.`,
+      };
     if (outcome.type === 'Unknown')
       return {
         text: `${client} stops waiting for an answer.`,
-        aside: isRead(operation) ? null : `It cannot know whether ${entryName(operation)} will be written.`,
+        aside: isRead(operation)
+          ? null
+          : `It cannot know whether ${isUnseen ? 'its change' : entryName(operation)} will be written.`,
       };
     if (isRead(operation)) return this.#aboutRead(request, outcome);
     return {

@@ -30,6 +30,27 @@ const scenario = (name: string): string => readFileSync(`scenarios/${name}.raft`
 const sentence = ({ text, aside }: StoryStep): string => (aside === null ? text : `${text} ${aside}`);
 const told = (text: string): string[] => storyOf(text).story.steps.map(sentence);
 
+test('servers are not said to wait if one of them times out at once', () => {
+  expect(told('raft 1;servers 3;@0ms timeout S1;@1s end').join(' ')).not.toContain('waits for a random time');
+});
+
+test('a removed server that still runs does not make the others a majority', () => {
+  const { story, session } = storyOf(
+    'raft 1;servers 3;@0ms timeout S1;@100ms cut S1->S3;@101ms remove S3;@200ms crash S2',
+  );
+  while (session.lookAhead(201_000, 1000) < 201_000) {}
+  story.readOn(201_000);
+  expect(story.steps.map(sentence)).toContain('S2 crashed.');
+});
+
+test('a write that the picture no longer shows is not named', () => {
+  const steps = told('raft 1;servers 3;@0ms crash S1 S2 S3;@1ms C1 put x=1;@2ms C1 put x=2;@5s end');
+  expect(steps.filter((step) => step.includes('stops waiting'))).toEqual([
+    'C1 stops waiting for an answer. It cannot know whether its change will be written.',
+    'C1 stops waiting for an answer. It cannot know whether x=2 will be written.',
+  ]);
+});
+
 test('the first story is an election and a write', () => {
   expect(told(uncaptioned(scenario('first-value')))).toEqual([
     'Five servers start without a leader. Each waits for a random time.',
@@ -239,7 +260,10 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     ({ clients }, value) => clients.some(({ last }) => last?.stale && last.value === (value ?? null)),
   ],
   [/^(C\d) stops waiting for an answer\./, (frame, id) => client(frame, id)?.last?.outcome === 'unknown'],
-  [/^(C\d) learns that it could not/, (frame, id) => client(frame, id)?.last?.outcome === 'failed'],
+  [
+    /^(C\d) learns that (?:it could not|its write has failed)/,
+    (frame, id) => client(frame, id)?.last?.outcome === 'failed',
+  ],
   [/^(.+) (?:crashed|lost power)\./, each(({ up }) => !up)],
   [/^(S\d)’s disk is full/, each(({ up }) => !up)],
   [/^(.+) restarted\./, each(({ up }) => up)],
