@@ -52,6 +52,33 @@ fn the_entries_that_differ_are_quoted_wherever_they_are() {
 }
 
 #[test]
+fn the_vote_that_elects_a_leader_without_a_committed_entry_is_named() {
+    let vote = |rows: &str| {
+        let run = run(&trace(rows));
+        let mut findings = run.findings.iter();
+        let finding = findings.find(|found| found.check.name() == "LeaderCompleteness");
+        run.vote_for_older_log(finding.expect("a finding"))
+    };
+    let committed = "1 L 1 1 0 11; 2 F 1 1 0 11; 1 L 1 1 2 11; 3 C 2 3 0 1";
+    assert_eq!(
+        vote(&format!("{committed}; 2 F 2 3 0 11; 3 L 2 3 0 1")).as_deref(),
+        Some(
+            "S2 voted for S3 in line 5, although its own log was more up to date. Raft forbids this vote (§5.4.1)."
+        )
+    );
+    // The voter had lost the entry, so its vote was right.
+    assert_eq!(
+        vote(&format!("{committed}; 2 F 1 1 0 1; 2 F 2 3 0 1; 3 L 2 3 0 1")),
+        None
+    );
+    // The vote was in an earlier term than the election that S3 won.
+    assert_eq!(
+        vote(&format!("{committed}; 2 F 2 3 0 11; 3 C 3 3 0 1; 3 L 3 3 0 1")),
+        None
+    );
+}
+
+#[test]
 fn long_commands_are_quoted_where_they_differ() {
     let line = |server: u32| {
         let command = format!("{}{server}{}", "a".repeat(100), "z".repeat(100));

@@ -245,6 +245,7 @@ fn finding(name: &str, run: &JudgedRun, found: &TraceFinding) -> Vec<String> {
     };
     let mut lines = vec![run.with_names(&found.why)];
     lines.extend(run.conflict(found).map(|conflict| run.with_names(&conflict)));
+    lines.extend(run.vote_for_older_log(found).map(|vote| run.with_names(&vote)));
     lines.extend(found.check.demand());
     lines.extend(match run.consequence(found).map(|place| &run.findings[place]) {
         Some(later) => Some(format!(

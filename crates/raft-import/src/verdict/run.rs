@@ -324,7 +324,7 @@ impl JudgedRun {
 }
 
 /// Updates the state. No note tells of an erased vote, because Raft has no such step.
-pub(super) fn apply(state: &mut ClusterState, event: &TraceEvent) {
+pub(crate) fn apply(state: &mut ClusterState, event: &TraceEvent) {
     state.apply(event);
     if let Event::Written { server, write } = &event.event
         && let Some(written) = write.hard_state
