@@ -477,13 +477,29 @@ set client-timeout 300ms
 ";
 
 #[test]
+fn run_tells_a_leader_that_is_cut_off_from_no_leader_and_says_that_it_has_no_remedy() {
+    let scenario =
+        "raft 1;@0s timeout S1;@0s load C1 put after 10ms;@1s partition S1 | S2..S5 C1;@3s heal;@4s end";
+    let text = stdout(&raft(&["run", "-"], scenario));
+    let before = |words: &str| -> u64 {
+        let (before, _) = text.split_once(words).unwrap_or_else(|| panic!("{text}"));
+        before.rsplit(' ').next().unwrap().parse().unwrap()
+    };
+    assert!(before(" ms without a leader") + 100 < before(" ms without a working one"));
+    assert_eq!(before(" ms without a working one"), before(" ms from 1000 ms on"));
+    assert!(text.contains("No remedy was found."), "{text}");
+}
+
+#[test]
 fn run_prints_whether_the_operations_are_linearizable() {
     let text = stdout(&raft(&["run", "-"], SCENARIO));
     assert!(text.ends_with("  what clients saw is linearizable\n"), "{text}");
     let text = stdout(&raft(&["run", "-"], STALE));
     let said = "  not linearizable: get x stale returned 1 at 1.9";
     assert!(
-        text.contains(said) && text.contains("no property violated"),
+        text.contains(said)
+            && text.contains("no property violated")
+            && text.contains("That violates no property"),
         "{text}"
     );
     for (scenario, verdict) in [(SCENARIO, "yes"), (STALE, "no")] {

@@ -47,7 +47,7 @@ pub(crate) fn text(Diagnosed { diagnosis, remedies }: &Diagnosed) -> String {
     {
         let _ = writeln!(
             out,
-            "  the longest change of leader took {} ms: a client with a shorter timeout gives up",
+            "  the longest change of leader took {} ms: clients must wait longer, to find the new leader too",
             longest.0 / 1000
         );
     }

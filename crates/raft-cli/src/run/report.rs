@@ -43,7 +43,7 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
     if let Some(wait) = run.longest_wait() {
         let _ = writeln!(out, "{}", longest_wait(&wait));
     }
-    out.push_str(&figures_text(figures));
+    out.push_str(&figures_text(figures, diagnosed));
     out.push_str(&diagnosed.map(diagnosis::text).unwrap_or_default());
     if run.violations().is_empty() {
         let _ = writeln!(out, "  no property violated");
@@ -61,7 +61,11 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
     let _ = match run.linearizable() {
         Verdict::Yes => writeln!(out, "  what clients saw is linearizable"),
         Verdict::No { .. } if reported => writeln!(out, "  so what clients saw is not linearizable"),
-        Verdict::No { since, because } => writeln!(out, "  not linearizable: {because} ({} µs)", since.at.0),
+        Verdict::No { since, because } => writeln!(
+            out,
+            "  not linearizable: {because} ({} µs)\n    That violates no property, because these clients chose a way that does not promise it.",
+            since.at.0
+        ),
         Verdict::Unknown { since } => writeln!(
             out,
             "  whether what clients saw is linearizable nobody knows: too many writes got no answer ({} µs)",
@@ -116,12 +120,17 @@ fn server_text(server: &ServerState) -> String {
 }
 
 /// The figures, in at most three lines.
-fn figures_text(figures: &Figures) -> String {
+fn figures_text(figures: &Figures, diagnosed: Option<&Diagnosed>) -> String {
     let counted = |n: u64, noun: &str| format!("{n} {noun}{}", if n == 1 { "" } else { "s" });
     let leaders = figures.raft.as_ref().map(|raft| {
         let (elections, ms) = (counted(raft.elections, "election"), raft.without_leader_us / 1000);
+        let unserved = diagnosed.map_or(0, |found| found.diagnosis.without_working_leader().0 / 1000);
+        let more = match unserved > ms {
+            true => format!(", {unserved} ms without a working one"),
+            false => String::new(),
+        };
         format!(
-            "{elections}, {} won, {ms} ms without a leader",
+            "{elections}, {} won, {ms} ms without a leader{more}",
             raft.elections_won
         )
     });

@@ -101,6 +101,16 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
 }
 
 impl Diagnosis {
+    /// How long the troubles without a working leader lasted. That includes the time until the followers miss a leader that is cut off.
+    #[must_use]
+    pub fn without_working_leader(&self) -> Duration {
+        let troubles = self
+            .troubles
+            .iter()
+            .filter(|trouble| trouble.effect == Effect::NoLeader);
+        Duration(troubles.map(|trouble| trouble.total.0).sum())
+    }
+
     /// What an operator should know beside the troubles and their remedies, in sentences.
     #[must_use]
     pub fn remarks(&self, remedies: &Remedies) -> Vec<String> {
@@ -133,6 +143,8 @@ impl Diagnosis {
         }
         if remedies.is_cut_short {
             remarks.push("The run is too long to try every remedy: let it end earlier.".into());
+        } else if remedies.found.is_empty() && !self.troubles.is_empty() {
+            remarks.push("No remedy was found.".into());
         }
         remarks
     }
