@@ -96,7 +96,7 @@ export const SETTINGS = [
     group: "log",
     protocol: "raft",
     label: "Snapshot every",
-    description: "A server takes a snapshot when its log has this many applied entries more than it keeps (§7).",
+    description: "A server takes a snapshot when this many applied entries can leave its log (§7).",
   },
   {
     name: "snapshot-keep",

@@ -175,10 +175,10 @@ settings! {
         "How long a server needs to apply an entry to its state machine. Replies wait for this."
         "It applies one entry after another. Reads wait too, but Raft goes on.";
     SnapshotEvery snapshot_every "snapshot-every" Option<u32> = None, Or("never", 1..=limits::SNAPSHOT_EVERY), RAFT, log "Snapshot every"
-        "A server takes a snapshot when its log has this many applied entries more than it keeps (§7).";
+        "A server takes a snapshot when this many applied entries can leave its log (§7).";
     SnapshotKeep snapshot_keep "snapshot-keep" u32 = 0, 0..=limits::SNAPSHOT_EVERY, RAFT, log "Entries kept"
         "How many of the latest applied entries the log keeps then. A follower that is not further behind needs no snapshot."
-        "The snapshot ends before these entries. A snapshot that a command demands replaces them too.";
+        "The snapshot ends before these entries. The command `snapshot` keeps none.";
     Restore restore "restore" Duration = Duration(0), limits::RESTORE, RAFT, log "Snapshot restore"
         "How long a server needs to restore a received snapshot. It acknowledges the snapshot only then."
         "Until then it keeps its old state.";

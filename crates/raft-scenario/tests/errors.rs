@@ -125,19 +125,19 @@ fn columns_count_characters() {
 fn each_line_of_the_header_stands_once_and_settings_before_commands() {
     assert_eq!(
         refusal("seed 1\nseed 2"),
-        "line 5, column 1: found \"seed\", expected seed only once, but it is already set above"
+        "line 5, column 1: found \"seed\", expected seed only once: change the line above that sets it"
     );
     assert_eq!(
         refusal("set loss 1%; set loss 2%"),
-        "column 18: found \"loss\", expected loss only once, but it is already set above"
+        "column 18: found \"loss\", expected loss only once: change the line above that sets it"
     );
     assert_eq!(
         refusal("set loss S1->S2 1%; set loss S2->S1 1%; set loss S1->S2 2%"),
-        "column 45: found \"loss\", expected loss S1->S2 only once, but it is already set above"
+        "column 45: found \"loss\", expected loss S1->S2 only once: change the line above that sets it"
     );
     assert_eq!(
         refusal("seed 1; @0ms heal; seed 2"),
-        "column 20: found \"seed\", expected seed only once, but it is already set above"
+        "column 20: found \"seed\", expected seed only once: change the line above that sets it"
     );
     assert_eq!(
         refusal("@0ms heal; set loss 1%"),

@@ -159,7 +159,7 @@ fn mistakes_are_explained() {
         ),
         (
             "vary loss 1%\nvary loss 2%",
-            "line 4, column 6: found \"loss\", expected vary loss only once, but it is already set above",
+            "line 4, column 6: found \"loss\", expected vary loss only once: change the line above that sets it",
         ),
         (
             "vary loss 1%\nvary apply 0\nvary inflight 1",

@@ -111,7 +111,7 @@ impl<'a> Parser<'a> {
 
     pub(crate) fn only_once(&mut self, token: Token<'_>, name: String) -> Result<(), ParseError> {
         if self.has_seen(&name) {
-            return Err(token.unexpected(format!("{name} only once, but it is already set above")));
+            return Err(token.unexpected(format!("{name} only once: change the line above that sets it")));
         }
         self.seen.push(name);
         Ok(())
