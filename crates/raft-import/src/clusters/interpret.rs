@@ -16,6 +16,7 @@ use crate::verdict::coverage::{self, Shown};
 use crate::verdict::finding::{Check, TraceFinding};
 use crate::verdict::run::{BrokenLine, JudgedRun, Source, locate, place};
 use crate::words::{label, listed};
+use raft_trace::Gravity;
 use raft_trace::Property;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -160,6 +161,14 @@ fn misfit(runs: &[JudgedRun]) -> Option<(Reverse<(usize, u64)>, usize)> {
     Some((Reverse(first), runs.iter().map(amount).sum()))
 }
 
+/// `None` without a finding. Otherwise whether one of them is a violation.
+fn harm(runs: &[JudgedRun]) -> Option<bool> {
+    let findings = runs.iter().flat_map(|run| &run.findings);
+    findings
+        .map(|found| found.check.gravity() == Gravity::Violation)
+        .max()
+}
+
 impl Test<'_> {
     fn best_reading(&self, answers: &Answers, question: &mut Option<Question>) -> (Style, Vec<JudgedRun>) {
         let (mut style, signs) = Style::of(&self.transcript.rows, self.names, answers);
@@ -175,9 +184,8 @@ impl Test<'_> {
             let other = self.replay(style.flipped(habit), false);
             // Counting from 0 can hide a real mistake by one, so the user decides.
             let asks = habit == Habit::CountsFromZero;
-            let is_clean = |runs: &[JudgedRun]| runs.iter().all(|run| run.findings.is_empty());
-            // A guess must not cause a finding.
-            let accuses = is_clean(&runs) && !is_clean(&other);
+            // A guess must not cause a finding, or make a violation of a wrong step.
+            let accuses = harm(&other) > harm(&runs);
             if misfit(&other) < misfit(&runs) && !accuses && (!asks || misfit(&other).is_none()) {
                 (style, runs) = (style.flipped(habit), other);
                 if asks {
