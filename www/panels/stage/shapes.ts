@@ -27,7 +27,7 @@ export const STORY_SHAPES: Shapes = {
     shape(500, 360, 1.2),
     shape(580, 280, 1.1),
     shape(330, 350, 1),
-    shape(340, 250, 0.85),
+    shape(340, 250, 0.82),
   ],
   logs: [
     shape(270, 316, 2),

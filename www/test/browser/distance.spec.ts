@@ -73,6 +73,8 @@ test.describe('on the stage', () => {
     page,
   }) => {
     await visit(page);
+    await page.keyboard.press('End'); // until the story names the logs, the cluster has their room too
+    await expect(sentence(page)).not.toContainText('Five servers keep');
     const place = () => server(page, /^S4, /).locator('.name').boundingBox();
     const usual = await place();
     for (const key of ['h', 'z']) {
