@@ -31,7 +31,9 @@ const sentence = ({ text, aside }: StoryStep): string => (aside === null ? text 
 const told = (text: string): string[] => storyOf(text).story.steps.map(sentence);
 
 test('servers are not said to wait if one of them times out at once', () => {
-  expect(told('raft 1;servers 3;@0ms timeout S1;@1s end').join(' ')).not.toContain('waits for a random time');
+  expect(told('raft 1;servers 3;@0ms timeout S1;@1s end')[0]).toBe(
+    'Three servers start without a leader. Each has a timer. One runs out at once.',
+  );
 });
 
 test('a removed server that still runs does not make the others a majority', () => {
