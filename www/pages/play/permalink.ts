@@ -23,7 +23,7 @@ import { originalRun } from './original-run.ts';
 /** Longer links are refused without reading them. */
 const LONGEST_LINK = 4 * LONGEST_TEXT;
 /** How long the page may simulate to reach the time in a link, and how long one slice of this is. */
-const SEARCH_MS = 2000;
+const SEARCH_MS = 10_000;
 const SLICE_MS = 40;
 
 const DIFFERS = 'This run differs from the one that the author of the link saw.';
