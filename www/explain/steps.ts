@@ -119,7 +119,7 @@ export class StoryTeller implements Story {
     const isStarted = lookup
       .scenario()
       .script.some(({ latestUs, command }) => latestUs === 0 && command.type === 'timeout');
-    const waiting = isStarted ? 'Each has a timer. One runs out at once.' : 'Each waits for a random time.';
+    const waiting = isStarted ? 'Each has an election timer.' : 'Each waits for a random time.';
     this.#narration.tell(event, 'start', [], () => ({
       text: `${capitalized(names)} start${servers.length === 1 ? 's' : ''}${isRaft ? ' without a leader' : ''}.`,
       aside: isRaft ? waiting : 'S1 coordinates all writes.',

@@ -30,11 +30,14 @@ const scenario = (name: string): string => readFileSync(`scenarios/${name}.raft`
 const sentence = ({ text, aside }: StoryStep): string => (aside === null ? text : `${text} ${aside}`);
 const told = (text: string): string[] => storyOf(text).story.steps.map(sentence);
 
-test('servers are not said to wait if one of them times out at once', () => {
-  expect(told('raft 1;servers 3;@0ms timeout S1;@1s end')[0]).toBe(
-    'Three servers start without a leader. Each has a timer. One runs out at once.',
-  );
-});
+test.each(['timeout S1', 'crash S1;@0ms timeout S1'])(
+  'after "@0ms %s" the first step promises no wait and no timeout',
+  (line) => {
+    expect(told(`raft 1;servers 3;@0ms ${line};@1s end`)[0]).toBe(
+      'Three servers start without a leader. Each has an election timer.',
+    );
+  },
+);
 
 test('a removed server that still runs does not make the others a majority', () => {
   const { story, session } = storyOf(
