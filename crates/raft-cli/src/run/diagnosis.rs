@@ -47,7 +47,7 @@ pub(crate) fn text(Diagnosed { diagnosis, remedies }: &Diagnosed) -> String {
     {
         let _ = writeln!(
             out,
-            "  the longest change of leader took {} ms: clients must wait longer, to find the new leader too",
+            "  the longest change of leader took {} ms; after that, clients still have to find the new leader",
             longest.0 / 1000
         );
     }

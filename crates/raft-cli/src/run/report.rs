@@ -63,7 +63,7 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
         Verdict::No { .. } if reported => writeln!(out, "  so what clients saw is not linearizable"),
         Verdict::No { since, because } => writeln!(
             out,
-            "  not linearizable: {because} ({} µs)\n    That violates no property, because these clients chose a way that does not promise it.",
+            "  not linearizable: {because} ({} µs)\n    That violates no property: these clients use reads or writes that need not be linearizable.",
             since.at.0
         ),
         Verdict::Unknown { since } => writeln!(
