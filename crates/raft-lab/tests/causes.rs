@@ -99,6 +99,10 @@ fn orders_that_come_to_nothing_are_told() {
         ]
     );
     assert_eq!(
+        refused("servers 3;@1ms crash leader;@1s end"),
+        ["The order to stop the leader at 1 ms was not carried out: nobody led."]
+    );
+    assert_eq!(
         refused(
             "servers 3;set storage blocking;@0s remove S2;@0s timeout S1;@1s crash S3;@1s transfer S1->S3;@2s stall S1 50ms;@2s C1 put x=1;@2030ms transfer S1->S3;@2030ms remove S3;@3s end"
         ),

@@ -5,6 +5,9 @@ use raft_core::{ChangeRefusal, Duration, NodeId, Note, TransferRefusal};
 use raft_scenario::{Command, LEADER};
 use raft_trace::{Event, Order, OrderLostBecause, Seq, TraceEvent, WorldTime};
 
+/// The trace does not tell `crash leader` from `pause leader`, so these words stand for all such commands.
+const STOP: &str = "stop the leader";
+
 /// An order that was refused, reached no server, or was given up.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RefusedOrder {
@@ -21,11 +24,11 @@ impl RefusedOrder {
     #[must_use]
     pub fn text(&self) -> String {
         let at = ms(Duration(self.at.0));
-        format!(
-            "{} at {at} was not carried out: {}.",
-            quoted(&self.command),
-            self.why
-        )
+        let order = match self.command.as_str() {
+            STOP => format!("The order to {STOP}"),
+            line => quoted(line),
+        };
+        format!("{order} at {at} was not carried out: {}.", self.why)
     }
 }
 
@@ -80,7 +83,7 @@ fn command(order: &Order, server: NodeId) -> String {
             via: None,
         }
         .to_string(),
-        Order::Stop => "stop the leader".into(),
+        Order::Stop => STOP.into(),
         Order::Command { command } => command.to_string(),
     }
 }
