@@ -83,6 +83,37 @@ fn a_leader_should_hand_over_before_it_is_removed() {
 }
 
 #[test]
+fn a_line_that_did_nothing_does_not_take_the_blame_for_one_that_did() {
+    let crashes = "@500ms crash S3 + @1000ms crash S1";
+    for (script, cause) in [
+        (
+            "@500ms crash S3;@700ms pause S3;@1s crash S1;@1500ms crash S3",
+            crashes,
+        ),
+        ("@500ms crash S3;@600ms crash S3;@1s crash S1", crashes),
+        ("@500ms crash S3;@600ms pause S3;@1s crash S1", crashes),
+        ("@500ms crash S3;@1s crash S1;@1010ms crash S1", crashes),
+        (
+            "@500ms crash S3;@1s crash S1;@1010ms crash leader;@1020ms pause leader",
+            crashes,
+        ),
+        (
+            "@1s crash S1;@1010ms remove S2;@1020ms crash S3",
+            "@1000ms crash S1 + @1020ms crash S3",
+        ),
+        (
+            "@500ms set loss S2->S3 100%;@600ms set loss S2->S3 100%;@1s crash S1",
+            "@500ms set loss S2->S3 100% + @1000ms crash S1",
+        ),
+    ] {
+        for load in ["", "@0s load C1 put every 100ms;"] {
+            let scenario = parse(&format!("servers 3;@0s timeout S1;{load}{script};@4s end"));
+            assert_eq!(blamed(&scenario), [cause], "{load}{script}");
+        }
+    }
+}
+
+#[test]
 fn orders_that_come_to_nothing_are_told() {
     let refused = |text: &str| {
         diagnosed(&parse(text))

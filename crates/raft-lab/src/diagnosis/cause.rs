@@ -119,7 +119,7 @@ impl<'a> Reruns<'a> {
         let later = &faults[faults.partition_point(|line| line.at <= Some(trouble.last))..];
         let question = self.question(trouble, later, real, healthy)?;
         let suspects = |kind| by_suspicion(lines.groups(kind, trouble.last), trouble.first);
-        let mut sets = self.sufficient_sets(&question, suspects(LineKind::Fault), later)?;
+        let mut sets = self.acting_sets(&question, suspects(LineKind::Fault), later, real)?;
         if let Some(set) = sets.first_mut() {
             // Of several faults, a fluke does not show which do harm and which only shift the random values.
             if question.is_fluke && set.iter().any(|line| line.at != set[0].at) {
@@ -144,7 +144,7 @@ impl<'a> Reruns<'a> {
             sets.push(needed);
         }
         sets.iter_mut().for_each(|set| set.sort_by_key(|line| line.place));
-        sets.sort_by_key(|set| set.last().map(|line| line.place));
+        sets.sort_by_key(|set| last_place(set));
         Ok(Cause::Lines(
             sets.into_iter()
                 .map(|set| set.into_iter().cloned().collect())
@@ -182,6 +182,40 @@ impl<'a> Reruns<'a> {
             lucks,
             is_fluke,
         })
+    }
+
+    /// Sufficient sets of faults. Each line of the earliest set, which is called the cause, did something in the real run.
+    ///
+    /// A second `crash S1` does nothing there. But in a trial without the first one, it does the same harm and would get the blame.
+    fn acting_sets(
+        &mut self,
+        question: &Question<'_>,
+        mut suspects: Vec<LineGroup<'a>>,
+        later: &[&'a ScenarioLine],
+        real: &Service,
+    ) -> Result<Vec<LineGroup<'a>>, TooLong> {
+        let mut idle = LineGroup::new();
+        loop {
+            let sets = self.sufficient_sets(question, suspects.clone(), &[later, &idle].concat())?;
+            let has_rivals = |set: &&LineGroup<'a>| suspects.iter().any(|group| !set.contains(&group[0]));
+            let earliest = sets.iter().min_by_key(|set| last_place(set));
+            let Some(named) = earliest.filter(has_rivals) else {
+                return Ok(sets);
+            };
+            let is_idle = |group: &LineGroup<'a>| {
+                named.contains(&group[0]) && self.changes_nothing(&[&idle[..], group].concat(), real)
+            };
+            match suspects.iter().position(is_idle) {
+                Some(place) => idle.extend(suspects.remove(place)),
+                None => return Ok(sets),
+            }
+        }
+    }
+
+    /// Whether a trial shows that the run is the same without these lines.
+    fn changes_nothing(&mut self, lines: &[&ScenarioLine], real: &Service) -> bool {
+        let trial = self.service(lines, Luck::OWN, self.until);
+        trial.is_ok_and(|service| service == *real)
     }
 
     /// Sets of suspects that bring the trouble about while the `absent` lines are left out. No set if it happens without all suspects.
@@ -323,6 +357,11 @@ impl<'a> Reruns<'a> {
         let delay = Duration(2 * settings.election_timeouts().max.0 + settings.client_timeout.0);
         self.until.min(sign.period.end + delay)
     }
+}
+
+/// Where the scenario has the last line of a set.
+fn last_place(set: &[&ScenarioLine]) -> Option<usize> {
+    set.iter().map(|line| line.place).max()
 }
 
 /// Puts those first that are least likely to be the cause: lines after the trouble began, and then those long before it.

@@ -44,6 +44,7 @@ pub struct Observer {
     longest_change: Option<Duration>,
     /// The spells that have ended.
     spells: Vec<Spell>,
+    messages: u64,
 }
 
 impl Observer {
@@ -58,6 +59,7 @@ impl Observer {
             outage.observe(event, &self.cluster, &self.hearing);
         }
         self.orders.observe(event);
+        self.messages += u64::from(matches!(event.event, Event::Sent { .. }));
         if Clients::need(&event.event) {
             let mut clients = std::mem::take(&mut self.clients);
             let ended = self.with_scene(at, |scene| clients.observe(event, scene));
@@ -135,6 +137,7 @@ impl Observer {
             until: now,
             spells,
             answers: self.clients.answers.clone(),
+            messages: self.messages,
         }
     }
 

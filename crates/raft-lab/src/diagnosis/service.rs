@@ -31,7 +31,7 @@ pub enum Effect {
 }
 
 /// One stretch of time with one effect.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Spell {
     pub(super) effect: Effect,
     pub(super) mechanism: Mechanism,
@@ -74,12 +74,14 @@ impl Spell {
 }
 
 /// How a run served its clients up to some time.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Service {
     pub(super) until: WorldTime,
     pub(super) spells: Vec<Spell>,
     /// When each client that asked got an answer.
     pub(super) answers: BTreeMap<ClientId, Vec<WorldTime>>,
+    /// How many messages were sent. This tells runs apart in which clients notice no difference.
+    pub(super) messages: u64,
 }
 
 impl Service {
