@@ -184,9 +184,10 @@ impl<'a> Reruns<'a> {
         })
     }
 
-    /// Sufficient sets of faults. Each line of the earliest set, which is called the cause, did something in the real run.
+    /// Sufficient sets of faults. If a line of the earliest set did nothing in the real run, the search begins again without it.
     ///
     /// A second `crash S1` does nothing there. But in a trial without the first one, it does the same harm and would get the blame.
+    /// A set that holds all suspects is not checked, because no other line could take the blame.
     fn acting_sets(
         &mut self,
         question: &Question<'_>,
@@ -212,7 +213,7 @@ impl<'a> Reruns<'a> {
         }
     }
 
-    /// Whether a trial shows that the run is the same without these lines.
+    /// Whether a trial shows that the run is the same without these lines. False if the budget is used up.
     fn changes_nothing(&mut self, lines: &[&ScenarioLine], real: &Service) -> bool {
         let trial = self.service(lines, Luck::OWN, self.until);
         trial.is_ok_and(|service| service == *real)
