@@ -7,11 +7,13 @@ import { RULES } from '../../www/generated/rules.ts';
 const oneOf = (all: readonly string[]): string =>
   `(?:${[...new Set(all)].sort((a, b) => b.length - a.length || (a < b ? -1 : 1)).join('|')})(?![\\w-])`;
 
+const TIME = '(?:\\d[\\d.]*(?:us|ms|s|min|m|h))+';
+
 export function textMateGrammar(): object {
   const value = [
     { name: 'string.quoted.double.raft', match: '["“](?:\\\\.|[^\\\\"”])*["”]' },
     { name: 'variable.other.raft', match: '\\b[SC]\\d+(?:(?:->|<->|\\.\\.)[SC]\\d+)?\\b' },
-    { name: 'constant.numeric.raft', match: '\\b\\d[\\d.]*(?:us|ms|s|%|ppm|B/s|kB/s)?\\b' },
+    { name: 'constant.numeric.raft', match: `\\b(?:${TIME}|\\d[\\d.]*(?:%|ppm|[kMG]?(?:B|bit)/s)?)\\b` },
     { name: 'support.constant.raft', match: `\\b${oneOf([...words.PROPERTIES, ...words.MEASURES])}` },
   ];
   const line = (name: string, match: string, captures: object) => ({ name, match, captures });
@@ -35,12 +37,12 @@ export function textMateGrammar(): object {
       }),
       {
         name: 'constant.numeric.time.raft',
-        match: '@\\s*\\d[\\d.]*(?:us|ms|s)?(?:\\.\\.\\d[\\d.]*(?:us|ms|s))?',
+        match: `@\\s*(?:${TIME}|\\d[\\d.]*)(?:\\.\\.${TIME})?`,
       },
       { name: 'keyword.control.raft', match: `^\\s*${oneOf(words.LINES)}` },
       {
         name: 'keyword.other.raft',
-        match: `(?<![\\w-])${oneOf([...words.COMMANDS, ...words.OPERATIONS, ...words.EXPECTATIONS])}`,
+        match: `(?<![\\w-])${oneOf([...words.COMMANDS, ...Object.keys(words.ALIASES), ...words.OPERATIONS, ...words.EXPECTATIONS])}`,
       },
       ...value,
     ],

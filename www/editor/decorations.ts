@@ -11,17 +11,19 @@ import {
   ViewPlugin,
   type ViewUpdate,
 } from '@codemirror/view';
+import { ALIASES } from '../generated/language.ts';
 import { COMMANDS, EXPERIMENT_WORDS, HEADERS, OPERATIONS } from '../scenario/language.ts';
 import { parseStatements, timeOf } from './merge-edits.ts';
 
 const WORDS = new Set([
   ...[...HEADERS, ...EXPERIMENT_WORDS, ...OPERATIONS, ...COMMANDS].map(({ name }) => name),
   ...['raft', 'expect'],
+  ...Object.keys(ALIASES),
 ]);
 
 /** The highlighted parts of a line, one group per class: comments, texts, times, names, numbers, and words of the language. */
 const PART =
-  /(#.*)|("(?:\\.|[^"\\])*"?|(?<=^\s*title\s)[^;#]+)|(@\S*)|(?<![\w.-])([SC]\d+(?:->[SC]\d+)?)(?![\w.-])|(?<![\w.-])([+-]?\d[\w.%/]*)|((?<![\w.=-])[a-z][\w-]*)/g;
+  /(#.*)|("(?:\\.|[^"\\])*"?|(?<=^\s*title\s)[^;#]+)|(@\S*)|(?<![\w.-])([SC]\d+(?:<?->[SC]\d+)?)(?![\w.-])|(?<![\w.-])([+-]?\d[\w.%/]*)|((?<![\w.=-])[a-z][\w-]*)/g;
 /** Matches the text before the first word of a statement. Only there, `on` and `off` are commands. */
 const STATEMENT_START = /(^|;|@\S+)\s*$/;
 const CLASSES = ['comment', 'quoted', 'at', 'name', 'number'] as const;

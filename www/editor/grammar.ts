@@ -6,7 +6,7 @@ import { valueText } from '../engine/engine.ts';
 import { propertiesOf } from '../explain/properties.ts';
 import { KINDS, type Protocol } from '../generated/engine.ts';
 import { FAULTS } from '../generated/faults.ts';
-import { MEASURES, PROPERTIES } from '../generated/language.ts';
+import { ALIASES, MEASURES, PROPERTIES } from '../generated/language.ts';
 import { RULES } from '../generated/rules.ts';
 import { EXPECTATIONS } from '../scenario/expectations.ts';
 import {
@@ -18,7 +18,7 @@ import {
   SETTINGS,
 } from '../scenario/language.ts';
 import { isAvailable, kindsOf } from '../scenario/vocabulary.ts';
-import { parseStatements } from './merge-edits.ts';
+import { parseStatements, TIME } from './merge-edits.ts';
 
 /** A word with its explanation. */
 export interface WordHelp {
@@ -66,13 +66,14 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     const { name, scope, kind, values } = setting;
     const words = kind === 'choice' ? values : [kind.toUpperCase(), ...values.slice(2)];
     const rare = canBeRare(setting) ? '[sometimes RANGE SHARE]' : '';
-    return `${name} ${scope.toUpperCase()} (${words.join('|')}) ${rare}`;
+    return `${name} ${scope.toUpperCase().replace(/\w+/, '$&+')} (${words.join('|')}) ${rare}`;
   }).join('|'),
   rule: RULES.map(([name]) => name).join('|'),
-  command: `(${FAULTS.map(([name]) => name).join('|')}|recover) SERVER+ | (timeout|snapshot) SERVER | stall SERVER TIME
-    | clock-jump SERVER JUMP | (transfer|cut|mend) LINK | (add|learner|remove) SERVER [via SERVER]
+  command: `(${FAULTS.map(([name]) => name).join('|')}|recover|timeout|snapshot) SERVER+ | stall SERVER+ TIME
+    | clock-jump SERVER+ JUMP | transfer LINK | (cut|mend) LINK+
+    | (add|learner|remove|${Object.keys(ALIASES).join('|')}) SERVER [via SERVER]
     | voters SERVER+ [via SERVER] | partition <group> (BAR <group>)+ | heal
-    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK) | clients NUMBER | load CLIENT (stop | <load>) | CLIENT <operation> <how>
+    | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | clients NUMBER | load CLIENT+ (stop | <load>) | CLIENT <operation> <how>
     | set <setting> | (off|on) <rule> | say QUOTED [while <expected>] | end`,
   group: '(SERVER|CLIENT)+',
   kind: [...KINDS, 'message'].join('|'),
@@ -93,11 +94,13 @@ const GRAMMAR: Readonly<Record<string, string>> = {
 /** Replaces every character of a quoted text, so that the text counts as one word. */
 const QUOTE = '\u201d';
 
+const RANGE = `${TIME}(\\.\\.${TIME})?`;
+
 /** The variables of the grammar: their form and their description. */
 const VARIABLES: Record<string, readonly [RegExp, string]> = {
   AT: [
-    /^@[\d.]+(us|ms|s)(\.\.[\d.]+(us|ms|s))?$/,
-    'When the command is executed: @ and a number with us, ms or s. In a range, the seed decides when.',
+    new RegExp(`^@${RANGE}$`),
+    'When the command is executed: @ and a number with us, ms, s, m or h. In a range, the seed decides when.',
   ],
   VALUE: [/^\S/, 'The values to try, separated by commas.'],
   SERVER: [
@@ -107,19 +110,16 @@ const VARIABLES: Record<string, readonly [RegExp, string]> = {
   CLIENT: [/^C\d$/, 'A client.'],
   LINK: [
     /^(([SC]\d+|leader)->([SC]\d+|leader)|[\w-]+<->[\w-]+)$/,
-    'One direction between two servers, or between a server and a client. Latency: also two regions, as in europe<->us.',
+    'A link between two servers, or a server and a client: -> is one direction, <-> both. Latency: also two regions, as in europe<->us.',
   ],
   MESSAGE: [/^m\d+$/, 'The number of a message that is travelling.'],
-  TIME: [/^\d+(\.\d+)?(us|ms|s)$/, 'A number with us, ms or s.'],
-  JUMP: [/^[+-]\d+(\.\d+)?(us|ms|s)$/, 'The size of the jump: + or - and a number with us, ms or s.'],
-  RANGE: [
-    /^[\d.]+(us|ms|s)(\.\.[\d.]+(us|ms|s))?$/,
-    'A range such as 150ms..300ms. One time stands for both ends.',
-  ],
+  TIME: [new RegExp(`^${TIME}$`), 'A number with us, ms, s, m or h.'],
+  JUMP: [new RegExp(`^[+-]${TIME}$`), 'The size of the jump: + or - and a number with us, ms, s, m or h.'],
+  RANGE: [new RegExp(`^${RANGE}$`), 'A range such as 150ms..300ms. One time stands for both ends.'],
   NUMBER: [/^\d+$/, 'A whole number.'],
   SHARE: [/^\d+(\.\d+)?(%|ppm)$/, 'A number with % or ppm.'],
   DRIFT: [/^-?\d+(\.\d+)?(%|ppm)$/, 'A number with % or ppm. A negative number means slower.'],
-  RATE: [/^\d+(\.\d+)?[kM]?B\/s$/, 'A number with B/s, kB/s or MB/s.'],
+  RATE: [/^\d+(\.\d+)?[kMG]?(B|bit)\/s$/, 'A number with a unit such as kB/s, MB/s or Mbit/s.'],
   KEY: [/^[\w.-]{1,32}$/, 'Up to 32 letters, digits, _ . or -.'],
   PAIR: [/^[\w.-]{1,32}=[\w.-]{1,32}$/, 'A key, = and a value, each up to 32 letters, digits, _ . or -.'],
   QUOTED: [new RegExp(`^["${QUOTE}]`), 'A text in quotes.'],
@@ -149,6 +149,7 @@ for (const { name, kind, values, initial, description } of SETTINGS)
 for (const [name, section, , description] of RULES)
   for (const word of ['off', 'on']) addHelp(word, name, section, description);
 for (const { name, example, description } of COMMANDS) addHelp('@', name, example, description);
+for (const [alias, name] of Object.entries(ALIASES)) addHelp('@', alias, 'S6', `Another name for “${name}”.`);
 for (const { name, example, description } of OPERATIONS) addHelp('C', name, example, description);
 for (const { name, example, description } of EXPECTATIONS) addHelp('expect', name, example, description);
 for (const protocol of ['twoPhaseCommit', 'raft'] as const)
@@ -263,7 +264,7 @@ export function completionsAt(text: string, at: number, context: ScenarioContext
   const isAllowed = contextFilter(text.slice(0, start), words, protocol);
   const options = [...expected]
     .filter((name) => name !== null)
-    .flatMap((name) => optionsFor(name, words, context))
+    .flatMap((name) => optionsFor(name, words, word, context))
     .filter(({ label }) => isAllowed(label));
   return { from: at - word.length, word, words, options, isRequired: !expected.has(null) };
 }
@@ -301,6 +302,7 @@ function helpScope(words: readonly string[]): string {
 function optionsFor(
   expected: string,
   words: readonly string[],
+  typed: string,
   { servers, clients, atUs }: ScenarioContext,
 ): WordHelp[] {
   const description = VARIABLES[expected]?.[1];
@@ -319,8 +321,11 @@ function optionsFor(
       return withHelp(serverIds);
     case 'CLIENT':
       return withHelp(clientIds);
-    case 'LINK':
-      return withHelp([...serverIds, ...clientIds].flatMap((from) => linksOf(from, serverIds, clientIds)));
+    case 'LINK': {
+      const links = [...serverIds, ...clientIds].flatMap((from) => linksOf(from, serverIds, clientIds));
+      const bothWays = typed.includes('<') && !words.includes('transfer') && !words.includes('vary');
+      return withHelp(bothWays ? links.map((link) => link.replace('->', '<->')) : links);
+    }
     case 'BAR':
       return [{ label: '|', detail: '', description: description ?? '' }];
   }
@@ -344,14 +349,12 @@ const linksOf = (from: string, servers: readonly string[], clients: readonly str
     .filter((to) => to !== from)
     .map((to) => `${from}->${to}`);
 
-/** Header lines that can stand in a text more than once. */
-const REPEATED = /^(region|begin)$/;
-/** Lines that come after the header and before the first command. */
-const BEFORE_COMMANDS = /^(set|off|on|vary|runs|measure)$/;
+/** Lines that are offered again. A preset has a title, which a later one replaces. */
+const REPEATED = /^(title|region|begin|set|off|on|vary)$/;
 
 /**
- * Decides which completions fit the protocol and the lines before the statement. Header lines come first, each once, then settings, then
- * commands and expectations.
+ * Decides which completions fit the protocol and the lines before the statement. Header lines and settings come first, in any order
+ * because they can follow a preset. Then come commands and expectations.
  */
 function contextFilter(
   textBefore: string,
@@ -372,12 +375,9 @@ function contextFilter(
   }
   const earlier = parseStatements(textBefore).map((statement) => statement.text.split(/\s/)[0] ?? '');
   const hasCommands = earlier.some((word) => word.startsWith('@') || word === 'expect');
-  const hasSettings = hasCommands || earlier.some((word) => BEFORE_COMMANDS.test(word));
   return (label) => {
     if (label === 'raft') return earlier.length === 0;
     if (label.startsWith('@') || label === 'expect') return earlier.length > 0;
-    if (/^(runs|measure)$/.test(label) && earlier.includes(label)) return false;
-    if (BEFORE_COMMANDS.test(label)) return earlier.length > 0 && !hasCommands;
-    return earlier.length > 0 && !hasSettings && (REPEATED.test(label) || !earlier.includes(label));
+    return earlier.length > 0 && !hasCommands && (REPEATED.test(label) || !earlier.includes(label));
   };
 }

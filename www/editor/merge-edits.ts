@@ -15,7 +15,10 @@ export interface Statement {
 }
 
 const HEADER = /^(raft|title|protocol|servers|voters|clients|seed|vary|runs|measure)\b/;
-const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1000, s: 1_000_000 };
+const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1000, s: 1e6, m: 60e6, min: 60e6, h: 3600e6 };
+/** The pattern of a time such as `1.5s` or `1m30s`. */
+export const TIME = String.raw`(?:\d+(?:\.\d+)?\s*(?:${Object.keys(UNITS).join('|')}))+`;
+const AT = new RegExp(String.raw`^@\s*(${TIME})(?:\.\.\S+)?(?!\S)`);
 
 /** The statements of a text, in order. Invalid ones are included. A `;` or `#` in quotes does not end a statement, except in a title. */
 export function parseStatements(text: string): Statement[] {
@@ -33,8 +36,12 @@ export function parseStatements(text: string): Statement[] {
 
 /** The time of a command in µs, or its earliest time; `null` for other statements. */
 export function timeOf(statement: string): number | null {
-  const [, number, unit] = /^@\s*(\d+(?:\.\d+)?)\s*(us|ms|s)(?:\.\.\S+)?(?!\S)/.exec(statement) ?? [];
-  return number === undefined ? null : Math.round(Number(number) * (UNITS[unit ?? ''] ?? 0));
+  const time = AT.exec(statement)?.[1];
+  if (time === undefined) return null;
+  let sum = 0;
+  for (const [, number, unit = ''] of time.matchAll(/([\d.]+)\s*([a-z]+)/g))
+    sum += Number(number) * (UNITS[unit] ?? 0);
+  return Math.round(sum);
 }
 
 /**
@@ -50,11 +57,13 @@ export function mergeEdits(
   if (canonical === current) return written;
   const [before, after] = [canonicalLines(canonical), canonicalLines(current)];
   const authorsLines = new Set(canonicalLines(canonicalAtOpening));
+  const formatted = format(written);
+  const spelled = parseStatements(formatted);
   let text = written;
-  let places = locateLines(parseStatements(text), before);
+  let places = locateLines(parseStatements(text), spelled, before);
   if (places === null) {
-    text = format(text);
-    places = locateLines(parseStatements(text), before);
+    text = formatted;
+    places = locateLines(spelled, spelled, before);
   }
   if (places === null) return current;
   const edits: Edit[] = [];
@@ -69,6 +78,8 @@ export function mergeEdits(
       const replacement = subject === null ? -1 : newLines.findIndex((other) => subjectOf(other) === subject);
       if (replacement < 0) {
         changes.push(...(authorsLines.has(line) ? commentOut(text, place) : remove(text, place)));
+        // Otherwise these would take effect again.
+        for (const earlier of place.overrides) changes.push(...commentOut(text, earlier));
         continue;
       }
       changes.push([place.from, place.to, ...(newLines.splice(replacement, 1) as [string])]);
@@ -93,14 +104,35 @@ const canonicalLines = (text: string): string[] =>
     .split('\n')
     .map((line) => line.replace(/^(@\S+) +/, '$1 '));
 
+/** A statement that is in effect, with the earlier ones that it overrides. */
+interface Place extends Statement {
+  readonly overrides: readonly Statement[];
+}
+
+/** The statements that no later one overrides. `spelled` has the same statements in their canonical spelling. */
+function inEffect(statements: readonly Statement[], spelled: readonly Statement[]): Place[] {
+  const places = new Map<string | number, Place>();
+  for (const [n, statement] of statements.entries()) {
+    const subject = subjectOf(spelled[n]?.text ?? '');
+    const key = subject === null || subject === 'vary' ? n : subject;
+    const earlier = places.get(key);
+    places.delete(key); // so that the later statement determines the order
+    places.set(key, { ...statement, overrides: earlier ? [...earlier.overrides, earlier] : [] });
+  }
+  return [...places.values()];
+}
+
 /** The author's statement for each line of the canonical text; `undefined` for defaults that the author left out. `null` if the texts do not match. */
 function locateLines(
   statements: readonly Statement[],
+  spelled: readonly Statement[],
   lines: readonly string[],
-): (Statement | undefined)[] | null {
+): (Place | undefined)[] | null {
+  // A shorthand such as `cut S1<->S2` is several canonical lines.
+  if (statements.length !== spelled.length) return null;
   if (statements.some(({ text }) => text.startsWith('@') && timeOf(text) === null)) return null;
-  const byKind = new Map<string, Statement[]>();
-  for (const statement of statements) {
+  const byKind = new Map<string, Place[]>();
+  for (const statement of inEffect(statements, spelled)) {
     const kind = kindOf(statement.text);
     byKind.set(kind, [...(byKind.get(kind) ?? []), statement]);
   }
@@ -113,12 +145,13 @@ function locateLines(
 
 /** The kind of a statement. The canonical text keeps the order of statements of one kind, except that commands are ordered by time. */
 const kindOf = (statement: string): string =>
-  HEADER.exec(statement)?.[1] ?? /^(?:@|(?:expect|region|begin)\b)/.exec(statement)?.[0] ?? 'set';
+  HEADER.exec(statement)?.[1] ??
+  /^(?:@|(?:expect|region|begin)\b)/.exec(statement)?.[0] ??
+  (/^(set|on|off)\b/i.test(statement) ? 'set' : 'unknown');
 
 /** What a header or setting line is about. A new line with the same subject replaces the old one. `null` for other lines. */
 const subjectOf = (line: string): string | null =>
-  HEADER.exec(line)?.[1] ??
-  (/^(set|on|off) /.test(line) ? line.replace(/^on /, 'off ').replace(/^(set .*) \S+$/, '$1') : null);
+  HEADER.exec(line)?.[1] ?? /^(set|off) \S+( S\d+| \S+>\S+)?/.exec(line.replace(/^on /, 'off '))?.[0] ?? null;
 
 const endOfLine = (text: string, from: number): number => {
   const end = text.indexOf('\n', from);

@@ -506,6 +506,13 @@ export const COMMANDS = [
   'end',
 ] as const;
 
+/** Other names of commands, each with the canonical one. */
+export const ALIASES = {
+  'promote': 'add',
+  'add-voter': 'add',
+  'add-learner': 'learner',
+} as const;
+
 /** Words that can follow a time and a client. */
 export const OPERATIONS = [
   'put',

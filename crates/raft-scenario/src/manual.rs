@@ -102,10 +102,10 @@ fn symbol(row: &Row) -> &'static str {
 fn scope(row: &Row) -> &'static str {
     match row.scopes {
         None => "",
-        Some(Scopes::Links) => "[ link ]",
-        Some(Scopes::LinksOrRegions) => "[ link | name \"<->\" name ]",
-        Some(Scopes::Servers) => "[ server ]",
-        Some(Scopes::OneServer) => "server",
+        Some(Scopes::Links) => "[ links ]",
+        Some(Scopes::LinksOrRegions) => "[ links | name \"<->\" name ]",
+        Some(Scopes::Servers) => "[ servers ]",
+        Some(Scopes::OneServer) => "servers",
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::fault::CONTROLS;
 use crate::kind::Form;
 use crate::manual::{brief, grammar, manual};
-use crate::parse::command::{OPERATIONS, command_words};
+use crate::parse::command::{ALIASES, OPERATIONS, command_words};
 use crate::parse::expect::{EXPECTS, PROPERTIES};
 use crate::parse::line::LINES;
 use crate::parse::parser::Keywords;
@@ -72,6 +72,11 @@ fn language() -> String {
     names(&mut text, "Words that can start a line.", "LINES", LINES);
     let commands = command_words().into_iter();
     list(&mut text, "Words that can follow a time.", "COMMANDS", commands);
+    text += "\n/** Other names of commands, each with the canonical one. */\nexport const ALIASES = {\n";
+    for (alias, command) in ALIASES {
+        text += &format!("  '{alias}': '{command}',\n");
+    }
+    text += "} as const;\n";
     names(
         &mut text,
         "Words that can follow a time and a client.",

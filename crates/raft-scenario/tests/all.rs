@@ -8,4 +8,5 @@ mod experiments;
 mod files;
 mod format;
 mod header;
+mod shorthands;
 mod spelling;

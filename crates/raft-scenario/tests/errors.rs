@@ -122,23 +122,7 @@ fn columns_count_characters() {
 }
 
 #[test]
-fn each_line_of_the_header_stands_once_and_settings_before_commands() {
-    assert_eq!(
-        refusal("seed 1\nseed 2"),
-        "line 5, column 1: found \"seed\", expected seed only once: change the line above that sets it"
-    );
-    assert_eq!(
-        refusal("set loss 1%; set loss 2%"),
-        "column 18: found \"loss\", expected loss only once: change the line above that sets it"
-    );
-    assert_eq!(
-        refusal("set loss S1->S2 1%; set loss S2->S1 1%; set loss S1->S2 2%"),
-        "column 45: found \"loss\", expected loss S1->S2 only once: change the line above that sets it"
-    );
-    assert_eq!(
-        refusal("seed 1; @0ms heal; seed 2"),
-        "column 20: found \"seed\", expected seed only once: change the line above that sets it"
-    );
+fn settings_come_before_commands() {
     assert_eq!(
         refusal("@0ms heal; set loss 1%"),
         "column 12: found \"set\", expected set earlier, before the first @ or expect line, or a time before it"
@@ -394,7 +378,7 @@ fn names_of_missing_servers_and_clients_are_rejected() {
     );
     assert_eq!(
         refusal("@0ms cut S1"),
-        "column 10: found \"S1\", expected one direction, such as S1->S2 or S2->S1"
+        "column 10: found \"S1\", expected a link: S1->S2 for one direction, or S1<->S2 for both"
     );
     assert_eq!(
         refusal("@0ms cut S1->S1"),
@@ -554,7 +538,7 @@ fn a_message_is_named_by_its_number_or_by_kind_and_link() {
     );
     assert_eq!(
         refusal("@0ms deliver message"),
-        "column 21: found nothing, expected one direction, such as S1->S2 or S2->S1"
+        "column 21: found nothing, expected a link: S1->S2 for one direction, or S1<->S2 for both"
     );
     assert_eq!(
         refusal("@0ms duplicate m7 S1->S2"),

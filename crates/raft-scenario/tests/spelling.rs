@@ -199,7 +199,7 @@ const REFUSED: &[(&str, &str)] = &[
     ),
     ("set loss 10", "found \"10\", expected a unit: 10% or 10ppm"),
     (
-        "set bandwidth 10 Mbit/s",
+        "set bandwidth 10 Mb/s",
         "found \"10\", expected a unit: 10kB/s or 10MB/s",
     ),
     (
@@ -208,11 +208,7 @@ const REFUSED: &[(&str, &str)] = &[
     ),
     (
         "@1s cut S1 S2",
-        "found \"S1\", expected one direction, such as S1->S2 or S2->S1",
-    ),
-    (
-        "@1s cut S1<->S2",
-        "found \"S1<->S2\", expected one direction, such as S1->S2 or S2->S1",
+        "found \"S1\", expected a link: S1->S2 for one direction, or S1<->S2 for both",
     ),
 ];
 

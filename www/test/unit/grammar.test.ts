@@ -40,7 +40,9 @@ test('all words of the engine are offered where they are allowed', () => {
   const settings = engine.SETTINGS.map(({ name }) => name);
   const twoPhase = ['vote-timeout', 'ask-again', 'cooperative-termination'];
   expect(new Set([...offered(`${start}set ‸`), ...twoPhase])).toEqual(new Set(settings));
-  expect(new Set(offered(`${start}@1s ‸`))).toEqual(new Set([...engine.COMMANDS, 'C1']));
+  expect(new Set(offered(`${start}@1s ‸`))).toEqual(
+    new Set([...engine.COMMANDS, ...Object.keys(engine.ALIASES), 'C1']),
+  );
   expect(new Set(offered(`${start}@1s C1 ‸`))).toEqual(new Set(engine.OPERATIONS));
   expect(new Set(offered(`${start}expect ‸`))).toEqual(new Set([...engine.EXPECTATIONS, 'C1']));
   expect(new Set(offered(`${start}expect violation ‸`))).toEqual(new Set(engine.PROPERTIES));
@@ -57,6 +59,7 @@ test('only words that are allowed at a position are offered', () => {
   expect(offered(`${start}se‸`)).not.toContain('servers');
   expect(offered(`${start}@1s heal\n‸`)).toEqual(['@1284500us', 'expect']);
   expect(offered(`${start}runs 5\noff one-vote\n‸`)).toEqual([
+    ...['title', 'protocol', 'voters', 'clients', 'seed', 'region', 'begin'],
     ...['vary', 'measure', 'set', 'off', 'on', '@1284500us', 'expect'],
   ]);
   expect(offered(`${start}@1s crash S1 ‸`)).toEqual(['S2', 'S3', 'leader']);
@@ -71,7 +74,7 @@ test('only words that are allowed at a position are offered', () => {
   ]);
   expect(offered(`${start}set pre-vote ‸`)).toEqual(['on', 'off']);
   expect(offered(`${start}set disk ‸`)).toEqual(['S1', 'S2', 'S3']);
-  expect(offered(`${start}set disk S2 ‸`)).toEqual(['honest', 'lies', 'full']);
+  expect(offered(`${start}set disk S2 ‸`)).toEqual(['honest', 'lies', 'full', 'S1', 'S3']);
   expect(offered(`${start}set client-retry ‸`)).toEqual(['400ms', 'never']);
   expect(offered(`${start}@1s C1 get x ‸`)).toEqual([
     'stale',
@@ -83,7 +86,14 @@ test('only words that are allowed at a position are offered', () => {
   ]);
   expect(offered(`${start}@1s load C1 put ‸`)).toEqual(['every', 'after']);
   expect(offered(`${start}@1s heal; @2s load C1 ‸`)).toEqual(['stop', 'put', 'del', 'get', 'mixed']);
-  expect(offered(`${start}@1s timeout S1 ‸`)).toEqual([]);
+  expect(offered(`${start}@1s transfer S1->S2 ‸`)).toEqual([]);
+});
+
+test('the grammar knows shorthands and larger units', () => {
+  for (const line of ['@3m promote S4', '@1m30s..1h cut S1<->S2 S1->S3', 'set fsync S1 S2 1m'])
+    expect(nextWords(line.split(' ')).has(null), line).toBe(true);
+  expect(offered('raft 1\n@1s cut S1<‸')).toContain('S1<->S2');
+  expect(offered('raft 1\n@1s transfer S1<‸')).not.toContain('S1<->S2');
 });
 
 test('there are no completions in comments, quotes and titles, or after an unknown word', () => {

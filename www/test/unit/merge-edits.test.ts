@@ -68,6 +68,7 @@ test('statements end at line ends, ; and #, but not within quotes', () => {
 
 test('a time is parsed to the microsecond', () => {
   expect(['@1.5ms heal', '@2s', '@7us end', '@1.1ms x'].map(timeOf)).toEqual([1500, 2_000_000, 7, 1100]);
+  expect(['@3m heal', '@1m30s..2m mend', '@1h'].map(timeOf)).toEqual([180e6, 90e6, 3600e6]);
   expect(['crash S1', '@1 heal', '@1sx', '@-1s', 'expect term 1 at 1s'].map(timeOf)).toEqual(
     Array(5).fill(null),
   );
@@ -249,4 +250,19 @@ test('after any commands and undos, the author’s text still describes the run'
     session.free();
   }
   expect(unchanged).toBeGreaterThan(10);
+});
+
+test('an edit below a preset changes the line in effect, and revives no overridden line', () => {
+  const preset = 'raft 1\ntitle A\nset heartbeat 10ms # source\nset inflight 2\n';
+  for (const own of ['set Heartbeat 20ms\n', 'raft 1\ntitle B\nset heartbeat 20ms\nset fsync S1 S2 1s\n']) {
+    const { session, written } = opened(`${preset}${own}@1m heal\n`);
+    for (const line of ['set heartbeat 30ms\n', '']) {
+      const changed = Session.open(session.text().replace('set heartbeat 20ms\n', line));
+      const merged = mergeEdits(written, changed.text(), formatScenario);
+      expect(merged).toContain('set heartbeat 10ms # source');
+      expectSameRun(merged, changed);
+      changed.free();
+    }
+    session.free();
+  }
 });

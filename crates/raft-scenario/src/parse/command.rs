@@ -6,7 +6,7 @@ use crate::kind::Kind;
 use crate::nearest::synonym;
 use crate::setting::READS;
 use crate::text::choice::OPERATION;
-use crate::text::values::{self, Participants, is_client};
+use crate::text::values::{self, Participants, is_client, starts_with_endpoint};
 use crate::{Command, Fault, Keys, Link, Load, LoadKind, Pace, ParseError, Setting, limits};
 use raft_core::{Change, Duration, NodeId};
 use raft_trace::{Endpoint, Handling, Operation, PacketKind, Plan};
@@ -14,16 +14,27 @@ use raft_trace::{Endpoint, Handling, Operation, PacketKind, Plan};
 /// Why some commands cannot name the leader.
 const RUNS: &str = "whoever leads is already running";
 
+/// Other names of commands, each with the canonical one.
+pub(crate) const ALIASES: &[(&str, &str)] = &[
+    ("promote", "add"),
+    ("add-voter", "add"),
+    ("add-learner", "learner"),
+];
+
 /// The commands other than faults.
-const COMMANDS: &Keywords<Command> = &[
+const COMMANDS: &Keywords<Vec<Command>> = &[
     ("stall", |p| {
-        Ok(Command::Stall(p.server()?, p.time(&limits::DISK)?))
+        let (servers, by) = (p.targets(Participants::servers)?, p.time(&limits::DISK)?);
+        Ok(each(servers, |id| Command::Stall(id, by)))
     }),
     ("clock-jump", |p| {
-        Ok(Command::ClockJump(p.server()?, values::jump(p.token())?))
+        let (servers, by) = (p.targets(Participants::servers)?, values::jump(p.token())?);
+        Ok(each(servers, |id| Command::ClockJump(id, by)))
     }),
-    ("timeout", |p| Ok(Command::Timeout(p.server()?))),
-    ("transfer", |p| p.transfer()),
+    ("timeout", |p| {
+        Ok(each(p.targets(Participants::servers)?, Command::Timeout))
+    }),
+    ("transfer", |p| Ok(vec![p.transfer()?])),
     ("add", |p| {
         p.server().and_then(|id| p.change(Change::AddVoter(id)))
     }),
@@ -36,24 +47,30 @@ const COMMANDS: &Keywords<Command> = &[
     ("voters", |p| {
         p.server_list().and_then(|ids| p.change(Change::Voters(ids)))
     }),
-    ("recover", |p| Ok(Command::Recover(p.server_list()?))),
-    ("snapshot", |p| Ok(Command::Snapshot(p.server()?))),
-    ("partition", |p| Ok(Command::Partition(p.groups()?))),
-    ("heal", |_| Ok(Command::Heal)),
-    ("cut", |p| Ok(Command::Cut(p.link()?))),
-    ("mend", |p| Ok(Command::Mend(p.link()?))),
+    ("recover", |p| Ok(vec![Command::Recover(p.server_list()?)])),
+    ("snapshot", |p| {
+        Ok(each(p.targets(Participants::servers)?, Command::Snapshot))
+    }),
+    ("partition", |p| Ok(vec![Command::Partition(p.groups()?)])),
+    ("heal", |p| Ok(vec![p.heal()?])),
+    ("cut", |p| Ok(each(p.links()?, Command::Cut))),
+    ("mend", |p| Ok(each(p.links()?, Command::Mend))),
     ("drop", |p| p.handle(Handling::Drop)),
     ("hold", |p| p.handle(Handling::Hold)),
     ("deliver", |p| p.handle(Handling::Deliver)),
     ("duplicate", |p| p.handle(Handling::Duplicate)),
-    ("clients", |p| p.add_clients()),
+    ("clients", |p| Ok(vec![p.add_clients()?])),
     ("load", |p| p.load()),
-    ("set", |p| Ok(Command::Set(p.setting()?))),
-    ("off", |p| Ok(Command::Set(Setting::Rule(p.rule()?, false)))),
-    ("on", |p| Ok(Command::Set(Setting::Rule(p.rule()?, true)))),
-    ("say", |p| p.say()),
-    ("end", |_| Ok(Command::End)),
+    ("set", |p| Ok(each(p.settings()?, Command::Set))),
+    ("off", |p| Ok(vec![Command::Set(Setting::Rule(p.rule()?, false))])),
+    ("on", |p| Ok(vec![Command::Set(Setting::Rule(p.rule()?, true))])),
+    ("say", |p| Ok(vec![p.say()?])),
+    ("end", |_| Ok(vec![Command::End])),
 ];
+
+fn each<T>(targets: Vec<T>, command: impl Fn(T) -> Command) -> Vec<Command> {
+    targets.into_iter().map(command).collect()
+}
 
 /// The words that can follow a time.
 pub(crate) fn command_words() -> Vec<&'static str> {
@@ -101,25 +118,52 @@ const PACES: &Keywords<Pace> = &[
 ];
 
 impl Parser<'_> {
-    pub(crate) fn command(&mut self) -> Result<Command, ParseError> {
+    /// Parses the rest of a line. A shorthand such as `cut S1<->S2` or `stall S1 S2 1s` gives one command for each link or server.
+    pub(crate) fn commands(&mut self) -> Result<Vec<Command>, ParseError> {
         let token = self.cursor.peek();
         self.no_leader = None;
-        let command = if is_client(token) {
-            self.operation()?
+        let commands = if is_client(token) {
+            vec![self.operation()?]
         } else {
-            let word = self.cursor.peek_word();
-            let chosen = self.name("a client such as C1, or a command:", &command_words());
-            let chosen = chosen.map_err(|error| match synonym(&error.found, &["put", "get", "del"]) {
-                Some(_) if error.found == word.text => word.unexpected(OPERATION),
-                _ => error,
-            })?;
+            let chosen = self.command_word()?;
             match Fault::ALL.get(chosen) {
-                Some(fault) => self.fault(*fault)?,
+                Some(fault) => vec![self.fault(*fault)?],
                 None => (COMMANDS[chosen - Fault::ALL.len()].1)(self)?,
             }
         };
         self.no_leader = Some(NO_COMMAND);
-        self.check_protocol(token, command, Command::protocol)
+        self.check_only(token, commands[0].protocol())?;
+        if self.cursor.clone().name(&["for", "until"]).is_some() {
+            return Err(self.token().unexpected(
+                "no duration: end it with a later command, as in \"@1s pause S1; @6s resume S1\"",
+            ));
+        }
+        self.cursor.end_of_line()?;
+        Ok(commands)
+    }
+
+    /// Parses the first word of a command. Returns its position in [`command_words`].
+    fn command_word(&mut self) -> Result<usize, ParseError> {
+        let words = command_words();
+        if let Some(alias) = self.cursor.name(&names(ALIASES)) {
+            let position = words.iter().position(|word| *word == ALIASES[alias].1);
+            return Ok(position.expect("an alias stands for a command"));
+        }
+        let word = self.cursor.peek_word();
+        let chosen = self.name("a client such as C1, or a command:", &words);
+        chosen.map_err(|error| match synonym(&error.found, &["put", "get", "del"]) {
+            Some(_) if error.found == word.text => word.unexpected(OPERATION),
+            _ => self.suggest_set(error),
+        })
+    }
+
+    fn heal(&mut self) -> Result<Command, ParseError> {
+        if starts_with_endpoint(self.cursor.peek()) {
+            return Err(self.token().unexpected(
+                "nothing after heal, which repairs the whole network: to end one cut, write \"mend S1<->S2\"",
+            ));
+        }
+        Ok(Command::Heal)
     }
 
     fn fault(&mut self, fault: Fault) -> Result<Command, ParseError> {
@@ -141,10 +185,10 @@ impl Parser<'_> {
     }
 
     /// Parses what follows `drop`: `m17`, `AppendEntries S1->S2` or `message S1->S2`.
-    pub(crate) fn handle(&mut self, handling: Handling) -> Result<Command, ParseError> {
+    pub(crate) fn handle(&mut self, handling: Handling) -> Result<Vec<Command>, ParseError> {
         if let Some(message) = values::message(self.cursor.peek()) {
             self.token();
-            return Ok(Command::Handle(handling, message));
+            return Ok(vec![Command::Handle(handling, message)]);
         }
         let protocol = self.scenario.protocol;
         let is_possible = |kind: &PacketKind| kind.protocol().is_none_or(|only| only == protocol);
@@ -152,13 +196,16 @@ impl Parser<'_> {
         let mut names: Vec<&str> = kinds.iter().map(|kind| kind.name()).collect();
         names.push(ANY_MESSAGE);
         let chosen = self.name("a message such as m17, or its kind:", &names)?;
-        let Link { from, to } = self.link()?;
-        Ok(Command::Plan(Plan {
-            handling,
-            kind: kinds.get(chosen).copied(),
-            from,
-            to,
-        }))
+        let kind = kinds.get(chosen).copied();
+        let plan = |Link { from, to }| {
+            Command::Plan(Plan {
+                handling,
+                kind,
+                from,
+                to,
+            })
+        };
+        Ok(each(self.links()?, plan))
     }
 
     /// Parses `get x` or `get x lease`.
@@ -182,12 +229,19 @@ impl Parser<'_> {
         Ok(Command::Clients(count))
     }
 
-    pub(crate) fn load(&mut self) -> Result<Command, ParseError> {
-        let token = self.token();
-        let client = self.participants().client(token)?;
+    pub(crate) fn load(&mut self) -> Result<Vec<Command>, ParseError> {
+        let clients = self.targets(|participants, token| Ok(vec![participants.client(token)?]))?;
         let Some(kind) = self.choose("an operation:", LOADS)? else {
-            return Ok(Command::LoadStop(client));
+            return Ok(each(clients, Command::LoadStop));
         };
+        self.refuse_read_mode()?;
+        let mut ahead = self.cursor.clone();
+        let key = ahead.token();
+        if key.text.starts_with(char::is_alphabetic) && ahead.name(&names(PACES)).is_some() {
+            return Err(key.unexpected(format!(
+                "the key after the pace, as in \"{kind} every 100ms on x\""
+            )));
+        }
         let load = Load {
             kind,
             pace: self.choose("a pace:", PACES)?,
@@ -196,7 +250,23 @@ impl Parser<'_> {
             via: self.via()?,
             within: self.within()?,
         };
-        Ok(Command::Load { client, load })
+        self.refuse_read_mode()?;
+        Ok(each(clients, |client| Command::Load {
+            client,
+            load: load.clone(),
+        }))
+    }
+
+    /// A single `get` can name its read mode, so people try that in a load too.
+    fn refuse_read_mode(&self) -> Result<(), ParseError> {
+        let modes = READS.words();
+        match self.cursor.clone().name(&modes) {
+            Some(mode) => Err(self.cursor.peek().unexpected(format!(
+                "no read mode in a load: write \"set reads {}\" above the first command",
+                modes[mode]
+            ))),
+            None => Ok(()),
+        }
     }
 
     /// Parses the optional `acknowledged-by leader` after a write.
@@ -273,19 +343,25 @@ impl Parser<'_> {
             clients: 0,
             ..self.participants()
         };
-        match participants.link(token)? {
-            Link {
-                from: Endpoint::Server(from),
-                to: Endpoint::Server(to),
-            } => Ok(Command::Transfer(from, to)),
-            _ => Err(token.unexpected("two servers, such as S1->S2")),
+        if token.text.contains('>')
+            && let [link] = participants.links(token)?[..]
+            && let (Endpoint::Server(from), Endpoint::Server(to)) = (link.from, link.to)
+        {
+            return Ok(Command::Transfer(from, to));
         }
+        Err(token.unexpected("the leader and its successor, such as S1->S2 or leader->S2"))
     }
 
     /// Parses the optional `via S1` after a membership change.
-    pub(crate) fn change(&mut self, change: Change) -> Result<Command, ParseError> {
+    pub(crate) fn change(&mut self, change: Change) -> Result<Vec<Command>, ParseError> {
+        // Not a shorthand for two commands, because a leader refuses a change while another is in progress.
+        if starts_with_endpoint(self.cursor.peek()) {
+            return Err(self.token().unexpected(
+                "one server at a time: write a later command for this one, or list all voters, as in \"voters S1 S2 S4\"",
+            ));
+        }
         let via = self.via()?;
-        Ok(Command::Change { change, via })
+        Ok(vec![Command::Change { change, via }])
     }
 
     pub(crate) fn via(&mut self) -> Result<Option<NodeId>, ParseError> {

@@ -60,7 +60,7 @@ impl<'a> Parser<'a> {
             let token = self.cursor.peek();
             let value = match HEADER.get(chosen) {
                 Some((_, read)) => read(self)?,
-                None => Varied::Setting(self.setting_with(&SETTINGS[chosen - HEADER.len()].1)?),
+                None => Varied::Setting(self.varied_setting(&SETTINGS[chosen - HEADER.len()].1)?),
             };
             if let Varied::Setting(setting) = value {
                 self.check_protocol(start, setting, Setting::protocol)?;

@@ -35,9 +35,10 @@ impl Scenario {
                 if !is_first {
                     written.push_str("; ");
                 }
+                let (width, separator) = if is_first { (width, "\n") } else { (0, "; ") };
                 match parser.skip_header_line(&header) {
-                    Some(spelled) => written.push_str(spelled),
-                    None => written.push_str(&parser.spelled(if is_first { width } else { 0 })?),
+                    Some(spelled) => written.push_str(&spelled.join(separator)),
+                    None => written.push_str(&parser.spelled(width)?.join(separator)),
                 }
                 before = parser.cursor.rest();
             }
@@ -66,22 +67,24 @@ fn keep(between: &str, written: &mut String) {
 }
 
 impl Parser<'_> {
-    /// Parses a line of a valid text. Returns its canonical spelling, with at least this width for the time of a command.
-    fn spelled(&mut self, width: usize) -> Result<String, ParseError> {
+    /// Parses a line of a valid text. Returns its canonical spelling, with at least this width for the time of a command. A line such
+    /// as `cut S1<->S2` becomes several.
+    fn spelled(&mut self, width: usize) -> Result<Vec<String>, ParseError> {
         if self.cursor.clone().name(&["raft"]).is_some() {
-            return self.first_line().map(|()| "raft 1".into());
+            return self.first_line().map(|()| vec!["raft 1".into()]);
         }
         let word = self.line()?;
         let mut lines = self.scenario.lines(width);
+        let count = self.scenario.script.len() + self.scenario.settings.len() + self.scenario.expects.len();
         // So that the next command, setting or expectation is the last line again.
         self.scenario.script.clear();
         self.scenario.settings.clear();
         self.scenario.expects.clear();
         self.scenario.experiment = None;
-        let line = match word {
-            "@" | "set" | "off" | "on" | "expect" => lines.pop(),
-            _ => lines.into_iter().rfind(|line| line.starts_with(word)),
-        };
-        Ok(line.unwrap_or_else(|| "protocol raft".into())) // which the canonical form leaves out
+        if matches!(word, "@" | "set" | "off" | "on" | "expect") {
+            return Ok(lines.split_off(lines.len() - count));
+        }
+        let line = lines.into_iter().rfind(|line| line.starts_with(word));
+        Ok(vec![line.unwrap_or_else(|| "protocol raft".into())]) // which the canonical form leaves out
     }
 }

@@ -76,6 +76,7 @@ fn header_lines(mut ahead: Cursor<'_>) -> Vec<(&'static str, usize, Cursor<'_>)>
         let start = ahead.clone();
         let is_command = ahead.name(&["at"]).is_some() || is_time(ahead.peek_word());
         match ahead.name(&words).filter(|_| !is_command).map(|n| words[n]) {
+            None if ahead.name(&["raft"]).is_some() => {}
             None if !is_command => break,
             None | Some("expect") => has_begun = true,
             // Its author may have meant it for the time of the command above, so it is refused.

@@ -1,6 +1,6 @@
 //! Parses a line by its first word, and checks what needs the whole text.
 
-use super::command::{OPERATIONS, command_words};
+use super::command::{ALIASES, OPERATIONS, command_words};
 use super::parser::{Keywords, LAST, Parser, limited, names};
 use crate::protocol::PROGRAM;
 use crate::text::cursor::Token;
@@ -10,8 +10,8 @@ use crate::{Command, Expect, ParseError, Scenario, Setting, Timed, limits};
 use raft_core::{Duration, Span};
 use raft_trace::{Protocol, WorldTime};
 
-/// The words that can start a line. Each line of the header may occur only once. Their order is free, but `set`, `off` and `on` must come
-/// before commands and expectations.
+/// The words that can start a line. Their order is free, but `set`, `off` and `on` must come before commands and expectations. If two
+/// lines set the same thing, the later one wins.
 pub(crate) const LINES: &Keywords<()> = &[
     ("title", |p| p.title()),
     ("protocol", |p| p.choose_protocol()),
@@ -36,13 +36,6 @@ pub(crate) fn is_time(word: Token<'_>) -> bool {
 }
 
 impl<'a> Parser<'a> {
-    /// Parses a command that takes a whole line.
-    pub(super) fn only_command(&mut self) -> Result<Command, ParseError> {
-        let command = self.command()?;
-        self.cursor.end_of_line()?;
-        Ok(command)
-    }
-
     /// Parses `raft 1`.
     pub(crate) fn first_line(&mut self) -> Result<(), ParseError> {
         self.cursor.next_line();
@@ -64,9 +57,12 @@ impl<'a> Parser<'a> {
             let token = self.token();
             self.timed(token.strip_prefix('@').unwrap_or(token))?;
             "@"
+        } else if self.is_beginning() && self.cursor.clone().name(&["raft"]).is_some() {
+            self.first_line()?; // a whole scenario can follow a preset
+            "raft"
         } else {
             let start = self.cursor.clone();
-            let commands = [command_words(), names(OPERATIONS)].concat();
+            let commands = [command_words(), names(ALIASES), names(OPERATIONS)].concat();
             let names = names(LINES);
             let name = self.cursor.name(&names).map_or("", |n| names[n]);
             match name {
@@ -77,7 +73,8 @@ impl<'a> Parser<'a> {
                     self.name(
                         "a time such as @100ms, or a keyword:",
                         &[&names[..], &[PROGRAM]].concat(),
-                    )?;
+                    )
+                    .map_err(|error| self.suggest_set(error))?;
                     return Err(word.unexpected("program on a line of its own, with the program below it"));
                 }
                 "expect" => {}
@@ -86,9 +83,11 @@ impl<'a> Parser<'a> {
                         format!("{name} earlier, before the first @ or expect line, or a time before it");
                     return Err(word.unexpected(expected));
                 }
-                "set" | "off" | "on" | "vary" | "region" => {} // what follows the word may occur only once
+                "set" | "off" | "on" | "vary" | "region" => {}
                 "begin" => self.check_only(word, Some(Protocol::Raft))?,
-                _ => self.only_once(word, name.to_owned())?,
+                // Whoever writes two of these lines wants both measures.
+                "measure" => self.only_once(word, name.to_owned())?,
+                _ => self.seen.push(name.to_owned()),
             }
             self.cursor = start;
             self.choose("a keyword:", LINES)?;
@@ -111,10 +110,9 @@ impl<'a> Parser<'a> {
 
     fn set(&mut self) -> Result<(), ParseError> {
         let token = self.cursor.peek();
-        let setting = self.setting()?;
-        let setting = self.check_protocol(token, setting, Setting::protocol)?;
-        self.only_once(token, setting.target())?;
-        self.scenario.settings.push(setting);
+        for setting in self.settings()? {
+            self.add_setting(token, setting)?;
+        }
         Ok(())
     }
 
@@ -122,8 +120,14 @@ impl<'a> Parser<'a> {
     fn switch(&mut self, holds: bool) -> Result<(), ParseError> {
         let token = self.cursor.peek();
         let setting = Setting::Rule(self.rule()?, holds);
+        self.add_setting(token, setting)
+    }
+
+    /// Removes an earlier setting with the same target, so that `vary` has only one to replace.
+    fn add_setting(&mut self, token: Token<'_>, setting: Setting) -> Result<(), ParseError> {
         let setting = self.check_protocol(token, setting, Setting::protocol)?;
-        self.only_once(token, setting.target())?;
+        let is_same = |old: &Setting| old.scope() == setting.scope() && setting.replaces(old);
+        self.scenario.settings.retain(|old| !is_same(old));
         self.scenario.settings.push(setting);
         Ok(())
     }
@@ -134,23 +138,22 @@ impl<'a> Parser<'a> {
 
     fn timed(&mut self, time: Token<'a>) -> Result<(), ParseError> {
         let Span { min, max } = values::span(time, &limits::TIME)?;
-        if self.scenario.script.len() == limits::COMMANDS {
+        let (at, spread) = (WorldTime(min.0), Duration(max.0 - min.0));
+        self.time = at;
+        let commands = self.commands()?;
+        self.time = LAST;
+        if self.scenario.script.len() + commands.len() > limits::COMMANDS {
             return Err(time.unexpected(format!("at most {} commands", limits::COMMANDS)));
         }
-        self.time = WorldTime(min.0);
-        let timed = Timed {
-            at: self.time,
-            spread: Duration(max.0 - min.0),
-            command: self.command()?,
-        };
-        self.time = LAST;
-        match timed.command {
-            Command::End if min < max => return Err(time.unexpected("one time for the end, not a range")),
-            Command::Clients(_) if min < max => return Err(time.unexpected("one time, not a range")),
-            _ => {}
+        for command in commands {
+            match command {
+                Command::End if min < max => return Err(time.unexpected("one time for the end, not a range")),
+                Command::Clients(_) if min < max => return Err(time.unexpected("one time, not a range")),
+                _ => {}
+            }
+            let place = Timed { at, spread, command }.add_to(&mut self.scenario.script);
+            self.command_times.insert(place, time);
         }
-        let place = timed.add_to(&mut self.scenario.script);
-        self.command_times.insert(place, time);
         Ok(())
     }
 

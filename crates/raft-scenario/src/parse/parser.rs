@@ -1,10 +1,11 @@
 //! What the parser knows, and the parts that several kinds of lines share. Each table of keywords serves three purposes: parsing,
 //! listing the alternatives in errors, and finding the most similar word.
 
+use crate::region::BETWEEN;
 use crate::text::choice::choice;
 use crate::text::cursor::{Cursor, Token};
 use crate::text::plain::{in_original, plain};
-use crate::text::values::{self, Participants};
+use crate::text::values::{self, Participants, starts_with_endpoint};
 use crate::{Link, ParseError, Scenario, Scope, limits};
 use raft_core::{Duration, NodeId, Rule};
 use raft_trace::{Protocol, WorldTime};
@@ -36,8 +37,8 @@ pub(crate) fn read<T>(
 pub(crate) struct Parser<'a> {
     pub(crate) cursor: Cursor<'a>,
     pub(crate) scenario: Scenario,
-    /// Header words and settings that have occurred. Each may occur only once.
-    seen: Vec<String>,
+    /// The header words and `vary` targets that have occurred.
+    pub(crate) seen: Vec<String>,
     /// The tokens with the times of commands and expectations, for error messages. Both have the order of the scenario.
     pub(crate) command_times: Vec<Token<'a>>,
     pub(crate) expect_times: Vec<(WorldTime, Token<'a>)>,
@@ -171,7 +172,7 @@ impl<'a> Parser<'a> {
         read: impl Fn(Token<'_>) -> Result<Vec<T>, ParseError>,
     ) -> Result<Vec<T>, ParseError> {
         let mut list = Vec::new();
-        while list.is_empty() || !self.cursor.comes(&["at", "via", "term", "log"]) {
+        while list.is_empty() || !self.cursor.comes(&["at", "via", "term", "log", "for", "until"]) {
             if !list.is_empty() {
                 self.cursor.name(&["and"]); // as in `S1, S2 and S3`
             }
@@ -208,9 +209,34 @@ impl<'a> Parser<'a> {
         }
     }
 
-    pub(crate) fn link(&mut self) -> Result<Link, ParseError> {
-        let token = self.token();
-        self.participants().link(token)
+    /// Parses the servers, clients or links to which a line applies. Unlike a [list](Parser::list), a value can follow them.
+    pub(crate) fn targets<T: PartialEq>(
+        &mut self,
+        read: fn(Participants, Token<'_>) -> Result<Vec<T>, ParseError>,
+    ) -> Result<Vec<T>, ParseError> {
+        let mut targets = Vec::new();
+        loop {
+            let token = self.token();
+            for target in read(self.participants(), token)? {
+                if targets.contains(&target) {
+                    return Err(token.unexpected("each name only once"));
+                }
+                targets.push(target);
+            }
+            if self.cursor.name(&["and"]).is_none() && !starts_with_endpoint(self.cursor.peek()) {
+                return Ok(targets);
+            }
+        }
+    }
+
+    pub(crate) fn links(&mut self) -> Result<Vec<Link>, ParseError> {
+        let token = self.cursor.peek();
+        if let Some((from, _)) = token.split_once(BETWEEN)
+            && self.known_region(from).is_ok()
+        {
+            return Err(token.unexpected("a link such as S1<->S2, because only latency takes regions"));
+        }
+        self.targets(Participants::links)
     }
 
     pub(crate) fn key(&mut self) -> Result<raft_trace::Text, ParseError> {

@@ -4,54 +4,125 @@ use super::parser::{Parser, names};
 use crate::region::BETWEEN;
 use crate::scope::Scopes;
 use crate::setting::{SETTINGS, Syntax};
+use crate::text::choice::list;
 use crate::text::cursor::Token;
-use crate::text::values::{is_endpoint, is_leader};
+use crate::text::values::{Participants, is_endpoint, is_leader, starts_with_endpoint};
 use crate::{ParseError, RegionName, Scope, Setting};
 
 impl Parser<'_> {
-    /// Parses what follows `set`.
-    pub(super) fn setting(&mut self) -> Result<Setting, ParseError> {
-        let chosen = self.name("a setting:", &names(SETTINGS))?;
-        self.setting_with(&SETTINGS[chosen].1)
-    }
-
-    /// Parses what follows the word of a setting.
-    pub(super) fn setting_with(&mut self, syntax: &Syntax) -> Result<Setting, ParseError> {
-        let scope = match syntax.scopes {
-            Some(allowed) => self.scope(allowed)?,
-            None => Scope::All,
-        };
-        (syntax.read)(scope, &mut self.cursor)
-    }
-
-    /// Parses the link or server of a setting. In a `vary` line, the one before the first value counts for all values.
-    fn scope(&mut self, allowed: Scopes) -> Result<Scope, ParseError> {
-        let next = self.cursor.peek();
-        let between = next.split_once(BETWEEN).filter(|(a, _)| !is_endpoint(a.text));
-        if let Some((a, b)) = between.filter(|_| allowed == Scopes::LinksOrRegions) {
-            let (a, b) = (self.known_region(a)?, self.known_region(b)?);
-            self.token();
-            self.varied.scope = Scope::Regions(a.min(b), a.max(b));
-        } else if !self.varied.is_known {
-            let word = next.text;
-            self.varied.scope = match allowed {
-                Scopes::Links | Scopes::LinksOrRegions
-                    if word.starts_with(['S', 's', 'C', 'c']) || word.contains("->") =>
-                {
-                    Scope::Link(self.link()?)
-                }
-                Scopes::Servers if is_endpoint(word) || is_leader(word) => Scope::Server(self.server()?),
-                Scopes::OneServer => Scope::Server(self.server()?),
-                _ => Scope::All,
+    /// Parses what follows `set`. Returns one setting for each link or server that it names.
+    pub(super) fn settings(&mut self) -> Result<Vec<Setting>, ParseError> {
+        let (word, syntax) = &SETTINGS[self.name("a setting:", &names(SETTINGS))?];
+        let scopes = self.scopes(syntax)?;
+        let setting = self.value("set", syntax, scopes[0])?;
+        let mut rest = self.cursor.clone();
+        rest.name(&["on", "for"]);
+        let late = rest.token();
+        if starts_with_endpoint(late) {
+            let example = match syntax.scopes {
+                None => return Err(same_for_all(late, "set", &setting)),
+                Some(Scopes::Links | Scopes::LinksOrRegions) => "S1<->S2",
+                Some(Scopes::Servers | Scopes::OneServer) => "S1",
             };
+            let value = setting.value();
+            return Err(late.unexpected(format!("the value last, as in \"set {word} {example} {value}\"")));
         }
-        Ok(self.varied.scope)
+        Ok(scopes.iter().map(|scope| setting.with_scope(*scope)).collect())
     }
 
-    fn known_region(&self, token: Token<'_>) -> Result<RegionName, ParseError> {
+    /// Parses one value of a `vary` line. The link or server before the first value counts for all values.
+    pub(super) fn varied_setting(&mut self, syntax: &Syntax) -> Result<Setting, ParseError> {
+        let token = self.cursor.peek();
+        if let Some(regions) = self.regions(syntax)? {
+            self.varied.scope = regions;
+        } else if !self.varied.is_known {
+            let scopes = self.scopes(syntax)?;
+            if let [first, second, ..] = scopes[..] {
+                return Err(token.unexpected(format!(
+                    "one server or one direction: write one vary line for {first} and another for {second}"
+                )));
+            }
+            self.varied.scope = scopes[0];
+        }
+        self.value("vary", syntax, self.varied.scope)
+    }
+
+    /// Parses the value of a setting. `keyword` is `set` or `vary`.
+    fn value(&mut self, keyword: &str, syntax: &Syntax, scope: Scope) -> Result<Setting, ParseError> {
+        let mut ahead = self.cursor.clone();
+        let setting = (syntax.read)(scope, &mut self.cursor);
+        if setting.is_err() && syntax.scopes.is_none() {
+            let first = ahead.peek();
+            while starts_with_endpoint(ahead.token()) {
+                if let Ok(meant) = (syntax.read)(scope, &mut ahead.clone()) {
+                    return Err(same_for_all(first, keyword, &meant));
+                }
+            }
+        }
+        setting
+    }
+
+    /// Parses what stands between the word of a setting and its value. Returns at least one scope.
+    fn scopes(&mut self, syntax: &Syntax) -> Result<Vec<Scope>, ParseError> {
+        if let Some(regions) = self.regions(syntax)? {
+            return Ok(vec![regions]);
+        }
+        let next = self.cursor.peek();
+        let is_named = starts_with_endpoint(next) || next.text.eq_ignore_ascii_case("all");
+        Ok(match syntax.scopes {
+            Some(Scopes::Links | Scopes::LinksOrRegions) if is_named || next.text.contains('>') => {
+                self.links()?.into_iter().map(Scope::Link).collect()
+            }
+            Some(allowed) if is_named || allowed == Scopes::OneServer => {
+                let servers = self.targets(Participants::servers)?;
+                servers.into_iter().map(Scope::Server).collect()
+            }
+            _ => vec![Scope::All],
+        })
+    }
+
+    /// Parses the optional `europe<->us`.
+    fn regions(&mut self, syntax: &Syntax) -> Result<Option<Scope>, ParseError> {
+        let Some((a, b)) = self.cursor.peek().split_once(BETWEEN) else {
+            return Ok(None);
+        };
+        // A region can be named `leader`.
+        let is_link = is_endpoint(a.text) || is_leader(a.text) && self.known_region(a).is_err();
+        if is_link || syntax.scopes != Some(Scopes::LinksOrRegions) {
+            return Ok(None);
+        }
+        let (a, b) = (self.known_region(a)?, self.known_region(b)?);
+        self.token();
+        Ok(Some(Scope::Regions(a.min(b), a.max(b))))
+    }
+
+    /// Improves the error about an unknown first word if that word is a setting, as in `heartbeat 100ms`.
+    pub(super) fn suggest_set(&self, error: ParseError) -> ParseError {
+        let word = self.cursor.peek_word();
+        if error.nearest.is_none() && self.cursor.clone().name(&names(SETTINGS)).is_some() {
+            return word.rather("set before a setting", format!("set {}", word.text));
+        }
+        error
+    }
+
+    pub(super) fn known_region(&self, token: Token<'_>) -> Result<RegionName, ParseError> {
         let name = RegionName::new(token.text);
         let is_known = |name: &RegionName| self.scenario.regions.iter().any(|region| region.name == *name);
         name.filter(is_known)
             .ok_or_else(|| token.unexpected("a region that a line such as region europe S1 S2 names"))
     }
+}
+
+/// The error that this token limits a setting to one server, although all servers share it.
+fn same_for_all(token: Token<'_>, keyword: &str, setting: &Setting) -> ParseError {
+    let mut per_server = Vec::new();
+    for (word, syntax) in SETTINGS {
+        if matches!(syntax.scopes, Some(Scopes::Servers | Scopes::OneServer)) {
+            per_server.push(*word);
+        }
+    }
+    token.unexpected(format!(
+        "only a value, because the whole cluster shares this setting: write \"{keyword} {setting}\". A single server can have its own {}",
+        list(&per_server)
+    ))
 }

@@ -32,11 +32,11 @@ impl Scenario {
     /// Returns the first error and its position.
     pub fn parse_command(&self, line: &str) -> Result<Command, ParseError> {
         read(line, self.world(), |mut parser| {
-            let command = parser.only_command()?;
-            if parser.cursor.next_line() {
+            let mut commands = parser.commands()?;
+            if commands.len() > 1 || parser.cursor.next_line() {
                 return Err(parser.token().unexpected("only one command"));
             }
-            Ok(command)
+            Ok(commands.remove(0))
         })
     }
 
@@ -46,12 +46,12 @@ impl Scenario {
     /// Returns the first error and its position.
     pub fn parse_commands(&self, lines: &str) -> Result<Vec<Command>, ParseError> {
         read(lines, self.world(), |mut parser| {
-            let mut commands = vec![parser.only_command()?];
+            let mut commands = parser.commands()?;
             while parser.cursor.next_line() {
                 if matches!(commands.last(), Some(Command::End)) {
                     return Err(parser.token().unexpected("no command after end"));
                 }
-                commands.push(parser.only_command()?);
+                commands.extend(parser.commands()?);
             }
             Ok(commands)
         })

@@ -29,7 +29,7 @@ pub(crate) fn choice(
 }
 
 /// Joins names as `a, b or c`.
-fn list(names: &[&str]) -> String {
+pub(crate) fn list(names: &[&str]) -> String {
     match names.split_last() {
         Some((last, others)) if !others.is_empty() => format!("{} or {last}", others.join(", ")),
         _ => names.concat(),

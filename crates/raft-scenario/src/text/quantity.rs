@@ -1,18 +1,34 @@
 //! Parses numbers with units. If a text has two readings, the error names both.
 
 use super::cursor::Token;
-use super::units::{Units, is_named};
+use super::units::{TIMES, Units, is_named};
 use crate::ParseError;
 use std::ops::RangeInclusive;
 
 /// Parses a number with one of these units and converts it to the smallest unit: `1.5ms` is 1500. Zero needs no unit.
+/// A time can have several parts, from the largest unit down: `1m30s`.
 pub(crate) fn quantity(text: &str, units: &Units) -> Option<u64> {
     let (number, unit) = split_unit(text.trim_start());
     if unit.is_empty() {
         return whole(number).filter(|n| *n == 0);
     }
-    let (_, decimals) = units.iter().find(|one| is_named(one, unit))?;
-    decimal(number, *decimals)
+    let (mut sum, mut rest, mut last_size) = (0_u64, text.trim_start(), u64::MAX);
+    while !rest.is_empty() {
+        let (number, mut unit) = split_unit(rest);
+        rest = "";
+        if units == TIMES
+            && let Some(end) = unit.find(|c: char| c.is_ascii_digit())
+        {
+            (unit, rest) = unit.split_at(end);
+        }
+        let &(_, size) = units.iter().find(|one| is_named(one, unit))?;
+        if size >= last_size {
+            return None;
+        }
+        sum = sum.checked_add(decimal(number, size)?)?;
+        last_size = size;
+    }
+    Some(sum)
 }
 
 /// Splits `50 ms` into its number and its unit.
@@ -43,17 +59,17 @@ pub(crate) fn within(
     })
 }
 
-/// Parses a number and multiplies it by ten to the power of `decimals`. `None` if the result is not exact or does not
-/// fit.
-fn decimal(text: &str, decimals: u32) -> Option<u64> {
+/// Parses a number and multiplies it by `size`. `None` if the result is not a whole number or does not fit.
+fn decimal(text: &str, size: u64) -> Option<u64> {
     let (above, below) = text.split_once('.').unwrap_or((text, "0"));
     whole(below)?;
     let digits = below.trim_end_matches('0');
-    let missing = decimals.checked_sub(u32::try_from(digits.len()).ok()?)?;
-    let below = whole(digits).unwrap_or(0) * 10_u64.pow(missing);
-    whole(above)?
-        .checked_mul(10_u64.pow(decimals))?
-        .checked_add(below)
+    let scale = 10_u64.checked_pow(u32::try_from(digits.len()).ok()?)?;
+    let below = whole(digits).unwrap_or(0).checked_mul(size)?;
+    if below % scale != 0 {
+        return None;
+    }
+    whole(above)?.checked_mul(size)?.checked_add(below / scale)
 }
 
 /// Parses a number that consists only of digits.

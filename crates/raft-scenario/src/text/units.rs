@@ -1,11 +1,25 @@
 //! The units of numbers, and which words belong to one value.
 
-/// Units in all their spellings, each with the number of decimals that are exact. Times are stored in whole µs, bandwidths
-/// in whole bytes per second, and shares in whole ppm.
-pub(crate) type Units = [(&'static str, u32)];
-pub(crate) const TIMES: &Units = &[("ms MS msec", 3), ("s S sec seconds", 6), ("us US usec", 0)];
-pub(crate) const RATES: &Units = &[("kB/s KB/s", 3), ("MB/s", 6), ("B/s", 0)];
-pub(crate) const SHARES: &Units = &[("%", 4), ("ppm", 0)];
+/// Units in all their spellings, each with its size. Times are stored in whole µs, bandwidths in whole bytes per second, and
+/// shares in whole ppm. If a number has no unit, the error suggests the first two.
+pub(crate) type Units = [(&'static str, u64)];
+pub(crate) const TIMES: &Units = &[
+    ("ms MS msec", 1_000),
+    ("s S sec secs second seconds", 1_000_000),
+    ("us US usec", 1),
+    ("m min mins minute minutes", 60_000_000),
+    ("h H hr hrs hour hours", 3_600_000_000),
+];
+pub(crate) const RATES: &Units = &[
+    ("kB/s KB/s", 1_000),
+    ("MB/s", 1_000_000),
+    ("GB/s", 1_000_000_000),
+    ("B/s", 1),
+    ("kbit/s kbps", 125),
+    ("Mbit/s Mbps", 125_000),
+    ("Gbit/s Gbps", 125_000_000),
+];
+pub(crate) const SHARES: &Units = &[("%", 10_000), ("ppm", 1)];
 
 /// Whether the next word belongs to the same value as these, as in `50 ms`, `@ 1s`, `x = 1`, `S1 -> S2` or `150 - 300 ms`.
 pub(crate) fn continues(words: &str, next: &str) -> bool {
@@ -26,6 +40,6 @@ pub(crate) fn continues(words: &str, next: &str) -> bool {
 }
 
 /// Whether a unit has this name.
-pub(super) fn is_named((names, _): &(&str, u32), name: &str) -> bool {
+pub(super) fn is_named((names, _): &(&str, u64), name: &str) -> bool {
     names.split(' ').any(|one| one == name)
 }

@@ -28,9 +28,9 @@ pub(crate) fn span(token: Token<'_>, range: &RangeInclusive<Duration>) -> Result
         return Ok(Span::exactly(time(token, range)?));
     };
     let end = max.text.trim_start_matches('.');
-    // In `150-300ms` the unit belongs to both numbers.
+    // In `150-300ms` the unit belongs to both numbers. `1m30s` has no single unit to share.
     let unit = end.trim_start_matches(|c: char| !c.is_ascii_alphabetic());
-    let start = match split_unit(min.text).1.is_empty() {
+    let start = match split_unit(min.text).1.is_empty() && !unit.contains(|c: char| c.is_ascii_digit()) {
         true => format!("{}{unit}", min.text),
         false => min.text.to_owned(),
     };
@@ -165,6 +165,9 @@ impl Participants {
 
     /// Parses `S3`, or `S3..S50` for all servers from one to another.
     pub(crate) fn servers(self, token: Token<'_>) -> Result<Vec<NodeId>, ParseError> {
+        if token.text.eq_ignore_ascii_case("all") {
+            return Err(token.rather("a range of servers", format!("S1..S{}", self.servers)));
+        }
         let Some((first, last)) = token.split_once("..") else {
             return Ok(vec![self.server(token)?]);
         };
@@ -209,11 +212,14 @@ impl Participants {
             })
     }
 
-    /// Parses `S1->S2`, `S1 -> S2` or `S1=>S2`.
-    pub(crate) fn link(self, token: Token<'_>) -> Result<Link, ParseError> {
-        let parts = token.split_once(">").filter(|(from, _)| !from.text.contains('<'));
-        let (from, to) = parts.ok_or_else(|| token.unexpected("one direction, such as S1->S2 or S2->S1"))?;
+    /// Parses `S1->S2`, `S1 -> S2` or `S1=>S2`, or `S1<->S2` for both directions.
+    pub(crate) fn links(self, token: Token<'_>) -> Result<Vec<Link>, ParseError> {
+        let Some((from, to)) = token.split_once(">") else {
+            return Err(token.unexpected("a link: S1->S2 for one direction, or S1<->S2 for both"));
+        };
         let from = from.without_end(&['-', '=']);
+        let both_ways = from.text.ends_with('<');
+        let from = from.without_end(&['<']);
         let link = Link {
             from: self.endpoint(from)?,
             to: self.endpoint(to)?,
@@ -224,7 +230,8 @@ impl Participants {
                 names('S', self.servers)
             ))),
             (a, b) if a == b => Err(to.unexpected(format!("a receiver other than {}", Name(a)))),
-            _ => Ok(link),
+            (to, from) if both_ways => Ok(vec![link, Link { from, to }]),
+            _ => Ok(vec![link]),
         }
     }
 }
@@ -243,6 +250,13 @@ pub(crate) fn is_leader(word: &str) -> bool {
 pub(crate) fn is_endpoint(word: &str) -> bool {
     word.strip_prefix(['S', 's', 'C', 'c'])
         .is_some_and(|n| whole(n).is_some())
+}
+
+/// Whether the token begins with a server or client, as `S1`, `S1..S3` and `leader->S2` do.
+pub(crate) fn starts_with_endpoint(token: Token<'_>) -> bool {
+    let end = token.text.find(|c: char| !c.is_ascii_alphanumeric());
+    let word = &token.text[..end.unwrap_or(token.text.len())];
+    is_endpoint(word) || is_leader(word)
 }
 
 /// Finds the number in a name such as `S3` or `s3`. If there is no such server or client, returns the name that the
