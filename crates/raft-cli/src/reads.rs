@@ -84,6 +84,9 @@ fn text(table: &ReadTable) -> String {
             ms(writes.p50_us)
         );
     }
+    if let Some(warning) = &table.warning {
+        let _ = writeln!(out, "  {warning}");
+    }
     for way in &table.ways {
         describe_stale_reads(way, &mut out);
     }

@@ -44,6 +44,11 @@ Example:
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     if arguments.merge {
         let results = Results::read(arguments.files.names())?;
+        if results.has_unchecked_runs() {
+            eprintln!(
+                "raft: not checked that all runs are of one scenario, because files from before 0.5.0 do not name theirs"
+            );
+        }
         match arguments.json {
             true => results.summaries().iter().for_each(|line| outln!("{line}")),
             false => out!("{}", results.table()),

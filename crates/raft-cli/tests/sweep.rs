@@ -1,6 +1,7 @@
 //! `raft sweep` from the user's side.
 
-use std::process::{Command, Output};
+use std::io::Write;
+use std::process::{Command, Output, Stdio};
 
 const EXPERIMENT: &str = "raft 1;servers 3;vary election-timeout 150ms..160ms, 150ms..300ms;runs 12;measure leaderless;\
                           @0ms timeout S1;@100ms..150ms crash leader;@60s end";
@@ -96,4 +97,65 @@ fn mistakes_are_explained() {
         let error = refusal(arguments);
         assert!(error.contains(expected) && error.lines().count() == 1, "{error}");
     }
+}
+
+/// `raft sweep --merge` of this text.
+fn merged(lines: &str) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_raft"));
+    command.args(["sweep", "--merge", "-"]);
+    command
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
+    let mut child = command.spawn().expect("raft");
+    child
+        .stdin
+        .take()
+        .expect("a pipe")
+        .write_all(lines.as_bytes())
+        .expect("raft reads");
+    child.wait_with_output().expect("raft ends")
+}
+
+#[test]
+fn only_runs_of_one_scenario_are_merged() {
+    let first = printed(&["sweep", "--json", "--runs", "0..1", EXPERIMENT]);
+    let with =
+        |other: &str| merged(&(first.clone() + &printed(&["sweep", "--json", "--runs", "2..3", other])));
+    let retitled = with(&EXPERIMENT.replace("runs 12", "runs 50;title More runs"));
+    assert_eq!((retitled.status.code(), retitled.stderr), (Some(0), vec![]));
+    for (from, to) in [("servers 3", "servers 5"), ("crash", "pause"), ("60s", "50s")] {
+        let refused = with(&EXPERIMENT.replace(from, to));
+        assert_eq!(refused.status.code(), Some(2), "{to}");
+        assert!(String::from_utf8_lossy(&refused.stderr).contains("found another scenario"));
+    }
+}
+
+#[test]
+fn runs_of_earlier_releases_are_merged_with_a_notice() {
+    let old = r#"{"case":0,"label":"","measure":"elections","run":0,"seed":1,"at":[0],"values":[1]}"#;
+    let experiment = "raft 1;runs 2;measure elections;@0ms timeout S1;@1s end";
+    let output = merged(&format!(
+        "{old}\n{}",
+        printed(&["sweep", "--json", "--runs", "1..1", experiment])
+    ));
+    assert_eq!(
+        String::from_utf8_lossy(&output.stdout),
+        printed(&["sweep", experiment])
+    );
+    assert!(
+        String::from_utf8_lossy(&output.stderr).contains("not checked that all runs are of one scenario")
+    );
+}
+
+#[test]
+fn the_table_says_in_how_many_runs_a_command_found_no_leader() {
+    let experiment = "raft 1;runs 40;measure leaderless;@200ms crash leader;@2s end";
+    let lines = printed(&["sweep", "--json", experiment]);
+    let missed = lines.matches(r#""values":[]"#).count();
+    assert!((1..40).contains(&missed), "{missed}");
+    let table = printed(&["sweep", experiment]);
+    let warning = format!("In {missed} of 40 runs, `crash leader` was not carried out: nobody led.");
+    assert!(table.contains(&warning), "{table}");
+    assert_eq!(String::from_utf8_lossy(&merged(&lines).stdout), table);
 }

@@ -13,7 +13,6 @@ pub mod experiments;
 mod run;
 pub mod session;
 mod shorten;
-mod stale_read;
 pub mod view;
 
 pub use run::{MAX_EVENTS, Observer, Run, Totals};

@@ -120,3 +120,15 @@ fn the_figures_at_the_playhead_are_those_of_a_run_until_then() {
         compare(&session);
     }
 }
+
+#[test]
+fn a_read_does_not_end_the_gap_of_a_write_of_the_same_client() {
+    let gap = |read: &str| {
+        let start =
+            "set client-window 2;set client-timeout 10s;@0ms timeout S1;@500ms crash S2 S3;@1s C1 put x=1";
+        figures(&format!("{start};{read}@6s restart S2 S3;@8s end")).longest_write_gap_us
+    };
+    for read in ["", "@1010ms C1 get x stale via S1;"] {
+        assert!(matches!(gap(read), Some(5_000_000..5_500_000)), "{:?}", gap(read));
+    }
+}

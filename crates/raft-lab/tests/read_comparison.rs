@@ -128,17 +128,52 @@ fn a_way_that_guarantees_fresh_reads_is_never_stale() {
 }
 
 #[test]
-fn a_read_that_names_its_mode_keeps_it() {
-    let scenario =
-        Scenario::parse("raft 1;set reads log;@1s load C1 get every 50ms;@2s C1 get x lease;@3s end");
-    let table = table(&scenario.unwrap(), u32::MAX);
-    let [index, lease] = [ReadMode::ReadIndex, ReadMode::Lease].map(|mode| way(&table, Some(mode)));
-    assert!(index.reads.asked >= 15 && lease.reads.asked >= 15);
-    let own = way(&table, Some(ReadMode::Stale));
-    assert_eq!(own.messages_per_read.map(f64::round), Some(2.0));
+fn all_rows_cover_the_same_reads_also_if_some_name_their_mode() {
+    let scenario = Scenario::parse(include_str!("../../../lessons/11-reading/scenario.raft")).unwrap();
+    let table = table(&scenario, u32::MAX);
+    let rows = table
+        .ways
+        .iter()
+        .map(|way| (way.reads.asked, way.reads.ok, way.stale, way.linearizable));
+    // The last two reads go to a leader that has been replaced.
+    let (stale, refused) = ((5, 5, 2, "no"), (5, 3, 0, "yes"));
+    assert_eq!(
+        rows.collect::<Vec<_>>(),
+        [stale, stale, refused, refused, refused]
+    );
+    assert_eq!(table.warning, None);
+    assert!(
+        table
+            .ways
+            .iter()
+            .all(|way| way.reads.p50_us.is_some() && way.reads.p99_us.is_none())
+    );
 }
 
-/// Otherwise there would be nothing to compare.
+#[test]
+fn the_table_warns_if_slower_modes_get_fewer_reads() {
+    let table = table(&Scenario::parse(FOUR_READ_MODES).unwrap(), u32::MAX);
+    assert!(table.ways.iter().all(|way| way.reads.p99_us.is_some()));
+    assert!(
+        table
+            .warning
+            .unwrap()
+            .starts_with("The rows cover 116 to 432 reads")
+    );
+}
+
+#[test]
+fn a_read_load_ends_the_write_load_before_it_in_the_baseline_too() {
+    let text = "raft 1;@400ms load C1 put every 100ms;@1s load C1 get every 100ms;@5s end";
+    let table = table(&Scenario::parse(text).unwrap(), u32::MAX);
+    assert_eq!(
+        way(&table, Some(ReadMode::Stale))
+            .messages_per_read
+            .map(f64::round),
+        Some(2.0)
+    );
+}
+
 #[test]
 fn reads_with_a_mode_are_compared_if_the_scenario_has_no_others() {
     let scenario = Scenario::parse(include_str!("../../../scenarios/leader-local-read.raft")).unwrap();
@@ -200,7 +235,7 @@ fn the_scenario_of_a_row_is_found_by_its_mode() {
 
 #[test]
 fn each_way_is_judged_by_its_own_reads() {
-    // C2 reads the old value from S3, which cannot receive x=2. That read names its mode, so it is part of every run.
+    // C2 reads from S3, which cannot receive x=2.
     let scenario = "raft 1; servers 3; clients 2; @0ms timeout S1; @200ms C1 put x=1; @300ms cut S1->S3; @310ms C1 put x=2
         @400ms C2 get x stale via S3; @450ms C1 get x; @480ms end";
     let table = table(&Scenario::parse(scenario).unwrap(), u32::MAX);

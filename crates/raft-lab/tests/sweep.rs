@@ -147,3 +147,74 @@ fn what_did_not_end_counts_as_longest() {
     assert_eq!((summary.p99, summary.max, summary.mean), (None, Some(9), Some(5)));
     assert_eq!(CaseSummary::of(Vec::new()), CaseSummary::default());
 }
+
+#[test]
+fn a_snapshot_does_not_hide_lost_writes() {
+    let script = "@0ms timeout S1;@200ms load C1 put every 50ms acknowledged-by leader;@2s partition S1 C1 | S2 S3;@4s heal;\
+                  @6s load C1 stop;@7s end";
+    for every in ["never", "20"] {
+        let lost = values(&format!(
+            "servers 3;set snapshot-every {every};measure lost-writes;{script}"
+        ));
+        assert!(matches!(lost[..], [Some(40..=42)]), "{every}: {lost:?}");
+    }
+}
+
+#[test]
+fn a_write_is_not_lost_because_a_replaced_leader_lacks_it() {
+    let script =
+        "@0ms timeout S1;@300ms partition S1 | S2 S3 C1;@1500ms C1 put x=1 via S2;@2s crash leader;@3s end";
+    assert_eq!(
+        values(&format!("servers 3;measure lost-writes;{script}")),
+        [Some(0)]
+    );
+}
+
+#[test]
+fn a_leader_needs_a_majority_of_its_current_voters_that_run() {
+    let outage = |text: &str| values(&format!("measure leaderless;{text};@5s end"));
+    let changed = "voters 3;set pre-vote on;@0ms timeout S1;@500ms voters S1 S4 S5";
+    assert_eq!(
+        outage(&format!("{changed};@2s partition S1 S4 S5 | S2 S3;@4s heal")),
+        []
+    );
+    assert_eq!(outage(&format!("{changed};@2s crash S4 S5")), [None]);
+    assert_eq!(
+        outage("@0ms timeout S1;@500ms crash S2;@1s partition S1 S2 S3 | S4 S5"),
+        [None]
+    );
+}
+
+#[test]
+fn an_outage_goes_on_if_the_old_leader_returns_to_a_later_term() {
+    let outage =
+        values("servers 3;measure leaderless;@0ms timeout S1;@1s partition S1 | S2 | S3;@2s heal;@5s end");
+    assert!(matches!(outage[..], [Some(1_010_000..)]), "{outage:?}");
+}
+
+#[test]
+fn a_run_warns_of_what_its_values_do_not_show() {
+    let warnings = |text: &str| sweep(text).run(0, 0).expect("a short run").warnings;
+    assert_eq!(
+        warnings("measure elections;@1ms..9ms pause leader;@10ms timeout S1;@500ms add S2;@1s end"),
+        [
+            "`pause leader` was not carried out: nobody led",
+            "`add S2` was not carried out: S1 refused, because there was nothing to change"
+        ]
+    );
+    let load = "@0ms timeout S1;@200ms load C1 put after 0ms";
+    assert_eq!(
+        warnings(&format!("measure read-latency;{load};@1s end")),
+        ["no read ended, so there is no value"]
+    );
+    assert_eq!(
+        warnings(&format!("measure write-latency;{load};@1s end")),
+        [""; 0]
+    );
+    assert_eq!(
+        warnings(&format!(
+            "measure write-latency;{load};@500ms crash S3 S4 S5;@1s end"
+        )),
+        ["the slowest write was still in flight at the end, and is not counted"]
+    );
+}

@@ -11,6 +11,12 @@ use std::fmt;
 pub struct Fingerprint(u64);
 
 impl Fingerprint {
+    /// The hash of a text instead of a run.
+    #[must_use]
+    pub fn of_text(text: &str) -> Fingerprint {
+        Fingerprint(mix_bytes(0, text.as_bytes()))
+    }
+
     /// Adds the next event.
     pub fn add(&mut self, event: &TraceEvent) {
         event.write(self);

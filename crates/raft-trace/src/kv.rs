@@ -319,12 +319,6 @@ impl KeyValue {
         StoredValue::default()
     }
 
-    /// The last operation of this client that was applied.
-    #[must_use]
-    pub fn last_applied(&self, client: ClientId) -> Option<OpId> {
-        self.sessions.get(&client).map(|(op, ..)| *op)
-    }
-
     /// How many keys were ever written.
     #[must_use]
     pub fn keys(&self) -> usize {

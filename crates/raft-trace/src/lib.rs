@@ -7,6 +7,7 @@ mod codec;
 mod delta_codec;
 mod entry_lists;
 mod event;
+mod facts;
 mod fate;
 mod fields;
 mod fingerprint;
@@ -37,6 +38,9 @@ mod violation;
 
 pub use cluster::{ClientState, ClusterState, InFlight, Invocation};
 pub use event::{Event, Order, OrderLostBecause, TraceEvent};
+pub use facts::{
+    AcknowledgedWrite, Completion, LogPositions, OpenOperation, Operations, Reachability, Topology, is_quorum,
+};
 pub use fate::Fate;
 pub use fingerprint::Fingerprint;
 pub use flights::Flights;

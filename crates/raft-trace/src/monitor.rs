@@ -185,7 +185,7 @@ impl Monitor {
         }
         self.progress.follow_work(event);
         match &event.event {
-            Event::TimerFired { .. } if event.cause.is_none() => self.progress.follow(event, self.voters),
+            Event::TimerFired { .. } if event.cause.is_none() => self.progress.follow(event),
             Event::TimerSet { .. }
             | Event::TimerMoved { .. }
             | Event::TimerStopped { .. }
@@ -247,7 +247,7 @@ impl Monitor {
                 self.report_if(broken);
             }
         }
-        self.progress.follow(event, self.voters);
+        self.progress.follow(event);
     }
 
     fn start_or_stop(&mut self, event: &Event) {

@@ -3,8 +3,7 @@
 use raft_lab::experiments::sweep::{CaseSummary, Record, Sweep, Unit, unit_of};
 use raft_scenario::Measure;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::fs::File;
 use std::io::{BufRead, BufReader, stdin};
@@ -23,11 +22,20 @@ pub(super) struct Measured {
     at: Vec<u64>,
     /// The values. `null` stands for what did not end.
     values: Vec<Option<u64>>,
+    /// The fingerprint of the case's scenario. Releases before 0.5.0 did not write it.
+    scenario: Option<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
 }
 
 impl Measured {
     pub(super) fn new(sweep: &Sweep, record: Record) -> Measured {
-        let Record { case, run, samples } = record;
+        let Record {
+            case,
+            run,
+            samples,
+            warnings,
+        } = record;
         Measured {
             case,
             label: sweep.cases()[case as usize].label(),
@@ -36,6 +44,8 @@ impl Measured {
             seed: sweep.seed_of(run),
             at: samples.iter().map(|sample| sample.at.0).collect(),
             values: samples.iter().map(|sample| sample.value).collect(),
+            scenario: Some(sweep.cases()[case as usize].fingerprint.to_string()),
+            warnings,
         }
     }
 
@@ -48,8 +58,42 @@ impl Measured {
 #[derive(Default)]
 pub(super) struct Results {
     measure: Option<String>,
-    labels: BTreeMap<u32, String>,
-    runs: BTreeMap<(u32, u32), Vec<Option<u64>>>,
+    cases: BTreeMap<u32, CaseResults>,
+}
+
+/// The runs of one case.
+#[derive(Default)]
+struct CaseResults {
+    label: String,
+    scenario: Option<String>,
+    /// The values of each run.
+    runs: BTreeMap<u32, Vec<Option<u64>>>,
+    /// The runs that have each warning.
+    warnings: BTreeMap<String, BTreeSet<u32>>,
+    /// The runs that do not name their scenario.
+    unchecked: BTreeSet<u32>,
+}
+
+impl CaseResults {
+    fn summary(&self) -> CaseSummary {
+        CaseSummary::of(self.runs.values().flatten().copied().collect())
+    }
+
+    fn warnings(&self) -> Vec<Warning<'_>> {
+        self.warnings
+            .iter()
+            .map(|(text, runs)| Warning {
+                text,
+                runs: runs.len(),
+            })
+            .collect()
+    }
+}
+
+#[derive(Serialize)]
+struct Warning<'a> {
+    text: &'a str,
+    runs: usize,
 }
 
 /// The summary of one case, as a line of JSON.
@@ -60,13 +104,16 @@ struct SummaryLine<'a> {
     measure: &'a str,
     #[serde(flatten)]
     summary: CaseSummary,
+    runs: usize,
+    unchecked_runs: usize,
+    warnings: Vec<Warning<'a>>,
 }
 
 impl Results {
     pub(super) fn of(measured: Vec<Measured>) -> Results {
         let mut results = Results::default();
         for one in measured {
-            results.add(one);
+            results.add(one).expect("the runs of one sweep");
         }
         results
     }
@@ -92,9 +139,9 @@ impl Results {
                 let place = format!("{name}: line {number}");
                 let one: Measured = serde_json::from_str(&line)
                     .map_err(|_| format!("{place}: expected a run of `raft sweep --json`"))?;
-                if !results.add(one) {
+                if let Err(difference) = results.add(one) {
                     return Err(format!(
-                        "{place}: expected a run of the same experiment as before"
+                        "{place}: expected a run of the same experiment as before, found {difference}"
                     ));
                 }
             }
@@ -102,29 +149,38 @@ impl Results {
         Ok(results)
     }
 
-    /// Adds a run. Returns false if it belongs to another experiment. A run that is known already has no effect.
-    fn add(&mut self, one: Measured) -> bool {
-        let measure = self.measure.get_or_insert_with(|| one.measure.clone());
-        let label = self.labels.entry(one.case).or_insert_with(|| one.label.clone());
-        if *measure != one.measure || *label != one.label {
-            return false;
+    /// Adds a run, or says how it differs from the experiment so far. A run that is known already counts once.
+    fn add(&mut self, one: Measured) -> Result<(), &'static str> {
+        if *self.measure.get_or_insert_with(|| one.measure.clone()) != one.measure {
+            return Err("another measure");
         }
-        match self.runs.entry((one.case, one.run)) {
-            Entry::Occupied(known) => *known.get() == one.values,
-            Entry::Vacant(place) => {
-                place.insert(one.values);
-                true
-            }
+        let case = self.cases.entry(one.case).or_insert_with(|| CaseResults {
+            label: one.label.clone(),
+            ..CaseResults::default()
+        });
+        if case.label != one.label {
+            return Err("other values in `vary`");
         }
+        if one.scenario.is_none() {
+            case.unchecked.insert(one.run);
+        } else if case.scenario.is_none() {
+            case.scenario = one.scenario;
+        } else if case.scenario != one.scenario {
+            return Err("another scenario");
+        }
+        if case.runs.get(&one.run).is_some_and(|known| *known != one.values) {
+            return Err("other results for the same run");
+        }
+        case.runs.insert(one.run, one.values);
+        for warning in one.warnings {
+            case.warnings.entry(warning).or_default().insert(one.run);
+        }
+        Ok(())
     }
 
-    /// Each case with its summary.
-    fn cases(&self) -> impl Iterator<Item = (u32, &str, CaseSummary)> {
-        self.labels.iter().map(|(&case, label)| {
-            let runs = self.runs.range((case, 0)..=(case, u32::MAX));
-            let values = runs.flat_map(|(_, values)| values).copied();
-            (case, label.as_str(), CaseSummary::of(values.collect()))
-        })
+    /// Whether some runs could be of another scenario, because they do not name theirs.
+    pub(super) fn has_unchecked_runs(&self) -> bool {
+        self.cases.values().any(|case| !case.unchecked.is_empty())
     }
 
     fn measure(&self) -> &str {
@@ -133,17 +189,19 @@ impl Results {
 
     /// One line of JSON for each case.
     pub(super) fn summaries(&self) -> Vec<String> {
-        let line = |(case, label, summary)| {
-            let measure = self.measure();
+        let line = |(&case, results): (&u32, &CaseResults)| {
             let line = SummaryLine {
                 case,
-                label,
-                measure,
-                summary,
+                label: &results.label,
+                measure: self.measure(),
+                summary: results.summary(),
+                runs: results.runs.len(),
+                unchecked_runs: results.unchecked.len(),
+                warnings: results.warnings(),
             };
             serde_json::to_string(&line).expect("text and numbers")
         };
-        self.cases().map(line).collect()
+        self.cases.iter().map(line).collect()
     }
 
     pub(super) fn table(&self) -> String {
@@ -151,7 +209,7 @@ impl Results {
             return "no runs\n".into();
         };
         let (unit, name) = (unit_of(measure), measure.name());
-        let width = self.labels.values().map(|label| label.chars().count()).max();
+        let width = self.cases.values().map(|case| case.label.chars().count()).max();
         let width = width.unwrap_or(0).max(4);
         let mut table = match symbol(unit) {
             "" => format!("{name}\n"),
@@ -164,7 +222,8 @@ impl Results {
             let _ = write!(table, "{head:>9}");
         }
         let _ = writeln!(table, "{:>10}", "no end");
-        for (_, label, all) in self.cases() {
+        for case in self.cases.values() {
+            let (label, all) = (&case.label, case.summary());
             let _ = write!(table, "{label:width$}{:>9}", all.count);
             for value in [
                 all.min, all.p1, all.p10, all.p25, all.p50, all.p75, all.p90, all.p99, all.max, all.mean,
@@ -172,10 +231,29 @@ impl Results {
                 let value = value.map_or("–".into(), |value| readable(value, unit));
                 let _ = write!(table, "{value:>9}");
             }
-            let missing = (1_000 * all.missing).checked_div(all.count).unwrap_or(0);
-            let _ = writeln!(table, "{:>8} %", tenths(missing));
+            let _ = writeln!(table, "{:>10}", percentage(all.missing, all.count));
+        }
+        for case in self.cases.values() {
+            let with = if case.label.is_empty() { "" } else { " with " };
+            for Warning { text, runs } in case.warnings() {
+                let _ = writeln!(
+                    table,
+                    "In {runs} of {} runs{with}{}, {text}.",
+                    case.runs.len(),
+                    case.label
+                );
+            }
         }
         table
+    }
+}
+
+/// Rounds down, so 100 % means all. 0 % means none.
+fn percentage(part: u64, whole: u64) -> String {
+    match (1_000 * part).checked_div(whole) {
+        None => "–".into(),
+        Some(0) if part > 0 => "<0.1 %".into(),
+        Some(share) => format!("{} %", tenths(share)),
     }
 }
 

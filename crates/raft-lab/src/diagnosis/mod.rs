@@ -32,6 +32,7 @@ pub use frame::DiagnosisFrame;
 pub use lines::{ScenarioLine, without};
 pub use mechanism::{Measured, Mechanism};
 pub use observer::Observer;
+pub(crate) use orders::Orders;
 pub use orders::RefusedOrder;
 pub use quorum::{Away, Missing, Quorum, connected, passes};
 pub use remedy::{Remedies, Remedy, When, remedies};

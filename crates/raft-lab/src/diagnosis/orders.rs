@@ -2,7 +2,7 @@
 
 use super::words::{ms, quoted};
 use raft_core::{ChangeRefusal, Duration, NodeId, Note, TransferRefusal};
-use raft_scenario::{Command, LEADER};
+use raft_scenario::{Command, Fault, LEADER, Scenario};
 use raft_trace::{Event, Order, OrderLostBecause, Seq, TraceEvent, WorldTime};
 
 /// The trace does not tell `crash leader` from `pause leader`, so these words stand for all such commands.
@@ -20,6 +20,21 @@ pub struct RefusedOrder {
 }
 
 impl RefusedOrder {
+    /// The command as the scenario has it, also where the trace does not tell.
+    pub(crate) fn as_written(&self, scenario: &Scenario) -> String {
+        if self.command == STOP {
+            for timed in &scenario.script {
+                if let Command::Fault(Fault::Crash | Fault::PowerOff | Fault::Pause, ids) = &timed.command
+                    && ids[..] == [LEADER]
+                    && (timed.at..=timed.latest()).contains(&self.at)
+                {
+                    return timed.command.to_string();
+                }
+            }
+        }
+        self.command.clone()
+    }
+
     /// All of it as a sentence.
     #[must_use]
     pub fn text(&self) -> String {
@@ -34,13 +49,14 @@ impl RefusedOrder {
 
 /// Follows the orders and their answers.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Orders {
+pub(crate) struct Orders {
     given: Vec<(Seq, WorldTime, NodeId, Order)>,
-    pub(super) refused: Vec<RefusedOrder>,
+    pub(crate) refused: Vec<RefusedOrder>,
 }
 
 impl Orders {
-    pub(super) fn observe(&mut self, event: &TraceEvent) {
+    #[inline]
+    pub(crate) fn observe(&mut self, event: &TraceEvent) {
         match &event.event {
             Event::Ordered { server, order } => {
                 self.given.push((event.seq, event.at, *server, order.clone()));

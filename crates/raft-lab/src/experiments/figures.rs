@@ -3,10 +3,10 @@
 
 use super::ReadStats;
 use crate::session::Session;
-use raft_core::{Configuration, Duration, Index, NodeId, Note, Role};
+use raft_core::{Duration, Index, Note, Role};
 use raft_scenario::Scenario;
 use raft_sim::bytes_of;
-use raft_trace::{Event, Outcome, Packet, Protocol, Seq, TraceEvent, WorldTime};
+use raft_trace::{Event, Packet, Protocol, Seq, Topology, TraceEvent, WorldTime};
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
@@ -51,9 +51,7 @@ pub struct RaftFigures {
 #[derive(Clone, Debug, Default)]
 pub struct RunFigures {
     protocol: Protocol,
-    /// The number of initial voters.
-    voters: u32,
-    servers: Vec<Allegiance>,
+    topology: Topology,
     /// Since when there has been no leader.
     leaderless_since: Option<WorldTime>,
     /// The earlier times without a leader.
@@ -63,38 +61,16 @@ pub struct RunFigures {
     committed: Index,
     messages: u64,
     bytes: u64,
-    writes: Writes,
     reads: ReadStats,
-}
-
-/// What decides whether a server leads, and whom it follows.
-#[derive(Clone, Debug, Default)]
-struct Allegiance {
-    up: bool,
-    paused: bool,
-    leads: bool,
-    leader: Option<NodeId>,
-    configuration: Configuration,
-}
-
-/// How long clients tried to write without success.
-#[derive(Clone, Debug, Default)]
-struct Writes {
-    /// For each client, whether it waits for a write.
-    waiting: Vec<bool>,
-    /// The last acknowledgement, or the first write after it if no client was waiting then.
-    since: Option<WorldTime>,
-    longest: Option<Duration>,
 }
 
 impl RunFigures {
     /// Adds the next event of the run.
     pub fn observe(&mut self, event: &TraceEvent) {
-        let at = event.at;
         self.reads.observe(event);
         match &event.event {
             Event::Sent {
-                packet: packet @ (Packet::Raft { .. } | Packet::TwoPhase { .. }),
+                packet: packet @ (Packet::Raft { .. } | Packet::TwoPhase { .. } | Packet::Forwarded { .. }),
                 ..
             } => {
                 self.messages += 1;
@@ -103,101 +79,27 @@ impl RunFigures {
             Event::Committed { through, .. } | Event::Restored { through, .. } => {
                 self.committed = self.committed.max(*through);
             }
-            Event::Invoked {
-                client, operation, ..
-            } if !operation.reads() => {
-                self.writes.begin(client.0, at);
-            }
-            Event::Returned { client, outcome, .. } => self.writes.end(client.0, outcome, at),
-            Event::ClientsAdded { clients } => self.writes.waiting.resize(*clients as usize, false),
-            Event::ProtocolChosen { protocol } => self.protocol = *protocol,
-            Event::Began {
-                servers,
-                voters,
-                clients,
+            Event::Noted {
+                note: Note::Became { role, .. },
+                ..
             } => {
-                self.voters = *voters;
-                self.writes.waiting = vec![false; *clients as usize];
-                self.servers = vec![Allegiance::default(); *servers as usize];
-                (1..=*servers).for_each(|id| self.start(NodeId(id)));
-                self.leaderless_since = Some(at);
+                self.elections += u64::from(*role == Role::Candidate);
+                self.elections_won += u64::from(*role == Role::Leader);
             }
-            other => {
-                if self.update_server(other) {
-                    self.update_leaderless(at);
-                }
-            }
+            Event::ProtocolChosen { protocol } => self.protocol = *protocol,
+            _ => {}
         }
-    }
-
-    /// Applies an event that can change who leads and who follows. Returns whether it did.
-    fn update_server(&mut self, event: &Event) -> bool {
-        match event {
-            Event::Crashed { server } | Event::PoweredOff { server, .. } => {
-                *self.server(*server) = Allegiance::default();
-            }
-            Event::Restarted { server } => self.start(*server),
-            Event::Paused { server } => self.server(*server).paused = true,
-            Event::Resumed { server } => self.server(*server).paused = false,
-            Event::Noted { server: id, note } => {
-                let server = self.server(*id);
-                match note {
-                    Note::Became { role, .. } => {
-                        server.leads = *role == Role::Leader;
-                        server.leader = server.leads.then_some(*id);
-                        self.elections += u64::from(*role == Role::Candidate);
-                        self.elections_won += u64::from(*role == Role::Leader);
-                    }
-                    Note::LeaderKnown { leader } => server.leader = Some(*leader),
-                    Note::ConfigurationChanged { configuration, .. } => {
-                        server.configuration = (**configuration).clone();
-                    }
-                    _ => return false,
-                }
-            }
-            _ => return false,
+        if self.topology.observe(&event.event) {
+            self.update_leaderless(event.at);
         }
-        true
-    }
-
-    fn start(&mut self, id: NodeId) {
-        let voters = (1..=self.voters).map(NodeId).collect();
-        *self.server(id) = Allegiance {
-            up: true,
-            configuration: Configuration {
-                voters,
-                ..Configuration::default()
-            },
-            ..Allegiance::default()
-        };
     }
 
     fn update_leaderless(&mut self, at: WorldTime) {
-        if !self.has_leader() {
+        if self.topology.followed_leader().is_none() {
             self.leaderless_since.get_or_insert(at);
         } else if let Some(since) = self.leaderless_since.take() {
             self.leaderless.0 += (at - since).0;
         }
-    }
-
-    /// Whether some running leader is followed by a majority of its voters. During joint consensus, this holds for both groups of voters.
-    fn has_leader(&self) -> bool {
-        let runs = |server: &&Allegiance| server.up && !server.paused;
-        (1..).map(NodeId).zip(&self.servers).any(|(leader, server)| {
-            let follows = |id: &&NodeId| {
-                let voter = self.servers.get(place(**id)).filter(runs);
-                voter.is_some_and(|voter| voter.leader == Some(leader))
-            };
-            let has_majority = |voters: &Vec<NodeId>| {
-                voters.is_empty() || 2 * voters.iter().filter(follows).count() > voters.len()
-            };
-            let Configuration { voters, outgoing, .. } = &server.configuration;
-            server.leads && runs(&server) && has_majority(voters) && has_majority(outgoing)
-        })
-    }
-
-    fn server(&mut self, id: NodeId) -> &mut Allegiance {
-        &mut self.servers[place(id)]
     }
 
     /// The reads and writes of the run.
@@ -222,7 +124,7 @@ impl RunFigures {
         };
         Figures {
             raft: (self.protocol == Protocol::Raft).then_some(raft),
-            longest_write_gap_us: self.writes.longest_until(now).map(|gap| gap.0),
+            longest_write_gap_us: self.reads.longest_write_gap(now).map(|gap| gap.0),
             server_messages: self.messages,
             server_bytes: self.bytes,
             stale_reads: self
@@ -233,33 +135,6 @@ impl RunFigures {
                 .sum(),
         }
     }
-}
-
-impl Writes {
-    fn begin(&mut self, client: u32, at: WorldTime) {
-        self.waiting[client as usize - 1] = true;
-        self.since.get_or_insert(at);
-    }
-
-    /// An operation ended. A write that failed leaves the gap open, because the next one may fail too.
-    fn end(&mut self, client: u32, outcome: &Outcome, at: WorldTime) {
-        if !std::mem::take(&mut self.waiting[client as usize - 1]) {
-            return;
-        }
-        self.longest = self.longest.max(self.since.map(|since| at - since));
-        if matches!(outcome, Outcome::Ok { .. }) {
-            self.since = self.waiting.contains(&true).then_some(at);
-        }
-    }
-
-    fn longest_until(&self, now: WorldTime) -> Option<Duration> {
-        let current = self.since.filter(|_| self.waiting.contains(&true));
-        self.longest.max(current.map(|since| now - since))
-    }
-}
-
-fn place(id: NodeId) -> usize {
-    (id.0 as usize).wrapping_sub(1)
 }
 
 /// The figures of a session at its playhead. It reads only the events since the last call if the playhead has moved forward.

@@ -1,10 +1,10 @@
 //! Compares the ways to read: runs the same scenario once with each of them, with the same seed, faults and load.
 
 use super::Run;
-use super::reads::{OperationStats, ReadModeStats, ReadStats, StaleRead, mode_name, mode_of};
+use super::reads::{OperationStats, ReadModeStats, ReadStats, StaleRead, mode_name};
 use raft_core::ReadMode;
 use raft_scenario::{Command, Load, LoadKind, Scenario, Setting, Timed};
-use raft_trace::linearizability::{Linearizability, Verdict};
+use raft_trace::linearizability::Verdict;
 use raft_trace::{ClientId, Event, Operation, WorldTime};
 use serde::Serialize;
 
@@ -20,12 +20,13 @@ pub const READ_MODES: [Option<ReadMode>; 5] = [
 /// The largest number of events in each run. The page has to compute at least six runs.
 const MAX_EVENTS: u64 = 2_000_000;
 
+/// Of fewer values, the 99th percentile is just the maximum.
+const MIN_FOR_P99: u32 = 100;
+
 /// One run for each way to read. They advance in slices, so that the page can draw in between.
 ///
-/// Each run uses its way to read for every plain `get`, including those of loads, from start to end. This replaces every `set reads` of the
-/// scenario. A read that names its mode keeps the mode. If the scenario has only such reads, they are compared instead.
-///
-/// Each way to read is judged by its own reads: a stale read that names its mode counts only in the row of that mode.
+/// Each run uses its way to read for every read, from start to end, so that all rows cover the same reads. This replaces every `set reads`
+/// of the scenario, and the mode that a read names.
 ///
 /// # Messages per read
 ///
@@ -56,8 +57,6 @@ enum Baseline {
 struct Trial {
     run: Run,
     stats: ReadStats,
-    /// The writes and the reads of the compared mode. `None` if the scenario has no other reads: then the run itself checks all of them.
-    own_history: Option<(&'static str, Linearizability)>,
     /// The clients whose writes are recorded in `writes`.
     recorded: Vec<ClientId>,
     writes: Vec<(WorldTime, ClientId, Operation)>,
@@ -77,6 +76,8 @@ pub struct ReadTable {
     pub end_us: u64,
     /// One row for each way to read, those with the weakest guarantee first.
     pub ways: Vec<WayRow>,
+    /// Why the rows cannot be compared in every column; `null` if they can, and until the runs are complete.
+    pub warning: Option<String>,
 }
 
 /// The results of one way to read.
@@ -128,7 +129,7 @@ pub struct AnswersRow {
     pub unknown: u32,
     /// The median latency of the successful operations; `null` if there are none.
     pub p50_us: Option<u32>,
-    /// The 99th percentile of their latency.
+    /// The 99th percentile of their latency; `null` if there are fewer than 100.
     pub p99_us: Option<u32>,
 }
 
@@ -149,13 +150,8 @@ impl ReadComparison {
             _ => None,
         };
         let mixed_clients: Vec<ClientId> = scenario.script.iter().filter_map(mixed).collect();
-        let trial = |mode: &Option<ReadMode>| {
-            let mut trial = Trial::new(&with_read_mode(scenario, *mode), mixed_clients.clone());
-            if has_plain_gets(scenario) && has_named_reads(scenario) {
-                trial.own_history = Some((mode_name(*mode), Linearizability::default()));
-            }
-            trial
-        };
+        let trial =
+            |mode: &Option<ReadMode>| Trial::new(&with_read_mode(scenario, *mode), mixed_clients.clone());
         let baseline = match mixed_clients.is_empty() {
             true => Baseline::Shared(Box::new(Trial::new(&without_reads(scenario), Vec::new()))),
             false => Baseline::Own(READ_MODES.map(|_| None).into()),
@@ -196,6 +192,7 @@ impl ReadComparison {
             title: self.scenario.title.clone(),
             end_us: self.scenario.ends_at().0,
             at_us: rows.iter().map(|row| row.at_us).min().unwrap_or(0),
+            warning: self.warning(&rows),
             ways: rows,
         }
     }
@@ -207,11 +204,27 @@ impl ReadComparison {
         Some(with_read_mode(&self.scenario, mode))
     }
 
+    fn warning(&self, rows: &[WayRow]) -> Option<String> {
+        let asked = || rows.iter().map(|row| row.reads.asked);
+        let (fewest, most) = (asked().min()?, asked().max()?);
+        if fewest == most || !self.trials.iter().all(|trial| trial.complete) {
+            return None;
+        }
+        let reason = if self.trials.iter().all(Trial::has_reached_end) {
+            "a client that waits longer sends fewer"
+        } else {
+            "some runs were stopped early"
+        };
+        Some(format!(
+            "The rows cover {fewest} to {most} reads, because {reason}. Their counts and percentages cannot be compared."
+        ))
+    }
+
     fn row(&self, i: usize) -> WayRow {
         let (mode, trial) = (READ_MODES[i], &self.trials[i]);
         let name = mode_name(mode);
         let reads = trial.stats.reads().get(name).cloned().unwrap_or_default();
-        let verdict = trial.linearizable();
+        let verdict = trial.run.linearizable();
         let because = match verdict {
             Verdict::No { because, .. } => Some(because.to_string()),
             Verdict::Yes | Verdict::Unknown { .. } => None,
@@ -240,12 +253,9 @@ impl ReadComparison {
             Baseline::Shared(baseline) => baseline,
             Baseline::Own(baselines) => baselines[i].as_ref()?,
         };
-        // Reads that name this mode in the scenario are in both runs.
-        let in_both = baseline.stats.reads().get(mode_name(READ_MODES[i]));
-        let in_both = in_both.map_or(0, |reads| reads.operations.asked);
-        let asked = f64::from(reads.operations.asked) - f64::from(in_both);
+        let asked = f64::from(reads.operations.asked);
         let messages = trial.run.messages() as f64 - baseline.run.messages() as f64;
-        (trial.complete && baseline.complete && asked > 0.0).then_some(messages / asked)
+        (trial.has_reached_end() && baseline.has_reached_end() && asked > 0.0).then_some(messages / asked)
     }
 }
 
@@ -254,7 +264,6 @@ impl Trial {
         Trial {
             run: Run::new(scenario).with_max_events(MAX_EVENTS),
             stats: ReadStats::default(),
-            own_history: None,
             recorded,
             writes: Vec::new(),
             complete: false,
@@ -265,18 +274,12 @@ impl Trial {
         let Trial {
             run,
             stats,
-            own_history,
             recorded,
             writes,
             complete,
         } = self;
         *complete = !run.observe_some(until, moments, |event| {
             stats.observe(event);
-            if let Some((mode, history)) = own_history
-                && !is_read_of_another_mode(&event.event, mode)
-            {
-                history.observe(event);
-            }
             match &event.event {
                 Event::Invoked {
                     client, operation, ..
@@ -289,12 +292,9 @@ impl Trial {
         !*complete
     }
 
-    /// Whether the results of the writes and of the reads with the compared mode are linearizable.
-    fn linearizable(&self) -> &Verdict {
-        match &self.own_history {
-            Some((_, history)) => history.verdict(),
-            None => self.run.linearizable(),
-        }
+    /// Whether the run has reached the end of its scenario, rather than its limit.
+    fn has_reached_end(&self) -> bool {
+        self.complete && self.run.limit().is_none()
     }
 
     /// A run without reads, in which the clients of mixed loads make the writes that they made in this run.
@@ -338,7 +338,11 @@ impl From<&OperationStats> for AnswersRow {
             failed: stats.failed,
             unknown: stats.unknown,
             p50_us: stats.percentile(50),
-            p99_us: stats.percentile(99),
+            p99_us: if stats.ok >= MIN_FOR_P99 {
+                stats.percentile(99)
+            } else {
+                None
+            },
         }
     }
 }
@@ -346,7 +350,6 @@ impl From<&OperationStats> for AnswersRow {
 /// The scenario with this way to read from start to end.
 #[must_use]
 pub fn with_read_mode(scenario: &Scenario, mode: Option<ReadMode>) -> Scenario {
-    let compares_named = !has_plain_gets(scenario);
     let mut scenario = scenario.clone();
     scenario
         .settings
@@ -357,7 +360,6 @@ pub fn with_read_mode(scenario: &Scenario, mode: Option<ReadMode>) -> Scenario {
     for timed in &mut scenario.script {
         if let Command::Client { operation, .. } = &mut timed.command
             && let Operation::Read { key, .. } = operation
-            && compares_named
         {
             *operation = Operation::Get { key: key.clone() };
         }
@@ -368,55 +370,18 @@ pub fn with_read_mode(scenario: &Scenario, mode: Option<ReadMode>) -> Scenario {
     scenario
 }
 
-/// The scenario without the reads that are compared. Mixed loads stay; [`Trial::own_baseline`] replaces them.
+/// The scenario without its reads. Mixed loads stay; [`Trial::own_baseline`] replaces them.
 fn without_reads(scenario: &Scenario) -> Scenario {
-    let compares_named = !has_plain_gets(scenario);
     let mut scenario = scenario.clone();
-    scenario.script.retain(|timed| {
-        let is_compared = |operation: &Operation| {
-            if compares_named {
-                operation.reads()
-            } else {
-                is_get(operation)
-            }
-        };
-        !is_load(&timed.command, |kind| kind == LoadKind::Get)
-            && !matches!(&timed.command, Command::Client { operation, .. } if is_compared(operation))
-    });
+    for timed in &mut scenario.script {
+        if let Command::Load { client, load } = &timed.command
+            && load.kind == LoadKind::Get
+        {
+            timed.command = Command::LoadStop(*client); // it also ends the client's previous load
+        }
+    }
+    let is_read =
+        |command: &Command| matches!(command, Command::Client { operation, .. } if operation.reads());
+    scenario.script.retain(|timed| !is_read(&timed.command));
     scenario
-}
-
-/// Whether the scenario has reads that name no mode.
-fn has_plain_gets(scenario: &Scenario) -> bool {
-    scenario.script.iter().any(|timed| {
-        is_load(&timed.command, |kind| {
-            matches!(kind, LoadKind::Get | LoadKind::Mixed(_))
-        }) || matches!(&timed.command, Command::Client { operation, .. } if is_get(operation))
-    })
-}
-
-/// Whether the scenario has reads that name their mode.
-fn has_named_reads(scenario: &Scenario) -> bool {
-    scenario.script.iter().any(|timed| {
-        matches!(
-            timed.command,
-            Command::Client {
-                operation: Operation::Read { .. },
-                ..
-            }
-        )
-    })
-}
-
-/// Whether this event starts a read of another mode. A history without the start of an operation ignores its end.
-fn is_read_of_another_mode(event: &Event, mode: &str) -> bool {
-    matches!(event, Event::Invoked { operation, .. } if operation.reads() && mode_of(operation) != mode)
-}
-
-fn is_get(operation: &Operation) -> bool {
-    matches!(operation, Operation::Get { .. })
-}
-
-fn is_load(command: &Command, is: impl Fn(LoadKind) -> bool) -> bool {
-    matches!(command, Command::Load { load: Load { kind, .. }, .. } if is(*kind))
 }

@@ -1,9 +1,9 @@
 //! Statistics about the operations of a run: results and latencies for each read mode, and stale reads.
 
-use crate::stale_read::{NewestWrite, NewestWrites, is_stale};
-use raft_core::{ReadMode, SortedMap};
+use raft_core::{Duration, ReadMode, SortedMap};
 use raft_trace::{
-    ClientId, Event, OpId, Operation, Outcome, Seq, Text, TraceEvent, WorldTime, read_mode_name,
+    AcknowledgedWrite, Completion, Event, OpId, OpenOperation, Operation, Operations, Outcome, Seq, Text,
+    TraceEvent, WorldTime, read_mode_name,
 };
 use serde::Serialize;
 use std::fmt;
@@ -94,36 +94,24 @@ pub struct ReadStats {
     /// By the name of the mode.
     reads: SortedMap<&'static str, ReadModeStats>,
     writes: OperationStats,
-    pending: SortedMap<OpId, Pending>,
-    /// For each acknowledged write, the event that acknowledged it.
-    acknowledged: SortedMap<OpId, Seq>,
-    newest: NewestWrites<AcknowledgedWrite>,
-}
-
-/// An operation in progress.
-#[derive(Clone, Debug)]
-struct Pending {
-    operation: Operation,
-    seq: Seq,
-    at: WorldTime,
-    /// For a read, the newest acknowledged write at its start. Without it, the result is stale.
-    newest_write: Option<NewestWrite<AcknowledgedWrite>>,
-}
-
-#[derive(Clone, Debug)]
-struct AcknowledgedWrite {
-    op: OpId,
-    operation: Operation,
-    acknowledged_at: WorldTime,
+    operations: Operations,
+    /// The last acknowledgement of a write, or the first write after it if none was in flight then.
+    write_gap_since: Option<WorldTime>,
+    longest_write_gap: Option<Duration>,
 }
 
 impl ReadStats {
     /// Adds the next event of the run.
+    #[inline]
     pub fn observe(&mut self, event: &TraceEvent) {
-        match &event.event {
-            Event::Invoked { op, operation, .. } => self.invoked(*op, operation, event),
-            Event::Returned { client, op, outcome } => self.returned(*client, *op, outcome, event),
-            _ => {}
+        if let Event::Invoked { operation, .. } = &event.event {
+            self.stats_of(operation).asked += 1;
+            if !operation.reads() {
+                self.write_gap_since.get_or_insert(event.at);
+            }
+        }
+        if let Some(ended) = self.operations.observe(event) {
+            self.returned(&ended, event);
         }
     }
 
@@ -139,79 +127,59 @@ impl ReadStats {
         &self.writes
     }
 
-    fn invoked(&mut self, op: OpId, operation: &Operation, event: &TraceEvent) {
-        self.stats_of(operation).asked += 1;
-        let pending = Pending {
-            operation: operation.clone(),
-            seq: event.seq,
-            at: event.at,
-            newest_write: self.newest.owed_to(operation).cloned(),
-        };
-        self.pending.insert(op, pending);
+    /// The longest time until now in which clients tried to write and no write was acknowledged. `None` if no client wrote.
+    #[must_use]
+    pub fn longest_write_gap(&self, now: WorldTime) -> Option<Duration> {
+        match self.write_gap_since {
+            Some(since) if self.is_write_in_flight() => self.longest_write_gap.max(Some(now - since)),
+            _ => self.longest_write_gap,
+        }
     }
 
-    fn returned(&mut self, client: ClientId, op: OpId, outcome: &Outcome, event: &TraceEvent) {
-        let Some(pending) = self.pending.remove(&op) else {
-            return;
-        };
-        let stats = self.stats_of(&pending.operation);
-        match outcome {
+    fn is_write_in_flight(&self) -> bool {
+        self.operations.open().any(|op| !op.operation.reads())
+    }
+
+    fn returned(&mut self, ended: &Completion<'_>, event: &TraceEvent) {
+        let stats = self.stats_of(&ended.op.operation);
+        match ended.outcome {
             Outcome::Failed => stats.failed += 1,
             Outcome::Unknown => stats.unknown += 1,
-            Outcome::Ok { .. } => {
+            Outcome::Ok { value, .. } => {
                 stats.ok += 1;
-                let latency = event.at - pending.at;
+                let latency = event.at - ended.op.since;
                 stats.latencies.push(u32::try_from(latency.0).unwrap_or(u32::MAX));
+                if let Some(missed) = &ended.missed {
+                    self.add_stale_read(&ended.op, value.as_ref(), missed, event);
+                }
             }
         }
-        match outcome {
-            Outcome::Ok { value, tag } if pending.operation.reads() => {
-                self.check_freshness(client, op, (value.as_ref(), *tag), &pending, event);
+        if !ended.op.operation.reads() {
+            let gap = self.write_gap_since.map(|since| event.at - since);
+            self.longest_write_gap = self.longest_write_gap.max(gap);
+            // A write that failed leaves the gap open, because the next one may fail too.
+            if ended.is_ok() {
+                self.write_gap_since = self.is_write_in_flight().then_some(event.at);
             }
-            Outcome::Ok { .. } => self.acknowledge(op, &pending, event),
-            Outcome::Failed | Outcome::Unknown => {}
         }
     }
 
-    fn acknowledge(&mut self, op: OpId, pending: &Pending, event: &TraceEvent) {
-        self.acknowledged.insert(op, event.seq);
-        let write = AcknowledgedWrite {
-            op,
-            operation: pending.operation.clone(),
-            acknowledged_at: event.at,
-        };
-        self.newest
-            .acknowledge(pending.operation.key(), pending.seq, write);
-    }
-
-    /// Records a read that was stale.
-    fn check_freshness(
+    fn add_stale_read(
         &mut self,
-        client: ClientId,
-        op: OpId,
-        (value, tag): (Option<&Text>, Option<OpId>),
-        read: &Pending,
+        read: &OpenOperation,
+        value: Option<&Text>,
+        missed: &AcknowledgedWrite,
         event: &TraceEvent,
     ) {
-        let Some(NewestWrite {
-            invoked,
-            details: missed,
-        }) = &read.newest_write
-        else {
-            return;
-        };
-        if !is_stale(*invoked, tag, |write| self.acknowledged.get(&write).copied()) {
-            return;
-        }
         let stale = StaleRead {
-            op,
-            client: client.to_string(),
+            op: read.id,
+            client: read.client.to_string(),
             key: read.operation.key().clone(),
             value: value.cloned(),
-            invoked: read.seq,
+            invoked: read.invoked,
             seq: event.seq,
             at_us: event.at.0,
-            missed: missed.op,
+            missed: missed.id,
             missed_text: missed.operation.to_string(),
             missed_us: missed.acknowledged_at.0,
         };
@@ -280,7 +248,7 @@ pub const fn mode_name(mode: Option<ReadMode>) -> &'static str {
 }
 
 /// The name of the mode of a read.
-pub(super) fn mode_of(operation: &Operation) -> &'static str {
+fn mode_of(operation: &Operation) -> &'static str {
     match operation {
         Operation::Read { mode, .. } => mode_name(Some(*mode)),
         _ => mode_name(None),
@@ -290,6 +258,7 @@ pub(super) fn mode_of(operation: &Operation) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use raft_trace::ClientId;
     use std::collections::BTreeMap;
 
     /// The statistics of a history. Each line is an event of the client with this number: `1 put x=1`, `1 ok`, `2 get x stale`, `2 ok 1@0`.

@@ -228,7 +228,7 @@ impl Course {
 
 /// The latest write that a stale read misses.
 fn missed_write(read: &Op, trace: &Trace) -> Option<Operation> {
-    match trace.get(read.newest_write.filter(|_| read.stale)?)?.event {
+    match trace.get(read.missed?)?.event {
         Event::Invoked { operation, .. } => Some(operation),
         _ => None,
     }

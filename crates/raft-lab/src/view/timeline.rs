@@ -4,13 +4,12 @@
 use super::arrows::Arrows;
 use super::frame::{MarkKind, Outage};
 use super::leases::Leases;
-use super::operations::{Op, Operations};
+use super::operations::{Op, OpIndex};
 use super::server_faults::ServerFault;
 use super::stops::Stops;
 use raft_core::{Index, NodeId, Note, Role, SharedVec, Term, Timer, Write, WriteId};
 use raft_scenario::limits;
-use raft_trace::{Endpoint, Event, OpId, Seq, TraceEvent, WorldTime};
-use std::sync::Arc;
+use raft_trace::{Event, OpId, Reachability, Seq, TraceEvent, WorldTime};
 use two_phase::{Record, TransactionId};
 
 /// The index of the whole known history of one branch. Clones share the lists that grow with the run, so each checkpoint has one.
@@ -21,8 +20,8 @@ pub(crate) struct Timeline {
     marks: SharedVec<Mark>,
     /// Apart from messages, these are the most frequent events, so they have a list of their own.
     commits: SharedVec<Commit>,
-    ops: Operations,
-    /// The operations of each client, in order. Operations of one client do not overlap.
+    ops: OpIndex,
+    /// The operations of each client, in order. OpIndex of one client do not overlap.
     ops_by_client: Vec<SharedVec<OpId>>,
     /// Clock jumps: the server, and the size of the jump in µs.
     clock_jumps: Vec<(Seq, NodeId, i64)>,
@@ -35,8 +34,7 @@ pub(crate) struct Timeline {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Partition {
     pub(crate) from: WorldTime,
-    pub(crate) groups: Arc<[Vec<Endpoint>]>,
-    pub(crate) cuts: Vec<(Endpoint, Endpoint)>,
+    pub(crate) network: Reachability,
 }
 
 /// The condition of a server from one time until the next change.
@@ -96,16 +94,11 @@ impl Timeline {
             Event::ClientsAdded { clients } => {
                 self.ops_by_client.resize(*clients as usize, SharedVec::default());
             }
-            Event::Invoked {
-                client,
-                op,
-                operation,
-            } => {
-                debug_assert_eq!(u64::from(op.0), self.ops.all.len());
-                self.ops.invoked(*client, operation, event);
+            Event::Invoked { client, op, .. } => {
+                self.ops.push(event);
                 self.ops_by_client[client.0 as usize - 1].push(*op);
             }
-            Event::Returned { op, outcome, .. } => self.ops.returned(*op, outcome, event),
+            Event::Returned { .. } => self.ops.push(event),
             Event::ClockJumped { server, by } => self.clock_jumps.push((seq, *server, *by)),
             Event::Committed { server, through } => self.commits.push(Commit {
                 at,
@@ -202,19 +195,9 @@ impl Timeline {
     fn update_partition(&mut self, from: WorldTime, event: &Event) {
         let mut next = self.partitions.last().cloned().unwrap_or_default();
         next.from = from;
-        match event {
-            Event::Partitioned { groups } => next.groups.clone_from(groups),
-            Event::LinkCut { from, to } => next.cuts.push((*from, *to)),
-            Event::LinkMended { from, to } => next.cuts.retain(|cut| *cut != (*from, *to)),
-            Event::Healed => {
-                next = Partition {
-                    from,
-                    ..Partition::default()
-                }
-            }
-            _ => return,
+        if next.network.observe(event) {
+            self.partitions.push(next);
         }
-        self.partitions.push(next);
     }
 
     fn lane(&mut self, server: NodeId) -> &mut Lane {

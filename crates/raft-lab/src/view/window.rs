@@ -150,7 +150,7 @@ impl View<'_> {
         let visible = all.iter().zip(ends).filter(|(partition, to)| {
             partition.from <= window.to
                 && *to >= window.from
-                && !(partition.groups.is_empty() && partition.cuts.is_empty())
+                && !(partition.network.groups.is_empty() && partition.network.cuts.is_empty())
         });
         let names = |group: &Vec<Endpoint>| group.iter().map(ToString::to_string).collect();
         visible
@@ -158,8 +158,8 @@ impl View<'_> {
             .map(|(partition, to)| WallSpan {
                 from_us: partition.from.0,
                 to_us: to.0,
-                groups: partition.groups.iter().map(names).collect(),
-                cuts: partition.cuts.iter().map(cut).collect(),
+                groups: partition.network.groups.iter().map(names).collect(),
+                cuts: partition.network.cuts.iter().map(cut).collect(),
             })
             .collect()
     }
@@ -257,7 +257,7 @@ impl View<'_> {
             returned_us: returned.map(|(at, _)| at.0),
             outcome: returned.map_or(OpOutcome::Waiting, |(_, outcome)| outcome.into()),
             value,
-            stale: op.stale,
+            stale: op.missed.is_some(),
         }
     }
 }

@@ -8,7 +8,7 @@ use raft_core::{Duration, NodeId};
 use raft_lab::Run;
 use raft_scenario::{Command, Expected, Scenario};
 use raft_sim::{Library, World};
-use raft_trace::{ClusterState, EnvelopeId, Event, LostBecause, MessageId, Packet, TraceEvent, WorldTime};
+use raft_trace::{EnvelopeId, Event, LostBecause, MessageId, Packet, Topology, TraceEvent, WorldTime};
 use std::collections::BTreeMap;
 use std::mem;
 use std::rc::Rc;
@@ -25,6 +25,7 @@ pub(super) struct Driver {
     pub(super) host: Rc<Shared>,
     pub(super) witness: Witness,
     pub(super) progress: ProgressWatch,
+    topology: Topology,
     timeout: Duration,
     /// The envelope of each message on its way, if a loss ends a connection.
     envelopes: BTreeMap<MessageId, EnvelopeId>,
@@ -40,6 +41,7 @@ impl Driver {
             host,
             witness: Witness::default(),
             progress: ProgressWatch::new(timeout),
+            topology: Topology::default(),
             timeout,
             envelopes: BTreeMap::new(),
             steps: 0,
@@ -100,6 +102,7 @@ impl Driver {
         let mut moves_links = mem::take(&mut host.has_start);
         let (mut is_fault, mut is_pause) = (host.last_wait == now, false);
         for event in self.run.moment() {
+            self.topology.observe(&event.event);
             match event.event {
                 Event::Sent {
                     message,
@@ -126,11 +129,11 @@ impl Driver {
             }
         }
         if moves_links || is_pause {
-            let cluster = self.run.state();
-            self.progress.regroup(&cluster);
+            self.progress.regroup(&self.topology);
             if moves_links && host.adapter.is_ordered {
-                for (one, other) in pairs(&cluster) {
-                    host.connections.set(one, other, are_linked(&cluster, one, other));
+                for (one, other) in pairs(&self.topology) {
+                    host.connections
+                        .set(one, other, are_linked(&self.topology, one, other));
                 }
             }
         }
@@ -187,12 +190,11 @@ fn is_about_world(what: &Expected) -> bool {
     !matches!(what, Expected::NoViolation | Expected::Violation(_))
 }
 
-fn pairs(cluster: &ClusterState) -> impl Iterator<Item = (NodeId, NodeId)> + use<> {
-    let count = cluster.servers.len() as u32;
+fn pairs(topology: &Topology) -> impl Iterator<Item = (NodeId, NodeId)> + use<> {
+    let count = topology.ids().count() as u32;
     (1..=count).flat_map(move |one| (one + 1..=count).map(move |other| (NodeId(one), NodeId(other))))
 }
 
-fn are_linked(cluster: &ClusterState, one: NodeId, other: NodeId) -> bool {
-    let is_up = |id| cluster.server(id).is_some_and(|server| server.up);
-    is_up(one) && is_up(other) && raft_lab::diagnosis::connected(cluster, one, other)
+fn are_linked(topology: &Topology, one: NodeId, other: NodeId) -> bool {
+    topology.is_up(one) && topology.is_up(other) && topology.connected(one, other)
 }

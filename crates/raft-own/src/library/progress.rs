@@ -3,8 +3,7 @@
 use super::host::Host;
 use raft_core::{Duration, NodeId};
 use raft_lab::Run;
-use raft_lab::diagnosis::{connected, passes};
-use raft_trace::{ClusterState, Endpoint, WorldTime};
+use raft_trace::{Endpoint, Topology, WorldTime};
 
 /// So many election timeouts after a fault, each server of such a majority must have committed something new.
 pub(super) const PATIENCE: u64 = 40;
@@ -47,8 +46,8 @@ impl ProgressWatch {
     }
 
     /// Other servers run or reach each other.
-    pub(super) fn regroup(&mut self, cluster: &ClusterState) {
-        self.majority = undisturbed_majority(cluster).unwrap_or_default();
+    pub(super) fn regroup(&mut self, topology: &Topology) {
+        self.majority = undisturbed_majority(topology).unwrap_or_default();
     }
 
     /// A fault begins or ends, so the servers get their time again.
@@ -138,19 +137,15 @@ impl ProgressWatch {
 
 /// A majority whose servers run, all reach each other, and hear from no other server. Raft promises no progress with fewer links: a server
 /// that reaches only some others can depose one leader after the other.
-fn undisturbed_majority(cluster: &ClusterState) -> Option<Vec<NodeId>> {
-    let running = cluster
-        .servers
-        .iter()
-        .filter(|server| server.up && !server.paused);
-    let running: Vec<NodeId> = running.map(|server| server.id).collect();
+fn undisturbed_majority(topology: &Topology) -> Option<Vec<NodeId>> {
+    let running: Vec<NodeId> = topology.ids().filter(|id| topology.runs(*id)).collect();
     running.iter().find_map(|&one| {
         let (group, others): (Vec<NodeId>, Vec<NodeId>) =
-            running.iter().partition(|other| connected(cluster, one, **other));
+            running.iter().partition(|other| topology.connected(one, **other));
         let is_undisturbed = |&id: &NodeId| {
-            let is_heard = |other: &NodeId| passes(cluster, Endpoint::Server(*other), Endpoint::Server(id));
-            group.iter().all(|other| connected(cluster, id, *other)) && !others.iter().any(is_heard)
+            let is_heard = |other: &NodeId| topology.passes(Endpoint::Server(*other), Endpoint::Server(id));
+            group.iter().all(|other| topology.connected(id, *other)) && !others.iter().any(is_heard)
         };
-        (2 * group.len() > cluster.servers.len() && group.iter().all(is_undisturbed)).then_some(group)
+        (2 * group.len() > topology.ids().count() && group.iter().all(is_undisturbed)).then_some(group)
     })
 }

@@ -11,18 +11,16 @@
 //! too long ago, so most events cost one comparison.
 
 mod connected;
-mod network;
 mod pace;
 
 use crate::{
-    ClientId, Endpoint, Event, Evidence, LostBecause, MessageId, OpId, Outcome, Packet, TraceEvent, WorldTime,
+    ClientId, Endpoint, Event, Evidence, LostBecause, MessageId, OpId, Outcome, Packet, Topology, TraceEvent,
+    WorldTime, is_quorum,
 };
 use connected::connected_group;
-use network::Network;
 use pace::Pace;
-use raft_core::{Configuration, Duration, Index, NodeId, Note, ProgressState, Role};
+use raft_core::{Duration, Index, NodeId, Note, ProgressState, Role};
 use std::mem;
-use std::sync::Arc;
 
 /// A network on which a message takes this long is not healthy.
 const SLOW_MESSAGE: Duration = Duration::secs(1);
@@ -37,7 +35,7 @@ const LOOK_AGAIN: Duration = Duration::millis(100);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ProgressCheck {
     servers: Vec<ServerCondition>,
-    network: Network,
+    topology: Topology,
     pace: Pace,
     committed: Index,
     /// `None` if a leader lasts, or if nothing can be expected until something changes.
@@ -70,9 +68,6 @@ struct WaitOfClient {
 
 #[derive(Clone, Debug, Default)]
 struct ServerCondition {
-    up: bool,
-    /// Whether the process is paused.
-    paused: bool,
     /// Whether the disk is stalled.
     stalled: bool,
     /// Since when the disk has been busy.
@@ -85,37 +80,22 @@ struct ServerCondition {
     gets_snapshot: bool,
     /// Since when the server has been a leader.
     leads_since: Option<WorldTime>,
-    configuration: Arc<Configuration>,
-}
-
-impl ServerCondition {
-    fn runs(&self) -> bool {
-        self.up && !self.paused && !self.stalled
-    }
-
-    /// Whether the server leads by its heartbeats alone, because its disk is stalled.
-    fn only_sends_heartbeats(&self) -> bool {
-        self.up && !self.paused && self.stalled && self.leads_since.is_some()
-    }
 }
 
 impl ProgressCheck {
-    /// Processes one event. `voters` is the number of initial voters.
-    pub(crate) fn follow(&mut self, event: &TraceEvent, voters: u32) {
+    /// Processes one event.
+    pub(crate) fn follow(&mut self, event: &TraceEvent) {
         let at = event.at;
+        let is_topology_changed = self.topology.observe(&event.event);
         match &event.event {
             Event::Began { servers, clients, .. } => {
                 self.last_request = vec![None; *clients as usize];
                 self.servers = vec![ServerCondition::default(); *servers as usize];
-                (1..=*servers).for_each(|id| self.start(NodeId(id), voters));
             }
             Event::ClientsAdded { clients } => self.last_request.resize(*clients as usize, None),
-            Event::Crashed { server } | Event::PoweredOff { server, .. } => {
+            Event::Crashed { server } | Event::PoweredOff { server, .. } | Event::Restarted { server } => {
                 *self.server(*server) = ServerCondition::default();
             }
-            Event::Restarted { server } => self.start(*server, voters),
-            Event::Paused { server } => self.server(*server).paused = true,
-            Event::Resumed { server } => self.server(*server).paused = false,
             Event::DiskStalled { server, .. } => self.server(*server).stalled = true,
             Event::SettingChanged { .. } => {
                 self.pace.setting_changed(at);
@@ -160,7 +140,7 @@ impl ProgressCheck {
             Event::Committed { .. } | Event::Restored { .. } | Event::Returned { .. } => {
                 return self.follow_service(&event.event);
             }
-            other if self.network.follow(other) => {}
+            _ if is_topology_changed => {}
             _ => return,
         }
         self.restart_waits(at);
@@ -351,7 +331,7 @@ impl ProgressCheck {
         ready.retain(|id| !self.servers[place(*id)].gets_snapshot);
         self.pace.allows_elections(state.disk)
             && state.applied >= state.committed
-            && is_majority(&ready, &state.configuration)
+            && self.is_majority(&ready, leader)
     }
 
     fn note(&mut self, id: NodeId, note: &Note, at: WorldTime) {
@@ -366,10 +346,7 @@ impl ProgressCheck {
                 }
             }
             Note::Became { .. } if self.servers[place(id)].leads_since.is_some() => self.step_down(id, at),
-            Note::ConfigurationChanged { configuration, .. } => {
-                self.server(id).configuration = configuration.clone();
-                self.restart_waits(at);
-            }
+            Note::ConfigurationChanged { .. } => self.restart_waits(at),
             _ => {}
         }
     }
@@ -377,7 +354,7 @@ impl ProgressCheck {
     /// Processes the end of a leadership. If it lasted, the wait for the next leader begins now.
     fn step_down(&mut self, id: NodeId, at: WorldTime) {
         let lasted = self.works(id) && self.lasts(id, at);
-        if lasted || self.servers[place(id)].only_sends_heartbeats() {
+        if lasted || self.only_sends_heartbeats(id) {
             let (since, elected) = (at, 0);
             self.wait_for_leader = Some(WaitForLeader { since, elected });
             self.next_look = self.next_look.min(Pace::earliest_limit(at));
@@ -385,16 +362,15 @@ impl ProgressCheck {
         self.server(id).leads_since = None;
     }
 
-    fn start(&mut self, id: NodeId, voters: u32) {
-        let configuration = Configuration {
-            voters: (1..=voters).map(NodeId).collect(),
-            ..Configuration::default()
-        };
-        *self.server(id) = ServerCondition {
-            up: true,
-            configuration: Arc::new(configuration),
-            ..ServerCondition::default()
-        };
+    /// Whether the server's process and its disk both work.
+    fn runs(&self, id: NodeId) -> bool {
+        self.topology.runs(id) && !self.servers[place(id)].stalled
+    }
+
+    /// Whether the server leads by its heartbeats alone, because its disk is stalled.
+    fn only_sends_heartbeats(&self, id: NodeId) -> bool {
+        let server = &self.servers[place(id)];
+        self.topology.runs(id) && server.stalled && server.leads_since.is_some()
     }
 
     /// Restarts all waits, because the cluster may need time to recover from an event.
@@ -414,14 +390,14 @@ impl ProgressCheck {
 
     /// The leader that works, if there is one. Of several, the one elected first.
     fn working_leader(&self) -> Option<NodeId> {
-        let leaders = self.ids().filter(|id| self.works(*id));
+        let leaders = self.topology.ids().filter(|id| self.works(*id));
         leaders.min_by_key(|id| self.servers[place(*id)].leads_since)
     }
 
     /// The leader that works, if this client can reach it.
     fn leader_for(&self, client: ClientId) -> Option<NodeId> {
         let reaches = |leader: &NodeId| {
-            self.network
+            self.topology
                 .connects(Endpoint::Client(client), Endpoint::Server(*leader))
         };
         self.working_leader().filter(reaches)
@@ -429,58 +405,49 @@ impl ProgressCheck {
 
     /// Whether this server leads, runs, and exchanges messages with a majority.
     fn works(&self, id: NodeId) -> bool {
-        let server = &self.servers[place(id)];
-        server.leads_since.is_some()
-            && server.runs()
-            && is_majority(&self.followers(id), &server.configuration)
+        self.servers[place(id)].leads_since.is_some()
+            && self.runs(id)
+            && self.is_majority(&self.followers(id), id)
     }
 
     /// The running servers that exchange messages with this leader, and the leader itself.
     fn followers(&self, leader: NodeId) -> Vec<NodeId> {
-        let follows = |id: &NodeId| self.servers[place(*id)].runs() && self.connected(*id, leader);
-        self.ids().filter(follows).collect()
+        let follows = |id: &NodeId| self.runs(*id) && self.topology.connected(*id, leader);
+        self.topology.ids().filter(follows).collect()
     }
 
     /// Running servers that are connected to one another, are fast enough for their election timeouts, and form a majority in the configuration of every server that
     /// is up. So one of them can win an election, unless it hears a leader that has nothing but its heartbeats.
     fn possible_majority(&self) -> Option<Vec<NodeId>> {
-        let passes = |from, to| self.network.passes(Endpoint::Server(from), Endpoint::Server(to));
-        let held_by = |leader: &ServerCondition, id, to| leader.only_sends_heartbeats() && passes(id, to);
-        let held = |to| self.ids().any(|id| held_by(&self.servers[place(id)], id, to));
-        let keeps_pace = |server: &ServerCondition| server.runs() && self.pace.allows_elections(server.disk);
-        let free = |id: &NodeId| keeps_pace(&self.servers[place(*id)]) && !held(*id);
-        let free: Vec<NodeId> = self.ids().filter(free).collect();
+        let passes = |from, to| self.topology.passes(Endpoint::Server(from), Endpoint::Server(to));
+        let held = |to| {
+            self.topology
+                .ids()
+                .any(|id| self.only_sends_heartbeats(id) && passes(id, to))
+        };
+        let keeps_pace = |id| self.runs(id) && self.pace.allows_elections(self.servers[place(id)].disk);
+        let free = |id: &NodeId| keeps_pace(*id) && !held(*id);
+        let free: Vec<NodeId> = self.topology.ids().filter(free).collect();
         let members = |group: &[usize]| -> Vec<NodeId> { group.iter().map(|i| free[*i]).collect() };
         let suffices = |group: &[usize]| {
-            let mut up = self.servers.iter().filter(|server| server.up);
+            let mut up = self.topology.ids().filter(|id| self.topology.is_up(*id));
             let members = members(group);
-            !members.is_empty() && up.all(|server| is_majority(&members, &server.configuration))
+            !members.is_empty() && up.all(|id| self.is_majority(&members, id))
         };
-        let connected = |a: usize, b: usize| self.connected(free[a], free[b]);
+        let connected = |a: usize, b: usize| self.topology.connected(free[a], free[b]);
         connected_group(free.len(), connected, suffices).map(|group| members(&group))
     }
 
-    fn connected(&self, a: NodeId, b: NodeId) -> bool {
-        a == b || self.network.connects(Endpoint::Server(a), Endpoint::Server(b))
-    }
-
-    fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
-        (1..=self.servers.len() as u32).map(NodeId) // was created from a u32
+    /// Whether these servers, sorted by id, are a majority in the configuration of that one.
+    fn is_majority(&self, servers: &[NodeId], of: NodeId) -> bool {
+        is_quorum(self.topology.configuration(of), |id| {
+            servers.binary_search(&id).is_ok()
+        })
     }
 
     fn server(&mut self, id: NodeId) -> &mut ServerCondition {
         &mut self.servers[place(id)]
     }
-}
-
-/// Whether these servers, sorted by id, are a majority of the voters, and also of the old ones during a change.
-fn is_majority(servers: &[NodeId], configuration: &Configuration) -> bool {
-    [&configuration.voters, &configuration.outgoing]
-        .into_iter()
-        .all(|voters| {
-            let present = voters.iter().filter(|id| servers.binary_search(id).is_ok());
-            voters.is_empty() || 2 * present.count() > voters.len()
-        })
 }
 
 fn place(id: NodeId) -> usize {

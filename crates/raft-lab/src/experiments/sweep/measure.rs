@@ -1,52 +1,179 @@
 //! Runs a scenario once and measures it. No property is checked, because that takes longer than the run.
 
-use super::Sample;
 use super::leaderless::Leaderless;
-use crate::experiments::{OperationStats, RunFigures};
-use raft_core::{NodeId, Payload};
+use super::{Sample, TooLong};
+use crate::diagnosis::Orders;
+use crate::experiments::{Figures, OperationStats, RunFigures};
+use raft_core::Duration;
 use raft_scenario::{Measure, Scenario};
 use raft_sim::World;
-use raft_trace::{ClientId, Event, OpId, Outcome, Packet, Request, ServerState, TraceEvent, WorldTime};
+use raft_trace::{LogPositions, Operations, ServerState, Topology, TraceEvent, WorldTime};
 
-/// What this measure gives for one run of the scenario. `None`: the run has more events than `most`.
-pub(super) fn measure(measure: Measure, scenario: &Scenario, most: u64) -> Option<Vec<Sample>> {
-    let end = scenario.ends_at();
-    let figures = || {
+/// One run that is measured.
+pub(super) struct Measurement<'a> {
+    scenario: &'a Scenario,
+    max_events: u64,
+    /// Why the samples may not mean what the experiment's author intended.
+    pub(super) warnings: Vec<String>,
+}
+
+impl Measurement<'_> {
+    pub(super) fn new(scenario: &Scenario, max_events: u64) -> Measurement<'_> {
+        Measurement {
+            scenario,
+            max_events,
+            warnings: Vec::new(),
+        }
+    }
+
+    /// Runs the scenario, and returns what this measure gives.
+    pub(super) fn take(&mut self, measure: Measure) -> Result<Vec<Sample>, TooLong> {
+        let end = self.scenario.ends_at();
+        let value = match measure {
+            Measure::Leaderless => return self.leaderless(),
+            Measure::WriteLatency | Measure::ReadLatency => {
+                return self.latencies(measure == Measure::ReadLatency);
+            }
+            Measure::LostWrites => Some(self.lost_writes()?),
+            Measure::StaleReads => Some(self.figures()?.stale_reads),
+            Measure::Elections => self.figures()?.raft.map(|raft| raft.elections),
+            Measure::MessagesPerCommit => {
+                let all = self.figures()?;
+                (all.raft).and_then(|raft| ratio(1_000 * all.server_messages, raft.committed_entries))
+            }
+            Measure::BytesPerCommit => {
+                let all = self.figures()?;
+                (all.raft).and_then(|raft| ratio(all.server_bytes, raft.committed_entries))
+            }
+            Measure::Availability => {
+                let raft = self.figures()?.raft;
+                raft.and_then(|raft| ratio(1_000_000 * (end.0 - raft.without_leader_us), end.0))
+            }
+            Measure::Throughput => ratio(1_000 * 1_000_000 * succeeded(&self.statistics()?), end.0),
+        };
+        let at = WorldTime(0);
+        Ok(vec![Sample { at, value }])
+    }
+
+    fn figures(&mut self) -> Result<Figures, TooLong> {
+        Ok(self.statistics()?.until(self.scenario.ends_at()))
+    }
+
+    fn statistics(&mut self) -> Result<RunFigures, TooLong> {
         let mut figures = RunFigures::default();
-        run(scenario, most, |event| {
+        self.run(|event| {
             figures.observe(event);
             false
         })?;
-        Some(figures)
-    };
-    let value = match measure {
-        Measure::Leaderless => {
-            let mut leaderless = Leaderless::default();
-            run(scenario, most, |event| leaderless.observe(event))?;
-            return Some(leaderless.samples());
+        Ok(figures)
+    }
+
+    fn leaderless(&mut self) -> Result<Vec<Sample>, TooLong> {
+        let mut leaderless = Leaderless::default();
+        self.run(|event| leaderless.observe(event))?;
+        if leaderless.outage.is_none() {
+            self.warn("no leader was stopped or cut off from its majority, so there is no value".into());
         }
-        Measure::WriteLatency | Measure::ReadLatency => {
-            return latencies(scenario, most, measure == Measure::ReadLatency);
+        Ok(leaderless.outage.into_iter().collect())
+    }
+
+    /// The latency of each read or each write that has ended.
+    fn latencies(&mut self, of_reads: bool) -> Result<Vec<Sample>, TooLong> {
+        let mut operations = Operations::default();
+        let mut samples = Vec::new();
+        let mut longest = Duration(0);
+        self.run(|event| {
+            if let Some(ended) = operations.observe(event)
+                && ended.op.operation.reads() == of_reads
+            {
+                let (at, took) = (ended.op.since, event.at - ended.op.since);
+                longest = longest.max(took);
+                samples.push(Sample {
+                    at,
+                    value: ended.is_ok().then_some(took.0),
+                });
+            }
+            false
+        })?;
+        let kind = if of_reads { "read" } else { "write" };
+        if samples.is_empty() {
+            self.warn(format!("no {kind} ended, so there is no value"));
+        } else if let Some(oldest) = operations.open().find(|op| op.operation.reads() == of_reads)
+            && self.scenario.ends_at() - oldest.since > longest
+        {
+            // Under load, something is always in flight at the end. That matters only if it hides the worst case.
+            self.warn(format!(
+                "the slowest {kind} was still in flight at the end, and is not counted"
+            ));
         }
-        Measure::LostWrites => Some(lost_writes(scenario, most)?),
-        Measure::StaleReads => Some(figures()?.until(end).stale_reads),
-        Measure::Elections => figures()?.until(end).raft.map(|raft| raft.elections),
-        Measure::MessagesPerCommit => {
-            let all = figures()?.until(end);
-            (all.raft).and_then(|raft| ratio(1_000 * all.server_messages, raft.committed_entries))
+        Ok(samples)
+    }
+
+    /// How many acknowledged writes the leader lacks at the end. If no majority follows one, the most up-to-date log counts.
+    fn lost_writes(&mut self) -> Result<u64, TooLong> {
+        let mut topology = Topology::default();
+        let mut operations = Operations::default();
+        let mut positions = LogPositions::default();
+        let world = self.run(|event| {
+            topology.observe(&event.event);
+            operations.observe(event);
+            positions.observe(event);
+            false
+        })?;
+        let leader = topology.followed_leader();
+        let rank = |server: &&ServerState| {
+            (
+                Some(server.id) == leader,
+                server.log.last_term(),
+                server.log.last_index(),
+            )
+        };
+        let servers = world.view().servers;
+        let best = servers.iter().rev().max_by_key(rank); // of equals, the lowest id
+        let kept = best.map(|server| positions.of(server)).unwrap_or_default();
+        let lost = operations
+            .acknowledged_writes()
+            .filter(|id| kept.binary_search_by_key(id, |(op, _)| *op).is_err());
+        Ok(lost.count() as u64)
+    }
+
+    /// Runs the scenario until its end, or until `observe` returns true. Returns the world at that time.
+    fn run(&mut self, mut observe: impl FnMut(&TraceEvent) -> bool) -> Result<World, TooLong> {
+        let mut world = World::new(self.scenario);
+        let end = self.scenario.ends_at();
+        let mut events = Vec::new();
+        let mut orders = Orders::default();
+        'steps: while world.next_at().is_some_and(|at| at <= end) {
+            if u64::from(world.seq().0) >= self.max_events {
+                return Err(TooLong);
+            }
+            events.clear();
+            world.step(&mut events);
+            for event in &events {
+                orders.observe(event);
+                if observe(event) {
+                    break 'steps;
+                }
+            }
         }
-        Measure::BytesPerCommit => {
-            let all = figures()?.until(end);
-            (all.raft).and_then(|raft| ratio(all.server_bytes, raft.committed_entries))
+        for order in &orders.refused {
+            self.warn(format!(
+                "`{}` was not carried out: {}",
+                order.as_written(self.scenario),
+                order.why
+            ));
         }
-        Measure::Availability => {
-            let raft = figures()?.until(end).raft;
-            raft.and_then(|raft| ratio(1_000_000 * (end.0 - raft.without_leader_us), end.0))
+        if let Some(refusal) = world.refusal() {
+            self.warn(format!("the run ended early: {refusal}"));
         }
-        Measure::Throughput => ratio(1_000 * 1_000_000 * succeeded(&figures()?), end.0),
-    };
-    let at = WorldTime(0);
-    Some(vec![Sample { at, value }])
+        Ok(world)
+    }
+
+    fn warn(&mut self, warning: String) {
+        if !self.warnings.contains(&warning) {
+            self.warnings.push(warning);
+        }
+    }
 }
 
 /// The rounded quotient. `None` if there is nothing to divide by.
@@ -62,107 +189,6 @@ fn succeeded(figures: &RunFigures) -> u64 {
     ok(stats.writes()) + reads.map(ok).sum::<u64>()
 }
 
-/// Runs the scenario until its end, or until `observe` returns true. Returns the world at that time, or `None` after `most` events.
-fn run(scenario: &Scenario, most: u64, mut observe: impl FnMut(&TraceEvent) -> bool) -> Option<World> {
-    let mut world = World::new(scenario);
-    let end = scenario.ends_at();
-    let mut events = Vec::new();
-    while world.next_at().is_some_and(|at| at <= end) {
-        if u64::from(world.seq().0) >= most {
-            return None;
-        }
-        events.clear();
-        world.step(&mut events);
-        if events.iter().any(&mut observe) {
-            break;
-        }
-    }
-    Some(world)
-}
-
-/// The latency of each read or each write that has ended.
-fn latencies(scenario: &Scenario, most: u64, of_reads: bool) -> Option<Vec<Sample>> {
-    let mut pending: Vec<(OpId, WorldTime)> = Vec::new();
-    let mut samples = Vec::new();
-    run(scenario, most, |event| {
-        match &event.event {
-            Event::Invoked { op, operation, .. } if operation.reads() == of_reads => {
-                pending.push((*op, event.at));
-            }
-            Event::Returned { op, outcome, .. } => {
-                if let Some(place) = pending.iter().position(|(one, _)| one == op) {
-                    let (_, at) = pending.swap_remove(place);
-                    let is_ok = matches!(outcome, Outcome::Ok { .. });
-                    let value = is_ok.then(|| (event.at - at).0);
-                    samples.push(Sample { at, value });
-                }
-            }
-            _ => {}
-        }
-        false
-    })?;
-    Some(samples)
-}
-
-/// How many acknowledged writes the last leader does not have. Without a leader, the server with the most up-to-date log counts.
-fn lost_writes(scenario: &Scenario, most: u64) -> Option<u64> {
-    // Writes under way and acknowledged ones, with the session of their client.
-    let mut writes: Vec<(ClientId, OpId)> = Vec::new();
-    let mut acknowledged = Vec::new();
-    let world = run(scenario, most, |event| {
-        match &event.event {
-            Event::Sent {
-                packet: Packet::Request { op, command, .. },
-                ..
-            } if writes.iter().all(|(_, one)| one != op) => {
-                let request = Request::decode(command).filter(|request| !request.operation.reads());
-                writes.extend(request.map(|request| (request.client, *op)));
-            }
-            Event::Returned { op, outcome, .. } => {
-                if let Some(place) = writes.iter().position(|(_, one)| one == op) {
-                    let write = writes.swap_remove(place);
-                    acknowledged.extend(matches!(outcome, Outcome::Ok { .. }).then_some(write));
-                }
-            }
-            _ => {}
-        }
-        false
-    })?;
-    let state = world.view();
-    let leads = |server: &&ServerState| Some(server.id) == world.leader();
-    let log_of = |server: &&ServerState| {
-        (
-            server.log.last_term(),
-            server.log.last_index(),
-            NodeId(u32::MAX - server.id.0),
-        )
-    };
-    let servers = || state.servers.iter();
-    let Some(last) = servers().find(leads).or_else(|| servers().max_by_key(log_of)) else {
-        return Some(0);
-    };
-    let (base, _) = last.log.base();
-    let requests = last
-        .log
-        .iter_from(base.next())
-        .filter_map(|entry| match &entry.payload {
-            Payload::Command(command) => Request::decode(command),
-            _ => None,
-        });
-    let mut kept: Vec<OpId> = requests.map(|request| request.op).collect();
-    kept.sort_unstable();
-    let is_lost = |(session, op): &&(ClientId, OpId)| {
-        // The snapshot has the last operation of each session. A session runs one operation after the other.
-        let in_snapshot = base.0 > 0
-            && last
-                .machine
-                .last_applied(*session)
-                .is_some_and(|last| last >= *op);
-        !in_snapshot && kept.binary_search(op).is_err()
-    };
-    Some(acknowledged.iter().filter(is_lost).count() as u64)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -176,8 +202,12 @@ mod tests {
             Measure::LostWrites,
             Measure::Throughput,
         ] {
-            assert_eq!(measure(one, &scenario, 500), None, "{one:?}");
-            assert!(measure(one, &scenario, 500_000).is_some(), "{one:?}");
+            assert_eq!(
+                Measurement::new(&scenario, 500).take(one),
+                Err(TooLong),
+                "{one:?}"
+            );
+            assert!(Measurement::new(&scenario, 500_000).take(one).is_ok(), "{one:?}");
         }
     }
 }

@@ -7,8 +7,9 @@ mod summary;
 pub use summary::{CaseSummary, Unit, unit_of};
 
 use crate::run::MAX_EVENTS;
-use raft_scenario::{Experiment, Measure, Scenario, Varied};
-use raft_trace::WorldTime;
+use measure::Measurement;
+use raft_scenario::{Command, Experiment, Measure, Scenario, Varied};
+use raft_trace::{Fingerprint, WorldTime};
 use std::fmt::{self, Display, Formatter};
 
 /// The runs of an experiment. Each run depends only on its case and its number, so any part of them can run anywhere.
@@ -24,6 +25,8 @@ pub struct Sweep {
 pub struct Case {
     /// One value for each `vary` line.
     pub values: Vec<Varied>,
+    /// Equal for cases whose runs can be merged. The seed, the title, captions and expectations do not count.
+    pub fingerprint: Fingerprint,
     /// What run 0 plays.
     scenario: Scenario,
 }
@@ -40,6 +43,20 @@ impl Case {
     }
 }
 
+fn fingerprint(scenario: &Scenario) -> Fingerprint {
+    let mut essential = Scenario {
+        seed: 0,
+        title: String::new(),
+        expects: Vec::new(),
+        ..scenario.clone()
+    };
+    essential
+        .script
+        .retain(|timed| !matches!(timed.command, Command::Say(..)));
+    // Without an `end` line, a caption or an expectation can decide when the run ends.
+    Fingerprint::of_text(&format!("{essential}{}", scenario.ends_at().0))
+}
+
 /// What was measured in one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
@@ -49,6 +66,8 @@ pub struct Record {
     pub run: u32,
     /// One sample for the run, or for each operation.
     pub samples: Vec<Sample>,
+    /// What the samples do not show, such as a `crash leader` that found no leader. Runs with the same problem have the same words.
+    pub warnings: Vec<String>,
 }
 
 /// A measured value.
@@ -112,7 +131,11 @@ impl Sweep {
         let case = |values: Vec<Varied>| {
             let mut scenario = plain.clone();
             values.iter().for_each(|value| value.apply(&mut scenario));
-            Case { values, scenario }
+            Case {
+                values,
+                fingerprint: fingerprint(&scenario),
+                scenario,
+            }
         };
         Ok(Sweep {
             cases: combinations.into_iter().map(case).collect(),
@@ -147,9 +170,14 @@ impl Sweep {
     /// # Panics
     /// If there is no such case.
     pub fn run(&self, case: u32, run: u32) -> Result<Record, TooLong> {
-        let samples = measure::measure(self.measure, &self.scenario_of(case, run), MAX_EVENTS);
-        let samples = samples.ok_or(TooLong)?;
-        Ok(Record { case, run, samples })
+        let scenario = self.scenario_of(case, run);
+        let mut measurement = Measurement::new(&scenario, MAX_EVENTS);
+        Ok(Record {
+            case,
+            run,
+            samples: measurement.take(self.measure)?,
+            warnings: measurement.warnings,
+        })
     }
 
     /// The scenario of one run. It plays like any other, and gives what was measured.

@@ -1,0 +1,164 @@
+//! Who runs, who reaches whom, who votes and who leads.
+
+use super::Reachability;
+use crate::{Endpoint, Event};
+use raft_core::{Configuration, NodeId, Note, Role, Term};
+use std::sync::Arc;
+
+/// The servers and the network at one point of a run. Its queries panic for a server that the run does not have.
+#[derive(Clone, Debug, Default)]
+pub struct Topology {
+    nodes: Vec<Node>,
+    network: Reachability,
+    /// What a server uses when it starts, until it reports the configuration on its disk.
+    initial: Arc<Configuration>,
+}
+
+/// One server. The default is a server that is down.
+#[derive(Clone, Debug, Default)]
+struct Node {
+    up: bool,
+    paused: bool,
+    /// Its term, while it considers itself the leader.
+    leads: Option<Term>,
+    /// The leader that it knows of. A leader follows itself.
+    follows: Option<NodeId>,
+    configuration: Arc<Configuration>,
+}
+
+impl Topology {
+    /// Adds the next event. If it returns false, every query gives the same answer as before.
+    #[inline]
+    pub fn observe(&mut self, event: &Event) -> bool {
+        match event {
+            Event::Began { servers, voters, .. } => self.begin(*servers, *voters),
+            Event::Crashed { server } | Event::PoweredOff { server, .. } => {
+                *self.node_mut(*server) = Node::default();
+            }
+            Event::Restarted { server } => *self.node_mut(*server) = self.started_node(),
+            Event::Paused { server } => self.node_mut(*server).paused = true,
+            Event::Resumed { server } => self.node_mut(*server).paused = false,
+            Event::Noted { server, note } => return self.note(*server, note),
+            other => return self.network.observe(other),
+        }
+        true
+    }
+
+    /// All servers, S1…Sn.
+    pub fn ids(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
+        (1..=self.nodes.len() as u32).map(NodeId) // was created from a u32
+    }
+
+    /// Whether the server's process exists. It may be paused.
+    #[must_use]
+    pub fn is_up(&self, id: NodeId) -> bool {
+        self.node(id).up
+    }
+
+    /// Whether the server is up and not paused.
+    #[must_use]
+    pub fn runs(&self, id: NodeId) -> bool {
+        self.node(id).up && !self.node(id).paused
+    }
+
+    /// The configuration that the server uses. Empty while it is down.
+    #[must_use]
+    pub fn configuration(&self, id: NodeId) -> &Configuration {
+        &self.node(id).configuration
+    }
+
+    /// Whether the network lets messages pass in this direction.
+    #[must_use]
+    pub fn passes(&self, from: Endpoint, to: Endpoint) -> bool {
+        self.network.passes(from, to)
+    }
+
+    /// Whether the network lets messages pass in both directions.
+    #[must_use]
+    pub fn connects(&self, a: Endpoint, b: Endpoint) -> bool {
+        self.passes(a, b) && self.passes(b, a)
+    }
+
+    /// The same for two servers. A server is connected to itself.
+    #[must_use]
+    pub fn connected(&self, a: NodeId, b: NodeId) -> bool {
+        a == b || self.connects(Endpoint::Server(a), Endpoint::Server(b))
+    }
+
+    /// Whether the server runs, and is connected to a running majority of its voters.
+    #[must_use]
+    pub fn reaches_majority(&self, id: NodeId) -> bool {
+        self.has_majority(id, &|voter| self.connected(id, voter))
+    }
+
+    /// The running leader that a running majority of its voters follows. They go on following a leader that is cut off until they time out.
+    #[must_use]
+    pub fn followed_leader(&self) -> Option<NodeId> {
+        self.leader_with(&|_, _| true)
+    }
+
+    /// The running leader that a running majority of its voters follows and is connected to.
+    #[must_use]
+    pub fn working_leader(&self) -> Option<NodeId> {
+        self.leader_with(&|leader, voter| self.connected(leader, voter))
+    }
+
+    /// Leaders with different configurations can each have a majority. Then the highest term wins.
+    fn leader_with(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> Option<NodeId> {
+        let (mut leader, mut term) = (None, None);
+        for id in self.ids() {
+            let supports = |voter| self.node(voter).follows == Some(id) && counts(id, voter);
+            if self.node(id).leads > term && self.has_majority(id, &supports) {
+                (leader, term) = (Some(id), self.node(id).leads);
+            }
+        }
+        leader
+    }
+
+    fn has_majority(&self, id: NodeId, counts: &dyn Fn(NodeId) -> bool) -> bool {
+        self.runs(id) && is_quorum(self.configuration(id), |voter| self.runs(voter) && counts(voter))
+    }
+
+    fn begin(&mut self, servers: u32, voters: u32) {
+        let voters: Vec<NodeId> = (1..=voters).map(NodeId).collect();
+        self.initial = Arc::new(Configuration::of(&voters));
+        self.nodes = vec![self.started_node(); servers as usize];
+    }
+
+    fn started_node(&self) -> Node {
+        Node {
+            up: true,
+            configuration: self.initial.clone(),
+            ..Node::default()
+        }
+    }
+
+    fn note(&mut self, id: NodeId, note: &Note) -> bool {
+        let node = self.node_mut(id);
+        match note {
+            Note::Became {
+                role: Role::Leader,
+                term,
+            } => (node.leads, node.follows) = (Some(*term), Some(id)),
+            Note::Became { .. } => (node.leads, node.follows) = (None, None),
+            Note::LeaderKnown { leader } => node.follows = Some(*leader),
+            Note::ConfigurationChanged { configuration, .. } => node.configuration = configuration.clone(),
+            _ => return false,
+        }
+        true
+    }
+
+    fn node(&self, id: NodeId) -> &Node {
+        &self.nodes[id.0 as usize - 1]
+    }
+
+    fn node_mut(&mut self, id: NodeId) -> &mut Node {
+        &mut self.nodes[id.0 as usize - 1]
+    }
+}
+
+/// Whether the servers that count are a majority of the voters, and during joint consensus also of the outgoing ones.
+pub fn is_quorum(configuration: &Configuration, counts: impl Fn(NodeId) -> bool) -> bool {
+    let is_majority = |voters: &[NodeId]| 2 * voters.iter().filter(|id| counts(**id)).count() > voters.len();
+    is_majority(&configuration.voters) && (!configuration.is_joint() || is_majority(&configuration.outgoing))
+}
