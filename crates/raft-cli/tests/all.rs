@@ -8,6 +8,7 @@ mod format;
 mod house;
 mod judge;
 mod links;
+mod numbers;
 mod own;
 mod pictures;
 mod sweep;
