@@ -15,7 +15,11 @@ export interface SettingValues {
   "snapshot-keep": number;
   "restore": number;
   "check-quorum": "on" | "off";
+  "quorum-timeout": number | "auto";
   "stickiness": "on" | "off";
+  "sticky-until": "min-timeout" | "own-timeout";
+  "follower-timer": "reset" | "polling";
+  "resume-order": "timers-first" | "random";
   "promote-at": number;
   "membership": "when-appended" | "when-applied";
   "no-op": "on" | "off";
@@ -30,6 +34,7 @@ export interface SettingValues {
   "client-window": number;
   "contact": "leader" | "random";
   "forwarding": "on" | "off";
+  "read-forwarding": "on" | "off";
   "latency": TimeRange;
   "loss": number;
   "duplicate": number;
@@ -57,7 +62,11 @@ export const DEFAULTS: Readonly<SettingValues> = {
   "snapshot-keep": 0,
   "restore": 0,
   "check-quorum": "off",
+  "quorum-timeout": "auto",
   "stickiness": "off",
+  "sticky-until": "min-timeout",
+  "follower-timer": "reset",
+  "resume-order": "timers-first",
   "promote-at": 1000000,
   "membership": "when-appended",
   "no-op": "on",
@@ -72,6 +81,7 @@ export const DEFAULTS: Readonly<SettingValues> = {
   "client-window": 1,
   "contact": "leader",
   "forwarding": "off",
+  "read-forwarding": "off",
   "latency": { minUs: 10000, maxUs: 15000 },
   "loss": 0,
   "duplicate": 0,

@@ -20,6 +20,7 @@ mod look_ahead;
 mod outlook;
 mod planted;
 mod progress;
+mod random_settings;
 mod read_comparison;
 mod released;
 mod reports;

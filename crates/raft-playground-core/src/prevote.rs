@@ -69,7 +69,7 @@ impl Raft {
         {
             return Some(Refusal::AlreadyVoted { candidate: other });
         }
-        if self.has_recent_leader() && self.enforces(Rule::PreVoteStickiness) {
+        if self.sticks_to_leader(candidate) && self.enforces(Rule::PreVoteStickiness) {
             return Some(Refusal::HearsLeader { leader: self.leader });
         }
         self.reason_to_refuse_candidate(last_log)
@@ -94,9 +94,24 @@ impl Raft {
         false
     }
 
-    /// Whether this server leads, or heard from a leader within the shortest election timeout.
-    pub(crate) fn has_recent_leader(&self) -> bool {
-        let recent = |heard| self.now.since(heard) < self.config.election_timeout.min;
-        self.role == Role::Leader || self.last_leader_contact.is_some_and(recent)
+    /// Sets whether a follower that knows a leader refuses other candidates until its own election timer fires, as in hashicorp/raft. An
+    /// election then succeeds only after a majority has timed out. By default it refuses them for the shortest election timeout.
+    ///
+    /// This applies to pre-votes, and with [`stickiness`](crate::Config::stickiness) to votes. It is not stored: set it after each start.
+    pub fn stay_sticky_until_timeout(&mut self, sticky: bool) {
+        self.sticky_until_timeout = sticky;
+    }
+
+    /// Whether this server leads, or heard from a leader too recently to support this candidate.
+    pub(crate) fn sticks_to_leader(&self, candidate: NodeId) -> bool {
+        if self.role == Role::Leader {
+            return true;
+        }
+        let Some(heard) = self.last_leader_contact else {
+            return false;
+        };
+        let follows_another = self.leader.is_some_and(|leader| leader != candidate);
+        self.now.since(heard) < self.config.election_timeout.min
+            || (self.sticky_until_timeout && follows_another)
     }
 }

@@ -35,6 +35,8 @@ pub struct Progress {
     /// Whether this server answered since the leader last looked (CheckQuorum, thesis 6.2). At first this is true: a new leader has just
     /// received votes, and a server that was just added had no time to answer.
     pub(crate) answered_since_look: bool,
+    /// When this server last answered, or else when the leader began to wait for it. Tracked only with a quorum timeout.
+    pub(crate) silent_since: Option<Instant>,
     /// Whether this server is in `voters` and in `outgoing` of the configuration.
     pub(crate) is_voter_in: [bool; 2],
     in_flight: InFlight,
@@ -65,6 +67,7 @@ impl Progress {
             match_index: Index(0),
             answered_round: Round(0),
             answered_since_look: true,
+            silent_since: None,
             is_voter_in: configuration.voter_lists_with(server),
             in_flight: InFlight::Probe(None),
             sent_before_heartbeat: Index(0),

@@ -8,8 +8,8 @@ use crate::rounds::Round;
 use crate::rounds::Rounds;
 use crate::transfer::Transfer;
 use crate::{
-    Body, Config, Configuration, Durable, HardState, IgnoredBecause, Index, Input, Instant, Log, Message,
-    NodeId, Note, Output, Progress, Role, Rule, Rules, Snapshot, Span, Term, Timer,
+    Body, Config, Configuration, Durable, Duration, HardState, IgnoredBecause, Index, Input, Instant, Log,
+    Message, NodeId, Note, Output, Progress, Role, Rule, Rules, Snapshot, Span, Term, Timer,
 };
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
@@ -52,6 +52,10 @@ pub struct Raft {
     pub(crate) promotion_share: u32,
     /// Whether this server begins a term as leader with a no-op.
     pub(crate) noop: bool,
+    /// See [`Raft::stay_sticky_until_timeout`].
+    pub(crate) sticky_until_timeout: bool,
+    /// See [`Raft::set_quorum_timeout`].
+    pub(crate) quorum_timeout: Option<Duration>,
     /// The time of the last message from a leader. Cleared when the election timer fires.
     pub(crate) last_leader_contact: Option<Instant>,
     /// The time of the current step.
@@ -105,6 +109,8 @@ impl Raft {
             transfer: None,
             promotion_share: 1_000_000,
             noop: true,
+            sticky_until_timeout: false,
+            quorum_timeout: None,
             last_leader_contact: None,
             now,
         };
@@ -165,7 +171,7 @@ impl Raft {
         }
         // Thesis 4.2.3: a server that hears from a leader ignores candidates, unless the leader itself asked for the election.
         let may_refuse = self.config.stickiness && matches!(body, Body::RequestVote { transfer: false, .. });
-        if may_refuse && self.has_recent_leader() && self.enforces(Rule::LeaderStickiness) {
+        if may_refuse && self.sticks_to_leader(from) && self.enforces(Rule::LeaderStickiness) {
             return self.refuse_vote_while_leader_is_alive(from, out);
         }
         // §5.1: a server that sees a newer term adopts it and becomes a follower. A pre-vote request does not count (thesis 9.6). A granted one
@@ -293,9 +299,13 @@ impl Raft {
         out.push(Output::SetTimer(Timer::Election, self.config.election_timeout));
     }
 
-    pub(crate) fn set_heartbeat_timer(&self, out: &mut Vec<Output>) {
-        let every = Span::exactly(self.config.heartbeat);
-        out.push(Output::SetTimer(Timer::Heartbeat, every));
+    pub(crate) fn set_heartbeat_timer(&mut self, out: &mut Vec<Output>) {
+        // A leader has no other timer, so this one also fires when the quorum timeout expires.
+        let after = match self.quorum_time_left() {
+            Some(left) if left > Duration(0) => left.min(self.config.heartbeat),
+            _ => self.config.heartbeat,
+        };
+        out.push(Output::SetTimer(Timer::Heartbeat, Span::exactly(after)));
     }
 
     /// All other servers in the configuration.

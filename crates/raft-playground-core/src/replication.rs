@@ -208,6 +208,7 @@ impl Raft {
         }
         let confirms_leader = self.on_round_reply(i, round);
         self.progress[i].answered_since_look = true;
+        self.progress[i].silent_since = self.quorum_timeout.and(Some(self.now));
         let before = self.progress[i].reported_state();
         let useful = if success {
             self.progress[i].on_acknowledged(index, self.rounds.latest)

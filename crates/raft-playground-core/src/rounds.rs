@@ -138,11 +138,26 @@ impl Raft {
         self.rounds.heartbeat_at = self.now;
     }
 
-    /// Looks once per election timeout whether a majority has answered since the last look, and steps down if not (thesis 6.2). Another
-    /// server may lead by then, and waiting clients can find it sooner. Returns whether this server stepped down.
+    /// Steps down if a majority no longer answers (thesis 6.2). Another server may lead by then, and waiting clients can find it sooner.
+    /// Returns whether this server stepped down.
+    pub(crate) fn step_down_without_quorum(&mut self, out: &mut Vec<Output>) -> bool {
+        let is_lost = match self.quorum_time_left() {
+            Some(left) => left == Duration(0),
+            None => self.periodic_quorum_check_fails(),
+        };
+        if is_lost && self.enforces(Rule::CheckQuorum) {
+            out.push(Output::Note(Note::QuorumLost));
+            self.become_role(Role::Follower, self.term, out);
+            self.set_election_timer(out);
+            return true;
+        }
+        false
+    }
+
+    /// Looks once per election timeout whether a majority has answered since the last look.
     ///
     /// The shortest election timeout counts. So a leader that loses its majority steps down at most two of them later.
-    pub(crate) fn step_down_without_quorum(&mut self, out: &mut Vec<Output>) -> bool {
+    fn periodic_quorum_check_fails(&mut self) -> bool {
         let now = self.running_time();
         let since_last_look = now.since(self.rounds.looked_at);
         if !self.config.check_quorum || since_last_look < self.config.election_timeout.min {
@@ -153,13 +168,36 @@ impl Raft {
         for progress in &mut self.progress {
             progress.answered_since_look = false;
         }
-        if !answered && self.enforces(Rule::CheckQuorum) {
-            out.push(Output::Note(Note::QuorumLost));
-            self.become_role(Role::Follower, self.term, out);
-            self.set_election_timer(out);
-            return true;
+        !answered
+    }
+
+    /// Gives [CheckQuorum](crate::Config::check_quorum) its own timeout, like `LeaderLeaseTimeout` in hashicorp/raft: a leader steps down as
+    /// soon as no majority has answered for this long. The time is measured on its clock, so a pause of the leader counts.
+    ///
+    /// It must be longer than a heartbeat interval and than a round trip. With `None`, the default, a leader checks once per election
+    /// timeout. The value is not stored: set it after each start.
+    pub fn set_quorum_timeout(&mut self, timeout: Option<Duration>) {
+        self.quorum_timeout = timeout;
+    }
+
+    /// How long this leader may still lead without further replies. `None` if no quorum timeout applies.
+    pub(crate) fn quorum_time_left(&mut self) -> Option<Duration> {
+        let timeout = self.quorum_timeout?;
+        if !self.config.check_quorum || self.majority(0, true, |_| false) {
+            return None; // a single voter needs no replies
         }
-        false
+        for progress in &mut self.progress {
+            progress.silent_since.get_or_insert(self.now);
+        }
+        // The latest time since which a majority has answered.
+        let mut contact = None;
+        for progress in &self.progress {
+            let since = progress.silent_since;
+            if since > contact && self.majority(0, true, |p| p.silent_since >= since) {
+                contact = since;
+            }
+        }
+        Some(Duration(timeout.0.saturating_sub(self.now.since(contact?).0)))
     }
 
     /// How long a lease lasts from the start of its round (thesis 6.4.1).

@@ -184,8 +184,20 @@ settings! {
         "Until then it keeps its old state.";
     CheckQuorum check_quorum "check-quorum" bool = false, ON_OFF, RAFT, timing "Check quorum"
         "A leader steps down if no majority has replied for an election timeout (thesis 6.2).";
+    QuorumTimeout quorum_timeout "quorum-timeout" Option<Duration> = None, Or("auto", TIMER), RAFT, timing "Quorum timeout"
+        "With CheckQuorum, a leader steps down as soon as no majority has replied for this long, like LeaderLeaseTimeout in hashicorp/raft. With auto, it checks once per election timeout."
+        "It must be longer than the heartbeat interval and than a round trip. A pause of the leader counts towards it, except with auto.";
     Stickiness stickiness "stickiness" bool = false, ON_OFF, RAFT, timing "Leader stickiness"
         "A server that hears from a leader refuses requests for its vote. Leases need this (thesis 4.2.3).";
+    StickyUntil sticky_until_timeout "sticky-until" bool = false, STICKY_UNTIL, RAFT, timing "Sticky until"
+        "How long a follower refuses other candidates after it last heard from its leader. min-timeout: for the shortest election timeout. own-timeout: until its own timer fires, as in hashicorp/raft."
+        "This applies to pre-votes, and with `stickiness` to votes. With own-timeout, an election succeeds only after a majority has timed out.";
+    FollowerTimer follower_polls "follower-timer" bool = false, FOLLOWER_TIMER, RAFT, timing "Follower’s timer"
+        "How a follower detects a silent leader. reset: each message from the leader restarts its timer (§5.2). polling: once per election timeout, it checks whether the leader has been silent for the shortest timeout, as in hashicorp/raft."
+        "With polling and `5s..10s`, detection takes 5 to 15 s. The timer in the trace ends at the first check that would fail.";
+    ResumeOrder random_resume "resume-order" bool = false, RESUME_ORDER, RAFT, timing "Order after a pause"
+        "What a paused server handles first when it resumes. timers-first: expired timers, then messages in order of arrival. random: timers and connections race, as in a server with several threads."
+        "With random, the timers run before or after the waiting messages, with equal probability. The senders are served in random order, and each sender’s messages keep their order.";
     PromoteAt promote_at "promote-at" Ppm = Ppm::ALL, Share, RAFT, log "Learner’s share"
         "Which share of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).";
     Membership changes_when_applied "membership" bool = false, MEMBERSHIP, RAFT, log "A change of members counts"
@@ -220,6 +232,8 @@ settings! {
     Forwarding forwarding "forwarding" bool = false, ON_OFF, RAFT, clients "Forwarding"
         "A follower sends a client’s request on to the leader that it knows, and the answer back. Otherwise it refuses and names the leader (§8)."
         "This concerns put, del and a get for the log, as in CockroachDB and Consul. If such an operation ends without success, its client does not know whether it took effect.";
+    ReadForwarding read_forwarding "read-forwarding" bool = false, ON_OFF, RAFT, clients "Read forwarding"
+        "A follower forwards leader-local and lease reads to the leader that it knows, and relays the answer, as in Consul. Otherwise it refuses them and names the leader.";
     Latency(Scope in LinksOrRegions) latency "latency" Delay = millis(10, 15).into(), LATENCY, BOTH, network "Latency"
         "How long a message travels. “sometimes 500ms 1%” after it: one in a hundred takes that long."
         "A link carries at most 128 messages in each direction. Further messages are lost. In place of a link, `europe<->us` stands for all links between these regions, in both directions, and `us<->us` for those within one.";
@@ -233,7 +247,8 @@ settings! {
     Write(Scope in Servers) write "write" Delay = micros(100, 200).into(), DISK, BOTH, disk "Write"
         "How long a disk takes to write to its cache. “sometimes 1s 0.1%” after it: one write in a thousand takes that long.";
     Fsync(Scope in Servers) fsync "fsync" Delay = millis(1, 3).into(), DISK, BOTH, disk "Fsync"
-        "How long a disk takes to sync what was written. Votes and acknowledgements wait for this (thesis 3.8). “sometimes 2s..5s 0.1%” after it: one sync in a thousand takes that long.";
+        "How long a disk takes to sync what was written. Votes and acknowledgements wait for this (thesis 3.8). “sometimes 2s..5s 0.1%” after it: one sync in a thousand takes that long."
+        "A write and its sync together take at least 1 µs, even with `write 0ms` and `fsync 0ms`.";
     Disk(Scope in OneServer) disk "disk" DiskMode = DiskMode::Honest, DISKS, BOTH, disk "The disk"
         "lies: the disk reports writes as synced, but a power loss erases them. full: a write finds no space, and the server stops itself."
         "When a disk becomes honest again, its next sync also stores everything that it had only reported as synced.";
@@ -287,6 +302,12 @@ const REPAIRS: Choice<Repair> = Choice(
 );
 
 const MEMBERSHIP: Choice<bool> = Choice("either", &[("when-appended", false), ("when-applied", true)]);
+
+const STICKY_UNTIL: Choice<bool> = Choice("either", &[("min-timeout", false), ("own-timeout", true)]);
+
+const FOLLOWER_TIMER: Choice<bool> = Choice("either", &[("reset", false), ("polling", true)]);
+
+const RESUME_ORDER: Choice<bool> = Choice("either", &[("timers-first", false), ("random", true)]);
 
 const CONTACTS: Choice<Contact> = Choice(
     "the server to ask first:",
@@ -357,12 +378,19 @@ impl Setting {
 }
 
 impl Settings {
-    /// From the shortest to the longest election timeout of any server.
+    /// From the shortest to the longest time that any server waits for a leader.
     #[must_use]
     pub fn election_timeouts(&self) -> Span {
         let widen = |a: Span, b: Span| Span::new(a.min.min(b.min), a.max.max(b.max));
         let all = self.election_timeout.all().iter().copied();
-        all.reduce(widen).unwrap_or(Span::exactly(Duration(0)))
+        let mut waits = all.reduce(widen).unwrap_or(Span::exactly(Duration(0)));
+        if self.follower_polls {
+            // A check can just miss the silence, and the next one comes a whole timeout later.
+            for timeout in self.election_timeout.all() {
+                waits.max = waits.max.max(Duration(timeout.min.0 + timeout.max.0));
+            }
+        }
+        waits
     }
 }
 

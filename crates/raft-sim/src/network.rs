@@ -356,7 +356,16 @@ impl Network {
         self.not_receiving |= 1 << server.0;
     }
 
-    /// Delivers the messages that waited for a server, in the order of their arrival.
+    /// Sorts the messages that wait for a server by the rank of their links. Those of one link keep their order.
+    pub(crate) fn reorder_waiting(&mut self, server: NodeId, rank: impl Fn(u32) -> u64) {
+        let key = |slot: &u32| match &self.in_transit[*slot as usize] {
+            Some(waiting) if waiting.packet.to() == Endpoint::Server(server) => rank(waiting.link),
+            _ => 0,
+        };
+        self.undelivered.sort_by_cached_key(key);
+    }
+
+    /// Delivers the messages that waited for a server, in order.
     pub(crate) fn resume_delivery(&mut self, server: NodeId, now: WorldTime) {
         self.not_receiving &= !(1 << server.0);
         let is_there = |slot: &u32| self.receiver(*slot) == Some(Endpoint::Server(server));

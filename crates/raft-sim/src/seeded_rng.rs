@@ -53,6 +53,12 @@ pub(crate) enum Purpose {
     /// Continues the purposes of rare durations.
     RareCopyLatency = 22,
     RareHandLatency = 23,
+    /// Whether a server handles its timers first when it resumes for the n-th time.
+    ResumeTimers = 24,
+    /// When a link gets its turn after its receiver's n-th pause.
+    ResumeLink = 25,
+    /// When a polling follower first checks on its leader.
+    PollPhase = 26,
 }
 
 impl Purpose {

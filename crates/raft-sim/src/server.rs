@@ -33,7 +33,7 @@ use process::Process;
 use raft_core::{Durable, Index, Input, Instant, Log, Message, NodeId, ReadMode, SortedMap, Term, Timer};
 use raft_scenario::Engine;
 use raft_trace::{
-    ClientId, Event, KeyValue, Letter, OpId, Order, Protocol, Seq, ServerState, Text, TimerState,
+    ClientId, Event, KeyValue, Letter, OpId, Order, Packet, Protocol, Seq, ServerState, Text, TimerState,
 };
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -67,6 +67,8 @@ pub(crate) struct Server {
     unsent: VecDeque<Letter>,
     /// What the state machine still has to do.
     work: Work,
+    /// How often the process has resumed after a pause.
+    resumes: u32,
     /// How often each timer was set.
     timers_set: [u32; 2],
     /// For each running timer: the reading of the server's clock at which it is due.
@@ -94,6 +96,7 @@ impl Server {
             forwarders: SortedMap::default(),
             unsent: VecDeque::new(),
             work: Work::default(),
+            resumes: 0,
             timers_set: [0; 2],
             timers_due: [Instant(0); 2],
         }
@@ -214,8 +217,37 @@ impl Server {
         env: &mut Environment,
     ) {
         if let Process::Hosted(_) = self.process {
-            self.call_library(Stimulus::Read(asker), cause, env);
-        } else if self.is_up() {
+            return self.call_library(Stimulus::Read(asker), cause, env);
+        }
+        self.forwarders.remove(&asker); // the client itself waits for the answer
+        if env.settings.read_forwarding
+            && matches!(mode, ReadMode::LeaderLocal | ReadMode::Lease)
+            && let Some(leader) = self.process.leader()
+            && leader != self.id
+        {
+            let ((from, op), to) = (asker, self.id);
+            let query = Packet::Query {
+                from,
+                to,
+                op,
+                key,
+                mode,
+            };
+            return self.send_forwarded(leader, query, cause, env);
+        }
+        self.read(asker, key, mode, cause, env);
+    }
+
+    /// The server handles a client's read itself.
+    fn read(
+        &mut self,
+        asker: (ClientId, OpId),
+        key: Text,
+        mode: ReadMode,
+        cause: Seq,
+        env: &mut Environment,
+    ) {
+        if self.is_up() {
             let id = self.reads.ask(asker, key);
             self.step(Input::Read { id, mode }, cause, env);
         }

@@ -3,6 +3,7 @@
 use super::Server;
 use super::halt::TIMERS;
 use crate::environment::Environment;
+use crate::seeded_rng::Purpose;
 use crate::wakeups::{Armed, Wakeup};
 use raft_core::{Duration, Timer, WriteId};
 use raft_trace::{Event, Seq};
@@ -50,7 +51,7 @@ impl Server {
     }
 
     /// Resumes the process. It first handles everything that became due during the pause, in order of time, and then
-    /// the messages. If it waits for its disk, it continues to do so.
+    /// the messages, unless `resume-order` is random. If it waits for its disk, it continues to do so.
     pub(crate) fn resume(&mut self, cause: Seq, env: &mut Environment) {
         let work = self.halted.as_mut().and_then(|halted| halted.work.take());
         self.continue_work(work, env);
@@ -59,10 +60,19 @@ impl Server {
             return;
         };
         let now = env.recorder.at;
+        let mut timers_first = true;
+        if env.settings.random_resume {
+            let (rng, n) = (env.rng, self.resumes);
+            timers_first = rng.below(Purpose::ResumeTimers, self.id.0, n, 2) == 0;
+            env.network
+                .reorder_waiting(self.id, |link| rng.below(Purpose::ResumeLink, link, n, u64::MAX));
+        }
+        self.resumes += 1;
         let mut due = Vec::new();
         for (timer, armed) in paused.timers {
             env.wakeups.set(Wakeup::Raft(self.id, timer), armed);
-            if armed.due <= now {
+            // An expired timer that is not fired here fires after the messages, like any wakeup.
+            if armed.due <= now && timers_first {
                 due.push((armed.due, Due::Timer(timer, armed)));
             }
         }

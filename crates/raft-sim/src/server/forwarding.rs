@@ -25,7 +25,7 @@ impl Server {
         self.send_forwarded(to, request, cause, env);
     }
 
-    fn send_forwarded(&self, to: NodeId, packet: Packet, cause: Seq, env: &mut Environment) {
+    pub(super) fn send_forwarded(&self, to: NodeId, packet: Packet, cause: Seq, env: &mut Environment) {
         let (from, packet) = (self.id, Arc::new(packet));
         env.send(Packet::Forwarded { from, to, packet }, cause);
     }
@@ -39,6 +39,12 @@ impl Server {
             } => {
                 self.forwarders.insert((*from, *op), by);
                 self.propose((*from, *op), command, cause, env);
+            }
+            Packet::Query {
+                from, op, key, mode, ..
+            } => {
+                self.forwarders.insert((*from, *op), by);
+                self.read((*from, *op), key.clone(), *mode, cause, env);
             }
             Packet::Response { to, op, reply, .. } => self.respond((*to, *op), reply.clone(), cause, env),
             _ => {}

@@ -5,7 +5,7 @@ use crate::environment::Environment;
 use crate::proposals::Proposal;
 use crate::seeded_rng::Purpose;
 use crate::wakeups::Wakeup;
-use raft_core::{Body, Index, Message, Output, ProposalId, Span, Term, Timer};
+use raft_core::{Body, Duration, Index, Message, Output, ProposalId, Role, Span, Term, Timer};
 use raft_trace::{ClientId, Event, KeyValue, OpId, Packet, Reply, Seq};
 
 impl Server {
@@ -96,11 +96,39 @@ impl Server {
         });
     }
 
+    /// How long a polling follower waits if it hears nothing more: until the first check that is at least the shortest timeout away. Earlier
+    /// checks have no effect, so they need no events. `interval` is the time from the pending check to the one after it.
+    fn polling_timeout(&self, span: Span, interval: Duration, env: &Environment) -> Duration {
+        let follows = self
+            .process
+            .raft()
+            .is_some_and(|raft| raft.role() == Role::Follower);
+        if !follows || self.timer(Timer::Election, &env.wakeups).is_none() {
+            return interval;
+        }
+        // All servers of a run start at the same instant. Without a random phase, which they get with their second timer, their checks would
+        // be in step, and a failover time would depend on when the leader fails.
+        if self.timers_set[Timer::Election as usize] == 2 {
+            return Duration(span.min.0 + env.rng.below(Purpose::PollPhase, self.id.0, 0, interval.0));
+        }
+        let pending = self.timers_due[Timer::Election as usize].since(self.clock.read(env.recorder.at));
+        if pending < span.min {
+            Duration(pending.0 + interval.0)
+        } else if pending.0 < span.min.0 + span.max.0 {
+            pending
+        } else {
+            interval // the timeout was shortened, or the clock jumped back
+        }
+    }
+
     fn set_timer(&mut self, timer: Timer, span: Span, cause: Seq, env: &mut Environment) {
         let which = timer as usize;
         let (who, n) = (self.id.0 << 1 | which as u32, self.timers_set[which]);
         self.timers_set[which] += 1;
-        let drawn = env.rng.duration(Purpose::Timer, who, n, span);
+        let mut drawn = env.rng.duration(Purpose::Timer, who, n, span);
+        if env.settings.follower_polls && timer == Timer::Election {
+            drawn = self.polling_timeout(span, drawn, env);
+        }
         let after = self.clock.world_duration(drawn);
         self.timers_due[which] = self.clock.read(env.recorder.at) + drawn;
         // The wakeup is set before the event that it names as its cause.

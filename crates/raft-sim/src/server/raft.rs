@@ -6,6 +6,7 @@ use super::outputs::{LEADER_ALONE, proposal_id};
 use super::process::Process;
 use crate::environment::Environment;
 use raft_core::{Command, Config, Input, NodeId, ProposalId, Raft};
+use raft_scenario::Settings;
 use raft_trace::{ClientId, Got, Memory, OpId, Progress, Request, Seq, ServerState};
 use std::mem;
 use std::sync::Arc;
@@ -22,8 +23,7 @@ impl Server {
             }
             None => Raft::start(id, config, durable, now, &mut outputs),
         };
-        raft.promote_learners_at(env.settings.promote_at.0);
-        raft.begin_terms_with_noop(env.settings.noop);
+        set_options(&mut raft, &env.settings);
         self.process = Process::Raft(Some(raft));
         if env.steps.is_some() {
             self.record_step(Got::Start(self.disk.written()), &outputs, cause, env);
@@ -74,8 +74,7 @@ impl Server {
         let applied = self.log().and_then(|log| self.changes_count_through(log, env));
         if let Some(raft) = self.process.raft_mut() {
             raft.count_changes_through(applied);
-            raft.promote_learners_at(env.settings.promote_at.0);
-            raft.begin_terms_with_noop(env.settings.noop);
+            set_options(raft, &env.settings);
         }
         self.step(Input::Configure(config(self.id, env)), cause, env);
     }
@@ -138,6 +137,14 @@ fn progress(known: &raft_core::Progress) -> Progress {
         next_index: known.next_index,
         match_index: known.match_index,
     }
+}
+
+/// Applies the settings that are not part of [`Config`].
+fn set_options(raft: &mut Raft, settings: &Settings) {
+    raft.promote_learners_at(settings.promote_at.0);
+    raft.begin_terms_with_noop(settings.noop);
+    raft.stay_sticky_until_timeout(settings.sticky_until_timeout);
+    raft.set_quorum_timeout(settings.quorum_timeout);
 }
 
 /// The configuration of a Raft server.

@@ -218,3 +218,14 @@ fn a_link_is_sometimes_very_slow() {
             .all(|one| one.arrives - one.sent.at <= Duration::millis(15))
     );
 }
+
+#[test]
+fn an_instant_disk_still_takes_a_microsecond() {
+    for (write, takes) in [("0ms", 1), ("100us", 100)] {
+        let run = run(&format!(
+            "servers 1;set write {write};set fsync 0ms;@0ms timeout S1;@1ms end"
+        ));
+        let first = run.trace.iter().find(|e| matches!(e.event, Event::Synced { .. }));
+        assert_eq!(first.unwrap().at.0, takes);
+    }
+}

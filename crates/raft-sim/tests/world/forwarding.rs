@@ -62,6 +62,38 @@ fn a_forwarded_read_is_as_fresh_as_the_leader_although_the_follower_is_behind() 
 }
 
 #[test]
+fn reads_that_only_a_leader_answers_are_forwarded_only_with_their_own_setting() {
+    // S2 lacks the second write.
+    for (setting, mode, requests, expected) in [
+        ("on", "leader-local", 1, "2"),
+        ("on", "lease", 1, "2"),
+        ("on", "stale", 1, "1"),
+        ("off", "leader-local", 2, "2"),
+        ("off", "lease", 2, "2"),
+    ] {
+        let run = run(&format!(
+            "set read-forwarding {setting}\n{START}@150ms C1 put x=1 via S1\n@390ms cut S1->S2\n@400ms C1 put x=2 via S1\n\
+            @445ms mend S1->S2\n@445ms C2 get x {mode} via S2\n@1s end"
+        ));
+        let queries = run.trace.iter().filter(|e| {
+            matches!(
+                e.event,
+                Event::Sent {
+                    packet: Packet::Query { .. },
+                    ..
+                }
+            )
+        });
+        assert_eq!(queries.count(), requests, "{setting} {mode}");
+        let read = run.outcomes(2)[0].1;
+        assert!(
+            matches!(read, Outcome::Ok { value: Some(value), .. } if **value == *expected),
+            "{mode}: {read:?}"
+        );
+    }
+}
+
+#[test]
 fn a_client_that_cannot_see_what_the_servers_sent_on_does_not_call_a_write_failed() {
     let run = run(&format!(
         "{START}@200ms crash S1\n@200ms crash S3\n@210ms C1 put x=1 via S2 within 100ms\n@500ms end"

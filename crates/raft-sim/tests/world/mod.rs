@@ -21,6 +21,7 @@ mod protocol;
 mod recovery;
 mod storage;
 mod story;
+mod timeouts;
 mod two_phase;
 
 use raft_core::{Message, Timer};
