@@ -1,6 +1,6 @@
 // The default settings of well-known systems, as far as the scenario language has them. Each system is a file in `scenarios/systems/`: a
-// scenario without commands, which the command line and tests read too. The comment at its top has the differences that no setting
-// expresses. The comment after each setting says where its value was found.
+// scenario without commands, which the command line and tests read too. The comment at its top has a one-line summary, and then the
+// notes in paragraphs. The comment after each setting says where its value was found.
 
 import order from '../../scenarios/systems/order?raw';
 import { parseScenario } from '../engine/engine.ts';
@@ -13,8 +13,10 @@ export interface SystemPreset {
   readonly settings: Settings;
   /** Where the value of each setting was found, in the same order. */
   readonly sources: readonly string[];
-  /** Differences that no setting expresses, and how long the system has no leader after a crash. */
-  readonly notes: string;
+  /** Whether the preset was compared with the real system, and which values are fitted. */
+  readonly summary: string;
+  /** Paragraphs: what was compared, how the system works, what is not modelled, and how long a failover takes. */
+  readonly notes: readonly string[];
 }
 
 const TEXTS: Readonly<Record<string, string>> = import.meta.glob('../../scenarios/systems/*.raft', {
@@ -29,9 +31,11 @@ let presets: readonly SystemPreset[] | undefined;
 export function systemPresets(): readonly SystemPreset[] {
   presets ??= Array.from(order.matchAll(/^(\S+) +(.+)$/gm), ([, file, name = '']) => {
     const text = TEXTS[`../../scenarios/systems/${file}.raft`] ?? '';
-    const comments = (place: RegExp) => Array.from(text.matchAll(place), ([, words = '']) => words);
-    const [sources, notes] = [comments(/^[^#\n]+# (.+)$/gm), comments(/^# (.+)$/gm).join(' ')];
-    return { name, settings: parseScenario(text).settings, sources, notes };
+    const comments = (part: string, place: RegExp) =>
+      Array.from(part.matchAll(place), ([, words = '']) => words);
+    const [summary = '', ...notes] = text.split(/^#$/m).map((part) => comments(part, /^# (.+)$/gm).join(' '));
+    const sources = comments(text, /^[^#\n]+# (.+)$/gm);
+    return { name, settings: parseScenario(text).settings, sources, summary, notes };
   });
   return presets;
 }

@@ -22,6 +22,7 @@ mod planted;
 mod progress;
 mod random_settings;
 mod read_comparison;
+mod real_clusters;
 mod released;
 mod reports;
 mod rules;

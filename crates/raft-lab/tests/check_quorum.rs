@@ -13,7 +13,8 @@ fn systems_with_check_quorum() -> Vec<(String, [u64; 3])> {
     for (name, settings) in systems() {
         let scenario = Scenario::parse(&format!("raft 1\nservers 3\n{settings}")).expect(&name);
         let in_force = Settings::of(&scenario);
-        if in_force.check_quorum {
+        // With a quorum timeout, a pause counts against the leader. `real_clusters.rs` tests those systems.
+        if in_force.check_quorum && in_force.quorum_timeout.is_none() {
             let Span { min, max } = in_force.election_timeouts();
             found.push((settings, [min, max, in_force.heartbeat].map(|d| d.0 / 1_000)));
         }

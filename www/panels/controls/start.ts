@@ -5,6 +5,7 @@ import { commandText } from '../../engine/engine.ts';
 import { HEADERS } from '../../scenario/language.ts';
 import { applySystem, type SystemPreset, systemPresets } from '../../scenario/system-presets.ts';
 import { lines } from '../icons.ts';
+import { presetNotes } from '../preset-notes.ts';
 import { field, type Panel, selectField, withExplanation } from './panel.ts';
 import { commandControl } from './setting.ts';
 import { textField } from './text-field.ts';
@@ -113,12 +114,12 @@ function presetPicker(panel: Panel): TemplateResult {
 }
 
 function presetDetails(system: SystemPreset, panel: Panel): TemplateResult {
-  const { settings, sources, notes } = system;
+  const { settings, sources } = system;
   const { frame } = panel.viewModel;
   const lines = settings.map((setting) => commandText({ type: 'set', setting }));
   const words = frame.atUs === 0 ? 'Start with these settings' : 'Apply these settings';
   return html`<pre class="mono lines">${lines.join('\n')}</pre>
-    <p class="soft">${notes}</p>
+    ${presetNotes(system)}
     <div class="row"><button type="button" class="button primary" @click=${() => panel.dispatch({ type: 'commandGiven', commands: applySystem(system, frame.settings) })}>${words}</button></div>
     <details class="soft sources"><summary>Sources</summary><dl>
       ${lines.map((line, i) => html`<dt class="mono">${line}</dt><dd>${sources[i]}</dd>`)}</dl></details>`;

@@ -11,6 +11,7 @@ import { runLike, systemLike, systemPresets } from '../../scenario/system-preset
 import { choiceCommands, isChosen, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import { isAvailable } from '../../scenario/vocabulary.ts';
 import type { PageProps } from '../card.ts';
+import { presetNotes } from '../preset-notes.ts';
 import { choiceButton } from './choice.ts';
 
 const SLIDERS = ['election-timeout', 'heartbeat', 'vote-timeout', 'ask-again', 'latency'].flatMap((name) =>
@@ -34,6 +35,7 @@ export function timeoutsPanel(props: PageProps): TemplateResult {
 function choices({ viewModel: { frame, scenario }, dispatch }: PageProps): TemplateResult {
   const give = (commands: readonly Command[]) => dispatch({ type: 'commandGiven', commands, plays: true });
   const current = systemLike(frame.settings) ?? '';
+  const preset = systemPresets().find(({ name }) => name === current);
   const chooseSystem = ({ target }: Event) =>
     give(runLike((target as HTMLSelectElement).value, scenario, frame));
   return html`<div class="choices" role="group" aria-label="Choices">
@@ -49,7 +51,8 @@ function choices({ viewModel: { frame, scenario }, dispatch }: PageProps): Templ
       <option value="" disabled .selected=${live(current === '')}>Like etcd, Consul…</option>
       ${systemPresets().map(({ name }) => html`<option .selected=${live(name === current)}>${name}</option>`)}
     </select>
-  </div>`;
+  </div>
+  ${preset ? presetNotes(preset) : nothing}`;
 }
 
 type Ends = readonly [min: number, max: number];

@@ -33,9 +33,18 @@ test('every file is a scenario with a title and notes, and has a source beside e
       .map(({ name }) => name)
       .sort(),
   ).toEqual(FILES.map(([, text]) => ENGINE.open(text).frame(1, 0).title).sort());
-  for (const { name, notes } of systemPresets()) expect(notes, name).toMatch(/^[A-Z].{20,}\.$/);
-  for (const { name, notes } of systemPresets())
-    expect(notes, name).toMatch(/Its protocol differs from the simulated one\. .*\bhere\b/i);
+  for (const { name, summary, notes, sources, settings } of systemPresets()) {
+    expect(summary, name).toMatch(/^(Not compared|Compared) .*fitted/);
+    expect(summary.endsWith('No fitted values.'), name).toBe(
+      !sources.some((source) => source.startsWith('fitted')),
+    );
+    for (const paragraph of notes) expect(paragraph, name).toMatch(/^[A-Z].{20,}\.$/);
+    expect(notes, name).toContainEqual(expect.stringMatching(/^Not modelled: .*\bhere\b/));
+    expect(
+      settings.map((setting) => setting.name),
+      name,
+    ).toEqual(expect.arrayContaining(['repair', 'forwarding']));
+  }
   const settings = FILES.flatMap(([name, text]) =>
     text.split('\n').flatMap((line) => (line.startsWith('set ') ? [`${name}: ${line}`] : [])),
   );
@@ -107,3 +116,15 @@ test('the page recognises each system by its settings, and no system in a cluste
     session.free();
   }
 });
+
+test.each(systemPresets())(
+  '$name: no setting of Consul remains when it is chosen next',
+  ({ name, settings }) => {
+    const session = ENGINE.open('raft 1\n@1s heal\n');
+    for (const chosen of ['Consul server', name])
+      session.give(runLike(chosen, session.scenario(), session.frame(1, 0)));
+    for (const setting of session.frame(1, 0).settings)
+      expect(setting.value, setting.name).toEqual(settingValue(settings, setting.name));
+    session.free();
+  },
+);

@@ -1,0 +1,10 @@
+// How faithful a preset is to its real system. Shown wherever a preset can be chosen.
+
+import { html, type TemplateResult } from 'lit-html';
+import type { SystemPreset } from '../scenario/system-presets.ts';
+
+export function presetNotes({ summary, notes }: SystemPreset): TemplateResult {
+  return html`<details class="soft preset-notes"><summary>${summary} <u>What is left out?</u></summary>
+    <div tabindex="0" role="group" aria-label="Notes on the preset">${notes.map((paragraph) => html`<p>${paragraph}</p>`)}</div>
+  </details>`;
+}
