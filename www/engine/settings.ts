@@ -1,6 +1,6 @@
 // Reads settings. A frame lists those that the scenario or a command has given. All others have their defaults.
 
-import type { Scope, Setting, Value } from '../generated/engine.ts';
+import type { Scope, Setting, TimeRange, Value } from '../generated/engine.ts';
 import { DEFAULTS, type SettingValues } from '../generated/settings.ts';
 
 export type Settings = readonly Setting[];
@@ -39,6 +39,12 @@ export const settingValue = <N extends SettingName>(
   name: N,
   scope: Scope | null = null,
 ): SettingValues[N] => (givenFor(settings, name, scope)?.value ?? DEFAULTS[name]) as SettingValues[N];
+
+/** How long a follower waits for a silent leader. One that polls can just miss the silence, and then needs another timeout. */
+export function leaderWait(settings: Settings, server: string | null = null): TimeRange {
+  const { minUs, maxUs } = settingValue(settings, 'election-timeout', server);
+  return { minUs, maxUs: settingValue(settings, 'follower-timer') === 'polling' ? minUs + maxUs : maxUs };
+}
 
 /** Whether a rule of the protocol is on. */
 export const isOn = (settings: Settings, rule: string): boolean =>

@@ -192,7 +192,7 @@ export function describeNote(
       return describeTransfer(server, note, off);
     case 'QuorumLost':
       return {
-        what: `${server} has had no replies from a majority for an election timeout.`,
+        what: `${server} has had no replies from a majority for too long.`,
         why: 'Another server may already be the leader. So it steps down, and its clients can look for that leader (thesis 6.2).',
       };
     case 'Ignored':

@@ -44,7 +44,10 @@ function describeForwarded({ from, to, packet }: Extract<Packet, { type: 'Forwar
       }
     : {
         what: `${sender} sends ${messageNoun(packet).the} on to ${receiver}.`,
-        why: 'Only a leader accepts commands (§8).',
+        why:
+          packet.type === 'Query'
+            ? 'Only the leader can answer a read in this mode (§8, thesis 6.4).'
+            : 'Only a leader accepts commands (§8).',
       };
 }
 

@@ -37,6 +37,8 @@ export type Reason = { readonly server: string } & (
   | { readonly kind: 'election' }
   /** The client went on to another server. */
   | { readonly kind: 'detour'; readonly silence: Silence }
+  /** The follower `via` forwarded the read, and relayed the answer. */
+  | { readonly kind: 'forwarded'; readonly via: string }
   | NoAnswer
 );
 
@@ -75,14 +77,19 @@ export function reasonOf(trial: Trial): Reason {
   const { way, read, question, frame } = trial;
   const answer = answerOf(read, question.client);
   if (!answer || read.outcome?.type !== 'Ok') return whyNoAnswer(trial);
-  const server = answer.from;
+  const relayed = read.messages.findLast(
+    ({ to, kind, success, arrivesUs }) =>
+      to === answer.from && kind === 'Response' && success && arrivesUs <= answer.sentUs,
+  );
+  const { from: server, sentUs } = relayed ?? answer;
   const isConfirmed = read.messages.some(({ to, kind }) => to === server && kind === 'AppendEntriesReply');
   const isAlone = way === 'lease' ? !isConfirmed : way === 'stale' || way === 'leader-local';
   if (read.missed !== null) {
-    const then = isAlone ? trial.frameAt(answer.sentUs) : null;
+    const then = isAlone ? trial.frameAt(sentUs) : null;
     return { kind: 'stale', server, cause: then && staleCause(server, way, then, then.servers) };
   }
   if (way !== 'stale' && !leaderOf(frame)) return { kind: 'election', server };
+  if (relayed) return { kind: 'forwarded', server, via: answer.from };
   if (server !== question.server) return { kind: 'detour', server, silence: silenceOf(trial) };
   if (isAlone)
     return { kind: way !== 'lease' && isLucky(trial, read.outcome.value) ? 'lucky' : 'alone', server };
@@ -158,6 +165,8 @@ export function reasonText(reason: Reason, way: Way, question: ReadQuestion): st
       return `from ${server}, after an election`;
     case 'detour':
       return `${silenceText(reason.silence, question)}; ${server} answers`;
+    case 'forwarded':
+      return `${reason.via} forwards it to ${server}`;
     case 'busy':
       return `${client} stays busy`;
     case 'no-server':

@@ -1,6 +1,6 @@
 // Checks whether the timing settings allow a stable leader: broadcast time ≪ election timeout ≪ time between failures (§5.6).
 
-import { exceptions, type Settings, settingValue } from '../engine/settings.ts';
+import { exceptions, leaderWait, type Settings, settingValue } from '../engine/settings.ts';
 import { duration, list } from '../explain/format.ts';
 import type { TimeRange } from '../generated/engine.ts';
 import type { Group } from './vocabulary.ts';
@@ -38,8 +38,8 @@ export function checkTiming(
   leader: string | null = null,
 ): TimingReport {
   const network = new Network(settings, voters);
-  const timeouts = voters.map((id) => endsOf(settingValue(settings, 'election-timeout', id)));
-  const timeout = voters.length > 0 ? span(timeouts) : endsOf(settingValue(settings, 'election-timeout'));
+  const timeouts = voters.map((id) => endsOf(leaderWait(settings, id)));
+  const timeout = voters.length > 0 ? span(timeouts) : endsOf(leaderWait(settings));
   const heartbeatUs = settingValue(settings, 'heartbeat');
   const leaders = leader !== null && voters.includes(leader) ? [leader] : voters;
   const roundTrip = span(leaders.map((id) => network.commitTime(id)));
@@ -164,6 +164,7 @@ interface Timing extends Omit<TimingReport, 'warnings'> {
 function* findWarnings(timing: Timing): Generator<Warning | false> {
   yield heartbeatWarning(timing);
   yield* electionWarnings(timing);
+  yield quorumWarning(timing);
   const { settings, failover } = timing;
   const lossPpm = settingValue(settings, 'loss');
   yield lossPpm >= 200_000 && {
@@ -194,6 +195,18 @@ function heartbeatWarning({ network, leaders, heartbeatUs, timeout: [min] }: Tim
     late.length > 0 && {
       group: 'timing',
       text: `Heartbeats can arrive ${duration(longest)} apart${where}, but the shortest election timeout is ${duration(min)}. Followers will start elections although the leader works. Shorten the heartbeat interval or lengthen the election timeout.`,
+    }
+  );
+}
+
+function quorumWarning({ settings, network, leaders, heartbeatUs }: Timing): Warning | false {
+  const timeoutUs = settingValue(settings, 'quorum-timeout');
+  if (timeoutUs === 'auto' || settingValue(settings, 'check-quorum') === 'off') return false;
+  const waitUs = Math.max(heartbeatUs, ...leaders.map((id) => network.majorityRoundTrip(id)[1]));
+  return (
+    waitUs >= timeoutUs && {
+      group: 'timing',
+      text: `A leader can wait ${duration(waitUs)} for replies from a majority, but the quorum timeout is ${duration(timeoutUs)}. Healthy leaders can step down. Lengthen the quorum timeout.`,
     }
   );
 }

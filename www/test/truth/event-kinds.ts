@@ -348,7 +348,7 @@ export const SERVER_KINDS: Kinds = {
   '{S} starts to transfer its leadership to {S}.': isRole('TransferStarted'),
   '{S} does not transfer its leadership to {S}.': isRole('TransferRefused'),
   '{S} cancels the transfer of its leadership to {S}.': isRole('TransferAborted'),
-  '{S} has had no replies from a majority for an election timeout.': isRole('QuorumLost'),
+  '{S} has had no replies from a majority for too long.': isRole('QuorumLost'),
   '{S} ignores a message from {S}.': isRole('Ignored'),
   '{S} removed {entries} from its log.': isRole('Truncated'),
   '{S} refuses AppendEntries from {S}.': isRole('AppendRefused'),

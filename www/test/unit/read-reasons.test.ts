@@ -193,3 +193,22 @@ test('with the usual timeouts, the ways can be made to differ at any moment', ()
     }
   expect(made).toBeGreaterThan(SEEDS);
 });
+
+test('a forwarded read is attributed to the leader that answered it', () => {
+  const page = unrenderedPage();
+  const text = `raft 1;clients 2;set forwarding on;set read-forwarding on;@0ms timeout S1;@200ms C1 put x=1
+    @1s partition S1 S2 C1 | S3 S4 S5 C2;@2s C2 put x=2 via S3;@4s end`;
+  page.dispatch({ type: 'scenarioApplied', text });
+  const reasonAt = (atUs: number, way: ReadRow['way']) => {
+    page.dispatch({ type: 'scrubbed', atUs });
+    return askFiveWays(page.session(), { server: 'S2', client: 'C1' }).rows.find((row) => row.way === way)
+      ?.reason;
+  };
+  for (const way of ['log', 'leader-local', 'lease'] as const)
+    expect(reasonAt(500_000, way)).toEqual({ kind: 'forwarded', server: 'S1', via: 'S2' });
+  expect(reasonAt(3_000_000, 'leader-local')).toMatchObject({
+    kind: 'stale',
+    server: 'S1',
+    cause: { kind: 'replaced' },
+  });
+});

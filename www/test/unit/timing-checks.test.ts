@@ -92,6 +92,7 @@ test('most failovers take as long as predicted', () => {
   for (const lines of [
     '',
     'set election-timeout 1000ms..2000ms\nset heartbeat 100ms\nset latency 50ms..100ms',
+    'set follower-timer polling\nset sticky-until own-timeout\nset pre-vote on',
   ]) {
     const [least, most] = checkTiming(settingsOf(`raft 1\n${lines}`), FIVE).failover;
     const took = Array.from({ length: SEEDS }, (_, seed) => failover(lines, seed));
@@ -157,4 +158,15 @@ test('the election timeout of a single server counts', () => {
   const { timeout, warnings } = report('set election-timeout S2 500ms..600ms');
   expect(timeout).toEqual([150_000, 600_000]);
   expect(warnings.map(({ text }) => text)).toEqual([expect.stringMatching(/different election timeouts/)]);
+});
+
+test('a quorum timeout must outlast a heartbeat interval and a round trip', () => {
+  const warns = (lines: string) =>
+    checkTiming(settingsOf(`raft 1\nset quorum-timeout 75ms\n${lines}`), FIVE).warnings.some(({ text }) =>
+      text.includes('quorum timeout'),
+    );
+  expect(warns('set check-quorum on')).toBe(false);
+  expect(warns('set check-quorum on\nset latency 40ms')).toBe(true);
+  expect(warns('set check-quorum on\nset heartbeat 80ms')).toBe(true);
+  expect(warns('set heartbeat 80ms')).toBe(false);
 });
