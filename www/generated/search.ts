@@ -12,7 +12,7 @@ harm: 'violation' | 'noService' | 'noHandover' | null,
 property: Property | null,
 /** The number of commands, or of the commands that were added to a scenario to break it. */
 commands: number,
-/** Whether it is proven that no run with fewer commands does this harm, within the bounds of the search. */
+/** Whether no run can have fewer commands. The searches are not exhaustive, so this is known only if it has none. */
 fewest: boolean,
 /** Whether it shows Figure 8 of the paper. */
 isFigure8: boolean, };
@@ -25,5 +25,5 @@ worlds: number,
 done: boolean,
 /** The run with the fewest commands so far. The rest can be luck, such as a server that times out at the right moment. */
 best: FoundRun | null,
-/** The shortest run in which nothing is luck, once it is known. */
+/** The shortest run found in which nothing is luck, once it is known. */
 plain: FoundRun | null, };

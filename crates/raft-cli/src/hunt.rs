@@ -52,7 +52,7 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-With --off, prints the run with the fewest commands that does harm without the rule and none with
+With --off, prints the shortest run it finds that does harm without the rule and none with
 it. With a FILE, looks for seeds and faults that break this scenario. With --program, looks
 for a run that breaks a Raft library: in random scenarios, or in FILE with other seeds.
 Ctrl-C then prints the best find so far.

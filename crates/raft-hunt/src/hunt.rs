@@ -30,8 +30,7 @@ pub struct Found {
     pub wanted: Wanted,
     /// The number of its commands.
     pub commands: usize,
-    /// Whether it is proven that no run with fewer commands does this harm, within the bounds of the search by levels. Otherwise this is
-    /// only the shortest run found so far.
+    /// Whether no run can have fewer commands. The searches are not exhaustive, so this is known only if it has none.
     pub fewest: bool,
     /// Whether it shows Figure 8 of the paper.
     pub is_figure_8: bool,
@@ -121,8 +120,8 @@ impl Hunt {
         self.best.as_ref()
     }
 
-    /// The shortest run in which nothing is luck: every election, crash and write is a command. It is known only once the search by levels
-    /// has found it, and then it is proven that there is none with fewer commands.
+    /// The shortest run found in which nothing is luck: every election, crash and write is a command. It is known only once the search by levels
+    /// has found it.
     #[must_use]
     pub fn plain(&self) -> Option<&Found> {
         self.plain.as_ref()
@@ -155,17 +154,17 @@ impl Hunt {
         if let Some(scenario) = self.levels.extend_next(&mut self.judge) {
             let scenario = tidy(&mut self.judge, &scenario);
             self.improved = self.judge.steps;
-            self.plain = Some(self.found(scenario.clone(), true));
+            self.plain = Some(self.found(scenario.clone()));
             self.shorten(&scenario);
         }
     }
 
-    fn found(&self, scenario: Scenario, fewest: bool) -> Found {
+    fn found(&self, scenario: Scenario) -> Found {
         let (scenario, is_figure_8) = label(scenario, self.rule, self.judge.wanted);
         Found {
             commands: commands(&scenario),
             wanted: self.judge.wanted,
-            fewest,
+            fewest: commands(&scenario) == 0,
             is_figure_8,
             scenario,
         }
@@ -186,8 +185,7 @@ impl Hunt {
         let Some(scenario) = shrunk.filter(|shrunk| self.judge.confirm(shrunk)) else {
             return;
         };
-        let fewest = commands(&scenario) == 0;
-        let found = self.found(scenario, fewest);
+        let found = self.found(scenario);
         if self.best.as_ref().is_none_or(|best| found.size() < best.size()) {
             // Only the seed matters for harm that does not last.
             self.luck = (!found.wanted.lasts()).then(|| Luck::new(&found.scenario));

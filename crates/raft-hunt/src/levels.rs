@@ -1,5 +1,5 @@
-//! Searches level by level: all runs with one command, then all with two, and so on. So the first harm it finds has the fewest commands
-//! within its bounds.
+//! Searches level by level: all runs with one command, then all with two, and so on. So the first violation that it finds has few
+//! commands. That is not a proven minimum, because the search skips states that only look alike (see [`state_hash()`]).
 //!
 //! The bounds are three servers, one command of [`commands`] every 100 ms, and no other faults. By the next command, all messages have
 //! arrived. Memory holds only paths and hashes of states. A world is made again from its path.

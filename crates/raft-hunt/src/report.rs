@@ -21,7 +21,7 @@ pub struct FoundRun {
     pub property: Option<Property>,
     /// The number of commands, or of the commands that were added to a scenario to break it.
     pub commands: usize,
-    /// Whether it is proven that no run with fewer commands does this harm, within the bounds of the search.
+    /// Whether no run can have fewer commands. The searches are not exhaustive, so this is known only if it has none.
     pub fewest: bool,
     /// Whether it shows Figure 8 of the paper.
     pub is_figure_8: bool,
@@ -37,7 +37,7 @@ pub struct SearchReport {
     pub done: bool,
     /// The run with the fewest commands so far. The rest can be luck, such as a server that times out at the right moment.
     pub best: Option<FoundRun>,
-    /// The shortest run in which nothing is luck, once it is known.
+    /// The shortest run found in which nothing is luck, once it is known.
     pub plain: Option<FoundRun>,
 }
 

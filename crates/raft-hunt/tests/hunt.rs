@@ -55,11 +55,11 @@ fn every_rule_is_broken() {
 }
 
 #[test]
-fn the_search_by_levels_finds_the_shortest_plain_run() {
+fn the_search_by_levels_finds_a_short_plain_run_and_claims_no_minimum() {
     let mut hunt = Hunt::new(Rule::UpToDateVote, 1..u64::MAX);
     while hunt.plain().is_none() && hunt.advance(2_000).work < 2_000_000 {}
     let plain = hunt.plain().expect("a run in which nothing is luck");
-    assert_eq!((plain.commands, plain.fewest), (5, true), "{}", plain.scenario);
+    assert_eq!((plain.commands, plain.fewest), (5, false), "{}", plain.scenario);
     assert_eq!(problem(Rule::UpToDateVote, plain), None);
 }
 

@@ -10,10 +10,9 @@ export const commandCount = (commands: number): string =>
 export type Standing = 'plain' | 'searching' | 'searched';
 
 /** How many commands the run needs, and whether there can be fewer. */
-export function effort({ commands, fewest }: FoundRun, standing: Standing): string {
+export function effort({ commands }: FoundRun, standing: Standing): string {
   if (commands === 0) return 'No command is needed: bad luck is enough.';
-  if (standing === 'plain') return `${commandCount(commands)}, proven to be the fewest without luck.`;
-  if (fewest) return `${commandCount(commands)}, proven to be the fewest.`;
+  if (standing === 'plain') return `${commandCount(commands)}, the fewest found without luck.`;
   return `${commandCount(commands)}, the fewest found${standing === 'searched' ? '' : ' so far'}.`;
 }
 

@@ -64,8 +64,7 @@ test('the page claims a proof only if there is one', () => {
   const run = { text: '', harm: null, property: null, isFigure8: false, commands: 3, fewest: false };
   expect(effort(run, 'searching')).toBe('3 commands, the fewest found so far.');
   expect(effort(run, 'searched')).toBe('3 commands, the fewest found.');
-  expect(effort({ ...run, fewest: true }, 'searched')).toBe('3 commands, proven to be the fewest.');
-  expect(effort({ ...run, fewest: true }, 'plain')).toMatch(/fewest without luck/);
+  expect(effort(run, 'plain')).toBe('3 commands, the fewest found without luck.');
   expect(effort({ ...run, commands: 0, fewest: true }, 'searched')).toMatch(/^No command is needed/);
 });
 

@@ -1,4 +1,5 @@
-//! A hash of what matters for the rest of a run. Two runs with the same hash continue alike, so a search follows only one of them.
+//! A summary of a state. The search follows only one of the runs with the same hash. This is a heuristic: the hash leaves out the contents
+//! of messages and disks, among other things, so such runs can continue differently.
 
 use raft_core::{Index, Term};
 use raft_sim::World;
