@@ -1,8 +1,10 @@
 //! The rules of the architecture as tests: allowed dependencies, the length of files, the names of types, and words that must not appear
 //! in the code. `docs/ARCHITECTURE.md` explains them.
 
+use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 /// A source file with more lines probably has two jobs. If it has one, such as a long table, its first comment says so after [`LONG`].
 const MAX_LINES: usize = 600;
@@ -227,25 +229,20 @@ const RETIRED_NAMES: &[&str] = &["Search", "Harm", "Flaw", "Alarm", "Mistake", "
 
 #[test]
 fn crates_have_only_the_allowed_dependencies() {
+    let dependencies = dependencies();
+    let known: BTreeSet<&str> = MAY_DEPEND_ON.iter().map(|(name, _)| *name).collect();
+    let found: BTreeSet<&str> = dependencies.keys().map(String::as_str).collect();
+    assert_eq!(known, found, "every crate is in the list of allowed dependencies");
     let mut wrong = Vec::new();
     for (name, allowed) in MAY_DEPEND_ON {
         let allowed: BTreeSet<&str> = allowed.iter().copied().collect();
-        for dependency in dependencies(&root().join("crates").join(name).join("Cargo.toml")) {
+        for dependency in &dependencies[*name] {
             if !allowed.contains(dependency.as_str()) {
                 wrong.push(format!("{name} must not depend on {dependency}"));
             }
         }
     }
     assert_eq!(wrong, Vec::<String>::new());
-    let known: BTreeSet<String> = MAY_DEPEND_ON
-        .iter()
-        .map(|(name, _)| (*name).to_string())
-        .collect();
-    let found: BTreeSet<String> = std::fs::read_dir(root().join("crates"))
-        .expect("crates/")
-        .map(|entry| entry.expect("entry").file_name().to_string_lossy().into_owned())
-        .collect();
-    assert_eq!(known, found, "every crate is in the list of allowed dependencies");
 }
 
 #[test]
@@ -480,17 +477,23 @@ fn resolve(folder: &Path, import: &str) -> PathBuf {
     path
 }
 
-/// The names under `[dependencies]`. Dependencies of tests have no rules.
-fn dependencies(manifest: &Path) -> Vec<String> {
-    read(manifest)
-        .lines()
-        .skip_while(|line| line.trim() != "[dependencies]")
-        .skip(1)
-        .take_while(|line| !line.starts_with('['))
-        .filter_map(|line| line.split(['=', '.']).next().map(str::trim))
-        .filter(|name| !name.is_empty() && !name.starts_with('#'))
-        .map(ToString::to_string)
-        .collect()
+/// The dependencies of each crate, on all targets and for its build script. Dependencies of tests have no rules.
+fn dependencies() -> BTreeMap<String, Vec<String>> {
+    let output = Command::new(env!("CARGO"))
+        .args(["metadata", "--no-deps", "--format-version", "1"])
+        .current_dir(root())
+        .output()
+        .expect("Cargo starts");
+    assert!(output.status.success(), "{output:?}");
+    let metadata: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    let name = |item: &Value| item["name"].as_str().expect("a name").to_owned();
+    let mut crates = BTreeMap::new();
+    for package in metadata["packages"].as_array().expect("a list") {
+        let all = package["dependencies"].as_array().expect("a list");
+        let shipped = all.iter().filter(|dependency| dependency["kind"] != "dev");
+        crates.insert(name(package), shipped.map(name).collect());
+    }
+    crates
 }
 
 /// The file itself, or all files in a folder, with one of these endings. Generated files are left out.
