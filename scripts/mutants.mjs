@@ -9,6 +9,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { cargoTarget } from './lib/cargo-target.mjs';
 import { mutantsOf } from './lib/mutate.mjs';
 
 const { values: options } = parseArgs({
@@ -16,7 +17,7 @@ const { values: options } = parseArgs({
 });
 if (options.raft === undefined)
   execFileSync('cargo', ['build', '--release', '--locked', '-p', 'raft-cli'], { stdio: 'inherit' });
-const raft = options.raft ?? 'target/release/raft';
+const raft = options.raft ?? cargoTarget('release/raft');
 
 const all = mutantsOf(readFileSync('crates/raft-own/src/course/solution.js', 'utf8'));
 const listed = readFileSync('scripts/harmless-mutants.txt', 'utf8').split('\n');

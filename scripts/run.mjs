@@ -1,7 +1,7 @@
 // The entry point of all npm commands. It imports only built-in modules, because it runs before `node_modules` exists.
 
-import { buildAll, buildAsDependency } from './lib/build.mjs';
-import { PUBLISHED } from './lib/builds.mjs';
+import { buildAll, buildAsDependency, usingBuild } from './lib/build.mjs';
+import { DRAFT, PUBLISHED } from './lib/builds.mjs';
 import { check } from './lib/check.mjs';
 import { determinism } from './lib/determinism.mjs';
 import { dev } from './lib/dev.mjs';
@@ -9,7 +9,7 @@ import { fuzz } from './lib/fuzz.mjs';
 import { requireNode, requireUnix } from './lib/machine.mjs';
 import { release } from './lib/release.mjs';
 import { releases } from './lib/releases.mjs';
-import { Stop } from './lib/shell.mjs';
+import { run, Stop } from './lib/shell.mjs';
 import { sizeTable } from './lib/size.mjs';
 import { slowTests } from './lib/slow-tests.mjs';
 import { start } from './lib/start.mjs';
@@ -17,11 +17,17 @@ import { test } from './lib/test.mjs';
 
 const commands = {
   /** Builds a draft of the page, serves it and opens it in the browser. */
-  start,
+  start: () => usingBuild(DRAFT, start),
   /** Builds everything into `dist/`. */
-  build: () => buildAll(PUBLISHED),
+  build: () => usingBuild(PUBLISHED, () => buildAll(PUBLISHED)),
+  /** Builds everything into `dist/`, and keeps that build in place while the program in the arguments runs. */
+  'build-and-run': () =>
+    usingBuild(PUBLISHED, async () => {
+      await buildAll(PUBLISHED);
+      if (!(await run(process.argv[3], process.argv.slice(4)))) process.exitCode = 1;
+    }),
   /** Builds everything into `dist/`, with the earlier releases of the page. */
-  releases,
+  releases: () => usingBuild(PUBLISHED, releases),
   /** Takes one step of a release. */
   release,
   /** npm calls this after each installation. */
@@ -29,18 +35,19 @@ const commands = {
   /** Serves the page and rebuilds it after every change, also of Rust code. */
   dev,
   /** Checks format, lints, types and licences. */
-  check,
+  check: () => usingBuild(DRAFT, check),
   /** Builds the page and prints the size of a first visit. */
-  async size() {
-    await buildAll(PUBLISHED);
-    console.log(`\n${sizeTable(PUBLISHED.folder)}`);
-  },
+  size: () =>
+    usingBuild(PUBLISHED, async () => {
+      await buildAll(PUBLISHED);
+      console.log(`\n${sizeTable(PUBLISHED.folder)}`);
+    }),
   /** Runs the tests. */
-  test,
+  test: () => usingBuild(DRAFT, test),
   /** Runs the tests that take too long for `test`, or some parts of them. */
   'test:slow': slowTests,
   /** Compares random scenarios natively and in WebAssembly. */
-  determinism,
+  determinism: () => usingBuild(PUBLISHED, determinism),
   /** Runs the fuzzer. */
   fuzz,
 };

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { debianInstall, isDebianRoot } from './debian.mjs';
+import { locked } from './lock.mjs';
 import { ask, npmBin, runQuietly, Stop, which } from './shell.mjs';
 
 /** The path of a working Chromium or Chrome, or `undefined`. Needs `node_modules`. */
@@ -25,7 +26,9 @@ export async function findBrowser() {
 }
 
 /** The path of a working Chromium or Chrome. Installs Chromium if there is none. */
-export async function requireBrowser() {
+export const requireBrowser = () => locked('chromium', findOrInstallChromium);
+
+async function findOrInstallChromium() {
   const found = await findBrowser();
   if (found) return found;
   if (isDebianRoot()) await debianInstall('chromium-headless-shell');
@@ -53,7 +56,9 @@ export function findFirefox() {
 }
 
 /** The path of a working Firefox, or `undefined`. Installs Firefox on Debian as root. */
-export async function tryFirefox() {
+export const tryFirefox = () => locked('firefox', findOrInstallFirefox);
+
+async function findOrInstallFirefox() {
   const found = findFirefox();
   if (found) return found;
   if (isDebianRoot()) await debianInstall('firefox-esr');

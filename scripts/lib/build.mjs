@@ -1,17 +1,34 @@
 // @ts-check
 // Builds the website from the sources. Each step runs only if its inputs changed.
 
-import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { DRAFT, PUBLISHED } from './builds.mjs';
-import { digest, ifChanged } from './if-changed.mjs';
+import { buildStep, digest } from './if-changed.mjs';
 import { copyLateModules } from './late-modules.mjs';
+import { sharingOutput } from './lock.mjs';
 import { requireUnix } from './machine.mjs';
 import { buildModules, buildQuickjs, ENGINE, OUTLOOK, RUST } from './modules.mjs';
-import { installPackages } from './packages.mjs';
+import { installPackages, installPagePackages } from './packages.mjs';
 import { writeServiceWorker } from './service-worker.mjs';
 import { allSettled, npmBin, root, run, Stop, say } from './shell.mjs';
 
 /** @import { Build } from './builds.mjs' */
+
+/**
+ * Runs `work`, which writes or reads a build. Until it ends, no other command replaces `www/pkg/`, the website or the npm packages with
+ * those of the other build or of other sources.
+ *
+ * @type {<T>(build: Build, work: () => Promise<T>) => Promise<T>}
+ */
+export const usingBuild = ({ profile }, work) => sharingOutput(digest(PAGE, profile), work);
+
+/**
+ * Whether all parts of the website exist.
+ *
+ * @param {Build} build
+ */
+export const isComplete = ({ folder }) =>
+  ['.', 'embed', 'start'].every((part) => existsSync(`${folder}/${part}/.stamp`));
 
 /**
  * Builds the page, the files for other websites, the front page and the documentation.
@@ -21,7 +38,7 @@ import { allSettled, npmBin, root, run, Stop, say } from './shell.mjs';
 export async function buildAll(build) {
   await installAndCompile(build);
   await buildPage(build);
-  if (build === DRAFT) copyLateModules(build.folder);
+  if (build === DRAFT) await copyLateModules(build.folder);
   await buildAroundPage(build);
 }
 
@@ -67,7 +84,8 @@ const PAGE = [
  * @param {Build} build
  */
 export async function buildPage({ folder, mode }) {
-  await ifChanged(`${folder}/.stamp`, digest(PAGE), async () => {
+  await buildStep('packages', `${folder}/.stamp`, digest(PAGE), async () => {
+    await installPagePackages(); // another command may have been interrupted while it replaced them
     await bundle('the page', mode, folder);
     mkdirSync(`${folder}/releases`, { recursive: true });
     writeFileSync(`${folder}/releases/versions.txt`, ''); // `npm run releases` fills this list
@@ -81,7 +99,7 @@ export async function buildPage({ folder, mode }) {
  */
 export async function buildAroundPage(build) {
   const { folder } = build;
-  await ifChanged(`${folder}/.stamp-offline`, digest(PAGE), () => writeServiceWorker(folder));
+  await buildStep('packages', `${folder}/.stamp-offline`, digest(PAGE), () => writeServiceWorker(folder));
   await buildEmbeds(build);
   await buildSite(build);
 }
@@ -93,7 +111,7 @@ export async function buildAroundPage(build) {
  */
 async function buildEmbeds({ folder }) {
   const embed = `${folder}/embed`;
-  await ifChanged(`${embed}/.stamp`, digest([...PAGE, 'package.json']), async () => {
+  await buildStep('packages', `${embed}/.stamp`, digest([...PAGE, 'package.json']), async () => {
     await bundle('the element for other websites', 'embed', embed);
     await bundle('the element as one file', 'whole', embed);
     await bundle('what draws first pictures for other websites', 'ahead', embed);
@@ -110,7 +128,7 @@ const SITE = [...PAGE, 'docs', 'bench/README.md', 'README.md', 'CHANGELOG.md', '
  * @param {Build} build
  */
 async function buildSite({ folder }) {
-  await ifChanged(`${folder}/start/.stamp`, digest(SITE), async () => {
+  await buildStep('packages', `${folder}/start/.stamp`, digest(SITE), async () => {
     say('Writing the front page and the documentation');
     const { writeSite } = await import('./site.mjs'); // it needs `node_modules`
     await writeSite(folder);

@@ -1,12 +1,14 @@
 // @ts-check
 // `npm run check`: format, lints, types and licences.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { installAndCompile } from './build.mjs';
 import { DRAFT } from './builds.mjs';
+import { cargoTarget } from './cargo-target.mjs';
 import { one, printTotal, without } from './counts.mjs';
+import { locked } from './lock.mjs';
 import { requireRust } from './rust.mjs';
-import { allSettled, ask, npmBin, run, runQuietly, Stop, say, which } from './shell.mjs';
+import { allSettled, ask, npmBin, root, run, runQuietly, Stop, say, which } from './shell.mjs';
 
 /** @import { Count } from './counts.mjs' */
 
@@ -53,8 +55,9 @@ const COMPILING_CHECKS = {
 /** Runs all checks, prints the total, and fails if a check failed. */
 export async function check() {
   requireRust();
-  await requireComponents();
+  await locked('rust', requireComponents);
   await installAndCompile(DRAFT); // TypeScript reads the types of the bindings
+  ignoreCargoTarget();
   printTotal((await allSettled([CHECKS, COMPILING_CHECKS].map(inTurn))).flat());
 }
 
@@ -93,6 +96,14 @@ async function npmLicences() {
   });
   for (const [path, { license }] of refused) console.error(`${path} has the licence ${license}.`);
   return one(refused.length === 0);
+}
+
+/** Otherwise Biome would check Cargo's output if `CARGO_TARGET_DIR` is inside the repository. */
+function ignoreCargoTarget() {
+  const file = cargoTarget('.gitignore');
+  if (!file.startsWith(root) || existsSync(file)) return;
+  mkdirSync(cargoTarget('.'), { recursive: true });
+  writeFileSync(file, '*\n');
 }
 
 /** Adds Clippy and rustfmt if they are missing. */

@@ -5,6 +5,7 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { PUBLISHED } from './builds.mjs';
+import { cargoTarget } from './cargo-target.mjs';
 import { one } from './counts.mjs';
 import { buildModules } from './modules.mjs';
 import { Stop, say } from './shell.mjs';
@@ -25,7 +26,7 @@ export async function determinism() {
 
 /** The same test with a few scenarios, for the engine in `www/pkg/`. The Rust tests have built `raft`. */
 export async function sameAsNative() {
-  const wrong = await compare(60, 'target/debug/raft', []);
+  const wrong = await compare(60, cargoTarget('debug/raft'), []);
   for (const sentence of wrong) console.error(sentence);
   return one(wrong.length === 0);
 }

@@ -1,17 +1,21 @@
 // The development server. The page reloads after a change, and Rust is compiled again if it changed.
 
 import { watch } from 'node:fs';
-import { installAndCompile } from './build.mjs';
+import { installAndCompile, usingBuild } from './build.mjs';
 import { DRAFT } from './builds.mjs';
+import { cargoTarget } from './cargo-target.mjs';
 import { buildModules } from './modules.mjs';
 import { Stop, say } from './shell.mjs';
 
 /** Serves the page from its sources until it is interrupted. */
 export async function dev() {
-  await installAndCompile(DRAFT);
+  await usingBuild(DRAFT, () => installAndCompile(DRAFT));
   const { createServer } = await import('vite');
   const vite = await createServer({
-    server: { port: process.env.PORT ? Number(process.env.PORT) : undefined },
+    server: {
+      port: process.env.PORT ? Number(process.env.PORT) : undefined,
+      watch: { ignored: [cargoTarget('**')] },
+    },
   });
   await vite.listen();
   vite.printUrls();
@@ -29,7 +33,7 @@ function watchRust(page) {
     while (changed) {
       changed = false;
       try {
-        await buildModules(DRAFT);
+        await usingBuild(DRAFT, () => buildModules(DRAFT));
         if (failed) page.send({ type: 'full-reload' }); // after a mistake is undone, nothing is compiled, so Vite would notice no change
         failed = false;
         say('Watching for changes');

@@ -4,6 +4,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { locked } from './lock.mjs';
 
 /** Folders that are never an input: what builds write, and tests. */
 const NO_INPUTS = ['target', 'pkg', 'node_modules', 'test', 'tests'];
@@ -20,6 +21,15 @@ export async function ifChanged(stamp, inputs, work) {
   rmSync(stamp, { force: true }); // work that fails halfway leaves neither the old output nor the new one
   await work();
   writeFileSync(stamp, inputs);
+}
+
+/**
+ * Like `ifChanged`, for output that another command may be writing. Whoever gets the lock second finds the work done.
+ *
+ * @type {(lock: import('./lock.mjs').Lock, stamp: string, inputs: string, work: () => Promise<void>) => Promise<void>}
+ */
+export async function buildStep(lock, stamp, inputs, work) {
+  if (!isBuiltFrom(stamp, inputs)) await locked(lock, () => ifChanged(stamp, inputs, work));
 }
 
 /** @type {(stamp: string, inputs: string) => boolean} */

@@ -3,7 +3,7 @@
 
 import { copyFileSync } from 'node:fs';
 import { basename, extname } from 'node:path';
-import { digest } from './if-changed.mjs';
+import { buildStep, digest } from './if-changed.mjs';
 import { RUST } from './modules.mjs';
 
 const LATE = [
@@ -31,6 +31,8 @@ export function lateModules() {
  * @param {string} site the folder of the draft
  * @param {ReturnType<typeof lateModules>} modules
  */
-export function copyLateModules(site, modules = lateModules()) {
-  for (const { file, name } of modules) copyFileSync(file, `${site}/assets/${name}`);
+export async function copyLateModules(site, modules = lateModules()) {
+  await buildStep('packages', `${site}/.stamp-late`, JSON.stringify(modules), async () => {
+    for (const { file, name } of modules) copyFileSync(file, `${site}/assets/${name}`);
+  });
 }

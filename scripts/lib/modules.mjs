@@ -2,8 +2,10 @@
 // Compiles the WebAssembly modules, and writes them with their JavaScript bindings to `www/pkg/`.
 
 import { mkdirSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { PUBLISHED } from './builds.mjs';
-import { digest, ifChanged } from './if-changed.mjs';
+import { cargoTarget } from './cargo-target.mjs';
+import { buildStep, digest } from './if-changed.mjs';
 import { cargoFor, requireRust, WASM } from './rust.mjs';
 import { allSettled, run, Stop, say } from './shell.mjs';
 
@@ -38,12 +40,12 @@ export async function buildModules({ profile }, names = MODULES) {
   /** @type {Promise<void> | undefined} */
   let compiling;
   for (const name of names) {
-    await ifChanged(`www/pkg/.stamp-${name}`, inputs, async () => {
+    await buildStep('modules', `www/pkg/.stamp-${name}`, inputs, async () => {
       compiling ??= compile(profile, names);
       await compiling;
       say(`Writing the JavaScript bindings of ${name}`);
       const task = profile === PUBLISHED.profile ? 'sorted-bindings' : 'bindings'; // the draft need not be small
-      await xtask(task, `target/${WASM}/${profile}/${name.replaceAll('-', '_')}.wasm`, 'www/pkg');
+      await xtask(task, cargoTarget(`${WASM}/${profile}/${name.replaceAll('-', '_')}.wasm`), 'www/pkg');
     });
   }
 }
@@ -51,14 +53,19 @@ export async function buildModules({ profile }, names = MODULES) {
 /** Writes QuickJS to `www/pkg/quickjs/`, changed so that the page can stop any program. It needs `node_modules/`. */
 export async function buildQuickjs() {
   const [module, folder] = ['node_modules/quickjs-wasi/quickjs.wasm', 'www/pkg/quickjs'];
-  await ifChanged(`${folder}/.stamp`, digest([module, 'xtask']), async () => {
+  await buildStep('modules', `${folder}/.stamp`, digest([module, 'xtask']), async () => {
     say('Giving QuickJS a deadline');
     mkdirSync(folder, { recursive: true });
     await xtask('meter', module, `${folder}/quickjs.wasm`);
   });
 }
 
-const XTASK = ['--quiet', '--locked', '--manifest-path', 'xtask/Cargo.toml'];
+function xtaskOptions() {
+  const options = ['--quiet', '--locked', '--manifest-path', 'xtask/Cargo.toml'];
+  // A moved target directory applies to `xtask` too, which would then wait while Cargo compiles the tests.
+  if (cargoTarget('.') !== resolve('target')) options.push('--target-dir', cargoTarget('xtask'));
+  return options;
+}
 
 /**
  * Compiles `xtask` at the same time, because the crates of the engine wait for each other and leave a core idle.
@@ -72,14 +79,14 @@ async function compile(profile, names) {
   const packages = names.flatMap((name) => ['--package', name]);
   const compiled = await allSettled([
     run(program, ['build', '--profile', profile, ...packages, '--locked', ...args], env),
-    run('cargo', ['build', ...XTASK]),
+    run('cargo', ['build', ...xtaskOptions()]),
   ]);
   if (compiled.includes(false)) throw new Stop('The Rust code could not be compiled: see above.');
 }
 
 /** @type {(task: string, module: string, output: string) => Promise<void>} */
 async function xtask(task, module, output) {
-  if (!(await run('cargo', ['run', ...XTASK, '--', task, module, output]))) {
+  if (!(await run('cargo', ['run', ...xtaskOptions(), '--', task, module, output]))) {
     throw new Stop(`${output} could not be written: see above.`);
   }
 }

@@ -4,6 +4,9 @@
 import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { machine, type } from 'node:os';
+import { usingBuild } from './build.mjs';
+import { PUBLISHED } from './builds.mjs';
+import { cargoTarget } from './cargo-target.mjs';
 import { releases } from './releases.mjs';
 import { ask, run, Stop, say } from './shell.mjs';
 
@@ -16,7 +19,13 @@ const CRATE = 'raft-playground-core';
 /** @typedef {{ version: string, tag: string, notes: string, dryRun: string[] }} Release */
 
 /** @type {Record<string, (release: Release) => Promise<void>>} */
-const STEPS = { website, program, github, npm, crate };
+const STEPS = {
+  website: (release) => usingBuild(PUBLISHED, () => website(release)),
+  program,
+  github,
+  npm,
+  crate,
+};
 
 /** Takes the step that the arguments name. */
 export async function release([step = '', ...dryRun] = process.argv.slice(3)) {
@@ -67,9 +76,9 @@ async function website({ version }) {
 async function program() {
   await must('cargo', ['build', '--release', '--locked', '--package', 'raft-cli']);
   const licences = ['LICENSE-MIT', 'LICENSE-APACHE'];
-  for (const name of licences) copyFileSync(name, `target/release/${name}`);
-  await must('target/release/raft', ['check', 'scenarios']);
-  await archive(`raft-${type()}-${machine()}`, 'target/release', ['raft', ...licences]);
+  for (const name of licences) copyFileSync(name, cargoTarget(`release/${name}`));
+  await must(cargoTarget('release/raft'), ['check', 'scenarios']);
+  await archive(`raft-${type()}-${machine()}`, cargoTarget('release'), ['raft', ...licences]);
 }
 
 /**

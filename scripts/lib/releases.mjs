@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { buildAll } from './build.mjs';
 import { PUBLISHED } from './builds.mjs';
 import { digest, ifChanged } from './if-changed.mjs';
+import { locked } from './lock.mjs';
 import { projectAddress } from './project-address.mjs';
 import { run, Stop, say } from './shell.mjs';
 
@@ -16,6 +17,10 @@ const RELEASES = 'scripts/releases.json';
 /** Builds the website, and all earlier releases from the repository's history. */
 export async function releases() {
   await buildAll(PUBLISHED);
+  await locked('releases', addReleases);
+}
+
+async function addReleases() {
   const all = builds(JSON.parse(readFileSync(RELEASES, 'utf8')));
   for (const release of all) {
     const built = `target/releases/${release.name}`;
@@ -43,7 +48,9 @@ async function buildRelease({ name, commit, hasSiblings }, output) {
     if (!(await run('git', ['worktree', 'add', '--detach', '--force', folder, commit]))) {
       throw new Stop(`Commit ${commit} is missing: clone the whole history, not only its end.`);
     }
-    if (!(await run('npm', ['--prefix', folder, 'run', 'build']))) {
+    // The scripts of earlier releases look for Cargo's output only there.
+    const env = { CARGO_TARGET_DIR: join(folder, 'target') };
+    if (!(await run('npm', ['--prefix', folder, 'run', 'build'], env))) {
       throw new Stop(`Release ${name} could not be built: see above.`);
     }
     rmSync(output, { recursive: true, force: true });

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { debianInstall, isDebianRoot } from './debian.mjs';
+import { locked } from './lock.mjs';
 import { ask, runQuietly, Stop, which } from './shell.mjs';
 
 /** The browser's target. */
@@ -32,7 +33,9 @@ export function requireRust() {
  * A `rust-toolchain.toml` could install the target too. But rustup ignores it silently where automatic installs are off, and otherwise may
  * replace the user's whole toolchain.
  */
-export async function cargoFor(target) {
+export const cargoFor = (target) => locked('rust', () => findOrInstall(target));
+
+async function findOrInstall(target) {
   const rustup = { program: 'cargo', args: ['--target', target], env: {} };
   if (hasLibrary(target) || (await addByRustup(target))) return rustup;
   if (debianIsReady() || (await installDebianRust())) return debianCargo(target);

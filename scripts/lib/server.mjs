@@ -86,7 +86,10 @@ function answer(folder, headers, request, response) {
   const type = TYPES[extname(file)] ?? 'application/octet-stream';
   const more = typeof headers === 'function' ? headers(request.url) : headers;
   response.writeHead(200, { 'Content-Type': type, 'Cache-Control': 'no-cache', ...more });
-  createReadStream(file).pipe(response);
+  // A build can delete the file at any time.
+  createReadStream(file)
+    .on('error', () => response.destroy())
+    .pipe(response);
 }
 
 function locate(folder, url) {

@@ -1,9 +1,10 @@
 // Runs other programs and shows their progress.
 
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { spawn, spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { homedir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { basename, delimiter, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The repository's folder. All paths in these scripts are relative to it. */
@@ -12,6 +13,27 @@ process.chdir(root);
 
 // A shell that was opened before Rust was installed does not have Rust on its PATH.
 process.env.PATH += delimiter + join(homedir(), '.cargo', 'bin');
+
+// A relative path would mean another directory to each program that runs in a subdirectory.
+if (process.env.CARGO_TARGET_DIR) process.env.CARGO_TARGET_DIR = resolve(process.env.CARGO_TARGET_DIR);
+
+/**
+ * The file descriptors of the locks that the current step holds (lock.mjs).
+ *
+ * @type {AsyncLocalStorage<Record<string, number>>}
+ */
+export const heldLocks = new AsyncLocalStorage();
+
+/**
+ * A program inherits the locks, because it goes on writing if only this script is killed. A compiler does not: Cargo has its own locks, and
+ * a daemon such as sccache would keep ours.
+ *
+ * @type {(program: string, args: string[]) => number[]}
+ */
+function inheritedLocks(program, args) {
+  if (basename(program) === 'cargo' && args[0] !== 'run') return [];
+  return Object.values(heldLocks.getStore() ?? {});
+}
 
 /** An error that the user can fix. Its message is one sentence: what is missing and what to do. */
 export class Stop extends Error {}
@@ -51,7 +73,8 @@ export function ask(program, args) {
 
 /** Runs a program and shows its output. Returns whether it succeeded. */
 export function run(program, args, env = {}) {
-  const child = spawn(program, args, { stdio: 'inherit', env: { ...process.env, ...env } });
+  const stdio = ['inherit', 'inherit', 'inherit', ...inheritedLocks(program, args)];
+  const child = spawn(program, args, { stdio, env: { ...process.env, ...env } });
   return succeeded(child);
 }
 
@@ -64,7 +87,8 @@ export function run(program, args, env = {}) {
  * @param {(output: string, seconds: number) => string} [progress] a line to print every ten seconds
  */
 export async function runAndRead(program, args, env = {}, progress) {
-  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } });
+  const stdio = ['ignore', 'pipe', 'pipe', ...inheritedLocks(program, args)];
+  const child = spawn(program, args, { stdio, env: { ...process.env, ...env } });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding('utf8').on('data', (text) => {

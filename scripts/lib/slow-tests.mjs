@@ -2,7 +2,7 @@
 // `npm run test:slow -- PART…`: what takes too long for `npm test`. CONTRIBUTING.md describes the parts.
 
 import { requireBrowser, tryFirefox } from './browser.mjs';
-import { buildAll, installAndCompile } from './build.mjs';
+import { buildAll, installAndCompile, usingBuild } from './build.mjs';
 import { DRAFT, PUBLISHED } from './builds.mjs';
 import { inWords, one, printTotal, sum } from './counts.mjs';
 import { sameAsNative } from './determinism.mjs';
@@ -17,30 +17,36 @@ import { chromiumTests, compileRustTests, firefoxTests, QUICKLY, rustTests, unit
 /** Makes tests try all their cases, and more seeds. */
 const SWEEP = { SWEEP: process.env.SWEEP ?? '20' };
 
+/** The ignored tests of raft-cli and raft-hunt that have a part of their own. `rust-sweeps` runs all others, so none can be forgotten. */
+const IGNORED = {
+  searches: ['hunt::', 'referee::'],
+  programs: ['own::slow::', 'own::departures::'],
+  libraries: ['own::libraries::'],
+};
+
 /** @type {Record<string, () => Promise<Count[]>>} */
 const PARTS = {
-  builds,
-  browsers: () => inBrowsers({}),
-  'browser-sweeps': () => inBrowsers(SWEEP),
+  builds: () => usingBuild(PUBLISHED, builds),
+  browsers: () => usingBuild(PUBLISHED, () => inBrowsers({})),
+  'browser-sweeps': () => usingBuild(PUBLISHED, () => inBrowsers(SWEEP)),
   'page-sweeps': async () => {
-    await buildAll(DRAFT);
-    await installAndCompile(PUBLISHED); // its engine is faster
-    return [await unitTests([], SWEEP)];
+    await usingBuild(DRAFT, () => buildAll(DRAFT));
+    return usingBuild(PUBLISHED, async () => {
+      await installAndCompile(PUBLISHED); // its engine is faster
+      return [await unitTests([], SWEEP)];
+    });
   },
-  // These keep the assertions of a debug build. `record_this_release` is ignored too, but it is no test: it writes files.
-  'rust-sweeps': async () => {
-    const others = ['--workspace', '--exclude', 'raft-cli', '--exclude', 'raft-hunt'];
-    return [await rustTests([...others, '--', '--include-ignored', '--skip', 'record_this_release'], SWEEP)];
-  },
+  'rust-sweeps': rustSweeps,
   limits: () => optimised(['hostile::']),
-  searches: () => optimised(['--ignored', 'hunt::', 'referee::']),
-  programs: () => optimised(['--ignored', 'own::slow::']),
-  libraries: () => optimised(['--ignored', 'own::libraries::']),
+  searches: () => optimised(['--ignored', ...IGNORED.searches]),
+  programs: () => optimised(['--ignored', ...IGNORED.programs]),
+  libraries: () => optimised(['--ignored', ...IGNORED.libraries]),
   fuzz: () => fuzzFor(5),
-  website: async () => {
-    await releases();
-    return [await chromiumTests('website', { SITE: PUBLISHED.folder })];
-  },
+  website: () =>
+    usingBuild(PUBLISHED, async () => {
+      await releases();
+      return [await chromiumTests('website', { SITE: PUBLISHED.folder })];
+    }),
 };
 
 /** Runs the parts that the arguments name, or all. Prints the result of each and the total, and fails if a test failed. */
@@ -91,6 +97,21 @@ async function inBrowsers(sweep) {
   await tryFirefox();
   const env = { ...sweep, SITE: PUBLISHED.folder };
   return allSettled([chromiumTests('tests', env), firefoxTests(env)]);
+}
+
+/** All Rust tests with more seeds, and the ignored ones that no other part runs. They keep the assertions of a debug build. */
+async function rustSweeps() {
+  /** @type {(option: string, values: string[]) => string[]} */
+  const each = (option, values) => values.flatMap((value) => [option, value]);
+  /** @type {(crates: string[], skipped: string[]) => Promise<Count>} */
+  const sweep = (crates, skipped) =>
+    rustTests([...crates, '--', '--include-ignored', ...each('--skip', skipped)], SWEEP);
+  // Two runs, because a filter such as `referee::` also matches tests of other crates.
+  const crates = ['raft-cli', 'raft-hunt'];
+  return [
+    await sweep(['--workspace', ...each('--exclude', crates)], ['record_this_release']), // not a test: it writes files
+    await sweep(each('--package', crates), Object.values(IGNORED).flat()),
+  ];
 }
 
 /**

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { requireBrowser, tryFirefox } from './browser.mjs';
 import { honest, inWords, one, without } from './counts.mjs';
+import { locked } from './lock.mjs';
 import { BARE, cargoFor } from './rust.mjs';
 import { npmBin, run, runAndRead, Stop, say } from './shell.mjs';
 
@@ -18,10 +19,10 @@ export const QUICKLY = {
   RUSTC_WRAPPER: process.env.RUSTC_WRAPPER ?? resolve('scripts/lib/compile-quickly.sh'),
 };
 
-/** Compiles what a plain `cargo test` runs. That includes `target/debug/raft`, which other tests start. */
+/** Compiles what a plain `cargo test` runs. That includes `raft`, which other tests start. */
 export async function compileRustTests() {
   say('Compiling the Rust tests');
-  if (!(await run('cargo', [...CARGO_TEST, '--no-run'], QUICKLY))) {
+  if (!(await locked('debug-tests', () => run('cargo', [...CARGO_TEST, '--no-run'], QUICKLY)))) {
     throw new Stop('The Rust code could not be compiled: see above.');
   }
 }
@@ -34,11 +35,17 @@ export async function compileRustTests() {
  * @returns {Promise<Count>}
  */
 export async function rustTests(args = [], env = {}) {
-  const { ok, output } = await runAndRead('cargo', [...CARGO_TEST, ...args], env, (soFar, seconds) => {
+  /** @type {(soFar: string, seconds: number) => string} */
+  const progress = (soFar, seconds) => {
     const state = /^running /m.test(soFar) ? inWords(countRustTests(soFar)) : 'compiling';
     const failed = soFar.match(/^test .* FAILED$/gm) ?? [];
     return [`  … Rust tests after ${seconds} s: ${state}`, ...failed].join('\n    ');
-  });
+  };
+  // Two runs of one profile would share their test programs and temporary files.
+  const lock = args.includes('--profile') ? 'optimised-tests' : 'debug-tests';
+  const { ok, output } = await locked(lock, () =>
+    runAndRead('cargo', [...CARGO_TEST, ...args], env, progress),
+  );
   say(`Rust tests\n${output.replace(/^(test .* \.\.\. ok|running \d+ tests?|)\n/gm, '')}`);
   return honest(ok, countRustTests(output));
 }
@@ -67,11 +74,13 @@ export async function withoutStd() {
  */
 export async function unitTests(files = [], env = {}) {
   say("Tests of the page's parts");
-  const report = freshReport('vitest');
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  const ok = await run(npmBin('vitest'), ['run', ...reporters, ...files], env);
-  const { numPassedTests = 0, numFailedTests = 0, numPendingTests = 0 } = read(report);
-  return honest(ok, { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests });
+  return locked('vitest', async () => {
+    const report = freshReport('vitest');
+    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+    const ok = await run(npmBin('vitest'), ['run', ...reporters, ...files], env);
+    const { numPassedTests = 0, numFailedTests = 0, numPendingTests = 0 } = read(report);
+    return honest(ok, { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests });
+  });
 }
 
 /**
@@ -82,12 +91,14 @@ export async function unitTests(files = [], env = {}) {
  * @returns {Promise<Count>}
  */
 export async function chromiumTests(project, env = {}) {
-  const report = freshReport('playwright');
-  const all = { ...env, BROWSER_PATH: await requireBrowser(), PLAYWRIGHT_JSON_OUTPUT_FILE: report };
-  say('Tests in Chromium');
-  const ok = await run(npmBin('playwright'), ['test', `--project=${project}`, '--reporter=list,json'], all);
-  const { expected = 0, unexpected = 0, flaky = 0, skipped = 0 } = read(report).stats ?? {};
-  return honest(ok, { passed: expected + flaky, failed: unexpected, skipped });
+  return locked('playwright', async () => {
+    const report = freshReport('playwright');
+    const all = { ...env, BROWSER_PATH: await requireBrowser(), PLAYWRIGHT_JSON_OUTPUT_FILE: report };
+    say('Tests in Chromium');
+    const ok = await run(npmBin('playwright'), ['test', `--project=${project}`, '--reporter=list,json'], all);
+    const { expected = 0, unexpected = 0, flaky = 0, skipped = 0 } = read(report).stats ?? {};
+    return honest(ok, { passed: expected + flaky, failed: unexpected, skipped });
+  });
 }
 
 /**

@@ -2,13 +2,14 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
+import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { expect, open, sample, test } from './page.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
 /** Runs `raft picture`. `cargo test` builds the program. */
 const drawn = (...args: string[]): string =>
-  execFileSync('target/debug/raft', ['picture', ...args], { encoding: 'utf8' });
+  execFileSync(cargoTarget('debug/raft'), ['picture', ...args], { encoding: 'utf8' });
 
 /** The pictures of the export dialog, with their names on the command line. */
 const VIEWS = [

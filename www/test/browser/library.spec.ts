@@ -1,6 +1,7 @@
 // The page that `raft run --program … --html` writes for a library in the simulated world.
 
 import { spawnSync } from 'node:child_process';
+import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { accessibilityProblems, expect, server, test } from './page.ts';
 
 /** After the crash, S2 and S3 ask for votes in vain. */
@@ -15,8 +16,10 @@ servers 3
 test('the page of a library shows its labels, the faults of the world and the scenario', async ({
   page,
 }, info) => {
-  const [file, program] = [info.outputPath('run.html'), 'target/debug/examples/core-adapter'];
-  spawnSync('target/debug/raft', ['run', '-', '--program', program, '--html', file], { input: SCENARIO });
+  const [file, program] = [info.outputPath('run.html'), cargoTarget('debug/examples/core-adapter')];
+  spawnSync(cargoTarget('debug/raft'), ['run', '-', '--program', program, '--html', file], {
+    input: SCENARIO,
+  });
   await page.goto(`file://${file}`);
   await expect(server(page, /^S1, .*crashed/)).toBeVisible();
   await expect(server(page, /^S3, .*paused/)).toBeVisible();

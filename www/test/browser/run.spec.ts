@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import {
   accessibilityProblems,
   expect,
@@ -91,7 +92,7 @@ test('the file of raft judge opens at the test that fails, and shows markup as t
 }, info) => {
   const [file, markup] = [info.outputPath('failure.html'), '</script><b>x'];
   const passing = JSON.stringify({ s: 0, term: 1, role: 'leader', log: [[1, markup]] });
-  spawnSync('target/debug/raft', ['judge', '--html', file], {
+  spawnSync(cargoTarget('debug/raft'), ['judge', '--html', file], {
     input: `=== RUN   TestGood\n${passing}\n=== RUN   TestBad\n${EXAMPLE}`,
   });
   await page.goto(`file://${file}`);

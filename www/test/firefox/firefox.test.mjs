@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
+import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { initSync, linkOf } from '../../pkg/raft_wasm.js';
 import { strict } from '../browser/policy.mjs';
@@ -36,7 +37,9 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
       await (await find('button', 'What should have happened?')).click();
       await find('.outcome', 'The leader S0 has the committed entry 7.');
       const file = join(mkdtempSync(join(tmpdir(), 'raft-trace-')), 'failure.html');
-      assert.throws(() => execFileSync('target/debug/raft', ['judge', trace, '--html', file]), { status: 1 });
+      assert.throws(() => execFileSync(cargoTarget('debug/raft'), ['judge', trace, '--html', file]), {
+        status: 1,
+      });
       await page.goto(`file://${file}`);
       await find('.entry', 'x=149');
     },
@@ -333,7 +336,7 @@ test('a link made in one browser gives the same run in the other and on the comm
     );
     assert.equal(await app.count('text', /different/), 0);
   });
-  const output = execFileSync('target/debug/raft', ['run', link], { encoding: 'utf8' }); // the Rust tests have built it
+  const output = execFileSync(cargoTarget('debug/raft'), ['run', link], { encoding: 'utf8' }); // the Rust tests have built it
   assert.match(output, new RegExp(`fingerprint ${/is=([\da-f]{8})\//.exec(link)?.[1]}`));
   server.close();
 });

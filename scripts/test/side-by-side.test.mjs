@@ -1,0 +1,140 @@
+// @ts-check
+// Runs the real scripts as separate processes in a fresh folder, with fake-tool.sh in place of the slow tools.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+
+let clone = '';
+/** @type {(() => void)[]} */
+let killers = [];
+
+/** @type {(file: string, text?: string) => void} */
+const write = (file, text = '') => writeFileSync(join(clone, file), text);
+/** @type {(file: string) => string} */
+const read = (file) => readFileSync(join(clone, file), 'utf8');
+/** @type {(step: string) => number} */
+const count = (step) =>
+  read('steps')
+    .split('\n')
+    .filter((line) => line === step).length;
+/** @type {(step: string) => void} */
+const release = (step) => rmSync(join(clone, `hold-${step}`));
+/** @type {(check: () => void) => Promise<void>} */
+const until = (check) => vi.waitFor(check, { timeout: 50_000 });
+/** @type {(step: string, times?: number) => Promise<void>} */
+const begun = (step, times = 1) => until(() => expect(count(step)).toBe(times));
+
+beforeEach(() => {
+  clone = mkdtempSync(join(tmpdir(), 'side by side '));
+  for (const path of ['scripts/run.mjs', 'scripts/lib', 'Cargo.toml'])
+    cpSync(path, join(clone, path), { recursive: true });
+  for (const tool of ['npm', 'cargo', 'rustc', 'cc'])
+    cpSync('scripts/test/fake-tool.sh', join(clone, 'bin', tool));
+  write('bin/libcore-wasm.rlib');
+  write('steps');
+  // These two import npm packages.
+  write('scripts/lib/site.mjs', 'export function writeSite() {}');
+  write('scripts/lib/service-worker.mjs', 'export function writeServiceWorker() {}');
+});
+
+afterEach(() => {
+  for (const kill of killers) kill();
+  killers = [];
+  rmSync(clone, { recursive: true, maxRetries: 5 });
+});
+
+/** @param {string} command */
+function npm(command) {
+  const PATH = `${clone}/bin:${process.env.PATH}`;
+  const env = { ...process.env, PATH, CARGO_TARGET_DIR: 'elsewhere', PORT: '0', CI: '1' };
+  const child = spawn(process.execPath, ['scripts/run.mjs', command], { cwd: clone, env, detached: true });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (text) => {
+      output += text;
+    });
+  /** @param {NodeJS.Signals} signal */
+  const killGroup = (signal) => {
+    try {
+      process.kill(-Number(child.pid), signal);
+    } catch {
+      // It has ended already.
+    }
+  };
+  killers.push(() => killGroup('SIGKILL'));
+  return {
+    child,
+    killGroup,
+    status: once(child, 'exit').then(([status]) => status),
+    /** @param {string} text */
+    says: (text) => until(() => expect(output).toContain(text)),
+    url: () => /http:\S+/.exec(output)?.[0] ?? '',
+  };
+}
+
+test('a second command waits for the installation of the first, and repeats no step', async () => {
+  write('hold-install-all');
+  const first = npm('start');
+  await begun('install-all');
+  const second = npm('start');
+  await second.says('Waiting for another npm command');
+  expect(await (await fetch(first.url())).text()).toBe('draft');
+  release('install-all');
+  for (const command of [first, second]) await command.says('All parts are ready');
+  expect(['install-page', 'install-all', 'bundle-draft', 'bundle-embed'].map(count)).toEqual([1, 1, 1, 1]);
+});
+
+test('the draft and the published build each get their own engine', async () => {
+  write('hold-bundle-draft');
+  const start = npm('start');
+  await begun('bundle-draft');
+  const build = npm('build');
+  await build.says('uses another build');
+  release('bundle-draft');
+  expect(await build.status).toBe(0);
+  await start.says('All parts are ready');
+  expect(['target/site/index.html', 'dist/index.html'].map(read)).toEqual(['draft', 'page']);
+});
+
+test('a command waits for the child of a killed command, and then repeats its step', async () => {
+  write('hold-install-all');
+  const killed = npm('build');
+  await begun('install-all');
+  killed.child.kill('SIGKILL');
+  await killed.status;
+  const build = npm('build');
+  await build.says('installs npm packages');
+  expect(count('install-all')).toBe(1);
+  release('install-all');
+  expect(await build.status).toBe(0);
+  expect(count('install-all')).toBe(2);
+});
+
+test('after Ctrl-C during the full installation, the packages of the page are installed again', async () => {
+  write('hold-install-all');
+  const interrupted = npm('start');
+  await begun('install-all');
+  interrupted.killGroup('SIGINT');
+  await interrupted.status;
+  release('install-all');
+  write('index.html', 'edited');
+  await npm('start').says('All parts are ready');
+  expect(count('install-page')).toBe(2);
+});
+
+test('the server rebuilds a draft that a killed command has emptied', async () => {
+  const start = npm('start');
+  await start.says('All parts are ready');
+  write('index.html', 'edited');
+  write('hold-bundle-draft');
+  const killed = npm('start');
+  await begun('bundle-draft', 2);
+  expect((await fetch(start.url(), { method: 'HEAD' })).status).toBe(202);
+  killed.killGroup('SIGKILL');
+  release('bundle-draft');
+  expect(await (await fetch(start.url())).text()).toBe('draft');
+});
