@@ -171,6 +171,7 @@ const BUILDS: Readonly<Record<string, UserConfig>> = {
 
 export default defineConfig(({ mode }) => ({
   ...(BUILDS[mode] ?? page),
+  optimizeDeps: { entries: ['index.html'] }, // not the examples, nor a website that another command is writing
   server: {
     host: '127.0.0.1',
     watch: { ignored: ['**/target/**', '**/crates/**', '**/dist/**', '**/xtask/**', '**/test-results/**'] },
