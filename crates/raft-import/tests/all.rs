@@ -8,6 +8,7 @@ mod failures;
 mod format;
 mod fuzz;
 mod habits;
+mod log_bounds;
 mod observations;
 mod rules;
 mod simulated;

@@ -95,6 +95,18 @@ fn no_alarms(seeds: Range<u64>, steps: usize) {
         assert_eq!(recorded.violated, []);
         for form in Form::ALL {
             let run = judged(&recorded, form, seed);
+            for alarm in [
+                "with snapshot index",
+                "vote for itself",
+                "unused room",
+                "was not checked",
+            ] {
+                assert!(
+                    !run.notes.concat().contains(alarm),
+                    "seed {seed}, {form:?}: {:?}",
+                    run.notes
+                );
+            }
             // A file can begin with a snapshot whose entries only a later file shows.
             let is_right =
                 run.verdict() == TraceVerdict::Holds || form == Form::Concatenated && run.findings.is_empty();

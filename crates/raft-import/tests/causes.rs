@@ -2,7 +2,7 @@
 
 use super::{assert_holds, found, read_files, run, trace};
 use raft_core::{NodeId, Role};
-use raft_import::{Observed, StateRules};
+use raft_import::{Observed, StateRules, TraceVerdict};
 use raft_trace::{SafeForm, Seq};
 
 /// S1 is elected in term 1 with the vote of S2. These are lines 1 to 5.
@@ -268,4 +268,70 @@ fn a_lost_entry_follows_from_the_commit_that_it_contradicts() {
     let lost = format!("{ELECTED}; 1 L 1 1 0 1; 1 L 1 1 1 1; 2 C 2 2 0 -; 3 F 2 2 0 -; 2 L 2 2 0 -");
     let run = run(&trace(&lost));
     assert_eq!(run.consequence(&run.findings[0]), Some(1));
+}
+
+#[test]
+fn a_term_falls_to_0_only_in_a_new_process() {
+    let with = |process: &str, rows: &str| trace(rows).replace('}', &format!(r#","process":"{process}"}}"#));
+    for fall in [
+        "1 F 0 - 0 -",
+        "1 F 0 1 0 11; 1 F 1 1 0 11",
+        "1 F 0 1 0 11; 2 F 0 1 0 11",
+    ] {
+        let before = "1 L 1 1 0 11; 2 F 1 1 0 11";
+        let rows = format!("{before}; {fall}");
+        assert_eq!(found(&run(&with("a", &rows)))[0], ("MonotonicTerm", 3), "{fall}");
+        // A new process can have the address of the old one.
+        for text in [with("0xc0", &rows), with("a", before) + "\n" + &with("b", fall)] {
+            assert_eq!(super::broken(&text), [], "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_candidate_without_its_own_vote_gets_a_note() {
+    let notes = |rows: &str| run(&trace(&format!("{ELECTED}; {rows}"))).notes.concat();
+    for (rows, expected) in [
+        (
+            "2 C 2 - 0 -; 3 F 2 2 0 -; 2 L 2 - 0 -",
+            "In line 8, S2 is leader in term 2 without having voted.",
+        ),
+        (
+            "2 C 2 1 0 -; 2 C 3 1 0 -",
+            "In line 6, S2 is a candidate in term 2 while its vote is still S1.",
+        ),
+    ] {
+        assert!(notes(rows).starts_with(expected), "{}", notes(rows));
+    }
+    for half_a_step in [
+        "2 C 2 1 0 -",
+        "2 C 2 1 0 -; 2 C 2 2 0 -",
+        "2 C 1 1 0 -; 2 C 2 2 0 -",
+        "2 C 2 2 0 -; 2 C 3 - 0 -; 2 F 3 - 0 -",
+    ] {
+        assert_eq!(notes(half_a_step), "", "{half_a_step}");
+    }
+}
+
+#[test]
+fn a_majority_is_not_checked_if_it_depends_on_servers_that_print_late() {
+    let both = ["leader-has-votes", "commit-majority"];
+    for (later, verdict, unchecked) in [
+        ("4 F 1 - 0 -", TraceVerdict::Incomplete, &both[..]),
+        ("4 F 1 1 0 -; 5 F 1 - 0 -", TraceVerdict::Incomplete, &both[1..]),
+        ("4 F 0 - 0 -; 5 F 0 - 0 -", TraceVerdict::Holds, &both),
+        ("4 F 1 1 0 1; 5 F 1 - 0 -", TraceVerdict::Holds, &[]),
+    ] {
+        let run = run(&trace(&format!(
+            "{ELECTED}; 1 L 1 1 0 1; 2 F 1 1 0 1; 1 L 1 1 1 1; 3 F 1 - 0 -; {later}"
+        )));
+        let lacking: Vec<_> = run
+            .coverage
+            .lacking
+            .iter()
+            .map(|(check, _)| check.name())
+            .filter(|name| both.contains(name))
+            .collect();
+        assert_eq!((run.verdict(), &lacking[..]), (verdict, unchecked), "{later}");
+    }
 }

@@ -122,3 +122,46 @@ fn only_the_test_that_fails_has_failed() {
         (TraceVerdict::Holds, vec![Some("B")])
     );
 }
+
+#[test]
+fn a_test_in_which_the_program_exits_has_failed_even_if_another_failed_before() {
+    let cluster = trace(AGREED);
+    for (begins, ends, verdict) in [
+        (
+            "=== RUN   B",
+            "signal: killed\nFAIL\traft\t1s",
+            TraceVerdict::Failed,
+        ),
+        ("=== RUN   B", "FAIL\traft\t1s\nFAIL", TraceVerdict::Failed),
+        (
+            "=== RUN   B\n=== RUN   B/c",
+            "exit status 1",
+            TraceVerdict::Failed,
+        ),
+        ("Test (3B): two ...", "exit status 1", TraceVerdict::Failed),
+        (
+            "Test (3B): two ...",
+            "  ... Passed --\nFAIL\nexit status 1",
+            TraceVerdict::Holds,
+        ),
+        (
+            "=== RUN   B",
+            "--- PASS: B (1s)\nFAIL\nexit status 1",
+            TraceVerdict::Holds,
+        ),
+        (
+            "=== RUN   B",
+            "debug--- PASS: B (1s)\nFAIL\nexit status 1\nFAIL\traft\t1s",
+            TraceVerdict::Holds,
+        ),
+    ] {
+        let runs = runs(&format!(
+            "=== RUN   A\n{cluster}\n--- FAIL: A (1s)\n{begins}\n{cluster}\n{ends}"
+        ));
+        assert_eq!(
+            (runs[0].verdict(), runs[1].verdict()),
+            (TraceVerdict::Failed, verdict),
+            "{ends}"
+        );
+    }
+}

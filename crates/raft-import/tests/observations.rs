@@ -36,7 +36,8 @@ fn elections_without_a_winner_say_who_did_not_do_what() {
         ("2 C T 2 0 1; 5 C T 5 0 -; 3 F T - 0 11; 4 F T - 0 11", "S3 and S4 have the best log"),
         ("2 C T 2 0 11; 3 F T - 0 1", "S3 voted for nobody in 8 terms, although the candidate's log was up to date."),
         ("2 C T 2 0 11; 3 F T 2 0 11; 2 F T 2 0 11", "In 8 terms a candidate got the votes of a majority, and did not become leader."),
-        ("2 C T 2 0 11; 3 C T 3 0 11", "The term rose from 1 to 9 without a winner. In 8 of these terms, several servers stood."),
+        ("2 C T 2 0 11; 3 C T 3 0 11", "S2 and S3 repeatedly became candidates of the same term within less than 1 ms of each other. Their timeouts are alike: about 400 ms. Only random timeouts keep candidates apart (§5.2).\nThe term rose from 1 to 9 without a winner. In 8 of these terms, several servers stood."),
+        ("2 C T 2 0 11; 3 F T 1 0 11", "S3 entered 7 terms with its vote from an earlier term"),
         ("2 F 1 1 0 11; 3 F 1 1 0 11", "The leader S1 is silent, and no server is a candidate. S2 and S3 should have started an election in the last 2.8 s, and did not."),
         ("2 C 2 2 0 11; 3 F 2 - 0 11", "Nobody has won term 2. S2 and S3 should have started an election"),
         ("2 L T 2 0 11; 3 F T 2 0 11", "9 leaders were elected in the last 3.6 s."),
@@ -44,6 +45,58 @@ fn elections_without_a_winner_say_who_did_not_do_what() {
     for (rows, expected) in cases {
         let found = elections(rows);
         assert!(found.starts_with(expected), "{rows}: {found}");
+    }
+}
+
+#[test]
+fn timeouts_that_differ_are_not_blamed() {
+    let with_delay = |delay: u32| {
+        let term = |term: u32| {
+            let ms = 400 * term + 70 * (term % 3);
+            [
+                (ms, format!("2 C {term} 2 0 1")),
+                (ms + delay, format!("3 C {term} 3 0 11")),
+            ]
+        };
+        observed(at(0, "1 L 1 1 0 11").into_iter().chain((2..=9).flat_map(term)))
+    };
+    for (delay, expected) in [
+        (
+            1,
+            "Does a candidate become a follower and clear its vote when it adopts a later term",
+        ),
+        (
+            120,
+            "They may be cut off from each other. If not: does S3 adopt a later term",
+        ),
+    ] {
+        let found = with_delay(delay);
+        assert!(found.contains(expected) && !found.contains("timeouts"), "{found}");
+    }
+}
+
+#[test]
+fn a_lag_counts_only_if_the_test_waited_for_it() {
+    let lags = trace(r#"1 L 1 1 0 1 "t":0; 3 F 1 1 0 - "t":60; 2 F 1 1 0 1 "t":60; 1 L 1 1 1 1 "t":61"#);
+    for (failure, is_named) in [
+        ("--- FAIL: A (9.00s)", true),
+        ("panic: test timed out after 2m0s", true),
+        ("--- FAIL: A (0.07s)", false),
+        ("panic: index out of range", false),
+        ("2026/01/01 10:00:00 snapshot decode error\nexit status 1", false),
+        (
+            "    a_test.go:9: server 2 apply out of order 3\n--- FAIL: A (9.00s)",
+            false,
+        ),
+    ] {
+        let ending = run(&format!("=== RUN   A\n{lags}\n{failure}"))
+            .ending
+            .expect("an ending");
+        assert_eq!(
+            ending.observations.concat().contains("The leader S1"),
+            is_named,
+            "{failure}"
+        );
     }
 }
 

@@ -28,7 +28,7 @@ export function checks(props: Props): TemplateResult {
     ${file.otherFailedTests.map(failedOutput)}
     ${run.safeSteps.map((step) => note(props, step))}
     ${file.brokenCount === 0 ? nothing : html`<h2>Not read in full</h2>${brokenLines(file)}`}
-    ${section(run.simulation ? 'Notes' : 'How the lines were read', [...run.notes, ...skipped])}
+    ${section('Notes', [...run.notes, ...skipped])}
     <h2>Not judged</h2>
     ${run.gaps.map(paragraph)}${lacking(run)}
     <p>${run.simulation ? NOT_DRAWN : 'A trace does not show disks, timers and cut links. They are neither drawn nor judged.'}</p>

@@ -54,7 +54,7 @@ export function verdictNote(props: Props): TemplateResult {
   return html`<div class="fall holds"><p><b>${icons.good} No broken rule in this run.</b>
     ${toChecks(props, `${run.judged.length} rules`)} were judged in ${lineCount(run.lines, unit)}.${lacking} Another run may still show a bug.
     ${safeStep(props)}
-    ${run.notes.length === 0 ? nothing : html`See ${notes} on how the ${unit}s were read.`} ${toScenario(props)}</p></div>`;
+    ${run.notes.length === 0 ? nothing : html`See ${notes}.`} ${toScenario(props)}</p></div>`;
 }
 
 function safeStep(props: Props): TemplateResult | typeof nothing {

@@ -353,10 +353,27 @@ describe('the output of tests', () => {
     ['entries-with-their-index.jsonl', '✓ run', ''],
     ['lines-without-a-role.jsonl', '? run (not all judged)', ''],
     ['short-role-names.txt', '✓ run', ''],
+    [
+      'snapshot-index-not-saved.txt',
+      '✗ run (failed, not all judged)',
+      'S2 restarted in line 18 with snapshot index 0',
+    ],
+    ['two-failed-tests.txt', '✗ run (failed)', ''],
+    ['term-falls-to-0-in-one-process.txt', '! run (violation)', ''],
+    ['stale-first-entry-after-install.txt', '! run (wrong step)', ''],
+    ['best-log-ignores-higher-terms.txt', '✗ run (failed)', 'Does S1 adopt a later term'],
+    ['apply-error.txt', '✗ run (failed)', 'what a server applied'],
+    ['log-with-spare-room.txt', '✓ run', ''],
+    ['others-print-late.jsonl', '? run (not all judged)', ''],
   ])('%s is listed as %s', async (name, label, observation) => {
     const choices = await choicesOf(sample(name));
     expect([...new Set(choices.map((choice) => choiceLabel(choice, 'run')))]).toEqual([label]);
     expect(firstChoice(choices).run.observations[0] ?? '').toContain(observation);
+  });
+
+  test('has a note on a leader without its own vote', async () => {
+    const { run } = firstChoice(await choicesOf(sample('candidate-without-own-vote.txt')));
+    expect(run.notes.join()).toContain('S1 is leader in term 2 while its vote is still S0');
   });
 
   test('opens at the first failed test, where its logs differ, although all tests break a rule', async () => {

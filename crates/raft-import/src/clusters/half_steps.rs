@@ -170,7 +170,7 @@ fn hide_old_votes(rows: &mut [Row], stood: &BTreeSet<(Name, u64)>) {
         let key = |row: &Row| row.state.as_ref().map(|state| (state.term, state.vote));
         let (old, mut place) = (key(&rows[first]), Some(first));
         while let Some(at) = place.filter(|at| key(&rows[*at]) == old) {
-            rows[at].state.iter_mut().for_each(|state| state.vote = None);
+            rows[at].stale_vote = rows[at].state.as_mut().and_then(|state| state.vote.take()?);
             place = near[at][1].map(|next| next as usize);
         }
     }

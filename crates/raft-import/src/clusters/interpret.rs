@@ -5,7 +5,7 @@ use super::printed_logs::Lists;
 use super::replay::{Cluster, Context};
 use super::role_numbers::Roles;
 use super::style::{Sign, Style};
-use super::{half_steps, processes};
+use super::{half_steps, own_vote, processes};
 use crate::lines::error::LineError;
 use crate::lines::line::PrintedRole;
 use crate::lines::row::{Fate, Names, Row};
@@ -48,8 +48,8 @@ struct Test<'a> {
 
 /// Finds the clusters of a test, and the rows that show no whole step. Returns the positions at which a new cluster may begin.
 fn separate(transcript: &mut Transcript, names: &Names) -> Vec<usize> {
-    processes::mark_unread_disks(&mut transcript.rows);
-    let starts = processes::new_clusters(&transcript.rows);
+    processes::mark_unread_disks(&mut transcript.rows, names);
+    let starts = processes::new_clusters(&transcript.rows, names);
     // A test that fails after all its servers have started anew has rather lost their disks.
     let is_one_cluster = transcript.is_one_test && transcript.failure.is_some();
     if !is_one_cluster && !starts.is_empty() {
@@ -227,6 +227,15 @@ impl Test<'_> {
                 }
             }
             let mut run = cluster.finish();
+            if !self.options.is_simulated
+                && let Some((line, sentence)) = own_vote::missing(rows, self.names)
+            {
+                run.notes
+                    .push(format!("In {}, {sentence}", place(self.sources, line)));
+            }
+            if let Some(ending) = &ending {
+                run.notes.retain(|note| !ending.observations.contains(note));
+            }
             (run.failure, run.ending) = (failure.map(|failure| failure.test.clone()), ending);
             runs.push(run);
         }
@@ -291,6 +300,9 @@ impl Test<'_> {
         }
         for run in runs {
             run.notes.extend(self.transcript.layout.note().map(String::from));
+            if self.transcript.has_unused_slots {
+                run.notes.push("Entries of term 0 at the end of `log` look like unused room, and are ignored. To leave them out, print only the used part, such as `rf.log[:n]`.".into());
+            }
             let habits = Habit::ALL.into_iter().filter(|habit| style.has(*habit));
             run.notes.extend(habits.map(|habit| habit.note().into()));
             let missing = mem::take(&mut run.missing);

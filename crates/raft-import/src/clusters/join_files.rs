@@ -46,6 +46,7 @@ fn merge(group: Vec<(Source, Transcript)>) -> (Vec<Source>, Transcript) {
             .extend(quotes.map(|(line, text)| (line.saturating_add(offset), text)));
         all.unknown.extend(one.unknown);
         all.layout = one.layout;
+        all.has_unused_slots |= one.has_unused_slots;
         all.without_role
             .extend(one.without_role.into_iter().map(|mut skipped| {
                 skipped.line = skipped.line.saturating_add(offset);

@@ -4,6 +4,7 @@
 mod elections;
 mod history;
 mod replication;
+mod rivals;
 
 use super::server::ReplayedServer;
 use crate::lines::failed_test::ExplainedFailure;
@@ -27,6 +28,9 @@ const OVERDUE_US: u64 = 1_000_000;
 
 /// Without times, both take so many lines for each server.
 const LONG_LINES: u32 = 10;
+
+/// A follower may be behind for this many µs in a healthy cluster: two heartbeats of the labs.
+const NORMAL_LAG_US: u64 = 200_000;
 
 /// How time can be measured in a trace.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -92,7 +96,13 @@ impl AtFailure<'_> {
 
 impl Moment<'_> {
     fn observations(&self, failure: &ExplainedFailure) -> Vec<String> {
-        let mut found = Vec::new();
+        let lost_index = self.seen().find_map(|server| server.lost_snapshot_index.clone());
+        let mut found = Vec::from_iter(lost_index);
+        // The tester stops at once, so whatever else is unfinished is not the reason.
+        if failure.is_apply_error() {
+            found.push("The tester complains about what a server applied, which the lines do not show. Check the index and the order of each entry and snapshot that is applied.".into());
+            return found;
+        }
         if self.shows_roles && !self.leader().is_some_and(|leader| self.is_followed(leader)) {
             found.extend(self.without_leader());
         }
@@ -106,7 +116,7 @@ impl Moment<'_> {
         let mut undone = reign.undone(&|due| self.is_old(due));
         let is_slow = last_commit.as_ref().is_some_and(|(_, is_slow)| *is_slow);
         if undone.is_empty() && found.is_empty() && other_terms.is_empty() && !is_slow {
-            undone = reign.undone(&|_| true);
+            undone = reign.undone(&|due| !self.is_normal_lag(due, failure));
         }
         let last_commit = last_commit.map(|(sentence, _)| sentence);
         found.extend(undone);
@@ -193,6 +203,16 @@ impl Moment<'_> {
         }
     }
 
+    /// Whether the test failed just after this became due. If servers print only changes, it may have failed long after the last line.
+    fn is_normal_lag(&self, due: When, failure: &ExplainedFailure) -> bool {
+        let failed_at = match failure.duration() {
+            Some(duration) => duration.max(self.now.at.0),
+            None if failure.is_abrupt => self.now.at.0,
+            None => return false,
+        };
+        self.has_times() && failed_at.saturating_sub(due.at.0) < NORMAL_LAG_US
+    }
+
     /// How long ago this moment is, unless it is recent.
     fn overdue(&self, when: When) -> Option<Lapse> {
         self.age(when).filter(|_| self.is_old(when))
@@ -272,7 +292,13 @@ impl fmt::Display for Lapse {
 /// What can be said if nothing is stuck. After a crash, the stacks say more.
 fn calm(reign: &Reign, last_commit: Option<String>, failure: &ExplainedFailure) -> String {
     let (name, term) = (reign.leader.label(), reign.leader.term);
-    let calm = format!("{name} leads term {term}, and the lines show nothing that Raft still has to do.");
+    let is_done = reign.undone(&|_| true).is_empty();
+    let what = if is_done {
+        "Raft still has to do"
+    } else {
+        "is overdue"
+    };
+    let calm = format!("{name} leads term {term}, and the lines show nothing that {what}.");
     let advice = "Look at what the lines do not show, such as how entries are applied.";
     let advice = failure.observations.is_empty().then(|| advice.into());
     let more = [last_commit, reign.if_unheard(reign.followers()), advice];

@@ -25,6 +25,12 @@ pub(crate) struct Listed<'a> {
 }
 
 impl Lists {
+    /// The list that a process printed last, and its entries.
+    pub(crate) fn last(&self, writer: Writer) -> Option<(&List, &[Entry])> {
+        let last = self.0.get(&writer)?;
+        Some((last.list.as_deref()?, &last.entries))
+    }
+
     /// Must be called for every row, in order.
     pub(crate) fn follow(&mut self, row: &Row, with_killed: bool) -> Listed<'_> {
         let Some(RowLog::List(list)) = row.state.as_ref().map(|state| &state.log) else {

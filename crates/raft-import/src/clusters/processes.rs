@@ -9,6 +9,12 @@ pub(crate) fn is_unique(process: Name, names: &Names) -> bool {
     !names.text(process).starts_with("0x")
 }
 
+/// Whether it is certain that a server has not restarted between two of its rows.
+fn is_same_process(before: &Row, row: &Row, names: &Names) -> bool {
+    let is_known = row.process.is_some_and(|process| is_unique(process, names));
+    is_known && row.process == before.process && !row.started && row.at >= before.at
+}
+
 /// Finds the starts at which a server's time begins anew, and moves its later times to the clock of the others. If each start is a process of
 /// the operating system, a counter in `process` begins anew too. Then only the time shows the start.
 pub(crate) fn follow_clocks(rows: &mut [Row], names: &Names) {
@@ -64,7 +70,7 @@ pub(crate) fn mark_killed(rows: &mut [Row]) {
 }
 
 /// Marks the rows that a server prints after a restart, before it has read its disk.
-pub(crate) fn mark_unread_disks(rows: &mut [Row]) {
+pub(crate) fn mark_unread_disks(rows: &mut [Row], names: &Names) {
     let near = neighbours(rows);
     let live = |rows: &[Row], place: usize| rows[place].live().map(|state| state.term);
     for (first, [before, _]) in near.iter().enumerate() {
@@ -74,6 +80,9 @@ pub(crate) fn mark_unread_disks(rows: &mut [Row]) {
         else {
             continue;
         };
+        if is_same_process(&rows[before], &rows[first], names) {
+            continue;
+        }
         let following = std::iter::successors(Some(first), |place| Some(near[*place][1]? as usize));
         let empty: Vec<usize> = following
             .take_while(|place| live(rows, *place) == Some(0))
@@ -104,9 +113,9 @@ fn is_restored((before, after): (&RowState, &RowState)) -> bool {
 }
 
 /// The positions at which a new cluster may begin: two servers that had a state start with an empty disk, one after the other.
-pub(crate) fn new_clusters(rows: &[Row]) -> Vec<usize> {
+pub(crate) fn new_clusters(rows: &[Row], names: &Names) -> Vec<usize> {
     let mut found = Vec::new();
-    let mut with_state = BTreeSet::new();
+    let mut with_state: BTreeMap<Name, &Row> = BTreeMap::new();
     // The first row of a server with an empty disk, if no other server has printed since.
     let mut first: Option<(usize, Name)> = None;
     for (place, row) in rows
@@ -124,21 +133,31 @@ pub(crate) fn new_clusters(rows: &[Row]) -> Vec<usize> {
             Some(state) => (state.term == 0, state.term > 0),
             None => (false, false),
         };
-        let starts_anew = is_empty && with_state.remove(&row.server);
+        let starts_anew = is_empty
+            && with_state
+                .remove(&row.server)
+                .is_some_and(|before| !only_term_falls(before, row, names));
         match first {
             Some((_, server)) if server == row.server => {}
             Some((start, server)) if starts_anew => {
                 found.push(start);
-                with_state.retain(|other| *other == server);
+                with_state.retain(|other, _| *other == server);
                 first = None;
             }
             _ => first = starts_anew.then_some((place, row.server)),
         }
         if has_state {
-            with_state.insert(row.server);
+            with_state.insert(row.server, row);
         }
     }
     found
+}
+
+/// Whether a row in term 0 comes from a process that keeps running. `process` alone does not tell, because a new cluster may reuse it.
+fn only_term_falls(before: &Row, row: &Row, names: &Names) -> bool {
+    let has_entries = |list: &List| list.len() > u64::from(list.has_placeholder());
+    let has_state = |state: &RowState| !state.is_fresh() || state.list().is_some_and(has_entries);
+    is_same_process(before, row, names) && row.state.as_ref().is_some_and(has_state)
 }
 
 /// Lets new clusters begin at these positions. The processes of the cluster before may still print.

@@ -128,7 +128,7 @@ impl<'a> Cluster<'a> {
             events: Vec::new(),
             messages: Messages::default(),
             lengths: Lengths::default(),
-            rules: StateRules::new(context.is_ordered),
+            rules: StateRules::new(context.is_ordered).expecting(context.printers.len()),
             reads: Reads::new(context.has_acks, context.client_commands),
             services: BTreeMap::new(),
             line: 0,
@@ -185,6 +185,12 @@ impl<'a> Cluster<'a> {
         if let Some(state) = &row.state {
             let is_etcd = matches!(state.log, RowLog::Length(_));
             self.restart(at, row, state);
+            self.check_snapshot_index(at, state, list.entries);
+            if row.stale_vote.is_some() {
+                self.servers[at].stale_votes.insert(state.term);
+            } else {
+                self.servers[at].stale_votes.remove(&state.term);
+            }
             let reads_disk = is_etcd && state.term == 0 && self.servers[at].term > 0;
             if !reads_disk {
                 self.step(at, state, (row.fate != Fate::HalfStep).then_some(list))?;
@@ -426,6 +432,10 @@ impl<'a> Cluster<'a> {
             Err(Unclear::Hidden) => (
                 "has log entries that no line shows",
                 "Print the whole log from the start of each server.",
+            ),
+            Err(Unclear::NoBase) if self.servers[at].lost_snapshot_index.is_some() => (
+                "has lost its snapshot index",
+                "Save and restore that index together with the log.",
             ),
             Err(Unclear::NoBase) => (
                 "has lost the beginning of its log, as after a snapshot, but prints no `base`",

@@ -7,6 +7,7 @@ use crate::lines::log_change::Change;
 use crate::lines::row::Name;
 use raft_core::{Entry, NodeId, Payload, Role, SharedVec};
 use raft_trace::WorldTime;
+use std::collections::BTreeSet;
 use std::mem;
 
 /// A server as its latest lines show it.
@@ -37,6 +38,10 @@ pub(crate) struct ReplayedServer {
     pub(crate) base: u64,
     /// Where its last list began in the log, and how many entries of that list were skipped. `None` if the log is not that list.
     pub(crate) listed: Option<(u64, usize)>,
+    /// The explanation, if it has lost the index of its snapshot in a restart.
+    pub(crate) lost_snapshot_index: Option<String>,
+    /// The terms in which its last line still had the vote of an earlier term.
+    pub(crate) stale_votes: BTreeSet<u64>,
     pub(crate) offer: Option<Offer>,
     pub(crate) voters: Vec<NodeId>,
     /// How often it has written to its disk.

@@ -1,9 +1,10 @@
 //! How a program counts its entries and keeps its log. The lines mostly show it. If they do not, the user is asked.
 
+use super::printed_logs::Lists;
 use crate::lines::line::Bounds;
 use crate::lines::row::{Fate, List, Names, Row, RowState, steps};
 use crate::questions::{Answers, Habit};
-use raft_core::Role;
+use raft_core::{Payload, Role};
 use std::collections::BTreeSet;
 
 /// If the leaders commit so often and never their last entry, they may count from 0.
@@ -31,7 +32,7 @@ pub(crate) struct Style {
 impl Style {
     /// The most likely style of these rows, and the signs of each habit.
     pub(crate) fn of(rows: &[Row], names: &Names, answers: &Answers) -> (Style, [Sign; Habit::ALL.len()]) {
-        let signs = Habit::ALL.map(|habit| match (answers.habits[habit as usize], habit) {
+        let mut signs = Habit::ALL.map(|habit| match (answers.habits[habit as usize], habit) {
             (Some(true), _) => Sign::Yes,
             (Some(false), _) => Sign::No,
             (None, Habit::FromIsSender) => from_is_sender(rows, names),
@@ -40,11 +41,15 @@ impl Style {
             (None, Habit::KeepsBase) => keeps_base(rows),
         });
         let is_empty = |list: &List| list.len() == 0 && !list.bounds.has_snapshot();
-        let style = Style {
+        let mut style = Style {
             habits: signs.map(|sign| matches!(sign, Sign::Likely | Sign::Yes)),
             commit_begins_at_0: !states(rows).any(|state| state.commit == Some(-1))
                 && lists(rows).any(|(state, list)| state.commit == Some(0) && is_empty(list)),
         };
+        if signs[Habit::KeepsBase as usize] == Sign::Unlikely && compaction_keeps_base(rows, style) {
+            signs[Habit::KeepsBase as usize] = Sign::Likely;
+            style = style.flipped(Habit::KeepsBase);
+        }
         (style, signs)
     }
 
@@ -199,4 +204,38 @@ fn keeps_base(rows: &[Row]) -> Sign {
         true => Sign::Likely,
         false => Sign::Unlikely,
     }
+}
+
+/// Whether each server keeps the snapshot's last entry when it first cuts its log. Until then the index of each entry is certain.
+fn compaction_keeps_base(rows: &[Row], style: Style) -> bool {
+    let (mut lists, mut keeps) = (Lists::default(), false);
+    for row in rows {
+        // The server's entries from the snapshot's last one on, before the cut.
+        let mut tail = Vec::new();
+        if let Some(list) = row.live().and_then(RowState::list)
+            && let Some((index, term)) = style.base(&list.bounds)
+            && let Some((before, entries)) = lists.last(row.writer())
+            && row.fate == Fate::Judged
+            && !before.bounds.has_snapshot()
+            && !list.has_placeholder()
+            && style.from(&before.bounds).is_none()
+            && let Ok(place) = usize::try_from(index - 1 + u64::from(before.has_placeholder()))
+            && entries
+                .get(place)
+                .is_some_and(|last| term == 0 || last.term.0 == term)
+        {
+            tail = entries[place..].to_vec();
+        }
+        let entries = lists.follow(row, false).entries;
+        let Some((last, rest)) = tail.split_first() else {
+            continue;
+        };
+        keeps = entries.split_first().is_some_and(|(first, others)| {
+            (first == last || first.payload == Payload::Noop) && others.starts_with(rest)
+        });
+        if !keeps {
+            break;
+        }
+    }
+    keeps
 }

@@ -53,8 +53,26 @@ pub(crate) struct ExplainedFailure {
     pub(crate) test: FailedTest,
     /// Whether the program crashed or hung.
     pub(crate) is_crash: bool,
+    /// Whether a panic or `log.Fatal` stopped the program, as opposed to a test that gave up waiting.
+    pub(crate) is_abrupt: bool,
     /// What the stacks show.
     pub(crate) observations: Vec<String>,
+}
+
+impl ExplainedFailure {
+    /// Whether the tester of MIT 6.5840 has rejected an entry or a snapshot that a server applied.
+    pub(crate) fn is_apply_error(&self) -> bool {
+        let mut lines = self.test.output.iter();
+        lines.any(|line| line.contains("apply error") || line.contains("apply out of order"))
+    }
+
+    /// How long the test ran, in µs, according to `--- FAIL: TestBackup (9.00s)`.
+    pub(crate) fn duration(&self) -> Option<u64> {
+        let result = self.test.output.iter().find(|line| line.contains("--- FAIL:"))?;
+        let seconds = result.rsplit_once('(')?.1.trim_end().strip_suffix("s)")?;
+        let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));
+        format!("{whole}{fraction:0<6.6}").parse().ok()
+    }
 }
 
 /// A failure whose output goes on.
@@ -68,6 +86,7 @@ pub(super) struct Failing {
     is_in_race: bool,
     has_race: bool,
     is_crash: bool,
+    is_abrupt: bool,
     first: Vec<String>,
     later: VecDeque<String>,
     is_cut: bool,
@@ -92,6 +111,7 @@ impl Failing {
         self.is_in_race |= alert == Some(Alert::Race);
         if alert == Some(Alert::Crash) {
             self.is_crash = true;
+            self.is_abrupt |= line.starts_with("panic: ") && !line.contains("timed out");
             self.goroutines.crash();
         } else if self.is_in_race && line.starts_with("====") {
             self.is_in_race = false;
@@ -127,6 +147,7 @@ impl Failing {
                 output,
             },
             is_crash: self.is_crash,
+            is_abrupt: self.is_abrupt,
             observations,
         }
     }
@@ -158,11 +179,19 @@ impl Recent {
     /// The failure that this line tells of. If the line is only a result, the test failed at its last message.
     pub(super) fn fail(&mut self, number: u32, line: &str, alert: Alert) -> Failing {
         let last_message = self.messages.back().filter(|_| alert == Alert::Result);
-        let moment = last_message.map_or(number, |(number, _)| *number);
+        // `log.Fatal` prints the reason and exits, so `go test` reports the exit in the next line.
+        let is_exit = line == "exit status 1" || line.starts_with("FAIL\t");
+        let fatal = self
+            .others
+            .back()
+            .filter(|(last, text)| is_exit && last + 1 == number && is_go_log(text));
+        let is_abrupt = fatal.is_some();
+        let moment = last_message.or(fatal).map_or(number, |(number, _)| *number);
         let mut before: Vec<_> = self.messages.drain(..).chain(self.others.drain(..)).collect();
         before.sort();
         let mut failing = Failing {
             line: moment,
+            is_abrupt,
             only_races: alert == Alert::Race,
             first: before.into_iter().map(|(_, line)| line).collect(),
             ..Failing::default()
@@ -176,4 +205,9 @@ impl Recent {
 pub(crate) fn is_message(line: &str) -> bool {
     let is_place = |word: &str| word.ends_with(':') && word.contains(".go:");
     line.starts_with([' ', '\t']) && line.split_whitespace().next().is_some_and(is_place)
+}
+
+/// Whether Go's `log` package has printed the line: `2026/01/01 10:00:00 apply error`.
+fn is_go_log(line: &str) -> bool {
+    matches!(line.as_bytes(), [b'2', _, _, _, b'/', _, _, b'/', _, _, b' ', ..])
 }

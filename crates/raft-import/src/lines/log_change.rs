@@ -4,7 +4,7 @@
 use super::entry::Layout;
 use super::error::LineError;
 use super::json::shown;
-use raft_core::{Entry, SharedVec};
+use raft_core::{Entry, Payload, SharedVec};
 use serde_json::value::RawValue;
 
 /// How a log has changed: it keeps its first `kept` entries, and the `new` ones follow.
@@ -34,6 +34,8 @@ pub(crate) struct Printed {
     /// The list as JSON, if the line had all of it.
     text: String,
     list: Vec<Entry>,
+    /// How many entries come before the unused slots with which a preallocated list ends.
+    used: usize,
 }
 
 impl Printed {
@@ -57,11 +59,30 @@ impl Printed {
         let equal = new.iter().zip(old).take_while(|(new, old)| new == old).count();
         new.drain(..equal);
         self.list.truncate(start + equal);
-        self.list.extend_from_slice(&new);
+        self.list.append(&mut new);
         self.text.clear();
         self.text.push_str(if same == 0 { entries } else { "" });
-        let kept = (start + equal) as u64;
-        Ok(Change { kept, new })
+        let used = match self.list.iter().rposition(|entry| !is_unused(entry)) {
+            Some(last) => last + 1,
+            None => usize::from(self.list.len() == 1), // a placeholder
+        };
+        let kept = (start + equal).min(self.used).min(used);
+        if let Some(hole) = (kept.max(1)..used).find(|place| self.list[*place].term.0 == 0) {
+            self.forget();
+            return Err(LineError::Entry {
+                index: first + hole as u64,
+                found: "an entry of term 0".into(),
+            });
+        }
+        self.used = used;
+        Ok(Change {
+            kept: kept as u64,
+            new: self.list[kept..used].to_vec(),
+        })
+    }
+
+    pub(crate) fn has_unused_slots(&self) -> bool {
+        self.used < self.list.len()
     }
 
     /// Notes that the process has printed a list that could not be read.
@@ -70,7 +91,7 @@ impl Printed {
     }
 
     pub(crate) fn first(&self) -> Option<&Entry> {
-        self.list.first()
+        self.list[..self.used].first()
     }
 
     /// The end of the list after the entries that the process printed the last time, if it begins with them all.
@@ -81,12 +102,24 @@ impl Printed {
     }
 }
 
+/// Whether both the term and the command have their zero value.
+fn is_unused(entry: &Entry) -> bool {
+    match &entry.payload {
+        Payload::Command(command) => entry.term.0 == 0 && matches!(command.as_bytes(), b"" | b"0"),
+        _ => entry.term.0 == 0,
+    }
+}
+
 /// Reads entries that follow `before` others in a list whose first entry has the index `first`.
 fn read(entries: &str, before: usize, first: u64, layout: &mut Layout) -> Result<Vec<Entry>, LineError> {
     let entries: Vec<&RawValue> = serde_json::from_str(entries).map_err(|_| LineError::Log(None))?;
     let read = |(entry, place): (&RawValue, u64)| {
+        let known = *layout;
         let read = layout.read(entry.get(), first + place);
-        read.filter(|entry| entry.term.0 > 0 || place == 0)
+        if place > 0 && read.as_ref().is_some_and(is_unused) {
+            *layout = known; // an unused slot has no index to learn from
+        }
+        read.filter(|entry| entry.term.0 > 0 || place == 0 || is_unused(entry))
             .ok_or_else(|| match entry.get() {
                 "{}" => LineError::EmptyEntry,
                 other => LineError::Entry {

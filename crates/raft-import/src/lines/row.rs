@@ -54,6 +54,8 @@ pub(crate) struct Row {
     pub(crate) begins_cluster: bool,
     pub(crate) fate: Fate,
     pub(crate) state: Option<RowState>,
+    /// The printed vote, if it is left over from an earlier term. Then `state` has no vote.
+    pub(crate) stale_vote: Option<Name>,
     pub(crate) message: Option<Box<TracedMessage<'static>>>,
     pub(crate) service: Option<Box<Service>>,
 }

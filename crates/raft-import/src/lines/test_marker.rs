@@ -140,6 +140,11 @@ impl<'a> Marker<'a> {
     }
 }
 
+/// Whether `go test` or `cargo test` prints this line only after its last test has finished.
+pub(super) fn is_final_result(line: &str) -> bool {
+    line.trim() == "FAIL" || line.starts_with("test result:")
+}
+
 fn word(text: &str) -> Option<&str> {
     text.split_whitespace().next()
 }

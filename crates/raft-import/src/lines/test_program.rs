@@ -1,7 +1,7 @@
 //! Follows the output of one test program: which test runs, which lines belong to it, and whether it fails.
 
 use super::failed_test::{Alert, Failing, Recent};
-use super::test_marker::{Marker, TestResult};
+use super::test_marker::{Marker, TestResult, is_final_result};
 use super::transcript::Transcript;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -60,6 +60,11 @@ impl Test {
 
     fn has_rows(&self) -> bool {
         !self.transcript.rows.is_empty()
+    }
+
+    /// Whether the test has begun and has no result yet. If the program exits now, this test has failed.
+    fn is_running(&self) -> bool {
+        self.transcript.name.is_some() && (self.has_result_line || self.runs || self.has_rows())
     }
 
     fn has_failed(&self) -> bool {
@@ -150,10 +155,15 @@ impl Program {
             Some(Marker::Continues(name)) => self.continues(name),
             Some(Marker::Ended(name, outcome)) => self.ended(name, outcome, number, line),
             Some(Marker::Fails(alert)) => self.concerned().fail(number, line, alert),
-            Some(Marker::SomeFailed) if self.has_failed || self.test.has_failed() => {}
+            Some(Marker::SomeFailed) if self.test.has_failed() => {}
+            Some(Marker::SomeFailed) if self.has_failed && !self.test.is_running() => {}
+            // All tests have finished, so other output has garbled the result of this one.
+            Some(Marker::SomeFailed) if self.has_failed && is_final_result(line) => self.end_test(),
             Some(Marker::SomeFailed) => self.fail(number, line),
             Some(Marker::Package(outcome)) => {
-                if outcome == TestResult::Failed && !self.package_has_failed && !self.test.has_failed() {
+                let is_explained =
+                    self.test.has_failed() || self.package_has_failed && !self.test.is_running();
+                if outcome == TestResult::Failed && !is_explained {
                     self.fail(number, line);
                 }
                 self.finish();

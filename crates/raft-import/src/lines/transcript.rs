@@ -35,6 +35,8 @@ pub(crate) struct Transcript {
     pub(crate) without_role: Vec<SkippedLine>,
     /// Where an entry has its term.
     pub(crate) layout: Layout,
+    /// Whether a log has ended with empty entries of term 0.
+    pub(crate) has_unused_slots: bool,
     /// The text of each line that changes something, if it was asked for.
     pub(crate) quotes: BTreeMap<u32, Box<str>>,
     /// The fields that the format does not have, by name, each with its first value that is not `null`.
@@ -100,6 +102,7 @@ impl Transcript {
                 .unwrap_or(RowLog::Unreadable);
             row_state(state, log, before, names)
         });
+        self.has_unused_slots |= process.printed.has_unused_slots();
         let is_plain = !line.started && line.message.is_none() && line.service.is_none();
         let repeats = is_plain && state.is_some() && state.as_ref() == before;
         // If nothing has happened since the last repetition, that one can stand for this one too.
@@ -124,6 +127,7 @@ impl Transcript {
             begins_cluster: false,
             fate,
             state,
+            stale_vote: None,
             message: line.message.as_ref().map(|message| Box::new(message.kept())),
             service: line.service.clone().map(Box::new),
         });

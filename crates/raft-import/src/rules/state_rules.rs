@@ -13,6 +13,8 @@ use raft_core::{NodeId, Role};
 use raft_trace::{SafeForm, Seq, StepRule, vote_may_change};
 use std::collections::{BTreeMap, BTreeSet};
 
+pub(crate) use quorum::UncheckedMajority;
+
 /// The state of a server after a step.
 #[derive(Clone, Debug)]
 pub struct Observed<'a> {
@@ -76,6 +78,16 @@ impl StateRules {
             claims: Claims::new(is_ordered),
             ..StateRules::default()
         }
+    }
+
+    /// Says how many servers will show a state, so that a majority of the first few does not settle anything.
+    pub(crate) fn expecting(mut self, servers: usize) -> StateRules {
+        self.claims.expected = servers.min(128) as u32;
+        self
+    }
+
+    pub(crate) fn unchecked_majorities(&self, servers: u32) -> Vec<UncheckedMajority> {
+        self.claims.unchecked(servers)
     }
 
     /// Checks the next state.

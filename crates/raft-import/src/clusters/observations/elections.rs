@@ -4,10 +4,10 @@ use super::history::InTerm;
 use super::{Moment, Seen, names};
 use crate::words::counted;
 use raft_core::Role;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What happens in so many terms is no chance.
-const REPEATED: usize = 2;
+pub(super) const REPEATED: usize = 2;
 
 /// A cluster is restless if it elects so many leaders in so many µs.
 const RESTLESS: (usize, u64) = (4, 5_000_000);
@@ -19,30 +19,35 @@ impl Moment<'_> {
             return self.majorities_in_vain().into_iter().chain([sentence]).collect();
         }
         let found = [
+            self.votes_not_cleared(),
             self.votes_refused(),
             self.best_log_waits(),
             self.majorities_in_vain(),
+            self.rivalry(),
             self.nobody_wins(),
         ];
         found.into_iter().flatten().collect()
     }
 
     /// The terms that a server has entered since the last one with a leader.
-    fn open_terms<'s>(&self, server: Seen<'s>) -> impl Iterator<Item = (u64, &'s InTerm)> + use<'s> {
+    pub(super) fn open_terms<'s>(
+        &self,
+        server: Seen<'s>,
+    ) -> impl Iterator<Item = (u64, &'s InTerm)> + use<'s> {
         (server.history.terms.range(self.led + 1..)).map(|(term, did)| (*term, did))
     }
 
     /// The servers that take part in the elections.
-    fn answering(&self) -> impl Iterator<Item = Seen<'_>> {
+    pub(super) fn answering(&self) -> impl Iterator<Item = Seen<'_>> {
         (self.seen()).filter(|server| server.term > self.led && !self.is_silent(*server))
     }
 
-    fn candidates_of(&self, term: u64) -> impl Iterator<Item = Seen<'_>> {
+    pub(super) fn candidates_of(&self, term: u64) -> impl Iterator<Item = Seen<'_>> {
         (self.seen()).filter(move |server| server.history.terms.get(&term).is_some_and(|did| did.stood))
     }
 
     /// The term and the index of the last entry, by which voters compare logs (§5.4.1).
-    fn log_end(&self, server: Seen) -> (u64, u64) {
+    pub(super) fn log_end(&self, server: Seen) -> (u64, u64) {
         let last = server.log.last().filter(|_| self.shows_logs);
         last.map_or((0, 0), |last| (last.term.0, server.log.len()))
     }
@@ -79,17 +84,28 @@ impl Moment<'_> {
         })
     }
 
+    /// The terms in which a server gave no vote, although the candidates' logs were up to date.
+    fn refusals(&self, voter: Seen) -> BTreeSet<u64> {
+        let deserves = |candidate: Seen| self.log_end(candidate) >= self.log_end(voter);
+        let idle = self
+            .open_terms(voter)
+            .filter(|(_, did)| !did.stood && did.vote.is_none());
+        // It may have refused another candidate of that term, and not have heard this one.
+        let is_refused = |term: &u64| self.candidates_of(*term).map(deserves).min() == Some(true);
+        idle.map(|(term, _)| term).filter(is_refused).collect()
+    }
+
+    fn votes_not_cleared(&self) -> Option<String> {
+        let count = |voter: Seen| self.refusals(voter).intersection(&voter.stale_votes).count();
+        let voter = self.answering().max_by_key(|voter| count(*voter))?;
+        let (name, terms) = (voter.label(), count(voter));
+        (terms >= REPEATED).then(|| {
+            format!("{name} entered {terms} terms with its vote from an earlier term, and did not vote for the candidate. Does it clear its vote when it adopts a later term (Figure 2)?")
+        })
+    }
+
     fn votes_refused(&self) -> Option<String> {
-        let refusals = |voter: Seen| {
-            let deserves = |candidate: Seen| self.log_end(candidate) >= self.log_end(voter);
-            let idle = self
-                .open_terms(voter)
-                .filter(|(_, did)| !did.stood && did.vote.is_none());
-            // It may have refused another candidate of that term, and not have heard this one.
-            let is_refused =
-                |(term, _): &(u64, _)| self.candidates_of(*term).map(deserves).min() == Some(true);
-            idle.filter(is_refused).count()
-        };
+        let refusals = |voter: Seen| self.refusals(voter).difference(&voter.stale_votes).count();
         let all = self.answering().map(|voter| (refusals(voter), voter));
         let (voters, terms): (Vec<Seen>, Vec<usize>) = (all.filter(|(terms, _)| *terms >= REPEATED))
             .map(|(terms, voter)| (voter, terms))
@@ -125,7 +141,7 @@ impl Moment<'_> {
             let idle =
                 latest.take_while(|(term, did)| !did.stood && did.vote.is_none() && has_refused(**term));
             idle.map(|(term, _)| *term)
-                .filter(|term| rivals(*term).next().is_some())
+                .filter(|term| rivals(*term).next().is_some() && !server.stale_votes.contains(term))
                 .collect()
         };
         let waits = |server: &Seen| self.log_end(*server) == best && idle_terms(*server).len() >= REPEATED;
@@ -171,7 +187,7 @@ impl Moment<'_> {
                 terms => format!(" In {terms} of these terms, several servers stood."),
             };
             format!(
-                "The term rose from {} to {top} without a winner.{split}{overdue} A server grants its vote to the first candidate whose log is up to date, and random timeouts keep candidates apart (§5.2).",
+                "The term rose from {} to {top} without a winner.{split}{overdue} A server grants its vote to the first candidate whose log is up to date (§5.2).",
                 self.led
             )
         } else if self.seen().any(|server| server.role == Role::Candidate) {

@@ -92,6 +92,10 @@ impl<'a> Reign<'a> {
 
     fn followers_do_not_commit(&self, counts: &dyn Fn(When) -> bool) -> Option<String> {
         let Reign { moment, leader, .. } = *self;
+        // Once a snapshot index is lost, it is unknown whether a follower can accept the leader's messages.
+        if !moment.shows_logs && moment.seen().any(|server| server.lost_snapshot_index.is_some()) {
+            return None;
+        }
         let due = |server: Seen| {
             let next = server.commit + 1;
             let committed = leader.history.has_committed(next).max(Some(self.elected));

@@ -4,9 +4,10 @@ use super::Cluster;
 use crate::clusters::observations::{AtFailure, TraceClock, When};
 use crate::clusters::server::ReplayedServer;
 use crate::lines::failed_test::ExplainedFailure;
+use crate::rules::state_rules::UncheckedMajority;
 use crate::verdict::coverage::{Coverage, Shown};
 use crate::verdict::finding::{Check, TraceFinding};
-use crate::verdict::run::{Ending, JudgedRun};
+use crate::verdict::run::{Ending, JudgedRun, place};
 use crate::words::label;
 use raft_trace::{Event, LostBecause, Property, Seq, StepRule, WorldTime};
 use std::mem;
@@ -65,6 +66,7 @@ impl Cluster<'_> {
             .filter(is_missing)
             .collect();
         let servers = self.servers.len() as u32; // at most `MOST_SERVERS`
+        let unchecked = self.rules.unchecked_majorities(servers);
         let (mut findings, mut safe_steps) = mem::take(&mut self.rules).finish(servers);
         safe_steps.retain(|step| run.coverage.checked.contains(&step.finding.check));
         findings.extend(self.reads.stale.take());
@@ -82,10 +84,39 @@ impl Cluster<'_> {
             messages: mem::take(&mut self.messages.details),
             ..run
         };
+        for majority in unchecked {
+            if !run.is_simulated && findings.iter().all(|found| found.check != majority.check) {
+                self.report_unchecked(&mut run, &majority);
+            }
+        }
         let of_safe_steps = safe_steps.iter_mut().map(|step| &mut step.finding);
         self.number_events(&mut run, findings.iter_mut().chain(of_safe_steps));
         (run.findings, run.safe_steps) = (merged(&run, findings), safe_steps);
         run
+    }
+
+    /// Takes the rule off the list of those that were checked, and says why.
+    fn report_unchecked(&self, run: &mut JudgedRun, majority: &UncheckedMajority) {
+        let check = majority.check;
+        if !run.coverage.checked.contains(&check) {
+            return;
+        }
+        run.coverage.checked.retain(|other| *other != check);
+        run.coverage
+            .lacking
+            .push((check, "a line from each server at its start, or `voters`"));
+        let (line, ..) = self.events[majority.seq.0 as usize];
+        let sentence = format!(
+            "In {}, {}. So {} was not checked there. Let each server print when it starts, or print `voters`.",
+            place(self.context.sources, line),
+            run.with_names(&majority.why),
+            check.name()
+        );
+        if majority.is_suspect {
+            run.add_gap(sentence);
+        } else {
+            run.notes.push(sentence);
+        }
     }
 
     fn shows(&self, shown: Shown) -> bool {

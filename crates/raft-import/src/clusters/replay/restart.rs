@@ -5,7 +5,7 @@ use crate::clusters::processes::is_unique;
 use crate::lines::row::{Row, RowLog, RowState};
 use crate::verdict::finding::{Check, TraceFinding};
 use crate::words::label;
-use raft_core::{NodeId, Role};
+use raft_core::{Entry, NodeId, Role};
 use raft_trace::{Event, Property, Seq};
 
 /// The entry with the highest index that any server has committed.
@@ -21,6 +21,8 @@ pub(super) struct Saved {
     term: u64,
     vote: Option<NodeId>,
     has_committed_entry: bool,
+    /// How many entries at the start of its list only stood for the snapshot.
+    placeholders: usize,
 }
 
 /// A kind of note. Only the first one of each kind is made.
@@ -30,6 +32,7 @@ pub(super) enum Remark {
     EmptyDisk,
     LostTerm,
     LostVote,
+    LostSnapshotIndex,
 }
 
 impl Cluster<'_> {
@@ -42,7 +45,9 @@ impl Cluster<'_> {
         let server = &mut self.servers[at];
         let before = row.process.and_then(|process| server.process.replace(process));
         let is_other = before.is_some() && before != row.process;
+        let is_same = !row.started && !is_other && before.is_some_and(|process| is_unique(process, names));
         let wiped = state.term == 0
+            && !is_same
             && match state.log {
                 // After a restart, etcd/raft prints term 0 until it has read its disk.
                 RowLog::Length(length) => length == 0 && !server.log.is_empty(),
@@ -92,6 +97,7 @@ impl Cluster<'_> {
             term: server.term,
             vote: server.vote,
             has_committed_entry: self.has_committed_entry(at),
+            placeholders: server.listed.map_or(0, |(_, skipped)| skipped),
         }
     }
 
@@ -99,6 +105,41 @@ impl Cluster<'_> {
         self.committed.is_some_and(|Committed { index, term, .. }| {
             (self.servers[at].log.get(index - 1)).is_some_and(|entry| entry.term.0 == term)
         })
+    }
+
+    /// Checks whether a server restarts with the log that follows its snapshot, but with an earlier snapshot index.
+    pub(super) fn check_snapshot_index(&mut self, at: usize, state: &RowState, entries: &[Entry]) {
+        let (Some(saved), Some(list)) = (&self.saved, state.list()) else {
+            return;
+        };
+        let (server, style) = (&self.servers[at], &self.context.style);
+        let (before, base) = (
+            server.base,
+            style.base(&list.bounds).map_or(0, |(index, _)| index),
+        );
+        if base >= before || style.from(&list.bounds).is_some() || self.logs_until.is_some() {
+            return;
+        }
+        let entries = entries.get(saved.placeholders..).unwrap_or_default();
+        let follows = |index: u64| server.log.iter_from(index).take(entries.len()).eq(entries);
+        let is_as_long = before + entries.len() as u64 == server.log.len();
+        // A crash may undo a snapshot, if the log gets its beginning back.
+        if !follows(before) || follows(base) && !is_as_long {
+            return;
+        }
+        let sentence = format!(
+            "{} restarted in {} with snapshot index {base}. It was {before}, and the log is still cut there. Is that index saved and read back (§7)?",
+            label(&server.name),
+            self.place()
+        );
+        if !self
+            .remarks
+            .iter()
+            .any(|(kind, _)| *kind == Remark::LostSnapshotIndex)
+        {
+            self.remarks.push((Remark::LostSnapshotIndex, sentence.clone()));
+        }
+        self.servers[at].lost_snapshot_index = Some(sentence);
     }
 
     /// Compares the first state after a restart with the last one before it.

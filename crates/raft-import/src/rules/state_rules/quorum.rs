@@ -42,6 +42,20 @@ pub(super) struct Claim {
     voters: [ServerSet; 2],
     agree: ServerSet,
     refuse: ServerSet,
+    /// The servers that had shown a state before.
+    printed: ServerSet,
+    /// Whether it had a majority of the servers that were known then. The others may have joined later.
+    had_majority: bool,
+}
+
+/// A majority that cannot be checked, because servers that first print later may not have been members yet.
+pub(crate) struct UncheckedMajority {
+    pub(crate) check: Check,
+    pub(crate) seq: Seq,
+    /// What the leader did, and who printed late.
+    pub(crate) why: String,
+    /// Whether the rule is broken if they were members.
+    pub(crate) is_suspect: bool,
 }
 
 impl Claim {
@@ -62,6 +76,8 @@ impl Claim {
             ],
             agree: bit(now.server),
             refuse: 0,
+            printed: 0,
+            had_majority: false,
         }
     }
 
@@ -77,6 +93,39 @@ impl Claim {
     pub(super) fn has_majority(&self, servers: u32) -> bool {
         let is_enough = |voters: &ServerSet| 2 * (voters & self.agree).count_ones() > voters.count_ones();
         self.lists(first(servers)).iter().any(is_enough)
+    }
+
+    /// `late` are the servers that have shown their first state after this claim.
+    fn unchecked(&self, all: ServerSet, late: ServerSet) -> Option<UncheckedMajority> {
+        let (late, count) = (late & all & !self.agree, all.count_ones());
+        let doubtful = (self.refuse | late) & all & !self.agree;
+        if self.voters[1] != 0 || late == 0 || 2 * doubtful.count_ones() < count {
+            return None;
+        }
+        let (leader, agree) = (self.leader, (self.agree & all).count_ones());
+        let (rule, step) = match self.subject {
+            Subject::Votes => (
+                StepRule::LeaderHasVotes,
+                format!("leads term {} with {agree} of {count} votes", self.term),
+            ),
+            Subject::Entry { index, .. } => (
+                StepRule::CommitMajority,
+                format!("commits entry {index} with {agree} of {count} copies"),
+            ),
+        };
+        let late = listed(
+            (1..=ServerSet::BITS)
+                .map(NodeId)
+                .filter(|server| late & bit(*server) != 0),
+        );
+        Some(UncheckedMajority {
+            check: Check::Step(rule),
+            seq: self.seq,
+            why: format!(
+                "{leader} {step}, as far as the lines show. {late} first printed later, and may not have joined yet"
+            ),
+            is_suspect: self.finding(all).is_some(),
+        })
     }
 
     fn finding(&self, all: ServerSet) -> Option<TraceFinding> {
@@ -125,6 +174,9 @@ pub(super) struct Claims {
     /// For each server that has shown a state: how many claims it has answered.
     answered: Vec<usize>,
     learners: ServerSet,
+    printed: ServerSet,
+    /// How many servers will have shown a state in the end.
+    pub(super) expected: u32,
 }
 
 impl Claims {
@@ -135,9 +187,10 @@ impl Claims {
         }
     }
 
-    pub(super) fn add(&mut self, claim: Claim) {
+    pub(super) fn add(&mut self, mut claim: Claim) {
         let servers = (self.answered.len() as u32).max(FEWEST); // at most 128
-        if !claim.has_majority(servers) {
+        (claim.printed, claim.had_majority) = (self.printed, claim.has_majority(servers));
+        if !claim.has_majority(servers.max(self.expected)) {
             self.all.push(claim);
         }
     }
@@ -148,6 +201,7 @@ impl Claims {
         if self.answered.len() <= at {
             self.answered.resize(at + 1, 0);
         }
+        self.printed |= bit(now.server);
         if now.is_learner {
             self.learners |= bit(now.server);
         }
@@ -166,6 +220,20 @@ impl Claims {
         }
     }
 
+    /// The claims that depend on servers that printed late. The suspect ones come first.
+    pub(super) fn unchecked(&self, servers: u32) -> Vec<UncheckedMajority> {
+        let all = first(servers) & !self.learners;
+        let claims = self
+            .all
+            .iter()
+            .filter(|claim| self.is_ordered || claim.had_majority);
+        let mut found: Vec<_> = claims
+            .filter_map(|claim| claim.unchecked(all, self.printed & !claim.printed))
+            .collect();
+        found.sort_by_key(|unchecked| !unchecked.is_suspect);
+        found
+    }
+
     /// The first claim of each kind that too many servers have refuted.
     pub(super) fn refuted(&self, servers: u32) -> impl Iterator<Item = TraceFinding> {
         let all = first(servers) & !self.learners;
@@ -173,7 +241,7 @@ impl Claims {
             let mut of_kind = self
                 .all
                 .iter()
-                .filter(|claim| (claim.subject == Subject::Votes) == is_election);
+                .filter(|claim| !claim.had_majority && (claim.subject == Subject::Votes) == is_election);
             of_kind.find_map(|claim| claim.finding(all))
         })
     }
