@@ -8,6 +8,7 @@
 
 pub mod diagnosis;
 mod expected;
+mod expected_at_start;
 mod expected_logs;
 pub mod experiments;
 mod run;
@@ -15,6 +16,7 @@ pub mod session;
 mod shorten;
 pub mod view;
 
+pub use expected_at_start::missing_time_notes;
 pub use run::{MAX_EVENTS, Observer, Run, Totals};
 pub use shorten::shorten;
 

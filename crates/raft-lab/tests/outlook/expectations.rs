@@ -2,7 +2,8 @@
 
 use super::{parsed, refuted};
 use raft_core::{Index, NodeId, Term};
-use raft_lab::experiments::impossible_beginning;
+use raft_lab::experiments::{check_expectations, impossible_beginning};
+use raft_lab::missing_time_notes;
 use raft_lab::session::Session;
 use raft_outlook::{DiskLogs, GapCause};
 use raft_scenario::Scenario;
@@ -72,6 +73,37 @@ fn logs_that_cannot_arise_run_with_a_note() {
          because the servers that held entry 2 of S1 and entry 2 of S2 would have refused"
     );
     assert_eq!(impossible_beginning(&parsed(SAFE_OR_NOT)), None);
+}
+
+#[test]
+fn an_expectation_without_a_time_is_about_the_end_and_says_so() {
+    for (expected, holds, at_start) in [
+        ("can-arise", true, Some("does not hold: the logs cannot arise")),
+        ("cannot-arise", false, Some("holds")),
+        ("can-win S2 S3", false, Some("holds")),
+        (
+            "entry 2 safe on S1",
+            true,
+            Some("does not hold: S1 has entry 2 will-be-lost"),
+        ),
+        ("entry 1 safe", true, None),
+        ("can-arise at 0ms", false, None),
+        ("can-arise at 2s", true, None),
+        ("no-leader", false, None),
+    ] {
+        let scenario = parsed(&format!(
+            "raft 1;servers 3;begin S1 log 1 1;begin S2 log 1 2;begin S3 log 1 3;expect {expected}"
+        ));
+        assert_eq!(check_expectations(&scenario)[0].holds, holds, "{expected}");
+        let note = missing_time_notes(&scenario, [holds].into_iter()).concat();
+        match at_start {
+            Some(result) => assert!(
+                note.contains(&format!("add `at 0ms`. Then it {result}")),
+                "{note}"
+            ),
+            None => assert_eq!(note, ""),
+        }
+    }
 }
 
 #[test]
