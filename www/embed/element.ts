@@ -9,7 +9,7 @@ import { loadWorkbench } from '../panels/page.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../scenario/catalog.ts';
 import { LinkMaker } from '../scenario/links.ts';
 import type { LogsAddress } from '../state/ask/asking.ts';
-import { logsQuery } from '../state/ask/query.ts';
+import { isAboutRun, logsQuery } from '../state/ask/query.ts';
 import { parseChrome, parseView } from '../state/layout.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
@@ -226,7 +226,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#open.href = `${home}#${fragment}${moment}`;
     this.#remix.href = `${home}?edit#${fragment}`;
     if (this.#question === null) return;
-    const run = this.#question.logs === '' ? `#${fragment}${moment}` : '';
+    const run = isAboutRun(this.#question) ? `#${fragment}${moment}` : '';
     this.#open.href = `${home}?${logsQuery(this.#question)}${run}`;
     this.#remix.hidden = true;
   }

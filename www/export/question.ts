@@ -4,7 +4,7 @@ import { svg } from 'lit-html';
 import { label } from '../diagrams/log-table/shapes.ts';
 import { tableContent, tableLayout } from '../diagrams/log-table/table.ts';
 import { textWidth } from '../diagrams/text-size.ts';
-import { SCOPE } from '../explain/logs/answers.ts';
+import { scopeOf } from '../explain/logs/answers.ts';
 import { aboutOrigin, aboutReign } from '../explain/logs/origin.ts';
 import { promptWords } from '../explain/logs/prompts.ts';
 import type { Words } from '../explain/logs/table.ts';
@@ -71,7 +71,7 @@ function answersOf(answered: Answered): Words[] {
     const { text, aside } = aboutReign(reign);
     return { text: '', aside: `Term ${reign.term}: ${text} ${aside}` };
   });
-  return [{ text: summary.text, aside: SCOPE }, aboutOrigin(origin, asked), ...story];
+  return [{ text: summary.text, aside: scopeOf(asked) }, aboutOrigin(origin, asked), ...story];
 }
 
 function wrapped(text: string, width: number, size: number): string[] {

@@ -11,12 +11,16 @@ use wasm_bindgen::{JsError, JsValue};
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = "import type { Cell, EntryOutlook, LogsQuestion, Origin, Outlook, Showing, Shown } from '../generated/outlook.ts';";
 
-/// Who can win, and what becomes of each entry.
+/// Who can win while the servers in `down` stay down, and what becomes of each entry.
 #[wasm_bindgen(unchecked_return_type = "Outlook")]
 pub fn outlook(
     #[wasm_bindgen(unchecked_param_type = "LogsQuestion")] question: JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "readonly number[]")] down: JsValue,
 ) -> Result<JsValue, JsError> {
-    to_object(&from_value::<LogsQuestion>(question)?.outlook())
+    to_object(
+        &from_value::<LogsQuestion>(question)?
+            .outlook_without(&from_value::<Option<Vec<_>>>(down)?.unwrap_or_default()),
+    )
 }
 
 /// What becomes of one entry, and why. `null` if there is no such entry, or the logs break a rule.
@@ -33,8 +37,12 @@ pub fn entry(
 pub fn show(
     #[wasm_bindgen(unchecked_param_type = "LogsQuestion")] question: JsValue,
     #[wasm_bindgen(unchecked_param_type = "Showing")] what: JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "readonly number[]")] down: JsValue,
 ) -> Result<JsValue, JsError> {
-    to_object(&from_value::<LogsQuestion>(question)?.show(&from_value(what)?))
+    to_object(&from_value::<LogsQuestion>(question)?.show_without(
+        &from_value(what)?,
+        &from_value::<Option<Vec<_>>>(down)?.unwrap_or_default(),
+    ))
 }
 
 /// The search for the origin of logs.

@@ -58,6 +58,17 @@ impl LogsQuestion {
         self.voters().filter(move |_| stands)
     }
 
+    /// The [candidacy](Self::candidacy) while these servers stay down. They neither vote nor stand, and the majority stays the same.
+    #[must_use]
+    pub fn candidacy_without(&self, candidate: NodeId, down: &[NodeId]) -> Candidacy {
+        let answers = |voter: &NodeId| !down.contains(voter) && !down.contains(&candidate);
+        let mut candidacy = self.candidacy(candidate);
+        candidacy.votes.retain(answers);
+        candidacy.refusals.retain(|refusal| answers(&refusal.server));
+        candidacy.wins = candidacy.votes.len() >= self.majority();
+        candidacy
+    }
+
     /// What happens if one of the [servers](Self::servers) stands for election.
     #[must_use]
     pub fn candidacy(&self, candidate: NodeId) -> Candidacy {

@@ -36,12 +36,19 @@ impl LogsQuestion {
     /// Who can win, and what becomes of each entry.
     #[must_use]
     pub fn outlook(&self) -> Outlook {
+        self.outlook_without(&[])
+    }
+
+    /// The same while these servers are down for the next election. That changes no fate, because they can come back.
+    #[must_use]
+    pub fn outlook_without(&self, down: &[NodeId]) -> Outlook {
         let broken = self.broken_rule();
         let candidacies = match broken.as_ref().map(|broken| broken.rule) {
             Some(LogRule::Hole | LogRule::FallingTerm) => Vec::new(),
-            None | Some(LogRule::LogMatching | LogRule::TwoLeaders) => {
-                self.servers().map(|server| self.candidacy(server)).collect()
-            }
+            None | Some(LogRule::LogMatching | LogRule::TwoLeaders) => self
+                .servers()
+                .map(|server| self.candidacy_without(server, down))
+                .collect(),
         };
         let contenders = self.contenders();
         let fates_of = |log: &Vec<Term>| {

@@ -23,6 +23,7 @@ export function keyAction(key: string, table: LogTable): TableAction | null {
   if (isEditable && /^\d$/.test(key)) return { type: 'digitTyped', digit: Number(key) };
   if (isEditable && (key === ' ' || key === ',')) return { type: 'termEnded' };
   if (isEditable && (key === 'Backspace' || key === 'Delete')) return { type: 'removed' };
+  if (isEditable && key.toLowerCase() === 'd') return { type: 'downToggled' };
   if (key !== 'Enter' && key !== ' ') return null;
   // What is at the cursor is explained already. A click would let go of it.
   const isNew = cursor.server > asked.logs.length || cursor.index > logOf(asked, cursor.server).length;

@@ -3,7 +3,15 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
 import { FATE_NAMES } from '../../explain/logs/answers.ts';
-import { highestTerm, isSameCell, isSameEntry, logOf, shownIndex, termAt } from '../../explain/logs/table.ts';
+import {
+  highestTerm,
+  isDown,
+  isSameCell,
+  isSameEntry,
+  logOf,
+  shownIndex,
+  termAt,
+} from '../../explain/logs/table.ts';
 import type { Cell, Fate } from '../../generated/outlook.ts';
 import { type Box, round } from '../geometry.ts';
 import { classes } from '../selectable.ts';
@@ -105,14 +113,14 @@ function row(server: number, drawing: Drawing): TemplateResult {
   const candidacy = table.choosing === 'servers' ? undefined : table.candidacies?.[server - 1];
   const isChosen = table.chosen?.some((cell) => isSameCell(cell, own)) ?? false;
   const isWrong = table.wrong?.some((cell) => isSameCell(cell, own)) ?? false;
-  const isLearner = table.asked.learners.includes(server);
-  const name = `S${server}${candidacy ? `: ${spokenVerdict(candidacy, isLearner)}` : ''}${isWrong ? '; you answered otherwise' : ''}`;
+  const look = classes('server-name', isDown(table.asked, server) && 'stays-down');
+  const name = `S${server}${candidacy ? `: ${spokenVerdict(candidacy, table.asked)}` : ''}${isWrong ? '; you answered otherwise' : ''}`;
   const choose = () => act({ type: 'chosen', cell: own });
   const band = { x: 0, y: place.y, width: layout.width, height: layout.row };
   const next = { server, index: logOf(table.asked, server).length + 1 };
   return svg`<g role="row" aria-label="Log of S${server}">
     ${isChosen && table.choosing !== 'servers' ? box(band, 1, 'band') : nothing}
-    ${gridCell(own, { role: 'rowheader', name, look: 'server-name', isChosen, isWrong }, drawing, label(`S${server}`, centreOf(place), layout.type, 'strong'))}
+    ${gridCell(own, { role: 'rowheader', name, look, isChosen, isWrong }, drawing, label(`S${server}`, centreOf(place), layout.type, 'strong'))}
     ${logOf(table.asked, server).map((_, at) => entry({ server, index: at + 1 }, drawing))}
     ${canAddEntry(table, server) ? addition(next, `Add an entry to S${server}`, drawing) : nothing}
     ${candidacy ? svg`<g class=${classes('verdict', isWrong && 'wrong')} aria-hidden="true" @click=${choose}>${verdict(candidacy, table.asked, place.y, layout)}</g>` : nothing}

@@ -28,6 +28,8 @@ export type TableAction =
   | { readonly type: 'moved'; readonly cell: Cell }
   | { readonly type: 'digitTyped'; readonly digit: number }
   | { readonly type: 'termEnded' }
+  /** Marks the server at the cursor as down, or as up again. */
+  | { readonly type: 'downToggled' }
   | { readonly type: 'removed' };
 
 export const canAddServer = ({ asked, isEditable }: LogTable): boolean =>

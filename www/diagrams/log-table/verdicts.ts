@@ -1,8 +1,8 @@
 // Draws what follows a log in the table: whether its server can win and with whose votes, or a box for the reader's guess.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { servers } from '../../explain/logs/table.ts';
-import type { Candidacy, LogsQuestion } from '../../generated/outlook.ts';
+import { type AskedLogs, isDown, servers } from '../../explain/logs/table.ts';
+import type { Candidacy } from '../../generated/outlook.ts';
 import { round } from '../geometry.ts';
 import { classes } from '../selectable.ts';
 import { textWidth } from '../text-size.ts';
@@ -12,19 +12,23 @@ import { box, label } from './shapes.ts';
 /** A smaller dot has no room for the number of its server. */
 const NUMBERED_DOT = 19;
 
-const wordsOf = ({ wins }: Candidacy, isLearner: boolean): string =>
-  isLearner ? 'no voter' : wins ? 'can win' : LONGEST_VERDICT;
+/** Why a server takes no part in the election, or `null`. */
+const absenceOf = (asked: AskedLogs, server: number): string | null =>
+  isDown(asked, server) ? 'down' : asked.learners.includes(server) ? 'no voter' : null;
 
-export const spokenVerdict = (candidacy: Candidacy, isLearner: boolean): string =>
-  `${wordsOf(candidacy, isLearner)}${isLearner ? '' : `, votes: ${servers(candidacy.votes)}`}`;
+const wordsOf = ({ wins }: Candidacy): string => (wins ? 'can win' : LONGEST_VERDICT);
+
+export const spokenVerdict = (candidacy: Candidacy, asked: AskedLogs): string =>
+  absenceOf(asked, candidacy.server) ?? `${wordsOf(candidacy)}, votes: ${servers(candidacy.votes)}`;
 
 /** The words, and a dot for each server that is filled if it would vote for this one. `top` is that of the row. */
 export function verdict(
   candidacy: Candidacy,
-  { logs, learners }: LogsQuestion,
+  asked: AskedLogs,
   top: number,
   { verdicts, cell, row, left, right, width, type, dot }: TableLayout,
 ): TemplateResult {
+  const { logs, learners } = asked;
   const isBelow = verdicts === 'below';
   const area = isBelow
     ? { x: left + 2, y: top + cell.height, width: width - left - 2, height: row - cell.height }
@@ -40,16 +44,16 @@ export function verdict(
           : width - 2 - logs.length * dot,
     y: verdicts === 'stacked' ? middle + 0.65 * type : middle,
   };
-  const isLearner = learners.includes(candidacy.server);
+  const absence = absenceOf(asked, candidacy.server);
   const dots = logs.map((_, at) => {
     const centre = { x: first.x + (at + 0.5) * dot, y: first.y };
     const votes = candidacy.votes.includes(at + 1);
     const look = classes('vote', votes && (candidacy.wins ? 'winning' : 'given'));
-    return isLearner || learners.includes(at + 1)
+    return absence || learners.includes(at + 1)
       ? nothing
       : svg`<g class=${look}><circle cx=${round(centre.x)} cy=${round(centre.y)} r=${dot / 2 - 1.5} />${votes && dot >= NUMBERED_DOT ? label(String(at + 1), centre, dot / 2, '') : nothing}</g>`;
   });
-  return svg`${box(area, 0, 'hit')}${label(wordsOf(candidacy, isLearner), words, type, candidacy.wins ? 'start strong' : 'start soft')}${dots}`;
+  return svg`${box(area, 0, 'hit')}${label(absence ?? wordsOf(candidacy), words, type, candidacy.wins ? 'start strong' : 'start soft')}${dots}`;
 }
 
 export function choiceBox(

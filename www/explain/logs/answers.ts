@@ -3,7 +3,16 @@
 import type { Candidacy, Cell, EntryOutlook, Fate, Outlook, Reign } from '../../generated/outlook.ts';
 import { capitalized, entries, list } from '../format.ts';
 import { inWords } from '../steps/cluster.ts';
-import { type AskedLogs, entryName, logOf, servers, shownIndex, type Words } from './table.ts';
+import {
+  type AskedLogs,
+  entryName,
+  isDown,
+  logOf,
+  servers,
+  shownIndex,
+  type Words,
+  whileDown,
+} from './table.ts';
 
 export const FATE_NAMES: Readonly<Record<Fate, string>> = {
   Safe: 'safe',
@@ -12,14 +21,16 @@ export const FATE_NAMES: Readonly<Record<Fate, string>> = {
 };
 
 /** What all answers assume, and what they do not say. */
-export const SCOPE =
-  'About the logs alone: all servers restart, and no message is under way. Safe is not the same as committed.';
+export const scopeOf = ({ down = [] }: AskedLogs): string =>
+  down.length > 0
+    ? `The next election is without ${servers(down)}. For what is safe, all servers can come back.`
+    : 'About the logs alone: all servers restart, and no message is under way. Safe is not the same as committed.';
 
 const votersOf = ({ logs, learners }: AskedLogs): number => logs.length - learners.length;
 
 export const winnersOf = ({ candidacies }: Outlook): Candidacy[] => candidacies.filter(({ wins }) => wins);
 
-export function aboutWinners(outlook: Outlook): string {
+export function aboutWinners(outlook: Outlook, asked: AskedLogs): string {
   const winners = winnersOf(outlook).map(({ server }) => server);
   const who =
     winners.length === 1
@@ -29,7 +40,7 @@ export function aboutWinners(outlook: Outlook): string {
         : winners.length > 3
           ? `${capitalized(inWords(winners.length))} servers`
           : servers(winners) || 'Nobody';
-  return `${who} can win the next election.`;
+  return `${who} can win the next election${whileDown(asked)}.`;
 }
 
 /** The safe entries are the start of one log. */
@@ -64,21 +75,26 @@ export function aboutServer(outlook: Outlook, asked: AskedLogs, server: number):
       text: `S${server} is no voter.`,
       aside: 'A learner, or a server outside the cluster, neither votes nor stands.',
     };
+  if (isDown(asked, server))
+    return {
+      text: `S${server} is down, so it neither votes nor stands.`,
+      aside: `It is still a member, so a majority is still ${inWords(outlook.majority)}. ${aboutWinners(outlook, asked)}`,
+    };
   const others = candidacy.votes.filter((voter) => voter !== server);
   const own =
     others.length === 0
       ? 'only its own vote'
       : `its own vote and ${others.length > 1 ? 'those' : 'that'} of ${servers(others)}`;
   const text = candidacy.wins
-    ? `S${server} can win. It gets ${own}.`
-    : `S${server} cannot win. It gets ${own}, and needs ${inWords(outlook.majority)}.`;
-  return { text, aside: whyRefused(candidacy) };
+    ? `S${server} can win${whileDown(asked)}. It gets ${own}.`
+    : `S${server} cannot win${whileDown(asked)}. It gets ${own}, and needs ${inWords(outlook.majority)}.`;
+  return { text, aside: whyRefused(candidacy, asked) };
 }
 
 /** Who refuses a candidate, and by which rule. */
-function whyRefused({ refusals }: Candidacy): string {
+function whyRefused({ refusals }: Candidacy, { down = [] }: AskedLogs): string {
   if (refusals.length === 0)
-    return 'Nobody refuses, because no log is more up to date than its own (§5.4.1).';
+    return `Nobody refuses, because no ${down.length > 0 ? 'running server’s ' : ''}log is more up to date than its own (§5.4.1).`;
   const reason = (because: Candidacy['refusals'][number]['because'], ofOne: string, ofSeveral: string) => {
     const ids = refusals.filter((refusal) => refusal.because === because).map(({ server }) => server);
     return ids.length === 0 ? [] : [`${servers(ids)} ${ids.length > 1 ? ofSeveral : ofOne}`];

@@ -2,7 +2,7 @@
 
 import type { Cell, Gap } from '../../generated/outlook.ts';
 import { list } from '../format.ts';
-import { type AskedLogs, entryName, type Words } from './table.ts';
+import { type AskedLogs, entryName, type Words, whileDown } from './table.ts';
 
 /** Who can win, which entries are safe, which will be lost, and whether the logs can arise. */
 export const PROMPT_NAMES = ['win', 'safe', 'lost', 'arise'] as const;
@@ -18,7 +18,10 @@ const RESTART = 'All servers restart, and no message is under way.';
 export function promptWords(prompt: Prompt, asked: AskedLogs): Words {
   switch (prompt.about) {
     case 'win':
-      return { text: 'Who can win the next election?', aside: RESTART };
+      return {
+        text: `Who can win the next election${whileDown(asked)}?`,
+        aside: asked.down?.length ? 'The other servers restart, and no message is in flight.' : RESTART,
+      };
     case 'safe':
       return { text: 'Which entries are safe?', aside: `${RESTART} No future leader lacks a safe entry.` };
     case 'lost':

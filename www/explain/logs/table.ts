@@ -9,6 +9,8 @@ export interface AskedLogs extends LogsQuestion {
   readonly indices?: readonly number[];
   /** Otherwise the columns count from this index, by default from 1. */
   readonly firstIndex?: number;
+  /** The servers that stay down during the next election, in order. */
+  readonly down?: readonly number[];
 }
 
 /** A sentence, and the reason that stands below it in smaller type. */
@@ -51,3 +53,9 @@ export const servers = (ids: readonly number[], last: 'and' | 'or' = 'and'): str
 /** `entry 2 of S1`. */
 export const entryName = (asked: AskedLogs, { server, index }: Cell): string =>
   `entry ${shownIndex(asked, index)} of S${server}`;
+
+export const isDown = ({ down = [] }: AskedLogs, server: number): boolean => down.includes(server);
+
+/** ` while S2 is down`, or nothing. */
+export const whileDown = ({ down = [] }: AskedLogs): string =>
+  down.length === 0 ? '' : ` while ${servers(down)} ${down.length > 1 ? 'are' : 'is'} down`;

@@ -7,7 +7,7 @@ import type { LogsQuestion, Origin } from '../../generated/outlook.ts';
 import type { Action } from '../../state/actions.ts';
 import type { Answered, AskCommand, Asking, LogsAddress } from '../../state/ask/asking.ts';
 import { answerable, subjectOf } from '../../state/ask/exercise.ts';
-import { logsQuery } from '../../state/ask/query.ts';
+import { isAboutRun, logsQuery } from '../../state/ask/query.ts';
 import { addressOf, exerciseOf, fromAddress, fromRun } from '../../state/ask/start.ts';
 import { updateAsking } from '../../state/ask/update.ts';
 import type { View } from '../../state/layout.ts';
@@ -97,7 +97,8 @@ export class AskRunner {
 
   /** A link may take a while to reach its moment, and a page may move the playhead of its element. */
   #followRun(): void {
-    if (this.#untouched?.logs === '' && this.#host.state().logsView === 'open') this.#open(this.#untouched);
+    if (this.#untouched && isAboutRun(this.#untouched) && this.#host.state().logsView === 'open')
+      this.#open(this.#untouched);
   }
 
   /** Winners and fates take microseconds, so they are never behind the logs. The story follows. */
@@ -105,7 +106,7 @@ export class AskRunner {
     const question = questionOf(asking.asked);
     const key = JSON.stringify(question);
     const isSame = key === this.#search?.key;
-    const outlook = this.#answers.outlook(question);
+    const outlook = this.#answers.outlook(question, asking.asked.down);
     const subject = subjectOf(asking, outlook);
     const entry = subject && subject.index > 0 ? this.#answers.entry(question, subject) : null;
     const origin = isSame ? (this.#answered?.origin ?? null) : null;
@@ -139,7 +140,7 @@ export class AskRunner {
 
   #play({ what, reign }: AskCommand & { type: 'shown' }, { asked }: Answered): void {
     const { dispatch, session, state } = this.#host;
-    const shown = this.#answers.show(questionOf(asked), what);
+    const shown = this.#answers.show(questionOf(asked), what, asked.down);
     if (shown === null) {
       dispatch({ type: 'commandRefused', message: TOO_LONG });
       return;

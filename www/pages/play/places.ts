@@ -6,7 +6,7 @@ import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { type Action, CLOSE_QUESTION } from '../../state/actions.ts';
 import type { LogsAddress } from '../../state/ask/asking.ts';
-import { logsQuery } from '../../state/ask/query.ts';
+import { isAboutRun, logsQuery } from '../../state/ask/query.ts';
 import { LinkOpener, linkedText, notesOf, type PermalinkHost } from './permalink.ts';
 
 /** The shortest time between two updates of an entry. */
@@ -146,7 +146,10 @@ export class Places {
 
   #write({ place, question, text, notes }: Snapshot, how: 'push' | 'replace'): void {
     const arrivals = this.#arrivals;
-    const making = place.lesson === null && !question?.logs ? this.#links.make(text(), notes, false) : '';
+    const making =
+      place.lesson === null && (!question || isAboutRun(question))
+        ? this.#links.make(text(), notes, false)
+        : '';
     this.#writing = this.#writing.then(async () => {
       const link = await making;
       if (arrivals !== this.#arrivals || !this.#history.isCurrent) return;

@@ -5,8 +5,8 @@ import { live } from 'lit-html/directives/live.js';
 import { ref } from 'lit-html/directives/ref.js';
 import { clamp } from '../../diagrams/geometry.ts';
 import { termClass } from '../../diagrams/types.ts';
-import { SCOPE } from '../../explain/logs/answers.ts';
-import { logOf, shownIndex, termAt } from '../../explain/logs/table.ts';
+import { scopeOf } from '../../explain/logs/answers.ts';
+import { isDown, logOf, shownIndex, termAt } from '../../explain/logs/table.ts';
 import type { Cell } from '../../generated/outlook.ts';
 import { PUZZLES } from '../../scenario/logs/prepared.ts';
 import { HIGHEST_TERM, type ReadLogs } from '../../scenario/logs/read.ts';
@@ -28,10 +28,15 @@ export function textField({
   const { text, read } = field;
   const edited = (event: Event) =>
     command({ type: 'textEdited', text: (event.target as HTMLTextAreaElement).value });
+  const readings = read.readings.map(
+    ({ about, sentence, other }) =>
+      html`${sentence} <button type="button" @click=${() => command({ type: 'readingSwitched', about })}>${other}</button>. `,
+  );
+  const hint = readings.length === 0 ? 'One log on each line, or a pasted table.' : '';
   return html`<div class="ask-field">
     <textarea class="field mono" aria-label="Logs as text, one on each line" aria-describedby="ask-reading" aria-invalid=${'error' in read} placeholder=${'S1: 1 1 2\nS2: 1 1\nS3: 1 3'}
       wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)} @input=${edited} ${ref(state.isQuestionSet ? undefined : selectAll)}></textarea>
-    <p class="soft" id="ask-reading">${('error' in read ? '' : howRead(read)) || 'One log on each line, or a pasted table.'}</p>
+    <p class="soft" id="ask-reading">${readings}${('error' in read ? '' : howRead(read)) || hint}</p>
   </div>`;
 }
 
@@ -43,11 +48,11 @@ const selectAll = (field?: Element): void =>
   });
 
 /** What the table shows differently from the text. */
-function howRead({ names, hasHeader }: ReadLogs): string {
+function howRead({ names }: ReadLogs): string {
   const renamed = names.flatMap((name, at) =>
     name === '' || name.replace(/\D/g, '') === String(at + 1) ? [] : [`S${at + 1} is “${name.slice(0, 24)}”`],
   );
-  return `${hasHeader ? 'The first row is taken for indexes. ' : ''}${renamed.length > 0 ? `${renamed.join(', ')}.` : ''}`;
+  return renamed.length > 0 ? `${renamed.join(', ')}.` : '';
 }
 
 /** The row below the table. */
@@ -59,7 +64,7 @@ export function tools(props: AskProps): TemplateResult {
   if (source === 'puzzle') return html`${puzzles(props)}${marks}`;
   if (marks !== nothing) return marks;
   if (cursor && cursor.server <= asked.logs.length && isEditable(answered)) return keypad(cursor, props);
-  return html`<p class="soft">${answered.exercise?.phase === 'open' ? '' : SCOPE}</p>${undoButton(props)}`;
+  return html`<p class="soft">${answered.exercise?.phase === 'open' ? '' : scopeOf(asked)}</p>${undoButton(props)}`;
 }
 
 const undoButton = ({ answered, command }: AskProps): TemplateResult | typeof nothing =>
@@ -80,8 +85,10 @@ function keypad(cell: Cell, props: AskProps): TemplateResult {
   const { answered, command, state } = props;
   const { asked } = answered;
   const remove = () => command({ type: 'removed' });
+  const mark = `Mark S${cell.server} as ${isDown(asked, cell.server) ? 'up' : 'down'}`;
   if (cell.index === 0)
-    return html`<button type="button" class="button" ?disabled=${asked.logs.length === 1} title="Remove S${cell.server} (Delete)" @click=${remove}>Remove S${cell.server}</button>${undoButton(props)}`;
+    return html`<button type="button" class="button" title="${mark} (D)" @click=${() => command({ type: 'downToggled' })}>${mark}</button>
+      <button type="button" class="button" ?disabled=${asked.logs.length === 1} title="Remove S${cell.server} (Delete)" @click=${remove}>Remove S${cell.server}</button>${undoButton(props)}`;
   const own = termAt(asked, cell);
   const count = isLow(state.page) ? 5 : clamp(Math.floor((state.page.width - 110) / 42), 5, 9);
   const around = own || logOf(asked, cell.server).at(-1) || 1;

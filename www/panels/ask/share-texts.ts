@@ -3,7 +3,7 @@
 import { isCut } from '../../explain/logs/table.ts';
 import { logsInAddress } from '../../scenario/logs/write.ts';
 import type { Answered, LogsAddress } from '../../state/ask/asking.ts';
-import { logsQuery } from '../../state/ask/query.ts';
+import { joinDown, logsQuery } from '../../state/ask/query.ts';
 import { QUESTION_HEIGHT } from '../../state/layout.ts';
 import { attributes, quoted, type ShareFormat } from '../share-texts.ts';
 
@@ -14,7 +14,7 @@ export function sharedAddress(
   { source, asked, gap, address }: Answered,
   ask: LogsAddress['ask'],
 ): LogsAddress {
-  const terms = logsInAddress(asked);
+  const terms = joinDown(logsInAddress(asked), asked.down);
   if (source === 'puzzle') return { logs: ask === null ? terms : address.logs, ask: null };
   const isPlain = gap === null && asked.learners.length === 0 && !isCut(asked);
   return { logs: source === 'run' && isPlain ? terms : address.logs, ask };

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { PROMPT_NAMES, promptWords } from '../../explain/logs/prompts.ts';
 import { LINK_PENDING } from '../../scenario/links.ts';
+import { isAboutRun } from '../../state/ask/query.ts';
 import { checkbox, copyRow, formatButtons, selectOption } from '../share.ts';
 import { FORMATS } from '../share-texts.ts';
 import type { AskProps } from './props.ts';
@@ -19,8 +20,8 @@ export function shareSheet({ answered, state, dispatch, command }: AskProps): Te
   const ask = hasAnswers ? null : prompts;
   const address = sharedAddress(answered, ask);
   const page = location.href.replace(/[?#].*$/s, '');
-  const isPending = address.logs === '' && (fields.link ?? LINK_PENDING) === LINK_PENDING;
-  const run = address.logs === '' ? `${fields.link}/at=${state.atUs / 1000}ms` : '';
+  const isPending = isAboutRun(address) && (fields.link ?? LINK_PENDING) === LINK_PENDING;
+  const run = isAboutRun(address) ? `${fields.link}/at=${state.atUs / 1000}ms` : '';
   const options = [
     ['', 'All three questions'] as const,
     ...PROMPT_NAMES.map((about) => [about, promptWords({ about }, asked).text] as const),
@@ -34,7 +35,7 @@ export function shareSheet({ answered, state, dispatch, command }: AskProps): Te
     <p class="soft">${hasAnswers ? 'Readers see the answers, and can change the logs.' : 'Readers answer first, and the page checks them. A picture shows no answers.'}</p>
     ${formatButtons(format, edit, format === 'Link' ? 'For chats, mails and slides.' : undefined)}
     ${
-      address.logs === '' && fields.link === ''
+      isAboutRun(address) && fields.link === ''
         ? html`<p role="status">This run is too long for a link. Change an entry to share the logs alone.</p>`
         : copyRow(isPending ? '' : questionText(format, address, { page, run }), fields, edit)
     }

@@ -1,6 +1,9 @@
 // Reads logs as people type and paste them: `S1: 1 1 2`, `[1,1,2]`, `112 / 11 / 13`, a Markdown table, or the cells of a spreadsheet.
 
+import { withoutPairs } from './pairs.ts';
+import { type Ambiguity, type Reading, Readings } from './readings.ts';
 import { type Row, rowsOf, type Unreadable } from './rows.ts';
+import { withoutStrays } from './strays.ts';
 
 export const MOST_SERVERS = 9;
 export const MOST_ENTRIES = 64;
@@ -15,14 +18,13 @@ export interface ReadLogs {
   readonly names: readonly string[];
   /** The index of the first column. It is above 1 if a header begins later, as in `10 11 12`. */
   readonly firstIndex: number;
-  /** Whether the first row was taken for the indexes. */
-  readonly hasHeader: boolean;
 }
+
+/** The logs or the error, with the readings that have led to it. */
+export type ReadResult = (ReadLogs | Unreadable) & { readonly readings: readonly Reading[] };
 
 const EXAMPLE = 'Write one log on each line, such as “S1: 1 1 2”.';
 const TERM = /^t?(\d+)$/i;
-/** An entry as its index and its term, in either order: `3.2`, `3:2` or `3@2`. */
-const PAIR = /^(\d+)[.:@](\d+)$/;
 /** What stands for a missing entry. */
 const GAP = /^([-_.?*x∅]*|0|empty|none|nil|null)$/i;
 /** Before every log, this is a bullet, an empty column or the entry 0 with which many programs begin. */
@@ -30,27 +32,38 @@ const PADDING = /^[-*0]?$/;
 const NAMES_INDEXES = /\b(index(es)?|indices|idx|position|slot)\b|^[#i]$/i;
 const NAMES_SERVERS = /^(server|node|peer|replica)s?$/i;
 
-/** The logs in a text, or a sentence that says where it is wrong and what was expected there. */
-export function readLogs(text: string): ReadLogs | Unreadable {
+/** The logs in a text, or a sentence that says where it is wrong and what was expected there. `switched` asks for the less likely readings. */
+export function readLogs(text: string, switched: readonly Ambiguity[] = []): ReadResult {
+  const readings = new Readings(switched);
+  return { ...logsIn(text, readings), readings: readings.taken };
+}
+
+function logsIn(text: string, readings: Readings): ReadLogs | Unreadable {
   if (text.length > LONGEST_LOGS_TEXT)
     return { error: `This text is too long for ${MOST_SERVERS} logs of ${MOST_ENTRIES} entries.` };
   if (/^\s*raft \d\s*$/m.test(text))
     return { error: 'This is a scenario. Close this view, paste it there, and ask its logs.' };
-  const all = rowsOf(text);
-  const hasHeader = beginsWithHeader(all);
-  const rows = inOrder(withoutPadding(hasHeader ? belowHeader(all) : all)).map(withoutIndexes);
+  const isHeader = (row: Row): boolean =>
+    row.isAboveRule || (NAMES_INDEXES.test(row.name) && termsIn(row).length > 0);
+  const all = withoutStrays(rowsOf(text, readings), isHeader, readings);
+  const hasHeader = takesHeader(all, readings);
+  const { rows, firstIndex: ofPairs } = withoutPairs(
+    inOrder(withoutPadding(hasHeader ? belowHeader(all) : all)),
+    readings,
+  );
   if (rows.length === 0) return { error: `There is no log yet. ${EXAMPLE}` };
   const highest = Math.max(0, ...rows.filter((row) => !isRunTogether(row)).flatMap(termsIn));
+  const areDigits = splitsDigits(rows, highest, readings);
   const logs: number[][] = [];
   for (const row of rows) {
-    const log = logOf(row, highest);
+    const log = logOf(row, highest, areDigits);
     if (typeof log === 'string') return { error: `${row.place}: ${log}` };
     if (logs.push(log) > MOST_SERVERS)
       return { error: `${row.place}: this is the tenth log. There is room for nine servers.` };
   }
   const indexes = hasHeader && all[0] ? termsIn(all[0]) : [];
-  const firstIndex = countsUp(indexes) ? Math.min(indexes[0] || 1, HIGHEST_TERM) : 1;
-  return { logs, firstIndex, names: rows.map(({ name }) => name), hasHeader };
+  const firstIndex = countsUp(indexes) ? Math.min(indexes[0] || ofPairs || 1, HIGHEST_TERM) : 1;
+  return { logs, firstIndex, names: rows.map(({ name }) => name) };
 }
 
 const termsIn = ({ cells }: Row): number[] =>
@@ -95,12 +108,30 @@ function inOrder(rows: readonly Row[]): readonly Row[] {
   return countsUp(sorted.map(numberOf), 1) ? sorted : rows;
 }
 
-/** Of pairs, the number that counts 1, 2, 3 is the index, and the other is the term. */
-function withoutIndexes(row: Row): Row {
-  const pairs = row.cells.map((cell) => PAIR.exec(cell));
-  const column = (at: number) => pairs.map((pair) => Number(pair?.[at]));
-  const terms = countsUp(column(1), 1) ? column(2) : countsUp(column(2), 1) ? column(1) : null;
-  return terms === null ? row : { ...row, cells: terms.map((term) => `t${term}`) };
+/** A first row without a name may be a log after all. */
+function takesHeader(rows: readonly Row[], readings: Readings): boolean {
+  const [first] = rows;
+  const hasHeader = beginsWithHeader(rows);
+  if (!hasHeader || first?.name !== '' || first.isAboveRule) return hasHeader;
+  return readings.choose(
+    'header',
+    true,
+    ['The first row is read as indexes.', 'Read it as indexes'],
+    ['The first row is read as a log.', 'Read it as a log'],
+  );
+}
+
+/** Whether a row such as `12` has a term in each digit. Longer numbers leave no doubt. */
+function splitsDigits(rows: readonly Row[], highest: number, readings: Readings): boolean {
+  const numbers = rows.filter(isRunTogether).flatMap(({ cells }) => cells);
+  const [first] = numbers;
+  if (first === undefined || !numbers.every((number) => /^\d\d$/.test(number))) return highest <= 9;
+  return readings.choose(
+    'digits',
+    highest <= 9,
+    [`“${first}” is read as two entries.`, 'Read it as two entries'],
+    [`“${first}” is read as one term.`, 'Read it as one term'],
+  );
 }
 
 /** Whether a row is one number whose digits may be its terms, such as `112`. */
@@ -108,10 +139,10 @@ const isRunTogether = ({ cells }: Row): boolean =>
   cells.length === 1 && /^[\d_]{2,}$/.test(cells[0] ?? '') && !/^\d0$/.test(cells[0] ?? '');
 
 /** The terms of a row, or what is wrong with it. `highest` is the highest term that other rows have without doubt. */
-function logOf(row: Row, highest: number): number[] | string {
+function logOf(row: Row, highest: number, areDigits: boolean): number[] | string {
   const [first = ''] = row.cells;
-  const isDigits = isRunTogether(row) && highest <= 9;
-  if (isRunTogether(row) && !isDigits && first.length > String(highest).length)
+  const isDigits = isRunTogether(row) && areDigits;
+  if (isRunTogether(row) && !isDigits && first.length > Math.max(2, String(highest).length))
     return `“${first}” can be one term or several, because another log has term ${highest}. Put spaces between the terms.`;
   const cells = isDigits ? [...first] : row.cells;
   const wrong = cells.find((cell) => !GAP.test(cell) && !(Number(TERM.exec(cell)?.[1]) <= HIGHEST_TERM));

@@ -1,5 +1,7 @@
 // Cuts a text with logs into rows, and each row into its name and its cells. `read.ts` decides what the cells mean.
 
+import type { Readings } from './readings.ts';
+
 export interface Unreadable {
   readonly error: string;
 }
@@ -62,6 +64,8 @@ const COLUMN_HEAD = /^(s|server|node) ?\d$/i;
 const UP_TO_LOG = /^\W*\p{L}.*\blog\b[\s:=]*(?=[\d[][^:]*$)/iu;
 /** In `S1 1 x=3`, the equals sign does not end the name. */
 const ENDS_IN_COMMAND = /\s\d+\W+\p{L}+\s*=$/u;
+/** Nor does the colon in `S1 [1:a]` and `S1 1:a`. */
+const COLON_IN_ENTRY = /^[^:]*([[(<]t?\d+ ?:|(\d|^\W*\p{L}\)?) t?\d+:\w)/iu;
 /** The `#` before the indexes of a table. */
 const NUMBER_SIGN = /^\W*?#(?=[\s|])/;
 /** The `(leader)` of `Server 1 (leader)`. */
@@ -79,13 +83,21 @@ const COMMAND = /:?\b\p{L}+ ?(=|:=|<-|←) ?\w+/gu;
 const LOG_START = /[\d[∅-]|empty|none/;
 /** Entries with their indexes: `(1,1) (2,1)`, or a single `(1,3)`. */
 const PAIRS = /\(\d+, ?\d+\).*\(\d+, ?\d+\)|^ ?\[?\((1, ?\d+|\d+, ?1)\)\]? ?$/;
+/** The same in any brackets. If one row has two of them, a single one in another row is also an entry. */
+const BOXED_PAIRS = /[([<]t?\d+, ?t?\d+[)\]>][ ,]*[([<]t?\d+, ?t?\d+[)\]>]/i;
+const BOXED_PAIR = /[([<](t?\d+), ?(t?\d+)[)\]>]/gi;
+/** A term and its command in brackets: `[1:put x]` or `(1, a)`. */
+const BOXED_COMMAND = /[([<](t?\d+) ?[:,] ?(?!t\d|term)["']?\p{L}[^()[\]<>,:]*[)\]>]/giu;
+/** The same without brackets: `1:add`, `1.a` or `1a`. */
+const WITH_COMMAND = /\b(t?\d+)([:.](?!t\d)\p{L}\w*|[a-z]\b)/giu;
 /** The signs of `[1]`, `**1**`, `1 -> 2` and `1-2`. */
 const DECORATION = /[()[\]{}<"'`]|\*\*|-?>|→|(?<=\d)-(?=\d)|\.\.\./g;
 /** What separates the cells of a table. */
 const BETWEEN_CELLS = /[|\t,;]/;
 
-export function rowsOf(text: string): Row[] {
-  const lines = transposed(linesOf(text));
+export function rowsOf(text: string, readings: Readings): Row[] {
+  const lines = transposed(linesOf(text, readings));
+  const hasBoxedPairs = lines.some(({ text }) => BOXED_PAIRS.test(text));
   // In “follower 1 1 2” and “follower 1 1 3”, the first number cannot be a name.
   const numbers = lines.flatMap(({ text }) => NUMBERED.exec(text)?.[2] ?? []);
   const areNumbered = new Set(numbers).size === numbers.length;
@@ -97,13 +109,16 @@ export function rowsOf(text: string): Row[] {
     const rest = text.slice(named.length);
     const body = named === '' ? rest.replace(/^ *\|/, '') : rest.replace(END_OF_NAME_CELL, '');
     const hasLog = name === '' || line.isAboveRule || LOG_START.test(rest) || SERVER.test(named);
-    return { row: { ...line, name, cells: cellsOf(isSheet ? body : body.trimStart()) }, hasLog };
+    return {
+      row: { ...line, name, cells: cellsOf(isSheet ? body : body.trimStart(), hasBoxedPairs) },
+      hasLog,
+    };
   });
   const [first, last] = [rows.findIndex(({ hasLog }) => hasLog), rows.findLastIndex(({ hasLog }) => hasLog)];
   return rows.slice(first, last + 1).map(({ row }) => row);
 }
 
-function linesOf(text: string): Line[] {
+function linesOf(text: string, readings: Readings): Line[] {
   const all = text
     .normalize('NFKC') // non-breaking spaces, wide digits and subscripts
     .replace(/\p{Cf}/gu, '') // invisible characters, such as a byte order mark
@@ -122,7 +137,7 @@ function linesOf(text: string): Line[] {
   const kept = all.flatMap((line, i) => (isLog(line) && isInside(i) ? [{ line, i }] : []));
   const isAboveRule = (i: number) => RULE.test(all[i + 1] ?? '') && MARKDOWN_RULE.test(all[i + 1] ?? '');
   return kept.flatMap(({ line, i }) =>
-    (kept.length === 1 ? logsOnLine(line) : line.replace(REMARK, '').split('/')).map((log, n) => ({
+    (kept.length === 1 ? logsOnLine(line, readings) : line.replace(REMARK, '').split('/')).map((log, n) => ({
       text: log.replace(REMARK, ''),
       place: kept.length === 1 ? `Log ${n + 1}` : `Line ${i + 1}`,
       isAboveRule: i === kept[0]?.i && kept.length > 1 && isAboveRule(i),
@@ -131,16 +146,28 @@ function linesOf(text: string): Line[] {
 }
 
 /** Several logs on one line: `112 / 11`, `1 1 2; 1 1`, `[[1,1,2],[1,1]]`, `S1: 1 1 2, S2: 1 1` or `112 11 13`. */
-function logsOnLine(line: string): string[] {
+function logsOnLine(line: string, readings: Readings): string[] {
   const text = line.replace(/[\s;/.]+$/, '');
   if (/[/;]/.test(text)) return text.split(/[/;]/);
   const named = text.split(BEFORE_NAME);
   if (named.length > 1) return named;
-  if (BETWEEN_BRACKETS.test(text)) return text.split(BETWEEN_BRACKETS);
+  if (BETWEEN_BRACKETS.test(text))
+    return areBoxesEntries(text, readings) ? [text] : text.split(BETWEEN_BRACKETS);
   if (LOGS_WITH_BARS.test(text)) return text.split('|');
   const words = text.trim().split(/[ ,|]+/);
   const areLogs = words.some(({ length }) => length > 2) && words.every((word) => SHORT_LOG.test(word));
   return areLogs ? words : [text];
+}
+
+/** `[1][3][3]` and `A: [1], [3]` are one log. `[1], [3]` and `[1 1] [1 3]` are two. */
+function areBoxesEntries(text: string, readings: Readings): boolean {
+  if (/\[ ?[[\]]|\d[ ,]+\d[^[\]]*\]/.test(text)) return false;
+  return readings.choose(
+    'boxes',
+    /\p{L}|:/u.test(text) || !/,|\d\d/.test(text),
+    ['Each box is read as an entry of one log.', 'Read as one log'],
+    ['Each box is read as a separate log.', 'Read as separate logs'],
+  );
 }
 
 /** A table with a column for each server becomes one with a row for each. */
@@ -159,18 +186,26 @@ function transposed(lines: readonly Line[]): readonly Line[] {
 function nameIn(text: string, areNumbered: boolean): string {
   const asInScenario = UP_TO_LOG.exec(text);
   const signed = NAME_AND_SIGN.exec(text);
-  const isCommand = signed !== null && ENDS_IN_COMMAND.test(signed[0]);
+  const isCommand =
+    signed !== null &&
+    (ENDS_IN_COMMAND.test(signed[0]) || (signed[0].endsWith(':') && COLON_IN_ENTRY.test(text)));
   const numbered = areNumbered ? NUMBERED.exec(text) : null;
   const found = asInScenario ?? (isCommand ? null : signed) ?? numbered ?? WORDS.exec(text);
   const name = found?.[0] ?? NUMBER_SIGN.exec(text)?.[0] ?? '';
   return name + (ROLE.exec(text.slice(name.length))?.[0] ?? '');
 }
 
-function cellsOf(body: string): string[] {
-  const hasPairs = PAIRS.test(body);
-  return (hasPairs ? body.replace(/\((\d+), ?(\d+)\)/g, ' $1:$2 ') : body)
+/** With a `t`, a term of two digits is never taken for two entries. */
+const asTerm = (term: string): string => ` t${term.replace(/^t/i, '')} `;
+
+function cellsOf(body: string, hasBoxedPairs: boolean): string[] {
+  const hasPairs = hasBoxedPairs || PAIRS.test(body);
+  return (hasPairs ? body.replace(BOXED_PAIR, ' $1:$2 ') : body)
+    .replace(BOXED_COMMAND, (_, term: string) => asTerm(term))
     .replace(COMMAND, '')
     .replace(/\bterm[ :]*/gi, 't')
+    .replace(/(?<=\d) ?: ?(?=\w)/g, ':')
+    .replace(WITH_COMMAND, (_, term: string) => asTerm(term))
     .replace(DECORATION, ' ')
     .replace(/\. *$/, '')
     .split(BETWEEN_CELLS)

@@ -5,12 +5,12 @@ import type { Prompt } from '../../explain/logs/prompts.ts';
 import type { AskedLogs } from '../../explain/logs/table.ts';
 import type { Cell, EntryOutlook, Fate, Gap, Origin, Outlook, Showing } from '../../generated/outlook.ts';
 import type { FIGURES } from '../../scenario/logs/prepared.ts';
-import type { ReadLogs } from '../../scenario/logs/read.ts';
-import type { Unreadable } from '../../scenario/logs/rows.ts';
+import type { ReadResult } from '../../scenario/logs/read.ts';
+import type { Ambiguity } from '../../scenario/logs/readings.ts';
 
 /** A question as an address or the element's attributes have it: `?logs=112/11/13&ask=win`. */
 export interface LogsAddress {
-  /** Logs as a text, `figure-7`, `figure-8` or `puzzle-1`. Empty for the logs of the run at its playhead. */
+  /** Logs as a text, `figure-7`, `figure-8` or `puzzle-1`. Empty for the logs of the run at its playhead. Each may end with `/down:S2,S3`. */
   readonly logs: string;
   /** What the reader is asked before the answers show. Empty for all three questions, and `null` for none. */
   readonly ask: string | null;
@@ -42,8 +42,12 @@ export interface Asking {
   readonly cursor: Cell | null;
   /** Where the next digit goes: into the cell at the cursor, on with its `term`, or into the `next` cell. */
   readonly typing: 'cell' | 'term' | 'next';
-  /** The open field for text. */
-  readonly field: { readonly text: string; readonly read: ReadLogs | Unreadable } | null;
+  /** The open field for text, and the notations for which the reader has chosen the other reading. */
+  readonly field: {
+    readonly text: string;
+    readonly read: ReadResult;
+    readonly switched: readonly Ambiguity[];
+  } | null;
   /** The logs before each edit. */
   readonly earlier: readonly AskedLogs[];
   readonly showsStory: boolean;
@@ -68,6 +72,7 @@ export type AskEdit =
   | { readonly type: 'undone' }
   | { readonly type: 'fieldToggled' }
   | { readonly type: 'textEdited'; readonly text: string }
+  | { readonly type: 'readingSwitched'; readonly about: Ambiguity }
   | { readonly type: 'figureChosen'; readonly figure: keyof typeof FIGURES }
   | { readonly type: 'puzzleChosen'; readonly puzzle: number }
   | { readonly type: 'storyToggled' }

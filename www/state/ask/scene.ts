@@ -12,7 +12,7 @@ import {
 } from '../../explain/logs/answers.ts';
 import { aboutBroken, aboutOrigin } from '../../explain/logs/origin.ts';
 import { aboutGap, promptWords } from '../../explain/logs/prompts.ts';
-import { isCut, type Words } from '../../explain/logs/table.ts';
+import { isCut, isDown, type Words } from '../../explain/logs/table.ts';
 import type { Fate, Showing } from '../../generated/outlook.ts';
 import { PUZZLES } from '../../scenario/logs/prepared.ts';
 import type { Answered, AskCommand, Exercise, Guess } from './asking.ts';
@@ -58,7 +58,7 @@ export function summaryOf(answered: Answered): Words {
   const { outlook, asked, origin, gap } = answered;
   if (outlook.broken && shows(answered, 'origin')) return aboutBroken(outlook.broken, asked);
   const text = [
-    ...(shows(answered, 'winners') && outlook.candidacies.length > 0 ? [aboutWinners(outlook)] : []),
+    ...(shows(answered, 'winners') && outlook.candidacies.length > 0 ? [aboutWinners(outlook, asked)] : []),
     ...(shows(answered, 'fates') && outlook.fates.length > 0 ? [aboutSafeEntries(outlook, asked)] : []),
   ].join(' ');
   const aside = [
@@ -97,7 +97,7 @@ function aboutSubject(answered: Answered): AskScene | null {
     cell.index === 0 && shows(answered, 'winners') ? outlook.candidacies[cell.server - 1] : undefined;
   if (candidacy) {
     const { server, wins } = candidacy;
-    const canStand = outlook.broken === null && !asked.learners.includes(server);
+    const canStand = outlook.broken === null && !asked.learners.includes(server) && !isDown(asked, server);
     const main = canStand
       ? play(`Let S${server} ${wins ? 'win' : 'try'}`, { type: 'Election', server })
       : null;
@@ -108,7 +108,9 @@ function aboutSubject(answered: Answered): AskScene | null {
   const kept = entry.kept ? [play('Show how it is kept', { type: 'Kept', ...cell })] : [];
   // A reader who has given the entry up needs to see it survive.
   const [main = null, ...others] = hasGivenUp(answered.exercise) ? [...kept, ...lost] : [...lost, ...kept];
-  return { ...aboutEntry(entry, outlook, asked, cell), main, others };
+  const { text, aside } = aboutEntry(entry, outlook, asked, cell);
+  const returns = asked.down?.length ? ' This assumes that all servers come back.' : '';
+  return { text, aside: aside + returns, main, others };
 }
 
 const hasGivenUp = (exercise: Exercise | null): boolean =>

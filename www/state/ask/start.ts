@@ -6,6 +6,7 @@ import { FIGURES, PUZZLES } from '../../scenario/logs/prepared.ts';
 import { MOST_SERVERS, readLogs } from '../../scenario/logs/read.ts';
 import { logsInAddress } from '../../scenario/logs/write.ts';
 import type { Asking, Exercise, LogsAddress } from './asking.ts';
+import { joinDown, splitDown } from './query.ts';
 
 /** The questions of an address that names none. */
 const THREE_QUESTIONS = ['win', 'safe', 'arise'] as const;
@@ -31,9 +32,11 @@ export function exerciseOf([first, ...others]: readonly Prompt[]): Exercise | nu
 /** A text that cannot be read stays in the field, with its error. */
 function fromText(text: string): Asking {
   const read = readLogs(text);
-  return 'error' in read
-    ? { ...BLANK, field: { text, read } }
-    : { ...BLANK, asked: { ...BLANK.asked, logs: read.logs, firstIndex: read.firstIndex } };
+  if ('error' in read) return { ...BLANK, field: { text, read, switched: [] } };
+  // The page's own links have one digit for each term, so that needs no notice.
+  const readings = read.readings.filter(({ about }) => about !== 'digits');
+  const notice = readings.map(({ sentence }) => sentence).join(' ');
+  return { ...BLANK, notice, asked: { ...BLANK.asked, logs: read.logs, firstIndex: read.firstIndex } };
 }
 
 export const fromFigure = (figure: keyof typeof FIGURES): Asking => ({
@@ -58,8 +61,15 @@ export function fromRun({ question, indices, gap }: DiskLogs): Asking {
 }
 
 export function fromAddress({ logs, ask }: LogsAddress, disks: () => DiskLogs): Asking {
-  const asking = fromName(logs.trim(), disks);
+  const parts = splitDown(logs);
+  const asking = withDown(fromName(parts.logs.trim(), disks), parts.down);
   return ask === null || asking.field !== null ? asking : { ...asking, exercise: exerciseOf(promptsIn(ask)) };
+}
+
+/** Marks exactly these servers as down, as far as they exist. */
+export function withDown(asking: Asking, servers: readonly number[] = []): Asking {
+  const down = asking.asked.logs.map((_, row) => row + 1).filter((server) => servers.includes(server));
+  return { ...asking, asked: { ...asking.asked, down } };
 }
 
 function fromName(logs: string, disks: () => DiskLogs): Asking {
@@ -83,7 +93,10 @@ export function promptsIn(ask: string): Prompt[] {
 }
 
 export function addressOf({ source, asked, puzzle, exercise }: Asking): LogsAddress {
-  if (source === 'puzzle') return { logs: `puzzle-${puzzle + 1}`, ask: null };
+  if (source === 'puzzle') return { logs: joinDown(`puzzle-${puzzle + 1}`, asked.down), ask: null };
   const logs = source === 'own' ? logsInAddress(asked) : source === 'run' ? '' : source;
-  return { logs, ask: exercise?.prompts.map(({ about }) => about).join('-') ?? null };
+  return {
+    logs: joinDown(logs, asked.down),
+    ask: exercise?.prompts.map(({ about }) => about).join('-') ?? null,
+  };
 }

@@ -10,10 +10,11 @@ import {
 } from '../../explain/logs/table.ts';
 import type { Cell } from '../../generated/outlook.ts';
 import { HIGHEST_TERM, MOST_ENTRIES, MOST_SERVERS, readLogs } from '../../scenario/logs/read.ts';
+import type { Ambiguity } from '../../scenario/logs/readings.ts';
 import { logsAsLines } from '../../scenario/logs/write.ts';
 import type { AskEdit, Asking, Exercise } from './asking.ts';
 import { choosingIn } from './exercise.ts';
-import { exerciseOf, fromFigure, fromPuzzle } from './start.ts';
+import { exerciseOf, fromFigure, fromPuzzle, withDown } from './start.ts';
 
 /** So many edits can be undone. */
 const MOST_EARLIER = 100;
@@ -39,12 +40,10 @@ export function updateAsking(before: Asking, edit: AskEdit): Asking {
       return cursor ? withTerm(asking, cursor, edit.term) : asking;
     case 'removed':
       return cursor ? remove(asking, cursor) : asking;
-    case 'undone': {
-      const last = asking.earlier.at(-1);
-      return last
-        ? { ...withLogs(asking, last.logs, null, last.firstIndex ?? 1), earlier: asking.earlier.slice(0, -1) }
-        : asking;
-    }
+    case 'downToggled':
+      return cursor ? withDown(asking, toggled(asking.asked.down ?? [], cursor.server)) : asking;
+    case 'undone':
+      return undo(asking);
     case 'fieldToggled':
       return {
         ...asking,
@@ -52,11 +51,12 @@ export function updateAsking(before: Asking, edit: AskEdit): Asking {
         showsStory: false,
         field: asking.field ? null : fieldOf(asking.asked),
       };
-    case 'textEdited': {
-      const read = readLogs(edit.text);
-      const next = 'error' in read ? asking : withLogs(asking, read.logs, null, read.firstIndex);
-      return { ...next, cursor: null, showsStory: false, field: { text: edit.text, read } };
-    }
+    case 'textEdited':
+      return withText(asking, edit.text, switchesFor(edit.text, asking));
+    case 'readingSwitched':
+      return asking.field
+        ? withText(asking, asking.field.text, toggled(asking.field.switched, edit.about))
+        : asking;
     case 'figureChosen':
       return { ...fromFigure(edit.figure), puzzle, showsStory: asking.showsStory && exercise === null };
     case 'puzzleChosen':
@@ -78,6 +78,27 @@ export function updateAsking(before: Asking, edit: AskEdit): Asking {
     case 'cleared':
       return { ...asking, cursor: null, field: null, showsStory: false };
   }
+}
+
+const toggled = <T>(items: readonly T[], item: T): T[] =>
+  items.includes(item) ? items.filter((one) => one !== item) : [...items, item];
+
+function undo(asking: Asking): Asking {
+  const last = asking.earlier.at(-1);
+  if (last === undefined) return asking;
+  const restored = withDown(withLogs(asking, last.logs, null, last.firstIndex ?? 1), last.down);
+  return { ...restored, earlier: asking.earlier.slice(0, -1) };
+}
+
+function withText(asking: Asking, text: string, switched: readonly Ambiguity[]): Asking {
+  const read = readLogs(text, switched);
+  const next = 'error' in read ? asking : withLogs(asking, read.logs, null, read.firstIndex);
+  return { ...next, cursor: null, showsStory: false, field: { text, read, switched } };
+}
+
+/** The chosen readings last while the reader types, but do not apply to another pasted table. */
+function switchesFor(text: string, { field }: Asking): readonly Ambiguity[] {
+  return field && Math.abs(text.length - field.text.length) === 1 ? field.switched : [];
 }
 
 function choose(asking: Asking, cell: Cell): Asking {
@@ -118,10 +139,13 @@ function withTerm(asking: Asking, cell: Cell, term: number): Asking {
 function remove(asking: Asking, { server, index }: Cell): Asking {
   const { logs } = asking.asked;
   const log = logOf(asking.asked, server);
-  if (index === 0)
-    return logs.length > 1 && server <= logs.length
-      ? withLogs(asking, logs.toSpliced(server - 1, 1), null)
-      : asking;
+  if (index === 0) {
+    if (logs.length === 1 || server > logs.length) return asking;
+    const down = asking.asked.down
+      ?.filter((one) => one !== server)
+      .map((one) => (one > server ? one - 1 : one));
+    return withDown(withLogs(asking, logs.toSpliced(server - 1, 1), null), down);
+  }
   if (log.length === 0) return asking;
   const rest = log.toSpliced(Math.min(index, log.length) - 1, 1);
   // The cursor stays off the server's name, so that a key that is held removes no server.
@@ -138,7 +162,8 @@ function withLogs(
   cursor: Cell | null,
   firstIndex = asking.asked.firstIndex ?? 1,
 ): Asking {
-  const asked = { logs, learners: [], term: 0, firstIndex };
+  const down = asking.asked.down?.filter((server) => server <= logs.length) ?? [];
+  const asked = { logs, learners: [], term: 0, firstIndex, down };
   return {
     ...asking,
     source: 'own',
@@ -154,5 +179,6 @@ function withLogs(
 
 const fieldOf = ({ logs, firstIndex = 1 }: AskedLogs): Asking['field'] => ({
   text: logsAsLines({ logs, firstIndex }),
-  read: { logs, firstIndex, names: [], hasHeader: false },
+  read: { logs, firstIndex, names: [], readings: [] },
+  switched: [],
 });

@@ -52,6 +52,26 @@ test('the keyboard edits the table, and Back of the browser returns from an answ
   await expect(cell(page, 'S1, index 3, term 2')).toBeVisible();
 });
 
+test('the reader switches the reading of a table, and marks a server as down', async ({ page }) => {
+  await page.goto('./?logs=1/1/1');
+  await button(page, 'Type or paste…').click();
+  await page.getByRole('textbox', { name: 'Logs as text' }).fill('S1: 1.1 2.1\nS2: 1.1\nS3: 1.1');
+  await expect(page.getByText('“2.1” is read as an entry of term 1.')).toBeVisible();
+  await button(page, 'Use the first number as the term').click();
+  await page.getByRole('rowheader', { name: /^S3/ }).click();
+  await button(page, 'Mark S3 as down').click();
+  await expect(page).toHaveURL(/\?logs=12\/1\/1\/down:S3$/);
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await page.reload();
+  await expect(sentence(page)).toContainText('Only S1 can win the next election while S3 is down.');
+  await page.getByRole('grid').focus();
+  for (const key of ['ArrowDown', 'd']) await page.keyboard.press(key);
+  await expect(page.getByRole('rowheader', { name: 'S1: down' })).toBeVisible();
+  await page.keyboard.press('d');
+  await button(page, 'Let S1 win').click();
+  await expect(page.getByRole('button', { name: /^S3, .*(down|crashed)/ })).toBeVisible();
+});
+
 test('a question without its answers is a picture, a link, a frame and an element', async ({ page }) => {
   await page.goto('./?logs=figure-8');
   await button(page, 'Play from here').waitFor();

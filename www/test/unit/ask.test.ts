@@ -291,3 +291,38 @@ test('a question is a link, a frame and a tag, with its answers or without them'
     '1111/12/12',
   ]);
 });
+
+describe('a server that is down', () => {
+  test('changes who can win and the link, but no fate', async () => {
+    const view = await asking('figure-8');
+    const { fates } = view.table();
+    view.keys('ArrowDown', 'ArrowDown', 'd');
+    expect(view.said()).toContain('S1 and S5 can win the next election while S2 is down.');
+    expect(view.labels()).not.toContain('Let S2 try');
+    expect(view.table().fates).toEqual(fates);
+    expect(view.answered().address.logs).toBe('figure-8/down:S2');
+    view.keys('d');
+    expect(view.answered().address.logs).toBe('figure-8');
+  });
+
+  test('keeps its mark when another server is removed, and when that is undone', async () => {
+    const view = await asking('1/11/12/down:S3,S9');
+    view.keys('ArrowDown', 'Delete');
+    expect(view.answered().address.logs).toBe('11/12/down:S2');
+    expect(view.said()).toContain('Nobody can win the next election while S2 is down.');
+    view.command({ type: 'undone' });
+    expect(view.answered().address.logs).toBe('1/11/12/down:S3');
+  });
+
+  test('is part of a shared question about a run', async () => {
+    const view = await asking('down:S1', {
+      ask: 'win',
+      run: 'raft 1;servers 3;begin S1 log 1;begin S2 log 1 1',
+    });
+    expect(view.said()).toContain('Who can win the next election while S1 is down?');
+    expect(sharedAddress(view.answered(), 'win').logs).toBe('1/11/0/down:S1');
+    view.choose(2);
+    view.press('Check my answer');
+    expect(view.said()).toMatch(/^Right/);
+  });
+});

@@ -2,11 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { readLogs } from '../../scenario/logs/read.ts';
+import type { Ambiguity } from '../../scenario/logs/readings.ts';
 import { logsAsLines, logsInAddress } from '../../scenario/logs/write.ts';
 
 /** The logs as `1 1 2 / 1 1`, or the error. */
-function read(text: string): string {
-  const result = readLogs(text);
+function read(text: string, switched: Ambiguity[] = []): string {
+  const result = readLogs(text, switched);
   return 'error' in result ? result.error : result.logs.map((log) => log.join(' ') || '-').join(' / ');
 }
 
@@ -81,6 +82,16 @@ describe('one set of logs in many styles', () => {
     'server,1,2,3\n"S1",1,1,2\n"S2",1,1,\n"S3",,,\n"S4",1,3,',
     'S1;1;1;2\nS2;1;1;\nS3;;;\nS4;1;3;',
     'S1 & 1 & 1 & 2 \\\\\nS2 & 1 & 1 & \\\\\nS3 & & & \\\\\nS4 & 1 & 3 & \\\\',
+    'A: [1:t1][2:t1][3:t2]\nB: [1:t1][2:t1]\nC:\nD: [1:t1][2:t3]',
+    'A [1: T1] [2: T1] [3: T2]\nB [1: T1] [2: T1]\nC\nD [1: T1] [2: T3]',
+    'S1: (t1,1) (t1,2) (t2,3)\nS2: (t1,1) (t1,2)\nS3:\nS4: (t1,1) (t3,2)',
+    'S1: <1,1> <2,1> <3,2>\nS2: [1,1] [2,1]\nS3:\nS4: [1, 1], [2, 3]',
+    'S1: 0:1 1:1 2:2\nS2: 0:1 1:1\nS3:\nS4: 0:1 1:3',
+    'S1 1:p 1:q 2:r\nS2 1a 1b\nS3\nS4 1.p 3.t',
+    'S1: (1, add), (1, cmp), (2, ret)\nS2: [1: put x][1: put y]\nS3:\nS4: (1, x=3) (3,"y")',
+    'Q3:\nS1: 1 1 2\nS2: 1 1\n- 7 -\n6.824 Spring 2020 Quiz I\nName:\nS3:\nS4: 1 3\nPage 8 of 12',
+    'Before the crash:\n   1 2 3\n(a) 1 1 2\n(b) 1 1\n7/12\n(c)\n(d) 1 3',
+    'Example 2:\n1 1 2\n1 1\nSlide 14\n-\n1 3',
   ])('%j', (text) => expect(read(text)).toBe('1 1 2 / 1 1 / - / 1 3'));
 });
 
@@ -96,6 +107,11 @@ test.each([
   ['10 / 11', '10 / 11'],
   ['S1: 1 _ 2\nS2: 1_2\nS3: 1,,2\nS4: 1 - 2\nS5: _ 1', '1 0 2 / 1 0 2 / 1 0 2 / 1 0 2 / 0 1'],
   ['S1\t1\t\t2\nS2\t\t1\t1\nS3\t1\t1\t2', '1 0 2 / 0 1 1 / 1 1 2'],
+  ['A: [1:t1][2:t1][3:t3]\nB: [1:t1][2:t2]', '1 1 3 / 1 2'],
+  ['A: [1:p] [1:q] [3:r]\nB: [1:p] [2:s]', '1 1 3 / 1 2'],
+  ['A: [12:p]\nB: [3:q]', '12 / 3'],
+  ['Leader: 7\nS2: 7\nS3: 7\nAnn: 7\nBob: -', '7 / 7 / 7 / 7 / -'],
+  ['[[1],[3],[3]]', '1 / 3 / 3'],
   ['2 1 / 1', '2 1 / 1'],
 ])('%j is %s', (text, logs) => expect(read(text)).toBe(logs));
 
@@ -116,6 +132,22 @@ test.each([
   ['1 '.repeat(20_000), 'This text is too long for 9 logs of 64 entries.'],
   ['raft 1\nservers 3', 'This is a scenario. Close this view, paste it there, and ask its logs.'],
 ])('an error says where it is and what was expected: %#', (text, error) => expect(read(text)).toBe(error));
+
+test.each<[string, Ambiguity, string, string]>([
+  ['Follower: [1][3][3]', 'boxes', '1 3 3', '1 / 3 / 3'],
+  ['[1], [3]', 'boxes', '1 / 3', '1 3'],
+  ['example:\nS1: 2 3\nS2: 2 4\nS3: 2 4', 'strays', '2 3 / 2 4 / 2 4', '- / 2 3 / 2 4 / 2 4'],
+  ['S1: 2, 3\nPage 7\nS2: 2, 4\nS3: 2, 4', 'strays', '2 3 / 2 4 / 2 4', '2 3 / 7 / 2 4 / 2 4'],
+  ['S1: 1.1 2.1\nS2: 1.1 1.2\nS3: 1.1 2.1 3.1', 'pairs', '1 2 / 1 1 / 1 2 3', '1 1 / 1 2 / 1 1 1'],
+  ['S1: 2.1 4.1\nS2: 2.1 2.2\nS3: 2.1 6.1 6.2', 'pairs', '2 4 / 2 2 / 2 6 6', '1 1 / 1 2 / 1 1 2'],
+  ['S1: 1.1 2.1\nS2: 1.1', 'pairs', '1 1 / 1', '1 2 / 1'],
+  ['S1: 10:3 11:4\nS2: 10:3', 'pairs', '3 4 / 3', '10 11 / 10'],
+  ['S1: 12\nS2: 3', 'digits', '1 2 / 3', '12 / 3'],
+  ['1 2\nS1: 1 1\nS2: 1', 'header', '1 1 / 1', '1 2 / 1 1 / 1'],
+])('%j has two readings', (text, about, likelier, other) => {
+  expect(readLogs(text).readings).toMatchObject([{ about }]);
+  expect([read(text), read(text, [about])]).toEqual([likelier, other]);
+});
 
 test('what is written is read back', () => {
   const sets = [

@@ -34,11 +34,14 @@ fn random_logs(dice: &mut Dice) -> LogsQuestion {
 
 /// The servers at the end of the scenario, whose own expectations must hold.
 fn played(question: &LogsQuestion, what: &Showing) -> Option<Vec<ServerState>> {
-    let text = question.show(what)?.text;
-    assert_eq!(refuted(&text), [""; 0], "{text}");
-    let mut run = Run::new(&parsed(&text));
+    Some(end_of(&question.show(what)?.text))
+}
+
+fn end_of(text: &str) -> Vec<ServerState> {
+    assert_eq!(refuted(text), [""; 0], "{text}");
+    let mut run = Run::new(&parsed(text));
     run.until(WorldTime(u64::MAX));
-    Some(run.state().servers)
+    run.state().servers
 }
 
 fn terms(server: &ServerState) -> Vec<Term> {
@@ -96,6 +99,32 @@ fn a_candidate_wins_exactly_if_the_answer_says_so() {
             let end = played(&question, &Showing::Election { server }).expect("a scenario");
             let leads = end[server.0 as usize - 1].role == Role::Leader;
             assert_eq!(leads, question.candidacy(server).wins, "{question:?}, {server}");
+        }
+    }
+}
+
+#[test]
+fn servers_that_are_down_neither_vote_nor_stand() {
+    for seed in seeds(40) {
+        let dice = &mut Dice(seed);
+        let question = random_logs(dice);
+        let down: Vec<NodeId> = question.servers().filter(|_| dice.below(4) == 0).collect();
+        let outlook = question.outlook_without(&down);
+        assert_eq!(outlook.fates, question.outlook().fates);
+        for server in question.voters() {
+            let row = server.0 as usize - 1;
+            let Some(shown) = question.show_without(&Showing::Election { server }, &down) else {
+                assert!(down.contains(&server) && !outlook.candidacies[row].wins);
+                continue;
+            };
+            let end = end_of(&shown.text);
+            assert!(end.iter().all(|one| one.up != down.contains(&one.id)));
+            assert_eq!(
+                end[row].role == Role::Leader,
+                outlook.candidacies[row].wins,
+                "{}",
+                shown.text
+            );
         }
     }
 }

@@ -7,9 +7,14 @@ use raft_core::{NodeId, Term};
 
 pub(super) const ARISEN: &str = "These are the logs of the question.";
 
-pub(super) fn standing(question: &LogsQuestion, candidate: NodeId) -> String {
+pub(super) fn standing(question: &LogsQuestion, candidate: NodeId, down: &[NodeId]) -> String {
     let (needed, voters) = (question.majority(), question.voters().count());
-    format!("{candidate} stands for election. It needs {needed} of {voters} votes.")
+    let without = match down {
+        [] => String::new(),
+        [server] => format!(" while {server} is down"),
+        servers => format!(" while {} are down", list(servers)),
+    };
+    format!("{candidate} stands for election{without}. It needs {needed} of {voters} votes.")
 }
 
 /// How an election ends, and why.
@@ -44,8 +49,13 @@ pub(super) fn election(question: &LogsQuestion, candidacy: &Candidacy) -> String
     text
 }
 
-pub(super) fn repaired(leader: NodeId) -> String {
-    format!("All voters now have the log of {leader}, with the first entry of its term.")
+pub(super) fn repaired(leader: NodeId, down: &[NodeId]) -> String {
+    let voters = if down.is_empty() {
+        "voters"
+    } else {
+        "running voters"
+    };
+    format!("All {voters} now have the log of {leader}, with the first entry of its term.")
 }
 
 pub(super) fn holders(question: &LogsQuestion, entry: &[Term], holders: &[NodeId]) -> String {

@@ -49,7 +49,14 @@ impl LogsQuestion {
     /// A scenario that shows this. `None` if it cannot happen, or no scenario can hold it.
     #[must_use]
     pub fn show(&self, what: &Showing) -> Option<Shown> {
-        let Staged { scenario, starts } = self.staged(what)?;
+        self.show_without(what, &[])
+    }
+
+    /// The same while these servers are down. As in the [answers](Self::outlook_without), they take part in an entry's fate and in the story.
+    #[must_use]
+    pub fn show_without(&self, what: &Showing, down: &[NodeId]) -> Option<Shown> {
+        let down: Vec<NodeId> = self.servers().filter(|server| down.contains(server)).collect();
+        let Staged { scenario, starts } = self.staged(what, &down)?;
         let text = scenario.to_string();
         let fits = scenario.script.len() <= limits::COMMANDS
             && scenario.expects.len() <= limits::EXPECTS
@@ -58,7 +65,7 @@ impl LogsQuestion {
         fits.then_some(Shown { text, starts_us })
     }
 
-    fn staged(&self, what: &Showing) -> Option<Staged> {
+    fn staged(&self, what: &Showing, down: &[NodeId]) -> Option<Staged> {
         let fits = self.logs.iter().all(|log| log.len() <= limits::LOG)
             && self.logs.len() <= limits::SERVERS as usize
             && self.highest_term().0 <= limits::TERM;
@@ -70,14 +77,14 @@ impl LogsQuestion {
             .chain(self.servers().filter(|one| !self.is_voter(*one)))
             .collect();
         if !order.is_sorted() {
-            return self.show_in_order(what, &order);
+            return self.show_in_order(what, down, &order);
         }
         match what {
             Showing::Logs => Some(Staged {
-                scenario: self.beginning("From these logs".into()),
+                scenario: script::with_crashed(self.beginning("From these logs".into()), down),
                 starts: Vec::new(),
             }),
-            Showing::Election { server } => self.show_election(*server),
+            Showing::Election { server } => self.show_election(*server, down),
             Showing::Lost(cell) => self.show_entry(*cell, false),
             Showing::Kept(cell) => self.show_entry(*cell, true),
             Showing::Story { reigns } => self.show_story(reigns),
@@ -85,7 +92,7 @@ impl LogsQuestion {
     }
 
     /// The voters of a scenario are its first servers, so the servers get other names.
-    fn show_in_order(&self, what: &Showing, order: &[NodeId]) -> Option<Staged> {
+    fn show_in_order(&self, what: &Showing, down: &[NodeId], order: &[NodeId]) -> Option<Staged> {
         let renamed = |server| Some(NodeId(order.iter().position(|one| *one == server)? as u32 + 1));
         let cell = |Cell { server, index }| {
             Some(Cell {
@@ -98,7 +105,7 @@ impl LogsQuestion {
             learners: self.learners.iter().copied().filter_map(renamed).collect(),
             term: self.term,
         };
-        let mut staged = question.staged(&match *what {
+        let what = match *what {
             Showing::Logs => Showing::Logs,
             Showing::Election { server } => Showing::Election {
                 server: renamed(server)?,
@@ -106,23 +113,28 @@ impl LogsQuestion {
             Showing::Lost(asked) => Showing::Lost(cell(asked)?),
             Showing::Kept(asked) => Showing::Kept(cell(asked)?),
             Showing::Story { .. } => return None,
-        })?;
+        };
+        let down: Vec<NodeId> = down.iter().copied().filter_map(renamed).collect();
+        let mut staged = question.staged(&what, &down)?;
         script::open_with(&mut staged.scenario, &captions::renamed(order));
         Some(staged)
     }
 
-    fn show_election(&self, candidate: NodeId) -> Option<Staged> {
-        let candidacy = self.candidacy(self.voters().find(|voter| *voter == candidate)?);
+    fn show_election(&self, candidate: NodeId, down: &[NodeId]) -> Option<Staged> {
+        if down.contains(&candidate) {
+            return None;
+        }
+        let candidacy = self.candidacy_without(self.voters().find(|voter| *voter == candidate)?, down);
         let title = match candidacy.wins {
             true => format!("{candidate} wins the next election"),
             false => format!("{candidate} stands, and fails"),
         };
-        let mut script = Script::new(self.beginning(title), self.clone());
+        let mut script = Script::new(script::with_crashed(self.beginning(title), down), self.clone());
         script.expect_now(Expected::Logs(ExpectedOfLogs::CanWin(self.winners().collect())));
-        script.last_election(&candidacy, &captions::standing(self, candidate));
+        script.last_election(&candidacy, &captions::standing(self, candidate, down));
         script.say(&captions::election(self, &candidacy));
         if candidacy.wins {
-            script.repair(candidate, &captions::repaired(candidate));
+            script.repair(candidate, down, &captions::repaired(candidate, down));
         }
         script.finish()
     }
@@ -146,7 +158,7 @@ impl LogsQuestion {
         script.reigns(before)?;
         let candidacy = script.logs().candidacy(last.leader);
         script.last_election(&candidacy, &captions::deciding(last.leader, is_kept));
-        script.repair(last.leader, &captions::settled(last.leader, entry, is_kept));
+        script.repair(last.leader, &[], &captions::settled(last.leader, entry, is_kept));
         if is_kept {
             script.expect_now(fact(Fate::Safe, last.leader));
         }

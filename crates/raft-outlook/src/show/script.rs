@@ -224,16 +224,16 @@ impl Script {
         });
     }
 
-    /// Waits until the leader has given its log and its no-op to all voters.
-    pub(super) fn repair(&mut self, leader: NodeId, caption: &str) {
+    /// Waits until the leader has given its log and its no-op to all voters that are not down.
+    pub(super) fn repair(&mut self, leader: NodeId, down: &[NodeId], caption: &str) {
         let mut log = self.logs.log(leader).to_vec();
         log.push(Term(self.logs.highest_term().0 + 1));
-        let followers = self.logs.voters().filter(|voter| *voter != leader);
+        let on: Vec<NodeId> = self.logs.voters().filter(|voter| !down.contains(voter)).collect();
+        let followers = on.iter().copied().filter(|voter| *voter != leader);
         let rounds = followers.map(|follower| self.rounds(leader, follower, log.len()));
         self.now += ROUND * rounds.max().unwrap_or(0);
         self.say(caption);
         if log.len() <= limits::LOG {
-            let on = self.logs.voters().collect();
             self.expect_now(Expected::Servers {
                 fact: Fact::Log(log),
                 on,
@@ -327,6 +327,15 @@ impl Script {
     fn command(&mut self, command: Command) {
         self.scenario.script.push(Timed::new(time(self.now), command));
     }
+}
+
+/// Crashes these servers at the start of a scenario that has no commands yet.
+pub(super) fn with_crashed(mut scenario: Scenario, down: &[NodeId]) -> Scenario {
+    if !down.is_empty() {
+        let crash = Command::Fault(Fault::Crash, down.to_vec());
+        scenario.script.push(Timed::new(time(0), crash));
+    }
+    scenario
 }
 
 /// Puts a sentence before the caption with which a scenario begins.
