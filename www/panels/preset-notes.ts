@@ -5,6 +5,6 @@ import type { SystemPreset } from '../scenario/system-presets.ts';
 
 export function presetNotes({ summary, notes }: SystemPreset): TemplateResult {
   return html`<details class="soft preset-notes"><summary>${summary} <u>What is left out?</u></summary>
-    <div tabindex="0" role="group" aria-label="Notes on the preset">${notes.map((paragraph) => html`<p>${paragraph}</p>`)}</div>
+    ${notes.map((paragraph) => html`<p>${paragraph}</p>`)}
   </details>`;
 }

@@ -1,6 +1,6 @@
 // Says what two sites mean for a cluster: how long a write takes, whether elections still work, and what happens if a site goes dark.
 
-import type { Settings } from '../engine/settings.ts';
+import { type Settings, settingValue } from '../engine/settings.ts';
 import { duration, list } from '../explain/format.ts';
 import {
   canDecide,
@@ -120,8 +120,11 @@ function timing(frame: Frame): readonly Remark[] {
   const { timeout, warnings } = checkTiming(now, voters, leader);
   const problem = warnings.find(({ group }) => group === 'timing');
   const timeouts = [...new Set(timeout)].map(duration).join(' to ');
+  const direct = writes(up, leader, (id) => [writeUs(before, id), writeUs(after, id)]);
+  const forwarded =
+    settingValue(now, 'forwarding') === 'on' ? ' A write via a follower takes an extra hop.' : '';
   return [
-    { text: writes(up, leader, (id) => [writeUs(before, id), writeUs(after, id)]), isWarning: false },
+    { text: direct + forwarded, isWarning: false },
     {
       text: problem?.text ?? `The distance causes no elections: servers wait ${timeouts} for the leader.`,
       isWarning: problem !== undefined,

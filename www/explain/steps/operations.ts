@@ -136,6 +136,9 @@ export class Operations {
       if (!request || request.isRepetition) return;
       this.#story.watch(traceEvent.atUs, event);
       request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
+    } else if (packet.type === 'Forwarded' && 'op' in packet.packet) {
+      const request = this.#requests.get(packet.packet.op);
+      if (request && !request.isRepetition) this.#story.watch(traceEvent.atUs, event);
     } else if (packet.type === 'Raft' && this.#isAboutOpenEntry(packet.message))
       this.#story.watch(traceEvent.atUs, event);
   }
@@ -223,7 +226,8 @@ export class Operations {
   /** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
   #appended(traceEvent: TraceEvent, id: number): void {
     const leader = this.#story.cluster.server(id);
-    const packet = leader.role === 'leader' ? this.#story.packetOf(traceEvent) : null;
+    const arrived = leader.role === 'leader' ? this.#story.packetOf(traceEvent) : null;
+    const packet = arrived?.type === 'Forwarded' ? arrived.packet : arrived;
     const request = packet?.type === 'Request' ? this.#requests.get(packet.op) : undefined;
     if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
     const index = leader.log.length - 1;

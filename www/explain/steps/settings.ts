@@ -1,6 +1,6 @@
 // Tells which settings change at one moment. Many of them belong together: a distance between servers, or the settings of another system.
 
-import { isLink, type SettingName, type Settings } from '../../engine/settings.ts';
+import { isLink, leaderWait, type SettingName, type Settings } from '../../engine/settings.ts';
 import type { Setting } from '../../generated/engine.ts';
 import type { Statement } from '../claims.ts';
 import { capitalized, duration, list, verb } from '../format.ts';
@@ -22,7 +22,8 @@ function timeOf(name: SettingName, settings: Settings): string | null {
   const value = settings.find((one) => one.name === name && !one.scope)?.value;
   if (typeof value === 'number') return duration(value);
   if (typeof value !== 'object' || value.rare) return null;
-  return [...new Set([value.minUs, value.maxUs])].map(duration).join(' to ');
+  const { minUs, maxUs } = name === 'election-timeout' ? leaderWait(settings) : value;
+  return [...new Set([minUs, maxUs])].map(duration).join(' to ');
 }
 
 /** The settings that have changed in a story. A step knows each by the words of its event. */

@@ -118,8 +118,8 @@ function presetDetails(system: SystemPreset, panel: Panel): TemplateResult {
   const { frame } = panel.viewModel;
   const lines = settings.map((setting) => commandText({ type: 'set', setting }));
   const words = frame.atUs === 0 ? 'Start with these settings' : 'Apply these settings';
-  return html`<pre class="mono lines">${lines.join('\n')}</pre>
-    ${presetNotes(system)}
+  return html`${presetNotes(system)}
+    <pre class="mono lines">${lines.join('\n')}</pre>
     <div class="row"><button type="button" class="button primary" @click=${() => panel.dispatch({ type: 'commandGiven', commands: applySystem(system, frame.settings) })}>${words}</button></div>
     <details class="soft sources"><summary>Sources</summary><dl>
       ${lines.map((line, i) => html`<dt class="mono">${line}</dt><dd>${sources[i]}</dd>`)}</dl></details>`;

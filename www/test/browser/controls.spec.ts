@@ -202,6 +202,7 @@ test('the settings of a real system are applied together, at the start or later 
   await open(page);
   await chooseControls(page, 'Start');
   await page.getByLabel('System', { exact: true }).selectOption('etcd');
+  await expect(page.getByText('Compared with the real system. No fitted values.')).toBeVisible();
   await page.getByText('Sources', { exact: true }).click();
   await expect(page.getByText('server/etcdserver/bootstrap.go')).toBeVisible();
   await page.getByRole('button', { name: 'Start with these settings' }).click();

@@ -42,6 +42,9 @@ test.describe('on the stage', () => {
     await timeouts(page).click();
     await system(page).selectOption('etcd');
     await expect(system(page)).toHaveValue('etcd');
+    await page.getByText('Compared with the real system. No fitted values.').click();
+    await expect(page.getByText(/^Not modelled: /)).toBeVisible();
+    expect(await accessibilityProblems(page)).toEqual([]);
     await timeouts(page).click();
     await playUntil(page, leader(page), 'ArrowRight');
     await circle(page, 20);

@@ -20,11 +20,11 @@ const runTo = (session: Session, us: number) => {
 };
 
 /** Five servers like etcd, with this leader. C1 writes. */
-function likeEtcd(leader: string): Session {
+function likeEtcd(leader: string, via = ''): Session {
   const settings = systemPresets().find(({ name }) => name === 'etcd')?.settings ?? [];
   // A server that starts with leader stickiness refuses its vote at first.
   const lines = settings.map((setting) => `@200ms ${linesOf([{ type: 'set', setting }])}\n`).join('');
-  return ENGINE.open(`raft 1\n@0ms timeout ${leader}\n${lines}@1s load C1 put after 10ms\n`);
+  return ENGINE.open(`raft 1\n@0ms timeout ${leader}\n${lines}@1s load C1 put after 10ms ${via}\n`);
 }
 
 /** How long the writes of C1 take on average from now on, in ms. */
@@ -102,11 +102,12 @@ test.each([
   ['S1', 'as before'],
   ['S4', 'instead of'],
 ])('with %s as leader, a write takes as long as the page says, %s', (leader, comparison) => {
-  const session = likeEtcd(leader);
+  const session = likeEtcd(leader, `via ${leader}`);
   const before = measuredMs(session);
   session.give(distanceCommands(sidesOf(['S4', 'S5'], session.frame(1, 0)), 80_000));
   const [writes, elections] = reportOf(session);
   expect(writes?.text).toContain(comparison);
+  expect(writes?.text).toContain('via a follower');
   const [now = 0, other = 0] = numbers(writes?.text);
   const measured = measuredMs(session);
   expect(Math.abs(now / measured - 1), `says ${now} ms, takes ${measured} ms`).toBeLessThan(0.15);

@@ -518,7 +518,7 @@ test('a distance between two groups and the settings of a system are told in one
   expect(
     story.steps.filter(({ kind }) => kind === 'incident').map(({ text, aside }) => [text, aside]),
   ).toEqual([
-    ['11 settings changed.', 'Servers now wait 1 s to 1.9 s for a leader.'],
+    ['14 settings changed.', 'Servers now wait 1 s to 1.9 s for a leader.'],
     ['S4 and S5 are now 80 ms from S1, S2 and S3.', 'Round trip: 160 ms.'],
   ]);
 });
@@ -586,6 +586,10 @@ test('after a system is chosen, its writes are one step, until the reader does s
       .story.steps.filter(({ atUs }) => atUs > 500_000)
       .map(({ text }) => text);
   expect(told('')).toEqual(['C1 sends one request after another.']);
-  expect(told('@3250ms C1 put mine=1\n')).toContain('C1 asks S1 to write mine=1.');
+  for (const server of ['S1', 'S2']) {
+    const steps = told(`@3250ms C1 put mine=1 via ${server}\n`);
+    expect(steps).toContain(`C1 asks ${server} to write mine=1.`);
+    expect(steps).toContainEqual(expect.stringContaining('mine=1 is committed'));
+  }
   expect(told('@3250ms crash S5\n').filter((text) => text.includes('is committed'))).toHaveLength(1);
 });
