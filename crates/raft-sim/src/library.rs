@@ -30,6 +30,8 @@ pub enum Stimulus<'a> {
     Read((ClientId, OpId)),
     /// The operator asks for a snapshot.
     Snapshot,
+    /// The disk has finished a batch, and the reactions that waited for it are confirmed.
+    Synced,
 }
 
 /// What a server wants from the world.

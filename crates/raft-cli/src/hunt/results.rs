@@ -50,6 +50,9 @@ struct LibraryFields {
     notes: Vec<Value>,
     /// What has ended the search early.
     stopped: Option<StoppedBy>,
+    /// Why Progress was not judged, each reason with its number of runs.
+    #[serde(default, rename = "progressNotJudgedRuns")]
+    progress_not_judged: BTreeMap<String, u64>,
 }
 
 impl Hunted {
@@ -113,6 +116,7 @@ impl Hunted {
                 gravity: catch.gravity().map(|gravity| gravity.name().into()),
                 notes: catch.notes_as_json(),
                 stopped: catch.stopped_by,
+                progress_not_judged: catch.progress_not_judged(),
             }),
         }
     }
@@ -146,7 +150,15 @@ impl Hunted {
 
     fn sentence(&self) -> String {
         let (Some(harm), Some(commands)) = (&self.harm, self.commands) else {
-            return format!("nothing found in {} random scenarios", self.worlds);
+            let mut sentence = format!("nothing found in {} random scenarios", self.worlds);
+            for (reason, runs) in self
+                .of_library
+                .iter()
+                .flat_map(|fields| &fields.progress_not_judged)
+            {
+                sentence += &format!("; Progress was not judged in {runs}: {}", safe(reason));
+            }
+            return sentence;
         };
         let more = if self.file.is_some() { " more" } else { "" };
         let plural = if commands == 1 { "" } else { "s" };
@@ -210,6 +222,10 @@ impl LibraryFields {
     fn add(&mut self, other: LibraryFields) {
         self.gravity = self.gravity.take().or(other.gravity);
         self.stopped = self.stopped.or(other.stopped);
+        for (reason, runs) in other.progress_not_judged {
+            let sum = self.progress_not_judged.entry(reason).or_default();
+            *sum = sum.saturating_add(runs);
+        }
         for note in other.notes {
             if self.notes.iter().all(|known| known["reason"] != note["reason"]) {
                 self.notes.push(note);

@@ -9,6 +9,7 @@ use raft_own::library::{AdapterError, LibraryFinding, LibraryNote, LibraryRun, a
 use raft_scenario::Scenario;
 use raft_trace::Gravity;
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -55,6 +56,14 @@ impl Catch {
             object
         };
         self.tally.notes.values().map(with_seed).collect()
+    }
+
+    /// Why Progress was not judged, each reason with its number of runs.
+    pub(crate) fn progress_not_judged(&self) -> BTreeMap<String, u64> {
+        let reasons = self.tally.coverage.progress_not_judged.iter();
+        reasons
+            .map(|(reason, runs)| (reason.to_string(), *runs))
+            .collect()
     }
 
     /// An interrupted hunt without a find has not passed. It ends as the signal would have ended it.

@@ -2,7 +2,7 @@
 
 use super::hunt::{Catch, Find};
 use super::stop::StoppedBy;
-use super::tally::{Coverage, Tally};
+use super::tally::{Coverage, PROGRESS, Tally};
 use crate::input::Named;
 use crate::out::safe;
 use raft_import::{Check, JudgedRun};
@@ -83,6 +83,12 @@ pub(super) fn json(name: &str, run: &LibraryRun) -> String {
     };
     let of_notes = run.notes.first().map(|_| Gravity::Note);
     let coverage = &run.trace.coverage;
+    let mut checked: Vec<&str> = coverage.checked.iter().map(|check| check.name()).collect();
+    let mut not_checked: Vec<&str> = coverage.lacking.iter().map(|(check, _)| check.name()).collect();
+    match run.progress_not_judged {
+        Some(_) => not_checked.push(PROGRESS.name()),
+        None => checked.push(PROGRESS.name()),
+    }
     let object = json!({
         "name": name,
         "events": run.exchanges.len(),
@@ -91,8 +97,9 @@ pub(super) fn json(name: &str, run: &LibraryRun) -> String {
         "alarms": run.findings.iter().map(finding).collect::<Value>(),
         "notes": run.notes.iter().map(note_as_json).collect::<Value>(),
         "recovered": run.has_recovered,
-        "checked": coverage.checked.iter().map(|check| check.name()).collect::<Value>(),
-        "notChecked": coverage.lacking.iter().map(|(check, _)| check.name()).collect::<Value>(),
+        "checked": checked,
+        "notChecked": not_checked,
+        "progressNotJudged": run.progress_not_judged.map(|reason| reason.to_string()),
         "gaps": run.trace.gaps,
     });
     safe(&object.to_string())
@@ -294,6 +301,7 @@ fn judged(tally: &Tally, may_pause: bool) -> Vec<String> {
 /// What was checked in all runs, and then what was not.
 fn coverage(coverage: &Coverage) -> Vec<String> {
     let always = (coverage.checked.keys()).filter(|check| !coverage.lacking.contains_key(check));
+    let always = always.filter(|check| **check != PROGRESS || coverage.progress_not_judged.is_empty());
     let names: Vec<&str> = always.map(|check| check.name()).collect();
     [format!("Checked: {}", names.join(", "))]
         .into_iter()
@@ -307,6 +315,7 @@ fn limits(
         checked,
         lacking,
         gaps,
+        progress_not_judged,
         has_write,
     }: &Coverage,
 ) -> Vec<String> {
@@ -335,5 +344,15 @@ fn limits(
     let no_write = (has_reads && !has_write).then(|| {
         "No read could be stale, because no committed entry showed the `command` of a client.".into()
     });
-    lacks.chain(gaps).chain(no_write).chain([never_at_all]).collect()
+    let all_runs = checked.get(&PROGRESS).unwrap_or(&0) + progress_not_judged.values().sum::<u64>();
+    let progress = progress_not_judged.iter().map(|(reason, runs)| match all_runs {
+        1 => format!("Progress was not judged: {reason}."),
+        _ => format!("Progress was not judged in {runs} of {all_runs} runs: {reason}."),
+    });
+    progress
+        .chain(lacks)
+        .chain(gaps)
+        .chain(no_write)
+        .chain([never_at_all])
+        .collect()
 }

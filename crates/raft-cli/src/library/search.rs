@@ -72,9 +72,13 @@ impl Trials<'_> {
         let next = || untried.lock().ok()?.recv().ok();
         while let Some(seed) = next() {
             let scenario = self.scenario(&adapter, seed);
-            let tried = match self.in_order().next() == Some(seed) {
-                true => adapter.try_out_twice(&scenario),
-                false => adapter.try_out(&scenario),
+            let is_first = self.in_order().next() == Some(seed);
+            // In a user's scenario, loss and latency can go on after the last command, so it runs to its end.
+            let tried = match (self.around, is_first) {
+                (Some(_), true) => adapter.run_twice(&scenario),
+                (Some(_), false) => adapter.run_once(&scenario),
+                (None, true) => adapter.try_out_twice(&scenario),
+                (None, false) => adapter.try_out(&scenario),
             };
             let is_error = tried.is_err();
             if tell.send((seed, tried)).is_err() || is_error {

@@ -1,9 +1,11 @@
 //! Sums up runs with a library.
 
 use raft_import::{Activity, Check};
-use raft_own::library::{FindingKind, LibraryNote, LibraryRun};
-use raft_trace::SafeForm;
+use raft_own::library::{FindingKind, LibraryNote, LibraryRun, ProgressNotJudged};
+use raft_trace::{Property, SafeForm};
 use std::collections::BTreeMap;
+
+pub(super) const PROGRESS: Check = Check::Property(Property::Progress);
 
 /// What the runs have shown.
 #[derive(Default)]
@@ -32,6 +34,8 @@ pub(super) struct Coverage {
     pub(super) lacking: BTreeMap<Check, &'static str>,
     /// The first sentence about a part of a run that was not judged, and the number of such runs.
     pub(super) gaps: Option<(String, u64)>,
+    /// Why Progress was not judged, each reason with its number of runs.
+    pub(super) progress_not_judged: BTreeMap<ProgressNotJudged, u64>,
     /// Whether any write of a client has succeeded. Otherwise no read can be stale.
     pub(super) has_write: bool,
 }
@@ -73,7 +77,12 @@ impl Coverage {
         coverage
     }
 
-    fn add(&mut self, LibraryRun { trace, lines, .. }: &LibraryRun) {
+    fn add(&mut self, run: &LibraryRun) {
+        let LibraryRun { trace, lines, .. } = run;
+        match run.progress_not_judged {
+            Some(reason) => *self.progress_not_judged.entry(reason).or_default() += 1,
+            None => *self.checked.entry(PROGRESS).or_default() += 1,
+        }
         for check in &trace.coverage.checked {
             *self.checked.entry(*check).or_default() += 1;
         }

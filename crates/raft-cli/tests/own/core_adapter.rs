@@ -21,6 +21,8 @@ struct Habits {
     reads_skip_no_ops: bool,
     /// Each server answers a read at once. That is a bug.
     has_local_reads: bool,
+    /// A server drops all commands once its log is this long. That is a bug.
+    capacity: Option<Index>,
     /// A follower shows no vote if another server has won. That is safe.
     forgets_lost_votes: bool,
     /// It changes all random timeouts, as a new version may.
@@ -46,6 +48,7 @@ fn main() {
             "reads-skip-no-ops" => habits.reads_skip_no_ops = true,
             "local-reads" => habits.has_local_reads = true,
             "forgets-lost-votes" => habits.forgets_lost_votes = true,
+            "takes-20-entries" => habits.capacity = Some(Index(20)),
             "other-timing" => habits.salt = 0x5555,
             name => {
                 let rule = Rule::named(name).expect("a rule");
@@ -115,6 +118,7 @@ impl Server {
                 Input::TimerFired(timer)
             }
             "Message" => Input::Message(kept.messages[number(&event["body"]) as usize].clone()),
+            "Command" if self.habits.capacity == Some(self.raft.log().last_index()) => return None,
             "Command" => Input::Propose {
                 id: ProposalId(0),
                 command: Command::new(event["command"].as_str()?.as_bytes()),

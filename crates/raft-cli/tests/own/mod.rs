@@ -6,6 +6,8 @@ mod interrupted;
 mod learner;
 mod libraries;
 mod library;
+mod library_disk;
+mod library_progress;
 mod piped;
 mod referee;
 mod slow;

@@ -21,6 +21,9 @@ pub struct Adapter {
     pub(super) election_timeout: Duration,
     /// Whether the library expects connections.
     pub(super) is_ordered: bool,
+    pub(super) wants_synced: bool,
+    /// The library must make progress if its messages take less than this.
+    pub(super) max_delay: Duration,
     may_pause: bool,
     must_stop: Arc<dyn Fn() -> bool + Send + Sync>,
 }
@@ -52,6 +55,8 @@ impl Adapter {
             process: None,
             election_timeout: Duration(0),
             is_ordered: false,
+            wants_synced: false,
+            max_delay: Duration(0),
             may_pause: true,
             must_stop: Arc::new(|| false),
         };
@@ -72,6 +77,13 @@ impl Adapter {
         adapter.election_timeout = Duration::millis(ms.into());
         adapter.is_ordered = answer.ordered.unwrap_or_default();
         adapter.may_pause = answer.pauses.unwrap_or(true);
+        adapter.wants_synced = answer.synced.unwrap_or_default();
+        // Timeouts usually range from 2/3 to 4/3 of their mean, and a round trip must fit into the shortest.
+        adapter.max_delay = Duration(adapter.election_timeout.0.div_ceil(3));
+        if let Some(ms) = answer.max_round_trip {
+            let one_way = Duration(Duration::millis(ms.get().into()).0 / 2);
+            adapter.max_delay = adapter.max_delay.min(one_way);
+        }
         Ok(adapter)
     }
 

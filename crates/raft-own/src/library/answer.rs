@@ -5,6 +5,7 @@ use serde::Deserialize;
 use serde_json::Value;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
+use std::num::NonZeroU32;
 
 /// Any field may be missing or `null`.
 #[derive(Default, Deserialize)]
@@ -17,6 +18,10 @@ pub(super) struct Answer {
     pub(super) ordered: Option<bool>,
     /// Whether random scenarios may pause servers. Only an answer to `Start` has it.
     pub(super) pauses: Option<bool>,
+    /// Whether the adapter wants the event `Synced`. Only an answer to `Start` has it.
+    pub(super) synced: Option<bool>,
+    /// After how many ms the library gives up on a reply. Only an answer to `Start` has it.
+    pub(super) max_round_trip: Option<NonZeroU32>,
     pub(super) send: Option<Vec<Sending>>,
     pub(super) write: Option<Disk>,
     /// In ms.

@@ -120,9 +120,10 @@ impl Driver {
             match Disturbance::of(event, self.timeout) {
                 Some(Disturbance::Links) => moves_links = true,
                 Some(Disturbance::Pause) => is_pause = true,
-                Some(Disturbance::SlowMessage(arrival)) => {
+                Some(Disturbance::SlowMessage(arrival)) => self.progress.wait_for(arrival),
+                Some(Disturbance::ClockSetBack(by)) => {
                     is_fault = true;
-                    self.progress.wait_for(arrival);
+                    self.progress.wait_for(now + by);
                 }
                 Some(Disturbance::Timing) => is_fault = true,
                 None => {}
@@ -153,8 +154,10 @@ enum Disturbance {
     Links,
     /// Which servers are paused.
     Pause,
-    /// A message arrives only at this time.
+    /// A message between servers arrives only at this time. That prolongs a fault, but is not one itself.
     SlowMessage(WorldTime),
+    /// The timers of a server fire this much later.
+    ClockSetBack(Duration),
     /// When other things happen, or whether a message arrives.
     Timing,
 }
@@ -162,18 +165,19 @@ enum Disturbance {
 impl Disturbance {
     #[rustfmt::skip] // a table
     fn of(event: &TraceEvent, election_timeout: Duration) -> Option<Disturbance> {
-        use Disturbance::{Links, Pause, SlowMessage, Timing};
+        use Disturbance::{ClockSetBack, Links, Pause, SlowMessage, Timing};
         use Event::*;
         match event.event {
             Crashed { .. } | PoweredOff { .. } | Partitioned { .. } | Healed | LinkCut { .. } | LinkMended { .. } => Some(Links),
             Paused { .. } | Frozen { .. } | Resumed { .. } => Some(Pause),
+            ClockJumped { by, .. } if by < 0 => Some(ClockSetBack(Duration(by.unsigned_abs()))),
             Hastened { .. } | DiskStalled { .. } | ClockJumped { .. } | SettingChanged { .. } => Some(Timing),
-            Sent { arrives, .. } => ((arrives - event.at).0 > election_timeout.0 / 4).then_some(SlowMessage(arrives)),
-            Lost { because: LostBecause::Loss | LostBecause::Dropped, .. } => Some(Timing),
-            // A server may stay down or cut off, and a full link is the library's own doing.
-            Lost { because: LostBecause::ReceiverDown | LostBecause::Cut | LostBecause::LinkFull, .. } => None,
-            // The host tells of starts and of slow disks.
-            Began { .. } | Restarted { .. } | Wiped { .. } | Recovered { .. }
+            Sent { arrives, packet: Packet::Library { .. }, .. } if (arrives - event.at).0 > election_timeout.0 / 4 => Some(SlowMessage(arrives)),
+            Lost { because: LostBecause::Dropped, .. } => Some(Timing),
+            // A server may stay down or cut off. Other losses can go on for ever too, so `Delivery` counts them.
+            Lost { because: LostBecause::ReceiverDown | LostBecause::Cut | LostBecause::Loss | LostBecause::LinkFull, .. } => None,
+            // The host tells of starts and of stalled disks.
+            Began { .. } | Restarted { .. } | Wiped { .. } | Recovered { .. } | Sent { .. }
             | TimerSet { .. } | TimerMoved { .. } | TimerStopped { .. } | TimerFired { .. } | Written { .. }
             | Synced { .. } | SyncClaimed { .. } | SyncPostponed { .. } | DiskFull { .. } | Committed { .. }
             | Restored { .. } | Applied { .. } | Noted { .. } | Duplicated { .. } | Delivered { .. }

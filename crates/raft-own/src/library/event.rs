@@ -25,6 +25,8 @@ pub(super) enum AdapterEvent<'a> {
     Command(&'a str),
     Read(OpId),
     Snapshot,
+    /// This many writes since the server's start are on disk.
+    Synced(u64),
     Link {
         peer: NodeId,
         is_up: bool,
@@ -45,6 +47,7 @@ impl AdapterEvent<'_> {
             Command(command) => ("Command", format!(r#","command":{}"#, json!(command))),
             Read(read) => ("Read", format!(r#","read":{}"#, read.0)),
             Snapshot => ("Snapshot", String::new()),
+            Synced(writes) => ("Synced", format!(r#","writes":{writes}"#)),
             Link { peer, is_up } => ("Link", format!(r#","peer":{},"up":{is_up}"#, peer.0)),
         };
         format!(r#"{{"server":{},"event":"{name}","now":{now_ms}{fields}}}"#, server.0)

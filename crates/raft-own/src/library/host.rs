@@ -3,9 +3,10 @@
 use super::adapter::Adapter;
 use super::answer::{Answer, Disk, LibraryState, Sending};
 use super::connections::{Connections, Place};
+use super::delivery::Transit;
 use super::error::AdapterError;
 use super::event::AdapterEvent;
-use raft_core::{Command, Instant, NodeId, Role};
+use raft_core::{Command, Instant, NodeId, Role, Term};
 use raft_import::{Activity, SimulatedLine};
 use raft_sim::{Library, Reaction, Stimulus};
 use raft_trace::{ClientId, EnvelopeId, OpId, WorldTime};
@@ -18,6 +19,9 @@ use std::sync::Arc;
 
 /// More events than this for each server within one election timeout are a flood.
 const FLOOD: u64 = 2_000;
+
+/// A write that takes more election timeouts than this is a fault. Shorter ones leave enough time to commit, and show as late messages.
+const STALL: u64 = 4;
 
 type Asker = (ClientId, OpId);
 
@@ -41,7 +45,7 @@ pub(super) struct Host {
     pub(super) commands: BTreeSet<String>,
     /// The servers that have got a command since the driver last looked.
     pub(super) asked: Vec<NodeId>,
-    /// When a server last had to wait for its disk: to show its first state, or for more than half an election timeout.
+    /// When a server last had to wait for its disk: to show its first state, or in a stall.
     pub(super) last_wait: WorldTime,
     /// Whether a server has started since the driver last looked.
     pub(super) has_start: bool,
@@ -62,6 +66,11 @@ struct ServerRecord {
     reads: BTreeMap<OpId, Option<Asker>>,
     commit: u64,
     leads: bool,
+    term: Term,
+    /// How many of its writes since its start are on disk.
+    synced: u64,
+    /// When it issued the oldest of these that no `Synced` has reported.
+    unreported_sync: Option<WorldTime>,
 }
 
 #[derive(Debug)]
@@ -73,6 +82,8 @@ enum News {
         /// The position of its exchange.
         exchange: usize,
     },
+    /// A write that was issued at this time, if the adapter wants `Synced`.
+    Written(WorldTime),
     Sent(EnvelopeId),
     Read(OpId, u64),
 }
@@ -83,12 +94,15 @@ struct Message {
     label: String,
     body: Arc<RawValue>,
     place: Place,
+    transit: Transit,
 }
 
 /// One call of the world. It can be several events for the adapter.
 struct Call {
     server: NodeId,
     at: WorldTime,
+    /// Since when its messages have waited. That is before `at` if the library itself has held them back for a write.
+    began: WorldTime,
     now_ms: u64,
     reaction: Reaction,
     write: Disk,
@@ -105,6 +119,7 @@ impl Library for Shared {
         let mut call = Call {
             server,
             at,
+            began: at,
             now_ms: now.0 / 1_000,
             reaction: Reaction::default(),
             write: Disk::new(),
@@ -124,7 +139,7 @@ impl Library for Shared {
     fn confirm(&self, server: NodeId, at: WorldTime) -> Vec<Asker> {
         let mut host = self.0.borrow_mut();
         let (since, all) = host.server(server).waiting.pop_front().unwrap_or_default();
-        if host.server(server).is_new || host.is_slow(since, at) {
+        if host.server(server).is_new || host.is_stall(since, at) {
             host.last_wait = at;
         }
         all.into_iter()
@@ -171,14 +186,25 @@ impl Host {
         self.servers[id.0 as usize - 1].leads
     }
 
-    /// Whether a server has been waiting for its disk for long.
-    pub(super) fn has_slow_disk(&self, id: NodeId, now: WorldTime) -> bool {
-        let oldest = self.servers[id.0 as usize - 1].waiting.front();
-        oldest.is_some_and(|(since, _)| self.is_slow(*since, now))
+    pub(super) fn term_of(&self, id: NodeId) -> Term {
+        self.servers[id.0 as usize - 1].term
     }
 
-    fn is_slow(&self, since: WorldTime, now: WorldTime) -> bool {
-        (now - since).0 > self.adapter.election_timeout.0 / 2
+    /// The link and the journey of each message.
+    pub(super) fn transits(&self) -> impl Iterator<Item = ((NodeId, NodeId), Transit)> {
+        self.messages
+            .iter()
+            .map(|message| (message.link, message.transit))
+    }
+
+    /// Whether a server has been waiting for its disk for long.
+    pub(super) fn has_stalled_disk(&self, id: NodeId, now: WorldTime) -> bool {
+        let oldest = self.servers[id.0 as usize - 1].waiting.front();
+        oldest.is_some_and(|(since, _)| self.is_stall(*since, now))
+    }
+
+    fn is_stall(&self, since: WorldTime, now: WorldTime) -> bool {
+        (now - since).0 > STALL * self.adapter.election_timeout.0
     }
 
     /// What is in each envelope.
@@ -216,6 +242,12 @@ impl Host {
 
     fn call(&mut self, call: &mut Call, stimulus: Stimulus<'_>) -> Result<(), AdapterError> {
         let me = call.server;
+        if matches!(stimulus, Stimulus::Synced) {
+            let Some(issued) = self.server(me).unreported_sync.take() else {
+                return Ok(());
+            };
+            call.began = issued;
+        }
         if self.adapter.is_ordered && !matches!(stimulus, Stimulus::Start(_)) {
             for peer in self.peers(me) {
                 while let Some(is_up) = self.connections.news(me, peer) {
@@ -227,6 +259,10 @@ impl Host {
             Stimulus::Start(writes) => self.start(call, writes),
             Stimulus::Tick => self.tell(call, AdapterEvent::Tick),
             Stimulus::Snapshot => self.tell(call, AdapterEvent::Snapshot),
+            Stimulus::Synced => {
+                let writes = self.server(me).synced;
+                self.tell(call, AdapterEvent::Synced(writes))
+            }
             Stimulus::Message(id) => self.deliver(call, id),
             Stimulus::Command(asker, command) => {
                 let command = text_of(command);
@@ -257,6 +293,7 @@ impl Host {
         (server.is_new, server.starts) = (true, server.starts + 1);
         server.waiting.clear();
         server.writes.clear();
+        server.synced = 0;
         // Each start has its own seed. It fits the integers of every language.
         let mixed = (seed ^ u64::from(me.0) << 40 ^ server.starts << 48).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let parsed = |write: &Command| serde_json::from_slice::<Disk>(write.as_bytes()).unwrap_or_default();
@@ -273,7 +310,10 @@ impl Host {
             false => vec![id],
         };
         for id in due {
-            let Message { label, body, .. } = &self.messages[id.0 as usize];
+            let Message {
+                label, body, transit, ..
+            } = &mut self.messages[id.0 as usize];
+            transit.received.get_or_insert(call.at);
             let (from, label, body) = (link.0, label.clone(), Arc::clone(body));
             self.note(call.server, call.at, Activity::Receives { from, label, id });
             self.tell(call, AdapterEvent::Message { from, body: &body })?;
@@ -312,7 +352,11 @@ impl Host {
 
     fn take(&mut self, call: &mut Call, answer: Answer) -> Result<(), String> {
         let me = call.server;
-        call.write.extend(answer.write.unwrap_or_default());
+        let write = answer.write.unwrap_or_default();
+        if self.adapter.wants_synced && !write.is_empty() {
+            call.news.push(News::Written(call.at));
+        }
+        call.write.extend(write);
         if let Some(wake) = answer.wake.map(u64::from) {
             if wake <= call.now_ms {
                 return Err("wake must be later than now".into());
@@ -325,9 +369,10 @@ impl Host {
             }
             let state: LibraryState =
                 serde_json::from_str(json.get()).map_err(|error| format!("state: {error}"))?;
-            let standing @ (role, _) = state.standing();
+            let standing @ (role, term) = state.standing();
             call.reaction.standing = Some(standing);
             self.server(me).leads = role == Role::Leader;
+            self.server(me).term = term;
             let exchange = self.exchanges.len();
             call.news.push(News::State {
                 json,
@@ -354,6 +399,10 @@ impl Host {
                 label,
                 body: body.into(),
                 place,
+                transit: Transit {
+                    began: call.began,
+                    received: None,
+                },
             });
             call.reaction.send.push((to, id));
             call.news.push(News::Sent(id));
@@ -379,6 +428,11 @@ impl Host {
     /// Returns the clients that get an answer.
     fn make_known(&mut self, me: NodeId, at: WorldTime, news: News) -> Vec<Asker> {
         match news {
+            News::Written(issued) => {
+                self.server(me).synced += 1;
+                self.server(me).unreported_sync.get_or_insert(issued);
+                Vec::new()
+            }
             News::Sent(id) => {
                 let Message { link, label, .. } = &self.messages[id.0 as usize];
                 let (to, label) = (link.1, label.clone());

@@ -5,6 +5,7 @@ use super::answer::are_alike;
 use super::driver::Driver;
 use super::error::AdapterError;
 use super::host::{Host, Shared};
+use super::progress::ProgressNotJudged;
 use super::unfit::unfit;
 use raft_import::{Check, FailedTest, JudgedRun, SimulatedLine, judge_simulated};
 use raft_scenario::{Expect, Expected, Scenario};
@@ -28,6 +29,8 @@ pub struct LibraryRun {
     pub has_recovered: bool,
     /// The same, but a minority may have stayed down or cut off.
     pub has_majority_recovered: bool,
+    /// Why Progress has no verdict. `None` if it holds or is violated.
+    pub progress_not_judged: Option<ProgressNotJudged>,
     /// For each `expect` line: why it does not hold.
     pub refutations: Vec<Option<String>>,
     /// Each event with its answer.
@@ -150,6 +153,11 @@ impl Adapter {
         self.twice(scenario, Until::End)
     }
 
+    /// Runs a scenario to its end.
+    pub fn run_once(&mut self, scenario: &Scenario) -> Result<LibraryRun, AdapterError> {
+        self.run(scenario, Until::End)
+    }
+
     fn twice(&mut self, scenario: &Scenario, until: Until) -> Result<LibraryRun, AdapterError> {
         let first = self.run(scenario, until)?;
         let second = self.clone().run(scenario, until)?;
@@ -202,7 +210,7 @@ impl Adapter {
             .transpose()?;
         let kind = FindingKind::Broken(Check::Property(Property::Progress));
         let stuck =
-            (driver.progress.stuck.take()).map(|(at, sentence)| LibraryFinding { kind, at, sentence });
+            (driver.progress.stuck.clone()).map(|(at, sentence)| LibraryFinding { kind, at, sentence });
         let of_world: Vec<LibraryFinding> = stuck.into_iter().chain(broken_off).collect();
         let mut trace = judge(&mut host)?;
         let stuck_at = of_world
@@ -236,6 +244,7 @@ impl Adapter {
             refutations: scenario.expects.iter().zip(refutations).map(refute).collect(),
             has_recovered: driver.progress.have_all_recovered(&host),
             has_majority_recovered: driver.progress.has_majority_recovered(&host),
+            progress_not_judged: driver.progress.not_judged(&driver.run, &host),
             exchanges: mem::take(&mut host.exchanges),
             lines: mem::take(&mut host.lines),
             bodies: host.bodies(),

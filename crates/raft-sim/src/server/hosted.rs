@@ -96,6 +96,8 @@ impl Server {
                     .into_iter()
                     .for_each(|(_, running)| running.synced = *through);
                 self.confirm(cause, env);
+                // Like every call, this also begins the disk's next batch.
+                self.call_library(Stimulus::Synced, cause, env);
             }
             _ => {}
         }
