@@ -7,11 +7,11 @@ use raft_scenario::{
     Command, Contact, Fault, LEADER, Link, Load, LoadKind, Ppm, Scenario, Scope, Setting, Timed,
 };
 use raft_sim::ScenarioRng;
-use raft_trace::{ClientId, Endpoint, Handling, Plan, WorldTime};
+use raft_trace::{ClientId, Endpoint, Handling, Operation, Plan, WorldTime};
 
 /// When faults begin, in hundredths of the election timeout.
 const BEGIN: u32 = 200;
-/// The latency of a link without a fault, in the same unit.
+/// The latency of a link without a fault, in hundredths of [`Script::network_unit`].
 const LATENCY: u32 = 3;
 
 const TEN_PERCENT: Ppm = Ppm(100_000);
@@ -21,6 +21,8 @@ const LOSS: Setting = Setting::Loss(Scope::All, TEN_PERCENT);
 struct Script {
     rng: ScenarioRng,
     timeout: Duration,
+    /// What the times of healthy links and disks are shares of: the election timeout, or less if the library needs quick replies.
+    network_unit: Duration,
     servers: u32,
     may_pause: bool,
     /// When all faults end.
@@ -52,7 +54,13 @@ impl Adapter {
     /// The random scenario of this seed, with the faults and the times that fit this library.
     #[must_use]
     pub fn random_scenario(&self, seed: u64) -> Scenario {
-        random_scenario(seed, self.election_timeout, self.is_ordered, self.may_pause())
+        random_scenario(
+            seed,
+            self.election_timeout,
+            self.max_delay,
+            self.is_ordered,
+            self.may_pause(),
+        )
     }
 }
 
@@ -66,13 +74,20 @@ fn size_of(seed: u64) -> (u32, (u32, u32)) {
     }
 }
 
-fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool, may_pause: bool) -> Scenario {
+fn random_scenario(
+    seed: u64,
+    timeout: Duration,
+    max_delay: Duration,
+    is_ordered: bool,
+    may_pause: bool,
+) -> Scenario {
     let (end, (fewest, most)) = size_of(seed);
     let mut rng = ScenarioRng::for_search(seed, u32::MAX - 2);
     let servers = rng.one_of(&[3, 3, 3, 3, 5]);
     let mut script = Script {
         rng,
         timeout,
+        network_unit: timeout.min(Duration(3 * max_delay.0)),
         servers,
         may_pause,
         end,
@@ -96,9 +111,12 @@ fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool, may_pause: bo
     if script.rng.percent(30) {
         script.lose_minority();
     }
+    if script.rng.percent(40) {
+        script.quick_restart();
+    }
     Scenario {
         servers,
-        clients: 2,
+        clients: 3, // the third one is idle, so its reads after a restart never queue
         seed,
         settings,
         script: script.finish(),
@@ -106,10 +124,26 @@ fn random_scenario(seed: u64, timeout: Duration, is_ordered: bool, may_pause: bo
     }
 }
 
+/// So many hundredths of a time, in whole milliseconds.
+fn share(of: Duration, hundredths: u32) -> Duration {
+    Duration::millis((of.0 * u64::from(hundredths) / 100_000).max(1))
+}
+
 impl Script {
-    /// So many hundredths of the election timeout, in whole milliseconds.
     fn time(&self, hundredths: u32) -> Duration {
-        Duration::millis((self.timeout.0 * u64::from(hundredths) / 100_000).max(1))
+        share(self.timeout, hundredths)
+    }
+
+    fn healthy_latency(&self, most: u32) -> Setting {
+        let span = Span::new(share(self.network_unit, LATENCY), share(self.network_unit, most));
+        Setting::Latency(Scope::All, span.into())
+    }
+
+    fn healthy_fsync(&self, hundredths: u32) -> Setting {
+        Setting::Fsync(
+            Scope::All,
+            Span::exactly(share(self.network_unit, hundredths)).into(),
+        )
     }
 
     fn latency(&self, scope: Scope, least: u32, most: u32) -> Setting {
@@ -122,14 +156,14 @@ impl Script {
 
     /// All links are fast again.
     fn usual_latency(&self) -> Command {
-        Command::Set(self.latency(Scope::All, LATENCY, LATENCY))
+        Command::Set(self.healthy_latency(LATENCY))
     }
 
     fn settings(&mut self, is_ordered: bool) -> Vec<Setting> {
         let (slowest, fsync) = (self.rng.one_of(&[3, 3, 10, 30]), self.rng.one_of(&[1, 1, 10]));
         let mut settings = vec![
-            self.latency(Scope::All, LATENCY, slowest),
-            self.fsync(fsync, fsync),
+            self.healthy_latency(slowest),
+            self.healthy_fsync(fsync),
             Setting::ClientRetry(Some(self.time(50))),
             Setting::ClientTimeout(self.time(400)),
             Setting::ClientWindow(20),
@@ -184,6 +218,36 @@ impl Script {
             false => self.partition(&lost),
         };
         self.at(self.end + 1, command);
+    }
+
+    /// A server is back before the others miss it, as under a process supervisor. It often has a snapshot and some later entries.
+    /// Reads arrive before it has caught up, so they show what it has recovered from its disk.
+    fn quick_restart(&mut self) {
+        let target = if self.rng.percent(75) {
+            LEADER
+        } else {
+            self.server()
+        };
+        self.from = self.rng.number(BEGIN + 300, self.end - 30);
+        self.until = self.from + self.rng.number(1, 30);
+        if self.rng.percent(75) {
+            let earlier = self.from - self.rng.number(100, 300);
+            self.at(earlier, Command::Snapshot(target));
+        }
+        let stop = self.rng.one_of(&[Fault::Crash, Fault::PowerOff]);
+        self.stop(target, stop, Fault::Restart);
+        for id in self.all() {
+            let read = Command::Client {
+                client: ClientId(3),
+                operation: Operation::Read {
+                    key: "x".into(),
+                    mode: ReadMode::ReadIndex,
+                },
+                via: Some(id),
+                within: None,
+            };
+            self.at(self.until, read);
+        }
     }
 
     /// Separates these servers from the others.
@@ -336,7 +400,7 @@ fn failed_elections(script: &mut Script) {
     script.stop(LEADER, Fault::Crash, Fault::Restart);
     script.fault(
         Command::Set(script.fsync(50, 150)),
-        Command::Set(script.fsync(1, 1)),
+        Command::Set(script.healthy_fsync(1)),
     );
 }
 
@@ -359,7 +423,13 @@ mod tests {
     #[test]
     fn a_random_scenario_can_be_parsed_with_any_election_timeout() {
         for (seed, ms) in (0..300).zip([10, 225, 10_000].into_iter().cycle()) {
-            let scenario = random_scenario(seed, Duration::millis(ms), seed % 2 == 0, seed % 5 > 0);
+            let scenario = random_scenario(
+                seed,
+                Duration::millis(ms),
+                Duration::millis(1 + seed),
+                seed % 2 == 0,
+                seed % 5 > 0,
+            );
             let text = scenario.to_string();
             assert_eq!(Scenario::parse(&text).as_ref(), Ok(&scenario), "{text}");
         }
