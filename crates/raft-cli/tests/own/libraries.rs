@@ -1,6 +1,7 @@
 //! The adapters of `examples/libraries`, with the real libraries. These tests download and build them, so they are slow.
 
-use super::library::{core, with};
+use super::library::{assert_says, core, with};
+use super::library_progress::TOLERABLE;
 use super::piped::quoted;
 use super::temporary;
 use std::path::{Path, PathBuf};
@@ -48,12 +49,20 @@ fn assert_finds(adapter: &str, property: &str, kept: &str) -> String {
     found
 }
 
+/// Neither random faults nor an imperfect network or disk give a finding.
 fn assert_calm(adapter: &str) {
     let (status, text) = with(adapter, &["hunt"]);
     assert!(
         status == 0 && text.starts_with("No finding in 2000 runs"),
         "{text}"
     );
+    assert!(!text.contains("Progress was not judged"), "{text}");
+    for line in TOLERABLE {
+        let scenario =
+            format!("raft 1;servers 3;{line};@0ms load C1 put every 300ms;@3s crash leader;@30s end");
+        let (status, text) = with(adapter, &["hunt", &scenario, "--seeds", "1..10"]);
+        assert_eq!(status, 0, "{line}: {text}");
+    }
 }
 
 #[test]
@@ -62,6 +71,51 @@ fn raft_rs_answers_a_stale_read_only_if_a_context_is_used_again() {
     let adapter = built("raft-rs");
     assert_finds(&adapter, "ReadFreshness", "raft-rs/stale-read.raft");
     assert_calm(&format!("{adapter} new-contexts"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn openraft_answers_a_stale_read_only_if_the_commit_index_is_not_saved() {
+    let (adapter, kept) = (built("openraft"), "openraft/restart-read.raft");
+    let forgetful = format!("{adapter} no-save-committed");
+    assert_finds(&forgetful, "ReadFreshness", kept);
+    for seeds in ["101..200", "201..300", "301..400"] {
+        assert_says(
+            Some(with(&forgetful, &["hunt", "--seeds", seeds])),
+            1,
+            &["# ReadFreshness at "],
+        );
+    }
+    assert_says(
+        Some(with(&adapter, &["check", &example(kept).to_string_lossy()])),
+        0,
+        &["1 of 1 hold"],
+    );
+    assert_calm(&adapter);
+}
+
+#[test]
+#[ignore = "slow"]
+fn openraft_elects_a_leader_with_slow_disks() {
+    let file = example("openraft/slow-vote.raft");
+    let result = with(
+        &built("openraft"),
+        &["hunt", &file.to_string_lossy(), "--seeds", "1..40"],
+    );
+    assert_says(Some(result), 0, &["In 40 of 40 runs, the servers committed"]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn reads_are_checked_after_a_restarted_leader_commits_again() {
+    let adapter = format!("{} no-save-committed", built("openraft"));
+    let scenario = "raft 1;servers 3;@1s crash leader;@1020ms restart S1..S3;@2s C1 get x read-index;@4s end";
+    let (_, text) = with(&adapter, &["run", scenario]);
+    assert!(
+        text.lines()
+            .any(|line| line.contains("Checked: ") && line.contains("ReadFreshness")),
+        "{text}"
+    );
 }
 
 #[test]
