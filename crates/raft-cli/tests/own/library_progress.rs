@@ -19,7 +19,7 @@ for line in sys.stdin:
     print(json.dumps(answer), flush=True)
 "#;
 
-/// With an election timeout of 300 ms, Raft works under each of these.
+/// Under each of these, most messages arrive in time for an election timeout of 300 ms, unless a library overloads its links.
 pub(super) const TOLERABLE: [&str; 10] = [
     "set loss 2%",
     "set loss 10%",
