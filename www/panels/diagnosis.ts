@@ -36,7 +36,7 @@ export function diagnosisOf(
     ${
       troubles.length === 0 || longestChangeUs === null
         ? nothing
-        : html`<p class="soft">The longest change of leader took ${duration(longestChangeUs)}. After that, clients still have to find the new leader.</p>`
+        : html`<p class="soft">The longest change of leader took ${duration(longestChangeUs)}.</p>`
     }`;
 }
 

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { leaderOf } from '../explain/quorum.ts';
+import { hasMajority } from '../explain/reach.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
@@ -14,7 +15,7 @@ export const helpLink = (frame: Frame, state: State, dispatch: Dispatch): Templa
     ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>Why, and what helps</button>`
     : nothing;
 
-/** Whether nobody leads although somebody did. With a leader: whether a server asks for votes, or a client waits long, or again after it got no result. */
+/** Whether nobody leads although somebody did. With a leader: whether it reaches no majority, a server asks for votes, or a client waits long, or again after it got no result. */
 function hasTrouble(frame: Frame): boolean {
   const { protocol, servers, clients, atUs } = frame;
   const isCandidate = servers.some(({ up, role }) => up && role === 'candidate');
@@ -23,5 +24,7 @@ function hasTrouble(frame: Frame): boolean {
     ({ current, last }) =>
       current !== null && (last?.outcome === 'unknown' || atUs - current.invokedUs >= LONG_WAIT_US),
   );
-  return protocol === 'raft' && (leaderOf(frame) ? isCandidate || isUnserved : hadLeader);
+  const leader = leaderOf(frame);
+  if (protocol !== 'raft') return false;
+  return leader ? isCandidate || isUnserved || !hasMajority(frame, leader.id) : hadLeader;
 }

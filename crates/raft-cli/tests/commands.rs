@@ -486,7 +486,8 @@ fn run_tells_a_leader_that_is_cut_off_from_no_leader_and_says_that_it_has_no_rem
         before.rsplit(' ').next().unwrap().parse().unwrap()
     };
     assert!(before(" ms without a leader") + 100 < before(" ms without a working one"));
-    assert_eq!(before(" ms without a working one"), before(" ms from 1000 ms on"));
+    let first_election = before(" ms without a working one") - before(" ms from 1000 ms on");
+    assert!((30..60).contains(&first_election), "{text}");
     assert!(text.contains("No remedy was found."), "{text}");
 }
 

@@ -23,6 +23,29 @@ fn run_names_the_lines_of_a_cause_and_the_refused_orders() {
     );
     assert_eq!(problem["lines"], serde_json::json!(["@2000ms remove S1"]));
     assert_eq!(json["refused_orders"][0]["command"], "remove S2");
+    assert_eq!(problem["periods"][0]["from_us"], problem["first_us"]);
+    assert_eq!(json["not_judged"], serde_json::json!([]));
+}
+
+#[test]
+fn the_json_says_when_an_empty_list_of_problems_proves_nothing() {
+    let scenario = "raft 1;servers 9;set heartbeat 2ms;@0s timeout S1;@0s load C1 put after 0ms;@30s set fsync 60ms;@70s end";
+    let json: serde_json::Value =
+        serde_json::from_str(&stdout(&raft(&["run", "--json", scenario], ""))).expect("one JSON object");
+    assert_eq!(json["problems"], serde_json::json!([]));
+    assert_eq!(json["not_judged"][0]["what"], "answers");
+    assert_eq!(json["not_judged"][0]["because"], "too-long");
+}
+
+#[test]
+fn run_does_not_deny_the_violations_that_it_lists() {
+    let scenario =
+        "raft 1;servers 3;@0s timeout S1;@500ms C1 put x=1;@1s wipe S1 S2 S3;@2s C1 get x stale;@3s end";
+    let text = stdout(&raft(&["run", scenario], ""));
+    assert!(
+        text.contains("That is not a further violation") && !text.contains("violates no property"),
+        "{text}"
+    );
 }
 
 #[test]

@@ -2,7 +2,9 @@
 
 use crate::diagnosis::{diagnosed, examine, parse};
 use crate::progress::systems;
-use raft_lab::diagnosis::{Cause, DiagnosisFrame, Effect, RefusedOrder, Remedy, Trouble, remedies, without};
+use raft_lab::diagnosis::{
+    Cause, DiagnosisFrame, Effect, NotJudged, OpenQuestion, RefusedOrder, Remedy, Trouble, remedies, without,
+};
 use raft_scenario::Scenario;
 
 /// Three servers with the settings of a preset. S1 leads, and a client writes all the time.
@@ -216,17 +218,11 @@ fn a_follower_that_was_removed_and_returns_is_called_removed() {
 
 #[test]
 fn a_write_that_an_emptied_disk_lost_gets_advice() {
-    let scenario = parse(
-        "servers 3;@0s timeout S1;@500ms crash S3;@1s C1 put x=1;@2s wipe S2;@2s crash S1;@2s restart S3;@4s C1 get x;@6s end",
-    );
-    let (_, remedies) = examine(&scenario);
+    let wiped = "servers 3;@0s timeout S1;@500ms crash S3;@1s C1 put x=1;@2s wipe S2;@2s crash S1;@2s restart S3;@4s C1 get x;@6s end";
+    let (_, remedies) = examine(&parse(&format!("{wiped};@3s restart S1")));
     assert_eq!(advice(&remedies)[0], "crash S2 instead of `@2000ms wipe S2`");
-    assert!(
-        remedies[0]
-            .risk
-            .as_ref()
-            .is_some_and(|text| text.contains("add it as a new member"))
-    );
+    // While S1 stays down, the same advice would leave the cluster without a majority.
+    assert_eq!(examine(&parse(wiped)).1, []);
     let unsynced = like("nats", "@5s power-off S1 S2 S3;@6s power-on S1 S2 S3;@20s end");
     assert_eq!(
         advice(&examine(&unsynced).1)[0],
@@ -356,5 +352,61 @@ fn a_run_that_is_too_long_for_trials_says_so() {
     let (diagnosis, run) = diagnosed(&scenario);
     assert_eq!(diagnosis.troubles[0].cause, Cause::Untried);
     assert_eq!(diagnosis.troubles[0].mechanism.name(), "no-majority");
-    assert_eq!(diagnosis.remarks(&remedies(&scenario, &run, &diagnosis)).len(), 2);
+    let remedies = remedies(&scenario, &run, &diagnosis);
+    assert_eq!(
+        diagnosis.remarks(&remedies),
+        [
+            "Not judged, because the run is too long: whether clients got fewer answers than in a healthy run.",
+            "Not judged, because the run is too long: the cause of problem 1.",
+            "Not judged, because the run is too long: possible remedies for problem 1.",
+        ]
+    );
+}
+
+#[test]
+fn a_cause_that_was_not_fully_checked_is_marked() {
+    let open = |text: &str| -> Vec<OpenQuestion> {
+        let (diagnosis, _) = diagnosed(&parse(text));
+        assert!(!diagnosis.troubles[0].cause.sets().is_empty(), "{text}");
+        diagnosis
+            .not_judged
+            .iter()
+            .map(|NotJudged { what, .. }| *what)
+            .collect()
+    };
+    let crash = "servers 9;set heartbeat 2ms;@0s timeout S1;@500ms snapshot S2;@1s crash S1";
+    assert_eq!(open(&format!("{crash};@2s end")), []);
+    assert_eq!(
+        open(&format!("{crash};@75s end")),
+        [OpenQuestion::OtherSeeds, OpenQuestion::BlamedLines]
+    );
+}
+
+#[test]
+fn timeouts_on_disks_that_are_slow_from_the_start_are_reported() {
+    let disks = "set fsync 4ms..30ms sometimes 300ms..1100ms 45%";
+    let scenario = parse(&format!(
+        "servers 3;set election-timeout 1000ms..1900ms;set heartbeat 100ms;set inflight 100;set pre-vote on;set check-quorum on;set stickiness on;set storage blocking;{disks};@1s load C1 put every 500ms;@120s end"
+    ));
+    assert_eq!(blamed(&scenario), [disks]);
+    assert!(told(&scenario).contains(" disk"), "{}", told(&scenario));
+}
+
+#[test]
+fn two_periods_with_few_answers_are_reported_as_two() {
+    let scenario = parse(
+        "servers 3;clients 2;set election-timeout 10s..19s;set heartbeat 2s;set inflight 100;set pre-vote on;set reads read-index;set apply 20ms;@0s timeout S1;@1s load C1 put every 25ms;@1s load C2 get every 100ms via S3;@10s partition S3 | S1 S2;@70s heal;@120s end",
+    );
+    let trouble = &diagnosed(&scenario).0.troubles[0];
+    let starts: Vec<u64> = trouble
+        .occurrences
+        .iter()
+        .map(|one| one.period.start.0 / 1_000_000)
+        .collect();
+    assert_eq!(starts, [10, 70]);
+    assert!(
+        trouble.effect_text().contains(" ms and from 70"),
+        "{}",
+        trouble.effect_text()
+    );
 }

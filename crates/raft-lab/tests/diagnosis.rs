@@ -102,6 +102,18 @@ fn a_leader_that_hears_nobody_is_named() {
 }
 
 #[test]
+fn a_leader_that_hears_nobody_is_an_outage_without_a_client_too() {
+    let (diagnosis, _) = diagnosed(&parse(
+        "servers 3;@0ms timeout S1;@1s cut S2->S1;@1s cut S3->S1;@6s end",
+    ));
+    assert_eq!(
+        diagnosis.troubles[0].effect_text(),
+        "no working leader since 1000 ms"
+    );
+    assert_eq!(diagnosis.troubles[0].mechanism.name(), "deaf-leader");
+}
+
+#[test]
 fn two_voters_do_not_survive_a_failure() {
     let text = "servers 2\n@300ms load C1 put every 20ms\n@3s crash S2\n@8s end";
     assert_eq!(answer(text), "no-majority S2: restart S2, recover S1");
@@ -111,10 +123,7 @@ fn two_voters_do_not_survive_a_failure() {
         "2 voters, 2 needed; S2 is down, so nobody can lead"
     );
     let text = diagnosis.troubles[0].mechanism_text().expect("a mechanism");
-    assert_eq!(
-        text,
-        "S2 is down, and both voters are needed. Three voters survive the failure of one."
-    );
+    assert_eq!(text, "S2 is down, and both voters are needed.");
 }
 
 #[test]

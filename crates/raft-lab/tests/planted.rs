@@ -3,6 +3,7 @@
 
 use crate::diagnosis::{diagnosed, parse};
 use crate::progress::systems;
+use raft_core::Role;
 use raft_lab::Run;
 use raft_lab::diagnosis::{Effect, Trouble};
 use raft_lab::experiments::RunFigures;
@@ -128,9 +129,12 @@ impl Case {
         Case { healthy, faults }
     }
 
+    /// What ends a fault stays without it, because a `heal` also ends the other fault.
     fn scenario(&self, seed: u64, has: impl Fn(usize) -> bool) -> Scenario {
-        let faults = self.faults.iter().enumerate().filter(|(n, _)| has(*n));
-        let faults: String = faults.map(|(_, (begin, end))| format!("{begin}{end}")).collect();
+        let lines = |(n, (begin, end)): (usize, &(String, String))| {
+            format!("{}{end}", if has(n) { begin } else { "" })
+        };
+        let faults: String = self.faults.iter().enumerate().map(lines).collect();
         parse(&format!("seed {seed};{};{faults}", self.healthy))
     }
 
@@ -161,6 +165,14 @@ impl Case {
     }
 }
 
+/// One of the runs with planted faults.
+pub(crate) fn planted_scenario(number: usize) -> Scenario {
+    let mut presets = systems();
+    presets.sort();
+    let (settings, seed) = (&presets[number / FAULTS.len() % presets.len()].1, number as u64);
+    Case::new(settings, number % FAULTS.len(), seed).scenario(seed, |_| true)
+}
+
 /// What clients and operators measure.
 #[derive(Clone, Copy, Default)]
 struct Fate {
@@ -168,8 +180,8 @@ struct Fate {
     longest_gap_us: u64,
     without_leader_us: u64,
     leaders: u64,
-    /// How many entries all disks have at the end.
-    stored: u64,
+    /// How many committed entries the followers lack at the end. The spare server does not count while it is empty.
+    lag: u64,
 }
 
 impl Fate {
@@ -186,25 +198,26 @@ impl Fate {
             ));
         });
         let figures = figures.until(run.now());
+        let committed = figures.raft.as_ref().map_or(0, |raft| raft.committed_entries);
+        let servers = run.state().servers;
+        let members = servers
+            .iter()
+            .filter(|server| server.term.0 > 0 && server.role != Role::Leader);
+        let stored = members.map(|server| {
+            server
+                .claimed
+                .as_ref()
+                .unwrap_or(&server.durable)
+                .log
+                .last_index()
+                .0
+        });
         Fate {
             answers,
             longest_gap_us: figures.longest_write_gap_us.unwrap_or(0),
             leaders: figures.raft.as_ref().map_or(0, |raft| raft.elections_won),
             without_leader_us: figures.raft.map_or(0, |raft| raft.without_leader_us),
-            stored: run
-                .state()
-                .servers
-                .iter()
-                .map(|server| {
-                    server
-                        .claimed
-                        .as_ref()
-                        .unwrap_or(&server.durable)
-                        .log
-                        .last_index()
-                        .0
-                })
-                .sum(),
+            lag: stored.map(|stored| committed.saturating_sub(stored)).sum(),
         }
     }
 
@@ -214,14 +227,15 @@ impl Fate {
             longest_gap_us: self.longest_gap_us + other.longest_gap_us,
             without_leader_us: self.without_leader_us + other.without_leader_us,
             leaders: self.leaders + other.leaders,
-            stored: self.stored + other.stored,
+            lag: self.lag + other.lag,
         }
     }
 
     fn is_worse_than(&self, other: &Fate, effect: Effect) -> bool {
         let exceeds = |a: u64, b: u64, percent: u64| 100 * a > (100 + percent) * b;
         match effect {
-            Effect::Behind => exceeds(other.stored, self.stored, 2),
+            // A few entries are always in flight.
+            Effect::Behind => exceeds(self.lag, other.lag + 10, 2),
             Effect::NoLeader => {
                 exceeds(self.without_leader_us, other.without_leader_us, 10)
                     || exceeds(self.leaders, other.leaders, 10)

@@ -1,7 +1,8 @@
 //! Who votes, what went wrong and what helps, as text and as JSON.
 
 use raft_lab::diagnosis::{
-    Away, Cause, Diagnosis, Effect, Quorum, RefusedOrder, Remedies, Remedy, ScenarioLine, Trouble, When,
+    Away, Cause, Diagnosis, Effect, NotJudged, OpenQuestion, Quorum, RefusedOrder, Remedies, Remedy,
+    ScenarioLine, SearchLimit, Trouble, When,
 };
 use serde::Serialize;
 use std::fmt::Write;
@@ -45,11 +46,7 @@ pub(crate) fn text(Diagnosed { diagnosis, remedies }: &Diagnosed) -> String {
         .longest_change
         .filter(|_| !diagnosis.troubles.is_empty())
     {
-        let _ = writeln!(
-            out,
-            "  the longest change of leader took {} ms; after that, clients still have to find the new leader",
-            longest.0 / 1000
-        );
+        let _ = writeln!(out, "  the longest change of leader took {} ms", longest.0 / 1000);
     }
     out
 }
@@ -83,9 +80,24 @@ pub(crate) struct TroubleJson {
     answers: Option<u64>,
     answers_without_faults: Option<u64>,
     first_us: u64,
-    times: u32,
+    times: usize,
+    periods: Vec<PeriodJson>,
     total_us: u64,
     lasts: bool,
+    text: String,
+}
+
+#[derive(Serialize)]
+struct PeriodJson {
+    from_us: u64,
+    to_us: u64,
+}
+
+#[derive(Serialize)]
+pub(crate) struct NotJudgedJson {
+    what: &'static str,
+    because: &'static str,
+    problems: Vec<usize>,
     text: String,
 }
 
@@ -128,6 +140,10 @@ pub(crate) fn voters(quorum: &Quorum) -> Voters {
 
 pub(crate) fn trouble(trouble: &Trouble) -> TroubleJson {
     let mut sets = trouble.cause.sets().iter().map(|set| names(set));
+    let periods = trouble.occurrences.iter().map(|one| PeriodJson {
+        from_us: one.period.start.0,
+        to_us: one.period.end.0,
+    });
     TroubleJson {
         effect: match trouble.effect {
             Effect::NoLeader => "no-leader",
@@ -151,7 +167,8 @@ pub(crate) fn trouble(trouble: &Trouble) -> TroubleJson {
         answers: trouble.answers.map(|(got, _)| got),
         answers_without_faults: trouble.answers.map(|(_, expected)| expected),
         first_us: trouble.first.0,
-        times: trouble.times,
+        times: trouble.occurrences.len(),
+        periods: periods.collect(),
         total_us: trouble.total.0,
         lasts: trouble.lasts,
         text: trouble.mechanism_text().unwrap_or_else(|| trouble.cause.text()),
@@ -173,6 +190,33 @@ pub(crate) fn remedy(remedy: &Remedy) -> RemedyJson {
         result: remedy.result.clone(),
         risk: remedy.risk.clone(),
     }
+}
+
+pub(crate) fn not_judged(Diagnosed { diagnosis, remedies }: &Diagnosed) -> Vec<NotJudgedJson> {
+    let json = |open: &NotJudged| NotJudgedJson {
+        what: match open.what {
+            OpenQuestion::Answers => "answers",
+            OpenQuestion::Cause => "cause",
+            OpenQuestion::BlamedLines => "blamed-lines",
+            OpenQuestion::OtherSeeds => "other-seeds",
+            OpenQuestion::OtherCauses => "other-causes",
+            OpenQuestion::Remedies => "remedies",
+            OpenQuestion::ViolationRemedy => "violation-remedy",
+            OpenQuestion::MayFail => "may-fail",
+        },
+        because: match open.because {
+            SearchLimit::TooLong => "too-long",
+            SearchLimit::TooMany => "too-many",
+        },
+        problems: open.troubles.clone(),
+        text: open.text(),
+    };
+    diagnosis
+        .not_judged
+        .iter()
+        .chain(&remedies.not_judged)
+        .map(json)
+        .collect()
 }
 
 pub(crate) fn refused(order: &RefusedOrder) -> RefusedJson {

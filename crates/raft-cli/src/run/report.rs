@@ -61,6 +61,11 @@ pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Optio
     let _ = match run.linearizable() {
         Verdict::Yes => writeln!(out, "  what clients saw is linearizable"),
         Verdict::No { .. } if reported => writeln!(out, "  so what clients saw is not linearizable"),
+        Verdict::No { since, because } if !run.violations().is_empty() => writeln!(
+            out,
+            "  not linearizable: {because} ({} µs)\n    That is not a further violation: these clients use reads or writes that need not be linearizable.",
+            since.at.0
+        ),
         Verdict::No { since, because } => writeln!(
             out,
             "  not linearizable: {because} ({} µs)\n    That violates no property: these clients use reads or writes that need not be linearizable.",
@@ -124,7 +129,7 @@ fn figures_text(figures: &Figures, diagnosed: Option<&Diagnosed>) -> String {
     let counted = |n: u64, noun: &str| format!("{n} {noun}{}", if n == 1 { "" } else { "s" });
     let leaders = figures.raft.as_ref().map(|raft| {
         let (elections, ms) = (counted(raft.elections, "election"), raft.without_leader_us / 1000);
-        let unserved = diagnosed.map_or(0, |found| found.diagnosis.without_working_leader().0 / 1000);
+        let unserved = diagnosed.map_or(0, |found| found.diagnosis.without_working_leader.0 / 1000);
         let more = match unserved > ms {
             true => format!(", {unserved} ms without a working one"),
             false => String::new(),
@@ -233,6 +238,10 @@ struct Report<'a> {
     refused_orders: Option<Vec<diagnosis::RefusedJson>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     longest_leader_change_us: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    without_working_leader_us: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    not_judged: Option<Vec<diagnosis::NotJudgedJson>>,
 }
 
 /// `docs/CLI.md` defines each figure. Those of Raft are `null` in two-phase commit.
@@ -325,6 +334,8 @@ pub(crate) fn json(
         remedies: diagnosed.map(|diagnosed| diagnosed.remedies.found.iter().map(diagnosis::remedy).collect()),
         refused_orders: diagnosis.map(|diagnosis| diagnosis.refused.iter().map(diagnosis::refused).collect()),
         longest_leader_change_us: diagnosis.and_then(|diagnosis| Some(diagnosis.longest_change?.0)),
+        without_working_leader_us: diagnosis.map(|diagnosis| diagnosis.without_working_leader.0),
+        not_judged: diagnosed.map(diagnosis::not_judged),
     };
     serde_json::to_string(&report).map_err(|e| e.to_string())
 }

@@ -5,6 +5,7 @@
 
 use super::lines::{LineGroup, LineKind, ScenarioLine};
 use super::mechanism::{Fit, Mechanism};
+use super::not_judged::{OpenQuestion, SearchLimit};
 use super::reruns::{Luck, Reruns};
 use super::service::Service;
 use super::sign::Sign;
@@ -32,9 +33,9 @@ pub enum Cause {
     Lines(Vec<Vec<ScenarioLine>>),
     /// It happens without any line that could be left out, and with other seeds.
     NoLine,
-    /// It hardly happens with other seeds, and no single fault is enough for it.
+    /// It does not happen at this time with every seed, and no single fault is enough for it.
     Chance,
-    /// The trials would take too long.
+    /// The trials would take too long, or the run has too many troubles.
     Untried,
 }
 
@@ -73,8 +74,10 @@ impl Cause {
                 .collect::<Vec<_>>()
                 .join(" "),
             Cause::NoLine => "No line of the scenario is to blame.".into(),
-            Cause::Chance => "No single line is to blame. This is chance, and rare with other seeds.".into(),
-            Cause::Untried => "The run is too long to find the lines that cause this.".into(),
+            Cause::Chance => {
+                "No single line is to blame. Whether this happens here depends on the seed.".into()
+            }
+            Cause::Untried => "The cause was not determined.".into(),
         }
     }
 
@@ -125,15 +128,18 @@ impl<'a> Reruns<'a> {
             if question.is_fluke && set.iter().any(|line| line.at != set[0].at) {
                 return Ok(Cause::Chance);
             }
-            if let Ok(fewer) = self.without_mere_delays(&question, trouble, real, set) {
-                *set = fewer;
+            match self.without_mere_delays(&question, trouble, real, set) {
+                Ok(fewer) => *set = fewer,
+                Err(TooLong) => self
+                    .skipped
+                    .push((OpenQuestion::BlamedLines, SearchLimit::TooLong)),
             }
             self.add_conditions(&question, &trouble.mechanism, set)?;
         } else {
             sets = self.sufficient_sets(&question, suspects(LineKind::Condition), &faults)?;
         }
         if sets.is_empty() {
-            if question.sign.is_erratic && trouble.times == 1 {
+            if question.sign.is_erratic && trouble.occurrences.len() == 1 {
                 return Ok(Cause::Chance);
             }
             // Settings of the protocol depend on each other. Without two of them, a run can have another trouble that looks the same.
@@ -175,6 +181,10 @@ impl<'a> Reruns<'a> {
             lucks.splice(1.., others(SEEDS_IF_ERRATIC));
             runs = self.services(later, &lucks, &sign)?;
         }
+        if most < if sign.is_erratic { SEEDS_IF_ERRATIC } else { SEEDS } {
+            self.skipped
+                .push((OpenQuestion::OtherSeeds, SearchLimit::TooLong));
+        }
         let is_fluke = sign.is_erratic && !runs[1..].iter().any(|run| sign.has_trace_in(run));
         let sign = sign.typical_of(&runs);
         Ok(Question {
@@ -187,7 +197,6 @@ impl<'a> Reruns<'a> {
     /// Sufficient sets of faults. If a line of the earliest set did nothing in the real run, the search begins again without it.
     ///
     /// A second `crash S1` does nothing there. But in a trial without the first one, it does the same harm and would get the blame.
-    /// A set that holds all suspects is not checked, because no other line could take the blame.
     fn acting_sets(
         &mut self,
         question: &Question<'_>,
@@ -198,11 +207,14 @@ impl<'a> Reruns<'a> {
         let mut idle = LineGroup::new();
         loop {
             let sets = self.sufficient_sets(question, suspects.clone(), &[later, &idle].concat())?;
-            let has_rivals = |set: &&LineGroup<'a>| suspects.iter().any(|group| !set.contains(&group[0]));
-            let earliest = sets.iter().min_by_key(|set| last_place(set));
-            let Some(named) = earliest.filter(has_rivals) else {
+            let Some(named) = sets.iter().min_by_key(|set| last_place(set)) else {
                 return Ok(sets);
             };
+            // The search has then run the scenario without each of these lines alone, and the real run's trouble was gone.
+            let holds_all = suspects.iter().all(|group| named.contains(&group[0]));
+            if holds_all && question.sign.is_in(real) {
+                return Ok(sets);
+            }
             let is_idle = |group: &LineGroup<'a>| {
                 named.contains(&group[0]) && self.changes_nothing(&[&idle[..], group].concat(), real)
             };
@@ -216,7 +228,11 @@ impl<'a> Reruns<'a> {
     /// Whether a trial shows that the run is the same without these lines. False if the budget is used up.
     fn changes_nothing(&mut self, lines: &[&ScenarioLine], real: &Service) -> bool {
         let trial = self.service(lines, Luck::OWN, self.until);
-        trial.is_ok_and(|service| service == *real)
+        if trial.is_err() {
+            self.skipped
+                .push((OpenQuestion::BlamedLines, SearchLimit::TooLong));
+        }
+        trial.is_ok_and(|service| service.is_same_run(real))
     }
 
     /// Sets of suspects that bring the trouble about while the `absent` lines are left out. No set if it happens without all suspects.
@@ -233,8 +249,15 @@ impl<'a> Reruns<'a> {
         let mut sets = vec![self.smallest_set(question, &suspects, &absent)?];
         // Other lines may do the same.
         let question = question.with(question.sign.without_onset());
-        while let Some(found) = sets.last().filter(|_| sets.len() < MOST_SETS) {
+        while let Some(found) = sets.last() {
             suspects.retain(|group| !found.contains(&group[0]));
+            if sets.len() == MOST_SETS {
+                if !suspects.is_empty() {
+                    self.skipped
+                        .push((OpenQuestion::OtherCauses, SearchLimit::TooMany));
+                }
+                break;
+            }
             absent.extend(found);
             let runs = self.services(
                 &absent,

@@ -1,12 +1,12 @@
 //! Notes the answers that clients get, and finds clients that mostly get none while the cluster goes on.
 
+use super::facts::RunFacts;
 use super::hearing::Hearing;
 use super::mechanism::Mechanism;
-use super::quorum::passes;
-use super::service::{Effect, Spell};
+use super::service::{Effect, Period, Spell};
 use super::waiting;
-use raft_core::{Duration, NodeId};
-use raft_trace::{ClientId, ClusterState, Endpoint, Event, OpId, Outcome, Packet, TraceEvent, WorldTime};
+use raft_core::{Duration, NodeId, Role};
+use raft_trace::{ClientId, Endpoint, Event, OpId, OpenOperation, Packet, WorldTime};
 use std::collections::BTreeMap;
 
 /// So many operations without an answer are no chance.
@@ -16,16 +16,21 @@ const MANY_ANSWERS: u32 = 5;
 /// An operation that has been under way for so long counts as unanswered, unless elections take longer.
 const LONG_WAIT: Duration = Duration::secs(2);
 
+/// Even a single timeout is reported if the client waited this long, and one leader was working all the time.
+const NOTICEABLE_WAIT: Duration = Duration::millis(500);
+
 /// The cluster at one moment.
 #[derive(Clone, Copy)]
 pub(super) struct Scene<'a> {
     pub(super) at: WorldTime,
-    pub(super) cluster: &'a ClusterState,
+    pub(super) facts: &'a RunFacts,
     pub(super) hearing: &'a Hearing,
-    /// The server that a majority follows.
+    /// The working leader.
     pub(super) leader: Option<NodeId>,
-    /// When the latest leader got its majority.
-    pub(super) led_since: WorldTime,
+    /// Since when it has been working.
+    pub(super) leads_since: Option<WorldTime>,
+    /// When the cluster got its first working leader.
+    pub(super) first_led: Option<WorldTime>,
     /// Whether most of the time since then has a trouble of its own: there was no leader, or it served nobody.
     pub(super) is_explained: &'a dyn Fn(WorldTime) -> bool,
 }
@@ -33,21 +38,23 @@ pub(super) struct Scene<'a> {
 /// Follows the operations of all clients.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
-    running: BTreeMap<OpId, Running>,
+    routes: BTreeMap<OpId, Route>,
     records: BTreeMap<ClientId, Record>,
+    /// The operations that ended without a result.
+    failed: Vec<(ClientId, Period)>,
     /// When each client that asked got an answer.
     pub(super) answers: BTreeMap<ClientId, Vec<WorldTime>>,
 }
 
-/// An operation that is under way.
-#[derive(Clone, Copy, Debug)]
-struct Running {
-    client: ClientId,
-    since: WorldTime,
+/// Where the requests of an open operation went.
+#[derive(Clone, Debug, Default)]
+struct Route {
     /// The server that it asked first.
     first: Option<NodeId>,
     /// Whether it has asked a server while that was the leader.
     has_asked_leader: bool,
+    /// The leaders to which it was delivered, directly or forwarded.
+    reached: Vec<NodeId>,
 }
 
 /// What one client has got.
@@ -62,117 +69,142 @@ struct Record {
 #[derive(Clone, Debug)]
 struct Drought {
     spell: Spell,
+    failures: u32,
+    /// Whether one of the failures came after a [`NOTICEABLE_WAIT`].
+    is_noticeable: bool,
     answers: u32,
     answers_in_a_row: u32,
 }
 
 impl Clients {
-    /// Whether [`Clients::observe`] needs this event.
-    pub(super) fn need(event: &Event) -> bool {
-        matches!(
-            event,
-            Event::Invoked { .. }
-                | Event::Returned { .. }
-                | Event::Sent {
-                    packet: Packet::Request { .. } | Packet::Query { .. },
-                    ..
-                }
-        )
-    }
-
-    /// Processes an event. The scene shows the state before it. Returns the spell that it ends.
-    pub(super) fn observe(&mut self, event: &TraceEvent, scene: Scene<'_>) -> Option<Spell> {
-        match &event.event {
+    /// Follows the requests. `facts` is the state before the event, and `leader` its working leader.
+    pub(super) fn observe(&mut self, event: &Event, facts: &RunFacts, leader: Option<NodeId>) {
+        match event {
             Event::Invoked { client, op, .. } => {
-                let running = Running {
-                    client: *client,
-                    since: event.at,
-                    first: None,
-                    has_asked_leader: false,
-                };
-                self.running.insert(*op, running);
+                self.routes.insert(*op, Route::default());
                 self.answers.entry(*client).or_default();
             }
             Event::Sent {
                 packet: Packet::Request { op, to, .. } | Packet::Query { op, to, .. },
                 ..
             } => {
-                let running = self.running.get_mut(op)?;
-                running.first.get_or_insert(*to);
-                running.has_asked_leader |= scene.leader == Some(*to);
-            }
-            Event::Returned { client, op, outcome } => {
-                let running = self.running.remove(op)?;
-                let record = self.records.entry(*client).or_default();
-                if let Outcome::Ok { .. } = outcome {
-                    self.answers.entry(*client).or_default().push(event.at);
-                    return record.answered();
+                if let Some(route) = self.routes.get_mut(op) {
+                    route.first.get_or_insert(*to);
+                    route.has_asked_leader |= leader == Some(*to);
                 }
-                record.failed(running, scene);
+            }
+            Event::Delivered { message } if !self.routes.is_empty() => {
+                if let Some(flight) = facts.cluster.message(*message)
+                    && let Some(route) = requested(&flight.packet).and_then(|op| self.routes.get_mut(&op))
+                    && let Endpoint::Server(to) = flight.packet.to()
+                    && facts.server(to).is_some_and(|server| server.role == Role::Leader)
+                    && !route.reached.contains(&to)
+                {
+                    route.reached.push(to);
+                }
             }
             _ => {}
         }
-        None
     }
 
-    /// The spells of the clients that mostly get no answer now.
-    pub(super) fn unanswered(&self, scene: Scene<'_>) -> Vec<Spell> {
-        let election = scene.hearing.timeouts.map_or(0, |(_, longest)| 2 * longest.0);
-        let mut records = self.records.clone();
-        for running in self.running.values() {
-            if (scene.at - running.since).0 >= LONG_WAIT.0.max(election) {
-                records.entry(running.client).or_default().failed(*running, scene);
+    /// An operation succeeds. Returns the spell that this ends.
+    pub(super) fn answered(&mut self, client: ClientId, op: OpId, at: WorldTime) -> Option<Spell> {
+        self.routes.remove(&op);
+        self.answers.entry(client).or_default().push(at);
+        self.records.entry(client).or_default().answered()
+    }
+
+    /// An operation ends without a result. In the scene, it is still open.
+    pub(super) fn failed(&mut self, id: OpId, scene: Scene<'_>) {
+        if let Some(op) = scene.facts.operations.open().find(|op| op.id == id) {
+            self.failed.push((op.client, op.since..scene.at));
+            if !(scene.is_explained)(op.since) {
+                let mechanism = self.why_unanswered(op, scene);
+                self.records
+                    .entry(op.client)
+                    .or_default()
+                    .failed(op, mechanism, scene);
             }
         }
-        records.values_mut().filter_map(Record::end_drought).collect()
+        self.routes.remove(&id);
+    }
+
+    /// Whether a pending request has reached this leader.
+    pub(super) fn have_reached(&self, leader: Option<NodeId>) -> bool {
+        leader.is_some_and(|leader| self.routes.values().any(|route| route.reached.contains(&leader)))
+    }
+
+    /// The spells of the clients that mostly get no answer now, and all operations without a result so far.
+    pub(super) fn unanswered(&self, scene: Scene<'_>) -> (Vec<Spell>, Vec<(ClientId, Period)>) {
+        let election = scene.hearing.timeouts.map_or(0, |(_, longest)| 2 * longest.0);
+        let (mut records, mut failed) = (self.records.clone(), self.failed.clone());
+        for op in scene.facts.operations.open() {
+            failed.push((op.client, op.since..scene.at));
+            if (scene.at - op.since).0 >= LONG_WAIT.0.max(election) && !(scene.is_explained)(op.since) {
+                records
+                    .entry(op.client)
+                    .or_default()
+                    .failed(op, self.why_unanswered(op, scene), scene);
+            }
+        }
+        (
+            records.values_mut().filter_map(Record::end_drought).collect(),
+            failed,
+        )
+    }
+
+    fn why_unanswered(&self, op: &OpenOperation, scene: Scene<'_>) -> Mechanism {
+        if scene.first_led.is_none() {
+            return Mechanism::NoLeaderYet;
+        }
+        let (Some(leader), Some(route)) = (scene.leader, self.routes.get(&op.id)) else {
+            return Mechanism::Unknown;
+        };
+        let is_connected = scene
+            .facts
+            .topology
+            .connects(Endpoint::Client(op.client), Endpoint::Server(leader));
+        match route.first {
+            Some(server) if !route.has_asked_leader && route.reached.is_empty() && server != leader => {
+                Mechanism::AskedServer { server }
+            }
+            _ if !is_connected => Mechanism::ClientsCutOff { leader },
+            _ => waiting::why(scene, scene.at - op.since, self.have_reached(scene.leader)),
+        }
     }
 }
 
-impl Running {
-    /// Why it has brought no result.
-    fn mechanism(&self, scene: Scene<'_>) -> Mechanism {
-        let Scene {
-            at, cluster, hearing, ..
-        } = scene;
-        let Some(leader) = scene.leader else {
-            return Mechanism::NoLeaderYet;
-        };
-        let (client, there) = (Endpoint::Client(self.client), Endpoint::Server(leader));
-        match self.first {
-            Some(server) if !self.has_asked_leader && server != leader => Mechanism::AskedServer { server },
-            _ if !passes(cluster, client, there) || !passes(cluster, there, client) => {
-                Mechanism::ClientsCutOff { leader }
-            }
-            _ => waiting::why(cluster, hearing, leader, at, at - self.since),
-        }
+/// The operation that this packet asks for.
+fn requested(packet: &Packet) -> Option<OpId> {
+    match packet {
+        Packet::Request { op, .. } | Packet::Query { op, .. } => Some(*op),
+        Packet::Forwarded { packet, .. } => requested(packet),
+        _ => None,
     }
 }
 
 impl Record {
-    fn failed(&mut self, running: Running, scene: Scene<'_>) {
-        if (scene.is_explained)(running.since) {
-            return;
-        }
+    fn failed(&mut self, op: &OpenOperation, mechanism: Mechanism, scene: Scene<'_>) {
         self.failures += 1;
         let drought = self.drought.get_or_insert_with(|| Drought {
             spell: Spell {
-                client: Some(running.client),
-                ..Spell::new(
-                    Effect::NoAnswer,
-                    Mechanism::Unknown,
-                    running.since..scene.at,
-                    true,
-                )
+                client: Some(op.client),
+                ..Spell::new(Effect::NoAnswer, Mechanism::Unknown, op.since..scene.at, true)
             },
+            failures: 0,
+            is_noticeable: false,
             answers: 0,
             answers_in_a_row: 0,
         });
-        drought.spell.operations += 1;
+        drought.failures += 1;
+        drought.is_noticeable |= scene.at - op.since >= NOTICEABLE_WAIT
+            && scene.leads_since.is_some_and(|since| since <= op.since);
+        drought.spell.period.start = drought.spell.period.start.min(op.since);
         (drought.spell.period.end, drought.answers_in_a_row) = (scene.at, 0);
         let known = &mut drought.spell.mechanism;
-        match running.mechanism(scene) {
+        match mechanism {
             // An operation that began before the election had no leader to ask.
-            _ if *known == Mechanism::NoLeaderYet && running.since < scene.led_since => {}
+            _ if *known == Mechanism::NoLeaderYet && Some(op.since) < scene.first_led => {}
             mechanism if matches!(known, Mechanism::Unknown | Mechanism::NoLeaderYet) => *known = mechanism,
             _ => {}
         }
@@ -183,21 +215,24 @@ impl Record {
         let drought = self.drought.as_mut()?;
         drought.answers += 1;
         drought.answers_in_a_row += 1;
-        let is_over = drought.answers >= drought.spell.operations || drought.answers_in_a_row >= MANY_ANSWERS;
+        let is_over = drought.answers >= drought.failures || drought.answers_in_a_row >= MANY_ANSWERS;
         is_over.then(|| self.end_drought())?
     }
 
-    /// Ends the time without answers. Returns it if it was long, or if the client has mostly got no answer in the whole run.
+    /// Ends the time without answers. Returns it if it was long or noticeable, or if the client has mostly got no answer in the whole run.
     fn end_drought(&mut self) -> Option<Spell> {
         let Drought {
             mut spell,
+            failures,
+            is_noticeable,
             answers_in_a_row,
             ..
         } = self.drought.take()?;
         spell.lasts = answers_in_a_row == 0;
         // Every cluster starts without a leader.
         let is_usual = spell.mechanism == Mechanism::NoLeaderYet && !spell.lasts;
-        let matters = spell.operations >= MANY_FAILURES || self.failures > self.answers;
+        spell.is_sporadic = failures < MANY_FAILURES && self.failures <= self.answers;
+        let matters = !spell.is_sporadic || is_noticeable;
         (matters && !is_usual).then_some(spell)
     }
 }

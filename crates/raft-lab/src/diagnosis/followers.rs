@@ -1,10 +1,11 @@
 //! Finds followers that run and are connected, but do not reach the leader's log.
 
+use super::facts::RunFacts;
 use super::mechanism::Mechanism;
-use super::quorum::{connected, runs, stored_through};
+use super::quorum::stored_through;
 use super::service::{Effect, Spell};
-use raft_core::{Duration, Index, NodeId, ProgressState};
-use raft_trace::{ClusterState, ServerState, WorldTime};
+use raft_core::{Duration, Index, NodeId, ProgressState, Role};
+use raft_trace::{ServerState, WorldTime};
 
 /// A follower that got this many snapshots in a row does not catch up.
 const MANY_SNAPSHOTS: u32 = 3;
@@ -26,6 +27,8 @@ pub(super) struct Followers {
 struct Pursuit {
     /// How many snapshots it got in a row, and since when.
     snapshots: (u32, WorldTime),
+    /// Where its log began when the last of them was counted.
+    base: Index,
     /// The last look at which its lag was smallest, and the latest look.
     looks: Option<(Look, Look)>,
     /// When it was first seen with a larger lag.
@@ -51,17 +54,24 @@ impl Followers {
     /// A leader notes how far a follower is, and whether that is further than before. Returns the spell that this ends.
     pub(super) fn progress(
         &mut self,
-        follower: NodeId,
+        follower: &ServerState,
         state: ProgressState,
         is_further: bool,
         at: WorldTime,
     ) -> Option<Spell> {
-        let pursuit = &mut self.all[follower.0 as usize - 1];
+        let pursuit = &mut self.all[follower.id.0 as usize - 1];
+        let (base, _) = follower.log.base();
         match (state, &mut pursuit.snapshots) {
-            (ProgressState::Snapshot, (0, _)) => pursuit.snapshots = (1, at),
-            (ProgressState::Snapshot, (count, _)) => *count += u32::from(is_further),
+            (ProgressState::Snapshot, (0, _)) => (pursuit.snapshots, pursuit.base) = ((1, at), base),
+            (ProgressState::Snapshot, (count, _)) => {
+                // A late reply to earlier entries also moves the match index.
+                if is_further && base > pursuit.base {
+                    *count += 1;
+                    pursuit.base = base;
+                }
+            }
             _ => {
-                let ended = pursuit.one_snapshot_after_another(follower, at, false);
+                let ended = pursuit.one_snapshot_after_another(follower.id, at, false);
                 pursuit.snapshots.0 = 0;
                 return ended;
             }
@@ -70,18 +80,18 @@ impl Followers {
     }
 
     /// This leader has committed more entries.
-    pub(super) fn look(&mut self, cluster: &ClusterState, leader: &ServerState, at: WorldTime) {
+    pub(super) fn look(&mut self, facts: &RunFacts, leader: &ServerState, at: WorldTime) {
         if at < self.next_look {
             return;
         }
         self.next_look = at + BETWEEN_LOOKS;
         let committed = leader.commit_index;
-        for (pursuit, state) in self.all.iter_mut().zip(&cluster.servers) {
+        for (pursuit, state) in self.all.iter_mut().zip(&facts.cluster.servers) {
             let id = state.id;
-            let follows = id != leader.id
+            let follows = state.role != Role::Leader
                 && leader.configuration.is_member(id)
-                && runs(cluster, id)
-                && connected(cluster, leader.id, id);
+                && facts.topology.runs(id)
+                && facts.topology.connected(leader.id, id);
             let lag = committed.0.saturating_sub(stored_through(state).0);
             let now = Look { at, committed, lag };
             let since = pursuit.looks.filter(|(since, _)| lag > since.lag);
@@ -91,12 +101,17 @@ impl Followers {
     }
 
     /// The spells that last at this time.
-    pub(super) fn lasting(&self, now: WorldTime) -> impl Iterator<Item = Spell> {
-        (1..).map(NodeId).zip(&self.all).filter_map(move |(id, pursuit)| {
-            pursuit
-                .one_snapshot_after_another(id, now, true)
-                .or_else(|| pursuit.losing_ground(id, now))
-        })
+    pub(super) fn lasting(&self, facts: &RunFacts, now: WorldTime) -> impl Iterator<Item = Spell> {
+        facts
+            .cluster
+            .servers
+            .iter()
+            .zip(&self.all)
+            .filter_map(move |(state, pursuit)| {
+                pursuit
+                    .one_snapshot_after_another(state.id, now, true)
+                    .or_else(|| pursuit.losing_ground(state, now))
+            })
     }
 }
 
@@ -108,13 +123,15 @@ impl Pursuit {
     }
 
     /// It has long stored less than three quarters of what was committed meanwhile.
-    fn losing_ground(&self, server: NodeId, now: WorldTime) -> Option<Spell> {
+    fn losing_ground(&self, state: &ServerState, now: WorldTime) -> Option<Spell> {
         let ((since, last), slipped) = self.looks.zip(self.slipped)?;
+        // It may have caught up since the last commit.
+        let lag = last.committed.0.saturating_sub(stored_through(state).0);
         let (lost, new) = (
-            last.lag.saturating_sub(since.lag),
+            lag.saturating_sub(since.lag),
             last.committed.0.saturating_sub(since.committed.0),
         );
-        let mechanism = Mechanism::FallsBehind { server };
+        let mechanism = Mechanism::FallsBehind { server: state.id };
         (last.at - since.at >= LONG_LAG && lost > USUAL_LAG && 4 * lost > new)
             .then(|| Spell::new(Effect::Behind, mechanism, slipped..now, true))
     }

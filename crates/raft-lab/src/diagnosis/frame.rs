@@ -100,9 +100,17 @@ impl DiagnosisFrame {
             result: remedy.result.clone(),
             risk: remedy.risk.clone(),
         };
+        let mut remarks = diagnosis.remarks(&remedies);
+        let count = diagnosis.troubles.len();
+        if count > MOST_TROUBLES {
+            remarks.insert(
+                0,
+                format!("These are the first {MOST_TROUBLES} of {count} problems."),
+            );
+        }
         Some(DiagnosisFrame {
             voters: diagnosis.quorum.text(),
-            remarks: diagnosis.remarks(&remedies),
+            remarks,
             troubles: diagnosis
                 .troubles
                 .iter()

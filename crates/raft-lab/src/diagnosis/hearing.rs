@@ -1,11 +1,14 @@
 //! What each server has heard from its leader, as far as it explains why the server starts an election.
 
+use super::disks::DiskWaits;
+use super::facts::RunFacts;
 use super::mechanism::Mechanism;
-use super::quorum::{messages_wait, needed, passes, reaches_majority, runs};
-use super::service::{Period, length};
-use raft_core::{Body, Configuration, Duration, NodeId, Role, Term, Timer};
+use super::quorum::{messages_wait, needed};
+use super::service::length;
+use raft_core::{Body, Configuration, Duration, NodeId, Note, Role, Term, Timer};
 use raft_trace::{
-    ClusterState, Endpoint, Event, LostBecause, Packet, Seq, ServerState, TraceEvent, WorldTime,
+    Endpoint, Event, LostBecause, MessageId, Packet, Seq, ServerState, TimerState, TraceEvent, WorldTime,
+    is_quorum,
 };
 
 /// Follows timers, messages and disks.
@@ -15,35 +18,32 @@ pub(super) struct Hearing {
     /// The highest term in which an election was started, and why. `None`: the operator or the old leader told the server to, or there had
     /// never been a leader.
     newest: Option<(Term, Option<Mechanism>)>,
-    /// When a link or the network was last mended.
-    mended: Option<WorldTime>,
+    /// The highest term that has had a leader.
+    pub(super) last_won: Term,
     /// The shortest and the longest election timeout that a server drew.
     pub(super) timeouts: Option<(Duration, Duration)>,
-    /// Each time that a disk was busy for at least half of the shortest election timeout.
-    long_waits: Vec<(NodeId, Period)>,
-    /// The longest time that a disk needed for its writes since the last [`Hearing::forget_slowest`].
-    pub(super) disk: Duration,
-    /// The same for a message between two servers.
+    pub(super) disks: DiskWaits,
+    /// The highest latency of a message between servers since the last [`Hearing::forget_slowest`].
     pub(super) link: Duration,
 }
 
 /// What one server has heard.
 #[derive(Clone, Debug, Default)]
 struct Heard {
-    /// The event by which the election timer fired last, whether the operator caused that, and when the timer had been set.
-    fired: Option<(Seq, bool, WorldTime)>,
+    /// The event by which the election timer fired last, whether the operator caused that, and the timer.
+    fired: Option<(Seq, bool, TimerState)>,
     /// When another server last sent it entries or a heartbeat.
     sent: Option<WorldTime>,
-    /// When a message to it last got lost on a link that is not cut.
+    /// When it last sent something to another server.
+    spoke: Option<WorldTime>,
+    /// When a heartbeat to it last got lost on a link that is cut.
+    cut: Option<WorldTime>,
+    /// When a heartbeat to it last got lost on a link that is not cut.
     lost: Option<WorldTime>,
     /// When its process last went on after a pause.
     resumed: Option<WorldTime>,
-    /// Since when its disk has been busy.
-    disk: Option<WorldTime>,
-    /// How long its disk needed for the last writes.
-    last_disk: Duration,
-    /// How much longer its disk needs for the current writes, or the next ones.
-    stall: Duration,
+    /// When it last committed entries while it had applied all earlier ones.
+    applies_since: WorldTime,
     /// Whether a write has found no space.
     disk_full: bool,
     /// How long the last two messages from a leader travel.
@@ -53,9 +53,10 @@ struct Heard {
 }
 
 impl Hearing {
-    /// Processes an event. `cluster` is the state before it.
-    pub(super) fn observe(&mut self, event: &TraceEvent, cluster: &ClusterState) {
+    /// Processes an event. `facts` is the state before it.
+    pub(super) fn observe(&mut self, event: &TraceEvent, facts: &RunFacts) {
         let at = event.at;
+        self.disks.observe(event, &facts.cluster);
         match &event.event {
             Event::Began { servers, .. } => self.servers = vec![Heard::default(); *servers as usize],
             Event::TimerSet {
@@ -71,15 +72,15 @@ impl Hearing {
                 server,
                 timer: Timer::Election,
             } => {
-                let set = cluster.server(*server).and_then(|server| server.election_timer);
-                let set_at = set.map_or(at, |timer| timer.set_at);
-                self.server(*server).fired = Some((event.seq, event.cause.is_none(), set_at));
+                let set = facts.server(*server).and_then(|server| server.election_timer);
+                self.server(*server).fired = set.map(|timer| (event.seq, event.cause.is_none(), timer));
             }
             Event::Sent {
                 packet: Packet::Raft { message },
                 arrives,
                 ..
             } => {
+                self.server(message.from).spoke = Some(at);
                 if let Body::AppendEntries { .. } = message.body {
                     let heard = self.server(message.to);
                     heard.sent = Some(at);
@@ -94,52 +95,46 @@ impl Hearing {
                 because: LostBecause::Loss | LostBecause::LinkFull | LostBecause::Dropped,
             }
             | Event::Held { message } => {
-                if let Some(Endpoint::Server(to)) = cluster.message(*message).map(|m| m.packet.to()) {
+                if let Some(to) = heartbeat_receiver(facts, *message) {
                     self.server(to).lost = Some(at);
                 }
             }
-            Event::Healed | Event::LinkMended { .. } => self.mended = Some(at),
+            Event::Lost {
+                message,
+                because: LostBecause::Cut,
+            } => {
+                if let Some(to) = heartbeat_receiver(facts, *message) {
+                    self.server(to).cut = Some(at);
+                }
+            }
+            Event::Committed { server, .. }
+                if facts
+                    .server(*server)
+                    .is_some_and(|state| state.last_applied == state.commit_index) =>
+            {
+                self.server(*server).applies_since = at;
+            }
+            Event::Noted {
+                note:
+                    Note::Became {
+                        role: Role::Leader,
+                        term,
+                    },
+                ..
+            } => self.last_won = self.last_won.max(*term),
             Event::Resumed { server } => self.server(*server).resumed = Some(at),
-            Event::DiskStalled { server, by } => self.server(*server).stall.0 += by.0,
-            Event::Written { server, .. } => {
-                self.server(*server).disk.get_or_insert(at);
-            }
-            Event::Synced { server, .. }
-            | Event::SyncClaimed { server, .. }
-            | Event::SyncPostponed { server, .. } => {
-                self.end_wait(*server, at);
-            }
             Event::DiskFull { server } => self.server(*server).disk_full = true,
-            Event::Crashed { server } | Event::PoweredOff { server, .. } => self.end_wait(*server, at),
             Event::Restarted { server } => *self.server(*server) = Heard::default(),
             _ => {}
         }
     }
 
-    fn end_wait(&mut self, id: NodeId, at: WorldTime) {
-        let heard = self.server(id);
-        let Some(since) = heard.disk.take() else {
-            return;
-        };
-        (heard.last_disk, heard.stall) = (at - since, Duration(0));
-        self.disk = self.disk.max(at - since);
-        if 2 * (at - since).0 >= self.shortest().0 {
-            self.long_waits.push((id, since..at));
+    /// For how long this server has had committed entries that it has not applied.
+    pub(super) fn backlog_age(&self, state: &ServerState, at: WorldTime) -> Duration {
+        if state.last_applied >= state.commit_index {
+            return Duration(0);
         }
-    }
-
-    /// The whole length of the longest wait for the disk of this server that reaches into this period, as far as it is known now.
-    pub(super) fn longest_wait(&self, server: NodeId, period: &Period, now: WorldTime) -> Duration {
-        let later = &self.long_waits[self
-            .long_waits
-            .partition_point(|(_, wait)| wait.end <= period.start)..];
-        let ended = later
-            .iter()
-            .filter(|(id, _)| *id == server)
-            .map(|(_, wait)| wait.clone());
-        let open = self.disk_busy_since(server).map(|since| since..now);
-        let waits = ended.chain(open).take_while(|wait| wait.start < period.end);
-        waits.map(|wait| length(&wait)).max().unwrap_or_default()
+        at - self.servers[place(state.id)].applies_since
     }
 
     /// How the events tell that this leader went down.
@@ -148,54 +143,43 @@ impl Hearing {
         Mechanism::LeaderStopped { leader, disk_full }
     }
 
-    /// Begins to look for the slowest disk and message again.
-    pub(super) fn forget_slowest(&mut self) {
-        (self.disk, self.link) = (Duration(0), Duration(0));
-    }
-
-    /// Since when this disk has been busy.
-    pub(super) fn disk_busy_since(&self, id: NodeId) -> Option<WorldTime> {
-        self.servers.get(place(id))?.disk
-    }
-
-    /// How long this disk needs: for its current writes so far, or for the last ones if they took longer.
-    fn disk_takes(&self, id: NodeId, at: WorldTime) -> Duration {
-        let heard = &self.servers[place(id)];
-        heard
-            .last_disk
-            .max(heard.disk.map_or(Duration(0), |since| at - since))
-    }
-
-    /// The longest time that a disk has needed since [`Hearing::forget_slowest`], finished or not.
-    pub(super) fn disk_until(&self, at: WorldTime) -> Duration {
-        let busy = self.servers.iter().filter_map(|heard| heard.disk);
-        busy.map(|since| Duration(at.0.saturating_sub(since.0)))
-            .fold(self.disk, Ord::max)
-    }
-
-    /// Whether this disk is at work, and needs at least half of this time.
-    pub(super) fn disk_is_slow(&self, id: NodeId, at: WorldTime, time: Duration) -> bool {
-        self.disk_busy_since(id).is_some() && 2 * self.disk_takes(id, at).0 >= time.0
+    /// Begins to look for the slowest disk and message again. Messages in flight still count.
+    pub(super) fn forget_slowest(&mut self, facts: &RunFacts) {
+        (self.disks.slowest, self.link) = (Duration(0), Duration(0));
+        for flight in facts
+            .cluster
+            .in_flight
+            .iter()
+            .filter(|flight| flight.original.is_none())
+        {
+            if let Packet::Raft { message } = &flight.packet
+                && !matches!(message.body, Body::InstallSnapshot { .. })
+            {
+                self.link = self.link.max(flight.arrives - flight.sent_at);
+            }
+        }
     }
 
     /// Whether the disk of this server or the link to it will take at least this time.
     pub(super) fn is_held_up(&self, id: NodeId, at: WorldTime, time: Duration) -> bool {
-        let Heard {
-            disk, stall, delays, ..
-        } = &self.servers[place(id)];
-        let busy = disk.map_or(Duration(0), |since| at - since);
-        busy.max(*stall) >= time || delays[0].min(delays[1]) >= time
+        let Heard { delays, sent, .. } = &self.servers[place(id)];
+        let is_in_flight = sent.is_some_and(|sent| sent + delays[1] > at);
+        self.disks.hangs(id, at, time) || is_in_flight && delays[0].min(delays[1]) >= time
     }
 
     /// Why votes come too late, if they need longer than an election timeout.
-    pub(super) fn why_late(&self, cluster: &ClusterState, at: WorldTime) -> Option<Mechanism> {
-        let known = cluster
+    pub(super) fn why_late(&self, facts: &RunFacts, at: WorldTime) -> Option<Mechanism> {
+        let known = facts
+            .cluster
             .servers
             .iter()
             .filter(|server| server.up)
             .max_by_key(|server| server.log.last_term())?;
-        let voters = known.configuration.all_voters().filter(|id| runs(cluster, *id));
-        let mut disks: Vec<(Duration, NodeId)> = voters.map(|id| (self.disk_takes(id, at), id)).collect();
+        let voters = known
+            .configuration
+            .all_voters()
+            .filter(|id| facts.topology.runs(*id));
+        let mut disks: Vec<(Duration, NodeId)> = voters.map(|id| (self.disks.takes(id, at), id)).collect();
         disks.sort_unstable();
         // The election waits for the slowest disk of the fastest majority.
         let (disk, _) = *disks.get(needed(known.configuration.voters.len()) - 1)?;
@@ -214,21 +198,22 @@ impl Hearing {
     }
 
     /// Why this leader has heard from no majority.
-    pub(super) fn why_unheard(&self, cluster: &ClusterState, leader: NodeId, at: WorldTime) -> Mechanism {
-        let voters = cluster
-            .server(leader)
-            .into_iter()
-            .flat_map(|state| state.configuration.all_voters());
+    pub(super) fn why_unheard(&self, facts: &RunFacts, leader: NodeId, at: WorldTime) -> Mechanism {
+        let Some(ServerState { configuration, .. }) = facts.server(leader) else {
+            return Mechanism::Unknown;
+        };
         // The messages of the leader wait in front of a process that waits for its disk.
         let is_silent = |id: &NodeId| {
             *id != leader
-                && runs(cluster, *id)
-                && self.disk_is_slow(*id, at, self.shortest())
-                && messages_wait(cluster, *id, at, self.shortest())
+                && facts.topology.runs(*id)
+                && self.disks.is_slow(*id, at, self.shortest())
+                && self.servers[place(*id)].spoke <= self.disks.busy_since(*id)
+                && messages_wait(facts, *id, at, self.shortest())
         };
-        let servers: Vec<NodeId> = voters.filter(is_silent).collect();
-        match servers.is_empty() {
-            _ if !reaches_majority(cluster, leader) => Mechanism::LeaderCutOff { leader },
+        let servers: Vec<NodeId> = configuration.all_voters().filter(is_silent).collect();
+        let can_reply =
+            |id| facts.topology.runs(id) && facts.topology.connected(leader, id) && !servers.contains(&id);
+        match is_quorum(configuration, can_reply) {
             true => Mechanism::LateReplies { leader },
             false => Mechanism::SilentFollowers { leader, servers },
         }
@@ -236,24 +221,24 @@ impl Hearing {
 
     /// How long it takes to ask for a vote and to get it: two writes and two messages.
     pub(super) fn round(&self) -> Duration {
-        Duration(2 * (self.disk.0 + self.link.0))
+        Duration(2 * (self.disks.slowest.0 + self.link.0))
     }
 
-    /// A server becomes a candidate, or asks whether it could win. `cluster` is the state before that. `led` is the server that a majority
+    /// A server becomes a candidate, or asks whether it could win. `facts` is the state before that. `led` is the server that a majority
     /// followed last, with the configuration that it had.
     pub(super) fn begin_election(
         &mut self,
         event: &TraceEvent,
         (by, role, term): (NodeId, Role, Term),
-        cluster: &ClusterState,
+        facts: &RunFacts,
         led: Option<(NodeId, &Configuration)>,
     ) {
         // A server that asked first has already said why.
-        let asked = cluster
+        let asked = facts
             .server(by)
             .is_some_and(|server| server.role == Role::PreCandidate);
         if !asked || role == Role::PreCandidate {
-            self.server(by).why = self.why(event, by, cluster, led);
+            self.server(by).why = self.why(event, by, facts, led);
         }
         if role == Role::Candidate && self.newest.as_ref().is_none_or(|(newest, _)| *newest < term) {
             self.newest = Some((term, self.servers[place(by)].why.clone()));
@@ -275,45 +260,49 @@ impl Hearing {
         &self,
         event: &TraceEvent,
         by: NodeId,
-        cluster: &ClusterState,
+        facts: &RunFacts,
         led: Option<(NodeId, &Configuration)>,
     ) -> Option<Mechanism> {
         let heard = &self.servers[place(by)];
-        let (fired, by_hand, set_at) = heard.fired?;
+        let (fired, by_hand, TimerState { set_at, deadline }) = heard.fired?;
         let (leader, configuration) = led?;
         if event.cause != Some(fired) || by_hand {
             return None;
         }
         let since = |time: Option<WorldTime>| time.is_some_and(|time| time >= set_at);
-        let state = cluster.server(leader)?;
-        let waits_for_disk = |id| {
-            self.disk_busy_since(id)
-                .is_some_and(|busy| busy <= set_at + self.shortest())
+        let state = facts.server(leader)?;
+        let is_blocked = || {
+            let wait = self.disks.longest_wait(leader, &(set_at..event.at), event.at);
+            state
+                .heartbeat_timer
+                .is_some_and(|timer| timer.deadline < event.at)
+                && wait.is_some_and(|wait| 4 * length(&wait).0 >= self.shortest().0)
         };
         Some(match state {
             _ if !configuration.is_voter(by) => Mechanism::Removed { server: by },
-            ServerState { up: false, .. } => self.stopped(leader),
+            // This election can only depose a later leader.
+            ServerState { up: false, .. } => Mechanism::Unknown,
             ServerState { paused: true, .. } => Mechanism::LeaderPaused { leader },
-            _ if !passes(cluster, Endpoint::Server(leader), Endpoint::Server(by)) => {
+            _ if !facts
+                .topology
+                .passes(Endpoint::Server(leader), Endpoint::Server(by)) =>
+            {
                 Mechanism::Deaf { server: by }
             }
             _ if by == leader || state.role != Role::Leader => return None,
-            _ if since(self.mended) => Mechanism::Deaf { server: by },
-            _ if since(heard.resumed) => Mechanism::StoodStill { server: by },
-            _ if !since(heard.sent) && waits_for_disk(leader) => Mechanism::SilentDisk { leader },
+            _ if since(heard.cut) => Mechanism::Deaf { server: by },
+            _ if heard.resumed >= Some(deadline) => Mechanism::StoodStill { server: by },
+            _ if !since(heard.sent) && is_blocked() => Mechanism::SilentDisk { leader },
             _ if !since(heard.sent) => Mechanism::RareHeartbeats,
             _ if since(heard.lost) => Mechanism::LostMessages,
-            _ if self.is_under_way(cluster, leader, by) => match 2 * self.link.0 >= self.shortest().0 {
-                true => Mechanism::SlowLinks,
-                false => Mechanism::RareHeartbeats,
-            },
+            _ if self.is_under_way(facts, leader, by) => Mechanism::SlowLinks,
             _ => return None,
         })
     }
 
-    fn is_under_way(&self, cluster: &ClusterState, from: NodeId, to: NodeId) -> bool {
+    fn is_under_way(&self, facts: &RunFacts, from: NodeId, to: NodeId) -> bool {
         let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
-        let mut messages = cluster.in_flight.iter();
+        let mut messages = facts.cluster.in_flight.iter();
         messages.any(|message| {
             message.packet.from() == from && message.packet.to() == to && message.held.is_none()
         })
@@ -329,23 +318,32 @@ impl Hearing {
     }
 }
 
+fn heartbeat_receiver(facts: &RunFacts, id: MessageId) -> Option<NodeId> {
+    match &facts.cluster.message(id)?.packet {
+        Packet::Raft { message } if matches!(message.body, Body::AppendEntries { .. }) => Some(message.to),
+        _ => None,
+    }
+}
+
 fn place(id: NodeId) -> usize {
     (id.0 as usize).wrapping_sub(1)
 }
 
 /// What took the leader away, now that the cluster notices an election that was started for this reason. While a server is cut off, nobody
 /// hears of its elections.
-pub(super) fn effect(why: Mechanism, cluster: &ClusterState, leader: NodeId) -> Mechanism {
+pub(super) fn effect(why: Mechanism, facts: &RunFacts, leader: NodeId) -> Mechanism {
     let Mechanism::Deaf { server } = why else {
         return why;
     };
-    let reaches = |from, to| passes(cluster, Endpoint::Server(from), Endpoint::Server(to));
+    let reaches = |from, to| {
+        facts
+            .topology
+            .passes(Endpoint::Server(from), Endpoint::Server(to))
+    };
     if reaches(leader, server) {
         return Mechanism::Returned { server };
     }
-    if !reaches_majority(cluster, leader) {
-        Mechanism::LeaderCutOff { leader }
-    } else if reaches(server, leader) {
+    if reaches(server, leader) {
         Mechanism::Deaf { server }
     } else {
         let (a, b) = (server.min(leader), server.max(leader));

@@ -3,12 +3,12 @@
 use super::cause::Cause;
 use super::lines::{LineKind, Lines, ScenarioLine};
 use super::mechanism::Mechanism;
+use super::not_judged::{NotJudged, OpenQuestion, SearchLimit};
+use super::observer::Observer;
 use super::reruns::{Luck, Reruns};
 use super::service::{Effect, Service, Spell, length};
 use super::trial::{Budget, TooLong};
 use super::trouble::Trouble;
-use raft_core::NodeId;
-use raft_trace::WorldTime;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -23,6 +23,22 @@ pub(super) struct Investigation<'a> {
     reruns: Reruns<'a>,
 }
 
+/// Spells with their cause, and the checks that its search skipped.
+struct BlamedSpells {
+    spells: Vec<Spell>,
+    cause: Cause,
+    skipped: Vec<(OpenQuestion, SearchLimit)>,
+}
+
+impl BlamedSpells {
+    fn is_same_trouble(&self, other: &BlamedSpells) -> bool {
+        let (a, b) = (&self.spells[0], &other.spells[0]);
+        a.effect == b.effect
+            && self.cause == other.cause
+            && (!self.cause.sets().is_empty() || a.mechanism == b.mechanism)
+    }
+}
+
 impl<'a> Investigation<'a> {
     /// `events` is the size of the real run.
     pub(super) fn new(lines: &'a Lines, real: Service, budget: Budget, events: u64) -> Investigation<'a> {
@@ -35,10 +51,7 @@ impl<'a> Investigation<'a> {
     }
 
     /// Adds the spells in which clients got far fewer answers than without the faults.
-    pub(super) fn compare_answers(
-        &mut self,
-        leader_before: impl Fn(WorldTime) -> Option<NodeId>,
-    ) -> Result<(), TooLong> {
+    pub(super) fn compare_answers(&mut self, observer: &Observer) -> Result<(), TooLong> {
         let faults: Vec<&ScenarioLine> = self.reruns.lines.of_kind(LineKind::Fault).collect();
         if faults.is_empty() || self.real.answers.is_empty() {
             return Ok(());
@@ -52,10 +65,8 @@ impl<'a> Investigation<'a> {
             .filter_map(|slump| self.real.unexplained(slump, &healthy))
             .collect();
         for slump in &mut slumps {
-            // This is told only if the cause turns out to be a line about this disk.
-            let leader =
-                leader_before(slump.period.start).filter(|id| leader_before(slump.period.end) == Some(*id));
-            slump.mechanism = leader.map_or(Mechanism::Unknown, |leader| Mechanism::HungDisk { leader });
+            // This is reported only if the cause turns out to be a line about one of these disks.
+            slump.mechanism = observer.busy_disks(&slump.period);
         }
         self.real.spells.extend(slumps);
         self.healthy = Some(healthy);
@@ -63,41 +74,63 @@ impl<'a> Investigation<'a> {
     }
 
     /// What went wrong, in the order of [`Diagnosis::troubles`](super::Diagnosis::troubles).
-    pub(super) fn troubles(mut self) -> Vec<Trouble> {
-        let mut merged: Vec<(Vec<Spell>, Cause)> = Vec::new();
-        for (place, mut spells) in self.series().into_iter().enumerate() {
-            let trouble = self.trouble(&spells, Cause::Untried);
-            let found =
-                (place < MOST_TRIED).then(|| self.reruns.cause(&trouble, &self.real, self.healthy.as_ref()));
-            let cause = found.and_then(Result::ok).unwrap_or(Cause::Untried);
-            if trouble.effect == Effect::FewAnswers && cause.sets().is_empty() {
-                spells
-                    .iter_mut()
-                    .for_each(|spell| spell.mechanism = Mechanism::Unknown);
-            }
-            let is_same = |(others, known): &&mut (Vec<Spell>, Cause)| {
-                let (a, b) = (&others[0], &spells[0]);
-                a.effect == b.effect
-                    && *known == cause
-                    && (!cause.sets().is_empty() || a.mechanism == b.mechanism)
-            };
-            match merged.iter_mut().find(is_same) {
-                Some((others, _)) => others.extend(spells),
-                None => merged.push((spells, cause)),
+    /// Adds the questions that stay open to `not_judged`.
+    pub(super) fn troubles(mut self, not_judged: &mut Vec<NotJudged>) -> Vec<Trouble> {
+        self.real.drop_accounted_timeouts();
+        let mut merged: Vec<BlamedSpells> = Vec::new();
+        for (place, spells) in self.series().into_iter().enumerate() {
+            let next = self.blame(spells, place);
+            match merged.iter_mut().find(|known| known.is_same_trouble(&next)) {
+                Some(known) => {
+                    known.spells.extend(next.spells);
+                    known.skipped.extend(next.skipped);
+                }
+                None => merged.push(next),
             }
         }
-        let mut troubles: Vec<Trouble> = merged
+        let mut troubles: Vec<_> = merged
             .into_iter()
-            .map(|(spells, cause)| self.trouble(&spells, cause))
+            .map(|blamed| (self.trouble(&blamed.spells, blamed.cause), blamed.skipped))
             .collect();
-        troubles.sort_by_key(|trouble| {
+        troubles.sort_by_key(|(trouble, _)| {
             (
                 trouble.effect == Effect::Behind,
                 !trouble.lasts,
                 Reverse(trouble.total),
             )
         });
-        troubles
+        for (place, (_, skipped)) in troubles.iter().enumerate() {
+            for (what, because) in skipped {
+                NotJudged::add(not_judged, *what, *because, Some(place));
+            }
+        }
+        troubles.into_iter().map(|(trouble, _)| trouble).collect()
+    }
+
+    /// Searches for the cause of the series at this position.
+    fn blame(&mut self, mut spells: Vec<Spell>, place: usize) -> BlamedSpells {
+        let trouble = self.trouble(&spells, Cause::Untried);
+        let found = if place < MOST_TRIED {
+            let found = self.reruns.cause(&trouble, &self.real, self.healthy.as_ref());
+            found.map_err(SearchLimit::from)
+        } else {
+            Err(SearchLimit::TooMany)
+        };
+        let skipped = std::mem::take(&mut self.reruns.skipped);
+        let (cause, skipped) = match found {
+            Ok(cause) => (cause, skipped),
+            Err(limit) => (Cause::Untried, vec![(OpenQuestion::Cause, limit)]),
+        };
+        if trouble.effect == Effect::FewAnswers && cause.sets().is_empty() {
+            for spell in &mut spells {
+                spell.mechanism = Mechanism::Unknown;
+            }
+        }
+        BlamedSpells {
+            spells,
+            cause,
+            skipped,
+        }
     }
 
     /// Puts the spells together that look alike and have no fault between them. First come those that last, then the longest.

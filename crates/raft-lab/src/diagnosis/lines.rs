@@ -114,6 +114,10 @@ impl Lines {
         Lines { scenario, all }
     }
 
+    pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = &ScenarioLine> {
+        self.all.iter()
+    }
+
     pub(super) fn of_kind(&self, kind: LineKind) -> impl Iterator<Item = &ScenarioLine> {
         self.all.iter().filter(move |line| line.kind == kind)
     }

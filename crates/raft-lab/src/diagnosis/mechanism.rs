@@ -56,7 +56,7 @@ pub enum Mechanism {
         /// The other.
         b: NodeId,
     },
-    /// A follower's process stood still for longer than its election timeout.
+    /// A follower's election timer expired while its process was paused.
     StoodStill {
         /// The follower.
         server: NodeId,
@@ -68,7 +68,7 @@ pub enum Mechanism {
     },
     /// The leader sent no heartbeat within an election timeout.
     RareHeartbeats,
-    /// The network lost heartbeats or votes.
+    /// The network lost or held back heartbeats.
     LostMessages,
     /// Messages take as long as election timeouts.
     SlowLinks,
@@ -76,7 +76,7 @@ pub enum Mechanism {
     SlowDisks,
     /// Several servers asked for votes at the same time.
     SplitVotes,
-    /// The leader heard from no majority for an election timeout and stepped down.
+    /// The leader heard from no majority in time and stepped down.
     LateReplies {
         /// The leader.
         leader: NodeId,
@@ -86,7 +86,7 @@ pub enum Mechanism {
         /// The leader.
         leader: NodeId,
     },
-    /// The leader's disk does not finish, but its heartbeats go on.
+    /// The leader waits for its disk, but stays the leader.
     HungDisk {
         /// The leader.
         leader: NodeId,
@@ -126,14 +126,14 @@ pub enum Mechanism {
         /// The leader.
         leader: NodeId,
     },
-    /// The leader hands over to a server and refuses everything meanwhile.
+    /// The leader hands over to a server.
     HandingOver {
         /// The leader.
         leader: NodeId,
         /// The server that is to lead.
         to: NodeId,
     },
-    /// The leader has committed all that it got, but clients wait.
+    /// No pending request has reached the leader.
     NotAsked {
         /// The leader.
         leader: NodeId,

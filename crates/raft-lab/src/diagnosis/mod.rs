@@ -6,12 +6,16 @@
 
 mod cause;
 mod clients;
+mod disks;
+mod facts;
 mod followers;
 mod frame;
 mod hearing;
 mod investigation;
+mod leader_change;
 mod lines;
 mod mechanism;
+mod not_judged;
 mod observer;
 mod orders;
 mod outage;
@@ -31,13 +35,14 @@ pub use cause::Cause;
 pub use frame::DiagnosisFrame;
 pub use lines::{ScenarioLine, without};
 pub use mechanism::{Measured, Mechanism};
+pub use not_judged::{NotJudged, OpenQuestion, SearchLimit};
 pub use observer::Observer;
 pub(crate) use orders::Orders;
 pub use orders::RefusedOrder;
-pub use quorum::{Away, Missing, Quorum, connected, passes};
+pub use quorum::{Away, Missing, Quorum};
 pub use remedy::{Remedies, Remedy, When, remedies};
 pub use service::Effect;
-pub use trouble::Trouble;
+pub use trouble::{Occurrence, Trouble};
 
 use crate::Run;
 use investigation::Investigation;
@@ -66,10 +71,12 @@ pub struct Diagnosis {
     pub refused: Vec<RefusedOrder>,
     /// What went wrong: first what still does, then the longest. Followers that stay behind come last, because clients do not notice them.
     pub troubles: Vec<Trouble>,
-    /// Whether the run has faults and clients, but is too long to compare their answers with those of a run without the faults.
-    pub is_uncompared: bool,
-    /// The longest time from the loss of a leader until the next one committed something. A client that was already waiting counts from
-    /// when it began to wait.
+    /// The questions that it leaves open.
+    pub not_judged: Vec<NotJudged>,
+    /// The total time without a working leader. It includes the first election, and other outages that are no trouble.
+    pub without_working_leader: Duration,
+    /// The longest time from the loss of a working leader until the leader of another term committed its first entry, or had none to
+    /// commit. Outages that mostly lacked a majority do not count.
     pub longest_change: Option<Duration>,
 }
 
@@ -86,32 +93,33 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
         Budget::of(scenario),
         run.events(),
     );
-    let is_compared = investigation
-        .compare_answers(|at| observer.leader_before(at))
-        .is_ok();
+    let mut not_judged = Vec::new();
+    if investigation.compare_answers(observer).is_err() {
+        NotJudged::add(&mut not_judged, OpenQuestion::Answers, SearchLimit::TooLong, None);
+    }
+    let mut troubles = investigation.troubles(&mut not_judged);
+    for trouble in &mut troubles {
+        trouble.is_mechanism_current =
+            (trouble.lasts || trouble.mechanism.is_disturbance()) && observer.still_holds(&trouble.mechanism);
+    }
+    let quorum = observer.able_voters(until, run.world().settings());
+    if quorum.is_lower_bound {
+        NotJudged::add(&mut not_judged, OpenQuestion::MayFail, SearchLimit::TooMany, None);
+    }
     Some(Diagnosis {
         until,
-        quorum: observer.able_voters(until, run.world().settings()),
+        quorum,
         leader: observer.leader(),
         removed: observer.removed_candidates(),
         refused: observer.refused_orders().to_vec(),
-        troubles: investigation.troubles(),
-        is_uncompared: !is_compared,
+        troubles,
+        not_judged,
+        without_working_leader: observer.without_working_leader(until),
         longest_change: observer.longest_change(),
     })
 }
 
 impl Diagnosis {
-    /// How long the troubles without a working leader lasted. That includes the time until the followers miss a leader that is cut off.
-    #[must_use]
-    pub fn without_working_leader(&self) -> Duration {
-        let troubles = self
-            .troubles
-            .iter()
-            .filter(|trouble| trouble.effect == Effect::NoLeader);
-        Duration(troubles.map(|trouble| trouble.total.0).sum())
-    }
-
     /// What an operator should know beside the troubles and their remedies, in sentences.
     #[must_use]
     pub fn remarks(&self, remedies: &Remedies) -> Vec<String> {
@@ -137,14 +145,13 @@ impl Diagnosis {
                 "{server} was removed, but does not know it, and asks for votes."
             ));
         }
-        if self.is_uncompared {
-            remarks.push(
-                "The run is too long to compare its answers with those of a run without its faults.".into(),
-            );
-        }
-        if remedies.is_cut_short {
-            remarks.push("The run is too long to try every remedy: let it end earlier.".into());
-        } else if remedies.found.is_empty() && !self.troubles.is_empty() {
+        remarks.extend(
+            self.not_judged
+                .iter()
+                .chain(&remedies.not_judged)
+                .map(NotJudged::text),
+        );
+        if remedies.found.is_empty() && remedies.not_judged.is_empty() && !self.troubles.is_empty() {
             remarks.push("No remedy was found.".into());
         }
         remarks

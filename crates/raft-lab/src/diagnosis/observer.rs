@@ -1,23 +1,27 @@
 //! Follows a run, and finds the spells without a leader or without progress.
 
+mod evidence;
+
 use super::clients::{Clients, Scene};
+use super::facts::RunFacts;
 use super::followers::Followers;
 use super::hearing::{Hearing, effect};
+use super::leader_change::LeaderChanges;
 use super::mechanism::{Measured, Mechanism};
 use super::orders::{Orders, RefusedOrder};
 use super::outage::Outage;
-use super::quorum::{self, Quorum, reaches_majority, runs};
+use super::quorum::{Quorum, is_cut_off};
 use super::reserve::Reserve;
 use super::service::{Effect, Service, Spell, length};
 use super::waiting::{self, Waiting};
-use raft_core::{Configuration, Duration, NodeId, Note, Role};
+use raft_core::{Configuration, Duration, Entry, Index, NodeId, Note, Role, Term};
 use raft_scenario::Settings;
-use raft_trace::{ClusterState, Event, TraceEvent, WorldTime};
+use raft_trace::{Event, OpId, Outcome, TraceEvent, WorldTime};
 
 /// Follows a run from its first event.
 #[derive(Clone, Debug, Default)]
 pub struct Observer {
-    cluster: ClusterState,
+    facts: RunFacts,
     hearing: Hearing,
     waiting: Waiting,
     clients: Clients,
@@ -26,22 +30,30 @@ pub struct Observer {
     reserve: Reserve,
     /// The last time without a leader or without progress that has a trouble.
     explained: Option<(WorldTime, WorldTime)>,
-    /// The server that a majority follows, or followed last, and its configuration.
+    /// The working leader, or the last one, and its configuration.
     led: Option<(NodeId, Configuration)>,
-    /// Since when it has been followed. `None` without a leader.
+    /// Its term.
+    term: Term,
+    /// Since when it has been working. `None` without a leader.
     leads_since: Option<WorldTime>,
-    /// Each server that a majority began to follow, and when.
-    reigns: Vec<(WorldTime, NodeId)>,
+    /// Each change of the working leader or of its configuration.
+    reigns: Vec<(WorldTime, NodeId, Configuration)>,
     outage: Option<Outage>,
-    /// Since when the leader has reached no majority.
-    cut_off: Option<WorldTime>,
+    /// The total length of the outages that have ended.
+    outages: Duration,
+    /// When a leader last committed entries, that leader, and its commit index.
+    last_commit: (WorldTime, NodeId, Index),
+    /// The last entry that was committed before a disk first lost its data.
+    endangered: Option<(Index, Entry)>,
     /// The leader that has just found that no majority answers it.
     heard_nobody: Option<NodeId>,
     /// Clients wait although there is a leader.
     stall: Option<(WorldTime, Mechanism)>,
-    /// When the service ended with the last leader, if no other one has committed anything since.
-    change: Option<WorldTime>,
-    longest_change: Option<Duration>,
+    /// Why clients waited when the last of them gave up.
+    why_given_up: Option<Mechanism>,
+    changes: LeaderChanges,
+    /// The time of the last event.
+    now: WorldTime,
     /// The spells that have ended.
     spells: Vec<Spell>,
     messages: u64,
@@ -51,26 +63,43 @@ impl Observer {
     /// Processes the next event.
     pub fn observe(&mut self, event: &TraceEvent) {
         let at = event.at;
-        self.hearing.observe(event, &self.cluster);
-        if let Event::Noted { server, note } = &event.event {
-            self.note(event, *server, note);
+        if at > self.now {
+            // An outage ends only here, because a leader that is lost again at the same instant has served nobody.
+            if self.leads_since.is_some() && self.outage.is_some() {
+                self.end_outage(self.now);
+            }
+            self.changes = self.changes_so_far();
+            self.now = at;
+            self.look_for_stall(at);
+        }
+        self.hearing.observe(event, &self.facts);
+        match &event.event {
+            Event::Began { servers, .. } => self.followers = Followers::new(*servers),
+            Event::Noted { server, note } => self.note(event, *server, note),
+            Event::Returned {
+                client,
+                op,
+                outcome: Outcome::Ok { .. },
+            } => {
+                let ended = self.clients.answered(*client, *op, at);
+                self.add(ended);
+            }
+            Event::Returned { op, .. } => self.gave_up(*op, at),
+            Event::Wiped { .. } | Event::BackupRestored { .. } if self.endangered.is_none() => {
+                let (_, leader, index) = self.last_commit;
+                let entry = self.facts.server(leader).and_then(|state| state.log.get(index));
+                self.endangered = entry.map(|entry| (index, entry.clone()));
+            }
+            _ => {}
         }
         if let Some(outage) = &mut self.outage {
-            outage.observe(event, &self.cluster, &self.hearing);
+            outage.observe(event, &self.facts, &self.hearing);
         }
         self.orders.observe(event);
         self.messages += u64::from(matches!(event.event, Event::Sent { .. }));
-        if Clients::need(&event.event) {
-            let mut clients = std::mem::take(&mut self.clients);
-            let ended = self.with_scene(at, |scene| clients.observe(event, scene));
-            self.clients = clients;
-            self.add(ended);
-        }
-        self.cluster.apply(event);
-        if let Event::Began { servers, .. } = &event.event {
-            self.followers = Followers::new(*servers);
-        }
-        if can_change_leader(&event.event) {
+        self.clients
+            .observe(&event.event, &self.facts, self.working_leader());
+        if self.facts.observe(event) || changes_voters(&event.event) {
             self.look_for_leader(event);
             if let Event::Noted {
                 note: Note::Became { .. },
@@ -80,63 +109,72 @@ impl Observer {
                 self.heard_nobody = None;
             }
         }
-        if let Event::Committed { server, through } = event.event
-            && through > self.waiting.committed
-            && let Some((_, longest)) = self.hearing.timeouts
-        {
-            self.reserve.committed(at, through, longest);
-            if let Some(leader) = self.cluster.server(server) {
-                self.followers.look(&self.cluster, leader, at);
-            }
+        if let Event::Committed { server, .. } = event.event {
+            self.committed(server, at);
         }
-        if self.waiting.observe(event, &self.cluster) {
+        if self.waiting.is_ended_by(event) {
             self.end_stall(at);
-            if self.outage.is_none()
-                && let Some(since) = self.change.take()
-            {
-                self.longest_change = self.longest_change.max(Some(at - since));
-            }
         }
-        self.look_for_stall(at);
+        self.waiting.observe(event, &self.facts);
+    }
+
+    /// An operation is about to end without a result.
+    fn gave_up(&mut self, op: OpId, at: WorldTime) {
+        if self.stall.is_none() && self.facts.operations.open().len() == 1 {
+            self.why_given_up = self.stalled_since().map(|since| self.why_waiting(at, at - since));
+        }
+        let mut clients = std::mem::take(&mut self.clients);
+        self.with_scene(at, |scene| clients.failed(op, scene));
+        self.clients = clients;
+    }
+
+    /// Every commit of a leader is progress, also at an index that was committed before a loss of data.
+    fn committed(&mut self, server: NodeId, at: WorldTime) {
+        let Some(leader) = self
+            .facts
+            .server(server)
+            .filter(|state| state.role == Role::Leader)
+        else {
+            return;
+        };
+        self.last_commit = (at, server, leader.commit_index);
+        if let Some((_, longest)) = self.hearing.timeouts {
+            self.reserve.committed(at, leader.commit_index, longest);
+        }
+        self.followers.look(&self.facts, leader, at);
+        self.end_stall(at);
+        self.waiting.committed(at, &self.facts);
     }
 
     /// How the run has served its clients until this time, which is not before the last event.
     pub(super) fn service(&self, now: WorldTime) -> Service {
-        let outage = self
-            .outage
-            .as_ref()
-            .and_then(|outage| self.spell_of(outage, now, true));
+        let outage = self.outage.as_ref().and_then(|outage| {
+            self.spell_of(
+                outage,
+                self.leads_since.unwrap_or(now),
+                self.leads_since.is_none(),
+            )
+        });
         let stall = self.stall.clone().map(|(since, mechanism)| {
             let until = self.waiting.until(now);
             Spell::new(Effect::NoProgress, mechanism, since..until, until == now)
         });
-        let unanswered = self.with_scene(now, |scene| self.clients.unanswered(scene));
+        let (unanswered, failed) = self.with_scene(now, |scene| self.clients.unanswered(scene));
         let open = outage
             .into_iter()
             .chain(stall)
             .chain(unanswered)
-            .chain(self.followers.lasting(now));
+            .chain(self.followers.lasting(&self.facts, now));
         let mut spells = self.spells.clone();
         spells.extend(open.map(|spell| self.measure(spell)));
         for spell in &mut spells {
-            // A disk can go on writing long after the spell has ended.
-            let disks = match &spell.mechanism {
-                Mechanism::SilentDisk { .. } | Mechanism::VotersDisks { .. } => spell.mechanism.servers(),
-                Mechanism::SlowDisks => self.cluster.servers.iter().map(|state| state.id).collect(),
-                _ => continue,
-            };
-            let waits = disks
-                .into_iter()
-                .map(|id| self.hearing.longest_wait(id, &spell.period, now));
-            spell.measured.disk = waits
-                .max()
-                .filter(|wait| wait.0 > 0)
-                .unwrap_or(spell.measured.disk);
+            self.measure_disks(spell, now);
         }
         Service {
             until: now,
             spells,
             answers: self.clients.answers.clone(),
+            failed,
             messages: self.messages,
         }
     }
@@ -145,28 +183,35 @@ impl Observer {
     pub(super) fn able_voters(&self, now: WorldTime, settings: &Settings) -> Quorum {
         let mut quorum = self.quorum();
         self.reserve
-            .count(&mut quorum, (&self.cluster, &self.hearing), settings, now);
+            .count(&mut quorum, (&self.facts, &self.hearing), settings, now);
         quorum
     }
 
     /// The server that a majority follows.
     pub(super) fn leader(&self) -> Option<NodeId> {
+        self.facts.topology.followed_leader()
+    }
+
+    fn working_leader(&self) -> Option<NodeId> {
         self.leads_since.and(self.led.as_ref()).map(|(leader, _)| *leader)
     }
 
-    /// The last server that a majority followed before this time.
+    /// The last working leader before this time.
     pub(super) fn leader_before(&self, at: WorldTime) -> Option<NodeId> {
-        let earlier = &self.reigns[..self.reigns.partition_point(|(since, _)| *since < at)];
-        earlier.last().map(|(_, leader)| *leader)
+        self.reign_before(at).map(|(_, leader, _)| *leader)
+    }
+
+    fn reign_before(&self, at: WorldTime) -> Option<&(WorldTime, NodeId, Configuration)> {
+        self.reigns[..self.reigns.partition_point(|(since, ..)| *since < at)].last()
     }
 
     /// The servers that ask for votes, although they are no voters.
     pub(super) fn removed_candidates(&self) -> Vec<NodeId> {
-        let servers = self.cluster.servers.iter();
+        let servers = self.facts.cluster.servers.iter();
         let asking = servers.filter(|state| matches!(state.role, Role::Candidate | Role::PreCandidate));
         asking
             .map(|state| state.id)
-            .filter(|id| runs(&self.cluster, *id) && self.is_removed(*id))
+            .filter(|id| self.facts.topology.runs(*id) && self.is_removed_unawares(*id))
             .collect()
     }
 
@@ -175,7 +220,29 @@ impl Observer {
     }
 
     pub(super) fn longest_change(&self) -> Option<Duration> {
-        self.longest_change
+        self.changes_so_far().longest
+    }
+
+    /// Call this only between two instants: a new leader appends its first entry a few events after it has won.
+    fn changes_so_far(&self) -> LeaderChanges {
+        let mut changes = self.changes;
+        if let Some(leader) = self.working_leader().and_then(|id| self.facts.server(id)) {
+            changes.end_if_ready(leader, self.now);
+        }
+        changes
+    }
+
+    pub(super) fn without_working_leader(&self, now: WorldTime) -> Duration {
+        let end = self.leads_since.unwrap_or(now);
+        Duration(self.outages.0 + self.outage.as_ref().map_or(0, |outage| (end - outage.since).0))
+    }
+
+    fn is_removed_unawares(&self, id: NodeId) -> bool {
+        self.is_removed(id)
+            && self
+                .facts
+                .server(id)
+                .is_some_and(|state| state.configuration.is_voter(id))
     }
 
     fn is_removed(&self, id: NodeId) -> bool {
@@ -184,14 +251,9 @@ impl Observer {
             .is_some_and(|(_, configuration)| !configuration.is_voter(id))
     }
 
-    /// When the latest leader got its majority.
-    fn led_since(&self) -> WorldTime {
-        self.reigns.last().map_or(WorldTime(0), |(since, _)| *since)
-    }
-
     fn with_scene<T>(&self, at: WorldTime, look: impl FnOnce(Scene<'_>) -> T) -> T {
         let is_explained = |since: WorldTime| {
-            let is_trouble = |outage: &&Outage| outage.mechanism(at, &self.cluster, &self.hearing).is_some();
+            let is_trouble = |outage: &&Outage| outage.mechanism(at, &self.facts, &self.hearing).is_some();
             let outage = self
                 .outage
                 .as_ref()
@@ -206,10 +268,11 @@ impl Observer {
         };
         look(Scene {
             at,
-            cluster: &self.cluster,
+            facts: &self.facts,
             hearing: &self.hearing,
-            leader: self.leader(),
-            led_since: self.led_since(),
+            leader: self.working_leader(),
+            leads_since: self.leads_since,
+            first_led: self.reigns.first().map(|(since, ..)| *since),
             is_explained: &is_explained,
         })
     }
@@ -225,7 +288,7 @@ impl Observer {
                     .as_ref()
                     .map(|(leader, configuration)| (*leader, configuration));
                 self.hearing
-                    .begin_election(event, (id, *role, *term), &self.cluster, led);
+                    .begin_election(event, (id, *role, *term), &self.facts, led);
             }
             Note::Progress {
                 follower,
@@ -233,10 +296,13 @@ impl Observer {
                 match_index,
                 ..
             } => {
-                let known = self.cluster.server(id).map_or(&[][..], |leader| &leader.progress);
+                let known = self.facts.server(id).map_or(&[][..], |leader| &leader.progress);
                 let before = known.iter().find(|progress| progress.server == *follower);
                 let is_further = before.is_some_and(|before| before.match_index < *match_index);
-                let ended = self.followers.progress(*follower, *state, is_further, event.at);
+                let Some(follower) = self.facts.server(*follower) else {
+                    return;
+                };
+                let ended = self.followers.progress(follower, *state, is_further, event.at);
                 self.add(ended);
             }
             Note::QuorumLost => self.heard_nobody = Some(id),
@@ -248,52 +314,55 @@ impl Observer {
     fn look_for_leader(&mut self, event: &TraceEvent) {
         let at = event.at;
         self.follow_voters(&event.event);
-        match (quorum::leader(&self.cluster), self.leads_since) {
+        let working = self.facts.topology.working_leader();
+        match (working.and_then(|id| self.facts.server(id)), self.leads_since) {
             (Some(leader), since) => {
-                let configuration = self.cluster.server(leader).map(|server| &server.configuration);
-                if let Some(configuration) = configuration
-                    && self
-                        .led
-                        .as_ref()
-                        .is_none_or(|(id, known)| *id != leader || known != configuration)
-                {
-                    self.led = Some((leader, configuration.clone()));
+                let is_known = |(_, id, known): &(_, NodeId, Configuration)| {
+                    *id == leader.id && *known == leader.configuration
+                };
+                if since.is_none() || !self.reigns.last().is_some_and(is_known) {
+                    self.led = Some((leader.id, leader.configuration.clone()));
+                    self.reigns.push((at, leader.id, leader.configuration.clone()));
                 }
-                if since.is_none() || self.reigns.last().is_some_and(|(_, last)| *last != leader) {
-                    self.reigns.push((at, leader));
-                }
-                if since.is_none() {
-                    self.leads_since = Some(at);
-                    self.end_outage(at);
-                }
-                self.cut_off = (!reaches_majority(&self.cluster, leader)).then(|| self.cut_off.unwrap_or(at));
+                self.term = leader.term;
+                self.leads_since.get_or_insert(at);
             }
-            (None, Some(_)) => {
-                let trigger = self.trigger(event);
-                let useless = trigger
-                    .as_ref()
-                    .and_then(|trigger| self.useless_since(trigger, at));
-                let since = useless.map_or(at, |since| since.clamp(self.led_since(), at));
-                match &self.stall {
-                    // The time without a leader takes the place of the stall.
-                    Some((stalled, _))
-                        if since < at && since <= *stalled + self.grace_period().unwrap_or_default() =>
-                    {
-                        self.stall = None;
-                    }
-                    _ => self.end_stall(since),
-                }
-                (self.leads_since, self.cut_off) = (None, None);
-                if trigger != Some(Mechanism::SlowLinks) {
-                    self.hearing.forget_slowest();
-                }
-                self.outage = Some(Outage::new(since, trigger, self.quorum()));
-                self.change = Some(self.waiting.since.map_or(since, |waits| waits.min(since)));
+            (None, Some(_)) if self.outage.is_some() => {
+                self.leads_since = None;
+                self.count_voters(event);
             }
+            (None, Some(since)) => self.begin_outage(event, since),
             (None, None) if self.outage.is_none() => self.outage = Some(Outage::new(at, None, self.quorum())),
-            (None, None) if is_fault(&event.event) || changes_voters(&event.event) => self.count_voters(at),
+            // Elections do not change who runs or is connected.
+            (None, None) if !matches!(event.event, Event::Noted { .. }) || changes_voters(&event.event) => {
+                self.count_voters(event);
+            }
             (None, None) => {}
         }
+        if let Some(outage) = &mut self.outage {
+            outage.look_at_old_leader(at, &self.facts);
+        }
+    }
+
+    /// This event took away the leader that had been working since `led_since`.
+    fn begin_outage(&mut self, event: &TraceEvent, led_since: WorldTime) {
+        let (at, grace_period) = (event.at, self.grace_period().unwrap_or_default());
+        self.hearing.forget_slowest(&self.facts);
+        let trigger = self.trigger(event);
+        let useless = trigger
+            .as_ref()
+            .and_then(|trigger| self.useless_since(trigger, at));
+        let since = useless.map_or(at, |since| since.clamp(led_since.max(self.last_commit.0), at));
+        match &self.stall {
+            // The time without a leader takes the place of the stall.
+            Some((stalled, _)) if since < at && since <= *stalled + grace_period => self.stall = None,
+            _ => self.end_stall(since),
+        }
+        if let Some(leader) = self.working_leader() {
+            self.changes.begin(leader, self.term, since);
+        }
+        self.leads_since = None;
+        self.outage = Some(Outage::new(since, trigger, self.quorum()));
     }
 
     /// Notes the changes of the voters after which no majority may follow a leader: those of the leader itself, and a recovery.
@@ -311,25 +380,26 @@ impl Observer {
         }
     }
 
-    fn count_voters(&mut self, at: WorldTime) {
-        let quorum = self.quorum();
+    fn count_voters(&mut self, event: &TraceEvent) {
+        let (at, quorum, trigger) = (event.at, self.quorum(), self.trigger(event));
         if let Some(outage) = &mut self.outage {
             outage.count_voters(at, quorum);
+            outage.revise_trigger(at, trigger, self.hearing.shortest());
         }
     }
 
     fn quorum(&self) -> Quorum {
-        let leader = quorum::leader(&self.cluster);
+        let leader = self.working_leader();
         let quorum = match &self.led {
-            Some((_, configuration)) => Quorum::of(&self.cluster, configuration, leader),
+            Some((_, configuration)) => Quorum::of(&self.facts, configuration, leader),
             None => {
-                let voters: Vec<NodeId> = (1..=self.cluster.voters).map(NodeId).collect();
-                Quorum::of(&self.cluster, &Configuration::of(&voters), leader)
+                let voters: Vec<NodeId> = (1..=self.facts.cluster.voters).map(NodeId).collect();
+                Quorum::of(&self.facts, &Configuration::of(&voters), leader)
             }
         };
         match leader {
             Some(_) => quorum,
-            None => quorum.or_known_to_voters(&self.cluster),
+            None => quorum.or_known_to_voters(&self.facts),
         }
     }
 
@@ -342,61 +412,78 @@ impl Observer {
                 self.hearing.stopped(leader)
             }
             Event::Paused { server } if *server == leader => Mechanism::LeaderPaused { leader },
-            Event::Noted { server, .. } if *server == leader && self.is_removed(leader) => {
-                Mechanism::LeaderRemoved { leader }
-            }
+            _ if is_cut_off(&self.facts, leader) => Mechanism::LeaderCutOff { leader },
             Event::Noted {
                 server,
                 note: Note::Became { role, term },
             } => match role {
-                Role::Candidate | Role::PreCandidate => self.hearing.why_by(*server)?,
+                Role::Candidate => self.hearing.why_by(*server)?,
+                // A pre-vote raises no term, so it deposes nobody.
+                Role::PreCandidate => match self.hearing.why_by(*server)? {
+                    why if why.is_disturbance() => Mechanism::Unknown,
+                    why => why,
+                },
                 _ if self.heard_nobody == Some(*server) => {
-                    self.hearing.why_unheard(&self.cluster, leader, event.at)
+                    self.hearing.why_unheard(&self.facts, leader, event.at)
                 }
-                _ => self.hearing.why_in(*term)?,
+                _ if *term > self.term => self.hearing.why_in(*term)?,
+                _ if *server == leader && self.is_removed(leader) => Mechanism::LeaderRemoved { leader },
+                _ => return None,
             },
             _ => return None,
         };
-        Some(match effect(why, &self.cluster, leader) {
+        Some(match effect(why, &self.facts, leader) {
             // It may have started its election before it was removed.
             Mechanism::Returned { server }
             | Mechanism::Deaf { server }
             | Mechanism::StoodStill { server }
-                if self.is_removed(server) =>
+                if self.is_removed_unawares(server) =>
             {
                 Mechanism::Removed { server }
+            }
+            Mechanism::Removed { server } if !self.is_removed_unawares(server) => Mechanism::Unknown,
+            // The election was started under an earlier leader.
+            Mechanism::LeaderPaused { leader: then } | Mechanism::SilentDisk { leader: then }
+                if then != leader =>
+            {
+                Mechanism::Unknown
+            }
+            Mechanism::SlowLinks if 2 * self.hearing.link.0 < self.hearing.shortest().0 => {
+                Mechanism::RareHeartbeats
             }
             mechanism => mechanism,
         })
     }
 
-    /// Since when the old leader could do nothing, if that was before its followers noticed.
+    /// Since when blocked disks had stopped the old leader, before anybody noticed.
     fn useless_since(&self, trigger: &Mechanism, at: WorldTime) -> Option<WorldTime> {
+        let disks = &self.hearing.disks;
         match trigger {
-            Mechanism::SilentDisk { leader } => self.hearing.disk_busy_since(*leader),
-            Mechanism::LeaderCutOff { .. } => self.cut_off,
-            Mechanism::LateReplies { .. } | Mechanism::SilentFollowers { .. } => self.waiting.since,
-            // Before the followers missed the leader, clients may have waited for messages of their own.
-            Mechanism::LostMessages | Mechanism::SlowLinks => {
+            Mechanism::SilentDisk { leader } => {
                 let (_, longest) = self.hearing.timeouts?;
-                Some(self.waiting.since?.max(WorldTime(at.0.saturating_sub(longest.0))))
+                let timeout = WorldTime(at.0.saturating_sub(longest.0))..at;
+                Some(disks.longest_wait(*leader, &timeout, at)?.start)
+            }
+            Mechanism::SilentFollowers { servers, .. } => {
+                servers.iter().filter_map(|id| disks.busy_since(*id)).max()
             }
             _ => None,
         }
     }
 
     fn spell_of(&self, outage: &Outage, at: WorldTime, lasts: bool) -> Option<Spell> {
-        let mechanism = outage.mechanism(at, &self.cluster, &self.hearing)?;
+        let mechanism = outage.mechanism(at, &self.facts, &self.hearing)?;
         Some(Spell::new(Effect::NoLeader, mechanism, outage.since..at, lasts))
     }
 
     fn end_outage(&mut self, at: WorldTime) {
+        self.outages = self.without_working_leader(at);
         let spell = self
             .outage
             .take()
             .and_then(|outage| self.spell_of(&outage, at, false));
         if let Some(Mechanism::NoMajority { .. }) = spell.as_ref().map(|spell| &spell.mechanism) {
-            self.change = None; // this depends on when the servers came back
+            self.changes.exclude();
         }
         // Between two leaders of one moment, nobody misses one.
         self.add(spell.filter(|spell| length(&spell.period) >= Duration::millis(1)));
@@ -408,16 +495,30 @@ impl Observer {
         Some(Duration(longest.0 + self.hearing.round().0))
     }
 
+    /// Since when clients have waited for the working leader.
+    fn stalled_since(&self) -> Option<WorldTime> {
+        Some(self.waiting.since?.max(self.leads_since?))
+    }
+
     fn look_for_stall(&mut self, at: WorldTime) {
         if self.stall.is_none()
-            && let (Some(waits), Some(leads)) = (self.waiting.since, self.leads_since)
+            && let Some(since) = self.stalled_since()
             && let Some(grace_period) = self.grace_period()
-            && at >= waits.max(leads) + grace_period
-            && let Some((leader, _)) = self.led
+            && at >= since + grace_period
+            && self.waiting.until(at) > since
         {
-            let mechanism = waiting::why(&self.cluster, &self.hearing, leader, at, grace_period);
-            self.stall = Some((waits.max(leads), mechanism));
+            let mechanism = match self.waiting.gave_up {
+                Some(_) => self.why_given_up.clone().unwrap_or(Mechanism::Unknown),
+                None => self.why_waiting(at, grace_period),
+            };
+            self.stall = Some((since, mechanism));
         }
+    }
+
+    fn why_waiting(&self, at: WorldTime, waited: Duration) -> Mechanism {
+        self.with_scene(at, |scene| {
+            waiting::why(scene, waited, self.clients.have_reached(scene.leader))
+        })
     }
 
     fn end_stall(&mut self, at: WorldTime) {
@@ -447,21 +548,12 @@ impl Observer {
 
     fn measure(&self, spell: Spell) -> Spell {
         let measured = Measured {
-            disk: self.hearing.disk_until(spell.period.end),
+            disk: self.hearing.disks.slowest_until(spell.period.end),
             link: self.hearing.link,
             timeout: self.hearing.shortest(),
         };
         Spell { measured, ..spell }
     }
-}
-
-/// Whether an event can change who leads, or who follows.
-fn can_change_leader(event: &Event) -> bool {
-    let changes = |note: &Note| matches!(note, Note::Became { .. } | Note::LeaderKnown { .. });
-    is_fault(event)
-        || changes_voters(event)
-        || matches!(event, Event::Noted { note, .. } if changes(note))
-        || matches!(event, Event::Began { .. })
 }
 
 fn changes_voters(event: &Event) -> bool {
@@ -472,21 +564,5 @@ fn changes_voters(event: &Event) -> bool {
                 note: Note::ConfigurationChanged { .. },
                 ..
             }
-    )
-}
-
-/// Whether an event can change which voters run or are connected.
-fn is_fault(event: &Event) -> bool {
-    matches!(
-        event,
-        Event::Crashed { .. }
-            | Event::PoweredOff { .. }
-            | Event::Restarted { .. }
-            | Event::Paused { .. }
-            | Event::Resumed { .. }
-            | Event::Partitioned { .. }
-            | Event::Healed
-            | Event::LinkCut { .. }
-            | Event::LinkMended { .. }
     )
 }

@@ -1,8 +1,9 @@
 //! Who votes, how many of them are needed, and how many more may fail.
 
+use super::facts::RunFacts;
 use super::words::{are, list};
-use raft_core::{Configuration, Duration, Index, NodeId};
-use raft_trace::{ClusterState, Endpoint, ServerState, WorldTime};
+use raft_core::{Configuration, Duration, Index, NodeId, Role};
+use raft_trace::{Endpoint, ServerState, WorldTime, is_quorum};
 
 /// The voters of a cluster at one moment, and whether enough of them can work together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -17,6 +18,8 @@ pub struct Quorum {
     pub apart: Option<(NodeId, NodeId)>,
     /// How many more may fail, whichever they are. `None`: there is no majority.
     pub may_fail: Option<usize>,
+    /// Whether more may fail, because there are too many voters to try every set of failures.
+    pub is_lower_bound: bool,
 }
 
 /// A voter that does not take part.
@@ -47,15 +50,11 @@ pub enum Away {
 
 impl Quorum {
     /// The voters of this configuration. They gather around the leader, or else around the server that reaches most of them.
-    pub(super) fn of(
-        cluster: &ClusterState,
-        configuration: &Configuration,
-        leader: Option<NodeId>,
-    ) -> Quorum {
+    pub(super) fn of(facts: &RunFacts, configuration: &Configuration, leader: Option<NodeId>) -> Quorum {
         let Configuration { voters, outgoing, .. } = configuration;
         let all: Vec<NodeId> = configuration.all_voters().collect();
         let present = |centre: NodeId| -> Vec<NodeId> {
-            let joins = |id: &NodeId| runs(cluster, *id) && connected(cluster, centre, *id);
+            let joins = |id: &NodeId| facts.topology.runs(*id) && facts.topology.connected(centre, *id);
             all.iter().copied().filter(joins).collect()
         };
         let may_fail = |present: &[NodeId]| -> Option<usize> {
@@ -67,7 +66,7 @@ impl Quorum {
             spare.min().flatten()
         };
         let around = |centres: &[NodeId]| {
-            let running = centres.iter().filter(|id| runs(cluster, **id));
+            let running = centres.iter().filter(|id| facts.topology.runs(**id));
             let rank = |group: &Vec<NodeId>| (may_fail(group), group.len());
             let groups = running.map(|id| present(*id));
             groups.reduce(|best, next| if rank(&next) > rank(&best) { next } else { best })
@@ -79,8 +78,9 @@ impl Quorum {
         let present = best.unwrap_or_default();
         let absent = all.iter().filter(|id| !present.contains(id));
         Quorum {
-            missing: absent.map(|id| absence(cluster, *id)).collect(),
+            missing: absent.map(|id| absence(facts, *id)).collect(),
             apart: None,
+            is_lower_bound: false,
             may_fail: may_fail(&present),
             voters: voters.clone(),
             outgoing: outgoing.clone(),
@@ -89,13 +89,31 @@ impl Quorum {
 
     /// These voters may have a majority, although none of them knows it: each counts with other voters and reaches too few of those. Then
     /// this gives the voters of the one with the most up-to-date log.
-    pub(super) fn or_known_to_voters(self, cluster: &ClusterState) -> Quorum {
-        let there = || cluster.servers.iter().filter(|server| self.takes_part(server.id));
-        if self.may_fail.is_none() || there().any(|server| reaches_majority(cluster, server.id)) {
+    ///
+    /// Or they have no majority, but a server that never got the last change can win with the voters before it.
+    pub(super) fn or_known_to_voters(self, facts: &RunFacts) -> Quorum {
+        let quorum = self.or_most_up_to_date(facts);
+        if quorum.may_fail.is_none()
+            && let Some(winner) = facts.cluster.servers.iter().find(|server| can_win(facts, server))
+        {
+            return Quorum::of(facts, &winner.configuration, Some(winner.id));
+        }
+        quorum
+    }
+
+    fn or_most_up_to_date(self, facts: &RunFacts) -> Quorum {
+        let there = || {
+            facts
+                .cluster
+                .servers
+                .iter()
+                .filter(|server| self.takes_part(server.id))
+        };
+        if self.may_fail.is_none() || there().any(|server| facts.topology.reaches_majority(server.id)) {
             return self;
         }
         match there().max_by_key(|server| (server.log.last_term(), server.log.last_index())) {
-            Some(best) => Quorum::of(cluster, &best.configuration, None),
+            Some(best) => Quorum::of(facts, &best.configuration, None),
             None => self,
         }
     }
@@ -174,16 +192,50 @@ fn those(missing: &[Missing], because: Away) -> Vec<NodeId> {
     missing.map(|missing| missing.server).collect()
 }
 
+/// Whether this server reaches a majority of the voters that it knows, and their logs allow them to vote for it.
+fn can_win(facts: &RunFacts, candidate: &ServerState) -> bool {
+    let last = |id| {
+        facts
+            .server(id)
+            .map(|server| (server.log.last_term(), server.log.last_index()))
+    };
+    let id = candidate.id;
+    let votes =
+        |voter| facts.topology.runs(voter) && facts.topology.connected(id, voter) && last(voter) <= last(id);
+    facts.topology.runs(id)
+        && candidate.configuration.is_voter(id)
+        && is_quorum(&candidate.configuration, votes)
+}
+
+/// Whether this is a running leader, and only the network keeps it from a majority.
+pub(super) fn is_cut_off(facts: &RunFacts, id: NodeId) -> bool {
+    facts.server(id).is_some_and(|server| {
+        server.role == Role::Leader
+            && facts.topology.runs(id)
+            && !facts.topology.reaches_majority(id)
+            && is_quorum(&server.configuration, |voter| facts.topology.runs(voter))
+    })
+}
+
+/// The leader that a majority follows and hears, if it does not hear a majority.
+pub(super) fn deaf_leader(facts: &RunFacts) -> Option<NodeId> {
+    let ServerState {
+        id, configuration, ..
+    } = facts.server(facts.topology.followed_leader()?)?;
+    let arrives = |from, to| {
+        facts.topology.runs(from)
+            && facts.topology.runs(to)
+            && facts
+                .topology
+                .passes(Endpoint::Server(from), Endpoint::Server(to))
+    };
+    let is_heard = is_quorum(configuration, |voter| arrives(*id, voter));
+    (is_heard && !is_quorum(configuration, |voter| arrives(voter, *id))).then_some(*id)
+}
+
 /// How many of these many voters are a majority.
 pub(super) const fn needed(voters: usize) -> usize {
     voters / 2 + 1
-}
-
-/// Whether the process of this server runs.
-pub(super) fn runs(cluster: &ClusterState, id: NodeId) -> bool {
-    cluster
-        .server(id)
-        .is_some_and(|server| server.up && !server.paused)
 }
 
 /// The last entry that this server takes for stored.
@@ -192,72 +244,24 @@ pub(super) fn stored_through(state: &ServerState) -> Index {
 }
 
 /// Why a voter that does not answer is missing.
-pub(super) fn absence(cluster: &ClusterState, server: NodeId) -> Missing {
-    let because = match cluster.server(server) {
-        Some(ServerState {
-            up: true,
-            paused: true,
-            ..
-        }) => Away::Paused,
-        Some(ServerState { up: true, .. }) => Away::CutOff,
-        _ => Away::Down,
+pub(super) fn absence(facts: &RunFacts, server: NodeId) -> Missing {
+    let because = if facts.topology.runs(server) {
+        Away::CutOff
+    } else if facts.topology.is_up(server) {
+        Away::Paused
+    } else {
+        Away::Down
     };
     Missing { server, because }
 }
 
-/// Whether the network lets messages pass in this direction.
-#[must_use]
-pub fn passes(cluster: &ClusterState, from: Endpoint, to: Endpoint) -> bool {
-    let group = |endpoint| cluster.groups.iter().position(|group| group.contains(&endpoint));
-    let apart = matches!((group(from), group(to)), (Some(a), Some(b)) if a != b);
-    !apart && !cluster.cuts.contains(&(from, to))
-}
-
-/// Whether messages pass between two servers in both directions.
-#[must_use]
-pub fn connected(cluster: &ClusterState, a: NodeId, b: NodeId) -> bool {
-    let (a, b) = (Endpoint::Server(a), Endpoint::Server(b));
-    a == b || passes(cluster, a, b) && passes(cluster, b, a)
-}
-
 /// Whether a message has been waiting in front of this server for a quarter of this time.
-pub(super) fn messages_wait(cluster: &ClusterState, id: NodeId, at: WorldTime, time: Duration) -> bool {
-    cluster.in_flight.iter().any(|message| {
+pub(super) fn messages_wait(facts: &RunFacts, id: NodeId, at: WorldTime, time: Duration) -> bool {
+    facts.cluster.in_flight.iter().any(|message| {
         let late = at.0.saturating_sub(message.arrives.0);
         message.held.is_none()
             && message.packet.to() == Endpoint::Server(id)
             && late > 0
             && 4 * late >= time.0
     })
-}
-
-/// Whether this server exchanges messages with a majority of its voters, itself included.
-pub(super) fn reaches_majority(cluster: &ClusterState, id: NodeId) -> bool {
-    let Some(server) = cluster.server(id) else {
-        return false;
-    };
-    let is_there = |voter: &&NodeId| runs(cluster, **voter) && connected(cluster, id, **voter);
-    let Configuration { voters, outgoing, .. } = &server.configuration;
-    let has_majority = |list: &[NodeId]| list.iter().filter(is_there).count() >= needed(list.len());
-    has_majority(voters) && (outgoing.is_empty() || has_majority(outgoing))
-}
-
-/// The server that a majority follows, if there is one. Of several, the one with the highest term.
-pub(super) fn leader(cluster: &ClusterState) -> Option<NodeId> {
-    let leads = |server: &&ServerState| {
-        let follows = |id: &&NodeId| {
-            let voter = cluster.server(**id).filter(|voter| voter.up && !voter.paused);
-            voter.is_some_and(|voter| voter.leader == Some(server.id))
-        };
-        let has_majority = |voters: &Vec<NodeId>| {
-            voters.is_empty() || voters.iter().filter(follows).count() >= needed(voters.len())
-        };
-        let Configuration { voters, outgoing, .. } = &server.configuration;
-        runs(cluster, server.id)
-            && server.leader == Some(server.id)
-            && has_majority(voters)
-            && has_majority(outgoing)
-    };
-    let leaders = cluster.servers.iter().filter(leads);
-    leaders.max_by_key(|server| server.term).map(|server| server.id)
 }

@@ -1,6 +1,7 @@
 //! Runs a scenario again without some of its lines.
 
 use super::lines::{LineKind, Lines, ScenarioLine, without};
+use super::not_judged::{OpenQuestion, SearchLimit};
 use super::service::Service;
 use super::trial::{Budget, TooLong, Trial};
 use raft_trace::WorldTime;
@@ -27,6 +28,8 @@ pub(super) struct Reruns<'a> {
     before_faults: Option<Trial>,
     /// The trials, by the places of the lines that they lack.
     known: BTreeMap<(Vec<usize>, Luck), Trial>,
+    /// The checks that the search for the current cause had to skip.
+    pub(super) skipped: Vec<(OpenQuestion, SearchLimit)>,
 }
 
 impl<'a> Reruns<'a> {
@@ -40,6 +43,7 @@ impl<'a> Reruns<'a> {
             first_fault: lines.of_kind(LineKind::Fault).find_map(|line| line.at),
             before_faults: None,
             known: BTreeMap::new(),
+            skipped: Vec::new(),
         }
     }
 

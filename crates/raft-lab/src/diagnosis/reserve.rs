@@ -1,10 +1,11 @@
 //! How many more voters may fail, whichever they are. Only those count that could take the place of the others.
 
+use super::facts::RunFacts;
 use super::hearing::Hearing;
-use super::quorum::{Away, Missing, Quorum, connected, needed, stored_through};
+use super::quorum::{Away, Missing, Quorum, needed, stored_through};
 use raft_core::{Duration, Index, NodeId};
 use raft_scenario::{DiskMode, Ppm, Settings};
-use raft_trace::{ClusterState, Endpoint, WorldTime};
+use raft_trace::{Endpoint, WorldTime};
 use std::collections::VecDeque;
 
 /// A link that loses this share of its messages carries no election.
@@ -22,6 +23,10 @@ pub(super) struct Reserve {
 impl Reserve {
     /// The cluster has committed its log up to a new index.
     pub(super) fn committed(&mut self, at: WorldTime, through: Index, timeout: Duration) {
+        // After a loss of data, a leader commits the same indexes again.
+        if self.commits.back().is_some_and(|(_, last)| through <= *last) {
+            self.commits.clear();
+        }
         let before_last = self.commits.iter().rev().nth(1);
         if before_last.is_some_and(|(then, _)| 8 * (at - *then).0 < timeout.0) {
             self.commits.pop_back();
@@ -36,7 +41,7 @@ impl Reserve {
     pub(super) fn count(
         &self,
         quorum: &mut Quorum,
-        (cluster, hearing): (&ClusterState, &Hearing),
+        (facts, hearing): (&RunFacts, &Hearing),
         settings: &Settings,
         now: WorldTime,
     ) {
@@ -45,9 +50,14 @@ impl Reserve {
         }
         let timeout = settings.election_timeouts().max;
         let mut old = self.commits.iter().filter(|(then, _)| now - *then >= timeout);
-        let committed = old.next_back().map_or(Index(0), |(_, index)| *index);
+        let mut committed = old.next_back().map_or(Index(0), |(_, index)| *index);
+        let leader = facts.topology.followed_leader();
+        if let Some(leader) = leader.and_then(|id| facts.server(id)) {
+            committed = committed.min(leader.log.last_index());
+        }
         let mut able = Vec::new();
-        for state in cluster
+        for state in facts
+            .cluster
             .servers
             .iter()
             .filter(|state| quorum.takes_part(state.id))
@@ -61,7 +71,7 @@ impl Reserve {
                 || hearing.is_held_up(server, now, timeout)
             {
                 Away::Slow
-            } else if stored_through(state) < committed {
+            } else if stored_through(state) < committed && leader != Some(server) {
                 Away::Behind
             } else {
                 able.push(server);
@@ -69,11 +79,12 @@ impl Reserve {
             };
             quorum.missing.push(Missing { server, because });
         }
-        let talk = |a, b| connected(cluster, a, b) && carries_votes(settings, (a, b), timeout);
+        let talk = |a, b| facts.topology.connected(a, b) && carries_votes(settings, (a, b), timeout);
         let spare = may_fail(quorum, &able, &talk);
         if spare < may_fail(quorum, &able, &|_, _| true) {
             let mut pairs = able.iter().flat_map(|a| able.iter().map(move |b| (*a, *b)));
             quorum.apart = pairs.find(|(a, b)| !talk(*a, *b));
+            quorum.is_lower_bound = able.len() > MOST_TRIED;
         }
         quorum.may_fail = Some(spare);
     }

@@ -1,4 +1,4 @@
-//! Each mechanism in words.
+//! Each mechanism in words. A sentence says only what the observer has seen in the events; `tests/diagnosis_oracle` checks each clause.
 
 use super::mechanism::{Measured, Mechanism};
 use super::quorum::{missing_text, needed};
@@ -6,7 +6,7 @@ use super::words::{list, ms};
 use raft_core::NodeId;
 
 impl Mechanism {
-    /// One or two sentences. `now`: it still has its effect. `None` if it is unknown.
+    /// One or two sentences. `now`: it still holds at the end of the run. `None` if it is unknown.
     #[must_use]
     #[expect(clippy::too_many_lines, reason = "one arm for each mechanism")]
     pub fn text(&self, measured: &Measured, now: bool) -> Option<String> {
@@ -18,9 +18,9 @@ impl Mechanism {
                 true => format!("{leader}, the leader, stopped itself, because its disk was full."),
                 false => format!("{leader}, the leader, went down."),
             },
-            Mechanism::LeaderRemoved { leader } => format!(
-                "{leader}, the leader, was removed and stepped down. The others ask for votes only after an election timeout."
-            ),
+            Mechanism::LeaderRemoved { leader } => {
+                format!("{leader}, the leader, was removed and stepped down.")
+            }
             Mechanism::LeaderPaused { leader } => {
                 format!("{leader}, the leader, {} still.", verb("stands", "stood"))
             }
@@ -31,39 +31,29 @@ impl Mechanism {
                 )
             }
             Mechanism::DeafLeader { leader } => format!(
-                "{leader}, the leader, {} from no majority. Its heartbeats arrive, so nobody replaces it.",
-                verb("hears", "heard")
+                "{leader}, the leader, {} from no majority. Its heartbeats still {} a majority, and {} an election.",
+                verb("hears", "heard"),
+                verb("reach", "reached"),
+                verb("prevent", "prevented")
             ),
-            Mechanism::HungDisk { leader } => format!(
-                "{leader}, the leader, {} for its disk. Its heartbeats go on, so nobody replaces it.",
-                verb("waits", "waited")
-            ),
-            Mechanism::ClientsCutOff { leader } => format!(
-                "{} reach {leader}, the leader.",
-                verb(
-                    "The clients that wait cannot",
-                    "The clients that waited could not"
-                )
-            ),
-            Mechanism::SlowApply { leader } => format!(
-                "{leader}, the leader, {}. Each answer waits for all entries before it.",
-                verb(
-                    "applies entries more slowly than clients write",
-                    "applied entries more slowly than clients wrote"
-                )
-            ),
+            Mechanism::HungDisk { leader } => {
+                format!("{leader}, the leader, {} for its disk.", verb("waits", "waited"))
+            }
+            Mechanism::ClientsCutOff { leader } => {
+                format!("Waiting clients were cut off from {leader}, the leader.")
+            }
+            Mechanism::SlowApply { leader } => {
+                format!("{leader}, the leader, applied entries more slowly than clients sent them.")
+            }
             Mechanism::NoOwnEntry { leader } => format!(
-                "{leader}, the leader, {} no entry of its own term. Without one, it commits nothing and answers no linearizable read.",
-                verb("has", "had")
+                "{leader}, the leader, had no entry of its own term. Raft requires one for commits and linearizable reads."
             ),
-            Mechanism::HandingOver { leader, to } => format!(
-                "{leader}, the leader, {} over to {to}, and refuses everything meanwhile.",
-                verb("hands", "handed")
-            ),
-            Mechanism::Overloaded { leader } => format!(
-                "{leader}, the leader, {} messages more slowly than they arrive.",
-                verb("handles", "handled")
-            ),
+            Mechanism::HandingOver { leader, to } => {
+                format!("{leader}, the leader, was handing over to {to}.")
+            }
+            Mechanism::Overloaded { leader } => {
+                format!("{leader}, the leader, handled messages more slowly than they arrived.")
+            }
             // Who is missing.
             Mechanism::NoMajority { quorum } => {
                 let missing = missing_text(&quorum.missing, now);
@@ -75,9 +65,7 @@ impl Mechanism {
                         needed(old)
                     ),
                     1 => format!("{missing}, and there is no other voter."),
-                    2 => format!(
-                        "{missing}, and both voters are needed. Three voters survive the failure of one."
-                    ),
+                    2 => format!("{missing}, and both voters are needed."),
                     voters => format!(
                         "{missing}, and {} of {voters} voters are needed.",
                         quorum.needed()
@@ -85,90 +73,87 @@ impl Mechanism {
                 }
             }
             Mechanism::SlowFollowers { servers } => format!(
-                "{}, and the majority needs {}.",
-                wait_for_disks(servers, now),
-                if servers.len() == 1 { "it" } else { "them" }
+                "{}, and too few other voters were ready for a majority.",
+                waited_for_disks(servers)
             ),
             Mechanism::SilentFollowers { leader, servers } => format!(
                 "{} and sent nothing meanwhile. So {leader}, the leader, heard from no majority and stepped down.",
-                wait_for_disks(servers, false)
+                waited_for_disks(servers)
             ),
             Mechanism::AskedServer { server } => {
-                format!("The requests {} to {server}, and not to the leader.", verb("go", "went"))
+                format!("Requests went to {server}, and did not reach the leader.")
             }
             Mechanism::Snapshot { server } => format!(
-                "The majority {} {server}, which must receive and restore a snapshot first.",
-                verb("needs", "needed")
+                "{server} needed a snapshot first, and too few other voters were ready for a majority."
             ),
             // Why an election fails.
-            Mechanism::VotersAway { candidate, away } => format!(
-                "{candidate} asked for votes while {}. The next election had to wait for an election timeout, at least {timeout}.",
-                missing_text(away, false)
-            ),
+            Mechanism::VotersAway { candidate, away } => {
+                format!("{candidate} asked for votes while {}.", missing_text(away, false))
+            }
             Mechanism::VotersDisks { servers } => format!(
-                "{}, up to {disk}. A vote must be on disk before it counts, and the others are no majority.",
-                wait_for_disks(servers, now)
+                "{}, up to {disk}. A vote must be on disk before it counts, and the others were not a majority.",
+                waited_for_disks(servers)
             ),
             // What takes too long.
             Mechanism::SilentDisk { leader } => format!(
                 "{leader}, the leader, waited for its disk, up to {disk}, and sent no heartbeats meanwhile. The shortest election timeout was {timeout}."
             ),
             Mechanism::RareHeartbeats => format!(
-                "A heartbeat came later than an election timeout after the one before it. The shortest election timeout was {timeout}."
+                "A follower got no heartbeat within its election timeout. The shortest election timeout was {timeout}."
             ),
             Mechanism::SlowLinks => format!(
-                "A message took up to {link}. To get a vote takes two messages and two writes to disk, and the shortest election timeout was {timeout}."
+                "Message latency was up to {link}. To get a vote takes two messages and two writes to disk, and the shortest election timeout was {timeout}."
             ),
             Mechanism::SlowDisks => format!(
                 "A disk took up to {disk}. To get a vote takes two writes to disk and two messages, and the shortest election timeout was {timeout}."
             ),
-            // These are told in the same way, whether they last or not.
+            // Who deposes a leader.
             Mechanism::Removed { server } => format!(
-                "{server} is not a voter of this cluster, but does not know it. It was removed and hears no leader, so it asks for votes, and its higher term deposes the leader."
+                "{server} {} not a voter of this cluster, but {} not know it. It was removed and heard no leader, so it asked for votes, and its higher term deposed the leader.",
+                verb("is", "was"),
+                verb("does", "did")
             ),
             Mechanism::Returned { server } => format!(
                 "{server} had been cut off from the leader and had raised its term. When it was back, its higher term deposed the leader."
             ),
             Mechanism::Deaf { server } => format!(
-                "{server} does not hear the leader, so it asks for votes. The others hear it, and its higher term deposes the leader."
+                "{server} did not hear the leader, so it asked for votes. Its higher term deposed the leader."
             ),
             Mechanism::Apart { a, b } => format!(
-                "{a} and {b} do not hear each other. If one of them leads, the other asks for votes and deposes it."
+                "{a} and {b} did not hear each other. While one of them led, the other asked for votes and deposed it."
             ),
             Mechanism::StoodStill { server } => format!(
-                "{server} had stood still for longer than its election timeout. When it went on, it asked for votes and deposed the leader."
+                "The election timer of {server} expired while it was paused. When it resumed, it asked for votes and deposed the leader."
             ),
-            Mechanism::LostMessages => "The network lost heartbeats or votes.".into(),
+            // The rest.
+            Mechanism::LostMessages => "The network lost or held back heartbeats.".into(),
             Mechanism::SplitVotes => {
                 "Several servers asked for votes at the same time, and none got a majority.".into()
             }
             Mechanism::NeverCatchesUp { server } => format!(
-                "{server} gets one snapshot after the other. When one has arrived, the leader has already removed the entries that follow it."
+                "{server} got one snapshot after the other. When one had arrived, the leader had already removed the entries that follow it."
             ),
             Mechanism::FallsBehind { server } => {
-                format!("{server} stores entries more slowly than the others commit them.")
+                format!("{server} stored entries more slowly than the others committed them.")
             }
-            Mechanism::NoLeaderYet => {
-                "No leader had been elected yet. A server waits for an election timeout before it asks for votes.".into()
+            Mechanism::NoLeaderYet => "The cluster had no working leader yet.".into(),
+            Mechanism::NotAsked { leader } => {
+                format!("The pending requests had not reached {leader}, the leader.")
             }
-            Mechanism::NotAsked { leader } => format!(
-                "Their requests did not reach {leader}, the leader. A client that gets no reply waits for its `client-retry` before it asks another server."
-            ),
-            Mechanism::LateReplies { leader } => format!(
-                "{leader}, the leader, heard from no majority for an election timeout, so it stepped down."
-            ),
+            Mechanism::LateReplies { leader } => {
+                format!("{leader}, the leader, heard from no majority in time, so it stepped down.")
+            }
             Mechanism::Unknown => return None,
         })
     }
 }
 
-/// `S2 and S3 wait for their disks`
-fn wait_for_disks(servers: &[NodeId], now: bool) -> String {
-    let words = match (servers.len(), now) {
-        (1, true) => "waits for its disk",
-        (1, false) => "waited for its disk",
-        (_, true) => "wait for their disks",
-        (_, false) => "waited for their disks",
+/// `S2 and S3 waited for their disks`
+fn waited_for_disks(servers: &[NodeId]) -> String {
+    let disks = if servers.len() == 1 {
+        "its disk"
+    } else {
+        "their disks"
     };
-    format!("{} {words}", list(servers))
+    format!("{} waited for {disks}", list(servers))
 }

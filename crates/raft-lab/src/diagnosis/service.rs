@@ -18,7 +18,7 @@ pub(super) type Period = Range<WorldTime>;
 /// What clients or operators notice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Effect {
-    /// No majority followed a leader.
+    /// There was no working leader: one that a majority follows, and that exchanges messages with a majority.
     NoLeader,
     /// Clients waited although there was a leader.
     NoProgress,
@@ -40,8 +40,8 @@ pub(super) struct Spell {
     pub(super) lasts: bool,
     /// The client that it concerns. `None`: all of them.
     pub(super) client: Option<ClientId>,
-    /// How many operations of that client ended without a result.
-    pub(super) operations: u32,
+    /// Whether it is only one or two timeouts of a client that mostly gets answers.
+    pub(super) is_sporadic: bool,
     pub(super) measured: Measured,
 }
 
@@ -53,7 +53,7 @@ impl Spell {
             period,
             lasts,
             client: None,
-            operations: 0,
+            is_sporadic: false,
             measured: Measured::default(),
         }
     }
@@ -80,11 +80,35 @@ pub(super) struct Service {
     pub(super) spells: Vec<Spell>,
     /// When each client that asked got an answer.
     pub(super) answers: BTreeMap<ClientId, Vec<WorldTime>>,
+    /// The operations that ended without a result, or are still pending. In the order of their ends.
+    pub(super) failed: Vec<(ClientId, Period)>,
     /// How many messages were sent. This tells runs apart in which clients notice no difference.
     pub(super) messages: u64,
 }
 
 impl Service {
+    /// Whether nothing tells two runs apart. Slumps do not count, because trials do not have them.
+    pub(super) fn is_same_run(&self, other: &Service) -> bool {
+        let is_observed = |spell: &&Spell| spell.effect != Effect::FewAnswers && !spell.is_sporadic;
+        (self.messages, &self.answers, &self.failed) == (other.messages, &other.answers, &other.failed)
+            && self
+                .spells
+                .iter()
+                .filter(is_observed)
+                .eq(other.spells.iter().filter(is_observed))
+    }
+
+    /// Drops the sporadic timeouts that overlap another spell of their client, because they are part of it.
+    pub(super) fn drop_accounted_timeouts(&mut self) {
+        let mut sporadic: Vec<Spell> = self.spells.extract_if(.., |spell| spell.is_sporadic).collect();
+        sporadic.retain(|timeout| {
+            let accounts =
+                |spell: &Spell| spell.effect != Effect::Behind && spell.concerns(timeout.client.as_slice());
+            self.time_of(&timeout.period, accounts) == Duration(0)
+        });
+        self.spells.extend(sporadic);
+    }
+
     /// How many answers these clients got in this period. An empty list stands for all clients.
     pub(super) fn answers(&self, clients: &[ClientId], period: &Period) -> u64 {
         let chosen = self
@@ -94,6 +118,17 @@ impl Service {
         let before = |times: &[WorldTime], end| times.partition_point(|at| *at < end) as u64;
         let within = |times| before(times, period.end).saturating_sub(before(times, period.start));
         chosen.map(|(_, times)| within(times)).sum()
+    }
+
+    /// How many operations of these clients within this period got no result.
+    pub(super) fn failures(&self, clients: &[ClientId], period: &Period) -> u32 {
+        let from = self.failed.partition_point(|(_, op)| op.end < period.start);
+        let ended = self.failed[from..]
+            .iter()
+            .take_while(|(_, op)| op.end <= period.end);
+        ended
+            .filter(|(client, op)| clients.contains(client) && op.start >= period.start)
+            .count() as u32
     }
 
     /// How much of this period the chosen spells cover.
@@ -130,7 +165,7 @@ impl Service {
         let others = self
             .spells
             .iter()
-            .filter(|spell| spell.stops(slump.client.as_slice()));
+            .filter(|spell| !spell.is_sporadic && spell.stops(slump.client.as_slice()));
         let parts = gaps(others, &slump.period);
         if parts.first() == Some(&slump.period) {
             return Some(slump);

@@ -5,7 +5,7 @@ use super::service::Service;
 use crate::experiments::{Figures, RunFigures};
 use crate::run::{self, Run};
 use raft_scenario::{Scenario, Timed};
-use raft_trace::{Property, TraceEvent, Violation, WorldTime};
+use raft_trace::{ClusterState, Property, TraceEvent, Violation, WorldTime};
 
 /// How many events the trials for causes may have together. Those for remedies may have as many again.
 const TRIAL_EVENTS: u64 = 1_500_000;
@@ -113,7 +113,21 @@ impl Trial {
             .map(|figures| figures.until(self.until))
     }
 
-    pub(super) fn violated(&self) -> Vec<Property> {
-        self.run.violations().iter().map(Violation::property).collect()
+    pub(super) fn state(&self) -> ClusterState {
+        self.run.state()
+    }
+
+    pub(super) fn observer(&self) -> &Observer {
+        &self.run.observer().observer
+    }
+
+    /// The properties that were violated by this time.
+    pub(super) fn violated(&self, until: WorldTime) -> Vec<Property> {
+        let violations = self
+            .run
+            .violations()
+            .iter()
+            .filter(|violation| violation.at <= until);
+        violations.map(Violation::property).collect()
     }
 }

@@ -6,7 +6,7 @@ use crate::diagnosis::words::list;
 use crate::diagnosis::{Away, Diagnosis, Mechanism, Quorum, Trouble};
 use raft_core::{Change, Duration, NodeId};
 use raft_scenario::{Command, Fault, Scenario, Settings};
-use raft_trace::Endpoint;
+use raft_trace::{Endpoint, Property};
 
 /// So many servers are tried as the next leader.
 const MOST_HEIRS: usize = 2;
@@ -33,7 +33,7 @@ pub(super) fn proposals(scenario: &Scenario, diagnosis: &Diagnosis, trouble: &Tr
     if let Mechanism::Removed { server } = trouble.mechanism {
         choices.push(stop(server));
     }
-    if !trouble.lasts && trouble.times == 1 {
+    if !trouble.lasts && trouble.occurrences.len() == 1 {
         return choices;
     }
     choices.push(now(repairs(trouble, quorum, &usual)));
@@ -134,15 +134,29 @@ fn recover(voters: &Quorum) -> Option<Vec<Command>> {
     is_only_way.then(|| heal.into_iter().chain([Command::Recover(left)]).collect())
 }
 
-/// What `recover` can destroy. `loses`: it has done so in its trial.
-pub(super) fn risk_of_recovery(voters: &Quorum, loses: bool) -> String {
-    let down = &voters.those(Away::Down)[..];
-    let (are, have, they) = match down {
-        [_] => ("is", "has", "it starts again with its"),
-        _ => ("are", "have", "they start again with their"),
+/// What `recover` can destroy, and the properties that it `violated` in its trials.
+pub(super) fn risk_of_recovery(voters: &Quorum, violated: &[Property]) -> String {
+    let down = voters.those(Away::Down);
+    let (are, have) = if down.len() == 1 {
+        ("is", "has")
+    } else {
+        ("are", "have")
     };
-    let (down, here) = (list(down), if loses { " In this run, that happens." } else { "" });
-    format!(
-        "Do this only if {down} {are} lost for good. Committed entries that only {down} {have} are lost.{here} If {they} old data, there can be two clusters."
-    )
+    let names = list(&down);
+    let mut risk = format!(
+        "Do this only if {names} {are} lost for good. Committed entries that only {names} {have} are lost.{}",
+        violations_text(violated)
+    );
+    if down.len() >= voters.needed() {
+        risk.push_str(" A restart with the old data can create a second cluster.");
+    }
+    risk
+}
+
+/// A further sentence for a risk, if its trials violated properties.
+pub(super) fn violations_text(violated: &[Property]) -> String {
+    match violated {
+        [] => String::new(),
+        _ => format!(" In a trial, this violated {}.", list(violated)),
+    }
 }

@@ -9,7 +9,7 @@ mod violation;
 use super::lines::{ScenarioLine, as_one_run};
 use super::trial::{Budget, TooLong};
 use super::words::{ms, quoted};
-use super::{Diagnosis, Trouble};
+use super::{Diagnosis, NotJudged, OpenQuestion, SearchLimit, Trouble};
 use crate::Run;
 use proof::Proof;
 use raft_core::Duration;
@@ -24,8 +24,8 @@ const MOST_TROUBLES: usize = 3;
 pub struct Remedies {
     /// The smallest change comes first.
     pub found: Vec<Remedy>,
-    /// Whether the budget of the trials ran out before all proposals were tried.
-    pub is_cut_short: bool,
+    /// The searches that were cut short or skipped.
+    pub not_judged: Vec<NotJudged>,
 }
 
 /// Something that helps.
@@ -140,7 +140,13 @@ impl When {
                 changed.script[line.place - changed.settings.len()].command = line.resolved();
                 WorldTime(line.at.unwrap_or_default().0 - lead.0)
             }
-            When::Instead(line) => changed.script.remove(line.place - changed.settings.len()).at,
+            When::Instead(line) => {
+                let place = line.place - changed.settings.len();
+                let at = changed.script[place].at;
+                let timed = commands.iter().map(|command| Timed::new(at, command.clone()));
+                changed.script.splice(place..=place, timed);
+                return changed;
+            }
         };
         for command in commands {
             Timed::new(at, command.clone()).add_to(&mut changed.script);
@@ -167,29 +173,52 @@ pub fn remedies(scenario: &Scenario, run: &Run, diagnosis: &Diagnosis) -> Remedi
     if run.events() > budget.0 {
         budget.0 = 0;
     }
-    let of_violation = violation::remedy(scenario, diagnosis, run.violations(), &mut budget);
-    let mut found = Vec::from_iter(of_violation);
+    let troubles = &diagnosis.troubles;
+    let mut proof = Proof::new(
+        scenario,
+        diagnosis.until,
+        &troubles[..troubles.len().min(MOST_TROUBLES)],
+        budget,
+    );
+    let (mut found, mut not_judged) = (Vec::new(), Vec::new());
+    match violation::remedy(scenario, diagnosis, run.violations(), &mut proof) {
+        Ok(remedy) => found.extend(remedy),
+        Err(limit) => NotJudged::add(&mut not_judged, OpenQuestion::ViolationRemedy, limit, None),
+    }
     let sorted_from = found.len();
-    let troubles = &diagnosis.troubles[..diagnosis.troubles.len().min(MOST_TROUBLES)];
-    let mut is_cut_short = false;
-    if !troubles.is_empty() {
-        let mut proof = Proof::new(scenario, diagnosis.until, troubles, budget);
-        let mut add = |trouble| add_remedies(scenario, diagnosis, trouble, &mut proof, &mut found);
-        is_cut_short = troubles.iter().try_for_each(&mut add).is_err();
+    for (place, trouble) in troubles.iter().enumerate() {
+        let mut choices = actions::proposals(scenario, diagnosis, trouble);
+        choices.push(settings::proposals(scenario, diagnosis.until, trouble));
+        if choices.iter().all(Vec::is_empty) {
+            continue;
+        }
+        if place >= MOST_TROUBLES {
+            NotJudged::add(
+                &mut not_judged,
+                OpenQuestion::Remedies,
+                SearchLimit::TooMany,
+                Some(place),
+            );
+        } else if add_remedies(choices, diagnosis, trouble, &mut proof, &mut found).is_err() {
+            NotJudged::add(
+                &mut not_judged,
+                OpenQuestion::Remedies,
+                SearchLimit::TooLong,
+                Some(place),
+            );
+        }
     }
     found[sorted_from..].sort_by_key(Remedy::size);
-    Remedies { found, is_cut_short }
+    Remedies { found, not_judged }
 }
 
 fn add_remedies(
-    scenario: &Scenario,
+    choices: Vec<Vec<Proposal>>,
     diagnosis: &Diagnosis,
     trouble: &Trouble,
     proof: &mut Proof,
     found: &mut Vec<Remedy>,
 ) -> Result<(), TooLong> {
-    let mut choices = actions::proposals(scenario, diagnosis, trouble);
-    choices.push(settings::proposals(scenario, diagnosis.until, trouble));
     // Of each choice, the first proposal that helps is enough.
     for choice in choices {
         for Proposal { commands, when } in choice {
@@ -201,9 +230,9 @@ fn add_remedies(
             }
             if let Some(gain) = proof.gain(trouble, &commands, &when)? {
                 let recovers = matches!(commands.last(), Some(Command::Recover(_)));
-                if recovers || !gain.violates {
+                if recovers || gain.violated.is_empty() {
                     found.push(Remedy {
-                        risk: recovers.then(|| actions::risk_of_recovery(&diagnosis.quorum, gain.violates)),
+                        risk: recovers.then(|| actions::risk_of_recovery(&diagnosis.quorum, &gain.violated)),
                         result: gain.text,
                         commands,
                         when,

@@ -9,7 +9,7 @@ use crate::diagnosis::{Effect, Mechanism, Trouble};
 use crate::experiments::Figures;
 use raft_core::Duration;
 use raft_scenario::{Command, Load, LoadKind, Pace, Scenario, Settings, Timed, limits};
-use raft_trace::{ClientId, WorldTime};
+use raft_trace::{ClientId, Property, WorldTime};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// With so many seeds a proposal must help. The first is the scenario's own.
@@ -25,8 +25,8 @@ const FEW_ANSWERS: u64 = 2;
 pub(super) struct Gain {
     /// `1 election instead of 79`
     pub(super) text: String,
-    /// Whether it violates a property that holds without it.
-    pub(super) violates: bool,
+    /// The properties that it violates with any of the seeds, and that hold without it.
+    pub(super) violated: Vec<Property>,
 }
 
 /// The trials for the remedies of one run.
@@ -82,10 +82,13 @@ impl Proof {
     ) -> Result<Option<Gain>, TooLong> {
         let changed = when.apply(commands, &self.scenario, self.until);
         let is_action = *when == When::End;
-        let mut first = None;
+        let mut gain = Gain {
+            text: String::new(),
+            violated: Vec::new(),
+        };
         for other in 0..SEEDS {
             let mut with = self.attempt(&changed, is_action, other)?;
-            let Some(end) = self.until_served(&mut with.trial, trouble)? else {
+            let Some(end) = self.until_served(&mut with.trial, &trouble.clients)? else {
                 return Ok(None);
             };
             let key = (is_action && other > 0, other);
@@ -107,18 +110,25 @@ impl Proof {
             if !comparison.is_better(other == 0) {
                 return Ok(None);
             }
-            let before = without.trial.violated();
-            let violates = with
-                .trial
-                .violated()
-                .iter()
-                .any(|property| !before.contains(property));
-            first.get_or_insert_with(|| Gain {
-                text: comparison.text(),
-                violates,
-            });
+            let before = without.trial.violated(end);
+            for property in with.trial.violated(end) {
+                if !before.contains(&property) && !gain.violated.contains(&property) {
+                    gain.violated.push(property);
+                }
+            }
+            if other == 0 {
+                gain.text = comparison.text();
+            }
         }
-        Ok(first)
+        Ok(Some(gain))
+    }
+
+    /// The run with these commands and its own seed, up to its end. Actions at the end have just been carried out.
+    pub(super) fn trial(&mut self, commands: &[Command], when: &When) -> Result<Trial, TooLong> {
+        let changed = when.apply(commands, &self.scenario, self.until);
+        let mut trial = self.attempt(&changed, *when == When::End, 0)?.trial;
+        trial.advance(self.until + Duration(1), &mut self.budget)?;
+        Ok(trial)
     }
 
     /// A trial at the end of the run. For an action, another seed takes over only there, because the action is about this very state.
@@ -143,18 +153,19 @@ impl Proof {
     }
 
     /// Lets a trial go on, and once more if clients wait at its end. Returns the end, or `None` if they still wait.
-    fn until_served(&mut self, trial: &mut Trial, trouble: &Trouble) -> Result<Option<WorldTime>, TooLong> {
+    pub(super) fn until_served(
+        &mut self,
+        trial: &mut Trial,
+        clients: &[ClientId],
+    ) -> Result<Option<WorldTime>, TooLong> {
         for sequels in 1..=2 {
             let end = self.until + Duration(sequels * self.sequel.0);
             trial.advance(end, &mut self.budget)?;
             let service = trial.service();
             let lately = WorldTime(end.0 - self.sequel.0 / 4)..end;
             let is_answered = |clients: &[ClientId]| service.answers(clients, &lately) > 0;
-            let waits = |spell: &Spell| spell.lasts && spell.stops(&trouble.clients);
-            if is_answered(&[])
-                && trouble.clients.chunks(1).all(is_answered)
-                && !service.spells.iter().any(waits)
-            {
+            let waits = |spell: &Spell| spell.lasts && spell.stops(clients);
+            if is_answered(&[]) && clients.chunks(1).all(is_answered) && !service.spells.iter().any(waits) {
                 return Ok(Some(end));
             }
         }
@@ -315,7 +326,7 @@ impl Comparison<'_> {
 fn better_figures((with, without): (&Figures, &Figures)) -> Vec<String> {
     let mut parts = Vec::new();
     if let (Some(with), Some(without)) = (&with.raft, &without.raft) {
-        if 2 * with.elections <= without.elections {
+        if halves(with.elections, without.elections) {
             parts.push(format!(
                 "{} instead of {}",
                 plural(with.elections, "election"),
@@ -323,7 +334,7 @@ fn better_figures((with, without): (&Figures, &Figures)) -> Vec<String> {
             ));
         }
         let (now, before) = (with.without_leader_us, without.without_leader_us);
-        if 2 * now <= before {
+        if halves(now, before) {
             parts.push(format!(
                 "{} without a leader instead of {}",
                 ms(Duration(now)),
@@ -340,5 +351,9 @@ fn better_figures((with, without): (&Figures, &Figures)) -> Vec<String> {
 /// The longest times without an acknowledged write, if a proposal halves that time.
 fn shorter_gap((with, without): (&Figures, &Figures)) -> Option<(Duration, Duration)> {
     let (now, before) = with.longest_write_gap_us.zip(without.longest_write_gap_us)?;
-    (2 * now <= before).then_some((Duration(now), Duration(before)))
+    halves(now, before).then_some((Duration(now), Duration(before)))
+}
+
+fn halves(now: u64, before: u64) -> bool {
+    before > 0 && 2 * now <= before
 }

@@ -1,6 +1,7 @@
 //! Settings that would have helped from the start.
 
 use super::{Proposal, When};
+use crate::diagnosis::lines::Lines;
 use crate::diagnosis::{Effect, Measured, Mechanism, Trouble};
 use raft_core::{Duration, Repair, Rule, Span};
 use raft_scenario::{Command, Scenario, Scope, Setting, Settings, Storage, limits};
@@ -8,7 +9,8 @@ use raft_trace::WorldTime;
 
 /// The rules and settings that may prevent this trouble, the smallest change first. Some only help together.
 pub(super) fn proposals(scenario: &Scenario, until: WorldTime, trouble: &Trouble) -> Vec<Proposal> {
-    let now = Settings::of(scenario);
+    let lines = Lines::of(scenario, trouble.first, |_| None);
+    let now = in_force(&lines);
     // Each of them must change something.
     let changes = |setting: &Setting| {
         let mut with = now.clone();
@@ -21,11 +23,34 @@ pub(super) fn proposals(scenario: &Scenario, until: WorldTime, trouble: &Trouble
     let others = helpful(trouble, &now)
         .into_iter()
         .filter(|settings| settings.iter().all(changes));
-    let proposal = |settings: Vec<Setting>| Proposal {
-        commands: settings.into_iter().map(Command::Set).collect(),
-        when: When::Start,
-    };
-    rules.chain(others).map(proposal).collect()
+    rules
+        .chain(others)
+        .map(|settings| proposal(&settings, &lines))
+        .collect()
+}
+
+/// The settings after these lines.
+pub(super) fn in_force(lines: &Lines) -> Settings {
+    let mut settings = Settings::of(&lines.scenario);
+    for line in lines.iter() {
+        if let (Some(_), Command::Set(setting)) = (line.at, &line.command) {
+            settings.apply(setting);
+        }
+    }
+    settings
+}
+
+/// Proposes settings for the header. If a timed line would override them there, they replace that line.
+pub(super) fn proposal(settings: &[Setting], lines: &Lines) -> Proposal {
+    let overriding = lines.iter().rfind(|line| match &line.command {
+        Command::Set(Setting::Rule(..)) => false,
+        Command::Set(old) => line.at.is_some() && settings.iter().any(|new| new.replaces(old)),
+        _ => false,
+    });
+    Proposal {
+        commands: settings.iter().copied().map(Command::Set).collect(),
+        when: overriding.cloned().map_or(When::Start, When::Instead),
+    }
 }
 
 /// The rules that the scenario switches off until this time.

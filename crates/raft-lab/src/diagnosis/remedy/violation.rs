@@ -1,98 +1,177 @@
-//! Finds what prevents the first violation of a run: a rule that was off, or more care for data.
+//! Finds a remedy for the first violation of a run: a rule that was off, or more care for data. The trials use the run's own seed,
+//! because other seeds rarely have the violation.
 
-use super::settings::rules_off;
-use super::{Remedy, When};
-use crate::diagnosis::Diagnosis;
-use crate::diagnosis::lines::{LineKind, Lines, ScenarioLine};
-use crate::diagnosis::trial::{Budget, TooLong, Trial};
-use raft_core::{Duration, Rule};
-use raft_scenario::{Command, Fault, Scenario, Setting, Settings};
+use super::actions::violations_text;
+use super::proof::Proof;
+use super::settings::{in_force, proposal, rules_off};
+use super::{Proposal, Remedy, When};
+use crate::diagnosis::lines::{Lines, ScenarioLine};
+use crate::diagnosis::words::list;
+use crate::diagnosis::{Diagnosis, Quorum, SearchLimit};
+use raft_core::{Duration, NodeId, Rule};
+use raft_scenario::{Command, Fault, Scenario, Setting};
 use raft_trace::{Property, Violation};
 
 /// So many of the latest lines that take data from a disk are tried.
 const MOST_LOSSES: usize = 3;
 
+/// A line that takes data from disks, and their servers.
+type DataLoss<'a> = (&'a ScenarioLine, Vec<NodeId>);
+
 pub(super) fn remedy(
     scenario: &Scenario,
     diagnosis: &Diagnosis,
     violations: &[Violation],
-    budget: &mut Budget,
-) -> Option<Remedy> {
-    let first = violations.first()?;
-    let property = first.property();
-    let mut result_of = |commands: &[Command], when: &When| -> Result<Option<String>, TooLong> {
-        let mut trial = Trial::checked(&when.apply(commands, scenario, diagnosis.until));
-        trial.advance(diagnosis.until, budget)?;
-        Ok(match trial.violated() {
-            violated if violated.is_empty() => Some("no property is violated".into()),
-            violated => (!violated.contains(&property)).then(|| format!("{property} is not violated")),
-        })
+    proof: &mut Proof,
+) -> Result<Option<Remedy>, SearchLimit> {
+    let Some(first) = violations.first() else {
+        return Ok(None);
     };
+    let violated: Vec<Property> = violations.iter().map(Violation::property).collect();
+    // A rule need not keep the cluster serving: without a majority, a correct Raft must stop.
+    for commands in rules_to_try(rules_off(scenario, first.at), &violated) {
+        let trial = proof.trial(&commands, &When::Start)?;
+        if let Some(result) = improvement(&violated, &trial.violated(diagnosis.until)) {
+            return Ok(Some(Remedy {
+                commands,
+                when: When::Start,
+                result,
+                risk: None,
+            }));
+        }
+    }
+    let whole = Lines::of(scenario, diagnosis.until, |_| None);
+    if let Some(remedy) = recovery_now(&data_losses(&whole), &diagnosis.quorum, &violated, proof)? {
+        return Ok(Some(remedy));
+    }
+    let lines = Lines::of(scenario, first.at, |_| None);
+    for (Proposal { commands, when }, risk) in precautions(&lines, &diagnosis.quorum) {
+        let mut trial = proof.trial(&commands, &when)?;
+        if let Some(end) = proof.until_served(&mut trial, &[])?
+            && let Some(result) = improvement(&violated, &trial.violated(end))
+        {
+            return Ok(Some(Remedy {
+                commands,
+                when,
+                result,
+                risk: Some(risk),
+            }));
+        }
+    }
+    if data_losses(&lines).len() > MOST_LOSSES {
+        return Err(SearchLimit::TooMany);
+    }
+    Ok(None)
+}
+
+/// Each rule alone, and then all of them. Any rule changes the run, so it can hide a violation by chance. Therefore those that protect a
+/// violated property come first.
+fn rules_to_try(off: Vec<Rule>, violated: &[Property]) -> Vec<Vec<Command>> {
     let protected = |rule: Rule| {
-        violations
+        violated
             .iter()
-            .position(|one| one.property() == Property::from(rule.protects()))
+            .position(|one| *one == Property::from(rule.protects()))
     };
-    let off = rules_off(scenario, first.at);
-    // One rule if that is enough, otherwise all. Any rule changes the run, so it can hide a violation by chance. Those that protect a
-    // violated property come first.
     let mut choices: Vec<Vec<Rule>> = off.iter().map(|rule| vec![*rule]).collect();
     choices.sort_by_key(|rules| protected(rules[0]).unwrap_or(usize::MAX));
     choices.extend((off.len() > 1).then_some(off));
-    let of_rules = choices.into_iter().find_map(|rules| {
-        let commands: Vec<Command> = rules
-            .iter()
-            .map(|rule| Command::Set(Setting::Rule(*rule, true)))
-            .collect();
-        let result = result_of(&commands, &When::Start).unwrap_or_else(|TooLong| {
-            let property = violations[protected(rules[0])?].property();
-            Some(format!(
-                "this rule protects {property}; the run is too long to try it"
-            ))
-        })?;
-        Some(Remedy {
-            commands,
-            when: When::Start,
-            result,
-            risk: None,
-        })
-    });
-    of_rules.or_else(|| {
-        more_care(scenario, first)
-            .into_iter()
-            .find_map(|(command, when, risk)| {
-                let commands = vec![command];
-                let result = result_of(&commands, &when).ok()??;
-                Some(Remedy {
-                    commands,
-                    when,
-                    result,
-                    risk: Some(risk),
-                })
-            })
-    })
+    let on = |rule| Command::Set(Setting::Rule(rule, true));
+    choices
+        .into_iter()
+        .map(|rules| rules.into_iter().map(on).collect())
+        .collect()
 }
 
-/// Ways not to forget what was acknowledged before this violation, each with its price.
-fn more_care(scenario: &Scenario, violation: &Violation) -> Vec<(Command, When, String)> {
-    let keep_stopped = |line: &ScenarioLine| match &line.command {
-        Command::Fault(Fault::Wipe | Fault::RestoreBackup, ids) => {
-            let advice = "Keep a voter that has lost data stopped until the leader has removed it. Then add it as a new member. Until then, a majority must do without it.".into();
-            Some((
-                Command::Fault(Fault::Crash, ids.clone()),
-                When::Instead(line.clone()),
-                advice,
-            ))
+/// The result in words, if a trial prevents the first violation and adds no other.
+fn improvement(before: &[Property], after: &[Property]) -> Option<String> {
+    if after.is_empty() {
+        return Some("no property is violated".into());
+    }
+    let (first, others) = before.split_first()?;
+    let is_better = after.iter().all(|property| others.contains(property));
+    is_better.then(|| format!("{first} is not violated (still violated: {})", list(after)))
+}
+
+fn data_losses(lines: &Lines) -> Vec<DataLoss<'_>> {
+    let mut losses = Vec::new();
+    for line in lines.iter() {
+        if let Command::Fault(Fault::Wipe | Fault::RestoreBackup, ids) = &line.command {
+            losses.push((line, ids.clone()));
         }
-        _ => None,
+    }
+    losses
+}
+
+/// The voters that kept their data, if there are some but too few for a majority.
+fn intact_minority(quorum: &Quorum, lost: &[NodeId]) -> Option<Vec<NodeId>> {
+    let mut intact = quorum.voters.clone();
+    intact.retain(|id| !lost.contains(id));
+    (1..quorum.needed()).contains(&intact.len()).then_some(intact)
+}
+
+/// After a majority has lost data: stops these servers, and makes a new cluster of the others. `recover` alone would leave two clusters.
+/// It helps only if it brings back a committed entry that the present leader lacks.
+fn recovery_now(
+    losses: &[DataLoss<'_>],
+    quorum: &Quorum,
+    violated: &[Property],
+    proof: &mut Proof,
+) -> Result<Option<Remedy>, SearchLimit> {
+    let mut lost = quorum.voters.clone();
+    lost.retain(|id| losses.iter().any(|(_, ids)| ids.contains(id)));
+    let Some(intact) = intact_minority(quorum, &lost) else {
+        return Ok(None);
     };
-    let lines = Lines::of(scenario, violation.at, |_| None);
-    let mut ways: Vec<_> = lines.of_kind(LineKind::Fault).filter_map(keep_stopped).collect();
-    ways.reverse();
-    ways.truncate(MOST_LOSSES);
-    if Settings::of(scenario).sync_every > Duration(0) {
+    let present = proof.trial(&[], &When::End)?;
+    let Some((index, entry)) = present.observer().lost_entry() else {
+        return Ok(None);
+    };
+    let commands = vec![
+        Command::Fault(Fault::Crash, lost.clone()),
+        Command::Recover(intact.clone()),
+    ];
+    let mut trial = proof.trial(&commands, &When::End)?;
+    if trial
+        .state()
+        .server(intact[0])
+        .and_then(|server| server.log.get(*index))
+        != Some(entry)
+    {
+        return Ok(None);
+    }
+    let Some(end) = proof.until_served(&mut trial, &[])? else {
+        return Ok(None);
+    };
+    let mut added = trial.violated(end);
+    added.retain(|property| !violated.contains(property));
+    let (count, voters, lost) = (lost.len(), quorum.voters.len(), list(&lost));
+    Ok(Some(Remedy {
+        commands,
+        when: When::End,
+        result: format!(
+            "the cluster serves clients and has committed entry {} again, after {count} of {voters} voters lost data; the violations so far remain",
+            index.0
+        ),
+        risk: Some(format!(
+            "Entries that are only on {lost} are lost.{}",
+            violations_text(&added)
+        )),
+    }))
+}
+
+/// Ways not to forget what was acknowledged during these lines, each with its price.
+fn precautions(lines: &Lines, quorum: &Quorum) -> Vec<(Proposal, String)> {
+    let mut ways = Vec::new();
+    for (line, ids) in data_losses(lines).into_iter().rev().take(MOST_LOSSES) {
+        let mut commands = vec![Command::Fault(Fault::Crash, ids.clone())];
+        commands.extend(intact_minority(quorum, &ids).map(Command::Recover));
+        let when = When::Instead(line.clone());
+        let price = format!("The cluster tolerates fewer failures without {}.", list(&ids));
+        ways.push((Proposal { commands, when }, price));
+    }
+    if in_force(lines).sync_every > Duration(0) {
         let price = "Each write then waits for the disks of a majority.".into();
-        ways.push((Command::Set(Setting::SyncEvery(Duration(0))), When::Start, price));
+        ways.push((proposal(&[Setting::SyncEvery(Duration(0))], lines), price));
     }
     ways
 }
