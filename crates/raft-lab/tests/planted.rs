@@ -8,7 +8,7 @@ use raft_lab::Run;
 use raft_lab::diagnosis::{Effect, Trouble};
 use raft_lab::experiments::RunFigures;
 use raft_scenario::{Scenario, Settings, Timed};
-use raft_trace::{Event, Outcome};
+use raft_trace::{Event, Outcome, Topology};
 use std::ops::Range;
 
 /// Each kind of fault, and what ends it. `SA` and `SB` are two servers. `SHORT` is a fifth of the longest election timeout, and `LONG` three
@@ -180,6 +180,8 @@ struct Fate {
     longest_gap_us: u64,
     without_leader_us: u64,
     leaders: u64,
+    /// How often a leader lost its majority. The same leader can regain it without an election.
+    outages: u64,
     /// How many committed entries the followers lack at the end. The spare server does not count while it is empty.
     lag: u64,
 }
@@ -187,7 +189,12 @@ struct Fate {
 impl Fate {
     fn of(scenario: &Scenario) -> Fate {
         let (mut run, mut figures, mut answers) = (Run::unchecked(scenario), RunFigures::default(), 0);
+        let (mut topology, mut leader, mut outages) = (Topology::default(), None, 0);
         run.observe_until(scenario.ends_at(), |event| {
+            if topology.observe(&event.event) {
+                let before = std::mem::replace(&mut leader, topology.followed_leader());
+                outages += u64::from(before.is_some() && leader.is_none());
+            }
             figures.observe(event);
             answers += u64::from(matches!(
                 event.event,
@@ -214,6 +221,7 @@ impl Fate {
         });
         Fate {
             answers,
+            outages,
             longest_gap_us: figures.longest_write_gap_us.unwrap_or(0),
             leaders: figures.raft.as_ref().map_or(0, |raft| raft.elections_won),
             without_leader_us: figures.raft.map_or(0, |raft| raft.without_leader_us),
@@ -227,6 +235,7 @@ impl Fate {
             longest_gap_us: self.longest_gap_us + other.longest_gap_us,
             without_leader_us: self.without_leader_us + other.without_leader_us,
             leaders: self.leaders + other.leaders,
+            outages: self.outages + other.outages,
             lag: self.lag + other.lag,
         }
     }
@@ -239,6 +248,7 @@ impl Fate {
             Effect::NoLeader => {
                 exceeds(self.without_leader_us, other.without_leader_us, 10)
                     || exceeds(self.leaders, other.leaders, 10)
+                    || exceeds(self.outages, other.outages, 10)
             }
             Effect::NoProgress | Effect::NoAnswer | Effect::FewAnswers => {
                 exceeds(other.answers, self.answers, 2)
