@@ -11,6 +11,7 @@ mod expected;
 mod expected_at_start;
 mod expected_logs;
 pub mod experiments;
+mod orders;
 mod run;
 pub mod session;
 mod shorten;

@@ -2,8 +2,8 @@
 
 use super::leaderless::Leaderless;
 use super::{Sample, TooLong};
-use crate::diagnosis::Orders;
 use crate::experiments::{Figures, OperationStats, RunFigures};
+use crate::orders::Orders;
 use raft_core::Duration;
 use raft_scenario::{Measure, Scenario};
 use raft_sim::World;

@@ -1,7 +1,6 @@
 //! The operator's orders that nobody carried out.
 
-use super::words::{ms, quoted};
-use raft_core::{ChangeRefusal, Duration, NodeId, Note, TransferRefusal};
+use raft_core::{ChangeRefusal, NodeId, Note, TransferRefusal};
 use raft_scenario::{Command, Fault, LEADER, Scenario};
 use raft_trace::{Event, Order, OrderLostBecause, Seq, TraceEvent, WorldTime};
 
@@ -38,12 +37,12 @@ impl RefusedOrder {
     /// All of it as a sentence.
     #[must_use]
     pub fn text(&self) -> String {
-        let at = ms(Duration(self.at.0));
+        let at = self.at.0 / 1000;
         let order = match self.command.as_str() {
             STOP => format!("The order to {STOP}"),
-            line => quoted(line),
+            line => format!("`{line}`"),
         };
-        format!("{order} at {at} was not carried out: {}.", self.why)
+        format!("{order} at {at} ms was not carried out: {}.", self.why)
     }
 }
 
