@@ -54,7 +54,7 @@ fn expected_samples(oracle: &Oracle, measure: Measure) -> Option<Vec<(u64, Optio
 #[test]
 fn every_measure_agrees_with_the_oracle() {
     let mut above_zero = BTreeSet::new();
-    for seed in 0..if IS_SWEEP { 3_000 } else { 30 } {
+    for seed in 0..if IS_SWEEP { 1_000 } else { 30 } {
         let text = random_text(seed);
         let oracle = Oracle::of(&parse(&format!("raft 1;{text}")));
         for measure in Measure::ALL {

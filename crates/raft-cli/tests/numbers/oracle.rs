@@ -111,32 +111,38 @@ impl Oracle {
 
     /// When the first outage began, and how long it lasted.
     pub(super) fn outage(&self) -> Option<(u64, Option<u64>)> {
-        let mut latest: Option<&ServerState> = None;
-        let mut start = None;
+        let (mut highest_term, mut watched, mut start) = (0, None, None);
         for ((_, before), (at, state)) in self.states.iter().zip(&self.states[1..]) {
-            for (was, server) in before.servers.iter().zip(&state.servers) {
-                let is_elected =
-                    server.role == Role::Leader && (was.role, was.term) != (server.role, server.term);
-                let reaches = leads_with(state, server, |voter| are_connected(state, server, voter));
-                let works = leads_with(state, server, |voter| {
-                    are_connected(state, server, voter) && voter.leader == Some(server.id)
-                });
-                if let Some(start) = start {
-                    if works || is_elected && reaches {
-                        return Some((start, Some(at - start)));
-                    }
-                    continue;
+            let is_near = |leader: &ServerState, voter: &ServerState| {
+                are_connected(state, leader, voter) && !self.stops(voter.id, *at)
+            };
+            let reaches = |one: &ServerState| leads_with(state, one, |voter| is_near(one, voter));
+            let works = |one: &&ServerState| {
+                leads_with(state, one, |voter| {
+                    is_near(one, voter) && voter.leader == Some(one.id)
+                })
+            };
+            let working = state.servers.iter().find(works);
+            let leads = |state: &ClusterState, id| state.server(id).unwrap().role == Role::Leader;
+            let elected = state
+                .servers
+                .iter()
+                .find(|one| leads(state, one.id) && !leads(before, one.id));
+            if let Some(start) = start {
+                if working.is_some() || elected.is_some_and(reaches) {
+                    return Some((start, Some(at - start)));
                 }
-                if is_elected && latest.is_none_or(|latest| latest.term < server.term) {
-                    latest = Some(server);
-                }
-                let is_latest = |one: &ServerState| {
-                    one.role == Role::Leader
-                        && latest.is_some_and(|latest| (latest.id, latest.term) == (one.id, one.term))
-                };
-                if is_latest(server) && !reaches || is_latest(was) && self.stops(server.id, *at) {
-                    start = Some(*at);
-                }
+                continue;
+            }
+            if let Some(leader) = elected.filter(|one| one.term.0 > highest_term) {
+                (highest_term, watched) = (leader.term.0, Some(leader.id));
+            }
+            let Some(id) = watched else { continue };
+            if !leads(state, id) && !self.stops(id, *at) {
+                watched = None; // it stepped down
+            } else if !reaches(state.server(id).unwrap()) {
+                watched = working.map(|other| other.id);
+                start = working.is_none().then_some(*at);
             }
         }
         Some((start?, None))
@@ -186,12 +192,28 @@ impl Oracle {
         read.operation.reads() && self.writes().any(is_missed)
     }
 
-    /// `None` if a snapshot does not show whether it has a write, because another one has the same key.
+    /// Disks that forget can bring this about. A state machine then no longer shows what its log had.
+    fn is_applied_entry_replaced(&self) -> bool {
+        self.events.iter().any(|event| {
+            let Event::Noted {
+                server,
+                note: Note::Truncated { from, .. },
+            } = event.event
+            else {
+                return false;
+            };
+            let (_, before) = self.states.iter().rfind(|(at, _)| *at < event.at.0).unwrap();
+            from <= before.server(server).unwrap().last_applied
+        })
+    }
+
+    /// `None` if a snapshot does not show whether it has a write, usually because another one has the same key.
     pub(super) fn lost_writes(&self) -> Option<u64> {
         let (_, state) = self.states.last().unwrap();
         let leader = state
             .servers
             .iter()
+            .rev()
             .filter(|server| is_followed(state, server))
             .max_by_key(|server| server.term);
         let best = state
@@ -200,6 +222,9 @@ impl Oracle {
             .rev()
             .max_by_key(|server| (server.log.last_term(), server.log.last_index()));
         let ServerState { log, snapshot, .. } = leader.or(best).unwrap();
+        if snapshot.is_some() && self.is_applied_entry_replaced() {
+            return None;
+        }
         let store = snapshot
             .as_ref()
             .map(|snapshot| KeyValue::from_bytes(&snapshot.data))

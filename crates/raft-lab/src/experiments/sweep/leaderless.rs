@@ -10,7 +10,7 @@ pub(super) struct Leaderless {
     topology: Topology,
     /// The highest term that had a leader.
     term: Term,
-    /// The leader of that term, until it steps down.
+    /// The leader that is watched: usually that of this term, until it steps down.
     leader: Option<NodeId>,
     /// The outage, once a fault has taken the leader away.
     pub(super) outage: Option<Sample>,
@@ -45,10 +45,13 @@ impl Leaderless {
             .leader
             .is_some_and(|leader| !self.topology.reaches_majority(leader))
         {
-            self.outage = Some(Sample {
-                at: event.at,
-                value: None,
-            });
+            self.leader = self.topology.working_leader(); // `recover` can leave two clusters
+            if self.leader.is_none() {
+                self.outage = Some(Sample {
+                    at: event.at,
+                    value: None,
+                });
+            }
         }
         false
     }
