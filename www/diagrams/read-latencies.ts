@@ -14,7 +14,11 @@ export const COLUMNS: readonly (readonly [
 ])[] = [
   ['answered', 'The share of reads that were answered', ({ reads }) => percentage(reads.ok, reads.asked)],
   ['p50', 'Half of the answered reads took at most this long', ({ reads }) => formatLatency(reads.p50Us)],
-  ['p99', '99 % of the answered reads took at most this long', ({ reads }) => formatLatency(reads.p99Us)],
+  [
+    'p99',
+    '99 % of the answered reads took at most this long. It needs 100 of them',
+    ({ reads }) => formatLatency(reads.p99Us),
+  ],
   [
     'msgs',
     'Additional messages per read, compared with the same run without reads. Known at the end of the run',
@@ -66,7 +70,7 @@ export function histogram({ took, reads }: WayRow, axis: Axis, pointUs: number |
 }
 
 /** The whole comparison as one picture, for export. If the runs are not over yet, it says how far they have come. */
-export function readComparisonPicture({ ways, atUs, endUs }: ReadTable): TemplateResult {
+export function readComparisonPicture({ ways, atUs, endUs, warning }: ReadTable): TemplateResult {
   const axis = latencyAxis(ways);
   const [pitch, top, left, axisWidth] = [30, 34, 406, 400];
   /** The x coordinates of the columns: read mode, figures, verdict. */
@@ -90,8 +94,9 @@ export function readComparisonPicture({ ways, atUs, endUs }: ReadTable): Templat
     (us) =>
       svg`<text class="caption" x=${round(left + axis.x(us) * axisWidth)} y=${top - 12}>${duration(us)}</text>`,
   );
-  return svg`<svg class="picture" width=${left + axisWidth + 16} height=${top + pitch * ways.length + 8}>
-    ${textRow(top - 12, [atUs < endUs ? `to ${time(atUs)}` : 'reads', ...shown.map(([heading]) => heading), 'verdict'], 'caption start')}${marks}${ways.map(row)}</svg>`;
+  const bottom = top + pitch * ways.length;
+  return svg`<svg class="picture" width=${left + axisWidth + 16} height=${bottom + (warning === null ? 8 : pitch)}>
+    ${textRow(top - 12, [atUs < endUs ? `to ${time(atUs)}` : 'reads', ...shown.map(([heading]) => heading), 'verdict'], 'caption start')}${marks}${ways.map(row)}${warning === null ? nothing : textRow(bottom + 18, [warning], 'caption start')}</svg>`;
 }
 
 /** Round times for the axis, far enough apart for their labels. */
@@ -119,7 +124,8 @@ export const percentage = (part: number, whole: number): string =>
 export const formatLatency = (us: number | null): string =>
   us === null ? '–' : us >= 99_950 ? String(Math.round(us / 1000)) : (us / 1000).toFixed(1);
 
-export const latencySummary = ({ mode, reads }: WayRow): string =>
-  reads.p50Us === null || reads.p99Us === null
-    ? `${wayName(mode)}: no read answered yet`
-    : `${wayName(mode)}: half of ${reads.ok} answered reads took at most ${duration(reads.p50Us)}, 99 % at most ${duration(reads.p99Us)}`;
+export function latencySummary({ mode, reads }: WayRow): string {
+  if (reads.p50Us === null) return `${wayName(mode)}: no read answered yet`;
+  const tail = reads.p99Us === null ? '' : `, 99 % at most ${duration(reads.p99Us)}`;
+  return `${wayName(mode)}: half of ${reads.ok} answered reads took at most ${duration(reads.p50Us)}${tail}`;
+}

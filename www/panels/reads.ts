@@ -104,6 +104,7 @@ function comparisonTable(
       <span role="columnheader" class="took" @pointermove=${point} @pointerleave=${leave}>${scale(table.ways, axis, state, dispatch)}</span>
     </div>
     ${table.ways.map(row)}
+    ${table.warning === null ? nothing : html`<p class="caveat">${table.warning}</p>`}
     <p class="key">Each histogram shows how the latencies are distributed. The thick line marks the median, the thin line the 99th percentile.
       Times are in ms. Click a way to run this scenario with it. <kbd>Z</kbd> undoes this.</p>
   </div>`;

@@ -12,6 +12,22 @@ pub struct Experiment {
     sweep: Sweep,
 }
 
+/// The results of some runs.
+#[wasm_bindgen(getter_with_clone)]
+#[derive(Default)]
+pub struct MeasuredRuns {
+    /// Three numbers for each sample: the run, the time in µs at which the measured thing began, and its value in the experiment's `unit`.
+    /// The value is infinite if that thing did not end.
+    #[wasm_bindgen(readonly)]
+    pub rows: Vec<f64>,
+    /// What the samples do not show.
+    #[wasm_bindgen(readonly)]
+    pub warnings: Vec<String>,
+    /// The run of each warning.
+    #[wasm_bindgen(readonly)]
+    pub warned: Vec<u32>,
+}
+
 #[wasm_bindgen]
 impl Experiment {
     /// Reads the text of an experiment. Throws an `Error` that names the line and what was expected there.
@@ -68,19 +84,29 @@ impl Experiment {
         Ok(values.iter().map(Varied::value).collect())
     }
 
-    /// Runs a case with the numbers from `from` to `to` − 1. Returns three numbers for each sample: the run, the time in µs at which the
-    /// measured thing began, and its value in `unit`. The value is infinite if that thing did not end.
-    pub fn run(&self, case: u32, from: u32, to: u32) -> Result<Vec<f64>, JsError> {
+    /// Identifies the scenario of a case for `raft sweep --merge`.
+    pub fn fingerprint(&self, case: u32) -> Result<String, JsError> {
+        self.check(case)?;
+        Ok(self.sweep.cases()[case as usize].fingerprint.to_string())
+    }
+
+    /// Runs a case with the numbers from `from` to `to` − 1.
+    pub fn run(&self, case: u32, from: u32, to: u32) -> Result<MeasuredRuns, JsError> {
         self.check(case)?;
         let (divisor, _) = scale(unit_of(self.sweep.measure()));
-        let mut numbers = Vec::new();
+        let mut measured = MeasuredRuns::default();
         for run in from..to {
-            for sample in self.sweep.run(case, run)?.samples {
+            let record = self.sweep.run(case, run)?;
+            for sample in record.samples {
                 let value = sample.value.map_or(f64::INFINITY, |value| value as f64 / divisor);
-                numbers.extend([f64::from(run), sample.at.0 as f64, value]);
+                measured.rows.extend([f64::from(run), sample.at.0 as f64, value]);
+            }
+            for warning in record.warnings {
+                measured.warnings.push(warning);
+                measured.warned.push(run);
             }
         }
-        Ok(numbers)
+        Ok(measured)
     }
 
     /// The scenario of one run, as a text. It plays like any other.

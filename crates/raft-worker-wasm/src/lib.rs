@@ -8,6 +8,6 @@ mod own;
 mod search;
 
 pub use diagnosis::diagnose;
-pub use experiment::Experiment;
+pub use experiment::{Experiment, MeasuredRuns};
 pub use own::{Judging, calls_in, course};
 pub use search::{RunSearch, shrink_run};

@@ -1,7 +1,7 @@
 // The runs of an experiment. The page runs this file in workers, or in short slices on its own thread.
 
 import { Experiment, initSync } from '../../pkg/raft_worker_wasm.js';
-import { type Samples, sorted } from './samples.ts';
+import { type Batch, sorted } from './samples.ts';
 
 /** What an experiment does: each of its cases runs many times, each time with another seed. */
 export interface Plan {
@@ -45,14 +45,22 @@ export class ExperimentRun {
     };
   }
 
-  run({ index, from, to }: Part): Samples {
-    const rows = this.#experiment.run(index, from, to); // each has a run, a time and a value
+  run({ index, from, to }: Part): Batch {
+    const measured = this.#experiment.run(index, from, to);
+    const { rows, warnings, warned } = measured; // each row has a run, a time and a value
+    measured.free();
     const column = (place: number) => rows.filter((_, at) => at % 3 === place);
-    return sorted({
+    const samples = sorted({
       runs: Uint32Array.from(column(0)),
       begins: column(1),
       values: column(2).map((value) => Math.round(value * this.#factor * DIGITS) / DIGITS),
     });
+    return { ...samples, warnings: warnings.map((text, n) => ({ run: warned[n] ?? 0, text })) };
+  }
+
+  /** Identifies the scenario of a case. */
+  fingerprint(index: number): string {
+    return this.#experiment.fingerprint(index);
   }
 
   /** The text of the scenario of one run. */
@@ -76,7 +84,7 @@ export interface ExperimentInput {
 /** The experiment of the last input. A worker gets many parts of it. */
 let open: { readonly text: string; readonly experiment: ExperimentRun } | null = null;
 
-export function* experimentTask({ module, text, part }: ExperimentInput): Generator<Samples> {
+export function* experimentTask({ module, text, part }: ExperimentInput): Generator<Batch> {
   if (open?.text !== text) {
     const experiment = new ExperimentRun(module, text);
     open?.experiment.free();

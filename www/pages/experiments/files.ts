@@ -94,26 +94,51 @@ export function jsonLines({
   plan,
   collected,
   scenario,
-}: Pick<Results, 'plan' | 'collected' | 'scenario'>): string[] {
+  fingerprint,
+}: Pick<Results, 'plan' | 'collected' | 'scenario' | 'fingerprint'>): string[] {
   const { raw } = measureOf(plan.measure);
   const seed = BigInt(parseScenario(scenario(0, 0)).seed);
   return plan.cases.flatMap((varied, index) => {
     const label = varied.map((value, n) => `${plan.varied[n]} ${value}`).join(', ');
-    const { runs, begins, values } = collected.of(index);
-    const samples = new Map<number, { at: number; value: number | null }[]>();
-    for (const [place, run] of runs.entries()) {
-      const value = values[place] ?? NEVER;
-      const sample = { at: begins[place] ?? 0, value: value === NEVER ? null : Math.round(value * raw) };
-      samples.set(run, [...(samples.get(run) ?? []), sample]);
-    }
-    return [...samples]
-      .sort(([a], [b]) => a - b)
-      .map(([run, all]) => {
-        all.sort((a, b) => a.at + (a.value ?? 0) - b.at - (b.value ?? 0)); // as they ended
-        const head = JSON.stringify({ case: index, label, measure: plan.measure, run }).slice(0, -1);
-        const [at, measured] = [all.map((one) => one.at), all.map((one) => one.value)];
-        // A seed can be larger than the numbers of JavaScript.
-        return `${head},"seed":${BigInt.asUintN(64, seed + BigInt(run))},"at":${JSON.stringify(at)},"values":${JSON.stringify(measured)}}\n`;
-      });
+    return runsOf(collected, index, raw).map(({ run, samples, warnings }) => {
+      samples.sort((a, b) => a.at + (a.value ?? 0) - b.at - (b.value ?? 0)); // as they ended
+      const head = JSON.stringify({ case: index, label, measure: plan.measure, run }).slice(0, -1);
+      const tail = JSON.stringify({
+        at: samples.map((one) => one.at),
+        values: samples.map((one) => one.value),
+        scenario: fingerprint(index),
+        warnings: warnings.length > 0 ? warnings : undefined,
+      }).slice(1);
+      // A seed can be larger than the numbers of JavaScript.
+      return `${head},"seed":${BigInt.asUintN(64, seed + BigInt(run))},${tail}\n`;
+    });
   });
+}
+
+interface RunRecord {
+  readonly run: number;
+  readonly samples: { at: number; value: number | null }[];
+  readonly warnings: string[];
+}
+
+/** The finished runs of a case, in order, with their values multiplied by `raw`. */
+function runsOf(collected: Results['collected'], index: number, raw: number): RunRecord[] {
+  const records = new Map<number, RunRecord>();
+  const recordOf = (run: number): RunRecord => {
+    const record = records.get(run) ?? { run, samples: [], warnings: [] };
+    records.set(run, record);
+    return record;
+  };
+  const { runs, begins, values } = collected.of(index);
+  for (const [place, run] of runs.entries()) {
+    const value = values[place] ?? NEVER;
+    recordOf(run).samples.push({
+      at: begins[place] ?? 0,
+      value: value === NEVER ? null : Math.round(value * raw),
+    });
+  }
+  for (const [text, warned] of collected.warnings[index] ?? []) {
+    for (const run of warned) recordOf(run).warnings.push(text);
+  }
+  return [...records.values()].sort((a, b) => a.run - b.run);
 }

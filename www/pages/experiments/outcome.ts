@@ -9,7 +9,7 @@ import { meaning, measureOf } from './measures.ts';
 import { caseName, chartData, formsOf, trendOver } from './model.ts';
 import { isSameCluster, PUBLICATIONS, type Publication, publishedFor } from './published.ts';
 import type { Results } from './results.ts';
-import { headings, type Row, rows } from './rows.ts';
+import { headings, type Row, rows, warningTexts } from './rows.ts';
 import type { ShownResults } from './view.ts';
 
 /** The height of a chart, which leaves room for the table below it. */
@@ -71,6 +71,7 @@ export class OutcomeBuilder {
       publication: this.#publication,
       headings: headings(plan, measure, this.#publication !== null),
       rows: this.#rowsOf(drawn.data),
+      warnings: warningTexts(collected),
     };
   }
 

@@ -1,7 +1,7 @@
 // Divides the runs of an experiment among workers. The results depend neither on the number of workers nor on their speed.
 
 import type { Part } from './experiment-task.ts';
-import type { Samples } from './samples.ts';
+import type { Batch } from './samples.ts';
 
 /** How many runs a worker gets first, before its speed is known. */
 const FIRST = 4;
@@ -32,14 +32,14 @@ export class Parts {
 }
 
 /** Carries out some runs. */
-export type Runner = (part: Part) => Promise<Samples>;
+export type Runner = (part: Part) => Promise<Batch>;
 
 /** Lets a runner work until nothing is left. Each part takes it about `targetMs`. Rejects if the runner fails. */
 export async function work(
   runner: Runner,
   parts: Parts,
   targetMs: () => number,
-  report: (part: Part, samples: Samples) => void,
+  report: (part: Part, samples: Batch) => void,
   signal: AbortSignal,
 ): Promise<void> {
   let size = FIRST;

@@ -3,23 +3,31 @@
 import { messageOf } from '../../shell/errors.ts';
 import type { Distribution } from './distribution.ts';
 import { type Experiment, openExperiment, type Part, type Plan } from './runs.ts';
-import { EMPTY, merged, type Samples } from './samples.ts';
+import { type Batch, EMPTY, merged, type Samples } from './samples.ts';
 
 /** The measured values of each case. New ones wait until somebody merges them, because there can be millions. */
 export class Collected {
   readonly #merged: Distribution[];
   readonly #new: Samples[][];
+  /** For each case: the runs that have each warning. */
+  readonly warnings: readonly Map<string, number[]>[];
   /** How many runs are finished. */
   done = 0;
 
   constructor(cases: number) {
     this.#merged = Array.from({ length: cases }, () => EMPTY);
     this.#new = Array.from({ length: cases }, () => []);
+    this.warnings = Array.from({ length: cases }, () => new Map());
   }
 
-  add({ index, from, to }: Part, samples: Samples): void {
+  add({ index, from, to }: Part, samples: Batch): void {
     this.done += to - from;
     this.#new[index]?.push(samples);
+    for (const { run, text } of samples.warnings ?? []) {
+      const runs = this.warnings[index]?.get(text) ?? [];
+      runs.push(run);
+      this.warnings[index]?.set(text, runs);
+    }
   }
 
   /** Whether all values are merged. */
@@ -107,6 +115,9 @@ export class Results {
 
   /** The text of the scenario behind a run. */
   readonly scenario = (index: number, run: number): string => this.#experiment.scenario(index, run);
+
+  /** Identifies the scenario of a case. */
+  readonly fingerprint = (index: number): string => this.#experiment.fingerprint(index);
 
   /** Stops the runs. The results so far stay. */
   stop(): void {

@@ -5,7 +5,8 @@ import { countEnded, type Distribution, mean, quantile } from './distribution.ts
 import type { Plan } from './experiment-task.ts';
 import type { Measure } from './measures.ts';
 import { caseName } from './model.ts';
-import { quantity, shownValue, wholePercent } from './quantities.ts';
+import { quantity, shownValue, whole, wholePercent } from './quantities.ts';
+import type { Collected } from './results.ts';
 
 export interface Row {
   readonly name: string;
@@ -61,4 +62,14 @@ export function rows(
       worst: linkTo({ index, share: columns.at(-1) ?? 1 }),
     };
   });
+}
+
+/** The sentences below the table. Each warning counts the runs of all cases. */
+export function warningTexts({ warnings, done }: Collected): string[] {
+  const counts = new Map<string, number>();
+  for (const ofCase of warnings) {
+    for (const [text, runs] of ofCase) counts.set(text, (counts.get(text) ?? 0) + runs.length);
+  }
+  const texts = [...counts.keys()].sort();
+  return texts.map((text) => `In ${whole(counts.get(text) ?? 0)} of ${whole(done)} runs, ${text}.`);
 }

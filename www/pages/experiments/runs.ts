@@ -4,14 +4,14 @@ import { workerModule } from '../../engine/worker-module.ts';
 import { TaskRunner, type TaskSource } from '../../shell/worker.ts';
 import type { ExperimentInput, Part, Plan } from './experiment-task.ts';
 import { Parts, work } from './parts.ts';
-import { EMPTY, type Samples } from './samples.ts';
+import { type Batch, EMPTY } from './samples.ts';
 
 export type { Part, Plan } from './experiment-task.ts';
 
 /** How long a worker works until it reports, and how long the page's thread works until it does something else. */
 const [WORKER_MS, SLICE_MS] = [60, 8];
 
-const RUNS: TaskSource<ExperimentInput, Samples> = {
+const RUNS: TaskSource<ExperimentInput, Batch> = {
   worker: () => new Worker(new URL('./experiment-worker.ts', import.meta.url), { type: 'module' }),
   load: async () => (await import('./experiment-task.ts')).experimentTask,
   name: 'A run of the experiment',
@@ -20,7 +20,7 @@ const RUNS: TaskSource<ExperimentInput, Samples> = {
 
 /** Receives the results of an experiment. */
 export interface ExperimentListener {
-  reported(part: Part, samples: Samples): void;
+  reported(part: Part, samples: Batch): void;
   finished(): void;
   failed(thrown: unknown): void;
 }
@@ -32,6 +32,8 @@ export interface Experiment {
   start(listener: ExperimentListener): () => void;
   /** The text of the scenario behind a run. It plays to the same result. */
   scenario(index: number, run: number): string;
+  /** Identifies the scenario of a case. */
+  fingerprint(index: number): string;
   /** Releases its memory. */
   free(): void;
 }
@@ -44,6 +46,7 @@ export async function openExperiment(text: string): Promise<Experiment> {
     plan: own.plan,
     start: (listener) => start(module, text, own.plan, listener),
     scenario: (index, run) => own.scenario(index, run),
+    fingerprint: (index) => own.fingerprint(index),
     free: () => own.free(),
   };
 }
@@ -57,7 +60,7 @@ function start(
   const stopping = new AbortController();
   const { signal } = stopping;
   const parts = new Parts(cases.length, runs);
-  const report = (part: Part, samples: Samples) => listener.reported(part, samples);
+  const report = (part: Part, samples: Batch) => listener.reported(part, samples);
   const inWorker = () => {
     const runner = new TaskRunner(RUNS, signal);
     const run = async (part: Part) => (await runner.run({ module, text, part })) ?? EMPTY;

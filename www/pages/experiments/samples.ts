@@ -15,6 +15,11 @@ export interface Samples {
   readonly begins: Float64Array;
 }
 
+/** The results of some runs. A warning says what the values do not show, such as a `crash leader` that found no leader. */
+export interface Batch extends Samples {
+  readonly warnings?: readonly { readonly run: number; readonly text: string }[];
+}
+
 export const EMPTY: Samples = {
   values: new Float64Array(),
   runs: new Uint32Array(),

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
+import { withCode } from '../../panels/with-code.ts';
 import { opensHere } from '../../shell/history.ts';
 import type { BuiltIn } from './catalog.ts';
 import type { Chart } from './chart/chart.ts';
@@ -47,6 +48,8 @@ export interface ShownResults {
   readonly publication: Publication | null;
   readonly headings: readonly string[];
   readonly rows: readonly Row[];
+  /** What the values do not show. */
+  readonly warnings: readonly string[];
 }
 
 export interface ExperimentsActions {
@@ -216,6 +219,7 @@ const [OPEN, RUN] = [
 const table = ({
   headings,
   rows,
+  warnings,
   publication,
 }: ShownResults): TemplateResult => html`<section class="card numbers" aria-label="Table">
     <table class=${publication === null ? nothing : 'compared'}>
@@ -229,4 +233,5 @@ const table = ({
         </tr>`,
       )}</tbody>
     </table>
+    ${warnings.map((text) => html`<p class="caveat">${withCode(text)}</p>`)}
   </section>`;
