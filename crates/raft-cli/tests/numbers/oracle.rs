@@ -116,7 +116,7 @@ impl Oracle {
             let is_near = |leader: &ServerState, voter: &ServerState| {
                 are_connected(state, leader, voter) && !self.stops(voter.id, *at)
             };
-            let reaches = |one: &ServerState| leads_with(state, one, |voter| is_near(one, voter));
+            let reaches = |one: &ServerState| has_majority(state, one, |voter| is_near(one, voter));
             let works = |one: &&ServerState| {
                 leads_with(state, one, |voter| {
                     is_near(one, voter) && voter.leader == Some(one.id)
@@ -138,11 +138,11 @@ impl Oracle {
                 (highest_term, watched) = (leader.term.0, Some(leader.id));
             }
             let Some(id) = watched else { continue };
-            if !leads(state, id) && !self.stops(id, *at) {
-                watched = None; // it stepped down
-            } else if !reaches(state.server(id).unwrap()) {
+            if self.stops(id, *at) || !reaches(state.server(id).unwrap()) {
                 watched = working.map(|other| other.id);
                 start = working.is_none().then_some(*at);
+            } else if !leads(state, id) {
+                watched = None; // it stepped down
             }
         }
         Some((start?, None))
@@ -254,12 +254,16 @@ fn is_followed(state: &ClusterState, leader: &ServerState) -> bool {
     leads_with(state, leader, |voter| voter.leader == Some(leader.id))
 }
 
-/// Whether this is a running leader, and in each of its sets of voters more run and count than do not.
 fn leads_with(state: &ClusterState, leader: &ServerState, counts: impl Fn(&ServerState) -> bool) -> bool {
-    if leader.role != Role::Leader || leader.paused {
+    leader.role == Role::Leader && has_majority(state, leader, counts)
+}
+
+/// Whether the server runs, and in each of its sets of voters more run and count than do not.
+fn has_majority(state: &ClusterState, server: &ServerState, counts: impl Fn(&ServerState) -> bool) -> bool {
+    if !server.up || server.paused {
         return false;
     }
-    [&leader.configuration.voters, &leader.configuration.outgoing]
+    [&server.configuration.voters, &server.configuration.outgoing]
         .iter()
         .all(|ids| {
             let voters = ids.iter().map(|id| state.server(*id).unwrap());
