@@ -94,6 +94,19 @@ fn reads_that_only_a_leader_answers_are_forwarded_only_with_their_own_setting() 
 }
 
 #[test]
+fn a_lagging_follower_may_relay_an_answer_after_the_client_has_asked_another_one() {
+    for mode in ["", "lease"] {
+        let run = run(&format!(
+            "set read-forwarding on;set election-timeout 5s;set client-retry 100ms;{START}\
+            @200ms set latency S1->S2 900ms;@200ms C1 put x=1 via S1;@300ms hold Response S1->S2;@300ms hold Response S1->S3;\
+            @300ms C2 get x {mode} via S2;@480ms deliver Response S1->S2;@500ms end"
+        ));
+        assert_eq!(run.value(2, "x"), None);
+        assert!(is_ok(run.outcomes(2)[0].1));
+    }
+}
+
+#[test]
 fn a_client_that_cannot_see_what_the_servers_sent_on_does_not_call_a_write_failed() {
     let run = run(&format!(
         "{START}@200ms crash S1\n@200ms crash S3\n@210ms C1 put x=1 via S2 within 100ms\n@500ms end"

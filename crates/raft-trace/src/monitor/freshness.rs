@@ -14,7 +14,7 @@ pub(crate) struct Freshness {
 }
 
 /// An operation that a client is waiting for.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 struct Waiting {
     op: OpId,
     /// Whether it is a read.
@@ -23,8 +23,8 @@ struct Waiting {
     floor: Index,
     /// How far the answering server had applied its log.
     answered: Index,
-    /// The follower that passes on the leader's answer.
-    follower: Option<NodeId>,
+    /// The followers that pass on a leader's answer. There are several if the client has retried.
+    followers: Vec<NodeId>,
 }
 
 impl Freshness {
@@ -40,7 +40,7 @@ impl Freshness {
                     reads: operation.reads(),
                     floor: self.acknowledged,
                     answered: Index(0),
-                    follower: None,
+                    followers: Vec::new(),
                 });
             }
             Event::Sent { packet, .. } => {
@@ -59,10 +59,10 @@ impl Freshness {
                 };
                 let applied = *self.applied(*from);
                 let waiting = self.waiting.iter_mut().find(|waiting| waiting.op == *op)?;
-                if waiting.follower == Some(*from) {
+                if follower.is_none() && waiting.followers.contains(from) {
                     return None; // it only passes on what the leader answered
                 }
-                waiting.follower = follower.or(waiting.follower);
+                waiting.followers.extend(follower);
                 waiting.answered = waiting.answered.max(applied);
                 let floor = waiting.floor;
                 return (waiting.reads && applied < floor).then_some(Evidence::ReadStale {
