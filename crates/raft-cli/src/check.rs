@@ -45,6 +45,9 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         if let Some(note) = impossible_beginning(&named.scenario) {
             outln!("    note: {note}");
         }
+        for note in raft_lab::missing_time_notes(&named.scenario, refutations.iter().map(Option::is_none)) {
+            outln!("    note: {note}");
+        }
         passed += held;
         failed += broken;
     }
