@@ -69,7 +69,7 @@ impl<'a> Context<'a> {
             sources,
             style,
             printers,
-            is_ordered: sources.len() == 1 && line_order::is_ordered(rows),
+            is_ordered: options.is_simulated || (sources.len() == 1 && line_order::is_ordered(rows)),
             shows_roles,
             is_simulated: options.is_simulated,
             client_commands: options.is_simulated.then_some(&options.client_commands),
