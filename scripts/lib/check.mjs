@@ -12,7 +12,15 @@ import { allSettled, ask, npmBin, root, run, runQuietly, Stop, say, which } from
 
 /** @import { Count } from './counts.mjs' */
 
-const WORKSPACES = ['.', 'xtask', 'bench', 'fuzz', 'examples/libraries/raft-rs', 'examples/libraries/noraft'];
+const WORKSPACES = [
+  '.',
+  'xtask',
+  'bench',
+  'fuzz',
+  'examples/libraries/raft-rs',
+  'examples/libraries/noraft',
+  'examples/libraries/openraft',
+];
 
 /** The workspace and xtask share deny.toml, so each leaves some of its lines unused. */
 const DENY = ['check', '--allow', 'unused-wrapper', 'bans', 'licenses', 'sources'];

@@ -46,7 +46,7 @@ failed: number,
 unknown: number,
 /** The median latency of the successful operations; `null` if there are none. */
 p50Us: number | null,
-/** The 99th percentile of their latency. */
+/** The 99th percentile of their latency; `null` if there are fewer than 100. */
 p99Us: number | null, };
 
 /** A new end of the log. It replaces the entry at `first` and all entries after it. */
@@ -972,7 +972,9 @@ atUs: number,
 /** The time at which the runs end. */
 endUs: number,
 /** One row for each way to read, those with the weakest guarantee first. */
-ways: Array<WayRow>, };
+ways: Array<WayRow>,
+/** Why the rows cannot be compared in every column; `null` if they can, and until the runs are complete. */
+warning: string | null, };
 
 /** Why a request was refused. */
 export type Refusal = { "type": "StaleTerm",

@@ -154,12 +154,7 @@ fn all_rows_cover_the_same_reads_also_if_some_name_their_mode() {
 fn the_table_warns_if_slower_modes_get_fewer_reads() {
     let table = table(&Scenario::parse(FOUR_READ_MODES).unwrap(), u32::MAX);
     assert!(table.ways.iter().all(|way| way.reads.p99_us.is_some()));
-    assert!(
-        table
-            .warning
-            .unwrap()
-            .starts_with("The rows cover 116 to 432 reads")
-    );
+    assert!(table.warning.unwrap().contains("the rows cover 116 to 432 reads"));
 }
 
 #[test]

@@ -57,7 +57,7 @@ impl Oracle {
                     returned: None,
                 }),
                 Event::Returned { op, outcome, .. } => {
-                    ops[op.0 as usize].returned = Some((event.clone(), outcome))
+                    ops[op.0 as usize].returned = Some((event.clone(), outcome));
                 }
                 _ => {}
             }

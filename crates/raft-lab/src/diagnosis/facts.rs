@@ -19,7 +19,7 @@ impl RunFacts {
         match event.event {
             // Nothing here reads the key-value stores, and updating them is costly.
             Event::Applied { server, index } => {
-                self.cluster.servers[server.0 as usize - 1].last_applied = index
+                self.cluster.servers[server.0 as usize - 1].last_applied = index;
             }
             Event::Invoked { .. } | Event::Returned { .. } => {
                 self.operations.observe(event);

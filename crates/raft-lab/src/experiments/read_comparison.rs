@@ -211,12 +211,12 @@ impl ReadComparison {
             return None;
         }
         let reason = if self.trials.iter().all(Trial::has_reached_end) {
-            "a client that waits longer sends fewer"
+            "slower modes get fewer"
         } else {
-            "some runs were stopped early"
+            "some runs stopped early"
         };
         Some(format!(
-            "The rows cover {fewest} to {most} reads, because {reason}. Their counts and percentages cannot be compared."
+            "Counts and percentages cannot be compared: the rows cover {fewest} to {most} reads, because {reason}."
         ))
     }
 

@@ -90,7 +90,7 @@ pub(super) fn check_measured(trouble: &Trouble, record: &Record) {
     let measured = trouble.measured;
     match &trouble.mechanism {
         Mechanism::SilentDisk { .. } | Mechanism::VotersDisks { .. } => {
-            assert_eq!(Some(measured.disk), slowest(trouble.mechanism.servers()))
+            assert_eq!(Some(measured.disk), slowest(trouble.mechanism.servers()));
         }
         Mechanism::SlowDisks => assert_eq!(
             Some(measured.disk),

@@ -199,7 +199,7 @@ impl Record {
                 self.messages.insert(*message, self.messages[original].clone());
             }
             Event::Delivered { message } => {
-                self.messages.get_mut(message).expect("it was sent").delivered = Some(at)
+                self.messages.get_mut(message).expect("it was sent").delivered = Some(at);
             }
             Event::Invoked { client, op, .. } => {
                 self.operations.insert(
