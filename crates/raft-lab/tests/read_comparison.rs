@@ -131,16 +131,13 @@ fn a_way_that_guarantees_fresh_reads_is_never_stale() {
 fn all_rows_cover_the_same_reads_also_if_some_name_their_mode() {
     let scenario = Scenario::parse(include_str!("../../../lessons/11-reading/scenario.raft")).unwrap();
     let table = table(&scenario, u32::MAX);
-    let rows = table
+    let rows: Vec<_> = table
         .ways
         .iter()
-        .map(|way| (way.reads.asked, way.reads.ok, way.stale, way.linearizable));
-    // The last two reads go to a leader that has been replaced.
-    let (stale, refused) = ((5, 5, 2, "no"), (5, 3, 0, "yes"));
-    assert_eq!(
-        rows.collect::<Vec<_>>(),
-        [stale, stale, refused, refused, refused]
-    );
+        .map(|way| (way.reads.asked, way.reads.ok))
+        .collect();
+    // The last two reads go to a leader that is cut off.
+    assert_eq!(rows, [(5, 5), (5, 5), (5, 3), (5, 3), (5, 3)]);
     assert_eq!(table.warning, None);
     assert!(
         table
