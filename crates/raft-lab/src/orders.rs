@@ -56,6 +56,14 @@ pub(crate) struct Orders {
 impl Orders {
     #[inline]
     pub(crate) fn observe(&mut self, event: &TraceEvent) {
+        // Sweeps pass every event, so the others must not cost a call.
+        if let Event::Ordered { .. } | Event::OrderLost { .. } | Event::Noted { .. } = event.event {
+            self.follow(event);
+        }
+    }
+
+    #[inline(never)]
+    fn follow(&mut self, event: &TraceEvent) {
         match &event.event {
             Event::Ordered { server, order } => {
                 self.given.push((event.seq, event.at, *server, order.clone()));

@@ -101,11 +101,19 @@ impl Raft {
 
     /// Finds the latest round that a majority has answered.
     fn confirm_rounds(&mut self) {
-        let answered = self.progress.iter().map(|p| p.answered_round);
-        let last = answered.fold(self.rounds.confirmed, |last, round| {
-            let later = round > last && self.is_confirmed(|p| p.answered_round >= round);
-            if later { round } else { last }
-        });
+        // If a round lacks a majority, so does every later one. Most servers are in the same round, so few need counting.
+        let (mut last, mut unconfirmed) = (self.rounds.confirmed, None);
+        for progress in &self.progress {
+            let round = progress.answered_round;
+            if round <= last || unconfirmed.is_some_and(|first| round >= first) {
+                continue;
+            }
+            if self.is_confirmed(|p| p.answered_round >= round) {
+                last = round;
+            } else {
+                unconfirmed = Some(round);
+            }
+        }
         if last > self.rounds.confirmed {
             self.confirm(last);
         }

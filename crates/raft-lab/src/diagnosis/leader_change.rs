@@ -20,6 +20,10 @@ impl LeaderChanges {
         }
     }
 
+    pub(super) fn is_in_progress(&self) -> bool {
+        self.lost.is_some()
+    }
+
     /// The current change had to wait for a majority, so its length depends on when the servers came back.
     pub(super) fn exclude(&mut self) {
         self.since = None;

@@ -68,7 +68,9 @@ impl Observer {
             if self.leads_since.is_some() && self.outage.is_some() {
                 self.end_outage(self.now);
             }
-            self.changes = self.changes_so_far();
+            if self.changes.is_in_progress() {
+                self.changes = self.changes_so_far();
+            }
             self.now = at;
             self.look_for_stall(at);
         }

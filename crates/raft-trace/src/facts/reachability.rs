@@ -14,7 +14,6 @@ pub struct Reachability {
 
 impl Reachability {
     /// Adds the next event. Returns whether it changed the network.
-    #[inline]
     pub fn observe(&mut self, event: &Event) -> bool {
         match event {
             Event::Partitioned { groups } => self.groups = groups.clone(),

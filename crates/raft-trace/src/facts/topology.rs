@@ -30,18 +30,19 @@ impl Topology {
     /// Adds the next event. If it returns false, every query gives the same answer as before.
     #[inline]
     pub fn observe(&mut self, event: &Event) -> bool {
-        match event {
-            Event::Began { servers, voters, .. } => self.begin(*servers, *voters),
-            Event::Crashed { server } | Event::PoweredOff { server, .. } => {
-                *self.node_mut(*server) = Node::default();
-            }
-            Event::Restarted { server } => *self.node_mut(*server) = self.started_node(),
-            Event::Paused { server } => self.node_mut(*server).paused = true,
-            Event::Resumed { server } => self.node_mut(*server).paused = false,
-            Event::Noted { server, note } => return self.note(*server, note),
-            other => return self.network.observe(other),
-        }
-        true
+        // Most events are of these kinds. A call for each of them would cost a sweep 3 % of its time.
+        let is_routine = matches!(
+            event,
+            Event::Sent { .. }
+                | Event::Delivered { .. }
+                | Event::TimerSet { .. }
+                | Event::TimerFired { .. }
+                | Event::Written { .. }
+                | Event::Synced { .. }
+                | Event::Committed { .. }
+                | Event::Applied { .. }
+        );
+        !is_routine && self.update(event)
     }
 
     /// All servers, S1…Sn.
@@ -117,6 +118,22 @@ impl Topology {
 
     fn has_majority(&self, id: NodeId, counts: &dyn Fn(NodeId) -> bool) -> bool {
         self.runs(id) && is_quorum(self.configuration(id), |voter| self.runs(voter) && counts(voter))
+    }
+
+    #[inline(never)]
+    fn update(&mut self, event: &Event) -> bool {
+        match event {
+            Event::Began { servers, voters, .. } => self.begin(*servers, *voters),
+            Event::Crashed { server } | Event::PoweredOff { server, .. } => {
+                *self.node_mut(*server) = Node::default();
+            }
+            Event::Restarted { server } => *self.node_mut(*server) = self.started_node(),
+            Event::Paused { server } => self.node_mut(*server).paused = true,
+            Event::Resumed { server } => self.node_mut(*server).paused = false,
+            Event::Noted { server, note } => return self.note(*server, note),
+            other => return self.network.observe(other),
+        }
+        true
     }
 
     fn begin(&mut self, servers: u32, voters: u32) {
