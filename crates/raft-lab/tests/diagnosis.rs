@@ -390,3 +390,8 @@ fn a_leader_with_a_longer_timeout_than_the_others_reads_stale_values_under_its_l
     assert!(holds("set election-timeout S1 5s..6s", "violation ReadFreshness"));
     assert!(holds("", "no-violation"));
 }
+
+#[test]
+fn a_quick_first_election_with_many_candidates_is_not_a_problem() {
+    assert_eq!(diagnosed(&parse("servers 101;@300ms end")).0.troubles, []);
+}

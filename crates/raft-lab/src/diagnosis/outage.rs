@@ -167,7 +167,12 @@ impl Outage {
         }
 
         let is_long = lasted.0 >= 2 * longest.0 || self.elections >= MANY_ELECTIONS;
-        let is_start = self.since == WorldTime(0);
+        // In a large cluster, even an ordinary first election has many candidates.
+        let is_unusual = if self.since == WorldTime(0) {
+            lasted.0 >= 2 * longest.0
+        } else {
+            is_long || 2 * lasted.0 >= shortest.0
+        };
         let late = hearing.why_late(facts, at).or_else(|| self.late.clone());
         let is_split = is_long
             && self.rivalries >= self.elections.max(MANY_ELECTIONS)
@@ -176,7 +181,7 @@ impl Outage {
             .or(is_split.then_some(Mechanism::SplitVotes))
             .or_else(|| self.trigger.clone())
             .or_else(|| self.vain.clone())
-            .or_else(|| (is_long || !is_start && 2 * lasted.0 >= shortest.0).then(|| why_nobody_asks(facts)))
+            .or_else(|| is_unusual.then(|| why_nobody_asks(facts)))
     }
 
     /// Who was missing, if there was no majority for at least half of the time. If there is none now, those who are missing now.
