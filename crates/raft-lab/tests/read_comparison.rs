@@ -134,10 +134,19 @@ fn all_rows_cover_the_same_reads_also_if_some_name_their_mode() {
     let rows: Vec<_> = table
         .ways
         .iter()
-        .map(|way| (way.reads.asked, way.reads.ok))
+        .map(|way| (way.reads.asked, way.reads.ok, way.stale > 0))
         .collect();
     // The last two reads go to a leader that is cut off.
-    assert_eq!(rows, [(5, 5), (5, 5), (5, 3), (5, 3), (5, 3)]);
+    assert_eq!(
+        rows,
+        [
+            (5, 5, true),
+            (5, 5, true),
+            (5, 3, false),
+            (5, 3, false),
+            (5, 3, false)
+        ]
+    );
     assert_eq!(table.warning, None);
     assert!(
         table
