@@ -118,6 +118,9 @@ impl<T> PerLink<T> {
     /// The value for messages from `from` to `to`.
     #[must_use]
     pub fn of(&self, from: Endpoint, to: Endpoint) -> &T {
+        if self.values.is_empty() {
+            return &self.others; // the usual case, and each message asks four tables
+        }
         let position = link_position(self.servers, from, to);
         self.values.get(position).unwrap_or(&self.others)
     }

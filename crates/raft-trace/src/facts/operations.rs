@@ -141,19 +141,15 @@ impl Operations {
             Some(slot) => *slot = Some(event.seq),
             None => self.acknowledged.push(Some(event.seq)),
         }
-        let key = write.operation.key();
-        if self
-            .newest
-            .get(key)
-            .is_none_or(|newest| newest.invoked < write.invoked)
-        {
-            let newest = AcknowledgedWrite {
-                id: write.id,
-                operation: write.operation.clone(),
-                invoked: write.invoked,
-                acknowledged_at: event.at,
-            };
-            self.newest.insert(key.clone(), newest);
+        let acknowledged = || AcknowledgedWrite {
+            id: write.id,
+            operation: write.operation.clone(),
+            invoked: write.invoked,
+            acknowledged_at: event.at,
+        };
+        let newest = self.newest.or_insert_with(write.operation.key(), acknowledged);
+        if newest.invoked < write.invoked {
+            *newest = acknowledged();
         }
     }
 }
