@@ -92,9 +92,10 @@ export const pointOnPath = ({ start, control, end }: Path, t: number): Point & {
 /** A circle around the origin, drawn clockwise from the top. Only the given fraction of it is drawn. */
 export const arc = (r: number, fraction: number): string => {
   if (fraction <= 0) return '';
-  if (fraction >= 1) return `M0 ${-r}A${r} ${r} 0 1 1 0 ${r}A${r} ${r} 0 1 1 0 ${-r}`;
-  const angle = fraction * 2 * Math.PI;
+  const angle = Math.min(fraction, 1) * 2 * Math.PI;
   const [x, y] = [round(r * Math.sin(angle)), round(-r * Math.cos(angle))];
+  // SVG draws nothing for an arc that ends where it begins, and an almost full one is rounded to that.
+  if (x === 0 && fraction > 0.75) return `M0 ${-r}A${r} ${r} 0 1 1 0 ${r}A${r} ${r} 0 1 1 0 ${-r}`;
   return `M0 ${-r}A${r} ${r} 0 ${fraction > 0.5 ? 1 : 0} 1 ${x} ${y}`;
 };
 

@@ -620,9 +620,9 @@ var pictures = (function(exports) {
 	/** A circle around the origin, drawn clockwise from the top. Only the given fraction of it is drawn. */
 	var arc = (r, fraction) => {
 		if (fraction <= 0) return "";
-		if (fraction >= 1) return `M0 ${-r}A${r} ${r} 0 1 1 0 ${r}A${r} ${r} 0 1 1 0 ${-r}`;
-		const angle = fraction * 2 * Math.PI;
+		const angle = Math.min(fraction, 1) * 2 * Math.PI;
 		const [x, y] = [round(r * Math.sin(angle)), round(-r * Math.cos(angle))];
+		if (x === 0 && fraction > .75) return `M0 ${-r}A${r} ${r} 0 1 1 0 ${r}A${r} ${r} 0 1 1 0 ${-r}`;
 		return `M0 ${-r}A${r} ${r} 0 ${fraction > .5 ? 1 : 0} 1 ${x} ${y}`;
 	};
 	/** The point where the line from a point in a box to `target` crosses the edge of the box. */

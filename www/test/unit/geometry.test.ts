@@ -43,6 +43,7 @@ test('S1 is at the top, and the others follow clockwise', () => {
 
 test('a timer arc can be full, half or empty', () => {
   expect(arc(10, 1)).toBe('M0 -10A10 10 0 1 1 0 10A10 10 0 1 1 0 -10');
+  expect(arc(10, 0.99999)).toBe(arc(10, 1));
   expect(arc(10, 0.5)).toBe('M0 -10A10 10 0 0 1 0 10');
   expect(arc(10, 0.75)).toBe('M0 -10A10 10 0 1 1 -10 0');
   expect(arc(10, 0)).toBe('');
