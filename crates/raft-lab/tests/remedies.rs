@@ -206,3 +206,26 @@ fn a_setting_is_not_advised_if_it_adds_a_violation_with_another_seed() {
         );
     }
 }
+
+#[test]
+fn a_line_with_leader_gets_the_same_advice_as_one_that_names_the_server() {
+    for fault in [
+        "wipe leader",
+        "wipe leader S2",
+        "set fsync leader S2 2s",
+        "set loss S2->leader S3->leader 100%",
+    ] {
+        let advice = |fault: &str| -> Vec<_> {
+            let text = format!(
+                "servers 3;set storage blocking;@0s timeout S1;@0s load C1 put every 100ms;@1s {fault};@4s end"
+            );
+            let remedies = examine(&parse(&text)).1.into_iter();
+            remedies
+                .map(|remedy| (remedy.commands_text(), remedy.risk))
+                .collect()
+        };
+        let named = advice(&fault.replace("leader", "S1"));
+        assert!(!named.is_empty(), "{fault}");
+        assert_eq!(advice(fault), named, "{fault}");
+    }
+}

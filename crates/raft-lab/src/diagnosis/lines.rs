@@ -49,6 +49,11 @@ impl ScenarioLine {
         resolved.unwrap_or_else(|| self.command.clone())
     }
 
+    /// The same, but `None` if it needs a leader and had none.
+    pub(super) fn carried_out(&self) -> Option<Command> {
+        Some(self.resolved()).filter(|command| !command.names(Endpoint::Server(LEADER)))
+    }
+
     /// Whether both lines are one fault: the cuts of one moment, or one setting for several links.
     fn goes_with(&self, other: &ScenarioLine) -> bool {
         let is_of_link = |setting: &Setting| matches!(setting.scope(), Scope::Link(_) | Scope::Regions(..));
@@ -78,7 +83,7 @@ pub(super) type LineGroup<'a> = Vec<&'a ScenarioLine>;
 /// The lines of a scenario up to some time.
 pub(super) struct Lines {
     pub(super) scenario: Scenario,
-    all: Vec<ScenarioLine>,
+    pub(super) all: Vec<ScenarioLine>,
 }
 
 impl Lines {
@@ -112,10 +117,6 @@ impl Lines {
             });
         }
         Lines { scenario, all }
-    }
-
-    pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = &ScenarioLine> {
-        self.all.iter()
     }
 
     pub(super) fn of_kind(&self, kind: LineKind) -> impl Iterator<Item = &ScenarioLine> {

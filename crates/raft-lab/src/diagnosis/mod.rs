@@ -76,6 +76,8 @@ pub struct Diagnosis {
     /// The longest time from the loss of a working leader until the leader of another term committed its first entry, or had none to
     /// commit. Outages that mostly lacked a majority do not count.
     pub longest_change: Option<Duration>,
+    /// The lines that were carried out, each with its leader.
+    lines: Vec<ScenarioLine>,
 }
 
 /// Explains a run of this scenario, which the observer has followed until this time. `None` with another protocol than Raft.
@@ -114,10 +116,16 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
         not_judged,
         without_working_leader: observer.without_working_leader(until),
         longest_change: observer.longest_change(),
+        lines: lines.all,
     })
 }
 
 impl Diagnosis {
+    /// The header, and the commands up to this time.
+    fn lines_until(&self, at: WorldTime) -> &[ScenarioLine] {
+        &self.lines[..self.lines.partition_point(|line| line.at <= Some(at))]
+    }
+
     /// What an operator should know beside the troubles and their remedies, in sentences.
     #[must_use]
     pub fn remarks(&self, remedies: &Remedies) -> Vec<String> {

@@ -188,7 +188,7 @@ pub fn remedies(scenario: &Scenario, run: &Run, diagnosis: &Diagnosis) -> Remedi
     let sorted_from = found.len();
     for (place, trouble) in troubles.iter().enumerate() {
         let mut choices = actions::proposals(scenario, diagnosis, trouble);
-        choices.push(settings::proposals(scenario, diagnosis.until, trouble));
+        choices.push(settings::proposals(scenario, diagnosis, trouble));
         if choices.iter().all(Vec::is_empty) {
             continue;
         }

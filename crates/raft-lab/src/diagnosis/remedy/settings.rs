@@ -1,23 +1,22 @@
 //! Settings that would have helped from the start.
 
 use super::{Proposal, When};
-use crate::diagnosis::lines::Lines;
-use crate::diagnosis::{Effect, Measured, Mechanism, Trouble};
+use crate::diagnosis::{Diagnosis, Effect, Measured, Mechanism, ScenarioLine, Trouble};
 use raft_core::{Duration, Repair, Rule, Span};
 use raft_scenario::{Command, Scenario, Scope, Setting, Settings, Storage, limits};
 use raft_trace::WorldTime;
 
 /// The rules and settings that may prevent this trouble, the smallest change first. Some only help together.
-pub(super) fn proposals(scenario: &Scenario, until: WorldTime, trouble: &Trouble) -> Vec<Proposal> {
-    let lines = Lines::of(scenario, trouble.first, |_| None);
-    let now = in_force(&lines);
+pub(super) fn proposals(scenario: &Scenario, diagnosis: &Diagnosis, trouble: &Trouble) -> Vec<Proposal> {
+    let lines = diagnosis.lines_until(trouble.first);
+    let now = in_force(scenario, lines);
     // Each of them must change something.
     let changes = |setting: &Setting| {
         let mut with = now.clone();
         with.apply(setting);
         with != now
     };
-    let rules = rules_off(scenario, until)
+    let rules = rules_off(scenario, diagnosis.until)
         .into_iter()
         .map(|rule| vec![Setting::Rule(rule, true)]);
     let others = helpful(trouble, &now)
@@ -25,23 +24,23 @@ pub(super) fn proposals(scenario: &Scenario, until: WorldTime, trouble: &Trouble
         .filter(|settings| settings.iter().all(changes));
     rules
         .chain(others)
-        .map(|settings| proposal(&settings, &lines))
+        .map(|settings| proposal(&settings, lines))
         .collect()
 }
 
 /// The settings after these lines.
-pub(super) fn in_force(lines: &Lines) -> Settings {
-    let mut settings = Settings::of(&lines.scenario);
-    for line in lines.iter() {
-        if let (Some(_), Command::Set(setting)) = (line.at, &line.command) {
-            settings.apply(setting);
+pub(super) fn in_force(scenario: &Scenario, lines: &[ScenarioLine]) -> Settings {
+    let mut settings = Settings::of(scenario);
+    for line in lines {
+        if let (Some(_), Some(Command::Set(setting))) = (line.at, line.carried_out()) {
+            settings.apply(&setting);
         }
     }
     settings
 }
 
 /// Proposes settings for the header. If a timed line would override them there, they replace that line.
-pub(super) fn proposal(settings: &[Setting], lines: &Lines) -> Proposal {
+pub(super) fn proposal(settings: &[Setting], lines: &[ScenarioLine]) -> Proposal {
     let overriding = lines.iter().rfind(|line| match &line.command {
         Command::Set(Setting::Rule(..)) => false,
         Command::Set(old) => line.at.is_some() && settings.iter().any(|new| new.replaces(old)),

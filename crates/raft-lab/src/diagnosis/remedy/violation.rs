@@ -5,7 +5,7 @@ use super::actions::violations_text;
 use super::proof::Proof;
 use super::settings::{in_force, proposal, rules_off};
 use super::{Proposal, Remedy, When};
-use crate::diagnosis::lines::{Lines, ScenarioLine};
+use crate::diagnosis::lines::ScenarioLine;
 use crate::diagnosis::words::list;
 use crate::diagnosis::{Diagnosis, Quorum, SearchLimit};
 use raft_core::{Duration, NodeId, Rule};
@@ -40,12 +40,16 @@ pub(super) fn remedy(
             }));
         }
     }
-    let whole = Lines::of(scenario, diagnosis.until, |_| None);
-    if let Some(remedy) = recovery_now(&data_losses(&whole), &diagnosis.quorum, &violated, proof)? {
+    if let Some(remedy) = recovery_now(
+        &data_losses(&diagnosis.lines),
+        &diagnosis.quorum,
+        &violated,
+        proof,
+    )? {
         return Ok(Some(remedy));
     }
-    let lines = Lines::of(scenario, first.at, |_| None);
-    for (Proposal { commands, when }, risk) in precautions(&lines, &diagnosis.quorum) {
+    let lines = diagnosis.lines_until(first.at);
+    for (Proposal { commands, when }, risk) in precautions(scenario, lines, &diagnosis.quorum) {
         let mut trial = proof.trial(&commands, &when)?;
         if let Some(end) = proof.until_served(&mut trial, &[])?
             && let Some(result) = improvement(&violated, &trial.violated(end))
@@ -58,7 +62,7 @@ pub(super) fn remedy(
             }));
         }
     }
-    if data_losses(&lines).len() > MOST_LOSSES {
+    if data_losses(lines).len() > MOST_LOSSES {
         return Err(SearchLimit::TooMany);
     }
     Ok(None)
@@ -92,11 +96,11 @@ fn improvement(before: &[Property], after: &[Property]) -> Option<String> {
     is_better.then(|| format!("{first} is not violated (still violated: {})", list(after)))
 }
 
-fn data_losses(lines: &Lines) -> Vec<DataLoss<'_>> {
+fn data_losses(lines: &[ScenarioLine]) -> Vec<DataLoss<'_>> {
     let mut losses = Vec::new();
-    for line in lines.iter() {
-        if let Command::Fault(Fault::Wipe | Fault::RestoreBackup, ids) = &line.command {
-            losses.push((line, ids.clone()));
+    for line in lines {
+        if let Some(Command::Fault(Fault::Wipe | Fault::RestoreBackup, ids)) = line.carried_out() {
+            losses.push((line, ids));
         }
     }
     losses
@@ -160,7 +164,7 @@ fn recovery_now(
 }
 
 /// Ways not to forget what was acknowledged during these lines, each with its price.
-fn precautions(lines: &Lines, quorum: &Quorum) -> Vec<(Proposal, String)> {
+fn precautions(scenario: &Scenario, lines: &[ScenarioLine], quorum: &Quorum) -> Vec<(Proposal, String)> {
     let mut ways = Vec::new();
     for (line, ids) in data_losses(lines).into_iter().rev().take(MOST_LOSSES) {
         let mut commands = vec![Command::Fault(Fault::Crash, ids.clone())];
@@ -169,7 +173,7 @@ fn precautions(lines: &Lines, quorum: &Quorum) -> Vec<(Proposal, String)> {
         let price = format!("The cluster tolerates fewer failures without {}.", list(&ids));
         ways.push((Proposal { commands, when }, price));
     }
-    if in_force(lines).sync_every > Duration(0) {
+    if in_force(scenario, lines).sync_every > Duration(0) {
         let price = "Each write then waits for the disks of a majority.".into();
         ways.push((proposal(&[Setting::SyncEvery(Duration(0))], lines), price));
     }
