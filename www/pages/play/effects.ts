@@ -31,18 +31,18 @@ import {
   showsControls,
   UNDO_SCENARIO_CHANGE,
 } from '../../state/state.ts';
-import type { LessonHost, LessonRunner } from '../lessons/runner.ts';
-import type { AskRunner } from './ask-runner.ts';
+import type { LessonHost, LessonRunner } from '../lessons/controller.ts';
 import { noteOnBeginning } from './beginning.ts';
 import { helpers } from './helpers.ts';
+import { linkedText } from './link-opener.ts';
+import type { AskRunner } from './logs-controller.ts';
 import { rememberHintsRead } from './memory.ts';
 import { navigate, SEARCH_BUDGET_MS } from './navigation.ts';
-import { linkedText } from './permalink.ts';
 import { Places } from './places.ts';
+import type { StagePanelRunner } from './play-controller.ts';
 import { ReadComparison } from './read-comparison.ts';
 import { scenarioErrors } from './scenario-errors.ts';
 import { type PreviousScenario, ScenarioHistory } from './scenario-history.ts';
-import type { StagePanelRunner } from './stage-panels.ts';
 
 /** How long the engine may simulate within one frame of the page. */
 const PLAY_BUDGET_MS = 8;
@@ -482,7 +482,7 @@ export class Effects {
   async #teach(action: Action): Promise<void> {
     if (this.#lessons === null) {
       try {
-        const { LessonRunner } = await import('../lessons/runner.ts');
+        const { LessonRunner } = await import('../lessons/controller.ts');
         this.#lessons ??= new LessonRunner(this.#host());
       } catch {
         this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
@@ -495,7 +495,7 @@ export class Effects {
   #tellPanel(action: Action): void {
     if (this.#panels !== null) this.#panels.did(action);
     else if (action.type !== 'commandRefused' && action.type !== 'refusalDismissed')
-      import('./stage-panels.ts').then(
+      import('./play-controller.ts').then(
         ({ StagePanelRunner }) => {
           this.#panels ??= new StagePanelRunner({ ...this.#host(), broke: (thrown) => this.broke(thrown) });
           this.#panels.did(action);
@@ -507,7 +507,7 @@ export class Effects {
   /** Loads *Ask the logs*, and gives it the first question. */
   async #loadAsker(asked: Action): Promise<void> {
     try {
-      const [{ askRunner }] = await Promise.all([import('./ask-runner.ts'), loadAskView()]);
+      const [{ askRunner }] = await Promise.all([import('./logs-controller.ts'), loadAskView()]);
       const leaveRun = () => this.#resumePrevious(false);
       const runner = await askRunner({ ...this.#host(), leaveRun, broke: (thrown) => this.broke(thrown) });
       this.#asker ??= runner;

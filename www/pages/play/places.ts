@@ -7,7 +7,7 @@ import { PageHistory } from '../../shell/history.ts';
 import { type Action, CLOSE_QUESTION } from '../../state/actions.ts';
 import type { LogsAddress } from '../../state/ask/asking.ts';
 import { isAboutRun, logsQuery } from '../../state/ask/query.ts';
-import { LinkOpener, linkedText, notesOf, type PermalinkHost } from './permalink.ts';
+import { LinkOpener, linkedText, notesOf, type PermalinkHost } from './link-opener.ts';
 
 /** The shortest time between two updates of an entry. */
 const PAUSE_MS = 1000;

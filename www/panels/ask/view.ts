@@ -8,8 +8,8 @@ import type { Reign } from '../../generated/outlook.ts';
 import { CLOSE_QUESTION } from '../../state/actions.ts';
 import type { Answered, AskCommand } from '../../state/ask/asking.ts';
 import { isOutdated } from '../../state/ask/exercise.ts';
-import { type AskScene, type Offer, sceneOf } from '../../state/ask/scene.ts';
 import { tableOf } from '../../state/ask/table.ts';
+import { type AskWords, askWords, type Offer } from '../../state/ask/words.ts';
 import askStyle from '../../style/ask.css?inline';
 import tableStyle from '../../style/log-table.css?inline';
 import { askSheet } from '../../style/sheets.ts';
@@ -35,17 +35,17 @@ export function askView(page: PageProps, answered: Answered): TemplateResult {
     answered,
     command: (command) => dispatch({ type: 'askCommanded', command }),
   };
-  const scene: AskScene =
+  const words: AskWords =
     state.refusal === null
-      ? sceneOf(answered)
-      : { ...sceneOf(answered), text: state.refusal, aside: '', tone: 'bad' };
+      ? askWords(answered)
+      : { ...askWords(answered), text: state.refusal, aside: '', tone: 'bad' };
   return html`<div class=${classes('page ask', isLow(state.page) && 'low', state.page.height < SHORT && 'short', answered.field && 'typing')}>
     ${state.chrome === 'all' ? head(props) : nothing}
     <div class="ask-main" role=${state.isEmbedded ? 'group' : 'main'} aria-label="Ask the logs" tabindex="-1" ${ref(state.isQuestionSet ? undefined : takeFocus)}>
       <div class="ask-picture">${textField(props)}${picture(props)}</div>
       ${storyOf(answered) ? nothing : html`<div class="ask-tools">${tools(props)}</div>`}
-      <p class=${classes('ask-text', scene.tone)} role="status"><span>${scene.text}</span> <span class="aside">${scene.aside}</span></p>
-      ${state.chrome === 'none' ? nothing : footer(props, scene)}
+      <p class=${classes('ask-text', words.tone)} role="status"><span>${words.text}</span> <span class="aside">${words.aside}</span></p>
+      ${state.chrome === 'none' ? nothing : footer(props, words)}
     </div>
     ${dialog(props)}
   </div>`;
@@ -91,10 +91,10 @@ function picture(props: AskProps): TemplateResult {
   return html`<div class="ask-table" ?inert=${isOutdated(answered)}>${diagramArea('logs', viewModel.ui, draw)}</div>`;
 }
 
-function footer({ state, dispatch, command }: AskProps, { main, others }: AskScene): TemplateResult {
+function footer({ state, dispatch, command }: AskProps, { main, others }: AskWords): TemplateResult {
   const press = (event: Event, offer: Offer) => {
     const view = (event.currentTarget as Element).closest<HTMLElement>('.ask-main');
-    // The next scene may have no such button.
+    // The next sentence may have no such button.
     if (offer !== main) view?.focus({ preventScroll: true });
     command(offer.command);
   };

@@ -6,7 +6,7 @@ import { isRoomy, refusalText, stagePage } from '../stage/parts.ts';
 import { titleButton, titleRow } from '../title-row.ts';
 import { backButton, helpButton, largeButton, stageControls } from './buttons.ts';
 import { hasOptions, options } from './options.ts';
-import { scene } from './scene.ts';
+import { lessonPictures } from './pictures.ts';
 import { type LessonView, lessonView } from './view.ts';
 import { words } from './words.ts';
 
@@ -18,7 +18,7 @@ export function lessonStage(props: PageProps): TemplateResult {
     look: `lesson lesson-${view?.phase ?? 'loading'} ${view && hasOptions(view) ? 'asks' : ''}`,
     bar: props.state.chrome === 'all' ? bar(props, view) : nothing,
     main: view
-      ? html`${scene(view)}${refusal ?? words(view)}${options(view)}${stageControls(view)}`
+      ? html`${lessonPictures(view)}${refusal ?? words(view)}${options(view)}${stageControls(view)}`
       : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),
   });
 }

@@ -10,8 +10,8 @@ import { PUZZLES } from '../../scenario/logs/prepared.ts';
 import { logsInAddress } from '../../scenario/logs/write.ts';
 import { backToQuestion } from '../../state/actions.ts';
 import type { Answered, AskCommand } from '../../state/ask/asking.ts';
-import { sceneOf } from '../../state/ask/scene.ts';
 import { tableOf } from '../../state/ask/table.ts';
+import { askWords } from '../../state/ask/words.ts';
 import { given, startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
@@ -36,7 +36,7 @@ async function asking(logs: string, { ask, run = 'raft 1', atUs = 0 }: Opening =
   const searched = () =>
     vi.waitFor(() => expect(answered().origin).not.toBeNull(), { timeout: 60_000, interval: 2 });
   const command = (command: AskCommand) => page.dispatch({ type: 'askCommanded', command });
-  const offers = () => [sceneOf(answered()).main ?? [], sceneOf(answered()).others].flat();
+  const offers = () => [askWords(answered()).main ?? [], askWords(answered()).others].flat();
   await searched();
   return {
     ...page,
@@ -45,7 +45,7 @@ async function asking(logs: string, { ask, run = 'raft 1', atUs = 0 }: Opening =
     command,
     logs: () => logsInAddress(answered().asked),
     table: () => tableOf(answered()),
-    said: () => `${sceneOf(answered()).text} ${sceneOf(answered()).aside}`.trim(),
+    said: () => `${askWords(answered()).text} ${askWords(answered()).aside}`.trim(),
     labels: () => offers().map(({ label }) => label),
     choose: (server: number, index = 0) => command({ type: 'chosen', cell: { server, index } }),
     press: (label: string) => command(offers().find((offer) => offer.label === label)?.command as AskCommand),
@@ -108,10 +108,10 @@ describe('the words', () => {
   test('the story says how far the search went', async () => {
     const view = await asking('12/12/13');
     expect(view.said()).toContain('These logs can arise in term 4, but not by term 3.');
-    expect(sceneOf({ ...view.answered(), origin: { type: 'NoRun', byTerm: 6 } }).aside).toContain(
+    expect(askWords({ ...view.answered(), origin: { type: 'NoRun', byTerm: 6 } }).aside).toContain(
       'No run reaches these logs by term 6.',
     );
-    expect(sceneOf({ ...view.answered(), origin: { type: 'NotDecided' } }).aside).toContain('not decided');
+    expect(askWords({ ...view.answered(), origin: { type: 'NotDecided' } }).aside).toContain('not decided');
   });
 });
 
@@ -227,7 +227,7 @@ describe('exercises', () => {
       const isAboutOrigin = view.answered().exercise?.prompts[0].about === 'arise';
       if (!isAboutOrigin) expect(view.answered().origin?.type).toBe('Story');
       view.press('Tell me');
-      told.push(sceneOf(view.answered()).text);
+      told.push(askWords(view.answered()).text);
       view.command({ type: 'nextAsked' });
     }
     expect(told).toEqual([

@@ -5,7 +5,7 @@ import { answerText, isProven, verdictOf } from '../../explain/five-reads.ts';
 import { reasonText } from '../../explain/read-reasons.ts';
 import { WAYS } from '../../explain/ways-to-read.ts';
 import { askFiveWays } from '../../pages/play/five-ways.ts';
-import { notesOf } from '../../pages/play/permalink.ts';
+import { notesOf } from '../../pages/play/link-opener.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Action } from '../../state/actions.ts';

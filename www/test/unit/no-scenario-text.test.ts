@@ -48,14 +48,14 @@ test('only the editors know the units of the language', () => {
     'lessons/conditions.ts',
     'lessons/lesson.ts',
     'pages/play/element-content.ts',
-    'pages/play/permalink.ts',
+    'pages/play/link-opener.ts',
   ]);
 });
 
 test('only lessons and the page around the element give commands as text', () => {
   expect(filesWith(/\.command\(|type: 'commandsWritten',/)).toEqual([
     'embed/element.ts',
-    'pages/lessons/runner.ts',
+    'pages/lessons/controller.ts',
     'pages/play/navigation.ts',
   ]);
 });

@@ -10,7 +10,7 @@ import { wordCount } from '../../explain/steps.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
 import type { QuestionOption } from '../../lessons/question.ts';
-import { scene } from '../../panels/lessons/scene.ts';
+import { lessonPictures } from '../../panels/lessons/pictures.ts';
 import { lessonView } from '../../panels/lessons/view.ts';
 import { isPossible, mainActions } from '../../panels/selection-actions.ts';
 import { sentenceOf } from '../../panels/stage/sentence.ts';
@@ -210,7 +210,7 @@ function problemsOf(page: LessonPage, steps: readonly string[]): string[] {
   // These have texts and tests of their own.
   if (screen.pictures.includes('reads') || screen.pictures.includes('space-time') || phase === 'done')
     return [];
-  const [picture, frame] = [drawn(scene(view)), page.frame()];
+  const [picture, frame] = [drawn(lessonPictures(view)), page.frame()];
   if (screen.pictures.includes('costs')) return numbersNotShown(screen.text, picture);
   const marked = frame.servers.flatMap(({ id, log }) =>
     log.filter((cell) => screen.mark?.(id, cell)).map(({ index }) => [id, index] as const),

@@ -23,7 +23,7 @@ const TALL = 720;
 /** An upright page of this height has room for two pictures above the options of a question. */
 const TALL_WITH_OPTIONS = 640;
 
-export function scene(lesson: LessonView): TemplateResult {
+export function lessonPictures(lesson: LessonView): TemplateResult {
   const { screen, state, phase, viewModel } = lesson;
   const view = {
     ...lesson,

@@ -23,7 +23,7 @@ export interface Offer {
   readonly command: AskCommand;
 }
 
-export interface AskScene extends Words {
+export interface AskWords extends Words {
   /** How the reader's answer or text has turned out. */
   readonly tone?: 'good' | 'bad';
   /** The large button. */
@@ -36,7 +36,7 @@ const PLAY_FROM_HERE = play('Play from here', { type: 'Logs' });
 const HOW: Offer = { label: 'How can these logs arise?', command: { type: 'storyToggled' } };
 const TELL: Offer = { label: 'Tell me', command: { type: 'told' } };
 
-export function sceneOf(answered: Answered): AskScene {
+export function askWords(answered: Answered): AskWords {
   const { field, exercise, showsStory } = answered;
   if (field && 'error' in field.read)
     return { text: field.read.error, aside: '', tone: 'bad', main: null, others: [] };
@@ -68,7 +68,7 @@ export function summaryOf(answered: Answered): Words {
   return text === '' ? { text: aside, aside: '' } : { text, aside };
 }
 
-function overview(answered: Answered): AskScene {
+function overview(answered: Answered): AskWords {
   const { outlook, asked, exercise } = answered;
   const about = exercise?.prompts[0].about;
   const answer = about === 'win' ? aboutWinners : about === 'lost' ? aboutLostEntries : aboutSafeEntries;
@@ -89,7 +89,7 @@ function remark({ notice, exercise, origin, outlook, gap, asked }: Answered): st
 }
 
 /** `null` if nothing is chosen about which there is an answer. */
-function aboutSubject(answered: Answered): AskScene | null {
+function aboutSubject(answered: Answered): AskWords | null {
   const { outlook, asked, entry } = answered;
   const cell = subjectOf(answered, outlook);
   if (cell === null) return null;
@@ -116,7 +116,7 @@ function aboutSubject(answered: Answered): AskScene | null {
 const hasGivenUp = (exercise: Exercise | null): boolean =>
   exercise?.guess === 'WillBeLost' || exercise?.prompts[0].about === 'lost';
 
-function story({ origin, asked }: Answered): AskScene {
+function story({ origin, asked }: Answered): AskWords {
   const { text, aside } = aboutOrigin(origin, asked);
   const others: Offer[] = [{ label: 'Back to the logs', command: { type: 'storyToggled' } }];
   if (origin?.type !== 'Story' || origin.reigns.length === 0) return { text, aside, main: null, others };
@@ -125,7 +125,7 @@ function story({ origin, asked }: Answered): AskScene {
   return { text, aside: `${aside}${cut} Choose a term to watch it.`, main, others };
 }
 
-function question(exercise: Exercise, { asked }: Answered): AskScene {
+function question(exercise: Exercise, { asked }: Answered): AskWords {
   const [prompt] = exercise.prompts;
   const { text, aside } = promptWords(prompt, asked);
   const guessing = (label: string, guess: Guess | null): Offer => ({
@@ -147,7 +147,7 @@ function question(exercise: Exercise, { asked }: Answered): AskScene {
 }
 
 /** A wrong answer leads to the run that refutes it, and a right one to the next question. */
-function afterAnswer(scene: AskScene, { prompts }: Exercise, answered: Answered): AskScene {
+function afterAnswer(scene: AskWords, { prompts }: Exercise, answered: Answered): AskWords {
   const { source, puzzle, cursor, showsStory, origin, asked } = answered;
   const isAboutOrigin = prompts[0].about === 'arise' && cursor === null && !showsStory;
   const { text, aside, main, others } = isAboutOrigin
