@@ -4,8 +4,8 @@ import { engine } from '../engine/engine.ts';
 import { RaftPlayground } from '../pages/play/element.ts';
 import { FIRST_PICTURE } from '../pages/play/element-content.ts';
 import { belongsToFocus } from '../pages/play/shortcuts.ts';
-import { part } from '../panels/on-demand.ts';
-import { loadWorkbench } from '../panels/page.ts';
+import { PARTS } from '../panels/on-demand.ts';
+import { WORKBENCH } from '../panels/page.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../scenario/catalog.ts';
 import { LinkMaker } from '../scenario/links.ts';
 import type { LogsAddress } from '../state/ask/asking.ts';
@@ -99,7 +99,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   /** Loads early what the playground needs, because a browser that prints does not wait for it. If this fails, the playground says so later. */
   readonly #prepare = (): void => {
     const name = this.getAttribute('scenario') || DEFAULT_SCENARIO;
-    Promise.all([engine(), this.#isArticle || loadWorkbench(), scenarioText(name)]).catch(() => {});
+    Promise.all([engine(), this.#isArticle || WORKBENCH.load(), scenarioText(name)]).catch(() => {});
   };
 
   /** Loads a playground that nobody has scrolled to. It is ready in time unless its scenario has an address and must be fetched first. */
@@ -178,7 +178,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   protected override shown(viewModel: ViewModel, state: State, run: object): void {
     const { frame, text, trace } = viewModel;
     const { playing } = state;
-    this.#linkedText = () => part('yourRun')?.sharedText(viewModel, state) ?? text;
+    this.#linkedText = () => PARTS.yourRun.value?.sharedText(viewModel, state) ?? text;
     const { atUs, seq, branch, violations } = frame;
     this.#poster.hidden = true;
     const previous = this.#reported;

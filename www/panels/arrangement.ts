@@ -23,7 +23,7 @@ import { controlsPanel } from './controls/controls.ts';
 import { events, levelList, levels } from './events.ts';
 import { icons } from './icons.ts';
 import { inspector } from './inspector.ts';
-import { loading, part } from './on-demand.ts';
+import { PARTS, withPart } from './on-demand.ts';
 import { scenarioText } from './scenario-text.ts';
 import { splitPane } from './split-pane.ts';
 import { tabs } from './tabs.ts';
@@ -249,7 +249,7 @@ export function viewContent(
     case 'events':
       return renderIfChanged('events', viewModel, () => events(viewModel, state, dispatch));
     case 'reads':
-      return html`<div class="reads-card fill">${part('reads')?.reads(viewModel, state, dispatch) ?? loading}</div>`;
+      return html`<div class="reads-card fill">${withPart(PARTS.reads, ({ reads }) => reads(viewModel, state, dispatch))}</div>`;
     case 'inspector':
       return renderIfChanged('inspector', viewModel, () => inspectorContent({ viewModel, state, dispatch }));
     case 'scenario':

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
 import { diagramArea, type PageProps, type SitePlace, toolButton } from './card.ts';
 import { icons } from './icons.ts';
-import { loading, part } from './on-demand.ts';
+import { PARTS, withPart } from './on-demand.ts';
 
 export function clusterCard(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
@@ -22,4 +22,4 @@ export const clusterContent = (props: PageProps, place: SitePlace): TemplateResu
 
 /** The menu of the group of servers that the reader has circled or chosen. */
 export const openSite = (props: PageProps, place: SitePlace): TemplateResult | typeof nothing =>
-  props.state.site === null ? nothing : (part('site')?.siteMenu(props, place) ?? loading);
+  props.state.site === null ? nothing : withPart(PARTS.site, ({ siteMenu }) => siteMenu(props, place));

@@ -1,43 +1,46 @@
-// Loads parts of the page when the reader first does something. They are a third of the page's script, and the first cluster does not need
-// them. The menu of the stage loads earlier, because the reader's first action may open it.
+// The parts of the playground that the first picture does not need. Each loads when it is first drawn, or after the reader's first action.
 
-import { html } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
+import { Lazy } from '../engine/lazy.ts';
 
-const LOADERS = {
-  /** The groups of controls beyond faults, with the tables that describe the whole scenario language. */
-  settings: () => import('./controls/groups.ts'),
-  /** The dialogs: help, properties, branches, lessons, export and share. */
-  sheets: () => import('./overlays.ts'),
-  /** The title of a run that the reader has changed. */
-  yourRun: () => import('../state/your-run.ts'),
-  /** The comparison of read modes. */
-  reads: () => import('./reads.ts'),
-  /** The panels of the stage. */
-  fiveReads: () => import('./stage/five-reads.ts'),
-  timeouts: () => import('./stage/timeouts.ts'),
-  /** The menu of a group of servers. */
-  site: () => import('./stage/site.ts'),
-  /** The menu of what the reader has selected on the stage. */
-  menu: () => import('./stage/menu.ts'),
-  styles: () => import('../style/later-sheets.ts'),
-};
-
-type Parts = { readonly [Name in keyof typeof LOADERS]: Awaited<ReturnType<(typeof LOADERS)[Name]>> };
-
-const NAMES = Object.keys(LOADERS) as (keyof Parts)[];
-
-let loaded: Partial<Parts> = {};
-
-/** Loads parts, by default all. Returns false if they were loaded before. Rejects without a network; then the next call tries again. */
-export async function loadParts(names: readonly (keyof Parts)[] = NAMES): Promise<boolean> {
-  const missing = names.filter((name) => loaded[name] === undefined);
-  const parts = await Promise.all(missing.map(async (name) => [name, await LOADERS[name]()]));
-  loaded = { ...loaded, ...Object.fromEntries(parts) };
-  return missing.length > 0;
+/** A part that needs the styles of the workbench. */
+export function styled<Part>(fetch: () => Promise<Part>): Lazy<Part> {
+  return new Lazy(async () => {
+    const [part] = await Promise.all([fetch(), import('../style/later-sheets.ts')]);
+    return part;
+  });
 }
 
-/** The exports of a part, or `null` while it loads. */
-export const part = <Name extends keyof Parts>(name: Name): Parts[Name] | null => loaded[name] ?? null;
+export const PARTS = {
+  /** The groups of controls beyond faults, with the tables that describe the whole scenario language. */
+  settings: styled(() => import('./controls/groups.ts')),
+  /** The dialogs: help, properties, branches, lessons, export and share. */
+  sheets: styled(() => import('./overlays.ts')),
+  /** The title of a run that the reader has changed. */
+  yourRun: new Lazy(() => import('../state/your-run.ts')),
+  /** The comparison of read modes. */
+  reads: styled(() => import('./reads.ts')),
+  /** The panels of the stage. */
+  fiveReads: styled(() => import('./stage/five-reads.ts')),
+  timeouts: styled(() => import('./stage/timeouts.ts')),
+  /** The menu of a group of servers. */
+  site: styled(() => import('./stage/site.ts')),
+  /** The menu of what the reader has selected on the stage. */
+  menu: new Lazy(() => import('./stage/menu.ts')),
+};
 
-/** What a panel shows until its part has loaded. Its presence on the page makes the element load all parts. */
-export const loading = html`<p class="soft pad" role="status" data-loading>Loading…</p>`;
+/** Draws a part. Until it has loaded, this says so, or why it could not be loaded. */
+export function withPart<Part, Drawn>(part: Lazy<Part>, draw: (part: Part) => Drawn): Drawn | TemplateResult {
+  const loaded = part.request();
+  return loaded === null ? placeholder(part) : draw(loaded);
+}
+
+export function placeholder(part: Lazy<unknown>): TemplateResult {
+  if (part.failures === 0) return html`<p class="soft pad" role="status">Loading…</p>`;
+  // Chromium remembers a failed import until the page is reloaded.
+  const retry =
+    part.failures === 1
+      ? html`<button type="button" class="link" @click=${() => part.load().catch(() => {})}>Try again</button>`
+      : html`<button type="button" class="link" @click=${() => location.reload()}>Reload the page</button>`;
+  return html`<p class="soft pad" role="alert">This part of the page could not be loaded. Are you offline? ${retry}</p>`;
+}

@@ -1,48 +1,32 @@
 // The page: the stage or the workbench, and what is shown while loading and after errors.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { Lazy } from '../engine/lazy.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { isLessonOnStage } from '../state/lesson.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
-import { loading } from './on-demand.ts';
+import { placeholder, styled, withPart } from './on-demand.ts';
 import { stage } from './stage/stage.ts';
 
-let workbench: typeof import('./workbench.ts') | null = null;
+/** The workbench is half of the page's script, and the stage does not need it. */
+export const WORKBENCH = styled(() => import('./workbench.ts'));
+export const LESSON_VIEW = styled(() => import('./lessons/lessons.ts'));
+export const ASK_VIEW = new Lazy(() => import('./ask/view.ts'));
 
-/** Loads the workbench. It is half of the page's script, and the stage does not need it. Returns false if it was loaded before. */
-export async function loadWorkbench(): Promise<boolean> {
-  if (workbench !== null) return false;
-  [workbench] = await Promise.all([import('./workbench.ts'), import('../style/later-sheets.ts')]);
-  return true;
-}
-
-let lessons: typeof import('./lessons/lessons.ts') | null = null;
-
-/** Loads the stage of the lessons. Returns false if it was loaded before. */
-export async function loadLessons(): Promise<boolean> {
-  if (lessons !== null) return false;
-  [lessons] = await Promise.all([import('./lessons/lessons.ts'), import('../style/later-sheets.ts')]);
-  return true;
-}
-
-let ask: typeof import('./ask/view.ts') | null = null;
-
-/** Loads the view *Ask the logs*. */
-export async function loadAskView(): Promise<void> {
-  ask ??= await import('./ask/view.ts');
-}
-
-const LOADING_PART = html`<div class="page centred">${loading}</div>`;
+const waitingFor = (part: Lazy<unknown>): TemplateResult =>
+  html`<div class="page centred">${placeholder(part)}</div>`;
 
 export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  if (state.logsView === 'open')
-    return (state.asking && ask?.askView({ viewModel, state, dispatch }, state.asking)) ?? LOADING_PART;
-  if (isLessonOnStage(state)) return lessons?.lessonStage({ viewModel, state, dispatch }) ?? LOADING_PART;
+  const props = { viewModel, state, dispatch };
+  if (state.logsView === 'open') {
+    const view = ASK_VIEW.request();
+    return view && state.asking ? view.askView(props, state.asking) : waitingFor(ASK_VIEW);
+  }
+  if (isLessonOnStage(state)) return LESSON_VIEW.request()?.lessonStage(props) ?? waitingFor(LESSON_VIEW);
   if (state.soloView === 'stage') return stage(viewModel, state, dispatch);
-  const line =
-    state.lesson === null ? nothing : (lessons?.lessonLine({ viewModel, state, dispatch }) ?? loading);
-  return workbench?.workbench(viewModel, state, dispatch, line) ?? LOADING_PART;
+  const line = state.lesson === null ? nothing : withPart(LESSON_VIEW, ({ lessonLine }) => lessonLine(props));
+  return WORKBENCH.request()?.workbench(viewModel, state, dispatch, line) ?? waitingFor(WORKBENCH);
 }
 
 /** Shown while the engine loads. */

@@ -4,14 +4,17 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { EditorModel } from '../editor/model.ts';
 import { offsetOf } from '../editor/position.ts';
+import { Lazy } from '../engine/lazy.ts';
 import type { ParseErrorFrame } from '../generated/engine.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { icons } from './icons.ts';
 
+const editor = new Lazy(() => import('../editor/editor.ts'));
+
 export function scenarioText({ text, frame }: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const { written, draft, errors, editor, soloView } = state;
+  const { written, draft, errors, soloView } = state;
   const model: EditorModel = {
     written,
     currentText: text,
@@ -28,9 +31,9 @@ export function scenarioText({ text, frame }: ViewModel, state: State, dispatch:
       ${errors.length > 0 ? html`<button type="button" class="button small" title="Discard the changes and show the running scenario" @click=${() => dispatch({ type: 'draftDiscarded' })}>Discard changes</button>` : nothing}
       ${soloView === 'scenario' ? nothing : html`<button type="button" class="tool small" aria-label="Close the scenario" title="Close (E)" @click=${() => dispatch({ type: 'editorToggled' })}>${icons.close}</button>`}</div>
     ${
-      editor === 'loaded'
+      editor.request() !== null
         ? html`<raft-scenario class="editor" .model=${model}></raft-scenario>`
-        : editor === 'missing'
+        : editor.failures > 0
           ? plainField(model)
           : html`<p class="soft panel">Loading the editor…</p>`
     }
@@ -48,7 +51,7 @@ function plainField({ written, currentText, draft, errors, dispatch }: EditorMod
   const shown = draft ?? (currentText === written.canonical ? written.text : currentText);
   const edit = (event: Event) =>
     dispatch({ type: 'draftEdited', text: (event.target as HTMLTextAreaElement).value });
-  return html`<p class="soft note">The editor could not be loaded, so this is a plain text field. To try again, close the scenario and open it again.</p>
+  return html`<p class="soft note">The editor could not be loaded, so this is a plain text field. <button type="button" class="link" @click=${() => editor.load().catch(() => {})}>Try again</button></p>
     <textarea class="field mono plain" aria-label="Scenario" spellcheck="false" autocapitalize="off" autocomplete="off" wrap="off"
       aria-invalid=${errors.length > 0} .value=${shown} @input=${edit}></textarea>`;
 }

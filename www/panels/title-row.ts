@@ -5,7 +5,7 @@ import type { Overlay } from '../state/state.ts';
 import { backButton } from './ask-buttons.ts';
 import type { PageProps } from './card.ts';
 import { icons, lines } from './icons.ts';
-import { part } from './on-demand.ts';
+import { PARTS } from './on-demand.ts';
 
 type Content = TemplateResult | typeof nothing;
 
@@ -34,7 +34,7 @@ export const titleButton = (
 /** The title of the scenario. It opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
-  const title = part('yourRun')?.titleOf(viewModel, state) ?? viewModel.frame.title;
+  const title = PARTS.yourRun.value?.titleOf(viewModel, state) ?? viewModel.frame.title;
   if (state.isQuestionSet) return html`${title}`;
   return titleButton(props, title || 'Your scenario', 'scenarios', 'Choose a scenario');
 }

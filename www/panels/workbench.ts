@@ -15,7 +15,7 @@ import { levels } from './events.ts';
 import { branchButton, checkResults, editButton, helpButton, viewList } from './header.ts';
 import { helpLink } from './help-link.ts';
 import { hint } from './hints.ts';
-import { loading, part } from './on-demand.ts';
+import { PARTS, withPart } from './on-demand.ts';
 import { originalRunLink } from './original-run.ts';
 import { undoButton } from './shared-tools.ts';
 import { tabs } from './tabs.ts';
@@ -40,7 +40,7 @@ export function workbench(
   return html`<div class="page ${layout} ${soloView === null ? '' : 'alone'}">
     ${hasToolbar ? header(parts) : nothing}${isNarrow || !hasToolbar ? nothing : layout === 'wide' ? timelineStrip(viewModel, dispatch) : timelineAndClock(viewModel, dispatch)}${lessonLine}${notes(viewModel, state, dispatch)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${showsAllViews ? allViews(parts) : singleView(parts)}</div>
-    ${chrome === 'time' || (isNarrow && hasToolbar) ? footer(parts) : nothing}${state.overlay === null ? nothing : (part('sheets')?.overlay(viewModel, state, dispatch) ?? loading)}
+    ${chrome === 'time' || (isNarrow && hasToolbar) ? footer(parts) : nothing}${state.overlay === null ? nothing : withPart(PARTS.sheets, ({ overlay }) => overlay(viewModel, state, dispatch))}
   </div>`;
 }
 

@@ -54,7 +54,6 @@ export type Action =
   | { readonly type: 'lessonsToggled' }
   | { readonly type: 'lessonCommanded'; readonly command: LessonCommand }
   | { readonly type: 'lessonProgressChanged'; readonly progress: LessonProgress }
-  | { readonly type: 'editorLoaded'; readonly available: boolean }
   /** Runs the same scenario with another start, for example another protocol. */
   | { readonly type: 'startChanged'; readonly changes: ScenarioChanges }
   | { readonly type: 'freshSeedRequested' }
@@ -157,8 +156,6 @@ export type Action =
   | { readonly type: 'logsAnswered'; readonly asking: Answered }
   | { readonly type: 'logsViewChanged'; readonly view: 'closed' | 'left' }
   | { readonly type: 'tabChosen'; readonly tab: Tab }
-  /** The parts of the page that load on demand are ready to be shown. */
-  | { readonly type: 'partsLoaded' }
   | { readonly type: 'groupChosen'; readonly group: Group }
   | { readonly type: 'fieldEdited'; readonly name: string; readonly value: string }
   | { readonly type: 'targetsChosen'; readonly servers: readonly Name[] }

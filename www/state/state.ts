@@ -145,8 +145,6 @@ export interface State {
 
   /** Whether the scenario's text is open next to the views. */
   readonly editing: boolean;
-  /** Whether the editor is loaded. It loads when the reader first opens the text, and is `missing` if that failed. */
-  readonly editor: 'unloaded' | 'loaded' | 'missing';
   /** The scenario as its author wrote it, without the commands that the reader gave since. */
   readonly written: ScenarioText;
   /** The text in the editor; `null` while it is the same as the running scenario. */
@@ -245,7 +243,6 @@ export const INITIAL_STATE: State = {
   evidence: null,
   nextHint: 0,
   editing: false,
-  editor: 'unloaded',
   written: { text: '', canonical: '', canonicalAtOpening: '', opened: NO_SCENARIO },
   draft: null,
   errors: [],

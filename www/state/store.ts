@@ -132,8 +132,6 @@ export function update(state: State, action: Action): State {
       return afterLessonCommand(state, action.command);
     case 'lessonProgressChanged':
       return { ...state, lessonProgress: action.progress };
-    case 'editorLoaded':
-      return { ...state, editor: action.available ? 'loaded' : 'missing' };
     case 'commandsWritten':
       return afterCommand(state, []);
     case 'commandGiven': {
@@ -258,7 +256,6 @@ export function update(state: State, action: Action): State {
     case 'branchCompared':
       return { ...state, branches: { ...state.branches, comparedWith: action.id } };
     case 'ticked':
-    case 'partsLoaded':
     case 'presetChosen':
     case 'readPlayed':
     case 'readsMadeToDiffer':

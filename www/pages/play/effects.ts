@@ -13,9 +13,7 @@ import { prepare, watchProgram } from '../../engine/prepare.ts';
 import type { ExportedFile } from '../../export/export.ts';
 import type { DiagnosisFrame } from '../../generated/engine.ts';
 import { copyText } from '../../panels/clipboard.ts';
-import { loadFind, loadPictures } from '../../panels/gallery/parts.ts';
-import { loadParts } from '../../panels/on-demand.ts';
-import { loadAskView, loadLessons, loadWorkbench } from '../../panels/page.ts';
+import { PARTS } from '../../panels/on-demand.ts';
 import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
 import { catalogNameOf, loadedText, SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
 import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
@@ -25,7 +23,6 @@ import type { ExportRequest } from '../../state/export-request.ts';
 import {
   HINT_COUNT,
   INITIAL_STATE,
-  isEditing,
   type ScenarioText,
   type State,
   showsControls,
@@ -129,37 +126,12 @@ export class Effects {
     return this.#session?.undoable() ?? (this.#history.isEmpty ? null : UNDO_SCENARIO_CHANGE);
   }
 
-  /** Loads the parts of the page that appear on demand. */
-  loadParts(): Promise<void> {
-    return this.#showLoaded(loadWorkbench(), loadLessons(), loadParts());
-  }
-
-  /** Loads the menu of the stage, which the reader's first action may open. */
-  loadMenu(): Promise<void> {
-    return this.#showLoaded(loadParts(['menu']));
-  }
-
   /** Opens what the reader has dropped or pasted. */
   async openPasted(given: File | string): Promise<void> {
     const files = await import('../../panels/scenario-file.ts').catch(() => null);
     if (files === null) this.#dispatch({ type: 'commandRefused', message: PART_NOT_FETCHED });
     else if (this.#state.logsView === 'open') await files.askPasted(given, this.#dispatch);
     else await files.openPasted(given, this.#dispatch);
-  }
-
-  /** The pictures come first, because the reader sees them before typing. */
-  async #loadGallery(): Promise<void> {
-    await this.#showLoaded(loadPictures());
-    await this.#showLoaded(loadFind());
-  }
-
-  async #showLoaded(...parts: readonly Promise<boolean>[]): Promise<void> {
-    try {
-      const loaded = await Promise.all(parts);
-      if (loaded.some(Boolean)) this.#dispatch({ type: 'partsLoaded' });
-    } catch {
-      // Offline: the panels say that they are loading, and the next action tries again.
-    }
   }
 
   /** Carries out an action. `state` is the page's state after the action. */
@@ -207,15 +179,8 @@ export class Effects {
     }
     if (this.#openScenario(action, state)) return;
     switch (action.type) {
-      case 'engineLoaded':
-      case 'editorToggled':
-      case 'viewChosen':
-      case 'scenarioRefused':
-        if (isEditing(state) && state.editor !== 'loaded') void this.#loadEditor();
-        break;
       case 'overlayToggled':
         if (state.overlay === 'share') void this.#makeLink(state);
-        if (state.overlay === 'scenarios') void this.#loadGallery();
         break;
       case 'lessonsToggled':
       case 'lessonCommanded':
@@ -507,7 +472,7 @@ export class Effects {
   /** Loads *Ask the logs*, and gives it the first question. */
   async #loadAsker(asked: Action): Promise<void> {
     try {
-      const [{ askRunner }] = await Promise.all([import('./logs-controller.ts'), loadAskView()]);
+      const { askRunner } = await import('./logs-controller.ts');
       const leaveRun = () => this.#resumePrevious(false);
       const runner = await askRunner({ ...this.#host(), leaveRun, broke: (thrown) => this.broke(thrown) });
       this.#asker ??= runner;
@@ -535,22 +500,12 @@ export class Effects {
     }
   }
 
-  async #loadEditor(): Promise<void> {
-    try {
-      await import('../../editor/editor.ts');
-      this.#dispatch({ type: 'editorLoaded', available: true });
-    } catch (thrown) {
-      console.warn(thrown);
-      this.#dispatch({ type: 'editorLoaded', available: false });
-    }
-  }
-
   /** Makes the link that the share dialog shows. */
   async #makeLink(state: State): Promise<void> {
     const { preset, written } = state;
     const tell = (value: string) => this.#dispatch({ type: 'fieldEdited', name: 'link', value });
     tell(LINK_PENDING);
-    await this.#showLoaded(loadParts(['yourRun']));
+    await PARTS.yourRun.load().catch(() => {});
     const text = this.#session ? linkedText(this.#session, state)() : this.#text;
     const notes = preset !== null && text === written.canonical ? { from: preset } : {};
     await makeLink(this.#engine, text, notes, tell);

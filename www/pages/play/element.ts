@@ -14,7 +14,16 @@
 import { html, render, type TemplateResult } from 'lit-html';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { engine } from '../../engine/engine.ts';
-import { engineFailure, loadingPage, loadWorkbench, page, unreadableScenario } from '../../panels/page.ts';
+import { lateLoads } from '../../engine/lazy.ts';
+import { PARTS } from '../../panels/on-demand.ts';
+import {
+  engineFailure,
+  LESSON_VIEW,
+  loadingPage,
+  page,
+  unreadableScenario,
+  WORKBENCH,
+} from '../../panels/page.ts';
 import {
   DEFAULT_SCENARIO,
   OPENING,
@@ -116,6 +125,7 @@ export class RaftPlayground extends HTMLElement {
   connectedCallback(): void {
     this.#sizes.observe(this);
     this.#sight.observe(this);
+    lateLoads.addEventListener('settled', this.#partSettled);
     document.addEventListener('visibilitychange', this.#render);
     window.addEventListener('keydown', this.#keyPressed);
     for (const type of ['pointerdown', 'click', 'dragenter'])
@@ -144,6 +154,7 @@ export class RaftPlayground extends HTMLElement {
   disconnectedCallback(): void {
     this.#sizes.disconnect();
     this.#sight.disconnect();
+    lateLoads.removeEventListener('settled', this.#partSettled);
     document.removeEventListener('visibilitychange', this.#render);
     window.removeEventListener('keydown', this.#keyPressed);
     for (const type of SCENARIO_EVENTS) window.removeEventListener(type, this.#scenarioReceived);
@@ -158,14 +169,14 @@ export class RaftPlayground extends HTMLElement {
       const asksOnStage = this.hasAttribute('logs') && !this.hasAttribute('view');
       if (asksOnStage || this.#isFirstVisit()) this.#dispatch({ type: 'viewChosen', view: 'stage' });
       const isOnStage = this.#state.soloView === 'stage';
-      const [loaded] = await Promise.all([engine(), isOnStage ? null : loadWorkbench()]);
+      const [loaded] = await Promise.all([engine(), isOnStage ? null : WORKBENCH.load()]);
       this.#effects = new Effects(loaded, this.#dispatch);
       this.#dispatch({ type: 'engineLoaded' });
       await this.#openFirst();
       this.#isOpen = true;
       if (this.hasAttribute('linked')) this.#effects.places.listen();
       if (this.#link() !== '') this.#follow();
-      if (this.#state.soloView === 'stage' && this.#state.chrome !== 'play') void this.#effects.loadMenu();
+      if (this.#state.soloView === 'stage' && this.#state.chrome !== 'play') PARTS.menu.request();
     } catch (thrown) {
       console.error(thrown);
       this.#dispatch({ type: 'engineBroke', message: String(thrown) });
@@ -277,6 +288,11 @@ export class RaftPlayground extends HTMLElement {
     await this.#openFirst();
   }
 
+  readonly #partSettled = (): void => {
+    this.#acted = true;
+    this.#requestRender();
+  };
+
   #requestRender(): void {
     if (!this.isConnected) return;
     this.#requestedFrame ??= requestAnimationFrame(this.#render);
@@ -343,7 +359,6 @@ export class RaftPlayground extends HTMLElement {
     const acted = !playing || this.#acted;
     this.#acted = false;
     if (acted) this.#observeSizes();
-    if (acted && this.#root.querySelector('[data-loading]')) void this.#effects?.loadParts();
     if (this.#viewModel === null) return;
     if (this.#builder) this.shown(this.#viewModel, this.#state, this.#builder);
     if (acted || !running) this.#compareReads(this.#viewModel);
@@ -462,7 +477,8 @@ export class RaftPlayground extends HTMLElement {
 
   readonly #readerActed = (): void => {
     this.#follow();
-    if (this.#state.chrome !== 'play') void this.#effects?.loadParts();
+    if (this.#state.chrome !== 'play')
+      for (const part of [WORKBENCH, LESSON_VIEW, ...Object.values(PARTS)]) part.request();
   };
 
   /** The element hears its own keys first, so that those of a guest do not reach the page around it. */

@@ -1,7 +1,7 @@
 // Opens a link to a run, and tells the reader if the page does not show what its author saw.
 
 import { type Engine, parseScenario, type Session } from '../../engine/engine.ts';
-import { part } from '../../panels/on-demand.ts';
+import { PARTS } from '../../panels/on-demand.ts';
 import { isSameRun } from '../../scenario/captions.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
@@ -178,7 +178,7 @@ export class LinkOpener {
 /** Gives the scenario for a link to this moment. Writing it can wait, so that it does not delay the answer to a command. */
 export function linkedText(session: Session, state: State): () => string {
   const [text, frame] = [session.text(), session.frame(1, 0, true)];
-  return () => part('yourRun')?.sharedText({ scenario: parseScenario(text), text, frame }, state) ?? text;
+  return () => PARTS.yourRun.value?.sharedText({ scenario: parseScenario(text), text, frame }, state) ?? text;
 }
 
 /** The parts of the page's state that the link restores. */

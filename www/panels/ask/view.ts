@@ -15,7 +15,7 @@ import tableStyle from '../../style/log-table.css?inline';
 import { askSheet } from '../../style/sheets.ts';
 import { diagramArea, type PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { loading, part } from '../on-demand.ts';
+import { PARTS, placeholder } from '../on-demand.ts';
 import { choiceButton } from '../stage/choice.ts';
 import { isLow } from '../stage/shapes.ts';
 import { textField, tools } from './editing.ts';
@@ -113,9 +113,9 @@ const isTelling = ({ command }: Offer): boolean => command.type === 'told';
 
 function dialog(props: AskProps): TemplateResult | typeof nothing {
   const { viewModel, state, dispatch } = props;
-  const sheets = part('sheets');
   if (state.overlay === null) return nothing;
-  if (sheets === null) return loading;
+  const sheets = PARTS.sheets.request();
+  if (sheets === null) return placeholder(PARTS.sheets);
   if (state.overlay !== 'share') return sheets.overlay(viewModel, state, dispatch);
   return sheets.sheet(
     'Share or embed',

@@ -7,7 +7,7 @@ import { GROUPS, type Group } from '../../scenario/vocabulary.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
-import { loading, part } from '../on-demand.ts';
+import { PARTS, withPart } from '../on-demand.ts';
 import { type TabItem, tabs } from '../tabs.ts';
 import { faults } from './faults.ts';
 import { type Content, field, type Panel, timeTag } from './panel.ts';
@@ -21,11 +21,13 @@ export function controlsPanel(viewModel: ViewModel, state: State, dispatch: Disp
   const items = (Object.keys(GROUPS) as Group[]).filter((id) => isRaft || !RAFT_ONLY.includes(id));
   const group = items.includes(state.group) ? state.group : 'faults';
   const find = field(panel, 'find', '').trim().toLowerCase();
-  const marked = part('settings')?.groupsWithWarnings(panel) ?? [];
+  const marked = PARTS.settings.value?.groupsWithWarnings(panel) ?? [];
   const groups = items.map((id) => ({ id, label: GROUPS[id], mark: marked.includes(id) }));
   const wide = state.layout === 'wide';
   const content =
-    find === '' ? groupContent(group, panel) : (part('settings')?.searchResults(find, panel) ?? loading);
+    find === ''
+      ? groupContent(group, panel)
+      : withPart(PARTS.settings, ({ searchResults }) => searchResults(find, panel));
   return html`<div class="controls-view">
     <div class="find"><h2 class=${wide ? '' : 'visually-hidden'}>Controls</h2>${wide ? nothing : groupList(groups, group, panel)}${searchField(panel)}</div>
     ${wide ? tabs('Controls', groups, group, 'controls', chooseGroup(panel)) : nothing}
@@ -41,7 +43,7 @@ export function controlsPanel(viewModel: ViewModel, state: State, dispatch: Disp
 
 function groupContent(group: Group, panel: Panel): TemplateResult {
   if (group === 'faults') return faults(panel);
-  return part('settings')?.groupControls(group, panel) ?? loading;
+  return withPart(PARTS.settings, ({ groupControls }) => groupControls(group, panel));
 }
 
 const chooseGroup =

@@ -2,11 +2,15 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
+import { Lazy } from '../../engine/lazy.ts';
 import type { PageProps } from '../card.ts';
 import { FEATURED, type Featured } from './featured.ts';
 import type { Result, Results } from './find.ts';
-import { find, loadFind, pictures } from './parts.ts';
 import { type DescribedScenario, GROUPS } from './scenarios.ts';
+
+const pictures = new Lazy(async () => (await import('./pictures.ts')).drawPictures());
+/** The search, with its library and the texts of all lessons. */
+const search = new Lazy(() => import('./find.ts'));
 
 const QUERY = 'find scenario';
 /** What the gallery offers if it finds nothing. */
@@ -15,17 +19,19 @@ const EXAMPLES = ['leader crashes', 'split brain', 'nextIndex', 'stale read', 's
 export function gallery(props: PageProps): TemplateResult {
   const { fields, preset } = props.state;
   const query = fields[QUERY] ?? '';
+  // The pictures load first, because the reader sees them before typing.
+  if (pictures.request() !== null || query !== '') search.request();
   // The run may play on behind the gallery.
-  return html`${guard([query, preset, find, pictures, props.state.playing], () => content(query, props))}`;
+  return html`${guard([query, preset, search.value, search.failures, pictures.value, props.state.playing], () => content(query, props))}`;
 }
 
 function content(query: string, props: PageProps): TemplateResult {
   const isSearching = query.trim() !== '';
-  const found = isSearching ? find?.(query) : undefined;
+  const found = isSearching ? search.value?.find(query) : undefined;
   const openFirst = async (event: Event) => {
     event.preventDefault();
-    await loadFind().catch(() => {}); // offline: the status says that the search is loading
-    const [first] = find?.(query).results ?? [];
+    await search.load().catch(() => {}); // the status says so
+    const [first] = search.value?.find(query).results ?? [];
     if (first) open(first, props);
   };
   return html`<div class="gallery" @keydown=${moveFocus}>
@@ -42,7 +48,8 @@ const ask = (value: string, { dispatch }: PageProps): void =>
   dispatch({ type: 'fieldEdited', name: QUERY, value });
 
 function statusOf(found: Results | undefined): TemplateResult | string {
-  if (found === undefined) return 'Loading the search…';
+  if (found === undefined)
+    return search.failures > 0 ? 'The search could not be loaded. Are you offline?' : 'Loading the search…';
   const { results, unknown } = found;
   const [first] = results;
   if (first === undefined) return 'No results';
@@ -64,7 +71,7 @@ function open({ kind, name }: Pick<Result, 'kind' | 'name'>, { state, dispatch }
 function overview(props: PageProps): TemplateResult {
   const picture = ({ name, question }: Featured, at: number) =>
     html`<li><button type="button" @click=${() => open({ kind: 'scenario', name }, props)}>
-      <span class="still" inert aria-hidden="true">${pictures?.[at] ?? nothing}</span><b>${question}</b></button></li>`;
+      <span class="still" inert aria-hidden="true">${pictures.value?.[at] ?? nothing}</span><b>${question}</b></button></li>`;
   const line = ({ name, title, about }: DescribedScenario) =>
     html`<li><button type="button" aria-label=${title} title=${about} aria-current=${name === props.state.preset}
       @click=${() => open({ kind: 'scenario', name }, props)}>${title}</button></li>`;

@@ -8,7 +8,7 @@ import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { diagramArea } from '../card.ts';
-import { loading, part } from '../on-demand.ts';
+import { PARTS, withPart } from '../on-demand.ts';
 import { actionOf, serverActions } from '../selection-actions.ts';
 import { stagePicture } from '../stage/picture.ts';
 import { costs } from './costs.ts';
@@ -84,7 +84,7 @@ function otherPicture({ screen, viewModel, state, dispatch }: LessonView): Templ
   const { frame, ui, spaceTime } = viewModel;
   const { pictures } = screen;
   if (pictures.includes('reads'))
-    return html`<div class="reads-card fill">${part('reads')?.reads(viewModel, state, dispatch) ?? loading}</div>`;
+    return html`<div class="reads-card fill">${withPart(PARTS.reads, ({ reads }) => reads(viewModel, state, dispatch))}</div>`;
   if (pictures.includes('costs')) return costs(frame);
   if (pictures.includes('space-time'))
     return html`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${diagramArea('space-time', ui, () => spaceTimeDiagram(spaceTime, zoomed('space-time', ui), dispatch))}</div></div>`;

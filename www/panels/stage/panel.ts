@@ -7,7 +7,7 @@ import { readClaims } from '../../explain/stale-answer.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import { type State, showsControls } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
-import { loading, part } from '../on-demand.ts';
+import { PARTS, withPart } from '../on-demand.ts';
 import type { Sentence } from './sentence.ts';
 
 /** The open panel, as `stagePicture` takes it. */
@@ -15,8 +15,10 @@ export function stagePanel(props: PageProps): { content: TemplateResult; isWide:
   const { state } = props;
   if (state.stagePanel === null || !showsControls(state)) return null;
   const isWide = state.stagePanel === 'reads';
-  const content = isWide ? part('fiveReads')?.fiveReadsPanel(props) : part('timeouts')?.timeoutsPanel(props);
-  return { content: content ?? loading, isWide };
+  const content = isWide
+    ? withPart(PARTS.fiveReads, ({ fiveReadsPanel }) => fiveReadsPanel(props))
+    : withPart(PARTS.timeouts, ({ timeoutsPanel }) => timeoutsPanel(props));
+  return { content, isWide };
 }
 
 const fiveReadsIn = (state: State): FiveReads | null =>

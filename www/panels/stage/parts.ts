@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { loading, part } from '../on-demand.ts';
+import { PARTS, withPart } from '../on-demand.ts';
 import { originalRunLink } from '../original-run.ts';
 import { isLow } from './shapes.ts';
 
@@ -28,7 +28,7 @@ export function stagePage(
   return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${isWholePage(state) ? 'whole' : ''} ${look}">
     ${bar}
     <div class="stage-main" role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
-    ${state.overlay === null ? nothing : (part('sheets')?.overlay(viewModel, state, dispatch) ?? loading)}
+    ${state.overlay === null ? nothing : withPart(PARTS.sheets, ({ overlay }) => overlay(viewModel, state, dispatch))}
   </div>`;
 }
 

@@ -10,7 +10,7 @@ import type { Size, Ui } from '../../diagrams/types.ts';
 import type { State } from '../../state/state.ts';
 import { diagramArea, type PageProps, renderIfChanged } from '../card.ts';
 import { openSite } from '../cluster-card.ts';
-import { loading, part } from '../on-demand.ts';
+import { PARTS, withPart } from '../on-demand.ts';
 import { isRoomy, isWholePage } from './parts.ts';
 import { isStacked, READABLE_ZOOM, type Shapes, sizeFor } from './shapes.ts';
 
@@ -54,7 +54,7 @@ export function stagePicture(
   return html`<div class="stage-picture ${isStacked(state.page) ? 'stacked' : ''}">
       <div class="stage-cluster">
         ${diagramArea('cluster', ui, () => clusterDiagram(frame, ui, dispatch))}
-        ${area.width > 0 && state.selection !== null ? (part('menu')?.stageMenu(props, ui, forServers) ?? loading) : nothing}
+        ${area.width > 0 && state.selection !== null ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, ui, forServers)) : nothing}
       </div>
       ${panel ? html`<div class="stage-aside ${panel.isWide ? 'broad' : ''}">${panel.content}</div>` : hasLogs ? logs() : nothing}
       ${hasRoom ? openSite(props, 'corner') : nothing}

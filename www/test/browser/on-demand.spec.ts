@@ -30,21 +30,13 @@ test('a panel whose part cannot be loaded says so, and loads it later', async ({
   await page.route('**/assets/overlays*', (route) => route.abort());
   await open(page);
   await page.keyboard.press('?');
-  await expect(page.getByRole('status').filter({ hasText: 'Loading…' })).toBeVisible();
+  await expect(page.getByRole('alert')).toContainText('could not be loaded');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  const reload = page.getByRole('button', { name: 'Reload the page' });
+  await expect(reload).toBeVisible();
   await page.unroute('**/assets/overlays*');
-  await page.keyboard.press('.');
-  const help = page.getByRole('dialog', { name: 'Help' });
-  const isLoaded = await help.waitFor({ timeout: 3000 }).then(
-    () => true,
-    () => false,
-  );
-  // Some versions of Chromium remember that an import failed until the page is reloaded.
-  if (!isLoaded) {
-    await page.reload();
-    await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
-    await page.keyboard.press('?');
-  }
-  await expect(help).toBeVisible();
+  await reload.click();
+  await expect(page.getByRole('dialog', { name: 'Help' })).toBeVisible();
   expectProblems(page);
 });
 

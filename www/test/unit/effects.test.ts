@@ -74,12 +74,6 @@ test('opening the share dialog creates a link', async () => {
   await until(() => expect(state().fields.link).toMatch(/^raft\+1\/by=[\d.]+\/is=.*\/from=first-value/));
 });
 
-test('the editor is loaded when the reader starts to edit', async () => {
-  const { dispatch, state } = unrenderedPage();
-  dispatch({ type: 'editorToggled' });
-  await until(() => expect(state().editor).toBe('loaded'));
-});
-
 test('a built-in scenario opens at its start, with the caption of that time', () => {
   const { dispatch, state, frame } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Effects } from '../../pages/play/effects.ts';
-import { loadParts } from '../../panels/on-demand.ts';
+import { PARTS } from '../../panels/on-demand.ts';
 import { compress, decompress } from '../../scenario/link-compression.ts';
 import { fingerprintOf, LinkMaker } from '../../scenario/links.ts';
 import { ENGINE, given, startEngine } from '../engine.ts';
@@ -234,7 +234,7 @@ test('the browser’s Back button returns to the previous scenario', async () =>
 });
 
 test('Back and Forward restore the branches and their names', async () => {
-  await loadParts(['yourRun']);
+  await PARTS.yourRun.load();
   const { dispatch, state, session, text, effects, refusals } = unrenderedPage();
   dispatch({ type: 'scenarioApplied', text: TEXT });
   follow(effects);

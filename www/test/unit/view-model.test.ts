@@ -7,8 +7,8 @@ import { render } from 'lit-html';
 import { expect, test } from 'vitest';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import type { Ui } from '../../diagrams/types.ts';
-import { loadParts } from '../../panels/on-demand.ts';
-import { loadWorkbench, page } from '../../panels/page.ts';
+import { PARTS } from '../../panels/on-demand.ts';
+import { page, WORKBENCH } from '../../panels/page.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
 import { INITIAL_STATE, SPEEDS, type State } from '../../state/state.ts';
 import type { UpdatedPart } from '../../state/update-schedule.ts';
@@ -17,7 +17,7 @@ import { aUi, flightsOf } from '../frames.ts';
 import { states } from '../gallery/states.ts';
 
 initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
-await Promise.all([loadWorkbench(), loadParts()]);
+await Promise.all([WORKBENCH, ...Object.values(PARTS)].map((part) => part.load()));
 
 const BUSY = `raft 1
 servers 9

@@ -1,0 +1,41 @@
+// Loads code on first use. Everything that loads late goes through this class, so each part can say whether it has failed.
+
+/** Sends `settled` whenever something has loaded or failed, so that pages can render again. */
+export const lateLoads = new EventTarget();
+
+export class Lazy<Value> {
+  /** `null` until it has loaded. */
+  value: Value | null = null;
+  /** How many attempts have failed. */
+  failures = 0;
+  readonly #fetch: () => Promise<Value>;
+  #loading: Promise<Value> | null = null;
+
+  constructor(fetch: () => Promise<Value>) {
+    this.#fetch = fetch;
+  }
+
+  /** Rejects if it cannot be loaded. Then the next call tries again. */
+  load(): Promise<Value> {
+    this.#loading ??= this.#fetch()
+      .then(
+        (value) => {
+          this.value = value;
+          return value;
+        },
+        (thrown) => {
+          this.#loading = null;
+          this.failures += 1;
+          throw thrown;
+        },
+      )
+      .finally(() => lateLoads.dispatchEvent(new Event('settled')));
+    return this.#loading;
+  }
+
+  /** The value, for rendering. The first call starts to load it. A failure is not retried, because each one causes a rendering. */
+  request(): Value | null {
+    if (this.#loading === null && this.failures === 0) this.load().catch(() => {});
+    return this.value;
+  }
+}
