@@ -3,11 +3,16 @@
 import type { LogCell } from '../generated/engine.ts';
 import type { Lesson } from './lesson.ts';
 
-export interface LessonProgress {
+export interface LessonResults {
   /** The names of the lessons that the reader has completed. */
   readonly completed: readonly string[];
   /** The reader's best score in each lesson with an answered question, by its name. */
   readonly scores: Readonly<Record<string, LessonScore>>;
+}
+
+export interface LessonProgress extends LessonResults {
+  /** Why the browser has not stored the results. */
+  readonly unsaved: string | null;
   /** The name of the lesson that the reader opened last. */
   readonly name: string | null;
   readonly lesson: Lesson | null;
@@ -49,6 +54,7 @@ export interface LessonProgress {
 export const NO_PROGRESS: LessonProgress = {
   completed: [],
   scores: {},
+  unsaved: null,
   name: null,
   lesson: null,
   step: 0,
@@ -100,6 +106,7 @@ export interface OfferedCommand {
 export type LessonCommand =
   | { readonly type: 'open'; readonly name: string }
   | { readonly type: 'press'; readonly offered: OfferedCommand }
+  | { readonly type: 'importResults'; readonly json: string }
   | { readonly type: 'goTo'; readonly step: number }
   /** Chooses an option of a question, or takes the choice back. After the answer, it shows why this option is right or wrong. */
   | { readonly type: 'choose'; readonly option: string }

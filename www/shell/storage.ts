@@ -13,6 +13,15 @@ export const notStored = (failure: StorageFailure, what: string): string =>
 export const failureOf = (thrown: unknown): StorageFailure =>
   (thrown as Error | null)?.name === 'QuotaExceededError' ? 'full' : 'blocked';
 
+let hasRequestedPersistence = false;
+
+/** Asks the browser not to evict this site's data. Firefox prompts the reader, so call it only once there is work to lose. */
+export function requestPersistence(): void {
+  if (hasRequestedPersistence) return;
+  hasRequestedPersistence = true;
+  globalThis.navigator?.storage?.persist?.().catch(() => false);
+}
+
 /** A text under one key. It lasts across visits and is shared by all tabs, or lasts as long as its tab. */
 export class Stored {
   readonly key: string;

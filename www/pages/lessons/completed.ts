@@ -1,38 +1,60 @@
-// Remembers in the browser which lessons the reader has completed, and how many of their questions without help.
+// Stores which lessons the reader has completed, and their best scores. Results are only ever merged, so no tab undoes another's.
 
-import type { LessonProgress, LessonScore } from '../../lessons/progress.ts';
-import { Stored } from '../../shell/storage.ts';
+import type { LessonProgress, LessonResults, LessonScore } from '../../lessons/progress.ts';
+import { notStored, Stored } from '../../shell/storage.ts';
 
-const completed = new Stored('raft-playground.lessons-done');
-const scores = new Stored('raft-playground.lessons-scores');
+const stored = new Stored('raft-playground.lesson-results');
+// These two are only read. Some earlier releases overwrite them with what their own tab knows.
+const legacyCompleted = new Stored('raft-playground.lessons-done');
+const legacyScores = new Stored('raft-playground.lessons-scores');
 
-type Scores = LessonProgress['scores'];
+type SavedResults = Pick<LessonProgress, 'completed' | 'scores' | 'unsaved'>;
 
-/** The names of completed lessons; none where storage is blocked or holds something else. */
-export function completedLessons(): readonly string[] {
-  const done = completed.readJson();
-  return Array.isArray(done) ? done.filter((name) => typeof name === 'string') : [];
+/** Merges these results with those that any tab or release has stored, stores them all, and returns them. */
+export function syncResults(...added: readonly Partial<LessonResults>[]): SavedResults {
+  const legacy = validResults({ completed: legacyCompleted.readJson(), scores: legacyScores.readJson() });
+  const current = validResults(stored.readJson());
+  const all = merge(legacy, current, ...added);
+  const text = JSON.stringify(all);
+  const failure = text === JSON.stringify(current) ? null : stored.write(text);
+  // If only the copy of the legacy keys has failed, nothing is at risk.
+  const isUnsaved = failure !== null && text !== JSON.stringify(merge(legacy, current));
+  return { ...all, unsaved: isUnsaved ? notStored(failure, 'your results') : null };
 }
 
-/** Adds lessons to those that this tab or another one has stored. Without storage, they are forgotten when the page closes. */
-export function storeCompleted(done: readonly string[]): void {
-  completed.write(JSON.stringify([...new Set([...completedLessons(), ...done])]));
+/** Adds the results in a downloaded file. */
+export function importResults(known: LessonResults, json: string): Partial<LessonProgress> {
+  const refusal = { error: 'This file contains no lesson results.' };
+  try {
+    const results = validResults(JSON.parse(json));
+    if (results.completed.length === 0 && Object.keys(results.scores).length === 0) return refusal;
+    return { ...syncResults(results, known), error: null };
+  } catch {
+    return refusal;
+  }
 }
 
-const isScore = (value: unknown): value is LessonScore => {
-  const { unaided, questions } = (value ?? {}) as Partial<LessonScore>;
-  return Number.isInteger(unaided) && Number.isInteger(questions);
-};
-
-/** The stored scores; none where storage is blocked or holds something else. */
-export const storedScores = (): Scores =>
-  Object.fromEntries(Object.entries(scores.readJson() ?? {}).filter(([, score]) => isScore(score)));
-
-/** Adds a score to those that this tab knows or another one has stored, and returns all of them. The best score of a lesson stays. */
-export function storeScore(known: Scores, name: string, { unaided, questions }: LessonScore): Scores {
-  const before = { ...known, ...storedScores() };
-  const best = Math.min(questions, Math.max(unaided, before[name]?.unaided ?? 0));
-  const all = { ...before, [name]: { unaided: best, questions } };
-  scores.write(JSON.stringify(all));
-  return all;
+/** The best score of each lesson wins. The last source decides how many questions the lesson has. */
+function merge(...sources: readonly Partial<LessonResults>[]): LessonResults {
+  const scores = new Map<string, LessonScore>();
+  for (const source of sources) {
+    for (const [name, { unaided, questions }] of Object.entries(source.scores ?? {})) {
+      const best = Math.max(unaided, scores.get(name)?.unaided ?? 0);
+      scores.set(name, { unaided: Math.min(best, questions), questions });
+    }
+  }
+  const completed = new Set(sources.flatMap((source) => source.completed ?? []));
+  return { completed: [...completed], scores: Object.fromEntries(scores) };
 }
+
+/** The well-formed parts of a value from storage or a file. */
+function validResults(value: unknown): LessonResults {
+  const { completed, scores } = (value ?? {}) as Partial<LessonResults>;
+  return {
+    completed: Array.isArray(completed) ? completed.filter((name) => typeof name === 'string') : [],
+    scores: Object.fromEntries(Object.entries(scores ?? {}).filter(([, score]) => isScore(score))),
+  };
+}
+
+const isScore = (score: Partial<LessonScore> | null): boolean =>
+  Number.isInteger(score?.unaided) && Number.isInteger(score?.questions);

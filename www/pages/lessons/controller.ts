@@ -10,12 +10,13 @@ import {
   type OfferedCommand,
   type QuizVerdict,
 } from '../../lessons/progress.ts';
+import { requestPersistence } from '../../shell/storage.ts';
 import type { Action } from '../../state/actions.ts';
 import { isLessonOnStage, type LessonPhase, lessonPhase, SLOW_PART_US } from '../../state/lesson.ts';
 import type { State } from '../../state/state.ts';
 import { nextCheckUs } from './checks.ts';
 import { offeredCommands, TaskHelper } from './commands.ts';
-import { completedLessons, storeCompleted, storedScores, storeScore } from './completed.ts';
+import { importResults, syncResults } from './completed.ts';
 import { firstDifferenceUs, withCommands } from './original-run.ts';
 import { Quiz } from './quiz.ts';
 import { StepEvents, type StepStart } from './step-events.ts';
@@ -58,7 +59,7 @@ const unknownLesson = (name: string): string =>
 
 export class LessonRunner {
   readonly #host: LessonHost;
-  #progress: LessonProgress = { ...NO_PROGRESS, completed: completedLessons(), scores: storedScores() };
+  #progress: LessonProgress = { ...NO_PROGRESS, ...syncResults() };
   /** The scenario as its author wrote it, and in canonical form. */
   #scenario = { text: '', canonical: '' };
   /** The lesson's own run in canonical form: its scenario, with the commands that completed its tasks so far. */
@@ -115,6 +116,9 @@ export class LessonRunner {
         break;
       case 'press':
         this.#press(command.offered);
+        break;
+      case 'importResults':
+        this.#update(importResults(this.#progress, command.json));
         break;
       case 'focus':
         this.#update({ focusRequests: this.#progress.focusRequests + 1 });
@@ -284,8 +288,8 @@ export class LessonRunner {
     this.#steering = 'reader';
     this.#trialText = null;
     if (step === lesson.steps.length - 1 && !completed.includes(name)) {
-      this.#update({ completed: [...completed, name] });
-      storeCompleted(this.#progress.completed);
+      this.#update(syncResults(this.#progress, { completed: [name] }));
+      if (!this.#host.state().isEmbedded) requestPersistence(); // an embed must not prompt on another site
     }
     // A question about a replay shows the moment at which the replay will begin.
     const asks = !isJustDone && screen === this.#lastScreenOf(step);
@@ -402,7 +406,7 @@ export class LessonRunner {
     const questions = lesson.steps.filter(({ question }) => question).length;
     this.#update({
       chosen: quiz.chosen,
-      scores: storeScore(this.#progress.scores, name, { unaided, questions }),
+      ...syncResults(this.#progress, { scores: { [name]: { unaided, questions } } }),
     });
     this.#explain(verdict);
   }

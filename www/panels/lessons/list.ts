@@ -5,6 +5,7 @@ import { LESSONS, type LessonSummary } from '../../lessons/lesson.ts';
 import type { LessonCommand, LessonScore } from '../../lessons/progress.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
+import { importButton, unsavedNotice } from './results-file.ts';
 
 export function lessonList({ state, dispatch }: PageProps): TemplateResult {
   const { completed = [], scores = {}, error = null } = state.lessonProgress ?? {};
@@ -23,8 +24,10 @@ export function lessonList({ state, dispatch }: PageProps): TemplateResult {
   };
   return html`<div class="lesson-list">
     ${error === null ? nothing : html`<p role="alert">${error}</p>`}
+    ${unsavedNotice(state.lessonProgress)}
     ${state.lesson === null ? nothing : html`<button type="button" class="button" @click=${() => act({ type: 'leave' })}>Leave the lesson</button>`}
     <ol>${LESSONS.map(item)}</ol>
+    ${importButton(act)}
   </div>`;
 }
 

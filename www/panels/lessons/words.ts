@@ -11,6 +11,7 @@ import { makesClientRead } from '../../scenario/read-modes.ts';
 import { labelOf } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
 import { formatInline } from './inline.ts';
+import { unsavedNotice } from './results-file.ts';
 import type { LessonView } from './view.ts';
 
 interface Words {
@@ -52,6 +53,7 @@ export function words(view: LessonView): TemplateResult {
     <div role="status"><h2 class=${tone ?? ''}>${heading}</h2> ${hint(view)} <p class=${isBad ? 'bad' : ''}>${formatInline(text)}</p></div>
     ${aside ? html`<p class="aside">${formatInline(aside)}</p>` : nothing}
     ${view.phase === 'end' ? links(view) : nothing}
+    ${view.phase === 'end' || view.phase === 'verdict' ? unsavedNotice(view.progress) : nothing}
   </div>`;
 }
 

@@ -223,7 +223,9 @@ describe('the score', () => {
     expect(await scoreOf(['2', '1'], ['tell me', '3'])).toBe(0);
     expect(await scoreOf(['1', '2'], ['3'])).toBe(2);
     expect(await scoreOf(['2'], ['3'])).toBe(2);
-    expect(browser.stored[SCORES]).toBe('{"02-elections":{"unaided":2,"questions":2}}');
+    expect(browser.stored['raft-playground.lesson-results']).toContain(
+      '{"02-elections":{"unaided":2,"questions":2}}',
+    );
   });
 
   test('is missing for lessons that were completed without one, which stay completed', async () => {
@@ -233,7 +235,7 @@ describe('the score', () => {
     expect(page.progress()).toMatchObject({ completed: JSON.parse(before), step: 0 });
     page.act({ type: 'goTo', step: 99 });
     vi.runAllTimers();
-    expect([page.progress().scores, browser.stored]).toEqual([{}, { [DONE]: before }]);
+    expect([page.progress().scores, browser.stored[DONE]]).toEqual([{}, before]);
   });
 
   test.each(['{', '7', '"text"', '[null]', '{"02-elections":{"unaided":"all"}}'])(

@@ -310,7 +310,7 @@ test('does nothing after the reader has left, and goes on at the same step', asy
 test('keeps the lessons that a reader has completed earlier', async () => {
   browser.stored['raft-playground.lessons-done'] = '["06-figure-8"]';
   goToStep(await openLesson('13-transfer'), 5);
-  expect(browser.stored['raft-playground.lessons-done']).toBe('["06-figure-8","13-transfer"]');
+  expect((await openLesson('01-consensus')).progress().completed).toEqual(['06-figure-8', '13-transfer']);
 });
 
 test('reports a lesson that does not exist, and works without storage', async () => {
