@@ -5,8 +5,8 @@
 // shell/address.ts has the parameters of the other pages.
 
 import { modules } from './engine/compiled.ts';
-import { helpers } from './pages/play/helpers.ts';
 import { PlayPage } from './pages/play/play-page.ts';
+import { helpers } from './pages/run/helpers.ts';
 import { isTrace } from './scenario/trace-or-scenario.ts';
 import { addressedPage, isFrame, type PageName, query } from './shell/address.ts';
 import { placeBar } from './shell/bar.ts';

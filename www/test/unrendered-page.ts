@@ -4,7 +4,7 @@ import type { Engine, Session } from '../engine/engine.ts';
 import { Effects } from '../pages/play/effects.ts';
 import type { Action } from '../state/actions.ts';
 import { INITIAL_STATE, type State } from '../state/state.ts';
-import { update } from '../state/store.ts';
+import { update } from '../state/update.ts';
 import { ENGINE } from './engine.ts';
 
 export function unrenderedPage(engine: Engine = ENGINE) {

@@ -199,6 +199,7 @@ const PAGE_FOLDERS: &[&str] = &[
     "editor",
     "panels",
     "shell",
+    "pages/run",
     "pages/lessons",
     "pages/play",
     "pages/experiments",

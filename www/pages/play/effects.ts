@@ -29,8 +29,10 @@ import {
   UNDO_SCENARIO_CHANGE,
 } from '../../state/state.ts';
 import type { LessonHost, LessonRunner } from '../lessons/controller.ts';
-import { noteOnBeginning } from './beginning.ts';
-import { helpers } from './helpers.ts';
+import { noteOnBeginning } from '../run/beginning.ts';
+import { helpers } from '../run/helpers.ts';
+import { scenarioErrors } from '../run/scenario-errors.ts';
+import { type PreviousScenario, ScenarioHistory } from '../run/scenario-history.ts';
 import { linkedText } from './link-opener.ts';
 import type { AskRunner } from './logs-controller.ts';
 import { rememberHintsRead } from './memory.ts';
@@ -38,8 +40,6 @@ import { navigate, SEARCH_BUDGET_MS } from './navigation.ts';
 import { Places } from './places.ts';
 import type { StagePanelRunner } from './play-controller.ts';
 import { ReadComparison } from './read-comparison.ts';
-import { scenarioErrors } from './scenario-errors.ts';
-import { type PreviousScenario, ScenarioHistory } from './scenario-history.ts';
 
 /** How long the engine may simulate within one frame of the page. */
 const PLAY_BUDGET_MS = 8;

@@ -38,14 +38,14 @@ import type { Action } from '../../state/actions.ts';
 import { layoutFor, parseChrome, parseView } from '../../state/layout.ts';
 import { lessonPace } from '../../state/lesson.ts';
 import { HINT_COUNT, INITIAL_STATE, SPEEDS, type State, speedOf } from '../../state/state.ts';
-import { update } from '../../state/store.ts';
+import { update } from '../../state/update.ts';
 import { isCatchingUp, type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import { sheets } from '../../style/sheets.ts';
+import { helpers } from '../run/helpers.ts';
 import { Announcer } from './announcer.ts';
 import { earlyPresses } from './early-presses.ts';
 import { Effects } from './effects.ts';
 import { FIRST_PICTURE, microseconds, ownText } from './element-content.ts';
-import { helpers } from './helpers.ts';
 import { hasReadHints, prefersWorkbench, rememberWorkbench } from './memory.ts';
 import { belongsToFocus, shortcut } from './shortcuts.ts';
 

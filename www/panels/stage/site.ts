@@ -12,7 +12,7 @@ import { HEAL, partition, set } from '../../scenario/commands.ts';
 import { refusalOf } from '../../scenario/entered.ts';
 import { siteReport } from '../../scenario/site-report.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
-import { toggleName } from '../../state/store.ts';
+import { toggleName } from '../../state/update.ts';
 import type { PageProps, SitePlace } from '../card.ts';
 import { icons } from '../icons.ts';
 

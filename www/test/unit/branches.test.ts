@@ -11,7 +11,7 @@ import { axisOf, branches, nameOf, treeOrder } from '../../panels/branches.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
 import type { Action } from '../../state/actions.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
-import { update } from '../../state/store.ts';
+import { update } from '../../state/update.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { aClient, aFrame, anOp, aServer } from '../frames.ts';
 

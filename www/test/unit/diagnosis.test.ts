@@ -7,7 +7,7 @@ import type { Settings } from '../../engine/settings.ts';
 import { explain } from '../../pages/play/diagnosis-task.ts';
 import { withSettings } from '../../scenario/with-settings.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
-import { update } from '../../state/store.ts';
+import { update } from '../../state/update.ts';
 import { startEngine } from '../engine.ts';
 
 startEngine();

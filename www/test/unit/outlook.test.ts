@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { modules } from '../../engine/compiled.ts';
 import { answers } from '../../engine/outlook.ts';
 import { whatBecomesOf } from '../../explain/entry-fate.ts';
-import { noteOnBeginning } from '../../pages/play/beginning.ts';
+import { noteOnBeginning } from '../../pages/run/beginning.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
 
 let fetches = 0;

@@ -14,7 +14,7 @@ import { initSync, ReadModes } from '../../pkg/raft_wasm.js';
 import { hasReads } from '../../scenario/read-modes.ts';
 import type { Action } from '../../state/actions.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
-import { update } from '../../state/store.ts';
+import { update } from '../../state/update.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { linesOf } from '../engine.ts';
 import { aClient, aFrame, aServer } from '../frames.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { NO_SCENARIO } from '../../engine/scenario.ts';
 import type { Action } from '../../state/actions.ts';
 import { HINT_COUNT, INITIAL_STATE, isEditing, SPEEDS, type State } from '../../state/state.ts';
-import { update } from '../../state/store.ts';
+import { update } from '../../state/update.ts';
 import { commandsOf, given, startEngine } from '../engine.ts';
 
 startEngine();

@@ -8,7 +8,7 @@ import { type ShownViolation, violationAt } from '../../explain/violations.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
 import { stepEvidence } from '../../state/evidence.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
-import { update } from '../../state/store.ts';
+import { update } from '../../state/update.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { aFrame } from '../frames.ts';
 
