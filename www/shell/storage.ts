@@ -1,5 +1,5 @@
-// What the pages keep in the browser. Only this file uses its storage, and each function tells when that fails.
-// Keys and contents never change, because every later release must read what readers have stored.
+// Web Storage, with failures as values. docs/OWN.md lists the stored formats. A published format never changes, because all
+// releases share one origin.
 
 /** `full`: there is no room. `blocked`: the browser stores nothing for this page. */
 export type StorageFailure = 'full' | 'blocked';
@@ -67,40 +67,13 @@ export class Stored {
   }
 }
 
-/** Records that are too large for a text, such as files. Each gets a number as its `id`. All methods reject if the browser refuses. */
-export class StoredRecords<Record extends { readonly id: number }> {
-  readonly #name: string;
-
-  constructor(name: string) {
-    this.#name = name;
-  }
-
-  all(): Promise<Record[]> {
-    return this.#request('readonly', (store) => store.getAll());
-  }
-
-  /** Stores a record, and returns its id. */
-  async add(record: Omit<Record, 'id'>): Promise<number> {
-    return Number(await this.#request('readwrite', (store) => store.add(record)));
-  }
-
-  remove(id: number): Promise<undefined> {
-    return this.#request('readwrite', (store) => store.delete(id));
-  }
-
-  async #request<T>(mode: IDBTransactionMode, ask: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> {
-    const database = await new Promise<IDBDatabase>((resolve, reject) => {
-      const opening = indexedDB.open(`raft-playground.${this.#name}`);
-      opening.onupgradeneeded = () =>
-        opening.result.createObjectStore(this.#name, { keyPath: 'id', autoIncrement: true });
-      opening.onsuccess = () => resolve(opening.result);
-      opening.onerror = () => reject(opening.error);
-    });
-    return new Promise<T>((resolve, reject) => {
-      const transaction = database.transaction(this.#name, mode);
-      const request = ask(transaction.objectStore(this.#name));
-      transaction.oncomplete = () => resolve(request.result);
-      transaction.onabort = () => reject(transaction.error);
-    }).finally(() => database.close());
+/** Everything in localStorage whose key begins with `prefix`. */
+export function storedWithPrefix(prefix: string): Stored[] {
+  try {
+    return Object.keys(localStorage)
+      .filter((key) => key.startsWith(prefix))
+      .map((key) => new Stored(key));
+  } catch {
+    return [];
   }
 }

@@ -37,7 +37,8 @@ class JudgePage extends Page {
   #shown: { readonly viewer: Viewer; readonly trace: Trace; id: number | 'storing' | null } | null = null;
   #reading: { readonly name: string; readonly stop: AbortController; share: number } | null = null;
   #problem: TemplateResult | null = null;
-  #kept: readonly Kept[] = [];
+  /** `null` if the browser refuses to list them. */
+  #kept: readonly Kept[] | null = [];
 
   constructor() {
     super([recordingSheet(opening)]);
@@ -48,6 +49,7 @@ class JudgePage extends Page {
       window.addEventListener(type, this.#received, { signal });
     this.#history.listen(() => void this.#followAddress(), signal);
     signal.addEventListener('abort', () => this.#close());
+    window.addEventListener('focus', () => void this.#listKept(), { signal });
     void this.#listKept();
     void (this.given === undefined ? this.#followAddress() : this.#open([this.given], 'replace'));
   }
@@ -59,9 +61,9 @@ class JudgePage extends Page {
     if (wanted) {
       await this.#listKept();
       if (query().get('run') !== wanted) return;
-      const kept = this.#kept.find(({ id }) => String(id) === wanted);
+      const kept = this.#kept?.find(({ id }) => String(id) === wanted);
       if (kept) await this.#read(traceOfKept(kept), kept.id);
-      else this.#tell(NOT_KEPT);
+      else this.#tell(this.#kept === null ? NO_ACCESS : NOT_KEPT);
     } else if (entry !== null) {
       const trace = traceOf(entry);
       if (trace) await this.#read(trace);
@@ -142,7 +144,12 @@ class JudgePage extends Page {
   }
 
   async #listKept(): Promise<void> {
-    this.#kept = await keptTraces.all().catch(() => []); // this browser stores nothing
+    const [shown, id] = [this.#shown, this.#shown?.id];
+    this.#kept = await keptTraces.all().catch(() => null);
+    if (shown && typeof id === 'number' && this.#kept?.every((kept) => kept.id !== id)) {
+      shown.id = null; // another tab has removed it, so offer to keep it again
+      shown.viewer.requestRender();
+    }
     this.requestRender();
   }
 
@@ -183,11 +190,15 @@ class JudgePage extends Page {
     const reading = this.#reading;
     const page =
       this.#shown?.viewer.element ??
-      startPage(this.#kept, {
+      startPage(this.#kept ?? [], {
         open: (given) => void this.#open(typeof given === 'string' ? [given] : given),
         openExample: () => void this.#open([new File([example], 'A Raft with a bug')]),
         openKept: (id) => this.#goTo(`?run=${id}`),
-        forget: (id) => void keptTraces.remove(id).finally(() => this.#listKept()),
+        forget: (id) =>
+          void keptTraces.remove(id).then(
+            () => this.#listKept(),
+            () => this.#tell(NO_ACCESS),
+          ),
       });
     const progress = reading
       ? progressNote(reading.name, reading.share, () => reading.stop.abort())
@@ -216,6 +227,7 @@ const carryOn: ViewerHost['carryOn'] = async (replay, continuation) => {
   return { continuation, answer, link: fragment && new URL(`./#${fragment}`, location.href).href };
 };
 
+const NO_ACCESS = html`<p>The browser refused access to the kept traces. Reload the page to try again.</p>`;
 const NOT_KEPT = html`<p>This browser does not have that trace. A trace stays in the browser that kept it: to share one, send its file.</p>`;
 
 const noTrace = (read: Recordings): TemplateResult =>

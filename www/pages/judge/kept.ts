@@ -1,6 +1,7 @@
 // The traces that the reader keeps in this browser. They are stored as they came, so that every later release can read them.
 
-import { StoredRecords } from '../../shell/storage.ts';
+import { transact } from '../../shell/database.ts';
+import { requestPersistence } from '../../shell/storage.ts';
 
 export interface Kept {
   readonly id: number;
@@ -13,4 +14,13 @@ export interface Kept {
   readonly answers?: readonly string[];
 }
 
-export const keptTraces = new StoredRecords<Kept>('traces');
+/** Each method rejects if the browser refuses. */
+export const keptTraces = {
+  all: (): Promise<Kept[]> => transact('traces', 'readonly', (store) => store.getAll()),
+  remove: (id: number): Promise<void> => transact('traces', 'readwrite', (store) => store.delete(id)),
+  /** Returns the id of the stored trace. */
+  async add(trace: Omit<Kept, 'id'>): Promise<number> {
+    requestPersistence();
+    return Number(await transact('traces', 'readwrite', (store) => store.add(trace)));
+  },
+};

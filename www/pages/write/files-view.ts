@@ -2,7 +2,6 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Actions } from './page-view.ts';
-import { MOST_VERSIONS } from './saved-programs.ts';
 import type { Version, WriteState } from './state.ts';
 
 export function filesPanel(state: WriteState, actions: Actions): TemplateResult {
@@ -20,10 +19,11 @@ export function filesPanel(state: WriteState, actions: Actions): TemplateResult 
       <label class="button">Open a file<input class="visually-hidden" type="file" accept=".js,.mjs,.txt,.raft,text/*" @change=${open}></label>
       <button type="button" class="button" @click=${() => course && actions.replace(course.starter)}>Begin anew</button>
     </div>
+    <p class="soft">A browser can clear its storage, so save important work as a file.</p>
     <h2>Earlier versions</h2>
     ${
       earlier.length === 0
-        ? html`<p class="soft">None yet. ${state.unsaved === null ? `This browser keeps the last ${MOST_VERSIONS}.` : nothing}</p>`
+        ? html`<p class="soft">None yet.</p>`
         : html`<ol>${earlier.map((version) => html`<li><button type="button" @click=${() => actions.replace(version.text)}>${named(version)}</button></li>`)}</ol>`
     }
   </div>`;

@@ -1,126 +1,138 @@
-// Keeps the program and its earlier versions in the browser. All tabs share them, so each change begins with what is stored now.
+// Decides which program a tab opens, and which edits become versions. A tab only overwrites records that it has created since it
+// loaded, so tabs cannot destroy each other's work.
 
-import { type StorageFailure, Stored } from '../../shell/storage.ts';
+import { requestPersistence, Stored } from '../../shell/storage.ts';
+import { legacyPrograms } from './legacy-programs.ts';
+import { contentId, type ProgramRecords } from './program-records.ts';
 import type { Version } from './state.ts';
 
-const stored = new Stored('raft-playground.own-raft');
-
-export const MOST_VERSIONS = 100;
-/** Within this time, a version replaces the one before, unless it passes another number of stages. */
+/** Small edits within this time share one version, so that an hour of typing leaves a list that is short enough to read. */
 const SAME_VERSION_MS = 3 * 60_000;
 
-/** The program in an editor. */
-export interface Draft {
+/** The reader's `own` program, or a `guest` that came with a link. */
+type Owner = 'own' | 'guest';
+
+/** What a reload of this tab opens. */
+const inTab: Readonly<Record<Owner, Stored>> = {
+  own: new Stored('raft-playground.tab-program', 'tab'),
+  guest: new Stored('raft-playground.tab-guest-program', 'tab'),
+};
+
+export interface OpenedProgram {
   readonly text: string;
-  /** When it was last changed, in milliseconds since 1970. Release 0.2.0 did not store this. */
-  readonly at: number;
-  /** The last stage that the reader has worked on. */
-  readonly worked: number;
+  /** `source`: the text comes from another tab. `newer`: it is this tab's, but another tab has stored a program since. */
+  readonly otherTab: 'source' | 'newer' | null;
+  /** The last program from a link that the reader has edited in this tab. */
+  readonly guest: string | null;
 }
 
-/** The newest program, and the versions with the newest one first. */
-export interface Work extends Draft {
-  readonly versions: readonly Version[];
-}
-
-/** The stored work, as one tab changes it. A tab replaces only what it has stored itself. */
 export class SavedPrograms {
-  /** Why the last change is not stored. */
-  failure: StorageFailure | null = null;
+  readonly #records: ProgramRecords;
   readonly #starter: string;
-  /** The changes that are not stored yet. Each try to store applies all of them. */
-  readonly #pending = new Map<unknown, (work: Work) => Work>();
-  /** The program and the version that this tab has stored last. */
-  #ownText: string | null = null;
-  #ownVersion: string | null = null;
-  /** The time of the program that was stored when this tab opened. */
-  readonly #openedAt = readWork()?.at ?? 0;
+  /** The records that this tab overwrites: on each edit, and on each verdict. */
+  readonly #editIds: Record<Owner, string> = { own: randomId(), guest: randomId() };
+  #checkpoint = { id: randomId(), since: 0 };
 
   /** `starter` is the program with which every reader begins. It is never a version. */
-  constructor(starter: string) {
+  constructor(records: ProgramRecords, starter: string) {
+    this.#records = records;
     this.#starter = starter;
   }
 
-  get work(): Work {
-    const work = readWork() ?? { text: this.#starter, at: 0, worked: 0, versions: [] };
-    return [...this.#pending.values()].reduce((changed, change) => change(changed), work);
+  /** Newest first, and each text once. */
+  get versions(): Version[] {
+    const byText = new Map<string, Version>();
+    for (const { text, at, passed } of this.#records.all) {
+      const newest = byText.get(text) ?? { text, at, passed };
+      byText.set(text, { ...newest, passed: Math.max(passed, newest.passed) });
+    }
+    byText.delete(this.#starter);
+    return [...byText.values()];
   }
 
-  /** Stores the program of this tab. If another tab has stored a different one, the older of the two becomes a version. */
-  save(draft: Draft): void {
-    const ownText = this.#ownText;
-    this.#change('draft', (work) => {
-      const isEdited = draft.at > 0;
-      const [newer, older] = isEdited && draft.at >= work.at ? [draft, work] : [work, draft];
-      const isReplaced = older === work && older.text === ownText;
-      const isKept = [this.#starter, newer.text, ...work.versions.map(({ text }) => text)].includes(
-        older.text,
-      );
-      const version = { at: older.at || newer.at, passed: 0, text: older.text };
-      const versions = isReplaced || isKept ? work.versions : withVersion(work.versions, version);
-      return { text: newer.text, at: newer.at, worked: Math.max(work.worked, draft.worked), versions };
-    });
-    // A text that this tab has only opened may be open in the tab that wrote it.
-    if (this.failure === null && draft.at > this.#openedAt) this.#ownText = draft.text;
+  /** The last stage that the reader has worked on. */
+  get worked(): number {
+    return this.#records.all.reduce((last, { worked }) => Math.max(last, worked), 0);
   }
 
-  /** Adds a version. */
-  keep(version: Version): void {
-    if (version.text === this.#starter) return;
-    const replaceable = this.#ownVersion;
-    const isNew = this.work.versions.every(({ text }) => text !== version.text);
-    if (isNew) this.#ownVersion = version.text;
-    this.#change(version, (work) => ({
-      ...work,
-      versions: withVersion(work.versions, version, replaceable),
-    }));
+  /** Whether closing the tab now would lose an edit. */
+  get isAtRisk(): boolean {
+    return Object.values(this.#editIds).some((id) => this.#records.isOnlyInMemory(id));
   }
 
-  #change(key: unknown, change: (work: Work) => Work): void {
-    this.#pending.set(key, change);
-    const { work } = this;
-    // A reader who has written nothing gets the starter of a later release. Writing nothing still shows whether storage is blocked.
-    const isUntouched = work.text === this.#starter && work.versions.length === 0 && stored.read() === null;
-    this.failure = stored.write(isUntouched ? null : JSON.stringify(work));
-    if (this.failure === null) this.#pending.clear();
+  /** Picks up what other tabs and earlier releases have stored. */
+  refresh(): Promise<void> {
+    return this.#records.load(legacyPrograms());
   }
 
-  /** Calls `changed` when another tab has stored something. */
-  listen(changed: () => void, signal: AbortSignal): void {
-    window.addEventListener('storage', ({ key }) => key === stored.key && changed(), { signal });
+  /** This tab's program, or else the one that was edited last, or else the starter. */
+  async open(): Promise<OpenedProgram> {
+    await this.refresh();
+    const { all } = this.#records;
+    const newest = all.find(({ isDraft }) => isDraft)?.text ?? this.#starter;
+    const [text, guest] = [inTab.own.read(), inTab.guest.read()];
+    if (text === null) {
+      if (newest === this.#starter) return { text: newest, otherTab: null, guest };
+      inTab.own.write(newest);
+      return { text: newest, otherTab: 'source', guest };
+    }
+    if (all.some((record) => record.text === text))
+      return { text, otherTab: [text, this.#starter].includes(newest) ? null : 'newer', guest };
+    // Saving has failed, or the tab that wrote this text has edited it since.
+    this.keep(text, 0);
+    return { text, otherTab: null, guest };
+  }
+
+  /** Stores the text in the editor. If an edit removes much of it, the text before stays as a version. */
+  save(owner: Owner, text: string, worked: number): void {
+    // After a failed write, a reload must not open the text from before.
+    if (inTab[owner].write(text) !== null) inTab[owner].write(null);
+    const before = this.#records.get(this.#editIds[owner]);
+    if (before && !isSmallEdit(before.text, text)) this.#editIds[owner] = randomId();
+    const id = this.#editIds[owner];
+    this.#records.put({ id, text, at: Date.now(), passed: 0, worked, isDraft: owner === 'own' });
+    requestPersistence();
+  }
+
+  /** Records how many stages a program passes. Of several small edits, the last one that passes the most stays. */
+  checkpoint(text: string, passed: number): void {
+    const isKnown = this.#records.all.some(
+      (one) => one.text === text && !one.isDraft && one.passed >= passed,
+    );
+    if (isKnown || text === this.#starter) return;
+    const before = this.#records.get(this.#checkpoint.id);
+    if (before?.text !== text) {
+      const now = performance.now(); // the wall clock can be set back
+      const continues =
+        before && now - this.#checkpoint.since < SAME_VERSION_MS && isSmallEdit(before.text, text);
+      if (continues && passed < before.passed) return;
+      if (!continues || passed > before.passed) this.#checkpoint = { id: randomId(), since: now };
+    }
+    this.#putVersion(this.#checkpoint.id, text, passed);
+  }
+
+  /** Stores a version that no later edit replaces. */
+  keep(text: string, passed: number): void {
+    const id = contentId(text);
+    if (text !== this.#starter && !this.#records.get(id)) this.#putVersion(id, text, passed);
+  }
+
+  #putVersion(id: string, text: string, passed: number): void {
+    this.#records.put({ id, text, at: Date.now(), passed, worked: this.worked, isDraft: false });
   }
 }
 
-/** The versions with this one. It replaces an equal text, and the version `replaceable` if it is only a small step from there. */
-export function withVersion(
-  versions: readonly Version[],
-  version: Version,
-  replaceable: string | null = null,
-): readonly Version[] {
-  const isReplaced = ({ at, passed, text }: Version) =>
-    text === version.text ||
-    (text === replaceable &&
-      passed === version.passed &&
-      version.at - at < SAME_VERSION_MS &&
-      isStep(text, version.text));
-  return [version, ...versions.filter((other) => !isReplaced(other))]
-    .sort((a, b) => b.at - a.at)
-    .slice(0, MOST_VERSIONS);
-}
+/** `crypto.randomUUID` needs HTTPS. */
+const randomId = (): string => crypto.getRandomValues(new Uint32Array(3)).join('-');
 
-/** Whether one text continues the other: most of its lines are the same. Another program never replaces a version. */
-function isStep(before: string, after: string): boolean {
-  const known = new Set(after.split('\n'));
+/** Whether four fifths of a text remain: of its lines or, which matters in a short program, of its characters. */
+function isSmallEdit(before: string, after: string): boolean {
+  const remaining = new Set(after.split('\n'));
   const lines = before.split('\n');
-  return lines.filter((line) => known.has(line)).length > 0.8 * lines.length;
+  if (lines.filter((line) => remaining.has(line)).length > 0.8 * lines.length) return true;
+  const shorter = Math.min(before.length, after.length);
+  let [prefix, suffix] = [0, 0];
+  while (prefix < shorter && before[prefix] === after[prefix]) prefix++;
+  while (prefix + suffix < shorter && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix++;
+  return prefix + suffix >= Math.floor(0.8 * before.length);
 }
-
-function readWork(): Work | null {
-  const { text, at, worked, versions } = (stored.readJson() ?? {}) as Partial<Work>;
-  if (typeof text !== 'string') return null;
-  const known = Array.isArray(versions) ? versions.filter(isVersion) : [];
-  return { text, at: Number(at) || 0, worked: Number(worked) || 0, versions: known };
-}
-
-const isVersion = (version: Partial<Version> | null): boolean =>
-  typeof version?.text === 'string' && typeof version.at === 'number' && typeof version.passed === 'number';

@@ -138,7 +138,6 @@ export type WriteAction =
       readonly course: Course;
       readonly text: string;
       readonly worked: number;
-      readonly versions: readonly Version[];
       readonly guest: WriteState['guest'];
     }
   | { readonly type: 'failed'; readonly message: string }

@@ -12,7 +12,6 @@ export function update(state: WriteState, action: WriteAction): WriteState {
         course: action.course,
         text: action.text,
         worked: action.worked,
-        versions: action.versions,
         guest: action.guest,
       };
     case 'failed':

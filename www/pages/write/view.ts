@@ -56,7 +56,7 @@ const hasNoRun = ({ running, watched }: WriteState): boolean => running === null
 const unsavedNotice = ({ unsaved }: WriteState, actions: Actions): TemplateResult | typeof nothing =>
   unsaved === null
     ? nothing
-    : html`<p class="own-notice" role="alert">${notStored(unsaved, 'your program')} Your changes are lost when you close this page.
+    : html`<p class="own-notice" role="alert">${notStored(unsaved, 'your program')} Your changes may be lost when you close this page.
         <button type="button" class="link" @click=${actions.saveFile}>Save as a file</button></p>`;
 
 /** A program from a link is shown, but the reader's own is not lost. */

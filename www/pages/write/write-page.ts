@@ -21,11 +21,13 @@ import type { Actions, Shown } from './page-view.ts';
 import programSheet from './program.css?inline';
 import { ProgramCluster } from './program-cluster.ts';
 import { ProgramEditor } from './program-editor.ts';
+import { ProgramRecords } from './program-records.ts';
 import { withProgram } from './programs.ts';
 import { Runs } from './runs.ts';
 import { SavedPrograms } from './saved-programs.ts';
 import {
   failedCall,
+  isOutdated,
   passedStages,
   playedRun,
   shownCall,
@@ -47,6 +49,13 @@ const TYPING_PAUSE_MS = 500;
 const SHORTEST_STEP_MS = 120;
 
 const TOO_LONG = 'This program is too long for a link. Save it as a file instead: Versions, Save as a file.';
+const FROM_OTHER_TAB = 'This program was last edited in another tab.';
+const NEWER_IN_OTHER_TAB = 'This is the program of this tab. A newer one from another tab is under Versions.';
+
+const wasReloaded = (): boolean =>
+  performance
+    .getEntriesByType('navigation')
+    .some((entry) => (entry as PerformanceNavigationTiming).type === 'reload');
 
 export function create(): HTMLElement {
   customElements.define('raft-own-run', ProgramCluster);
@@ -54,10 +63,9 @@ export function create(): HTMLElement {
 }
 
 class WritePage extends Page {
-  readonly #history = new PageHistory('write');
+  readonly #history = new PageHistory<'edited guest'>('write');
+  readonly #records = new ProgramRecords(() => this.#showSaved());
   #saved: SavedPrograms | null = null;
-  /** When the reader's own program was last changed. */
-  #editedAt = 0;
   #state: WriteState = INITIAL_STATE;
   #engine: Engine | null = null;
   #runs: Runs | null = null;
@@ -81,9 +89,9 @@ class WritePage extends Page {
 
   protected begin(signal: AbortSignal): void {
     window.addEventListener('keydown', this.#keyPressed, { signal });
-    // A phone may end a hidden page without `pagehide`.
-    for (const type of ['pagehide', 'visibilitychange'])
-      window.addEventListener(type, this.#store, { signal });
+    window.addEventListener('focus', () => void this.#saved?.refresh(), { signal });
+    window.addEventListener('beforeunload', this.#leaving, { signal });
+    signal.addEventListener('abort', () => void this.#records.close());
     for (const type of ['dragover', 'drop']) window.addEventListener(type, this.#dropped, { signal });
     void this.#start(signal);
   }
@@ -91,16 +99,12 @@ class WritePage extends Page {
   async #start(signal: AbortSignal): Promise<void> {
     try {
       const [loaded, learned] = await Promise.all([engine(), course(), runnable()]);
-      const saved = new SavedPrograms(learned.starter);
+      const saved = new SavedPrograms(this.#records, learned.starter);
       this.#engine = loaded;
       this.#runs = new Runs(loaded, this.#dispatch);
       this.#saved = saved;
-      saved.listen(this.#showSaved, signal);
       const open = () => this.#open(loaded, learned, saved);
-      this.#history.listen(() => {
-        this.#store();
-        void open();
-      }, signal);
+      this.#history.listen(() => void open(), signal);
       await open();
     } catch (thrown) {
       console.error(thrown);
@@ -115,11 +119,16 @@ class WritePage extends Page {
       notice = messageOf(thrown);
       return null;
     });
-    const { text: mine, at, worked, versions } = saved.work;
-    const text = (run === null ? null : programOf(run)) ?? mine;
+    const { text: mine, otherTab, guest } = await saved.open();
+    const editedGuest = this.#history.state === 'edited guest' ? guest : null;
+    const text = (run === null ? editedGuest : programOf(run)) ?? mine;
     const isGuest = text !== mine && mine !== course.starter;
-    this.#editedAt = text === mine || isGuest ? at : Date.now();
-    this.#dispatch({ type: 'opened', course, text, worked, versions, guest: isGuest ? { mine } : null });
+    this.#dispatch({ type: 'opened', course, text, worked: saved.worked, guest: isGuest ? { mine } : null });
+    if (isGuest) saved.keep(text, 0);
+    else if (text !== mine) this.#save();
+    else if (otherTab === 'newer') notice ??= NEWER_IN_OTHER_TAB;
+    else if (otherTab === 'source' && wasReloaded()) notice ??= FROM_OTHER_TAB;
+    this.#showSaved();
     if (notice !== null) this.#dispatch({ type: 'noticed', notice });
     this.#edit();
     if (run !== null) this.#dispatch({ type: 'watched', watched: { text: run, program: 'mine', atUs: 0 } });
@@ -158,15 +167,12 @@ class WritePage extends Page {
   #typed(text: string, isPasted: boolean): void {
     this.#isTyping = !isPasted;
     this.#dispatch({ type: 'typed', text });
-    // Tabs that close together do not see each other's last write to the storage, so no edit waits until then.
-    if (this.#state.guest === null) this.#store();
     clearTimeout(this.#typing);
     this.#typing = setTimeout(() => this.#run(false), TYPING_PAUSE_MS);
   }
 
   #run(byHand: boolean): void {
     clearTimeout(this.#typing);
-    this.#store();
     void this.#runs?.run(this.#state, byHand);
   }
 
@@ -179,6 +185,7 @@ class WritePage extends Page {
     if (workStage(this.#state) > workStage(before)) this.#unfold();
     if (action.type === 'reported' && this.#state.reports === this.#state.incoming) this.#settle();
     if (['typed', 'replaced', 'guestKept'].includes(action.type)) this.#edited();
+    if (action.type === 'runBegan' && this.#state.worked > before.worked) this.#saveStage();
     if (action.type === 'solutionToggled' || action.type === 'stageChosen') this.#runs?.stopRemoval();
     this.requestRender();
     if (this.#state.showsFiles !== before.showsFiles) this.#focusFiles(this.#state.showsFiles);
@@ -190,36 +197,34 @@ class WritePage extends Page {
     const result = `${verdictOf(state).type} ${passedStages(state)} ${state.reports.get(workStage(state))?.sentence}`;
     if (result === this.#settled) return; // only more attempts
     this.#settled = result;
-    this.#keep(state.judged, passedStages(state));
-    this.#store();
+    this.#saved?.checkpoint(state.judged, passedStages(state));
     this.#announcement = announcementAfter(this.#state);
   }
 
-  /** The reader has changed the program. If it is their own, a reload opens it, and no longer the link. */
+  /** The reader has changed the program. A reload opens it, and no longer the link. */
   #edited(): void {
-    if (this.#state.guest !== null) return;
-    this.#editedAt = Date.now();
-    if (location.hash !== '') this.#history.replace('?own');
+    this.#save();
+    const entry = this.#state.guest === null ? null : 'edited guest';
+    if (location.hash !== '' || entry !== this.#history.state) this.#history.replace('?own', entry);
   }
 
-  #keep(text: string, passed: number): void {
-    this.#saved?.keep({ at: Date.now(), passed, text });
-    this.#showSaved();
+  #save(): void {
+    const { text, worked, guest } = this.#state;
+    this.#saved?.save(guest === null ? 'own' : 'guest', text, worked);
   }
 
-  /** Stores the work. A program from a link is stored only as a version. */
-  readonly #store = (): void => {
-    const { course, text, worked, versions, guest } = this.#state;
-    if (course === null) return;
-    this.#saved?.save({ text: guest?.mine ?? text, at: this.#editedAt, worked });
-    if (guest !== null && versions.every((version) => version.text !== text)) this.#keep(text, 0);
-    this.#showSaved();
-  };
+  /** A reader who has only run the starter stores nothing, and so gets the starter of a later release. */
+  #saveStage(): void {
+    if (this.#state.text !== this.#state.course?.starter) this.#save();
+  }
 
-  readonly #showSaved = (): void => {
-    const saved = this.#saved;
-    if (saved !== null)
-      this.#dispatch({ type: 'kept', versions: saved.work.versions, unsaved: saved.failure });
+  #showSaved(): void {
+    this.#dispatch({ type: 'kept', versions: this.#saved?.versions ?? [], unsaved: this.#records.failure });
+  }
+
+  /** Makes the browser ask before it discards an edit that is stored nowhere. */
+  readonly #leaving = (event: Event): void => {
+    if (this.#saved?.isAtRisk) event.preventDefault();
   };
 
   protected view(): TemplateResult {
@@ -295,11 +300,10 @@ class WritePage extends Page {
     },
     replace: (text) => this.#replace(text),
     keepGuest: () => {
-      const { guest, versions } = this.#state;
+      const { guest } = this.#state;
       if (guest === null) return;
-      if (versions.every(({ text }) => text !== guest.mine)) this.#keep(guest.mine, 0);
+      this.#saved?.keep(guest.mine, 0);
       this.#dispatch({ type: 'guestKept' });
-      this.#store();
     },
     openFile: (file) => void this.#openFile(file),
     saveFile: () =>
@@ -311,7 +315,9 @@ class WritePage extends Page {
   };
 
   #replace(text: string): void {
-    this.#keep(this.#state.text, passedStages(this.#state));
+    const state = this.#state;
+    if (state.guest !== null) this.#saved?.keep(state.guest.mine, 0);
+    this.#saved?.keep(state.text, isOutdated(state) ? 0 : passedStages(state));
     this.#dispatch({ type: 'replaced', text });
     this.#editor?.open(text);
     this.#fold();

@@ -56,6 +56,10 @@ class SharedTab {
     await page.mouse.move(-1, -1);
     await page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);
     const session = await context.newCDPSession(page);
+    await session.send('Storage.clearDataForOrigin', {
+      origin: new URL(page.url()).origin,
+      storageTypes: 'indexeddb',
+    });
     await session.send('Page.resetNavigationHistory');
     await session.detach();
   }

@@ -81,7 +81,6 @@ const begun = given(INITIAL_STATE, {
   course: COURSE,
   text: COURSE.starter,
   worked: 0,
-  versions: [],
   guest: null,
 });
 const ran = (state: WriteState, ...reports: readonly StageReport[]): WriteState =>
