@@ -13,6 +13,9 @@ const MAX_BYTES: u64 = 1 << 20;
 /// The scenarios of the playground: their names, such as `broken/one-vote`, and their texts.
 const BUILT_IN: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
+/// The scenarios of the lessons, with names such as `02-elections/scenario`.
+const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+
 /// The arguments that name scenarios.
 #[derive(clap::Args)]
 pub(crate) struct Files {
@@ -133,8 +136,29 @@ impl Source {
         let Some(link) = Permalink::read(&text).map_err(|e| in_place(&e))? else {
             return Ok((text, None));
         };
-        let unpacked = packed::text(&link).map_err(|e| in_place(&e))?;
-        Ok((unpacked.unwrap_or_else(|| link.text.clone()), Some(link)))
+        let text = match packed::text(&link).map_err(|e| in_place(&e))? {
+            Some(unpacked) => unpacked,
+            None => linked_text(&link).map_err(|e| in_place(&e))?.into(),
+        };
+        Ok((text, Some(link)))
+    }
+}
+
+/// The lines of a link. A short link has none, and names a lesson or a scenario of the playground instead.
+fn linked_text(link: &Permalink) -> Result<&str, String> {
+    if link.text.trim_end() != "raft 1" {
+        return Ok(&link.text);
+    }
+    let (kind, name, list, key) = match (link.note("lesson"), link.note("scenario")) {
+        (Some(name), _) => ("lesson", name, LESSONS, format!("{name}/scenario")),
+        (None, Some(name)) => ("scenario", name, BUILT_IN, name.replace(".s", "/")),
+        (None, None) => return Ok(&link.text),
+    };
+    match list.iter().find(|(known, _)| *known == key) {
+        Some((_, text)) => Ok(text),
+        None => Err(format!(
+            "this link names the {kind} {name:?}, which this release does not have"
+        )),
     }
 }
 

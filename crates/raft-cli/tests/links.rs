@@ -64,3 +64,38 @@ fn a_link_with_another_fingerprint_gives_a_warning() {
         assert!(stderr(&output).contains("damaged"), "{}", stderr(&output));
     }
 }
+
+#[test]
+fn a_short_link_runs_the_scenario_or_lesson_that_it_names() {
+    let fingerprint = |argument: &str, input: &str| {
+        let told = stdout(&raft(&["run", argument], input));
+        assert!(!told.contains("differs"), "{told}");
+        told.split_once("fingerprint ").expect("a run").1[..8].to_owned()
+    };
+    for (field, text) in [
+        (
+            "scenario=figure-8",
+            include_str!("../../../scenarios/figure-8.raft"),
+        ),
+        (
+            "scenario=broken.sone-vote",
+            include_str!("../../../scenarios/broken/one-vote.raft"),
+        ),
+        (
+            "lesson=02-elections/step=2",
+            include_str!("../../../lessons/02-elections/scenario.raft"),
+        ),
+        ("servers+3/lesson=02-elections", "raft 1;servers 3"),
+    ] {
+        let is = fingerprint("-", text);
+        assert_eq!(
+            fingerprint(&format!("raft+1/by=0.5.0/is={is}/{field}/zoom=%FF"), ""),
+            is
+        );
+    }
+    for link in ["raft+1/scenario=unknown", "raft+1/lesson=unknown"] {
+        let refused = raft(&["run", link], "");
+        assert_eq!(refused.status.code(), Some(2));
+        assert!(stderr(&refused).contains("\"unknown\", which this release does not have"));
+    }
+}

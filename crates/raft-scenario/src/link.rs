@@ -32,12 +32,18 @@ const SIGNS: &[(char, u8)] = &[
     ('+', b'n'),
 ];
 
+/// The parameters whose values never need a percent escape. If they have one, a browser or mail program has added it.
+const PLAIN_NOTES: &[&str] = &[
+    "ask", "at", "by", "deflate", "from", "is", "length", "lesson", "panel", "play", "scenario", "speed",
+    "view",
+];
+
 /// The content of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Permalink {
     /// The text of the scenario, not parsed yet.
     pub text: String,
-    /// Additional parameters, as name and value.
+    /// Additional parameters, as name and value. A value keeps its percent escapes, so a damaged one affects nothing else.
     pub notes: Vec<(String, String)>,
 }
 
@@ -77,7 +83,7 @@ impl Permalink {
         let Some(fragment) = fragment(text)? else {
             return Ok(None);
         };
-        let decoded = decode(&fragment)?;
+        let decoded = decode(&protect_notes(&fragment))?;
         let tidied = tidy::without_ending(&decoded);
         if !is_in_signs(&decoded) {
             // A plain scenario may end with punctuation of its own.
@@ -302,6 +308,23 @@ fn is_address(line: &str) -> bool {
     })
 }
 
+/// Escapes the percent signs in additional parameters, so that [`decode`] returns their values as written.
+fn protect_notes(fragment: &str) -> String {
+    let mut lines = fragment.split('/');
+    let mut protected = String::from(lines.next().unwrap_or_default());
+    let has_notes = decode(&protected).is_ok_and(|first| is_in_signs(&(first + "/")));
+    for line in lines {
+        protected.push('/');
+        match note(line) {
+            Some((name, value)) if has_notes && (!PLAIN_NOTES.contains(&name) || decode(value).is_err()) => {
+                protected.push_str(&line.replace('%', "%25"));
+            }
+            _ => protected.push_str(line),
+        }
+    }
+    protected
+}
+
 /// Decodes percent escapes.
 fn decode(fragment: &str) -> Result<String, ParseError> {
     let mut bytes = Vec::with_capacity(fragment.len());
@@ -483,6 +506,27 @@ mod tests {
         assert_eq!(link.note("at"), Some("1500ms"));
         assert_eq!(link.note("is"), Some("0123abcd"));
         assert_eq!(link.note("as"), None);
+    }
+
+    #[test]
+    fn a_parameter_arrives_as_written_even_if_it_is_damaged() {
+        for value in [
+            "a._-~b",
+            "a%20b%2Fc%3Fd%3De%22",
+            "%25",
+            "%FF",
+            "%C3",
+            "%z",
+            "%",
+            "",
+        ] {
+            for (lines, text) in [("", "raft 1"), ("/length=16/servers+3", "raft 1\nservers 3")] {
+                let link = Permalink::read(&format!("#raft+1/at=%FF{lines}/select={value}"))
+                    .unwrap()
+                    .unwrap();
+                assert_eq!((&*link.text, link.note("select")), (text, Some(value)));
+            }
+        }
     }
 
     #[test]
