@@ -48,7 +48,7 @@ impl Command {
     }
 
     /// The servers of a command that treats each of them in the same way.
-    fn servers_mut(&mut self) -> Option<&mut Vec<NodeId>> {
+    pub(crate) fn servers_mut(&mut self) -> Option<&mut Vec<NodeId>> {
         match self {
             Command::Fault(_, ids)
             | Command::Recover(ids)

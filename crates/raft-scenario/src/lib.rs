@@ -16,6 +16,7 @@ mod error;
 mod expect;
 mod experiment;
 mod fault;
+mod fit;
 mod kind;
 mod leader;
 pub mod limits;

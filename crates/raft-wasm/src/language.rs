@@ -12,7 +12,7 @@ const TYPES: &str = "
 /** What a field holds. A `rare` field has the rare part of a `TimeRange`: `2s..5s 0.1%`. */
 export type Field = 'time' | 'share' | 'rate' | 'number' | 'rare';
 
-/** The parts of a scenario to replace. Another protocol also removes what that protocol does not have. */
+/** The parts of a scenario to replace. Another protocol or cluster size also adapts or removes the lines that no longer fit. */
 export interface ScenarioChanges
   extends Partial<Pick<Scenario, 'title' | 'protocol' | 'program' | 'servers' | 'voters' | 'clients' | 'seed' | 'settings' | 'script'>> {
   /** With a new program: whether the world saves its state after each call. */
@@ -39,8 +39,8 @@ pub fn parse_commands(text: &str, lines: &str) -> Result<JsValue, JsValue> {
     ))
 }
 
-/// The canonical text of a scenario after some changes. Whoever opens the result learns whether it is valid. Throws a `ParseErrorFrame`
-/// for `text`, or an `Error` for a change.
+/// The canonical text of a scenario after some changes. Whoever opens the result learns whether a new script or new settings are valid.
+/// Throws a `ParseErrorFrame` for `text`, or an `Error` for a change.
 #[wasm_bindgen(js_name = editScenario)]
 pub fn edit_scenario(
     text: &str,
@@ -52,6 +52,10 @@ pub fn edit_scenario(
         scenario.seed = seed.parse().map_err(refusal)?;
     }
     edit(&mut scenario, &changes).ok_or_else(malformed)?;
+    let header = ["title", "protocol", "servers", "voters", "clients"];
+    if header.iter().any(|field| !changes.get(field).0.is_undefined()) {
+        scenario = scenario.fit_to_header().ok_or_else(malformed)?;
+    }
     Ok(scenario.to_string())
 }
 

@@ -1,15 +1,23 @@
 //! The simulation that the page shows and steers.
 
 use crate::STEPS_PER_CLOCK_CHECK;
-use crate::commands::lines;
-use crate::javascript::{frame_to_object, now, parse_error, plain_error, runnable_scenario, time, to_object};
+use crate::commands::{lines, malformed};
+use crate::javascript::{
+    Object, frame_to_object, now, parse_error, plain_error, runnable_scenario, time, to_object,
+};
 use raft_core::{Index, NodeId};
 use raft_lab::experiments::FiguresAtPlayhead;
-use raft_lab::session::CommandError;
+use raft_lab::session::{CommandError, Fork};
 use raft_lab::view::scenario::{CommandFrame, ScenarioFrame, SettingFrame};
-use raft_trace::{OpId, Seq};
+use raft_scenario::limits;
+use raft_trace::{OpId, Seq, WorldTime};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = "
+/** How one of two branches started, as in its `BranchFrame`. `isChild`: it descends from the other one. */
+export interface Fork { forkUs: number; command: string; isUndo?: boolean; isChild?: boolean }";
 
 /// A simulated run with its history, its branches and a playhead. All times are whole microseconds of simulated time.
 #[wasm_bindgen]
@@ -277,6 +285,27 @@ impl Session {
         to_object(&self.0.branches())
     }
 
+    /// A branch as scenario text, in canonical form. Throws an `Error` if there is no such branch.
+    #[wasm_bindgen(js_name = branchText)]
+    pub fn branch_text(&self, id: u32) -> Result<String, JsValue> {
+        Ok(self.0.branch_scenario(id).ok_or_else(malformed)?.to_string())
+    }
+
+    /// Restores a second branch beside the only one, and returns its number. `own` and `other` say how the current branch and the added
+    /// one started; `null` stands for the main branch. Throws a `ParseErrorFrame`, or an `Error` if the text has another cluster or seed.
+    #[wasm_bindgen(js_name = addBranch)]
+    pub fn add_branch(
+        &mut self,
+        text: &str,
+        #[wasm_bindgen(unchecked_param_type = "Fork | null")] own: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "Fork | null")] other: JsValue,
+    ) -> Result<u32, JsValue> {
+        let (own, other) = (fork(&Object(own)), fork(&Object(other)));
+        self.0
+            .add_branch(runnable_scenario(text)?, own, other)
+            .map_err(refusal)
+    }
+
     /// Switches to another branch. The playhead keeps its time if the branch is known that far.
     #[wasm_bindgen(js_name = switchBranch)]
     pub fn switch_branch(&mut self, id: u32) {
@@ -321,6 +350,15 @@ impl From<raft_lab::session::Session> for Session {
     fn from(session: raft_lab::session::Session) -> Session {
         Session(session, FiguresAtPlayhead::default(), Default::default())
     }
+}
+
+fn fork(it: &Object) -> Option<Fork> {
+    Some(Fork {
+        at: WorldTime(it.time("forkUs")?.0.min(limits::TIME.end().0)),
+        command: it.text("command")?,
+        is_undo: it.get("isUndo").0.as_bool() == Some(true),
+        is_child: it.get("isChild").0.as_bool() == Some(true),
+    })
 }
 
 /// Why a command was not carried out, as a `ParseErrorFrame` or an `Error`.

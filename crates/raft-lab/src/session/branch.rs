@@ -21,8 +21,8 @@ pub(crate) struct Branch {
 /// Where a branch left another one.
 #[derive(Clone, Debug)]
 pub(crate) struct Origin {
-    /// The branch that it left.
-    pub(crate) parent: u32,
+    /// The branch that it left. `None` if the session does not have it: a link carries two siblings without their parent.
+    pub(crate) parent: Option<u32>,
     /// The time at which it left.
     pub(crate) at: WorldTime,
     /// The command that started the branch, written as in a scenario.

@@ -1,15 +1,91 @@
-//! Switching between branches, removing them, and comparing two of them.
+//! Switching between branches, adding and removing them, and comparing two of them.
 
 use super::Session;
-use super::branch::{BranchHistory, MAX_BYTES, evict_histories};
+use super::branch::{Branch, BranchHistory, MAX_BYTES, Origin, evict_histories};
 use super::commands::CommandError;
+use super::history::History;
 use crate::view::frame::{BranchComparison, BranchFrame};
 use crate::view::log_difference;
 use raft_core::Index;
-use raft_trace::Seq;
+use raft_scenario::Scenario;
+use raft_trace::{Seq, WorldTime};
 use std::mem::replace;
 
+/// How one of two branches started in the session that they come from.
+#[derive(Clone, Debug)]
+pub struct Fork {
+    /// The time at which it left its parent.
+    pub at: WorldTime,
+    /// The command that started it, written as in a scenario.
+    pub command: String,
+    /// Whether it started because the user took this command back.
+    pub is_undo: bool,
+    /// Whether it descends from the other of the two branches.
+    pub is_child: bool,
+}
+
+impl Fork {
+    fn origin(self, parent: Option<u32>) -> Origin {
+        Origin {
+            parent,
+            at: self.at,
+            command: self.command,
+            is_undo: self.is_undo,
+        }
+    }
+}
+
+/// The lines that all branches of a session have in common. Settings are not among them, because one at time 0 starts a branch.
+fn common_header(scenario: &Scenario) -> String {
+    let mut header = scenario.clone();
+    header.title.clear();
+    header.experiment = None;
+    header.settings.clear();
+    header.script.clear();
+    header.expects.clear();
+    header.to_string()
+}
+
 impl Session {
+    /// The scenario of a branch, including the user's commands.
+    #[must_use]
+    pub fn branch_scenario(&self, branch: u32) -> Option<&Scenario> {
+        Some(&self.branches[self.index_of(branch)?].scenario)
+    }
+
+    /// Restores a second branch beside the only one, and returns its id. `own` and `other` say how the current branch and the added one
+    /// started; `None` stands for the first branch of their session. The playhead stays where it is.
+    ///
+    /// # Errors
+    /// If the scenario has another cluster or seed, or the session has several branches.
+    pub fn add_branch(
+        &mut self,
+        scenario: Scenario,
+        own: Option<Fork>,
+        other: Option<Fork>,
+    ) -> Result<u32, CommandError> {
+        if self.branches.len() > 1 || common_header(&scenario) != common_header(self.scenario()) {
+            return Err(CommandError::Refused(
+                "The other branch does not belong to this run.".into(),
+            ));
+        }
+        let (current, id) = (self.current_id(), self.new_id());
+        let (own_parent, other_parent) = match (&own, &other) {
+            (None, _) | (_, Some(Fork { is_child: true, .. })) => (None, Some(current)),
+            (_, None) | (Some(Fork { is_child: true, .. }), _) => (Some(id), None),
+            _ => (None, None),
+        };
+        self.branches[self.current].origin = own.map(|fork| fork.origin(own_parent));
+        self.branches.push(Branch {
+            id,
+            history: BranchHistory::Cached(Box::new(History::new(&scenario))),
+            scenario,
+            origin: other.map(|fork| fork.origin(other_parent)),
+            last_used: 0,
+        });
+        Ok(id)
+    }
+
     /// Makes another branch the current one. The playhead keeps its time, or moves to the end of the branch if less is known of it. An
     /// unknown id changes nothing.
     pub fn switch(&mut self, branch: u32) {
@@ -29,18 +105,23 @@ impl Session {
         let Some(index) = self.index_of(branch) else {
             return Ok(());
         };
-        let Some(removed) = self.branches[index].origin.clone() else {
+        let Some(
+            removed @ Origin {
+                parent: Some(parent), ..
+            },
+        ) = self.branches[index].origin.clone()
+        else {
             let sentence = "The first branch stays, because all others come from it.";
             return Err(CommandError::Refused(sentence.into()));
         };
         if index == self.current {
-            self.switch(removed.parent);
+            self.switch(parent);
         }
         let current = self.current_id();
         self.branches.remove(index);
         self.current = self.index_of(current).unwrap_or_default();
         for origin in self.branches.iter_mut().filter_map(|other| other.origin.as_mut()) {
-            if origin.parent == branch {
+            if origin.parent == Some(branch) {
                 origin.parent = removed.parent;
                 if origin.at >= removed.at {
                     // This branch contains the command of the removed branch, so it differs from its new parent from that command on.
@@ -61,7 +142,7 @@ impl Session {
             let origin = branch.origin.as_ref();
             BranchFrame {
                 id: branch.id,
-                parent: origin.map(|origin| origin.parent),
+                parent: origin.and_then(|origin| origin.parent),
                 fork_us: origin.map_or(0, |origin| origin.at.0),
                 end_us: branch.known_until().unwrap_or(self.known_until()).0,
                 command: origin.map(|origin| origin.command.clone()),
@@ -128,10 +209,16 @@ impl Session {
         self.branches.push(branch);
         self.current = self.branches.len() - 1;
         self.rebase_commands(old);
+        self.adopt_children(old);
+    }
+
+    /// Makes the current branch the parent of those that left the branch which it replaces.
+    pub(super) fn adopt_children(&mut self, old: u32) {
+        let new = self.current_id();
         let origins = self.branches.iter_mut().filter_map(|other| other.origin.as_mut());
         origins
-            .filter(|origin| origin.parent == old)
-            .for_each(|origin| origin.parent = new);
+            .filter(|origin| origin.parent == Some(old))
+            .for_each(|origin| origin.parent = Some(new));
     }
 
     /// The id of the current branch.

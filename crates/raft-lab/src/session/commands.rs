@@ -28,7 +28,8 @@ pub(super) struct UserCommand {
     pub(super) position: Seq,
     /// Whether it extended the current branch instead of starting a new one.
     pub(super) extended_branch: bool,
-    /// What the command removed from the script when it extended the branch: the author's later captions and the `end`.
+    /// What the command removed from the script when it extended the branch: the author's later captions and the `end`, or all
+    /// that would follow its own `end`.
     pub(super) removed: Vec<Timed>,
     /// If the commands became initial settings: the initial settings before.
     pub(super) previous_settings: Option<Vec<Setting>>,
@@ -161,6 +162,11 @@ impl Session {
         } else {
             self.start_branch_with(now, &given.commands)?;
         }
+        // The command may name a server that some cases of an experiment do not have.
+        let scenario = &mut self.branches[self.current].scenario;
+        if scenario.experiment.is_some() && Scenario::parse(&scenario.to_string()).is_err() {
+            scenario.experiment = None;
+        }
         given.part_of = self.current_id();
         self.user_commands.push(given);
         Ok(())
@@ -221,7 +227,7 @@ impl Session {
     }
 
     /// Extends the current branch with these commands. The scenario's `expect` lines, its later captions and its `end` belong to the run
-    /// without the commands, so this removes them. Returns the captions and the `end`.
+    /// without the commands, so this removes them. A new `end` also removes all that would follow it. Returns the removed commands.
     fn extend_branch(&mut self, now: WorldTime, commands: &[Timed]) -> Result<Vec<Timed>, CommandError> {
         if let Some(sentence) = self.history.limit() {
             return Err(CommandError::Refused(sentence));
@@ -232,7 +238,18 @@ impl Session {
             .script
             .pop_if(|timed| matches!(timed.command, Command::End));
         let place = scenario.script.partition_point(|timed| timed.at <= now);
-        let mut removed = remove_captions(&mut scenario.script, place, commands);
+        let mut removed = match commands.last() {
+            Some(Timed {
+                command: Command::End,
+                at,
+                ..
+            }) => {
+                let kept = scenario.script.partition_point(|timed| timed.at <= *at);
+                scenario.script.split_off(kept)
+            }
+            _ => Vec::new(),
+        };
+        removed.extend(remove_captions(&mut scenario.script, place, commands));
         removed.extend(end);
         for timed in commands.iter().cloned() {
             timed.add_to(&mut scenario.script);
@@ -253,7 +270,7 @@ impl Session {
             self.step_back();
         }
         let origin = Origin {
-            parent: self.current_id(),
+            parent: Some(self.current_id()),
             at: now,
             command: text(commands),
             is_undo: false,
@@ -301,7 +318,7 @@ impl Session {
             timed.add_to(&mut scenario.script);
         }
         let origin = Origin {
-            parent: self.current_id(),
+            parent: Some(self.current_id()),
             at: given.commands[0].at,
             command: text(&given.commands),
             is_undo: true,

@@ -97,7 +97,7 @@ impl Session {
             return Err(CommandError::too_many_branches());
         }
         let mut origin = Some(Origin {
-            parent,
+            parent: Some(parent),
             at: START,
             command: text(&given.commands),
             is_undo,
@@ -121,6 +121,7 @@ impl Session {
         self.make_current(self.branches.len() - 1);
         if replaces {
             self.rebase_commands(parent);
+            self.adopt_children(parent);
             self.branches.retain(|branch| branch.id != parent);
             self.current = self.branches.len() - 1;
         }

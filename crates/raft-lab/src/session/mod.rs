@@ -11,6 +11,7 @@ mod simulation;
 mod tried_read;
 mod views;
 
+pub use branches::Fork;
 pub use commands::CommandError;
 pub use tried_read::{ReadMessage, TriedRead};
 
