@@ -15,10 +15,18 @@ export function time(us: number): string {
 }
 
 /** A duration for the reader, without trailing zeros: `50 ms`, `213.4 ms`, `2 s`. */
-export function duration(us: number): string {
-  if (us < 1000) return `${us} µs`;
-  if (us < 1_000_000) return `${withoutZeros(us / 1000)} ms`;
-  return `${withoutZeros(us / 1_000_000)} s`;
+export const duration = (us: number): string => durationParts(us).join(' ');
+
+/** A range of durations: `150–300 ms`, `800 ms–2 s`, `50 ms`. */
+export function durationRange([min, max]: readonly [number, number]): string {
+  if (min === max) return duration(max);
+  const [number, unit] = durationParts(min);
+  return `${unit === durationParts(max)[1] ? number : duration(min)}–${duration(max)}`;
+}
+
+function durationParts(us: number): [number: string, unit: string] {
+  if (us < 1000) return [String(us), 'µs'];
+  return us < 1_000_000 ? [withoutZeros(us / 1000), 'ms'] : [withoutZeros(us / 1_000_000), 's'];
 }
 
 /** Parts per million as a percentage for the reader: `2.5 %`. */

@@ -7,28 +7,37 @@ import { twoPhaseNoun } from './two-phase-names.ts';
 
 /** The name of a message, such as `S1’s heartbeat`, and its receiver. */
 export function messageNoun(packet: Packet): { the: string; to: string } {
+  const { from, noun, to } = messageParts(packet);
+  return { the: `${from}’s ${noun}`, to };
+}
+
+/** The sender, the receiver and the name of a message, such as `heartbeat`. */
+export function messageParts(packet: Packet): { from: string; noun: string; to: string } {
   switch (packet.type) {
     case 'Raft':
       return {
-        the: `${serverName(packet.message.from)}’s ${raftNoun(packet.message)}`,
+        from: serverName(packet.message.from),
+        noun: raftNoun(packet.message),
         to: serverName(packet.message.to),
       };
     case 'TwoPhase':
       return twoPhaseNoun(packet.message);
     case 'Request':
       return {
-        the: `${clientName(packet.from)}’s request “${plainCommand(packet.command)}”`,
+        from: clientName(packet.from),
+        noun: `request “${plainCommand(packet.command)}”`,
         to: serverName(packet.to),
       };
     case 'Query':
       return {
-        the: `${clientName(packet.from)}’s request “get ${packet.key}”`,
+        from: clientName(packet.from),
+        noun: `request “get ${packet.key}”`,
         to: serverName(packet.to),
       };
     case 'Response':
-      return { the: `${serverName(packet.from)}’s reply`, to: clientName(packet.to) };
+      return { from: serverName(packet.from), noun: 'reply', to: clientName(packet.to) };
     case 'Forwarded':
-      return { the: messageNoun(packet.packet).the, to: serverName(packet.to) };
+      return { ...messageParts(packet.packet), to: serverName(packet.to) };
     default:
       return undescribed(packet);
   }

@@ -89,7 +89,7 @@ export function countText(sets: readonly Majority[], { servers }: Frame): string
 /** `3 are needed`; `2 and 2 are needed` during joint consensus. */
 export const neededText = (sets: readonly Majority[]): string => {
   const counts = sets.map(({ needed }) => needed);
-  return `${counts.join(' and ')} ${counts.join('') === '1' ? 'is' : 'are'} needed`;
+  return `${counts.join(' and ')} ${counts.length === 1 && counts[0] === 1 ? 'is' : 'are'} needed`;
 };
 
 /** A server's place in the cluster, unless it is an ordinary voter. */

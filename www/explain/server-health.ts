@@ -68,12 +68,16 @@ export function allFaults(server: ServerFrame, frame: Frame): string[] {
 const withSign = (n: number, text: string): string => `${n < 0 ? '−' : '+'}${text}`;
 
 /** How a server's clock differs from real time: its drift and its offset, such as `+1 %` and `−500 ms`. `null` if it does not differ. */
-export function clockError(server: ServerFrame, frame: Frame): readonly string[] | null {
+export function clockError(
+  server: ServerFrame,
+  frame: Frame,
+  suffix = { drift: '', offset: '' },
+): readonly string[] | null {
   const [drift, aheadUs] = [driftOf(server, frame), server.clockAheadUs];
   if (drift === 0 && aheadUs === 0) return null;
   const offset = Math.round(Math.abs(aheadUs) / 1000) * 1000;
   return [
-    ...(drift === 0 ? [] : [withSign(drift, percent(Math.abs(drift)))]),
-    ...(Math.abs(aheadUs) < 1000 ? [] : [withSign(aheadUs, duration(offset))]),
+    ...(drift === 0 ? [] : [withSign(drift, percent(Math.abs(drift))) + suffix.drift]),
+    ...(Math.abs(aheadUs) < 1000 ? [] : [withSign(aheadUs, duration(offset)) + suffix.offset]),
   ];
 }

@@ -2,7 +2,7 @@
 // that follow from the events, so they are true whatever the reader has done. Heartbeats and other repetition are no steps.
 
 import { TraceReader, type TraceSource } from '../engine/trace-reader.ts';
-import type { Event, Frame, Lanes, Setting, TraceEvent } from '../generated/engine.ts';
+import type { Event, Frame, Lanes, Property, Setting, TraceEvent } from '../generated/engine.ts';
 import { capitalized } from './format.ts';
 import { outcome } from './outcome.ts';
 import { inWords } from './steps/cluster.ts';
@@ -70,9 +70,7 @@ export class StoryTeller implements Story {
   /** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
   readOn(untilUs: number, mostEvents = Number.POSITIVE_INFINITY): void {
     const { marks } = this.#run.lanes(this.knownUs, untilUs);
-    const violated = new Map(
-      marks.flatMap(({ kind, seq, text }) => (kind === 'violation' ? [[seq, text]] : [])),
-    );
+    const violated = new Map(marks.flatMap(({ seq, property }) => (property ? [[seq, property]] : [])));
     const last = this.seq + mostEvents;
     let event = this.#trace.event(this.seq);
     while (event !== null && event.atUs <= untilUs && (this.seq < last || event.atUs === this.knownUs)) {
@@ -95,7 +93,7 @@ export class StoryTeller implements Story {
     this.#narration.tell({ seq: frame.seq - 1, atUs: frame.atUs }, 'start', [], () => outcome(frame));
   }
 
-  #read(event: TraceEvent, violated: string | undefined): void {
+  #read(event: TraceEvent, violated: Property | undefined): void {
     this.#narration.apply(event);
     if (isChange(event.event)) this.changedUs = event.atUs;
     if (event.event.type === 'Began') this.#begin(event);
@@ -105,7 +103,7 @@ export class StoryTeller implements Story {
     if (violated !== undefined)
       this.#narration.tell(event, 'violation', [], () => ({
         text:
-          violated === 'not linearizable'
+          violated === 'Linearizability'
             ? 'What the clients saw is no longer linearizable.'
             : `This violates ${withSpaces(violated)}.`,
       }));

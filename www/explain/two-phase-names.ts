@@ -2,6 +2,7 @@
 
 import type {
   Frame,
+  LogCell,
   TransactionChange,
   TransactionId,
   TwoPhaseFrame,
@@ -9,6 +10,7 @@ import type {
 } from '../generated/engine.ts';
 import { undescribed } from './explanation.ts';
 import { serverName } from './format.ts';
+import { operationLabel } from './operation.ts';
 
 /** The name of a transaction: `C1.7`. */
 export const transactionName = ({ client, number }: TransactionId): string => `C${client}.${number}`;
@@ -17,8 +19,12 @@ export const transactionName = ({ client, number }: TransactionId): string => `C
 export const changeText = ({ key, value }: TransactionChange): string =>
   value === null ? `del ${key}` : `${key}=${value}`;
 
-/** The name of a message, such as `S1’s decision to commit C1.7`, and its receiver. */
-export function twoPhaseNoun({ from, to, transaction, body }: TwoPhaseMessage): { the: string; to: string } {
+/** The sender, the receiver and the name of a message, such as `decision to commit C1.7`. */
+export function twoPhaseNoun({ from, to, transaction, body }: TwoPhaseMessage): {
+  from: string;
+  noun: string;
+  to: string;
+} {
   const name = transactionName(transaction);
   const noun = (): string => {
     switch (body.type) {
@@ -38,7 +44,7 @@ export function twoPhaseNoun({ from, to, transaction, body }: TwoPhaseMessage): 
         return undescribed(body);
     }
   };
-  return { the: `${serverName(from)}’s ${noun()}`, to: serverName(to) };
+  return { from: serverName(from), noun: noun(), to: serverName(to) };
 }
 
 /** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
@@ -62,10 +68,10 @@ export function twoPhaseState(
   return [undecided.blocked ? `blocked${waited}` : 'prepared', `${undecided.key} locked`];
 }
 
-/** Shortens a log record so that it fits into a cell: `prepared x=1` becomes `x=1?`. */
-export const recordText = (text: string): string =>
-  text
-    .replace(/^prepared (.*)/, '$1?')
-    .replace(/^committed .*/, 'commit')
-    .replace(/^aborted .*/, 'abort')
-    .replace(/^ended .*/, 'end');
+const RECORD_LABELS = { committed: 'commit', aborted: 'abort', ended: 'end' } as const;
+
+/** A log record, short enough for a cell. A prepared write is `x=1?`. */
+export function recordText({ record, operation, text }: LogCell): string {
+  if (record === 'prepared') return operation ? `${operationLabel(operation)}?` : text;
+  return record ? RECORD_LABELS[record] : text;
+}

@@ -63,20 +63,23 @@ export const NO_HIGHLIGHT: Highlight = {
 
 /** The violation by the event `seq`, as known at the playhead. Without `seq`, the latest violation. `null` if there is none. */
 export function violationAt({ violations, linearizable }: Frame, seq?: number): ViolatingEvent | null {
-  const all = violations.map(({ property, text, ...when }) => {
-    return { ...when, name: withSpaces(property), text: text.slice(text.indexOf(': ') + 2) };
-  });
+  const all = violations.map(({ property, evidence, seq, atUs }) => ({
+    property,
+    seq,
+    atUs,
+    text: evidence,
+  }));
   // The engine does not report a violation for reads in modes that may be stale, but the history is still not linearizable.
   if (linearizable.verdict === 'no') {
     const { seq, atUs, text } = linearizable;
-    if (!all.some((other) => other.seq === seq && other.name === 'Linearizability'))
-      all.push({ seq, atUs, text, name: 'Linearizability' });
+    if (!all.some((other) => other.seq === seq && other.property === 'Linearizability'))
+      all.push({ seq, atUs, text, property: 'Linearizability' });
   }
   const wanted = seq ?? Math.max(...all.map((violation) => violation.seq));
   const [first, ...others] = all.filter((violation) => violation.seq === wanted);
   if (!first) return null;
-  const { name, ...violation } = first;
-  return { ...violation, names: [name, ...others.map((other) => other.name)] };
+  const { property, ...violation } = first;
+  return { ...violation, names: [property, ...others.map((other) => other.property)].map(withSpaces) };
 }
 
 /** `ElectionSafety` as `Election Safety`. */

@@ -214,8 +214,6 @@ export function whyRefused(sent: TraceEvent, lookup: EventLookup): Answer | null
   return why === null ? null : { text: why, seq: null };
 }
 
-const isForLeaderAlone = (command: string): boolean => command.endsWith(' acknowledged-by leader');
-
 const leaderText = (reply: Reply): string =>
   reply.type === 'NotLeader' && reply.leader !== null
     ? `It is not the leader. As far as it knows, ${serverName(reply.leader)} is.`
@@ -293,7 +291,7 @@ function statusText(
       ['read-round', 'read-majority', 'read-round-after', 'fresh-rounds'],
       'It can reply once a majority has answered a new round of heartbeats and it has applied all entries that were committed before (§8, thesis 6.4).',
     )}`;
-  if (isForLeaderAlone(packet.command))
+  if (lookup.operation(packet.op)?.type === 'LeaderWrite')
     return `${to} has received the request. It can reply once its own log has the write.`;
   return `${to} has received the request. It can reply once the command is committed and applied (§5.3, §8).`;
 }

@@ -5,7 +5,7 @@ import { type EventLookup, packetOf } from '../engine/causes.ts';
 import { levelOf } from '../engine/trace-reader.ts';
 import { describeEvent } from '../explain/events.ts';
 import { clientName, serverName, time } from '../explain/format.ts';
-import { messageNoun } from '../explain/message-names.ts';
+import { messageParts } from '../explain/message-names.ts';
 import { shortened } from '../explain/operation-result.ts';
 import type { Event, Frame, Packet, TraceEvent } from '../generated/engine.ts';
 
@@ -70,7 +70,7 @@ function stepOf(
     if (packet === null || !from || !to || !names.includes(from) || !names.includes(to)) return [];
     const lost = details.type === 'Lost';
     const arrow = lost ? '-x' : isReply(packet) ? '-->>' : '->>';
-    const noun = messageNoun(packet).the.replace(/^[SC]\d+’s /, '');
+    const { noun } = messageParts(packet);
     return [
       {
         line: `${from}${arrow}${to}: ${escapeText(noun)}${lost ? ', lost' : ''}`,

@@ -130,7 +130,7 @@ logs: Array<LogDifference>, };
 export type BranchFrame = {
 /** The id. The first branch has 0. */
 id: number,
-/** The branch that it left; `null` for the first. */
+/** The branch that it left; `null` for the first, or if the session does not have that branch. */
 parent: number | null,
 /** The time at which it left that branch. */
 forkUs: number,
@@ -526,7 +526,9 @@ server: string | null,
 /** The kind of event. */
 kind: MarkKind,
 /** A few words about it: `timeout`, `leader of term 2`, `split S1 S2 | S3 S4 S5`. */
-text: string, };
+text: string,
+/** The property, if it marks a violation. */
+property?: Property, };
 
 /** A period in which the role, the term and the condition of a server stay the same. */
 export type LaneSpan = {
@@ -601,7 +603,13 @@ term: Term,
 /** The kind of entry. */
 kind: EntryKind,
 /** A short form of the content: `x=1`, `del x`, `get x`, `no-op`, `S1 S2 S3 → S1 S2 S4`. */
-text: string, };
+text: string,
+/** The client's operation. For a `prepared` record, the change that the transaction makes. */
+operation?: Operation,
+/** The members, if the entry is a configuration. */
+configuration?: ConfigurationFrame,
+/** The kind of record, in two-phase commit. */
+record?: 'prepared' | 'committed' | 'aborted' | 'ended', };
 
 /** The first entry in which the logs of a server differ between two branches. */
 export type LogDifference = {
@@ -677,7 +685,13 @@ heldUs: number | null,
 /** Whether the network created it as a copy of another message. */
 copy: boolean,
 /** A few words about the content: `x=1`, `3 entries`, `put x=1`, `not leader`. May be empty. */
-text: string, };
+text: string,
+/** The members, if its only entry is a configuration. */
+configuration?: ConfigurationFrame,
+/** The operation, if it is a client's request. */
+operation?: Operation,
+/** The value, if it answers a read that found one. */
+value?: string, };
 
 /** A message on the network, numbered from 0 in the order of sending. A duplicate has its own id. */
 export type MessageId = number;
@@ -1351,7 +1365,9 @@ atUs: number,
 /** The event that violated the property. */
 seq: Seq,
 /** A sentence that describes the violation. */
-text: string, };
+text: string,
+/** What happened, without the name of the property. */
+evidence: string, };
 
 /** A period in which the network is partitioned or links are cut. */
 export type WallSpan = {

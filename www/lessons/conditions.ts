@@ -5,6 +5,7 @@ import { commandText, type Session } from '../engine/engine.ts';
 import { settingValue } from '../engine/settings.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { EXPECTATIONS } from '../generated/language.ts';
+import { hasContent } from './lines.ts';
 import type { Since } from './since.ts';
 
 /** The data that a condition is checked against. */
@@ -69,7 +70,7 @@ const SERVER_CONDITIONS: Readonly<Record<string, (words: Words) => ServerConditi
   synced: numberOf((server) => server.syncedIndex),
   snapshot: numberOf((server) => server.snapshot?.lastIndex ?? 0),
   next: numberOf((one, frame) => leadersOf(frame)[0]?.progress.find((to) => to.server === one.id)?.nextIndex),
-  entry: (words) => (server) => server.log.some((entry) => entry.text === words.join(' ')),
+  entry: (words) => (server) => server.log.some((entry) => hasContent(entry, words.join(' '))),
   voters: (words) => (server) => server.configuration.voters.join(' ') === words.join(' '),
   down: () => (server) => !server.up,
   up: () => (server) => server.up,
@@ -134,7 +135,9 @@ const CONDITIONS_SINCE: Readonly<Record<string, (words: Words) => Condition>> = 
     () =>
     ({ frame, since }) => {
       const isSomewhere = (wanted: string) =>
-        frame.servers.some((one) => hasPair(one, wanted) || one.log.some(({ text }) => text === wanted));
+        frame.servers.some(
+          (one) => hasPair(one, wanted) || one.log.some((entry) => hasContent(entry, wanted)),
+        );
       return since.writes.some(
         ({ outcome, pair }) => outcome === 'Ok' && pair !== null && !isSomewhere(pair),
       );

@@ -1,5 +1,7 @@
 // The lines of a lesson's text, and errors that name a line.
 
+import type { LogCell } from '../generated/engine.ts';
+
 export type NumberedLine = [number: number, line: string];
 
 export const errorAt = (line: number, message: string): Error => new Error(`line ${line}: ${message}`);
@@ -35,4 +37,11 @@ export function joinParagraphs(lines: readonly NumberedLine[], keyword: RegExp):
     else joined.push([number, line]);
   }
   return joined.filter(([, line]) => line !== '');
+}
+
+/** Whether an entry has the content that a lesson names, such as `x=1` or `no-op`. A lesson quotes other entries as the engine prints them. */
+export function hasContent({ kind, operation, record, text }: LogCell, content: string): boolean {
+  if (kind === 'noop') return content === 'no-op';
+  if (operation?.type === 'Put' && !record) return content === `${operation.key}=${operation.value}`;
+  return content === text;
 }

@@ -1,7 +1,7 @@
 // What the stage shows at one time in a lesson: a short text, its pictures, and the log entries that the text is about.
 
 import type { LogCell } from '../generated/engine.ts';
-import { errorAt, parseAt } from './lines.ts';
+import { errorAt, hasContent, parseAt } from './lines.ts';
 
 /** `terms` are logs whose entries show only their term. `indexes` adds the leader's nextIndex and matchIndex to the logs, `values` what each server stores. `leases` adds each leader's lease to the cluster. */
 const PICTURES = [
@@ -18,7 +18,7 @@ const PICTURES = [
 export type Picture = (typeof PICTURES)[number];
 
 /** Whether a text is about this entry of a server's log. */
-export type Mark = (server: string, entry: Pick<LogCell, 'index' | 'text'>) => boolean;
+export type Mark = (server: string, entry: LogCell) => boolean;
 
 export interface Screen {
   readonly text: string;
@@ -89,7 +89,7 @@ function parseMark(text: string): Mark {
     return (server, entry) =>
       (!servers || servers.split(' ').includes(server)) &&
       (!from || (entry.index >= Number(from) && entry.index <= Number(to))) &&
-      (!content || entry.text === content);
+      (!content || hasContent(entry, content));
   });
   return (server, entry) => marks.some((mark) => mark(server, entry));
 }

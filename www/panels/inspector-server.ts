@@ -60,7 +60,7 @@ function twoPhaseFacts(server: ServerFrame, state: TwoPhaseFrame, frame: Frame):
 
 function raftFacts(server: ServerFrame, frame: Frame): TemplateResult {
   const { up, role, snapshot, unsynced, transfer } = server;
-  const clock = clockError(server, frame);
+  const clock = clockError(server, frame, { drift: ' pace', offset: ' off' });
   const apart = membership(server, frame);
   return html`
     ${facts([
@@ -81,14 +81,7 @@ function raftFacts(server: ServerFrame, frame: Frame): TemplateResult {
         'disk',
         unsynced === 0 ? 'all synced' : `${unsynced} ${unsynced === 1 ? 'write' : 'writes'} not synced`,
       ],
-      ...(clock
-        ? [
-            [
-              'clock',
-              clock.map((words) => (words.endsWith('%') ? `${words} pace` : `${words} off`)).join(', '),
-            ] as const,
-          ]
-        : []),
+      ...(clock ? [['clock', clock.join(', ')] as const] : []),
       [
         'cluster',
         apart === null ? members(server, frame) : `${MEMBERSHIP_TEXTS[apart]}; ${members(server, frame)}`,

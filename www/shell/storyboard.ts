@@ -167,13 +167,10 @@ function stepPanel(session: Session, { seq, atUs, kind, text, aside }: StoryStep
   const told =
     violation === undefined
       ? { text, aside }
-      : { text: sentenceOf(violation), aside: [aside, text].filter(Boolean).join(' ') };
+      : { text: violation.evidence, aside: [aside, text].filter(Boolean).join(' ') };
   const isViolation = kind === 'violation' || kind === 'violating';
   return { seq, frame, ...told, highlight: NO_HIGHLIGHT, isViolation, isHarm: false };
 }
-
-/** What the engine says about a violation, without the name of the property. */
-const sentenceOf = ({ text }: ViolationFrame): string => text.slice(text.indexOf(': ') + 2);
 
 /** The last picture: what happens at this moment, and why it is a violation. */
 function violationPanel(
@@ -190,7 +187,7 @@ function violationPanel(
       step === undefined || step.kind === 'violation' || run.property === 'Progress'
         ? `${headline(run)}.`
         : step.text,
-    aside: sentenceOf(violation),
+    aside: violation.evidence,
     highlight: highlightOf(session.violationContext(violation.seq), new TraceReader(session)),
     isHarm: true,
   };

@@ -171,7 +171,7 @@ function inscription(cell: LogCell, s: ServerFrame, layout: LogsLayout, hasTerm:
   const text =
     cell.kind === 'configuration'
       ? votersText(cell.text, room)
-      : shortened(s.twoPhase ? recordText(cell.text) : cell.text, Math.floor(room / LETTER + 0.05));
+      : shortened(s.twoPhase ? recordText(cell) : cell.text, Math.floor(room / LETTER + 0.05));
   const isAbove = height >= TWO_LEVELS && !s.twoPhase;
   const y = round(isAbove ? Math.max(21, height / 2 + 5.5) : height / 2 + 4);
   const termY = isAbove ? (layout.isStaged ? 11 : 10) : layout.isStaged ? y : Math.min(9, y);

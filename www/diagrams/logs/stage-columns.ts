@@ -59,8 +59,9 @@ const hasNoContent = ({ kind, text, index, term }: LogCell): boolean =>
 function contentWidth({ servers }: Frame, { cell }: Demands): number {
   const layout = { cell, isStaged: true };
   const widths = servers.flatMap(({ log, twoPhase }) =>
-    log.map(({ kind, text, term }) => {
-      const { length } = kind === 'configuration' ? '3 voters' : twoPhase ? recordText(text) : text;
+    log.map((entry) => {
+      const { kind, text, term } = entry;
+      const { length } = kind === 'configuration' ? '3 voters' : twoPhase ? recordText(entry) : text;
       return length * LETTER + paddingOf(term, layout);
     }),
   );

@@ -4,7 +4,7 @@
 import type { Event, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement } from '../claims.ts';
 import { clientName, list, serverName, verb } from '../format.ts';
-import { isRead, writtenValue } from '../operation.ts';
+import { isRead, operationLabel, writtenValue } from '../operation.ts';
 import { type StaleCause, staleCause, staleSentence } from '../stale-answer.ts';
 import { inWords } from './cluster.ts';
 import type { Narration } from './narration.ts';
@@ -53,12 +53,6 @@ function wish(operation: Operation): string {
   if (isRead(operation)) return `read ${key}`;
   const value = writtenValue(operation);
   return value === null ? `delete ${key}` : `write ${key}=${value}`;
-}
-
-/** A write as the text of its log entry: `x=1`. */
-function entryName(operation: Operation): string {
-  const value = writtenValue(operation);
-  return value === null ? `del ${operation.key}` : `${operation.key}=${value}`;
 }
 
 export class Operations {
@@ -237,7 +231,7 @@ export class Operations {
     if (request !== this.#example || this.#exampleEntry !== null) return;
     this.#exampleEntry = entry;
     this.#story.tell(traceEvent, 'appended', [leader.name], () => ({
-      text: `${leader.name} adds ${entryName(request.operation)} to its log and sends it on.`,
+      text: `${leader.name} adds ${operationLabel(request.operation)} to its log and sends it on.`,
       aside: 'It is not committed yet.',
       claims: [{ type: 'entry', names: [leader.name], index, is: 'open' }],
     }));
@@ -254,7 +248,7 @@ export class Operations {
     const isStored = cluster.isMajority(cluster.holders(index, term, true));
     if (others.length === 0 || !isStored || !this.#story.isNew('written')) return;
     this.#story.tell(traceEvent, 'written', others, () => ({
-      text: `${list(others)} ${verb(others, 'has', 'have')} ${entryName(request.operation)} too.`,
+      text: `${list(others)} ${verb(others, 'has', 'have')} ${operationLabel(request.operation)} too.`,
       aside: `${leader} waits until a majority has answered.`,
       claims: [
         { type: 'entry', names: cluster.holders(index, term, false), index, is: 'present' },
@@ -278,7 +272,7 @@ export class Operations {
     for (const request of requests) request.isCommitted = true;
     this.#open = this.#open.filter(({ request }) => !requests.has(request));
     const holders = cluster.holders(last.index, last.term, true);
-    const names = done.map(({ request }) => entryName(request.operation));
+    const names = done.map(({ request }) => operationLabel(request.operation));
     const answers = [...this.#story.rest(traceEvent)].flatMap((event) =>
       event.type === 'Sent' && event.packet.type === 'Response' ? [clientName(event.packet.to)] : [],
     );
@@ -319,7 +313,7 @@ export class Operations {
       'learned',
       [],
       () => ({
-        text: `All ${inWords(servers.length)} servers know that ${entryName(entry.request.operation)} is committed.`,
+        text: `All ${inWords(servers.length)} servers know that ${operationLabel(entry.request.operation)} is committed.`,
         aside: 'The leader’s next message told the others.',
         claims: [{ type: 'entry', names: know.map(({ name }) => name), index: entry.index, is: 'committed' }],
       }),
@@ -339,7 +333,7 @@ export class Operations {
     this.#story.tell(
       traceEvent,
       'written',
-      [entryName(entry.request.operation)],
+      [operationLabel(entry.request.operation)],
       (names) => ({
         text: `${name} cannot commit ${list(names)}.`,
         aside: cluster.isMajority(holders)
@@ -392,11 +386,11 @@ export class Operations {
         text: `${client} stops waiting for an answer.`,
         aside: isRead(operation)
           ? null
-          : `It cannot know whether ${isUnseen ? 'its change' : entryName(operation)} will be written.`,
+          : `It cannot know whether ${isUnseen ? 'its change' : operationLabel(operation)} will be written.`,
       };
     if (isRead(operation)) return this.#aboutRead(request, outcome);
     return {
-      text: `${client} has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${entryName(operation)} is written`}.`,
+      text: `${client} has its answer: ${writtenValue(operation) === null ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`,
       aside: operation.type === 'LeaderWrite' ? 'It did not wait for a majority.' : null,
     };
   }

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { exceptions, isSameValue, settingValue } from '../../engine/settings.ts';
-import { duration } from '../../explain/format.ts';
+import { duration, durationRange } from '../../explain/format.ts';
 import type { Command, Value } from '../../generated/engine.ts';
 import { SETTINGS, type SettingWord } from '../../scenario/language.ts';
 import { nearestStep, sliderSteps } from '../../scenario/slider-steps.ts';
@@ -44,7 +44,7 @@ function choices({ viewModel: { frame, scenario }, dispatch }: PageProps): Templ
         choice.name,
         isChosen(choice, frame),
         () => give(choiceCommands(choice, frame)),
-        `An election timeout of ${rangeText(endsOf(choice.timeout))}${choice.crashes ? ', and the leader crashes' : ''}`,
+        `An election timeout of ${durationRange(endsOf(choice.timeout))}${choice.crashes ? ', and the leader crashes' : ''}`,
       ),
     )}
     <select class="choice ${current === '' ? '' : 'chosen'}" aria-label="Settings of" title="Run these servers with the settings of a real system" @change=${chooseSystem}>
@@ -59,14 +59,6 @@ type Ends = readonly [min: number, max: number];
 
 const endsOf = (value: Value): Ends =>
   typeof value === 'object' ? [value.minUs, value.maxUs] : [Number(value), Number(value)];
-
-/** `150–300 ms`, `800 ms–2 s`, `50 ms` */
-function rangeText([min, max]: Ends): string {
-  const [from, to] = [duration(min), duration(max)];
-  if (min === max) return to;
-  const [number, unit] = from.split(' ');
-  return `${to.endsWith(` ${unit}`) ? number : from}–${to}`;
-}
 
 /** A time, or a range with a thumb for each end. The value follows the thumb, and becomes a command when the reader lets go. */
 function slider(
@@ -102,7 +94,7 @@ function slider(
   const [from, to] = ends.map((us) => nearestStep(STEPS, us) / (STEPS.length - 1));
   const differs = exceptions(settings, name).some(({ value }) => !isSameValue(value, current));
   return html`<div class="time-slider ${kind}" role="group" aria-label=${label} title=${description} .style=${`--from:${from};--to:${to}`}>
-    <span>${label}${differs ? html` <span class="soft">(some links differ)</span>` : nothing}</span><b>${rangeText(ends)}</b>
+    <span>${label}${differs ? html` <span class="soft">(some links differ)</span>` : nothing}</span><b>${durationRange(ends)}</b>
     <span class="track">${(kind === 'range' ? ends : [min]).map(thumb)}</span>
   </div>`;
 }

@@ -9,6 +9,7 @@ import { Since } from '../../lessons/since.ts';
 import { firstDifferenceUs, withCommands } from '../../pages/lessons/original-run.ts';
 import { RULE_CHAPTERS } from '../../scenario/rules.ts';
 import { ENGINE, startEngine } from '../engine.ts';
+import { aLog } from '../frames.ts';
 
 beforeAll(startEngine);
 
@@ -74,9 +75,9 @@ test('a lesson’s text is parsed completely', () => {
     { text: 'Do it.', pictures: ['cluster', 'logs'], mark: null, nextIndexOf: [] },
   ]);
   const marked = (server: string) =>
-    ['no-op', 'y=1', 'y=2', 'y=3', 'x=1'].filter((text, i) =>
-      steps[0]?.screens[1]?.mark?.(server, { index: i + 1, text }),
-    );
+    aLog('1:no-op 1:y=1 1:y=2 1:y=3 1:x=1')
+      .filter((entry) => steps[0]?.screens[1]?.mark?.(server, entry))
+      .map(({ text }) => text);
   expect([marked('S1'), marked('S2')]).toEqual([['y=1', 'y=2', 'x=1'], ['x=1']]);
   expect(steps[0]?.goal).toMatchObject({ text: 'somebody leads', isTask: false, buttons: [] });
   expect(steps[1]?.goal?.buttons).toEqual([

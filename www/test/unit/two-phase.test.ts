@@ -4,6 +4,7 @@ import { NO_SCENARIO } from '../../engine/scenario.ts';
 import { describeEvent } from '../../explain/events.ts';
 import { recordText, twoPhaseState } from '../../explain/two-phase-names.ts';
 import type { Event, TraceEvent, TwoPhaseFrame } from '../../generated/engine.ts';
+import { ENGINE, startEngine } from '../engine.ts';
 import { aFrame, aServer } from '../frames.ts';
 
 const traceEvent = (event: Event, seq = 9): TraceEvent => ({ seq, atUs: 0, cause: null, event });
@@ -28,8 +29,11 @@ test('events of both protocols have their own reasons in two-phase commit', () =
 });
 
 test('a log record is shortened to fit into a cell', () => {
-  const records = ['prepared x=1', 'prepared del x', 'committed C1.7', 'aborted C1.7', 'ended C1.7'];
-  expect(records.map(recordText)).toEqual(['x=1?', 'del x?', 'commit', 'abort', 'end']);
+  startEngine();
+  const session = ENGINE.open('raft 1;protocol two-phase-commit;@0ms C1 put x=1;@1s crash S2;@1s C1 del x');
+  session.seek(3_000_000);
+  const records = session.frame(1, 20).servers.flatMap(({ log }) => log);
+  expect(new Set(records.map(recordText))).toEqual(new Set(['x=1?', 'del x?', 'commit', 'abort', 'end']));
 });
 
 test('the state of a blocked participant comes first, with the time since it voted', () => {

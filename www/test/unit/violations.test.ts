@@ -17,7 +17,13 @@ beforeAll(() => {
 });
 
 const broken = (property: 'LogMatching' | 'ElectionSafety' | 'Linearizability', seq: number) => {
-  return { property, seq, atUs: seq * 10, text: `${property} is violated: ${seq} did it.` };
+  return {
+    property,
+    seq,
+    atUs: seq * 10,
+    text: `${property} is violated: ${seq} did it.`,
+    evidence: `${seq} did it.`,
+  };
 };
 
 test('the latest violation is shown, with all properties that its event violated', () => {

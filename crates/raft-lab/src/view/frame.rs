@@ -119,6 +119,18 @@ pub struct MessageFrame {
     pub copy: bool,
     /// A few words about the content: `x=1`, `3 entries`, `put x=1`, `not leader`. May be empty.
     pub text: String,
+    /// The members, if its only entry is a configuration.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub configuration: Option<ConfigurationFrame>,
+    /// The operation, if it is a client's request.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub operation: Option<Operation>,
+    /// The value, if it answers a read that found one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub value: Option<String>,
 }
 
 /// A message that was lost a moment ago.
@@ -167,6 +179,8 @@ pub struct ViolationFrame {
     pub seq: Seq,
     /// A sentence that describes the violation.
     pub text: String,
+    /// What happened, without the name of the property.
+    pub evidence: String,
 }
 
 /// The servers, entries, operations and events that the violations at one event involve.
@@ -302,6 +316,10 @@ pub struct LaneMark {
     pub kind: MarkKind,
     /// A few words about it: `timeout`, `leader of term 2`, `split S1 S2 | S3 S4 S5`.
     pub text: String,
+    /// The property, if it marks a violation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub property: Option<Property>,
 }
 
 /// The kinds of marks.
@@ -398,7 +416,7 @@ pub enum OpOutcome {
 pub struct BranchFrame {
     /// The id. The first branch has 0.
     pub id: u32,
-    /// The branch that it left; `null` for the first.
+    /// The branch that it left; `null` for the first, or if the session does not have that branch.
     pub parent: Option<u32>,
     /// The time at which it left that branch.
     pub fork_us: u64,

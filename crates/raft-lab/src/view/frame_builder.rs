@@ -6,8 +6,8 @@ use super::frame::{
     LostFrame, MessageFrame, OpFrame, OpOutcome, PairFrame, ParseErrorFrame, ProgressFrame, ServerFrame,
     SnapshotFrame, TimerFrame, TwoPhaseFrame, ViolationFrame,
 };
-use super::labels;
 use super::source::View;
+use super::{contents, labels};
 use crate::expected::is_true;
 use raft_core::{Configuration, Duration, Entry, Index, NodeId, Payload, Role, Term};
 use raft_scenario::{Command, ParseError, Scenario};
@@ -260,7 +260,8 @@ fn pair((key, value): (&str, &str)) -> PairFrame {
     }
 }
 
-fn cell((index, entry): (Index, &Entry)) -> LogCell {
+pub(super) fn cell((index, entry): (Index, &Entry)) -> LogCell {
+    let (operation, record) = contents::command(entry);
     LogCell {
         index,
         term: entry.term,
@@ -270,6 +271,9 @@ fn cell((index, entry): (Index, &Entry)) -> LogCell {
             Payload::Configuration(_) => EntryKind::Configuration,
         },
         text: labels::entry(entry),
+        operation,
+        configuration: contents::members(entry).map(configuration),
+        record,
     }
 }
 
@@ -305,6 +309,11 @@ fn message(flying: &InFlight) -> MessageFrame {
         held_us: flying.held.map(|since| since.0),
         copy: flying.original.is_some(),
         text: labels::packet(packet),
+        configuration: contents::only_entry(packet)
+            .and_then(contents::members)
+            .map(configuration),
+        operation: contents::requested(packet),
+        value: contents::value_read(packet),
     }
 }
 
@@ -326,6 +335,7 @@ fn violation(violation: &Violation) -> ViolationFrame {
         at_us: violation.at.0,
         seq: violation.seq,
         text: violation.to_string(),
+        evidence: violation.evidence.to_string(),
     }
 }
 

@@ -4,6 +4,7 @@
 //! computes the plain data in [`frame`]. [`TextDiagram`] draws a trace for the terminal.
 
 mod arrows;
+mod contents;
 pub mod frame;
 mod frame_builder;
 mod labels;

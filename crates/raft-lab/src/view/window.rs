@@ -124,13 +124,12 @@ impl View<'_> {
             Verdict::No { since, .. } if window.contains(since.at) => Some(*since),
             _ => None,
         };
-        let not_linearizable =
-            not_linearizable.map(|since| violation_mark(since, "not linearizable".to_owned()));
+        let not_linearizable = not_linearizable.map(|since| violation_mark(since, Property::Linearizability));
         let violations = self
             .violations
             .iter()
             .filter(|v| v.property() != Property::Linearizability && window.contains(v.at))
-            .map(|v: &Violation| violation_mark(When { seq: v.seq, at: v.at }, v.property().to_string()));
+            .map(|v: &Violation| violation_mark(When { seq: v.seq, at: v.at }, v.property()));
         for mark in violations.chain(not_linearizable) {
             marks.insert(marks.partition_point(|other| other.seq <= mark.seq), mark);
         }
@@ -215,6 +214,7 @@ impl View<'_> {
             server: server.map(|id| id.to_string()),
             kind,
             text: self.mark_text(mark),
+            property: None,
         }
     }
 
@@ -323,12 +323,16 @@ fn cut((from, to): &(Endpoint, Endpoint)) -> CutFrame {
     }
 }
 
-fn violation_mark(when: When, text: String) -> LaneMark {
+fn violation_mark(when: When, property: Property) -> LaneMark {
     LaneMark {
         at_us: when.at.0,
         seq: when.seq,
         server: None,
         kind: MarkKind::Violation,
-        text,
+        text: match property {
+            Property::Linearizability => "not linearizable".into(),
+            other => other.to_string(),
+        },
+        property: Some(property),
     }
 }

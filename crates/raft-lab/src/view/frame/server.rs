@@ -3,6 +3,7 @@
 use super::timer::TimerFrame;
 use super::two_phase::TwoPhaseFrame;
 use raft_core::{Index, ProgressState, Role, Term};
+use raft_trace::Operation;
 use serde::Serialize;
 use std::sync::Arc;
 #[cfg(test)]
@@ -143,6 +144,18 @@ pub struct LogCell {
     pub kind: EntryKind,
     /// A short form of the content: `x=1`, `del x`, `get x`, `no-op`, `S1 S2 S3 → S1 S2 S4`.
     pub text: String,
+    /// The client's operation. For a `prepared` record, the change that the transaction makes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub operation: Option<Operation>,
+    /// The members, if the entry is a configuration.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub configuration: Option<ConfigurationFrame>,
+    /// The kind of record, in two-phase commit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "'prepared' | 'committed' | 'aborted' | 'ended'"))]
+    pub record: Option<&'static str>,
 }
 
 /// The kinds of log entries.

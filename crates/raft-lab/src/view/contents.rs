@@ -1,0 +1,67 @@
+//! What log entries and messages contain, as values. The page decides by these, and only displays the labels.
+
+use raft_core::{Body, Configuration, Entry, Payload};
+use raft_trace::{Operation, Packet, Reply, Request};
+use two_phase::{Change, Record};
+
+/// The operation in an entry, and the kind of record if it is one of two-phase commit.
+pub(super) fn command(entry: &Entry) -> (Option<Operation>, Option<&'static str>) {
+    if let Payload::Command(command) = &entry.payload
+        && let Some(request) = Request::decode(command)
+    {
+        return (Some(request.operation), None);
+    }
+    match Record::decode(entry) {
+        Some(Record::Prepared(_, Change { key, value })) => {
+            let operation = match value {
+                Some(value) => Operation::Put { key, value },
+                None => Operation::Del { key },
+            };
+            (Some(operation), Some("prepared"))
+        }
+        Some(Record::Committed(_)) => (None, Some("committed")),
+        Some(Record::Aborted(_)) => (None, Some("aborted")),
+        Some(Record::Ended(_)) => (None, Some("ended")),
+        None => (None, None),
+    }
+}
+
+pub(super) fn members(entry: &Entry) -> Option<&Configuration> {
+    match &entry.payload {
+        Payload::Configuration(configuration) => Some(configuration),
+        Payload::Noop | Payload::Command(_) => None,
+    }
+}
+
+pub(super) fn only_entry(packet: &Packet) -> Option<&Entry> {
+    if let Packet::Raft { message } = packet
+        && let Body::AppendEntries { entries, .. } = &message.body
+        && let [entry] = &entries[..]
+    {
+        return Some(entry);
+    }
+    None
+}
+
+pub(super) fn requested(packet: &Packet) -> Option<Operation> {
+    match packet {
+        Packet::Request { command, .. } => Some(Request::decode(command)?.operation),
+        Packet::Query { key, mode, .. } => Some(Operation::Read {
+            key: key.clone(),
+            mode: *mode,
+        }),
+        Packet::Forwarded { packet, .. } => requested(packet),
+        _ => None,
+    }
+}
+
+pub(super) fn value_read(packet: &Packet) -> Option<String> {
+    match packet {
+        Packet::Response {
+            reply: Reply::Done { value, .. },
+            ..
+        } => value.as_deref().map(String::from),
+        Packet::Forwarded { packet, .. } => value_read(packet),
+        _ => None,
+    }
+}
