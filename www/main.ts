@@ -65,11 +65,6 @@ helpers.diagnose = async (text, atUs) => (await import('./pages/play/diagnosis.t
 if (import.meta.env.MODE === 'draft')
   modules.fetch = async (address) => (await import('./shell/draft.ts')).fetchWhenBuilt(address);
 
-for (const name of ['scenario', 'lesson', 'edit', 'logs', 'ask']) {
-  const value = query().get(name);
-  if (value !== null) playground.setAttribute(name, value);
-}
-
 if (isFrame()) {
   placeBar();
   void import('./embed/frame.ts').then(({ embed }) => embed(playground, query()));

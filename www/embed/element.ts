@@ -3,23 +3,29 @@
 import { engine } from '../engine/engine.ts';
 import { RaftPlayground } from '../pages/play/element.ts';
 import { FIRST_PICTURE } from '../pages/play/element-content.ts';
+import { sceneAttributes } from '../pages/play/opening.ts';
 import { belongsToFocus } from '../pages/play/shortcuts.ts';
-import { PARTS } from '../panels/on-demand.ts';
 import { WORKBENCH } from '../panels/page.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../scenario/catalog.ts';
 import { LinkMaker } from '../scenario/links.ts';
-import type { LogsAddress } from '../state/ask/asking.ts';
-import { isAboutRun, logsQuery } from '../state/ask/query.ts';
-import { parseChrome, parseView } from '../state/layout.ts';
+import { FIELDS } from '../scene/fields.ts';
+import type { Scene } from '../scene/scene.ts';
+import { ALL_FIELDS, readScene, withDefaults } from '../scene/scene.ts';
+import { joinUrl, urlOf } from '../scene/url.ts';
+import { noticeOf } from '../state/problems.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { sheetOf } from '../style/sheets.ts';
 import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
+import type { RaftCommandResult } from './raft-playground.d.ts';
 import unseenStyle from './unseen.css?inline';
 
-/** These attributes choose another run, or another question. */
-const CHOOSES_RUN = ['scenario', 'src', 'link', 'at', 'logs', 'ask'];
+/** The fields that change in place, by the names of their attributes. Any other field opens the run again. */
+const LIVE_FIELDS = new Map(
+  Object.entries(FIELDS.common).map(([key, { name }]) => [name, key as keyof Scene]),
+);
+LIVE_FIELDS.delete('at');
 /** Keys that are typed into the element's fields send these events too. */
 const TYPING = ['keypress', 'keyup'];
 
@@ -38,12 +44,13 @@ const inArticle = sheetOf(articleStyle);
 const unseen = sheetOf(unseenStyle);
 
 export class EmbeddedPlayground extends RaftPlayground {
-  static override readonly observedAttributes: readonly string[] = [
-    ...RaftPlayground.observedAttributes,
-    ...CHOOSES_RUN,
+  static readonly observedAttributes: readonly string[] = [
+    ...ALL_FIELDS.map(({ name }) => name),
+    'scenario',
+    'src',
+    'link',
     'caption',
     'home',
-    'playing',
     'poster',
   ];
   /** The address of the playground. Empty if nobody knows it; then there are no links. */
@@ -55,12 +62,9 @@ export class EmbeddedPlayground extends RaftPlayground {
   readonly #content = document.createElement('slot');
   readonly #open = createLink(OPEN);
   readonly #remix = createLink('Remix');
-  /** The short form of the links; `null` until it is known. */
-  #shortLink: string | null = null;
-  /** The scenario that the short links contain. */
-  #linkedText = (): string => '';
-  /** The open question about logs, which the links then lead to. */
-  #question: LogsAddress | null = null;
+  #links: LinkMaker | null = null;
+  /** The scene that the links lead to. */
+  #linked: Scene | null = null;
   #isArticle = false;
   readonly #sent = new Set<string>();
   #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
@@ -72,7 +76,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     footer.part = 'caption';
     footer.append(this.#caption, this.#open, this.#remix);
     for (const type of ['pointerover', 'pointerdown', 'focusin', 'click'])
-      footer.addEventListener(type, this.#shortenLinks);
+      footer.addEventListener(type, this.#setLinks);
     this.#poster.className = 'poster';
     this.#poster.alt = '';
     this.#poster.hidden = true;
@@ -108,32 +112,45 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.renderNow();
   };
 
-  override attributeChangedCallback(name: string, before: string | null, value: string | null): void {
+  attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (name === 'caption') this.#caption.textContent = value;
-    else if (name === 'home') this.#setLinks();
+    else if (name === 'home') void this.#setLinks();
     else if (name === 'poster') {
       this.#poster.src = value ?? '';
       this.#poster.hidden = value === null || this.#reported.text !== '';
-    } else if (name === 'playing') {
-      if (this.#reported.text !== '' && (value !== null) !== this.#reported.playing)
-        void (value === null ? this.pause() : this.play());
-    } else if (CHOOSES_RUN.includes(name)) {
+    } else if (before !== value) {
       if (name === 'scenario') this.#content.textContent = value; // on paper, if the element has no content
-      if (before !== value) void this.reopen();
-    } else super.attributeChangedCallback(name, before, value);
-    if (name === 'view' || name === 'controls' || name === 'logs') this.#chooseLook();
+      this.#chooseLook();
+      const key = LIVE_FIELDS.get(name);
+      if (key === undefined) this.reopen();
+      else if (this.state.phase === 'ready') void this.#change(key);
+    }
+  }
+
+  async #change(key: keyof Scene): Promise<void> {
+    await this.ready();
+    const scene = withDefaults(readScene(sceneAttributes(this)).stated);
+    if (key === 'playing') return scene.playing ? this.play() : this.pause();
+    const { view, editing, tab, sheet } = scene;
+    const changes = {
+      [key]: scene[key],
+      ...((key === 'view' || key === 'editing' || key === 'pictures') && { view, editing }),
+      ...(key === 'selection' && { tab, sheet }),
+      controls: this.chosenControls(),
+    };
+    this.act({ type: 'sceneChanged', changes });
   }
 
   /** A stage for which the page has asked for nothing more is part of an article. Other views have neither its one button nor its footer, but their controls for time. */
+  protected override chosenControls(): Scene['controls'] {
+    const { view } = withDefaults(readScene(sceneAttributes(this)).stated);
+    const isStage = view === 'stage' && !this.matches('[lesson], [logs]');
+    const controls = isStage && !this.hasAttribute('controls') ? 'play' : super.chosenControls();
+    return (controls === 'play' || controls === 'explore') && !isStage ? 'time' : controls;
+  }
+
   #chooseLook(): void {
-    const isStage =
-      parseView(this.getAttribute('view')) === 'stage' && !this.matches('[lesson], [edit], [logs]');
-    const chrome = parseChrome(this.getAttribute('controls') ?? (isStage ? 'play' : null));
-    this.#isArticle = isStage && chrome === 'play';
-    this.act({
-      type: 'chromeChosen',
-      chrome: (chrome === 'play' || chrome === 'explore') && !isStage ? 'time' : chrome,
-    });
+    this.#isArticle = this.chosenControls() === 'play';
     this.#removeSheet(inArticle);
     if (this.#isArticle) this.shadowRoot?.adoptedStyleSheets.push(inArticle);
     this.#open.textContent = this.#isArticle ? 'Open in Raft Playground' : OPEN;
@@ -141,7 +158,7 @@ export class EmbeddedPlayground extends RaftPlayground {
 
   /** The playhead, in milliseconds of simulated time. */
   get currentTime(): number {
-    return Math.max(0, this.#reported.atUs) / 1000;
+    return this.state.scene.atUs / 1000;
   }
 
   set currentTime(ms: number) {
@@ -149,7 +166,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   }
 
   get paused(): boolean {
-    return !this.#reported.playing;
+    return !this.state.scene.playing;
   }
 
   /** Plays the run from the playhead on, or from the start if it has ended. */
@@ -169,16 +186,21 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.act({ type: 'scrubbed', atUs: Math.round(ms * 1000) });
   }
 
-  /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground says why. */
-  async command(line: string): Promise<void> {
+  /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground and the result say why. */
+  async command(line: string): Promise<RaftCommandResult> {
     await this.ready();
     this.act({ type: 'commandsWritten', lines: line });
+    const { problem, failure } = this.state;
+    const error =
+      this.currentLink() === null && this.state.errors.length > 0
+        ? 'The scenario has errors.'
+        : (failure ?? (problem && noticeOf(problem)));
+    return error === null ? { ok: true } : { ok: false, error };
   }
 
   protected override shown(viewModel: ViewModel, state: State, run: object): void {
     const { frame, text, trace } = viewModel;
-    const { playing } = state;
-    this.#linkedText = () => PARTS.yourRun.value?.sharedText(viewModel, state) ?? text;
+    const { playing } = state.scene;
     const { atUs, seq, branch, violations } = frame;
     this.#poster.hidden = true;
     const previous = this.#reported;
@@ -186,11 +208,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#caption.hidden = false;
     const isOtherText = previous.text !== text || previous.branch !== branch;
     this.#reported = { run, text, branch, playing, atUs, seq };
-    if (previous.text !== text) this.#shortLink = null;
-    const asked = this.#question;
-    this.#question = state.logsView === 'open' ? (state.asking?.address ?? null) : null;
-    if (previous.text !== text || asked !== this.#question || (this.#isArticle && !playing)) this.#setLinks();
-    if (previous.text !== text && this.#isArticle) void this.#shortenLinks(); // only a short link can name the moment
+    if (isOtherText || !playing) void this.#setLinks();
     if (isOtherText || previous.playing !== playing || (!playing && previous.atUs !== atUs))
       this.#send('raft-change', { scenario: text, atUs, playing, branch });
     // A change of the text can cause new events at once. A new scenario starts a new run. A command in the past starts
@@ -216,36 +234,31 @@ export class EmbeddedPlayground extends RaftPlayground {
       shadowRoot.adoptedStyleSheets = shadowRoot.adoptedStyleSheets.filter((other) => other !== sheet);
   }
 
-  /** Points the links at the scenario that is running. The link of an article opens it on the stage, at the same moment. */
-  #setLinks(): void {
-    const fragment = this.#shortLink ?? encodeURIComponent(this.#reported.text);
-    const namesMoment = (this.#isArticle || this.#question !== null) && this.#shortLink !== null;
-    const moment = namesMoment ? `/view=stage/at=${this.currentTime}ms` : '';
+  /** Points the links at what the element shows. While it plays, that happens only when the reader is about to use one. */
+  readonly #setLinks = async (): Promise<void> => {
+    const { scene } = this.state;
     const home = this.getAttribute('home') ?? EmbeddedPlayground.home;
-    this.#open.hidden = this.#remix.hidden = home === '';
-    this.#open.href = `${home}#${fragment}${moment}`;
-    this.#remix.href = `${home}?edit#${fragment}`;
-    if (this.#question === null) return;
-    const run = isAboutRun(this.#question) ? `#${fragment}${moment}` : '';
-    this.#open.href = `${home}?${logsQuery(this.#question)}${run}`;
-    this.#remix.hidden = true;
-  }
-
-  /**
-   * Shortens the links as in the share dialog. This loads more code, so it happens only when the reader is about to use
-   * a link.
-   */
-  readonly #shortenLinks = async (): Promise<void> => {
-    const { text } = this.#reported;
-    if (text === '') return;
-    try {
-      const link =
-        this.#shortLink ?? (await new LinkMaker(await engine()).make(this.#linkedText(), {}, false));
-      if (text === this.#reported.text) this.#shortLink = link;
-    } catch {
-      // The long link works as well.
-    }
-    this.#setLinks();
+    const link = home === '' ? null : this.currentLink();
+    this.#linked = scene;
+    if (home === '') this.#open.hidden = this.#remix.hidden = true;
+    if (link === null) return;
+    this.#links ??= new LinkMaker(await engine());
+    // The playground may be another release than this script, so it gets the whole text.
+    const run = link.run && { text: link.run.text };
+    const whole = this.#links.uncompressed(run ?? { text: this.#reported.text });
+    // A single view opens as part of the workbench.
+    const { view: _, ...inWorkbench } = link.scene;
+    const url = await urlOf(
+      { run, scene: scene.view === 'stage' ? link.scene : inWorkbench },
+      this.#links,
+      false,
+    );
+    const remixed = run && (await this.#links.make(run, {}, false));
+    if (this.#linked !== scene) return;
+    this.#open.href = joinUrl(home, url ?? { query: '', fragment: whole });
+    this.#remix.href = `${home}?edit#${remixed ?? whole}`;
+    this.#open.hidden = false;
+    this.#remix.hidden = scene.mode.type === 'logs';
   };
 
   #send(type: string, detail: unknown): void {

@@ -1,22 +1,12 @@
 // The page inside an `iframe`: reads the parameters of its address and reports its preferred height.
 
-import { ARTICLE_HEIGHT, parseView, QUESTION_HEIGHT, type View } from '../state/layout.ts';
+import type { View } from '../scene/scene.ts';
+import { readScene, withDefaults } from '../scene/scene.ts';
+import { ARTICLE_HEIGHT, QUESTION_HEIGHT } from '../state/layout.ts';
 import { EmbeddedPlayground } from './element.ts';
 
 /** Attributes that can be set by address parameters of the same names. Not `home`: a frame links to its own playground. */
-const PARAMETERS = [
-  'view',
-  'controls',
-  'playing',
-  'speed',
-  'theme',
-  'caption',
-  'poster',
-  'scenario',
-  'src',
-  'link',
-  'at',
-];
+const PARAMETERS = [...EmbeddedPlayground.observedAttributes.filter((name) => name !== 'home'), 'theme'];
 
 /** Release 0.2.0 shared a stage with all its controls, and named the view in the link too. Such frames keep their look. */
 const SHARED_WITH_CONTROLS = /\/by=0\.2\.0\/(.*\/)?view=stage\b/;
@@ -24,8 +14,9 @@ const SHARED_WITH_CONTROLS = /\/by=0\.2\.0\/(.*\/)?view=stage\b/;
 /** The type of the message that asks for the height, and of the answer. */
 const MESSAGE_TYPE = 'raft-playground';
 
-/** The preferred height of each single view. */
+/** The preferred height of each view. */
 const VIEW_HEIGHTS: Readonly<Record<View, number>> = {
+  workbench: 580,
   cluster: 440,
   logs: 360,
   'space-time': 420,
@@ -43,9 +34,9 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   if (location.hash.length > 1) element?.setAttribute('link', location.hash.slice(1));
   if (!query.has('controls') && SHARED_WITH_CONTROLS.test(location.hash))
     element?.setAttribute('controls', 'all');
-  const view = parseView(query.get('view'));
+  const { view, mode } = withDefaults(readScene(new Map(query)).stated);
   const isArticle =
-    view === 'stage' && !query.has('logs') && (element?.getAttribute('controls') ?? 'play') === 'play';
+    view === 'stage' && mode.type === 'play' && (element?.getAttribute('controls') ?? 'play') === 'play';
   if (isArticle) {
     // The page around the frame shows through beside the link, if both are light or both are dark.
     document.body.style.background = 'none';
@@ -57,7 +48,11 @@ export function embed(element: Element | null, query: URLSearchParams): void {
   const height = (): number => {
     if (isArticle) return ARTICLE_HEIGHT;
     if (query.has('logs')) return QUESTION_HEIGHT;
-    return view === null ? (innerWidth < 640 ? 700 : 580) : VIEW_HEIGHTS[view];
+    return !query.has('view') || view === 'workbench'
+      ? innerWidth < 640
+        ? 700
+        : VIEW_HEIGHTS.workbench
+      : VIEW_HEIGHTS[view];
   };
   if (parent === window) return;
   // The answer contains no private data, so any origin may ask. Only the surrounding page gets an answer.

@@ -30,6 +30,8 @@ export interface RaftViolation {
   readonly sentence: string;
 }
 
+export type RaftCommandResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
+
 /** The attributes of the element. */
 export interface RaftPlaygroundAttributes {
   /** The name of a built-in scenario, such as `leader-crash`. */
@@ -73,8 +75,8 @@ export interface RaftPlaygroundElement extends HTMLElement {
   pause(): Promise<void>;
   /** Moves the playhead to a time in milliseconds. */
   seek(ms: number): Promise<void>;
-  /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground says why. */
-  command(line: string): Promise<void>;
+  /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground and the result say why. */
+  command(line: string): Promise<RaftCommandResult>;
 }
 
 declare global {

@@ -82,3 +82,5 @@ export function programOf(text: string): string | null {
     throw thrown;
   }
 }
+
+export type { Fork } from '../pkg/raft_wasm.js';

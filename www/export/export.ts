@@ -4,6 +4,7 @@ import type { Session } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { count, time } from '../explain/format.ts';
 import type { TraceEvent } from '../generated/engine.ts';
+import type { Scene } from '../scene/scene.ts';
 import {
   animationRange,
   type ExportRequest,
@@ -95,7 +96,7 @@ function drawingOf(source: Source, { session, state }: ExportContext) {
   const exported: State = {
     ...state,
     size: sizesOf(state.size, session.frame(1, 0)),
-    playing: false,
+    scene: { ...state.scene, playing: false },
     gesture: null,
     partitionChoice: null,
     site: null,
@@ -105,7 +106,8 @@ function drawingOf(source: Source, { session, state }: ExportContext) {
 }
 
 function textsOf(source: Source, { session, state }: ExportContext): PictureTexts {
-  const { window, reads } = state;
+  const { reads } = state;
+  const { window } = state.scene;
   return describePicture(source, session.frame(1, 0), { window, reads, fingerprint: session.fingerprint() });
 }
 
@@ -122,12 +124,12 @@ function timeSlices(): () => Promise<void> {
 function diagram(fileStem: string, { state, session }: ExportContext): ExportedFile {
   const frame = session.frame(1, 0);
   const reader = new TraceReader(session);
-  const { text, omitted } = mermaid(frame, eventsOf(session, state.window), reader);
+  const { text, omitted } = mermaid(frame, eventsOf(session, state.scene.window), reader);
   return { name: `${fileStem}.mmd`, content: new Blob([text], { type: 'text/plain' }), remark: omitted };
 }
 
 /** The events within the window. */
-function eventsOf(session: Session, { fromUs, toUs }: State['window']): TraceEvent[] {
+function eventsOf(session: Session, { fromUs, toUs }: Scene['window']): TraceEvent[] {
   const all = session.eventCount();
   const at = (seq: number) => session.events(seq, 1)[0]?.atUs ?? Infinity;
   let [low, high] = [0, all];
@@ -215,8 +217,7 @@ async function drawAnimation(
   const builder = new ViewModelBuilder(session);
   const exported: State = {
     ...state,
-    selection: null,
-    playing: false,
+    scene: { ...state.scene, selection: null, playing: false },
     gesture: null,
     partitionChoice: null,
     site: null,

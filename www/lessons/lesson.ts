@@ -3,8 +3,9 @@
 import order from '../../lessons/order?raw';
 import { type Condition, type ParsedCondition, parseCondition } from './conditions.ts';
 import { errorAt, joinParagraphs, type NumberedLine, parseAt, splitAtColon, splitAtTime } from './lines.ts';
+import type { Picture } from './pictures.ts';
 import { ASK, type LessonQuestion, parseQuestion } from './question.ts';
-import { type Picture, type Screen, ScreenReader } from './screen.ts';
+import { type Screen, ScreenReader } from './screen.ts';
 
 /** A lesson in the list. */
 export interface LessonSummary {

@@ -38,6 +38,8 @@ export interface LessonProgress extends LessonResults {
   readonly isChanged: boolean;
   /** Whether the run skips ahead, as fast as possible, until the condition of the step holds. */
   readonly isSearching: boolean;
+  /** Whether the lesson is on its way to the step of a link. */
+  readonly isRestoring: boolean;
   /** The commands that help with the current task, for the cluster as it is. */
   readonly offered: readonly OfferedCommand[];
   /** The options of the current question that the reader has chosen. */
@@ -68,6 +70,7 @@ export const NO_PROGRESS: LessonProgress = {
   isOriginalRun: true,
   isChanged: false,
   isSearching: false,
+  isRestoring: false,
   offered: [],
   chosen: [],
   reminders: 0,
@@ -111,4 +114,4 @@ export type LessonCommand =
   /** Chooses an option of a question, or takes the choice back. After the answer, it shows why this option is right or wrong. */
   | { readonly type: 'choose'; readonly option: string }
   /** `again` returns to the current screen, without the reader's changes. `help` does a task or answers a question for the reader. */
-  | { readonly type: 'next' | 'back' | 'again' | 'help' | 'focus' | 'leave' };
+  | { readonly type: 'next' | 'back' | 'again' | 'help' | 'focus' };

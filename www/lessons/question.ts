@@ -3,7 +3,8 @@
 
 import { type ParsedCondition, parseCondition } from './conditions.ts';
 import { errorAt, joinParagraphs, type NumberedLine, parseAt, splitAtColon, splitAtTime } from './lines.ts';
-import { type Picture, parseServers, type Screen, ScreenReader } from './screen.ts';
+import type { Picture } from './pictures.ts';
+import { parseServers, type Screen, ScreenReader } from './screen.ts';
 
 /** What the reader chooses: one outcome, or any number of servers, or of the entries of one server. */
 export type QuestionSubject =

@@ -2,20 +2,7 @@
 
 import type { LogCell } from '../generated/engine.ts';
 import { errorAt, hasContent, parseAt } from './lines.ts';
-
-/** `terms` are logs whose entries show only their term. `indexes` adds the leader's nextIndex and matchIndex to the logs, `values` what each server stores. `leases` adds each leader's lease to the cluster. */
-const PICTURES = [
-  'cluster',
-  'logs',
-  'terms',
-  'space-time',
-  'reads',
-  'costs',
-  'indexes',
-  'values',
-  'leases',
-] as const;
-export type Picture = (typeof PICTURES)[number];
+import { type Picture, readPictures } from './pictures.ts';
 
 /** Whether a text is about this entry of a server's log. */
 export type Mark = (server: string, entry: LogCell) => boolean;
@@ -62,15 +49,12 @@ export class ScreenReader {
 
 /** Parses the words after `show`. Throws an error message if they are wrong. */
 function parsePictures(text: string): readonly Picture[] {
-  if (
-    !/^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|reads)|costs)$/.test(
-      text,
-    )
-  )
+  const pictures = readPictures(text);
+  if (pictures === undefined)
     throw new Error(
       `expected "cluster", one of "logs", "terms", "space-time" and "reads", or both, or "costs", found "${text}"`,
     );
-  return PICTURES.filter((picture) => text.split(' ').includes(picture));
+  return pictures;
 }
 
 /** Parses the words after `mark next`, such as `S4 S5`. Throws an error message if they are wrong. */

@@ -10,10 +10,11 @@ import { spaceTimeDiagram } from '../diagrams/space-time/space-time.ts';
 import type { Ui } from '../diagrams/types.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
 import { hasReads } from '../scenario/read-modes.ts';
+import type { Tab, View } from '../scene/scene.ts';
 import type { Dispatch } from '../state/actions.ts';
-import { VIEW_NAMES, type View } from '../state/layout.ts';
+import { VIEW_NAMES } from '../state/layout.ts';
 import { readsFitBelowLogs } from '../state/pane-sizes.ts';
-import { isInspecting, type State, type Tab } from '../state/state.ts';
+import { isInspecting, type State } from '../state/state.ts';
 import { showWholeRunAction } from '../state/time-window.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { askButton } from './ask-buttons.ts';
@@ -30,7 +31,7 @@ import { tabs } from './tabs.ts';
 
 /** All views for which there is room. If `controls` is not `all`, only the diagrams. */
 export const allViews = (parts: PageProps): TemplateResult =>
-  parts.state.chrome !== 'all'
+  parts.state.scene.controls !== 'all'
     ? diagrams(parts)
     : parts.state.layout === 'wide'
       ? wideLayout(parts)
@@ -60,7 +61,7 @@ function diagrams({ viewModel, state, dispatch }: PageProps): TemplateResult {
 
 function wideLayout(parts: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = parts;
-  const { editing } = state;
+  const { editing } = state.scene;
   const right = splitPane(
     {
       name: editing ? 'text' : 'lower',
@@ -88,8 +89,8 @@ function wideLayout(parts: PageProps): TemplateResult {
 }
 
 /** Whether the page compares the read modes. A lesson shows the comparison only in the step that explains it. */
-function comparesReads(scenario: Scenario, { lesson, lessonProgress }: State): boolean {
-  const learns = lesson !== null && lessonProgress?.isOriginalRun;
+function comparesReads(scenario: Scenario, { scene, lessonProgress }: State): boolean {
+  const learns = scene.mode.type === 'lesson' && lessonProgress?.isOriginalRun;
   const step = learns ? lessonProgress.lesson?.steps[lessonProgress.step] : undefined;
   return hasReads(scenario) && (step?.screens.some(({ pictures }) => pictures.includes('reads')) ?? true);
 }
@@ -99,11 +100,11 @@ function logsAndReads({ viewModel, state, dispatch }: PageProps): TemplateResult
   const ownLogs = diagramCard(
     'logs',
     viewContent('logs', viewModel, state, dispatch, true),
-    state.chrome === 'all' ? askButton({ state, dispatch }) : nothing,
+    state.scene.controls === 'all' ? askButton({ state, dispatch }) : nothing,
   );
   if (!comparesReads(viewModel.scenario, state)) return ownLogs;
-  if (!readsFitBelowLogs(state)) {
-    const chosen = state.tab === 'reads' ? 'reads' : 'logs';
+  if (!readsFitBelowLogs({ ...state, editing: state.scene.editing })) {
+    const chosen = state.scene.tab === 'reads' ? 'reads' : 'logs';
     const items: { id: Tab; label: string }[] = [
       { id: 'logs', label: 'Logs' },
       { id: 'reads', label: 'Reads' },
@@ -133,8 +134,8 @@ const scenarioCard = ({ viewModel, state, dispatch }: PageProps): TemplateResult
 function lowerCard({ viewModel, state, dispatch }: PageProps): TemplateResult {
   const items: { id: Tab; label: string }[] = [{ id: 'events', label: 'Events' }];
   if (isInspecting(state)) items.push({ id: 'inspector', label: 'Inspector' });
-  if (state.editing) items.push({ id: 'controls', label: 'Controls' });
-  const chosen = items.find(({ id }) => id === state.tab)?.id ?? 'events';
+  if (state.scene.editing) items.push({ id: 'controls', label: 'Controls' });
+  const chosen = items.find(({ id }) => id === state.scene.tab)?.id ?? 'events';
   const choose = (tab: Tab) => dispatch({ type: 'tabChosen', tab });
   return html`<section class="card lower" aria-label=${items.map(({ label }) => label).join(', ')}>
     <div class="card-head">
@@ -147,7 +148,7 @@ function lowerCard({ viewModel, state, dispatch }: PageProps): TemplateResult {
 
 function mediumLayout(parts: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = parts;
-  const { editing } = state;
+  const { editing } = state.scene;
   const clusterView = clusterCard({ viewModel, state, dispatch });
   const upper = editing
     ? clusterView
@@ -193,7 +194,7 @@ function detailsCard({ viewModel, state, dispatch }: PageProps): TemplateResult 
   ];
   if (comparesReads(viewModel.scenario, state)) items.push({ id: 'reads', label: 'Reads' });
   if (isInspecting(state)) items.push({ id: 'inspector', label: 'Inspector' });
-  const chosen = items.some(({ id }) => id === state.tab) ? state.tab : 'logs';
+  const chosen = items.some(({ id }) => id === state.scene.tab) ? state.scene.tab : 'logs';
   return html`<section class="card side" aria-label="Details">
     <div class="card-head">${tabs('Details', items, chosen, 'side', (tab) => dispatch({ type: 'tabChosen', tab }))}
       ${chosen === 'events' ? levelList(state, dispatch) : nothing}</div>
@@ -207,14 +208,14 @@ export const scenarioPage = (parts: PageProps): TemplateResult =>
 
 /** The panel next to a single view or below it: the inspector or the controls. It never covers the view. */
 export function dock({ viewModel, state, dispatch }: PageProps, view: View): TemplateResult | typeof nothing {
-  const { sheet } = state;
+  const { sheet } = state.scene;
   if (sheet === 'inspector') return inspectorDock({ viewModel, state, dispatch });
   if (sheet !== 'controls' || view === 'controls') return nothing;
   return html`<section class="card dock controls" aria-label="Controls">${viewContent('controls', viewModel, state, dispatch)}</section>`;
 }
 
 const inspectorDock = ({ viewModel, state, dispatch }: PageProps): TemplateResult | typeof nothing =>
-  state.sheet === 'inspector' && isInspecting(state)
+  state.scene.sheet === 'inspector' && isInspecting(state)
     ? html`<section class="card dock" aria-label="Selection">${inspectorContent({ viewModel, state, dispatch })}</section>`
     : nothing;
 
@@ -233,7 +234,7 @@ export function viewContent(
         renderIfChanged('logs', viewModel, () =>
           logsDiagram(frame, withMinimumHeight('logs', frame, ui), dispatch),
         ),
-      )}${state.chrome === 'all' && !isHeaded ? html`<div class="below-logs">${askButton({ state, dispatch })}</div>` : nothing}`;
+      )}${state.scene.controls === 'all' && !isHeaded ? html`<div class="below-logs">${askButton({ state, dispatch })}</div>` : nothing}`;
     case 'cluster':
       return clusterCard({ viewModel, state, dispatch });
     case 'space-time':

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ASK_THE_LOGS, backToQuestion } from '../state/actions.ts';
+import { playsAnswer } from '../state/state.ts';
 import type { PageProps } from './card.ts';
 import { isRoomy } from './stage/parts.ts';
 
@@ -11,11 +12,11 @@ type Props = Omit<PageProps, 'viewModel'>;
 export const askButton = ({ state, dispatch }: Props): TemplateResult | typeof nothing =>
   state.isQuestionSet
     ? nothing
-    : html`<button type="button" class="button ask-logs" aria-label="Ask the logs" title="Who can win, what is safe, how did this arise? (Q)" @click=${() => dispatch(ASK_THE_LOGS)}>${state.page.width < (state.logsView === 'left' ? 480 : 375) ? 'Ask' : 'Ask the logs'}</button>`;
+    : html`<button type="button" class="button ask-logs" aria-label="Ask the logs" title="Who can win, what is safe, how did this arise? (Q)" @click=${() => dispatch(ASK_THE_LOGS)}>${state.page.width < (playsAnswer(state) ? 480 : 375) ? 'Ask' : 'Ask the logs'}</button>`;
 
 export const BACK_TO_QUESTION = 'Back to the question';
 
 export const backButton = ({ state, dispatch }: Props): TemplateResult | typeof nothing =>
-  state.logsView === 'left'
+  playsAnswer(state)
     ? html`<button type="button" class="button ask-logs back" aria-label=${BACK_TO_QUESTION} @click=${() => dispatch(backToQuestion(state))}>‹ ${isRoomy(state) ? BACK_TO_QUESTION : 'Question'}</button>`
     : nothing;

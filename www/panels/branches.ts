@@ -11,6 +11,7 @@ import { type BranchesState, MAX_BRANCH_NAME, type State } from '../state/state.
 import type { ViewModel } from '../state/view-model.ts';
 import { branchComparison } from './branch-comparison.ts';
 import { lines } from './icons.ts';
+import { replayButton } from './notice.ts';
 
 const COMPARE = lines('M2.5 3h4v10h-4zM9.5 3h4v10h-4z');
 const RENAME = lines('M3 13l.6-2.8L10.8 3 13 5.2 5.8 12.4z');
@@ -24,6 +25,7 @@ export function branches(viewModel: ViewModel, state: State, dispatch: Dispatch)
       : 'To start a new branch, go back in time and give a command. The current branch stays unchanged.'
   }</p>
     <ol class="tree">${tree(rows, viewModel.frame.atUs)}${rows.map((row) => branchRow(row, rows, state, dispatch))}</ol>
+    ${state.branches.comparedWith === null ? nothing : html`<div class="row wrap"><button type="button" class="button small" @click=${() => dispatch({ type: 'shareRequested' })}>Share this comparison</button>${state.scene.sinceUs === null ? nothing : replayButton(dispatch)}</div>`}
     ${branchComparison(viewModel, state, (branch) => nameOf(branch, state.branches), dispatch)}`;
 }
 

@@ -8,7 +8,7 @@ import { PARTS, withPart } from './on-demand.ts';
 
 export function clusterCard(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
-  const hasNeighbour = state.layout === 'wide' || !state.editing;
+  const hasNeighbour = state.layout === 'wide' || !state.scene.editing;
   return html`<section class="card cluster" aria-label="Cluster">
     <div class="card-head"><h2>Cluster</h2>${toolButton('Pictures and data', 'X', icons.save, { type: 'overlayToggled', overlay: 'export' }, dispatch)}</div>
     ${clusterContent(props, hasNeighbour ? 'beside' : 'corner')}

@@ -22,7 +22,11 @@ const LEVELS: readonly { id: EventLevel; label: string; title: string }[] = [
 /** Buttons that choose which events the list shows. */
 export function levels(state: State, dispatch: Dispatch): TemplateResult {
   return html`<div class="segments" role="group" aria-label="Events shown">${LEVELS.map(
-    ({ id, label, title }) => html`<button type="button" aria-pressed=${id === state.level} title=${title}
+    ({
+      id,
+      label,
+      title,
+    }) => html`<button type="button" aria-pressed=${id === state.scene.level} title=${title}
       @click=${() => dispatch({ type: 'levelChosen', level: id })}>${label}</button>`,
   )}</div>`;
 }
@@ -32,7 +36,7 @@ export function levelList(state: State, dispatch: Dispatch): TemplateResult {
   const choose = (event: Event) =>
     dispatch({ type: 'levelChosen', level: (event.target as HTMLSelectElement).value as EventLevel });
   return html`<select class="speed-list" aria-label="Events shown" @change=${choose}>${LEVELS.map(
-    ({ id, label }) => html`<option value=${id} .selected=${id === state.level}>${label}</option>`,
+    ({ id, label }) => html`<option value=${id} .selected=${id === state.scene.level}>${label}</option>`,
   )}</select>`;
 }
 
@@ -40,11 +44,11 @@ export function events(viewModel: ViewModel, state: State, dispatch: Dispatch): 
   const { past, future, more } = viewModel;
   const current = past[past.length - 1];
   const all = [...past, ...future];
-  return html`<div class="events ${state.playing ? 'playing' : 'scroll'}" id="events" tabindex="0" role="region" aria-label="Events around the playhead" data-current=${(state.playing ? null : viewModel.violation?.seq) ?? current?.seq ?? -1}>
+  return html`<div class="events ${state.scene.playing ? 'playing' : 'scroll'}" id="events" tabindex="0" role="region" aria-label="Events around the playhead" data-current=${(state.scene.playing ? null : viewModel.violation?.seq) ?? current?.seq ?? -1}>
     ${more.before ? extendButton('Earlier', 'before', dispatch) : nothing}
     <ol>${repeat(
       all,
-      ({ seq }, at) => (state.playing ? at : seq), // while time runs, rows are reused for other events, which is faster
+      ({ seq }, at) => (state.scene.playing ? at : seq), // while time runs, rows are reused for other events, which is faster
       (event, at) =>
         row(event, all[at - 1], at >= past.length, event === current, viewModel, state, dispatch),
     )}</ol>
@@ -61,7 +65,7 @@ function row(
   state: State,
   dispatch: Dispatch,
 ) {
-  const isSelected = state.selection?.type === 'event' && state.selection.seq === event.seq;
+  const isSelected = state.scene.selection?.type === 'event' && state.scene.selection.seq === event.seq;
   const { what, why } = describeEvent(event, viewModel.trace);
   // The list does not repeat a reason that the row above has just given.
   const repeatsReason =

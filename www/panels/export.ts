@@ -54,7 +54,7 @@ const PICTURES: readonly Row[] = [
   {
     source: 'space-time',
     name: 'Space-time diagram',
-    details: (_, { window }) => `${time(window.fromUs)} to ${time(window.toUs)}`,
+    details: (_, { scene: { window } }) => `${time(window.fromUs)} to ${time(window.toUs)}`,
     formats: [
       SVG,
       PNG,
@@ -79,7 +79,7 @@ const DATA: readonly Row[] = [
 
 export function exportSheet(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const theme = (state.fields[THEME] ?? 'both') as Theme;
-  const status = state.fields.exported; // empty while a file is being created
+  const status = state.exportStatus ?? undefined;
   const busy = status === '';
   const requestExport = (source: Source, format: Format) => () => {
     if (!busy) dispatch({ type: 'exportRequested', request: { source, format, theme } });

@@ -3,8 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { withSpaces } from '../explain/violations.ts';
 import type { Frame } from '../generated/engine.ts';
+import { PANES, VIEWS } from '../scene/fields.ts';
 import type { Dispatch } from '../state/actions.ts';
-import { parseView, VIEW_NAMES, VIEWS } from '../state/layout.ts';
+import { VIEW_NAMES } from '../state/layout.ts';
 import { isEditing, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { icons } from './icons.ts';
@@ -37,7 +38,7 @@ export function checkResults({ frame }: ViewModel, state: State, dispatch: Dispa
     linearizable.verdict === 'no' ? linearizable.text : 'the client history, checked after every reply';
   const badge = (look: string, icon: TemplateResult, label: string, why: string) =>
     html`<button type="button" class="badge ${look}" title="${label}: ${why}" aria-label=${label} aria-haspopup="dialog"
-      aria-expanded=${state.overlay === 'verdict'} @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>${icon}<span class="badge-words">${label}</span></button>`;
+      aria-expanded=${state.scene.overlay === 'verdict'} @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>${icon}<span class="badge-words">${label}</span></button>`;
   const isCompact = state.layout !== 'wide' && state.page.width < 900;
   return html`${
     isCompact && n === 0 && look !== 'good'
@@ -64,7 +65,7 @@ export function branchButton(
   if (hasOneBranch && state.layout !== 'wide') return nothing;
   const label = `${branches.length} branches`;
   return html`<button type="button" class="tool with-words ${hasOneBranch ? 'absent' : ''}" aria-label=${label} title="${label}: switch, compare, delete (B)"
-    aria-haspopup="dialog" aria-expanded=${state.overlay === 'branches'}
+    aria-haspopup="dialog" aria-expanded=${state.scene.overlay === 'branches'}
     @click=${() => dispatch({ type: 'overlayToggled', overlay: 'branches' })}>
     ${icons.branch}<span>${branches.length}</span>
   </button>`;
@@ -72,18 +73,21 @@ export function branchButton(
 
 /** A list that chooses between all views and a single one. On a small page it appears only while a single view is shown. */
 export function viewList(
-  { soloView, layout, page }: State,
+  { scene, layout, page }: State,
   dispatch: Dispatch,
 ): TemplateResult | typeof nothing {
-  if (soloView === null && (layout === 'narrow' || page.width < 700)) return nothing;
+  if (scene.view === 'workbench' && (layout === 'narrow' || page.width < 700)) return nothing;
   const choose = (event: Event) =>
-    dispatch({ type: 'viewChosen', view: parseView((event.target as HTMLSelectElement).value) });
+    dispatch({
+      type: 'viewChosen',
+      view: VIEWS[(event.target as HTMLSelectElement).selectedIndex] ?? 'workbench',
+    });
   return html`<select class="speed-list views" aria-label="Views shown" title="Show one view alone (V)" @change=${choose}>
-    <option value="" .selected=${soloView === null}>${layout === 'wide' ? 'All views' : 'All'}</option>
-    ${VIEWS.filter((view) => view !== 'stage').map((view) => html`<option .selected=${view === soloView}>${VIEW_NAMES[view]}</option>`)}
+    <option value="" .selected=${scene.view === 'workbench'}>${layout === 'wide' ? 'All views' : 'All'}</option>
+    ${PANES.map((view) => html`<option .selected=${view === scene.view}>${VIEW_NAMES[view]}</option>`)}
   </select>`;
 }
 
-export const helpButton = ({ overlay }: State, dispatch: Dispatch): TemplateResult =>
+export const helpButton = ({ scene: { overlay } }: State, dispatch: Dispatch): TemplateResult =>
   html`<button type="button" class="tool" aria-label="Help" title="Keys and colours (?)" aria-haspopup="dialog"
     aria-expanded=${overlay === 'help'} @click=${() => dispatch({ type: 'overlayToggled', overlay: 'help' })}>?</button>`;

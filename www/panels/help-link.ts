@@ -11,7 +11,7 @@ import type { State } from '../state/state.ts';
 const LONG_WAIT_US = 500_000;
 
 export const helpLink = (frame: Frame, state: State, dispatch: Dispatch): TemplateResult | typeof nothing =>
-  state.home !== '' && !state.playing && hasTrouble(frame)
+  state.home !== '' && !state.scene.playing && hasTrouble(frame)
     ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>Why, and what helps</button>`
     : nothing;
 

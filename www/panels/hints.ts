@@ -25,7 +25,7 @@ const HINT_TEXTS: readonly ((frame: Frame, state: State) => string | null)[] = [
     if (leader)
       return `${leader} is the leader and wears the crown. Select it${keys(leader.slice(1))} and crash it${keys('C')}. Which server leads next?`;
     if (frame.ended) return null;
-    return state.playing
+    return state.scene.playing
       ? 'Watch the rings: the first server to time out tries to become leader.'
       : `Press Play${keys('Space')} and watch the election.`;
   },
@@ -43,10 +43,10 @@ const HINT_TEXTS: readonly ((frame: Frame, state: State) => string | null)[] = [
 /** The current hint. A run with faults of its own plays to its end first, because the visitor's faults would spoil what it shows. */
 export function hintText(frame: Frame, state: State): string | null {
   const text = HINT_TEXTS[state.nextHint];
-  if (!text || frame.protocol !== 'raft' || state.lesson !== null) return null;
+  if (!text || frame.protocol !== 'raft' || state.scene.mode.type === 'lesson') return null;
   const tellsItsOwn = state.nextHint === 0 && !frame.ended && hasCommand(state.written.opened, isFault);
   if (!tellsItsOwn) return text(frame, state);
-  return `This run has faults of its own. ${state.playing ? 'Watch' : `Press Play${keyHint(state)('Space')} and watch`} how the servers react.`;
+  return `This run has faults of its own. ${state.scene.playing ? 'Watch' : `Press Play${keyHint(state)('Space')} and watch`} how the servers react.`;
 }
 
 /** Adds a key to a hint, except on narrow pages, whose devices rarely have a keyboard. */

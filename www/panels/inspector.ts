@@ -31,7 +31,7 @@ import { aboutServer } from './inspector-server.ts';
 import { clientItems, itemButtons, linkItems, messageItems } from './selection-actions.ts';
 
 export function inspector(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const { selection } = state;
+  const { selection } = state.scene;
   if (selection === null || selection.type === 'event') return html``;
   return html`<div class="panel scroll" id="inspector" tabindex="0" role="region" aria-label="Inspector">
     <div class="titled">

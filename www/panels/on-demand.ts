@@ -1,7 +1,9 @@
 // The parts of the playground that the first picture does not need. Each loads when it is first drawn, or after the reader's first action.
 
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { Lazy } from '../engine/lazy.ts';
+import { hasDialog } from '../state/state.ts';
+import type { PageProps } from './card.ts';
 
 /** A part that needs the styles of the workbench. */
 export function styled<Part>(fetch: () => Promise<Part>): Lazy<Part> {
@@ -44,3 +46,7 @@ export function placeholder(part: Lazy<unknown>): TemplateResult {
       : html`<button type="button" class="link" @click=${() => location.reload()}>Reload the page</button>`;
   return html`<p class="soft pad" role="alert">This part of the page could not be loaded. Are you offline? ${retry}</p>`;
 }
+
+/** The open dialog. */
+export const openDialog = ({ viewModel, state, dispatch }: PageProps): TemplateResult | typeof nothing =>
+  hasDialog(state) ? withPart(PARTS.sheets, ({ overlay }) => overlay(viewModel, state, dispatch)) : nothing;

@@ -12,7 +12,9 @@ import { gallery } from './gallery/gallery.ts';
 import { help } from './help.ts';
 import { icons } from './icons.ts';
 import { lessonList } from './lessons/list.ts';
-import { share } from './share.ts';
+import { SHARE_TITLE, shareForm } from './share/form.ts';
+import { shareableQuestion } from './share/question.ts';
+import { shareableRun } from './share/run.ts';
 import { propertyList } from './violations.ts';
 
 export function overlay(
@@ -21,7 +23,15 @@ export function overlay(
   dispatch: Dispatch,
 ): TemplateResult | typeof nothing {
   const close = () => dispatch({ type: 'overlayClosed' });
-  switch (state.overlay) {
+  const props = { viewModel, state, dispatch };
+  if (state.sharing !== null) {
+    const question = state.scene.mode.type === 'logs' ? state.asking : null;
+    const form = question
+      ? shareForm(shareableQuestion(props, question, state.sharing))
+      : shareForm(shareableRun(props, state.sharing));
+    return sheet(SHARE_TITLE, html`${form}`, close, 'share');
+  }
+  switch (state.scene.overlay) {
     case null:
       return nothing;
     case 'help':
@@ -34,12 +44,10 @@ export function overlay(
       );
     case 'export':
       return sheet('Pictures and data', exportSheet(viewModel, state, dispatch), close);
-    case 'share':
-      return sheet('Share or embed', share(viewModel, state, dispatch), close, 'share');
     case 'scenarios':
-      return sheet('Scenarios', gallery({ viewModel, state, dispatch }), close, 'scenarios');
+      return sheet('Scenarios', gallery(props), close, 'scenarios');
     case 'lessons':
-      return sheet('Lessons', lessonList({ viewModel, state, dispatch }), close, 'broadest');
+      return sheet('Lessons', lessonList(props), close, 'broadest');
     case 'branches':
       return sheet(
         'Branches',

@@ -19,13 +19,16 @@ const waitingFor = (part: Lazy<unknown>): TemplateResult =>
 
 export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
-  if (state.logsView === 'open') {
+  if (state.scene.mode.type === 'logs') {
     const view = ASK_VIEW.request();
     return view && state.asking ? view.askView(props, state.asking) : waitingFor(ASK_VIEW);
   }
   if (isLessonOnStage(state)) return LESSON_VIEW.request()?.lessonStage(props) ?? waitingFor(LESSON_VIEW);
-  if (state.soloView === 'stage') return stage(viewModel, state, dispatch);
-  const line = state.lesson === null ? nothing : withPart(LESSON_VIEW, ({ lessonLine }) => lessonLine(props));
+  if (state.scene.view === 'stage') return stage(viewModel, state, dispatch);
+  const line =
+    state.scene.mode.type !== 'lesson'
+      ? nothing
+      : withPart(LESSON_VIEW, ({ lessonLine }) => lessonLine(props));
   return WORKBENCH.request()?.workbench(viewModel, state, dispatch, line) ?? waitingFor(WORKBENCH);
 }
 

@@ -35,7 +35,7 @@ export function reads(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const { table } = state.reads;
   if (table === null)
     return html`${progress(state.reads)}<p class="soft pad">Running the scenario once for each way to read…</p>`;
-  return html`${guard([state.reads, state.selection, scenario], () => comparisonTable(table, viewModel, state, dispatch))}`;
+  return html`${guard([state.reads, state.scene.staleReadsOf, state.scene.selection, scenario], () => comparisonTable(table, viewModel, state, dispatch))}`;
 }
 
 /** The progress of the runs; nothing after they have ended. */
@@ -95,7 +95,7 @@ function comparisonTable(
           : html`<span class="within ${at(pointUs) > 0.55 ? 'left' : ''}">${percentage(answeredWithin(way, pointUs), way.reads.ok)}</span>`
       }</span>
     </div>
-    ${way.mode === state.reads.listed ? staleReadList(way, state, dispatch) : nothing}`;
+    ${way.mode === state.scene.staleReadsOf ? staleReadList(way, state, dispatch) : nothing}`;
   return html`${progress(state.reads)}<div class="ways scroll" tabindex="0" role="table" aria-label="Comparison of the ways to read">
     <div role="row" class="heads">
       <span role="columnheader">reads</span>
@@ -114,7 +114,7 @@ function comparisonTable(
 function verdict(
   way: WayRow,
   off: RulesOff,
-  { reads: { listed } }: State,
+  { scene: { staleReadsOf: listed } }: State,
   dispatch: Dispatch,
 ): TemplateResult {
   const { mode, promises, linearizable, because, stale, cutShort, atUs } = way;
@@ -139,7 +139,7 @@ function verdict(
 }
 
 /** The stale reads of a mode. A click runs the scenario in this mode and moves to the time at which the read returned. */
-function staleReadList(way: WayRow, { selection }: State, dispatch: Dispatch): TemplateResult {
+function staleReadList(way: WayRow, { scene: { selection } }: State, dispatch: Dispatch): TemplateResult {
   const { mode, stale, staleReads } = way;
   const one = (
     read: StaleRead,

@@ -3,8 +3,9 @@
 import { engine } from '../engine/engine.ts';
 import { LONGEST_TEXT } from '../scenario/link-compression.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
+import { problem } from '../state/actions.ts';
 
-const refusal = (message: string): Action => ({ type: 'commandRefused', message });
+const refusal = (reason: string): Action => problem({ type: 'fileUnreadable', reason });
 
 /** Opens a scenario or a link that the reader has dropped or pasted. Ignores any other text. */
 export async function openPasted(given: File | string, dispatch: Dispatch): Promise<void> {

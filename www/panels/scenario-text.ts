@@ -14,13 +14,13 @@ import { icons } from './icons.ts';
 const editor = new Lazy(() => import('../editor/editor.ts'));
 
 export function scenarioText({ text, frame }: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const { written, draft, errors, soloView } = state;
+  const { written, draft, errors, scene } = state;
   const model: EditorModel = {
     written,
     currentText: text,
     draft,
     errors,
-    isEditing: state.editing,
+    isEditing: state.scene.editing,
     atUs: frame.atUs,
     servers: frame.servers.length,
     clients: frame.clients.length,
@@ -29,7 +29,7 @@ export function scenarioText({ text, frame }: ViewModel, state: State, dispatch:
   return html`<div class="card-head"><h2>Scenario</h2>
       <span class="standing ${errors.length > 0 ? 'bad' : 'soft'} ${draft !== null && errors.length === 0 ? 'pending' : ''}" role="status">${statusText(state)}</span>
       ${errors.length > 0 ? html`<button type="button" class="button small" title="Discard the changes and show the running scenario" @click=${() => dispatch({ type: 'draftDiscarded' })}>Discard changes</button>` : nothing}
-      ${soloView === 'scenario' ? nothing : html`<button type="button" class="tool small" aria-label="Close the scenario" title="Close (E)" @click=${() => dispatch({ type: 'editorToggled' })}>${icons.close}</button>`}</div>
+      ${scene.view === 'scenario' ? nothing : html`<button type="button" class="tool small" aria-label="Close the scenario" title="Close (E)" @click=${() => dispatch({ type: 'editorToggled' })}>${icons.close}</button>`}</div>
     ${
       editor.request() !== null
         ? html`<raft-scenario class="editor" .model=${model}></raft-scenario>`

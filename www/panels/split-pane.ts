@@ -25,7 +25,7 @@ export function splitPane(
   first: TemplateResult,
   second: TemplateResult,
 ): TemplateResult {
-  const size = paneSizeOf(name, state);
+  const size = paneSizeOf(name, { ...state, editing: state.scene.editing });
   const moveTo = (share: number | null) =>
     dispatch({
       type: 'dividerMoved',

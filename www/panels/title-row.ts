@@ -1,7 +1,8 @@
 // The row above the stage and above the workbench: the title of the scenario on the left, and the switch between both on the right.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Overlay } from '../state/state.ts';
+import type { Overlay } from '../scene/scene.ts';
+import { SHOW_LESSONS } from '../state/actions.ts';
 import { backButton } from './ask-buttons.ts';
 import type { PageProps } from './card.ts';
 import { icons, lines } from './icons.ts';
@@ -29,7 +30,7 @@ export const titleButton = (
   hint: string,
 ): TemplateResult =>
   html`<button type="button" title=${hint} aria-haspopup="dialog"
-    @click=${() => dispatch(overlay === 'lessons' ? { type: 'lessonsToggled' } : { type: 'overlayToggled', overlay })}><span>${title}</span>${icons.down}</button>`;
+    @click=${() => dispatch({ type: 'overlayToggled', overlay })}><span>${title}</span>${icons.down}</button>`;
 
 /** The title of the scenario. It opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
@@ -43,20 +44,20 @@ export function scenarioTitle(props: PageProps): TemplateResult {
 function withoutBar({ state, dispatch }: PageProps): Content {
   if (state.home !== '') return nothing;
   return html`<button type="button" class="tool" aria-label="Lessons" title="Lessons (L)" aria-haspopup="dialog"
-      @click=${() => dispatch({ type: 'lessonsToggled' })}>${icons.lessons}</button>
+      @click=${() => dispatch(SHOW_LESSONS)}>${icons.lessons}</button>
     <button type="button" class="tool" aria-label="Share or embed" title="Share or embed (S)" aria-haspopup="dialog"
-      @click=${() => dispatch({ type: 'overlayToggled', overlay: 'share' })}>${icons.share}</button>`;
+      @click=${() => dispatch({ type: 'shareRequested' })}>${icons.share}</button>`;
 }
 
 function viewSwitch({ state, dispatch }: PageProps): TemplateResult {
-  const option = (view: 'stage' | null, icon: TemplateResult, label: string, hint: string) => {
+  const option = (view: 'stage' | 'workbench', icon: TemplateResult, label: string, hint: string) => {
     const choose = () => {
       if (view === 'stage') dispatch({ type: 'selectionCleared' }); // its menu would cover the cluster
       dispatch({ type: 'viewChosen', view });
     };
-    return html`<button type="button" aria-label=${label} title="${label}: ${hint}" aria-pressed=${(state.soloView === 'stage') === (view === 'stage')}
+    return html`<button type="button" aria-label=${label} title="${label}: ${hint}" aria-pressed=${(state.scene.view === 'stage') === (view === 'stage')}
       @click=${choose}>${icon}<span>${label}</span></button>`;
   };
   return html`<div class="view-switch" role="group" aria-label="View">
-    ${option('stage', STAGE, 'Stage', 'one picture, one sentence')}${option(null, WORKBENCH, 'Workbench', 'all views and controls')}</div>`;
+    ${option('stage', STAGE, 'Stage', 'one picture, one sentence')}${option('workbench', WORKBENCH, 'Workbench', 'all views and controls')}</div>`;
 }

@@ -39,7 +39,7 @@ export function violationNote(
         <button type="button" class="tool small" aria-label="Next evidence" title="Next evidence (W)"
           @click=${() => dispatch(stepEvidence(violation, 1))}>${icons.later}</button>`
       }
-      ${state.playing || hasEnded ? nothing : html`<button type="button" class="button" @click=${() => dispatch({ type: 'playToggled' })}>Continue</button>`}
+      ${state.scene.playing || hasEnded ? nothing : html`<button type="button" class="button" @click=${() => dispatch({ type: 'playToggled' })}>Continue</button>`}
       ${pauseSetting(state, dispatch)}
       <button type="button" class="tool small" aria-label="Close and remove the highlight" title="Close and remove the highlight"
         @click=${() => dispatch({ type: 'violationDismissed', seq })}>${icons.close}</button>

@@ -4,9 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { timeline } from '../diagrams/timeline.ts';
 import { summary } from '../explain/summary.ts';
 import { captionOf } from '../scenario/captions.ts';
+import type { Sheet } from '../scene/scene.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { VIEW_NAMES } from '../state/layout.ts';
-import { isEditing, type Sheet, type State } from '../state/state.ts';
+import { noticeOf } from '../state/problems.ts';
+import { isEditing, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { allViews, dock, scenarioPage, viewContent } from './arrangement.ts';
 import { diagramArea, type PageProps, renderIfChanged } from './card.ts';
@@ -15,8 +17,8 @@ import { levels } from './events.ts';
 import { branchButton, checkResults, editButton, helpButton, viewList } from './header.ts';
 import { helpLink } from './help-link.ts';
 import { hint } from './hints.ts';
-import { PARTS, withPart } from './on-demand.ts';
-import { originalRunLink } from './original-run.ts';
+import { problemButtons, replayButton } from './notice.ts';
+import { openDialog } from './on-demand.ts';
 import { undoButton } from './shared-tools.ts';
 import { tabs } from './tabs.ts';
 import { scenarioTitle, titleRow } from './title-row.ts';
@@ -32,15 +34,16 @@ export function workbench(
   dispatch: Dispatch,
   lessonLine: TemplateResult | typeof nothing = nothing,
 ): TemplateResult {
-  const { layout, soloView, chrome } = state;
+  const { layout } = state;
+  const { view, controls } = state.scene;
   const parts = { viewModel, state, dispatch };
   const isNarrow = layout === 'narrow';
-  const hasToolbar = chrome === 'all';
-  const showsAllViews = soloView === null && !isNarrow;
-  return html`<div class="page ${layout} ${soloView === null ? '' : 'alone'}">
+  const hasToolbar = controls === 'all';
+  const showsAllViews = view === 'workbench' && !isNarrow;
+  return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'}">
     ${hasToolbar ? header(parts) : nothing}${isNarrow || !hasToolbar ? nothing : layout === 'wide' ? timelineStrip(viewModel, dispatch) : timelineAndClock(viewModel, dispatch)}${lessonLine}${notes(viewModel, state, dispatch)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${showsAllViews ? allViews(parts) : singleView(parts)}</div>
-    ${chrome === 'time' || (isNarrow && hasToolbar) ? footer(parts) : nothing}${state.overlay === null ? nothing : withPart(PARTS.sheets, ({ overlay }) => overlay(viewModel, state, dispatch))}
+    ${controls === 'time' || (isNarrow && hasToolbar) ? footer(parts) : nothing}${openDialog(parts)}
   </div>`;
 }
 
@@ -50,7 +53,7 @@ function header(props: PageProps): TemplateResult {
   const { layout } = state;
   const isNarrow = layout === 'narrow';
   const left = () =>
-    html`${isNarrow && state.soloView !== null ? nothing : editButton(state, dispatch)}
+    html`${isNarrow && state.scene.view !== 'workbench' ? nothing : editButton(state, dispatch)}
     ${isNarrow ? nothing : html`${playbackButtons(state, frame, dispatch)} ${state.page.width < 1400 ? speedList(state, dispatch) : speedSlider(state, dispatch)}`}`;
   const right = () =>
     html`${undoButton(viewModel, dispatch)} ${branchButton(viewModel, state, dispatch)}
@@ -79,9 +82,10 @@ const timelineAndClock = (viewModel: ViewModel, dispatch: Dispatch): TemplateRes
 function singleView(parts: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = parts;
   if (isEditing(state)) return scenarioPage(parts);
-  const { soloView, activeView } = state;
-  const view = soloView === null || soloView === 'stage' ? activeView : soloView;
-  const docked = state.sheet === null ? nothing : dock(parts, view);
+  const { view: chosen, activeView } = state.scene;
+  const hasTabs = chosen === 'workbench' || chosen === 'stage';
+  const view = hasTabs ? activeView : chosen;
+  const docked = state.scene.sheet === null ? nothing : dock(parts, view);
   const content =
     view === 'cluster'
       ? clusterContent(parts, state.layout === 'narrow' ? 'below' : 'corner')
@@ -91,18 +95,17 @@ function singleView(parts: PageProps): TemplateResult {
   const sheetButton = (
     sheet: Sheet,
     label: string,
-  ) => html`<button type="button" class="button sheet-button" aria-expanded=${state.sheet === sheet}
+  ) => html`<button type="button" class="button sheet-button" aria-expanded=${state.scene.sheet === sheet}
       @click=${() => dispatch({ type: 'sheetToggled', sheet })}>${label}</button>`;
   const controlsButton =
-    view === 'controls' || state.chrome !== 'all' ? nothing : sheetButton('controls', 'Controls');
-  const heading =
-    soloView === null
-      ? html`${tabs('Views', items, activeView, 'view', (id) => dispatch({ type: 'activeViewChosen', view: id }))}${controlsButton}`
-      : html`<h2>${VIEW_NAMES[view]}</h2><span class="spring"></span>${levelButtons}${controlsButton}`;
+    view === 'controls' || state.scene.controls !== 'all' ? nothing : sheetButton('controls', 'Controls');
+  const heading = hasTabs
+    ? html`${tabs('Views', items, activeView, 'view', (id) => dispatch({ type: 'activeViewChosen', view: id }))}${controlsButton}`
+    : html`<h2>${VIEW_NAMES[view]}</h2><span class="spring"></span>${levelButtons}${controlsButton}`;
   return html`<section class="card one" aria-label=${VIEW_NAMES[view]}>
       <div class="card-head">${heading}</div>
-      <div class="fill ${view}" id="view" role=${soloView === null ? 'tabpanel' : nothing} aria-labelledby=${soloView === null ? `view-${view}` : nothing}>
-        ${soloView === null && view === 'events' ? html`<div class="card-head">${levelButtons}</div>` : nothing}
+      <div class="fill ${view}" id="view" role=${hasTabs ? 'tabpanel' : nothing} aria-labelledby=${hasTabs ? `view-${view}` : nothing}>
+        ${hasTabs && view === 'events' ? html`<div class="card-head">${levelButtons}</div>` : nothing}
         ${content}
       </div>
     </section>
@@ -112,29 +115,24 @@ function singleView(parts: PageProps): TemplateResult {
 /** The notes above the views: the scenario's caption, a beginning that cannot arise, a limit of the engine, and one of a refusal, a violation or a hint. */
 function notes(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult | typeof nothing {
   const { frame, violation } = viewModel;
-  const limit = frame.live && frame.limit !== state.refusal ? frame.limit : null;
+  const limit = frame.live && frame.limit !== (state.problem && noticeOf(state.problem)) ? frame.limit : null;
   const note =
-    state.refusal !== null
-      ? refusal(state.refusal, state.originalRun, dispatch)
+    state.problem !== null
+      ? html`<div class="hint bad" role="alert"><p>${noticeOf(state.problem)}</p>${problemButtons(state.problem, dispatch)}</div>`
       : violation === null
         ? hint(frame, state, dispatch)
         : violationNote(viewModel, state, dispatch);
-  const inLesson = state.lesson !== null; // the lesson explains the run itself
+  const inLesson = state.scene.mode.type === 'lesson'; // the lesson explains the run itself
   const help = inLesson ? nothing : helpLink(frame, state, dispatch);
+  const replay = state.scene.sinceUs === null ? null : replayButton(dispatch);
   const caption = inLesson ? null : (captionOf(frame) ?? (help === nothing ? null : summary(frame)));
   const warnings = [state.beginningNote, limit].filter((text) => text !== null);
-  if (caption === null && warnings.length === 0 && note === nothing) return nothing;
+  if ((caption ?? replay) === null && warnings.length === 0 && note === nothing) return nothing;
   return html`<section class="notes" aria-label="Notes">
-    ${caption === null ? nothing : html`<p class="said">${caption}${help}</p>`}
+    ${(caption ?? replay) === null ? nothing : html`<p class="said">${caption}${replay ?? help}</p>`}
     ${warnings.map((text) => html`<p class="said warn">${text}</p>`)}
     ${note}
   </section>`;
-}
-
-function refusal(message: string, originalRun: string | null, dispatch: Dispatch): TemplateResult {
-  return html`<div class="hint bad" role="alert"><p>${message}</p>
-    ${originalRunLink(originalRun)}
-    <button type="button" class="link" @click=${() => dispatch({ type: 'refusalDismissed' })}>Close</button></div>`;
 }
 
 const timelineStrip = (viewModel: ViewModel, dispatch: Dispatch): TemplateResult =>

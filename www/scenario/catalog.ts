@@ -8,11 +8,6 @@ import opening from '../../scenarios/five-servers.raft?raw';
 export const OPENING = 'five-servers';
 /** The scenario that embeds and the workbench open with. */
 export const DEFAULT_SCENARIO = 'first-value';
-/** The error message if a scenario cannot be downloaded. */
-export const SCENARIO_NOT_LOADED = 'This scenario could not be loaded. Are you offline?';
-/** The error message for an unknown name. The page then shows the default scenario. */
-export const unknownScenario = (name: string): string =>
-  `There is no scenario named “${name.slice(0, 40)}”. This is the default one.`;
 
 const loaded = new Map([
   [DEFAULT_SCENARIO, first],

@@ -1,9 +1,12 @@
-// Makes links to a run. A link contains the scenario, the first digits of the run's fingerprint, and the state of the page.
+// Makes links to a run. A link contains the scenario, the first digits of the run's fingerprint, and the scene.
 
 import { type Engine, parseScenario } from '../engine/engine.ts';
 import { prepare } from '../engine/prepare.ts';
+import type { Scenario } from '../generated/engine.ts';
+import { scenarioText } from './catalog.ts';
 import { compress, decompress } from './link-compression.ts';
 
+const FORMAT = 'raft+1';
 /** Longer links are compressed. */
 const LONGEST_UNCOMPRESSED = 1500;
 /** The maximum length of a link. Some programs do not accept longer ones. */
@@ -13,27 +16,22 @@ const SEARCH_MS = 2000;
 const SLICE_MS = 40;
 /** How many digits of the fingerprint a link contains. */
 const DIGITS = 8;
-/** The `/` in the name of a scenario. In a link, `/` ends a line. */
-const SLASH = '.s';
 
-/** The state of the page that a link restores, beside the scenario. */
-export interface LinkNotes {
-  readonly view?: string;
-  readonly at?: string;
-  readonly speed?: string;
-  readonly play?: string;
-  readonly from?: string;
-  /** The open panel of the stage, and the question of Compare reads. */
-  readonly panel?: string;
-  readonly ask?: string;
-  /** The release that made the link. Release 0.1.0 did not write this. */
-  readonly by?: string;
-  /** The first digits of the fingerprint. */
-  readonly is?: string;
+/**
+ * The `name=value` lines of a link: the fields of its scene, the release that made it (`by`), the first digits of the fingerprint (`is`),
+ * and the built-in scenario that it stands for (`scenario`) or equals (`from`).
+ */
+export type LinkNotes = Readonly<Record<string, string | undefined>>;
+
+export interface LinkedRun {
+  readonly text: string;
+  /** The name of the built-in scenario with this text. Then the link has only that name. */
+  readonly builtIn?: string | null;
 }
 
 /** What a link contains. */
 export interface OpenedLink {
+  /** Empty if the link names a built-in scenario that this release does not have. */
   readonly text: string;
   readonly notes: LinkNotes;
   /** False if the text has another length than the link says. Older links say none. */
@@ -44,43 +42,67 @@ export interface OpenedLink {
  * Reads a link, also a compressed one, and loads what its program needs. Returns `null` if it contains no scenario, and throws an error if it
  * is damaged.
  */
-export async function openLink(engine: Pick<Engine, 'readLink'>, link: string): Promise<OpenedLink | null> {
+export async function openLink(
+  engine: Pick<Engine, 'readLink' | 'linkOf'>,
+  link: string,
+): Promise<OpenedLink | null> {
   const read = engine.readLink(link);
   if (read === null) return null;
-  const { deflate, length, ...notes }: Readonly<Record<string, string>> = Object.fromEntries(read.notes);
+  const notes: LinkNotes = Object.fromEntries(read.notes.map(([name, value]) => [name, unescaped(value)]));
+  const { deflate, length, scenario, from } = notes;
+  if (scenario !== undefined) return { text: (await builtInText(scenario)) ?? '', notes, isWhole: true };
   const text = deflate === undefined ? read.text : await decompress(deflate, Number(length));
   if (text === null) throw new Error('This link is damaged: its scenario is incomplete.');
   await prepare(text);
-  return { text, notes, isWhole: length === undefined || Number(length) === byteLength(text) };
+  const isWhole = length === undefined || Number(length) === byteLength(text);
+  try {
+    const own = from === undefined ? null : await builtInText(from);
+    if (own !== null && engine.linkOf(own) === engine.linkOf(text)) return { text: own, notes, isWhole };
+  } catch {
+    // Offline, or the text has errors: it opens without its name.
+  }
+  return { text, notes, isWhole };
 }
 
 const byteLength = (text: string): number => new TextEncoder().encode(text).length;
 
-/** The scenario that a link's `from` names. */
-export const scenarioNamed = (from: string): string => from.replace(SLASH, '/');
+/** A `/` ends a line of a link, so the name of a scenario has `.s` instead. */
+export const nameInLink = (name: string): string => name.replace('/', '.s');
+
+const builtInText = (name: string): Promise<string | null> =>
+  scenarioText(name.replace('.s', '/')).catch(() => {
+    throw new Error('The scenario of this link could not be loaded. Are you offline?');
+  });
+
+/** As in the rest of a link, only characters remain that chats and mails leave alone, and the last one is a letter or digit. */
+const escaped = (value: string): string =>
+  value
+    .replace(
+      /[^\w.= -]|\.(?=x[\da-f]{2,4}x)|[_.= -]$/g,
+      (sign) => `.x${sign.charCodeAt(0).toString(16).padStart(2, '0')}x`,
+    )
+    .replaceAll(' ', '+');
+
+const unescaped = (value: string): string =>
+  value
+    .replaceAll('+', ' ')
+    .replace(/\.x([\da-f]{2,4})x/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
+
+function written(notes: LinkNotes): string {
+  let lines = '';
+  for (const [name, value] of Object.entries(notes))
+    if (value !== undefined) lines += `/${name}=${escaped(value)}`;
+  return lines;
+}
 
 /** The release that made links without a `by`. */
 export const FIRST_RELEASE = '0.1.0';
 
-/** How the title of a run begins that a reader has changed. */
+/** Marks a title that the page has made. Links and files store it, so it is part of their format and never changes. */
 export const YOUR_RUN = 'Your run: ';
 
-/** Shown instead of a link that is not ready yet. */
-export const LINK_PENDING = '…';
-
-/**
- * Makes a link to share and reports it twice: first without the run's fingerprint, then with it, because computing it takes longer. An
- * empty link means that the scenario is too long.
- */
-export async function makeLink(
-  engine: LinkEngine,
-  text: string,
-  notes: LinkNotes,
-  report: (link: string) => void,
-): Promise<void> {
-  const links = new LinkMaker(engine);
-  for (const withFingerprint of [false, true]) report((await links.make(text, notes, withFingerprint)) ?? '');
-}
+export const titleSourceOf = ({ title }: Scenario): 'author' | 'page' =>
+  title === '' || title.startsWith(YOUR_RUN) ? 'page' : 'author';
 
 /** The functions of the engine that links need. */
 type LinkEngine = Pick<Engine, 'linkOf' | 'readLink' | 'open' | 'version'>;
@@ -96,27 +118,34 @@ export class LinkMaker {
   }
 
   /** The part of the link after the `#`; `null` if it would be too long. */
-  async make(text: string, notes: LinkNotes, withFingerprint: boolean): Promise<string | null> {
+  async make(
+    { text, builtIn }: LinkedRun,
+    notes: LinkNotes,
+    withFingerprint: boolean,
+  ): Promise<string | null> {
     if (text !== this.#latest?.text) this.#latest = { text, encoded: this.#encode(text) };
     const made = this.#latest;
     const { fragment, length } = await made.encoded;
     if (withFingerprint && made.fingerprint === undefined)
       made.fingerprint = await fingerprintOf(this.#engine, text);
     const is = made.fingerprint?.slice(0, DIGITS);
-    const proof = is === undefined ? {} : { by: this.#engine.version(), is, length };
-    const written = (parts: Readonly<Record<string, string | undefined>>) =>
-      Object.entries(parts)
-        .map(([name, value]) => (value === undefined ? '' : `/${name}=${value.replace('/', SLASH)}`))
-        .join('');
+    const proof = { by: this.#engine.version(), is };
+    if (builtIn) return FORMAT + written({ ...proof, scenario: nameInLink(builtIn), ...notes });
     // The length comes first. So if a program cuts the end of a link off, the page notices it.
-    const format = /^raft\+1/.exec(fragment)?.[0] ?? '';
-    const link = `${format}${written(proof)}${fragment.slice(format.length)}${written({ ...notes })}`;
+    const link =
+      FORMAT + written(is ? { ...proof, length } : {}) + fragment.slice(FORMAT.length) + written(notes);
     return link.length > LONGEST_LINK ? null : link;
+  }
+
+  /** A link of any length, for a caller that cannot wait. */
+  uncompressed({ text, builtIn }: LinkedRun, notes: LinkNotes = {}): string {
+    return this.#engine.linkOf(text) + written({ ...(builtIn && { from: nameInLink(builtIn) }), ...notes });
   }
 
   async #encode(text: string): Promise<Encoded> {
     const fragment = this.#engine.linkOf(text);
-    const compressed = fragment.length > LONGEST_UNCOMPRESSED ? `raft+1/${await compress(text)}` : fragment;
+    const compressed =
+      fragment.length > LONGEST_UNCOMPRESSED ? `${FORMAT}/${await compress(text)}` : fragment;
     if (compressed.length < fragment.length) return { fragment: compressed, length: undefined };
     return { fragment, length: String(byteLength(this.#engine.readLink(fragment)?.text ?? '')) };
   }

@@ -9,26 +9,135 @@ import type { Command, DiagnosisFrame, ParseErrorFrame, ReadTable, StaleRead } f
 import type { LessonCommand, LessonProgress } from '../lessons/progress.ts';
 import type { Entered } from '../scenario/entered.ts';
 import type { Group } from '../scenario/vocabulary.ts';
+import type { ModeOf, Overlay, Pane, Scene, Sheet, StagePanel, Tab, View } from '../scene/scene.ts';
+import type { SceneLink } from '../scene/url.ts';
 import type { Answered, AskCommand } from './ask/asking.ts';
 import type { ExportRequest } from './export-request.ts';
-import type { Chrome, Divider, Layout, View, WorkbenchView } from './layout.ts';
+import type { Divider, Layout } from './layout.ts';
+import type { Problem } from './problems.ts';
 import type { PanelResults, StagePanels } from './stage-panels.ts';
-import type { BranchesState, Overlay, ScenarioText, Sheet, StagePanel, State, Tab } from './state.ts';
+import type { BranchesState, Host, ScenarioText, State } from './state.ts';
 
 /** Applies an action to the page's state and runs its effects. */
 export type Dispatch = (action: Action) => void;
 
 export type Action =
   | DiagramAction
-  | { readonly type: 'engineLoaded' }
-  | { readonly type: 'engineBroke'; readonly message: string }
   | { readonly type: 'restartRequested' }
   | { readonly type: 'presetChosen'; readonly name: string }
-  /** Opens the scenario that shows what breaks without a rule. */
   | { readonly type: 'draftEdited'; readonly text: string }
   /** Runs a text from its start. If it was `typed` in the editor, it runs after a pause in typing, and the playhead keeps its time. */
   | { readonly type: 'scenarioApplied'; readonly text: string; readonly typed?: boolean }
   | { readonly type: 'draftDiscarded' }
+  | { readonly type: 'editorToggled' }
+  | { readonly type: 'lessonCommanded'; readonly command: LessonCommand }
+  /** Runs the same scenario with another start, for example another protocol. */
+  | { readonly type: 'startChanged'; readonly changes: ScenarioChanges }
+  | { readonly type: 'freshSeedRequested' }
+  /** Gives commands. With `replacesLast`, the last ones are undone first. With `plays`, the run shows what follows. */
+  | {
+      readonly type: 'commandGiven';
+      readonly commands: readonly Command[];
+      readonly replacesLast?: boolean;
+      readonly plays?: boolean;
+      /** Whether the rest of the script is dropped, as for a command in the past. */
+      readonly startsBranch?: boolean;
+    }
+  /** Gives commands that somebody has written, one a line: in a lesson, or in the page around the element. */
+  | { readonly type: 'commandsWritten'; readonly lines: string }
+  /** Moves to the end of the election that is under way, and splits the network there. */
+  | { readonly type: 'splitAfterElection' }
+  | { readonly type: 'undoRequested' }
+  | { readonly type: 'problemDismissed' }
+  | { readonly type: 'pauseAtViolationToggled' }
+  | { readonly type: 'violationDismissed'; readonly seq: number }
+  | {
+      readonly type: 'evidenceShown';
+      readonly violation: ViolatingEvent;
+      readonly at: number;
+      readonly seq: number;
+    }
+  | { readonly type: 'playToggled' }
+  | { readonly type: 'paused' }
+  /** Playback moves on. It stops at `restUs`. */
+  | { readonly type: 'ticked'; readonly atUs: number; readonly restUs?: number | null }
+  | { readonly type: 'steppedForward' }
+  | { readonly type: 'steppedBack' }
+  /** The reader moved to a step of the story on the stage. */
+  | { readonly type: 'stepChosen'; readonly atUs: number; readonly playing: boolean }
+  | { readonly type: 'storyForward' }
+  | { readonly type: 'storyBack' }
+  | { readonly type: 'jumpedToStart' }
+  | { readonly type: 'jumpedToEnd' }
+  /** `null` lets the stage choose the speed again. */
+  | { readonly type: 'speedChanged'; readonly speed: number | null }
+  | { readonly type: 'branchChosen'; readonly id: number }
+  | { readonly type: 'branchPrompted'; readonly prompt: BranchesState['prompt'] }
+  /** An empty name restores the default name. */
+  | { readonly type: 'branchNamed'; readonly id: number; readonly name: string }
+  | { readonly type: 'branchRemoved'; readonly id: number }
+  | { readonly type: 'branchCompared'; readonly id: number | null }
+  | { readonly type: 'staleReadsListed'; readonly mode: string }
+  | { readonly type: 'latencyPointed'; readonly us: number | null }
+  /** Runs the scenario with a read mode. With a stale read, the playhead moves to the time at which that read returned. */
+  | { readonly type: 'readModeChosen'; readonly mode: string; readonly stale: StaleRead | null }
+  | { readonly type: 'partitionStarted' }
+  | { readonly type: 'partitionCancelled' }
+  | { readonly type: 'partitionConfirmed'; readonly commands: readonly Command[] }
+  | {
+      readonly type: 'resized';
+      readonly layout: Layout;
+      readonly page: Size;
+      readonly size: Partial<Ui['size']>;
+    }
+  /** The reader has moved a divider. `null` restores its default position. */
+  | { readonly type: 'dividerMoved'; readonly divider: Divider; readonly share: number | null }
+  | { readonly type: 'viewChosen'; readonly view: View }
+  | { readonly type: 'activeViewChosen'; readonly view: Pane }
+  | { readonly type: 'sheetToggled'; readonly sheet: Sheet }
+  /** Opens a panel of the stage, or closes it if it is open. */
+  | { readonly type: 'stagePanelToggled'; readonly panel: StagePanel }
+  | { readonly type: 'timeDragged'; readonly draft: StagePanels['draft'] }
+  /** The reader or a link chooses who asks whom for what in Compare reads. */
+  | { readonly type: 'readWished'; readonly wish: ModeOf<'play'>['read'] }
+  | { readonly type: 'readPlayed'; readonly way: Way }
+  /** Cuts a server off and writes on the other side, so that the ways to read differ. */
+  | { readonly type: 'readsMadeToDiffer' }
+  /** Opens a prepared case of Compare reads. `null` is the reader's own run. */
+  | { readonly type: 'readCaseChosen'; readonly name: string | null }
+  /** Opens *Ask the logs* at a `LogsAddress`. With `returns`, a question of this address is found as the reader left it. */
+  | {
+      readonly type: 'logsAsked';
+      readonly logs: string;
+      readonly ask?: string | null;
+      readonly returns?: boolean;
+    }
+  | { readonly type: 'askCommanded'; readonly command: AskCommand }
+  | { readonly type: 'tabChosen'; readonly tab: Tab }
+  | { readonly type: 'groupChosen'; readonly group: Group }
+  /** The reader has changed a field of a form that is not sent yet. */
+  | { readonly type: 'fieldEdited'; readonly name: string; readonly value: string }
+  | { readonly type: 'targetsChosen'; readonly servers: readonly Name[] }
+  | { readonly type: 'levelChosen'; readonly level: EventLevel }
+  | { readonly type: 'listExtended'; readonly where: 'before' | 'after' }
+  | { readonly type: 'overlayToggled'; readonly overlay: Overlay }
+  | { readonly type: 'overlayClosed' }
+  | { readonly type: 'exportRequested'; readonly request: ExportRequest }
+  | { readonly type: 'hintRead' }
+  | { readonly type: 'hintsSkipped' }
+  /** The page around the element has changed an attribute. */
+  | { readonly type: 'sceneChanged'; readonly changes: Partial<Scene> }
+  /** Leaves a lesson, or closes *Ask the logs*. */
+  | { readonly type: 'modeLeft' }
+  | { readonly type: 'shareRequested' }
+  /** Plays how the moment of a link came about. */
+  | { readonly type: 'replayRequested' }
+  | { readonly type: 'problemFound'; readonly problem: Problem };
+
+/** What the run, a controller or the element has found out. It changes the state, and has no effects. */
+export type Report =
+  | { readonly type: 'engineLoaded' }
+  | { readonly type: 'engineBroke'; readonly message: string }
   /** Another run has started. */
   | {
       readonly type: 'scenarioOpened';
@@ -49,65 +158,12 @@ export type Action =
       readonly text: string;
       readonly typed: boolean;
     }
-  | { readonly type: 'editorToggled' }
-  /** Opens or closes the list of lessons. */
-  | { readonly type: 'lessonsToggled' }
-  | { readonly type: 'lessonCommanded'; readonly command: LessonCommand }
-  | { readonly type: 'lessonProgressChanged'; readonly progress: LessonProgress }
-  /** Runs the same scenario with another start, for example another protocol. */
-  | { readonly type: 'startChanged'; readonly changes: ScenarioChanges }
-  | { readonly type: 'freshSeedRequested' }
-  /** Gives commands. With `replacesLast`, the last ones are undone first. With `plays`, the run shows what follows. */
   | {
-      readonly type: 'commandGiven';
-      readonly commands: readonly Command[];
-      readonly replacesLast?: boolean;
-      readonly plays?: boolean;
-      /** Whether the rest of the script is dropped, as for a command in the past. */
-      readonly startsBranch?: boolean;
+      readonly type: 'lessonProgressChanged';
+      readonly progress: LessonProgress;
+      readonly mode: ModeOf<'lesson'> | null;
     }
-  /** Gives commands that somebody has written, one a line: in a lesson, or in the page around the element. */
-  | { readonly type: 'commandsWritten'; readonly lines: string }
-  /** Moves to the end of the election that is under way, and splits the network there. */
-  | { readonly type: 'splitAfterElection' }
-  | { readonly type: 'undoRequested' }
-  | {
-      readonly type: 'commandRefused';
-      readonly message: string;
-      /** The address of the same run in the release that it was made with. */
-      readonly originalRun?: string | undefined;
-    }
-  | { readonly type: 'refusalDismissed' }
-  | { readonly type: 'pauseAtViolationToggled' }
-  | { readonly type: 'violationDismissed'; readonly seq: number }
-  | {
-      readonly type: 'evidenceShown';
-      readonly violation: ViolatingEvent;
-      readonly at: number;
-      readonly seq: number;
-    }
-  | { readonly type: 'playToggled' }
-  | { readonly type: 'paused' }
-  /** Playback moves on. With `rests`, it stops at this time. */
-  | { readonly type: 'ticked'; readonly atUs: number; readonly rests?: boolean }
   | { readonly type: 'playheadMoved'; readonly atUs: number; readonly over: boolean }
-  | { readonly type: 'steppedForward' }
-  | { readonly type: 'steppedBack' }
-  /** The reader moved to a step of the story on the stage. */
-  | { readonly type: 'stepChosen'; readonly atUs: number; readonly playing: boolean }
-  | { readonly type: 'storyForward' }
-  | { readonly type: 'storyBack' }
-  | { readonly type: 'jumpedToStart' }
-  | { readonly type: 'jumpedToEnd' }
-  /** `null` lets the stage choose the speed again. */
-  | { readonly type: 'speedChanged'; readonly speed: number | null }
-  | { readonly type: 'chromeChosen'; readonly chrome: Chrome }
-  | { readonly type: 'branchChosen'; readonly id: number }
-  | { readonly type: 'branchPrompted'; readonly prompt: BranchesState['prompt'] }
-  /** An empty name restores the default name. */
-  | { readonly type: 'branchNamed'; readonly id: number; readonly name: string }
-  | { readonly type: 'branchRemoved'; readonly id: number }
-  | { readonly type: 'branchCompared'; readonly id: number | null }
   | { readonly type: 'readsCompared'; readonly table: ReadTable; readonly running: boolean }
   /** What went wrong in the run, as it was after this many moves. The result is missing at first. */
   | {
@@ -115,71 +171,31 @@ export type Action =
       readonly moves: number;
       readonly result?: DiagnosisFrame | null | undefined;
     }
-  | { readonly type: 'staleReadsListed'; readonly mode: string }
-  | { readonly type: 'latencyPointed'; readonly us: number | null }
-  /** Runs the scenario with a read mode. With a stale read, the playhead moves to the time at which that read returned. */
-  | { readonly type: 'readModeChosen'; readonly mode: string; readonly stale: StaleRead | null }
-  | { readonly type: 'operationFound'; readonly seq: number }
-  | { readonly type: 'partitionStarted' }
-  | { readonly type: 'partitionCancelled' }
-  | { readonly type: 'partitionConfirmed'; readonly commands: readonly Command[] }
-  | {
-      readonly type: 'resized';
-      readonly layout: Layout;
-      readonly page: Size;
-      readonly size: Partial<Ui['size']>;
-    }
-  /** The reader has moved a divider. `null` restores its default position. */
-  | { readonly type: 'dividerMoved'; readonly divider: Divider; readonly share: number | null }
-  | { readonly type: 'viewChosen'; readonly view: View | null }
-  | { readonly type: 'activeViewChosen'; readonly view: WorkbenchView }
-  | { readonly type: 'sheetToggled'; readonly sheet: Sheet }
-  /** Opens a panel of the stage, or closes it if it is open. */
-  | { readonly type: 'stagePanelToggled'; readonly panel: StagePanel }
   | { readonly type: 'stagePanelUpdated'; readonly results: Partial<PanelResults> }
-  | { readonly type: 'timeDragged'; readonly draft: StagePanels['draft'] }
-  /** The reader or a link chooses who asks whom for what in Compare reads. */
-  | { readonly type: 'readWished'; readonly wish: StagePanels['wish'] }
-  | { readonly type: 'readPlayed'; readonly way: Way }
-  /** Cuts a server off and writes on the other side, so that the ways to read differ. */
-  | { readonly type: 'readsMadeToDiffer' }
-  /** Opens a prepared case of Compare reads. `null` is the reader's own run. */
-  | { readonly type: 'readCaseChosen'; readonly name: string | null }
-  /** Opens *Ask the logs* at a `LogsAddress`. With `returns`, a question of this address is found as the reader left it. */
-  | {
-      readonly type: 'logsAsked';
-      readonly logs: string;
-      readonly ask?: string | null;
-      readonly returns?: boolean;
-    }
-  | { readonly type: 'askCommanded'; readonly command: AskCommand }
-  | { readonly type: 'logsAnswered'; readonly asking: Answered }
-  | { readonly type: 'logsViewChanged'; readonly view: 'closed' | 'left' }
-  | { readonly type: 'tabChosen'; readonly tab: Tab }
-  | { readonly type: 'groupChosen'; readonly group: Group }
-  | { readonly type: 'fieldEdited'; readonly name: string; readonly value: string }
-  | { readonly type: 'targetsChosen'; readonly servers: readonly Name[] }
-  | { readonly type: 'levelChosen'; readonly level: EventLevel }
-  | { readonly type: 'listExtended'; readonly where: 'before' | 'after' }
-  | { readonly type: 'overlayToggled'; readonly overlay: Overlay }
-  | { readonly type: 'overlayClosed' }
-  | { readonly type: 'exportRequested'; readonly request: ExportRequest }
-  | { readonly type: 'hintRead' }
-  | { readonly type: 'hintsSkipped' };
+  | { readonly type: 'logsAnswered'; readonly asking: Answered; readonly mode: ModeOf<'logs'> }
+  | { readonly type: 'hostChanged'; readonly host: Partial<Host> }
+  /** A link begins to open. */
+  | { readonly type: 'sceneEntered'; readonly scene: Scene }
+  | { readonly type: 'linkOpened' }
+  | { readonly type: 'replayStarted'; readonly until: State['replay'] }
+  | { readonly type: 'shareOpened'; readonly link: SceneLink }
+  | { readonly type: 'exportProgressed'; readonly status: string };
+
+export const problem = (found: Problem): Action => ({ type: 'problemFound', problem: found });
 
 /** Gives these commands, or says why the reader's fields give none. */
 export const giving = (commands: Entered): Action =>
   typeof commands === 'string'
-    ? { type: 'commandRefused', message: commands }
+    ? problem({ type: 'commandRefused', reason: commands })
     : { type: 'commandGiven', commands };
 
 /** Asks about the logs at the playhead. */
 export const ASK_THE_LOGS: Action = { type: 'logsAsked', logs: '' };
-export const CLOSE_QUESTION: Action = { type: 'logsViewChanged', view: 'closed' };
+export const SHOW_LESSONS: Action = { type: 'overlayToggled', overlay: 'lessons' };
 
-export const backToQuestion = ({ asking }: State): Action => ({
+export const backToQuestion = ({ asking, scene: { mode } }: State): Action => ({
   type: 'logsAsked',
-  logs: '',
+  logs: (mode.type === 'play' && mode.question) || '',
   ...asking?.address,
   returns: true,
 });

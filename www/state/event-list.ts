@@ -1,6 +1,7 @@
 // Selects the events that the event list shows.
 
 import type { Session } from '../engine/engine.ts';
+import type { EventLevel } from '../engine/trace-reader.ts';
 import { isLargeCluster, isShownAt, type TraceReader } from '../engine/trace-reader.ts';
 import type { Frame, TraceEvent } from '../generated/engine.ts';
 import type { State } from './state.ts';
@@ -36,7 +37,7 @@ export class EventListBuilder {
   #list: EventList = { past: [], future: [], more: { before: false, after: false } };
   #search: BackwardSearch | null = null;
   /** The event up to which the last search has filled the list. The next search stops there. */
-  #searchedTo: { readonly seq: number; readonly level: State['level'] } | null = null;
+  #searchedTo: { readonly seq: number; readonly level: EventLevel } | null = null;
 
   /** Whether the run is that of a large cluster. Read once. */
   #isLargeKnown: boolean | undefined;
@@ -56,7 +57,7 @@ export class EventListBuilder {
   }
 
   /** The latest events while time runs. The search for them is spread over several frames, so that no frame takes long. */
-  whilePlaying(level: State['level'], seq: number, schedule: UpdateSchedule): EventList {
+  whilePlaying(level: EventLevel, seq: number, schedule: UpdateSchedule): EventList {
     if (schedule.isDue('event search')) this.#search = { seq, at: seq, found: [] };
     if (schedule.isDue('event search step'))
       do this.#searchStep(level);
@@ -64,7 +65,7 @@ export class EventListBuilder {
     return this.#list;
   }
 
-  #searchStep(level: State['level']): void {
+  #searchStep(level: EventLevel): void {
     if (this.#search === null) return;
     const { seq, at, found } = this.#search;
     const last = this.#searchedTo;
@@ -85,7 +86,7 @@ export class EventListBuilder {
 
   /** The events around the playhead while time stands still. Contains the selected event and the `evidence` of a violation at every level. */
   whilePaused(
-    { level, extraEvents, selection }: State,
+    { extraEvents, scene: { level, selection } }: State,
     { seq, version }: Frame,
     evidence: readonly number[],
     trace: TraceReader,

@@ -1,6 +1,7 @@
 // What the reader can export, and which part of the run an animation shows. The code that creates the files loads on demand.
 
-import { SPEEDS, type State } from './state.ts';
+import { speedAt } from '../scene/speed.ts';
+import type { State } from './state.ts';
 
 export type Source = 'cluster' | 'space-time' | 'logs' | 'reads' | 'terms' | 'trace' | 'history';
 export type Format = 'svg' | 'png' | 'animated' | 'mermaid' | 'copy' | 'jsonl';
@@ -33,10 +34,10 @@ export interface AnimationRange {
 }
 
 /** An animation shows the window of the space-time diagram, at the speed of the page but within the limits above. */
-export function animationRange({ window, speed, atUs }: State, endUs: number): AnimationRange {
+export function animationRange({ scene: { window, speed, atUs } }: State, endUs: number): AnimationRange {
   const fromUs = Math.min(window.fromUs, Math.max(0, endUs - 1000));
   const toUs = Math.max(fromUs + 1000, Math.min(window.toUs, endUs));
-  const atPageSpeed = (toUs - fromUs) / 1e6 / (SPEEDS[speed] ?? 1);
+  const atPageSpeed = (toUs - fromUs) / 1e6 / speedAt(speed);
   const seconds = Math.min(LONGEST_S, Math.max(SHORTEST_S, atPageSpeed));
   return { fromUs, toUs, seconds, stillUs: Math.min(Math.max(atUs, fromUs), toUs) };
 }

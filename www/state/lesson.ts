@@ -2,6 +2,7 @@
 
 import type { Pace } from './pace.ts';
 import type { State } from './state.ts';
+import { hasDialog } from './state.ts';
 
 /**
  * - `text`: time stands still, and the reader reads.
@@ -21,13 +22,14 @@ const APPROACH_S = 4;
 /** The speed where nobody knows when the step will end. */
 const STEADY = 1 / 10;
 
-export const isLessonOnStage = ({ lesson, soloView }: State): boolean =>
-  lesson !== null && soloView === 'stage';
+export const isLessonOnStage = ({ scene }: State): boolean =>
+  scene.mode.type === 'lesson' && scene.view === 'stage';
 
 /** `null` unless a lesson is open and has loaded. */
-export function lessonPhase({ lesson, lessonProgress: progress, atUs, playing }: State): LessonPhase | null {
+export function lessonPhase({ scene, lessonProgress: progress }: State): LessonPhase | null {
+  const { mode, atUs, playing } = scene;
   const step = progress?.lesson?.steps[progress.step];
-  if (lesson === null || !progress || !step) return null;
+  if (mode.type !== 'lesson' || !progress || !step) return null;
   const { screen, isChanged, verdict } = progress;
   if (!progress.isOriginalRun) return 'own';
   if (screen === step.screens.length) return 'end';
@@ -55,7 +57,7 @@ export function isTimeHeld(state: State): boolean {
 export function optionWithNumber(state: State, number: number): string | undefined {
   const { lesson, step = 0 } = state.lessonProgress ?? {};
   const phase = lessonPhase(state);
-  if ((phase !== 'question' && phase !== 'verdict') || state.overlay !== null) return undefined;
+  if ((phase !== 'question' && phase !== 'verdict') || hasDialog(state)) return undefined;
   return lesson?.steps[step]?.question?.options.find((option) => option.number === number)?.id;
 }
 

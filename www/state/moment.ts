@@ -1,23 +1,28 @@
 // One moment of a run that the page does not play, for a still picture.
 
 import { engine, isRefusal } from '../engine/engine.ts';
+import type { StatedScene } from '../scene/scene.ts';
+import { withDefaults } from '../scene/scene.ts';
 import { INITIAL_STATE } from './state.ts';
 import { type ViewModel, ViewModelBuilder } from './view-model.ts';
 
 /** The sentence at a time depends on the events just after it. They must be known however slow the machine is. */
 const AHEAD_US = 100_000;
 
-/** What the stage shows of a scenario at a time. Throws an error that names the line if the scenario is wrong. */
-export async function momentOf(text: string, atUs: number, preset: string | null = null): Promise<ViewModel> {
+/** What the stage shows of a scenario in a scene. Throws an error that names the line if the scenario is wrong. */
+export async function momentOf(
+  text: string,
+  stated: StatedScene,
+  preset: string | null = null,
+): Promise<ViewModel> {
   const { open } = await engine();
+  const scene = withDefaults({ view: 'stage', ...stated });
+  const { atUs } = scene;
   try {
     const session = open(text);
     session.seek(atUs);
     session.lookAhead(atUs + AHEAD_US, Infinity);
-    const viewModel = new ViewModelBuilder(session).build(
-      { ...INITIAL_STATE, soloView: 'stage', preset },
-      null,
-    );
+    const viewModel = new ViewModelBuilder(session).build({ ...INITIAL_STATE, scene, preset }, null);
     session.free();
     return viewModel;
   } catch (thrown) {

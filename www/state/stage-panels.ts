@@ -34,8 +34,6 @@ export interface PanelResults {
 }
 
 export interface StagePanels extends PanelResults {
-  /** The parts of the question that the reader or a link has chosen. */
-  readonly wish: Partial<ReadQuestion>;
   /** The setting whose slider the reader holds, and its value there. */
   readonly draft: Setting | null;
 }

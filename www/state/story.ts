@@ -203,7 +203,10 @@ export const isLatest = (seq: number, { steps, at }: StoryView): boolean =>
     .every((step) => step.seq <= seq || step.kind === 'caption' || step.kind === 'outcome');
 
 /** Goes on: plays if the run is paused, else skips to the next step. Readers who prefer reduced motion go from step to step. */
-export function continueStory({ playing, prefersStill }: State, { steps, at, restUs }: StoryView): Action {
+export function continueStory(
+  { prefersStill, scene: { playing } }: State,
+  { steps, at, restUs }: StoryView,
+): Action {
   const atUs = steps[at + 1]?.atUs ?? restUs;
   if (atUs !== null && (playing || prefersStill))
     return { type: 'stepChosen', atUs, playing: playing && atUs !== restUs };
@@ -211,7 +214,7 @@ export function continueStory({ playing, prefersStill }: State, { steps, at, res
 }
 
 /** Goes back to the beginning of the step, or to the previous one if the playhead has just reached this one. */
-export function rewindStory({ playing, atUs }: State, { steps, at }: StoryView): Action {
+export function rewindStory({ scene: { playing, atUs } }: State, { steps, at }: StoryView): Action {
   const [step, before] = [steps[at], steps[at - 1]];
   const isNew = !step || atUs - step.atUs <= (step.untilUs - step.atUs) / 4;
   return { type: 'stepChosen', atUs: (isNew ? before : step)?.atUs ?? 0, playing };

@@ -6,7 +6,7 @@ import type { Action } from './actions.ts';
 import type { State } from './state.ts';
 
 /** Multiplies the length of the window by `factor`. The playhead keeps its place in the diagram if it is visible. */
-export function zoomWindowAction({ window, atUs }: State, factor: number): Action {
+export function zoomWindowAction({ scene: { window, atUs } }: State, factor: number): Action {
   const isVisible = atUs >= window.fromUs && atUs <= window.toUs;
   const center = isVisible ? atUs : (window.fromUs + window.toUs) / 2;
   return { type: 'windowMoved', ...zoomWindow(window, factor, center) };

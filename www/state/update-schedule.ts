@@ -5,7 +5,8 @@
 // space-time diagram are updated every 4th frame, the others less often, and no two parts share a frame. Messages and playheads are not
 // part of the schedule: they move in every frame.
 
-import { SPEEDS, type State } from './state.ts';
+import { speedAt } from '../scene/speed.ts';
+import type { State } from './state.ts';
 
 /** The parts of the page that are not updated in every frame. */
 export type UpdatedPart =
@@ -56,8 +57,8 @@ const FASTEST: Schedule = { ...FAST_AND_LARGE, 'space-time': [8, 0] };
 /** The time between two updates of the space-time diagram: 4 frames at 60 frames per second, in µs. */
 const UPDATE_INTERVAL_US = 66_667;
 
-function scheduleFor({ speed, window }: State, serverCount: number): Schedule {
-  const simulatedUs = UPDATE_INTERVAL_US * (SPEEDS[speed] ?? 0);
+function scheduleFor({ scene: { speed, window } }: State, serverCount: number): Schedule {
+  const simulatedUs = UPDATE_INTERVAL_US * speedAt(speed);
   if (simulatedUs < UPDATE_INTERVAL_US) return SLOW;
   if (simulatedUs >= window.toUs - window.fromUs) return FASTEST;
   return serverCount > 5 ? FAST_AND_LARGE : FAST;
@@ -110,7 +111,7 @@ export class UpdateSchedule {
   startFrame(state: State, serverCount: number, force: boolean): void {
     this.#frame += 1;
     this.#schedule = scheduleFor(state, serverCount);
-    this.#updatesAll = !state.playing || this.#updatesAllNext || force;
+    this.#updatesAll = !state.scene.playing || this.#updatesAllNext || force;
     this.#followsAction = this.#updatesAllNext;
     this.#updatesAllNext = false;
     for (const part of Object.keys(this.#revisions) as UpdatedPart[])

@@ -23,6 +23,7 @@ import type {
 } from '../generated/engine.ts';
 import type { EntryFate } from '../generated/outlook.ts';
 import { OPENING } from '../scenario/catalog.ts';
+import type { Scene } from '../scene/scene.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import { isOwnRun, type State, tellsStory, uiOf } from './state.ts';
 import { StoryBuilder, type StoryView } from './story.ts';
@@ -105,7 +106,7 @@ export class ViewModelBuilder {
   /** What it will show after its next update. Fetched one frame earlier, so that fetching and drawing do not share a frame. */
   #nextSpaceTime: SpaceTimeSnapshot | null = null;
   /** The messages that led to the selected message or event. */
-  #causes: { selection: State['selection']; messages: ReadonlySet<number> } = {
+  #causes: { selection: Ui['selection']; messages: ReadonlySet<number> } = {
     selection: null,
     messages: NO_MESSAGES,
   };
@@ -135,13 +136,13 @@ export class ViewModelBuilder {
 
   /** The view model of the current moment. `undoable` is the command that undo would remove. */
   build(state: State, undoable: string | null): ViewModel {
-    const { playing } = state;
+    const { playing } = state.scene;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
-    const isOnStage = state.soloView === 'stage';
+    const isOnStage = state.scene.view === 'stage';
     // A frame ends with empty columns, which the stage does not draw.
     const logCount = isOnStage ? STAGE_COLUMNS + 2 : logColumns(state.size.logs.width);
     if (this.#frame === null || isOnStage || this.#schedule.isDue('cluster'))
-      this.#frame = this.#fetchFrame(state, logCount);
+      this.#frame = this.#fetchFrame(state.scene, logCount);
     const frame = this.#frame;
     if (frame.branch !== this.#branch) this.#resetForBranch(frame.branch);
     const violation = this.#shownViolation(state, frame);
@@ -156,14 +157,14 @@ export class ViewModelBuilder {
       frame: this.#withClaimedEntries(frame, story),
       violation,
       story,
-      fingerprint: state.overlay === 'verdict' ? this.session.fingerprint() : null,
-      figures: state.overlay === 'verdict' ? this.session.figures() : null,
+      fingerprint: state.scene.overlay === 'verdict' ? this.session.fingerprint() : null,
+      figures: state.scene.overlay === 'verdict' ? this.session.figures() : null,
       revisions: this.#schedule.revisions,
       undoable,
       ui: {
         ...uiOf(state),
         window: spaceTime.window,
-        atUs: playing ? state.atUs : frame.atUs,
+        atUs: playing ? state.scene.atUs : frame.atUs,
         // The stage plays slowly and names each message, so it draws the messages of the frame.
         flights: playing && !isOnStage ? this.session.flights() : null,
         logFrom: this.#logFrom,
@@ -177,7 +178,7 @@ export class ViewModelBuilder {
       ...parts,
       trace: this.#trace,
       ...(playing
-        ? this.#eventList.whilePlaying(state.level, frame.seq, this.#schedule)
+        ? this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule)
         : this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace)),
     };
   }
@@ -191,11 +192,11 @@ export class ViewModelBuilder {
     this.#commits = { index: 0, events: new Map() };
   }
 
-  #fetchFrame({ logFrom, playing, selection, soloView }: State, logCount: number): Frame {
+  #fetchFrame({ view, logFrom, playing, selection }: Scene, logCount: number): Frame {
     // While time runs, the diagrams draw messages from `session.flights()`, which is much faster. The frame contains the messages only
     // if the reader looks at one, or at the evidence of a violation.
     const withoutMessages =
-      playing && soloView !== 'stage' && selection?.type !== 'message' && this.#violation.events.length === 0;
+      playing && view !== 'stage' && selection?.type !== 'message' && this.#violation.events.length === 0;
     const frame = this.session.frame(Math.floor(logFrom ?? 0), logCount + 1, withoutMessages);
     const end = firstIndexAtEnd(frame, logCount);
     this.#logFrom = Math.min(logFrom ?? end, end);
@@ -211,7 +212,7 @@ export class ViewModelBuilder {
   }
 
   #spaceTimeData(state: State, frame: Frame, scenario: Scenario): SpaceTimeSnapshot {
-    const { window, atUs, playing } = state;
+    const { window, atUs, playing } = state.scene;
     if (this.#nextSpaceTime === null || this.#schedule.isDue('space-time', 1)) {
       const isGrowing = frame.live && atUs > frame.endUs;
       // If the playhead moves far between two updates, it would be outside the window most of the time. Then it moves with the updates.
@@ -230,7 +231,7 @@ export class ViewModelBuilder {
   }
 
   /** The messages and lanes in the window of the space-time diagram. Includes messages that were sent before the window and arrive in it. */
-  #fetchWindow({ window, size }: State, { branch, version, settings }: Frame) {
+  #fetchWindow({ size, scene: { window } }: State, { branch, version, settings }: Frame) {
     const { fromUs, toUs } = window;
     const hasArrows = areArrowsVisible(window, size['space-time'].width, settings);
     const key = `${branch} ${version} ${fromUs} ${toUs} ${hasArrows}`;
@@ -244,7 +245,7 @@ export class ViewModelBuilder {
     return this.#windowData;
   }
 
-  #selectedEntry({ selection }: State, frame: Frame, logCount: number): ViewModel['entry'] {
+  #selectedEntry({ scene: { selection } }: State, frame: Frame, logCount: number): ViewModel['entry'] {
     if (selection?.type !== 'entry') return null;
     if (!this.#schedule.isDue('inspector')) return this.#entry;
     const { index } = selection;
@@ -266,7 +267,7 @@ export class ViewModelBuilder {
   }
 
   /** The numbers of the events that sent the messages which led to the selected message or event. */
-  #causingMessages({ selection }: State): ReadonlySet<number> {
+  #causingMessages({ scene: { selection } }: State): ReadonlySet<number> {
     if (selection?.type !== 'message' && selection?.type !== 'event') return NO_MESSAGES;
     if (this.#causes.selection === selection) return this.#causes.messages;
     const messages = new Set<number>();
@@ -280,7 +281,10 @@ export class ViewModelBuilder {
   }
 
   /** The violation whose evidence the reader steps through, otherwise the latest one. `null` if the reader has dismissed it. */
-  #shownViolation({ evidence, moves, dismissedViolation }: State, frame: Frame): ShownViolation | null {
+  #shownViolation(
+    { evidence, moves, scene: { dismissedViolation } }: State,
+    frame: Frame,
+  ): ShownViolation | null {
     const step = evidence !== null && moves <= evidence.moves ? evidence : null;
     const violation = step?.violation ?? violationAt(frame);
     if (violation === null || violation.seq === dismissedViolation) return null;
@@ -308,7 +312,10 @@ export class ViewModelBuilder {
     return this.#outline.lanes;
   }
 
-  #compareBranch({ overlay, branches }: State, { branch, seq, atUs }: Frame): BranchComparison | null {
+  #compareBranch(
+    { branches, scene: { overlay } }: State,
+    { branch, seq, atUs }: Frame,
+  ): BranchComparison | null {
     const id = overlay === 'branches' ? branches.comparedWith : null;
     if (id === null) return null;
     const key = `${branch} ${seq} ${atUs} ${id}`;
@@ -321,7 +328,7 @@ export class ViewModelBuilder {
   }
 
   /** The scenario and the branches. Only commands change them, so while time runs they are fetched after an action of the reader. */
-  #scenarioParts({ playing, moves }: State): ScenarioParts {
+  #scenarioParts({ moves, scene: { playing } }: State): ScenarioParts {
     const mayHaveChanged = !playing || this.#schedule.followsAction;
     if (this.#scenario === null || (this.#scenario.moves !== moves && mayHaveChanged)) {
       const { session } = this;

@@ -1,5 +1,5 @@
-// A run that the reader has changed gets a title that says what happens in it. Its links, embeds and files have that title too, and lack the
-// captions of the run that it began as. The session keeps its own text, so that *Undo* brings both back.
+// A run that the reader has changed gets a title that says what happens in it. Its links, embeds and files have that title too.
+// The session keeps its own text, so that *Undo* brings the original back.
 
 import { editScenario, parseScenario } from '../engine/engine.ts';
 import { identityOf, isWithoutEffect } from '../engine/scenario.ts';
@@ -32,7 +32,14 @@ export function titleOf(run: Run, state: State): string {
   return change === null ? run.scenario.title : YOUR_RUN + (harmIn(run.frame, state) ?? change.deeds);
 }
 
-/** The text to share. */
+/** The same run, event for event, with that title. */
+export function titledText(run: Run, state: State): string {
+  return latestChange(run, state) === null
+    ? run.text
+    : editScenario(run.text, { title: titleOf(run, state) });
+}
+
+/** The text to share if it plays from an earlier moment. */
 export function sharedText(run: Run, state: State): string {
   const { text, scenario } = run;
   const change = latestChange(run, state);
@@ -52,11 +59,10 @@ function latestChange({ scenario, text }: Run, state: State): Change | null {
 }
 
 /** `null` if the scenario is unchanged, or if somebody has given it a title. */
-function changeOf(scenario: Scenario, { written: { opened }, lessonProgress }: State): Change | null {
-  const { title } = scenario;
-  const isOfLesson = lessonProgress?.lesson && lessonProgress.isOriginalRun && title === opened.title;
-  const borrowed = isOfLesson ? opened : builtIn(title);
-  const original = borrowed ?? (title === '' || title.startsWith(YOUR_RUN) ? opened : null);
+function changeOf(scenario: Scenario, { written: { opened, titleSource } }: State): Change | null {
+  const source = scenario.title === opened.title ? titleSource : 'author';
+  const borrowed = source === 'lesson' ? opened : builtIn(scenario.title);
+  const original = borrowed ?? (source === 'page' || scenario.title === '' ? opened : null);
   if (original === null || runOf(scenario) === runOf(original)) return null;
   return { deeds: deedsOf(scenario, original), borrowed };
 }

@@ -6,16 +6,14 @@ import { isTimeHeld, lessonPhase } from '../state/lesson.ts';
 import { startEngine } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 
-/** What the page finds in the browser's storage, and whether the reader prefers reduced motion. */
-export const browser: { stored: Record<string, string>; reducesMotion: boolean } = {
+/** What the page finds in the browser's storage. */
+export const browser: { stored: Record<string, string> } = {
   stored: {},
-  reducesMotion: true,
 };
 
 /** Call this in `beforeAll`. */
 export function startLessons(): void {
   startEngine();
-  vi.stubGlobal('matchMedia', () => ({ matches: browser.reducesMotion }));
   vi.stubGlobal('localStorage', {
     getItem: (key: string) => browser.stored[key] ?? null,
     setItem: (key: string, value: string) => {
@@ -27,7 +25,6 @@ export function startLessons(): void {
 /** Call this in `beforeEach`. */
 export function resetBrowser(): void {
   browser.stored = {};
-  browser.reducesMotion = true;
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], loopLimit: 1_000 });
   advanceClockOnRead(1);
 }
@@ -43,7 +40,10 @@ export function advanceClockOnRead(ms: number): void {
 
 /** Asks for a lesson, which may not exist. */
 export async function requestLesson(name: string) {
-  const { dispatch, state, session, frame } = unrenderedPage();
+  const { dispatch, state, session, frame, store } = unrenderedPage();
+  const reduceMotion = (prefersStill: boolean) =>
+    store.apply({ type: 'hostChanged', host: { prefersStill } });
+  reduceMotion(true);
   dispatch({ type: 'scenarioApplied', text: 'raft 1\n' });
   dispatch({ type: 'lessonCommanded', command: { type: 'open', name } });
   await vi.dynamicImportSettled();
@@ -67,6 +67,7 @@ export async function requestLesson(name: string) {
   return {
     dispatch,
     act,
+    reduceMotion,
     read,
     phase: () => lessonPhase(state()),
     expectStep,

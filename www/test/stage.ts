@@ -16,7 +16,7 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
   const builder = new ViewModelBuilder(page.session());
   const view = () => {
     builder.invalidateAll();
-    return builder.build(page.state(), page.effects.undoable);
+    return builder.build(page.state(), page.effects.run.undoable);
   };
   const sentence = () => {
     const { text, aside } = sentenceOf(view());
@@ -26,11 +26,11 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
   const watch = (most = Number.POSITIVE_INFINITY) => {
     const said = [sentence()];
     onStep();
-    for (let frames = 0; page.state().playing && said.length < most; frames += 1) {
+    for (let frames = 0; page.state().scene.playing && said.length < most; frames += 1) {
       expect(frames, said.join('\n')).toBeLessThan(300);
       const { steps = [], at = 0, restUs = null } = view().story ?? {};
-      const atUs = steps[at + 1]?.atUs ?? restUs ?? page.frame().scenarioEndUs ?? page.state().atUs + 1;
-      page.dispatch({ type: 'ticked', atUs, rests: atUs === (restUs ?? page.frame().scenarioEndUs) });
+      const atUs = steps[at + 1]?.atUs ?? restUs ?? page.frame().scenarioEndUs ?? page.state().scene.atUs + 1;
+      page.dispatch({ type: 'ticked', atUs, restUs: restUs ?? page.frame().scenarioEndUs });
       if (sentence() === said.at(-1)) continue;
       said.push(sentence());
       onStep();

@@ -2,30 +2,48 @@
 
 import type { Engine, Session } from '../engine/engine.ts';
 import { Effects } from '../pages/play/effects.ts';
-import type { Action } from '../state/actions.ts';
+import { Store } from '../pages/run/store.ts';
+import { LinkMaker } from '../scenario/links.ts';
+import type { Scene } from '../scene/scene.ts';
+import { joinUrl, splitUrl, urlOf } from '../scene/url.ts';
+import { noticeOf } from '../state/problems.ts';
 import { INITIAL_STATE, type State } from '../state/state.ts';
-import { update } from '../state/update.ts';
 import { ENGINE } from './engine.ts';
 
+export const withScene = (scene: Partial<Scene>, state = INITIAL_STATE): State => ({
+  ...state,
+  scene: { ...state.scene, ...scene },
+});
+
 export function unrenderedPage(engine: Engine = ENGINE) {
-  let state: State = INITIAL_STATE;
+  const store = new Store();
+  const effects = new Effects(engine, store);
   const refusals: string[] = [];
-  const dispatch = (action: Action): void => {
-    state = update(state, action);
-    if (action.type === 'commandRefused') refusals.push(action.message);
-    effects.perform(action, state);
-  };
-  const effects: Effects = new Effects(engine, dispatch);
-  dispatch({ type: 'engineLoaded' });
-  const session = () => effects.session as Session;
+  store.subscribe((change) => {
+    if (change.type === 'problemFound') refusals.push(noticeOf(change.problem));
+  });
+  const session = () => effects.run.session as Session;
   return {
-    dispatch,
+    store,
+    dispatch: store.dispatch,
     effects,
-    state: () => state,
+    state: () => store.state,
+    scene: () => store.state.scene,
+    notice: () => store.state.problem && noticeOf(store.state.problem),
     session,
     frame: () => session().frame(1, 64),
     text: () => session().text(),
-    /** The messages of all refused commands. */
+    /** All notices so far. */
     refusals,
+    /** Opens a URL or a fragment, as the playground's own page does. */
+    open: (link: string) =>
+      effects.opener.open({ url: splitUrl(link), attributes: new Map([['playing', '']]) }),
+    /** The query and fragment that the address bar would have. */
+    async url() {
+      const link = effects.link();
+      const url = link && (await urlOf(link(), new LinkMaker(engine), false));
+      if (!url) throw new Error('The page has no link.');
+      return joinUrl('', url);
+    },
   };
 }

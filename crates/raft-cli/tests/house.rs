@@ -194,6 +194,7 @@ const PAGE_FOLDERS: &[&str] = &[
     "explain",
     "scenario",
     "diagrams",
+    "scene",
     "state",
     "export",
     "editor",

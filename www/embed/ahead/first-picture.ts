@@ -2,10 +2,10 @@
 
 import { html, nothing } from 'lit-html';
 import { escapeXml } from '../../export/svg.ts';
-import { microseconds } from '../../pages/play/element-content.ts';
 import { articleWith } from '../../panels/stage/article.ts';
 import { ARTICLE_SHAPES } from '../../panels/stage/shapes.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
+import { FIELDS } from '../../scene/fields.ts';
 import { ARTICLE_HEIGHT } from '../../state/layout.ts';
 import { momentOf } from '../../state/moment.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
@@ -29,9 +29,9 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
   const text = options.text ?? (await scenarioText(scenario));
   if (text === null)
     throw new Error(`There is no scenario named “${scenario}”. Give your own scenario as “text”.`);
-  const atUs = microseconds(at);
-  if (atUs === null) throw new Error(`“at” must be a time such as 600ms, not “${at}”.`);
-  const viewModel = await momentOf(text, atUs);
+  const atUs = FIELDS.common.atUs.format.read(at);
+  if (atUs === undefined) throw new Error(`“at” must be a time such as 600ms, not “${at}”.`);
+  const viewModel = await momentOf(text, { atUs });
   const stage = articleWith(inAllShapes(ARTICLE_SHAPES), {
     viewModel,
     state: INITIAL_STATE,

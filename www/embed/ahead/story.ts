@@ -39,7 +39,7 @@ function used(css: string): string {
 }
 
 async function draw(): Promise<string> {
-  const viewModel = await momentOf(loadedText(OPENING) ?? '', 0, OPENING);
+  const viewModel = await momentOf(loadedText(OPENING) ?? '', {}, OPENING);
   const starting = html`<div class="waiting soft">
     <p class="starting">Starting the cluster…</p>
     <noscript>This page simulates servers that agree with the Raft consensus protocol. It needs JavaScript to run them.

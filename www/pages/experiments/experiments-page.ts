@@ -163,7 +163,7 @@ class ExperimentsPage extends Page {
     const { text } = this.#results ?? {};
     if (text === undefined) return;
     const known = BUILT_IN.find((one) => one.text === text);
-    const link = known ? null : await new LinkMaker(engine).make(text, {}, false);
+    const link = known ? null : await new LinkMaker(engine).make({ text }, {}, false);
     const address = known ? `?experiments=${known.name}` : `?experiments#${link ?? ''}`;
     this.#history.replace(address);
     this.#isTooLong = !known && link === null;

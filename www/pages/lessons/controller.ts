@@ -10,35 +10,28 @@ import {
   type OfferedCommand,
   type QuizVerdict,
 } from '../../lessons/progress.ts';
+import { differenceOf, withDifference } from '../../scenario/difference.ts';
+import type { Field } from '../../scene/fields.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import type { StatedScene } from '../../scene/scene.ts';
 import { requestPersistence } from '../../shell/storage.ts';
 import type { Action } from '../../state/actions.ts';
+import { SHOW_LESSONS } from '../../state/actions.ts';
 import { isLessonOnStage, type LessonPhase, lessonPhase, SLOW_PART_US } from '../../state/lesson.ts';
-import type { State } from '../../state/state.ts';
+import type { Controller, ModeLink, PlayResult } from '../run/controller.ts';
+import type { Run } from '../run/run.ts';
+import type { Store } from '../run/store.ts';
 import { nextCheckUs } from './checks.ts';
 import { offeredCommands, TaskHelper } from './commands.ts';
 import { importResults, syncResults } from './completed.ts';
 import { firstDifferenceUs, withCommands } from './original-run.ts';
+import { fitPosition, impliedBy, positionOf, windowBefore } from './position.ts';
 import { Quiz } from './quiz.ts';
 import { StepEvents, type StepStart } from './step-events.ts';
-
-/** The functions of the page that the lesson runner uses. */
-export interface LessonHost {
-  session(): Session | null;
-  state(): State;
-  dispatch(action: Action): void;
-  /** Tells the page that the playhead was moved. */
-  moved(session: Session): void;
-}
 
 /** A step that the reader has reached. */
 interface ReachedStep extends StepStart {
   readonly removed: LessonProgress['removed'];
-}
-
-/** How far playback came, and whether it stops there. */
-export interface PlayResult {
-  readonly atUs: number;
-  readonly over: boolean;
 }
 
 /**
@@ -53,12 +46,20 @@ const ESTIMATE_US = 5_000;
 const SLICE_MS = 60;
 /** How far *Skip ahead* moves the time while the task of a step is still to be done. */
 const SKIP_US = 300_000;
+/** The actions that do something to the cluster. */
+const COMMANDS: ReadonlySet<Action['type']> = new Set([
+  'commandGiven',
+  'commandsWritten',
+  'gestureDone',
+  'partitionConfirmed',
+]);
 const NOT_FETCHED = 'This lesson could not be loaded. Are you offline?';
 const unknownLesson = (name: string): string =>
   `There is no lesson named “${name.slice(0, 40)}”. Choose one of these.`;
 
-export class LessonRunner {
-  readonly #host: LessonHost;
+export class LessonController implements Controller {
+  readonly #store: Store;
+  readonly #run: Run;
   #progress: LessonProgress = { ...NO_PROGRESS, ...syncResults() };
   /** The scenario as its author wrote it, and in canonical form. */
   #scenario = { text: '', canonical: '' };
@@ -78,22 +79,74 @@ export class LessonRunner {
   #followedText = '';
   #events: StepEvents | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** Called when `#goTo` has arrived or was stopped. */
+  #arrived = () => {};
+  /** Counts the lessons that were opened or left. A download or a link belongs to one of them. */
+  #visits = 0;
 
-  constructor(host: LessonHost) {
-    this.#host = host;
+  constructor(store: Store, run: Run) {
+    this.#store = store;
+    this.#run = run;
     this.#update({});
   }
 
+  handle(action: Action): void {
+    if (action.type === 'lessonCommanded') this.#do(action.command);
+    else if (COMMANDS.has(action.type)) this.#commanded();
+  }
+
+  leave(): void {
+    this.#visits += 1;
+    this.#stopFastForward();
+    this.#arrived();
+    this.#pause();
+  }
+
+  link(session: Session): ModeLink | null {
+    const { isOriginalRun, isChanged, step } = this.#progress;
+    if (positionOf(this.#progress) === null) return null;
+    const isSolved = this.#ownText !== this.#scenario.canonical;
+    const needsRun = isSolved || isChanged || !isOriginalRun;
+    const history = {
+      beganUs: needsRun ? (this.#starts[step]?.frame.atUs ?? 0) : null,
+      solution:
+        isSolved && isOriginalRun ? differenceOf(this.#run.engine, session.text(), this.#ownText) : null,
+    };
+    return { needsRun, history, implied: impliedBy(this.#progress, this.#store.state.scene) };
+  }
+
+  /** Goes through the lesson up to the link's step, so that *Back* works. That earns no results. */
+  async restore({ mode, history }: StatedScene, text: string | undefined): Promise<Field<unknown>[]> {
+    if (mode?.type !== 'lesson' || !(await this.#open(mode.name, true)) || !this.#progress.lesson) return [];
+    const { step, screen, isJustDone, chosen, explained, missing } = fitPosition(mode, this.#progress.lesson);
+    const { beganUs = null, solution } = history ?? {};
+    const solved = text && solution ? withDifference(this.#run.engine, text, solution) : null;
+    if (solution && !solved) missing.push(FIELDS.history.solution);
+    const visit = this.#visits;
+    await new Promise<void>((resolve) => {
+      this.#arrived = resolve;
+      this.#goTo(solved ? Math.max(0, step - 1) : step);
+    });
+    if (visit !== this.#visits) return [];
+    if (solved) this.#startWith(solved, beganUs ?? 0, step);
+    this.#enter(this.#progress.step, screen, isJustDone);
+    const quiz = this.#quiz;
+    if (quiz) for (const option of chosen) this.#update({ chosen: quiz.choose(option) });
+    if (quiz && explained) this.#explain(quiz.resume(explained), true);
+    if (text && beganUs !== null) this.#show(text, this.#progress.atUs);
+    this.#run.moved();
+    this.#update({ isRestoring: false });
+    return missing;
+  }
+
   /** Carries out what the reader asks of the lesson. */
-  do(command: LessonCommand): void {
+  #do(command: LessonCommand): void {
+    if (this.#progress.isRestoring && command.type !== 'open') return;
     this.#stopFastForward();
     switch (command.type) {
       case 'open':
         if (this.#canResume(command.name)) this.#restartStep();
         else void this.#open(command.name);
-        break;
-      case 'leave':
-        this.#pause();
         break;
       case 'next':
         this.#next();
@@ -191,54 +244,59 @@ export class LessonRunner {
   }
 
   /** Called after a command for the cluster. If the step has a task, playback starts and shows the consequences. */
-  commanded(): void {
-    const session = this.#host.session();
+  #commanded(): void {
+    const session = this.#run.session;
     this.#steering = 'reader';
-    if (this.#host.state().selection !== null) this.#closeMenu();
+    if (this.#store.state.scene.selection !== null) this.#closeMenu();
     if (!session || !this.#goalOf()?.isTask) return;
     this.#update({ slowUntilUs: session.atUs() + SLOW_PART_US });
-    if (!prefersReducedMotion() && !this.#host.state().playing) this.#host.dispatch({ type: 'playToggled' });
+    if (!this.#store.state.prefersStill && !this.#store.state.scene.playing)
+      this.#store.apply({ type: 'playToggled' });
   }
 
   #update(change: Partial<LessonProgress>): void {
     this.#progress = { ...this.#progress, ...change };
-    this.#host.dispatch({ type: 'lessonProgressChanged', progress: this.#progress });
+    this.#store.apply({
+      type: 'lessonProgressChanged',
+      progress: this.#progress,
+      mode: positionOf(this.#progress),
+    });
   }
 
   /** Whether the reader is in the middle of this lesson, or has left it there. */
   #canResume(wanted: string): boolean {
-    const { name, lesson, step, isOriginalRun } = this.#progress;
-    return name === wanted && isOriginalRun && step < (lesson?.steps.length ?? 0) - 1;
+    const { name, lesson, step, isRestoring } = this.#progress;
+    return name === wanted && !isRestoring && this.#isLessonRun() && step < (lesson?.steps.length ?? 0) - 1;
   }
 
-  async #open(name: string): Promise<void> {
-    this.#update({ name, lesson: null, step: 0, error: null });
-    try {
-      const { lesson, scenario } = await fetchLesson(name);
-      if (this.#host.state().lesson !== name) return; // the reader has left, or has opened another lesson
-      this.#pause();
-      this.#host.dispatch({ type: 'scenarioApplied', text: scenario });
-      const session = this.#host.session();
-      this.#ownText = session?.text() ?? '';
-      this.#scenario = { text: scenario, canonical: this.#ownText };
-      this.#starts = [];
-      this.#quizzes = new Map();
-      this.#update({ lesson, isOriginalRun: true });
-      if (session === null) return;
-      session.seek(lesson.fromUs);
-      this.#start(session, 0);
-      this.#host.moved(session);
-    } catch {
-      if (this.#host.state().lesson !== name) return;
-      const exists = LESSONS.some((lesson) => lesson.name === name);
-      this.#update({ name: null, error: exists ? NOT_FETCHED : unknownLesson(name) });
-      this.#host.dispatch({ type: 'lessonCommanded', command: { type: 'leave' } });
-      this.#host.dispatch({ type: 'lessonsToggled' });
+  /** Returns false if the lesson cannot be loaded, or the reader has gone elsewhere meanwhile. */
+  async #open(name: string, isRestoring = false): Promise<boolean> {
+    this.leave();
+    const visit = this.#visits;
+    this.#update({ name, lesson: null, step: 0, error: null, isRestoring });
+    const { lesson, scenario } = (await fetchLesson(name).catch(() => null)) ?? {};
+    if (visit !== this.#visits) return false;
+    if (!lesson || !scenario) {
+      const exists = LESSONS.some((one) => one.name === name);
+      this.#update({ name: null, error: exists ? NOT_FETCHED : unknownLesson(name), isRestoring: false });
+      this.#store.apply({ type: 'modeLeft' });
+      this.#store.apply(SHOW_LESSONS);
+      return false;
     }
+    this.#run.open(scenario, { isLesson: true });
+    this.#ownText = this.#run.text;
+    this.#scenario = { text: scenario, canonical: this.#ownText };
+    this.#starts = [];
+    this.#quizzes = new Map();
+    this.#update({ lesson, isOriginalRun: true });
+    this.#run.session?.seek(lesson.fromUs);
+    if (this.#run.session) this.#start(this.#run.session, 0);
+    this.#reportMove();
+    return true;
   }
 
   /** Whether the page runs the lesson's scenario, perhaps with commands of the reader. */
-  #isLessonRun(session = this.#host.session()): boolean {
+  #isLessonRun(session = this.#run.session): boolean {
     const first = this.#starts[0]?.frame;
     const { title, seed } = session?.frame(1, 0) ?? {};
     return first !== undefined && title === first.title && seed === first.seed;
@@ -249,7 +307,7 @@ export class LessonRunner {
   }
 
   get #phase(): LessonPhase | null {
-    return lessonPhase(this.#host.state());
+    return lessonPhase(this.#store.state);
   }
 
   /** The question of the current step, if it has one. */
@@ -257,10 +315,9 @@ export class LessonRunner {
     return this.#quizzes.get(this.#progress.step);
   }
 
-  /** The condition of the current step, while the lesson is open and shows its own scenario. */
+  /** The condition of the current step, while the page shows its own scenario. */
   #goalOf(): Goal | null {
-    const isOpen = this.#host.state().lesson !== null;
-    return isOpen && this.#progress.isOriginalRun ? (this.#step?.goal ?? null) : null;
+    return this.#progress.isOriginalRun ? (this.#step?.goal ?? null) : null;
   }
 
   /** Starts a step at the playhead, and stores the place so that the reader can return to it. */
@@ -281,15 +338,15 @@ export class LessonRunner {
   /** Shows a screen of a step that the reader has reached, and moves the playhead to the moment that it describes. */
   #enter(step: number, screen: number, isJustDone = false): void {
     const { lesson, name, completed } = this.#progress;
-    const [start, session] = [this.#starts[step], this.#host.session()];
+    const [start, session] = [this.#starts[step], this.#run.session];
     if (!start || !session || !lesson || name === null) return;
     this.#events = null;
     this.#checkedUs = start.frame.atUs;
     this.#steering = 'reader';
     this.#trialText = null;
-    if (step === lesson.steps.length - 1 && !completed.includes(name)) {
+    if (step === lesson.steps.length - 1 && !completed.includes(name) && !this.#progress.isRestoring) {
       this.#update(syncResults(this.#progress, { completed: [name] }));
-      if (!this.#host.state().isEmbedded) requestPersistence(); // an embed must not prompt on another site
+      if (!this.#store.state.isEmbedded) requestPersistence(); // an embed must not prompt on another site
     }
     // A question about a replay shows the moment at which the replay will begin.
     const asks = !isJustDone && screen === this.#lastScreenOf(step);
@@ -310,7 +367,7 @@ export class LessonRunner {
       reminders: 0,
       verdict: null,
     });
-    this.#host.dispatch({ type: 'windowMoved', ...windowBefore(this.#host.state().window, atUs) });
+    this.#store.apply({ type: 'windowMoved', ...windowBefore(this.#store.state.scene.window, atUs) });
   }
 
   #lastScreenOf(step: number): number {
@@ -327,7 +384,7 @@ export class LessonRunner {
 
   /** On the stage, an open menu would cover what happens. */
   #closeMenu(): void {
-    if (isLessonOnStage(this.#host.state())) this.#host.dispatch({ type: 'selectionCleared' });
+    if (isLessonOnStage(this.#store.state)) this.#store.apply({ type: 'selectionCleared' });
   }
 
   /** Compares the run on the page with the lesson's own run. */
@@ -371,7 +428,7 @@ export class LessonRunner {
   /** Goes on by one screen. After the last screen of a step, time runs to the next step. */
   #next(): void {
     const { lesson, step, screen, verdict } = this.#progress;
-    const [phase, session] = [this.#phase, this.#host.session()];
+    const [phase, session] = [this.#phase, this.#run.session];
     if (phase === null || phase === 'end' || !session || !lesson) return;
     const hasMore = screen < this.#lastScreenOf(step) || step === lesson.steps.length - 1;
     if (verdict) this.#goOnAfter(verdict);
@@ -381,10 +438,10 @@ export class LessonRunner {
     else if (this.#goalOf() !== null) this.#runOn();
     else {
       this.#start(session, step + 1); // no time passes between these two steps
-      this.#host.moved(session);
+      this.#reportMove();
     }
     if (this.#phase === 'end' && lesson.endsInLogs !== null)
-      this.#host.dispatch({ type: 'logsAsked', logs: lesson.endsInLogs });
+      this.#store.dispatch({ type: 'logsAsked', logs: lesson.endsInLogs });
   }
 
   #choose(option: string): void {
@@ -412,7 +469,7 @@ export class LessonRunner {
   }
 
   /** Shows the trial of the option that a verdict is about. It is played, unless the page is at its end already. */
-  #explain(verdict: QuizVerdict, skips = prefersReducedMotion()): void {
+  #explain(verdict: QuizVerdict, skips = this.#store.state.prefersStill): void {
     const [trial, { atUs }] = [this.#quiz?.trialOf(verdict.about), this.#progress];
     if (!trial) return;
     const isThere = this.#phase === 'verdict' && trial.text === this.#trialText;
@@ -420,17 +477,16 @@ export class LessonRunner {
     this.#trialText = trial.text;
     this.#update({ verdict, slowUntilUs: trial.endUs, removed: trial.removed });
     this.#show(trial.text, plays ? atUs : trial.endUs);
-    const session = this.#host.session();
-    if (session) this.#host.moved(session);
-    this.#host.dispatch({ type: 'windowMoved', ...windowBefore(this.#host.state().window, trial.endUs) });
-    if (plays) this.#host.dispatch({ type: 'playToggled' });
+    this.#reportMove();
+    this.#store.apply({ type: 'windowMoved', ...windowBefore(this.#store.state.scene.window, trial.endUs) });
+    if (plays) this.#store.apply({ type: 'playToggled' });
   }
 
   /** Goes on to the end of a trial, to the next option to explain, or to the next step. */
   #goOnAfter(verdict: QuizVerdict): void {
     const [quiz, phase, [following]] = [this.#quiz, this.#phase, verdict.ahead];
-    if (phase === 'running' && !this.#host.state().playing && !prefersReducedMotion())
-      this.#host.dispatch({ type: 'playToggled' });
+    if (phase === 'running' && !this.#store.state.scene.playing && !this.#store.state.prefersStill)
+      this.#store.apply({ type: 'playToggled' });
     else if (phase !== 'verdict') this.#explain(verdict, true);
     else if (quiz && following !== undefined) this.#explain(quiz.turnTo(verdict, following));
     else if (quiz) this.#leaveQuestion(quiz);
@@ -439,19 +495,23 @@ export class LessonRunner {
   /** Starts the step after a question, in the lesson's own run. */
   #leaveQuestion(quiz: Quiz): void {
     this.#trialText = null;
-    this.#ownText = this.#scenario.canonical; // all tasks are still to come
-    this.#show(this.#ownText, quiz.nextStepUs());
-    const session = this.#host.session();
-    if (!session) return;
-    this.#start(session, this.#progress.step + 1);
-    this.#host.moved(session);
+    this.#startWith(this.#scenario.canonical, quiz.nextStepUs(), this.#progress.step + 1); // all tasks are still to come
+    this.#reportMove();
+  }
+
+  /** Makes this the lesson's own run, and starts a step in it. */
+  #startWith(text: string, atUs: number, step: number): void {
+    this.#ownText = text;
+    this.#show(text, atUs);
+    if (this.#run.session) this.#start(this.#run.session, step);
   }
 
   /** Goes back by one screen, or to the current one if anything has happened since it appeared. */
   #back(): void {
     const { step, screen, atUs, isChanged, verdict } = this.#progress;
-    const state = this.#host.state();
-    const hasLeft = verdict !== null || isChanged || state.playing || Math.abs(state.atUs - atUs) > 1;
+    const state = this.#store.state;
+    const hasLeft =
+      verdict !== null || isChanged || state.scene.playing || Math.abs(state.scene.atUs - atUs) > 1;
     if (hasLeft) this.#restartStep();
     else if (screen > 0) this.#returnTo(step, screen - 1);
     else if (step > 0) this.#returnTo(step - 1, this.#lastScreenOf(step - 1));
@@ -461,10 +521,14 @@ export class LessonRunner {
   #goTo(wanted: number): void {
     const { step, lesson } = this.#progress;
     this.#returnTo(Math.min(step, wanted), 0);
-    const session = this.#host.session();
-    if (!session || !lesson || step >= Math.min(wanted, lesson.steps.length - 1)) return;
+    const session = this.#run.session;
+    if (!session || !lesson || step >= Math.min(wanted, lesson.steps.length - 1)) {
+      this.#arrived();
+      return;
+    }
     const goOn = () => {
       if (this.#progress.step > step) this.#timer = setTimeout(() => this.#goTo(wanted));
+      else this.#arrived();
     };
     if (this.#quiz) this.#leaveQuestion(this.#quiz);
     else if (this.#goalOf() === null) this.#start(session, step + 1);
@@ -475,19 +539,22 @@ export class LessonRunner {
 
   /** Plays on to the end of the step. If playback runs already, or the reader prefers reduced motion, jumps there. */
   #runOn(): void {
-    const { playing, atUs } = this.#host.state();
+    const { playing, atUs } = this.#store.state.scene;
     const waitsForReader = this.#step?.goal?.isTask && this.#steering === 'reader';
-    if (!playing && !prefersReducedMotion()) this.#host.dispatch({ type: 'playToggled' });
+    if (!playing && !this.#store.state.prefersStill) this.#store.apply({ type: 'playToggled' });
     else this.#fastForward(waitsForReader ? atUs + SKIP_US : Number.MAX_SAFE_INTEGER);
   }
 
   /** Simulates as fast as possible until the step's condition holds, at most up to a time. */
   #fastForward(toUs: number, then?: () => void): void {
-    const session = this.#host.session();
-    if (session === null || this.#goalOf() === null) return;
+    const session = this.#run.session;
+    if (session === null || this.#goalOf() === null) {
+      then?.();
+      return;
+    }
     if (!this.#progress.isSearching) this.#update({ isSearching: true });
     const came = this.play(session, toUs, SLICE_MS);
-    this.#host.moved(session);
+    this.#reportMove();
     if (came === null || came.over || came.atUs >= toUs) {
       this.#stopFastForward();
       then?.();
@@ -510,8 +577,7 @@ export class LessonRunner {
     this.#starts = this.#starts.slice(0, step + 1);
     this.#show(this.#ownText, start.atUs);
     this.#enter(step, screen);
-    const session = this.#host.session();
-    if (session) this.#host.moved(session);
+    this.#reportMove();
   }
 
   /** Returns to the current screen, without anything that the reader did since. */
@@ -524,20 +590,27 @@ export class LessonRunner {
   /** Shows a run of the lesson's scenario at a time. */
   #show(text: string, atUs: number): void {
     this.#pause();
-    const shown = this.#host.session()?.text() ?? '';
+    const shown = this.#run.session?.text() ?? '';
     if (!this.#isLessonRun() || Number.isFinite(firstDifferenceUs(shown, text))) {
       const { canonical, text: written } = this.#scenario;
-      this.#host.dispatch({ type: 'scenarioApplied', text: text === canonical ? written : text });
+      this.#run.open(text === canonical ? written : text, { isLesson: true });
     }
-    this.#host.session()?.seek(atUs);
+    const { session } = this.#run;
+    session?.seek(atUs);
+    if (session) this.#compare(session);
   }
 
   /** Presses a button of a task, and shows what follows. */
   #press(offered: OfferedCommand): void {
     const { step } = this.#progress;
     if (offered.replayFromUs !== null) this.#replay(offered.line, offered.replayFromUs);
-    else this.#host.dispatch({ type: 'commandsWritten', lines: offered.line });
-    if (this.#progress.step === step && !this.#host.state().playing) this.#runOn();
+    else {
+      this.#store.apply({ type: 'commandsWritten', lines: offered.line });
+      this.#run.session?.command(offered.line);
+      this.#reportMove();
+      this.#commanded();
+    }
+    if (this.#progress.step === step && !this.#store.state.scene.playing) this.#runOn();
   }
 
   /** Returns to a moment of the lesson's run, with a command that changes the run there. */
@@ -547,8 +620,7 @@ export class LessonRunner {
     this.#show(withCommands(start.text, fromUs, line), fromUs);
     this.#steering = 'replay';
     this.#update({ slowUntilUs: null });
-    const session = this.#host.session();
-    if (session) this.#host.moved(session);
+    this.#reportMove();
   }
 
   /** Begins the step's task anew, and takes it over from the reader. Returns whether time has to run to complete it. */
@@ -556,13 +628,13 @@ export class LessonRunner {
     const goal = this.#goalOf();
     if (!goal?.isTask) return false;
     this.#restartStep();
-    const [session, first] = [this.#host.session(), goal.buttons[0]];
+    const [session, first] = [this.#run.session, goal.buttons[0]];
     if (first && first.replayFromUs !== null) this.#replay(first.command, first.replayFromUs);
     else if (session) {
       this.#steering = 'help';
       this.#helper = new TaskHelper();
       this.#giveNextCommand(session, goal);
-      this.#host.moved(session);
+      this.#reportMove();
     }
     return this.#goalOf() === goal;
   }
@@ -574,15 +646,12 @@ export class LessonRunner {
     this.#compare(session);
   }
 
+  #reportMove(): void {
+    this.#run.moved();
+    if (this.#run.session) this.moved(this.#run.session);
+  }
+
   #pause(): void {
-    this.#host.dispatch({ type: 'paused' });
+    this.#store.apply({ type: 'paused' });
   }
 }
-
-/** Moves the window of the space-time diagram, so that most of it shows the time before a moment. */
-function windowBefore({ fromUs, toUs }: State['window'], atUs: number): State['window'] {
-  return { fromUs: atUs - 0.8 * (toUs - fromUs), toUs: atUs + 0.2 * (toUs - fromUs) };
-}
-
-/** Whether the reader prefers reduced motion. Then nothing plays by itself. */
-const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;

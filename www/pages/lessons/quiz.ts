@@ -48,6 +48,13 @@ export class Quiz {
     return this.#verdict('told', []);
   }
 
+  /** The verdict of a link, which has come as far as this option. Its reader has seen the answer, so it earns no point. */
+  resume(about: string): QuizVerdict {
+    this.#firstResult = 'told';
+    const verdict = this.#chosen.length > 0 ? this.judge() : this.tell();
+    return this.turnTo({ ...verdict, ahead: verdict.ahead.slice(verdict.ahead.indexOf(about) + 1) }, about);
+  }
+
   /** The same verdict, about another option. */
   turnTo(verdict: QuizVerdict, about: string): QuizVerdict {
     const { endUs = verdict.endUs } = this.trialOf(about) ?? {};

@@ -25,9 +25,3 @@ function textOf(node: Node): string {
   if (node.nodeName === 'BR') return '\n';
   return node instanceof Text ? node.data : Array.from(node.childNodes, textOf).join('');
 }
-
-/** The time in an attribute: `600ms`, `1.5s`, or a number of milliseconds. `null` if it is none. */
-export function microseconds(written: string): number | null {
-  const [, number, unit] = /^\s*(\d+(?:\.\d+)?)\s*(ms|s)?\s*$/.exec(written) ?? [];
-  return number === undefined ? null : Math.round(Number(number) * (unit === 's' ? 1_000_000 : 1000));
-}

@@ -1,14 +1,7 @@
 // The element <raft-playground>: its life cycle, and the loop from an action over the new state to the next rendering.
 //
-// Attributes (docs/EMBEDDING.md has them all):
-//   scenario, src, link   what to run: a built-in scenario, the address of a text, or a link; otherwise the text between the tags
-//   linked                runs what the page's address links to, and keeps the address a link to the current run
-//   at                    the time at which to begin, such as `600ms`
-//   playing, speed        starts playback as soon as the element is visible, unless the reader prefers reduced motion
-//   view, controls        shows one view alone; `all`, `explore`, `time`, `play` or `none` of the controls around it
-//   lesson, edit          opens a lesson, or the editor
-//   logs, ask             opens *Ask the logs* with these logs, and asks the reader first
-//   theme                 `light` or `dark`; otherwise the system's setting
+// Each field of the scene is an attribute (scene/fields.ts). docs/EMBEDDING.md has the others. `linked` is for the playground's own page:
+// it opens the page's URL, and keeps that a link to what it shows.
 // The engine loads when the element becomes visible.
 
 import { html, render, type TemplateResult } from 'lit-html';
@@ -24,29 +17,28 @@ import {
   unreadableScenario,
   WORKBENCH,
 } from '../../panels/page.ts';
-import {
-  DEFAULT_SCENARIO,
-  OPENING,
-  SCENARIO_NOT_LOADED,
-  scenarioText,
-  unknownScenario,
-} from '../../scenario/catalog.ts';
-import { fetchText } from '../../scenario/fetch-text.ts';
 import { hasReads } from '../../scenario/read-modes.ts';
+import type { Scene } from '../../scene/scene.ts';
+import { readScene } from '../../scene/scene.ts';
+import { speedAt } from '../../scene/speed.ts';
+import type { SceneLink } from '../../scene/url.ts';
 import { Player } from '../../shell/playback.ts';
-import type { Action } from '../../state/actions.ts';
-import { layoutFor, parseChrome, parseView } from '../../state/layout.ts';
+import type { Action, Report } from '../../state/actions.ts';
+import { layoutFor } from '../../state/layout.ts';
 import { lessonPace } from '../../state/lesson.ts';
-import { HINT_COUNT, INITIAL_STATE, SPEEDS, type State, speedOf } from '../../state/state.ts';
-import { update } from '../../state/update.ts';
+import { playsAnswer, type State } from '../../state/state.ts';
 import { isCatchingUp, type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import { sheets } from '../../style/sheets.ts';
 import { helpers } from '../run/helpers.ts';
+import { Store } from '../run/store.ts';
 import { Announcer } from './announcer.ts';
 import { earlyPresses } from './early-presses.ts';
 import { Effects } from './effects.ts';
-import { FIRST_PICTURE, microseconds, ownText } from './element-content.ts';
-import { hasReadHints, prefersWorkbench, rememberWorkbench } from './memory.ts';
+import { FIRST_PICTURE } from './element-content.ts';
+import { openPasted } from './files.ts';
+import { hasReadHints, rememberWorkbench } from './memory.ts';
+import { openingOf, sceneAttributes } from './opening.ts';
+import { Places } from './places.ts';
 import { belongsToFocus, shortcut } from './shortcuts.ts';
 
 /** Events that can bring a scenario from outside the page. */
@@ -58,12 +50,7 @@ const SCENARIO_EVENTS = ['dragover', 'drop', 'paste'];
  */
 const RENDER_BEFORE = ['keydown', 'pointerdown', 'click', 'blur', 'submit'];
 
-/** Attributes that say what to show. Without them, a lesson and a link, a new visitor sees the stage. */
-const NAMED = ['scenario', 'src', 'edit', 'view'];
-
 export class RaftPlayground extends HTMLElement {
-  static readonly observedAttributes: readonly string[] = ['view', 'controls', 'speed'];
-
   /** Whether the element is part of another page, which has its own title and landmarks. */
   protected readonly guest: boolean = false;
   readonly #root = document.createElement('div');
@@ -77,22 +64,20 @@ export class RaftPlayground extends HTMLElement {
     this.#visibilityChanged(entries.some(({ isIntersecting }) => isIntersecting)),
   );
 
-  #state: State = INITIAL_STATE;
+  readonly #store = new Store();
+  #places: Places | null = null;
+  #isReopening = false;
   #effects: Effects | null = null;
   #builder: ViewModelBuilder | null = null;
   #viewModel: ViewModel | null = null;
   #requestedFrame: number | null = null;
   #isRendering = false;
   #isVisible = false;
-  /** Whether the first scenario is open. */
-  #isOpen = false;
   /** Resolves when the engine has loaded and the first scenario is open. `null` until the element becomes visible. */
   #loading: Promise<void> | null = null;
   /** Whether the reader did anything since the last rendering. Otherwise only time has passed, and little has to be rendered. */
   #acted = true;
   #scrolledToEvent = '';
-  /** What had the focus before the open menu of the stage. */
-  #menuOpener: Element | null = null;
   #wasAsking = false;
 
   constructor() {
@@ -109,12 +94,15 @@ export class RaftPlayground extends HTMLElement {
     for (const type of RENDER_BEFORE)
       this.#root.addEventListener(type, this.#renderActions, { capture: true });
     this.addEventListener('keydown', this.#keyPressed);
+    // Safari does not focus a clicked button, but the nearest element that can take the focus. The keys need it inside.
+    this.#root.tabIndex = -1;
+    this.#store.subscribe((change) => this.#changed(change));
     this.#player = new Player({
       tick: (atUs) => {
         this.#requestedFrame ??= 0; // renders in this frame, because a new request would wait for the next one
         // A reader who has chosen a speed wants to see time pass.
-        const restUs = (this.#state.hasOwnSpeed ? null : this.#viewModel?.story?.restUs) ?? Infinity;
-        this.#dispatch({ type: 'ticked', atUs: Math.min(atUs, restUs), rests: atUs >= restUs });
+        const restUs = this.state.scene.speed === null ? (this.#viewModel?.story?.restUs ?? null) : null;
+        this.act({ type: 'ticked', atUs, restUs });
         this.#render();
       },
       requestFrame: (callback) => requestAnimationFrame(callback),
@@ -133,22 +121,11 @@ export class RaftPlayground extends HTMLElement {
     if (this.hasAttribute('linked'))
       for (const type of SCENARIO_EVENTS) window.addEventListener(type, this.#scenarioReceived);
     const { guest } = this;
-    const nextHint = guest || this.inert || hasReadHints() ? HINT_COUNT : this.#state.nextHint;
-    this.#state = {
-      ...this.#state,
-      nextHint,
-      isEmbedded: guest,
-      home: guest ? '' : (this.getAttribute('home') ?? ''), // a guest has no pages of its own
-      prefersStill: matchMedia('(prefers-reduced-motion: reduce)').matches,
-    };
+    const home = guest ? '' : (this.getAttribute('home') ?? ''); // a guest has no pages of its own
+    const prefersStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    this.#store.apply({ type: 'hostChanged', host: { isEmbedded: guest, home, prefersStill } });
+    if (guest || this.inert || hasReadHints()) this.#store.apply({ type: 'hintsSkipped' });
     this.#render();
-  }
-
-  attributeChangedCallback(name: string, _: string | null, value: string | null): void {
-    if (name === 'view') this.#dispatch({ type: 'viewChosen', view: parseView(value) });
-    else if (name === 'controls') this.#dispatch({ type: 'chromeChosen', chrome: parseChrome(value) });
-    else if (name === 'speed')
-      this.#dispatch({ type: 'speedChanged', speed: value === null ? null : speedOf(value) });
   }
 
   disconnectedCallback(): void {
@@ -166,113 +143,63 @@ export class RaftPlayground extends HTMLElement {
 
   async #load(): Promise<void> {
     try {
-      const asksOnStage = this.hasAttribute('logs') && !this.hasAttribute('view');
-      if (asksOnStage || this.#isFirstVisit()) this.#dispatch({ type: 'viewChosen', view: 'stage' });
-      const isOnStage = this.#state.soloView === 'stage';
-      const [loaded] = await Promise.all([engine(), isOnStage ? null : WORKBENCH.load()]);
-      this.#effects = new Effects(loaded, this.#dispatch);
-      this.#dispatch({ type: 'engineLoaded' });
-      await this.#openFirst();
-      this.#isOpen = true;
-      if (this.hasAttribute('linked')) this.#effects.places.listen();
-      if (this.#link() !== '') this.#follow();
-      if (this.#state.soloView === 'stage' && this.#state.chrome !== 'play') PARTS.menu.request();
+      const opening = openingOf(this);
+      const needsWorkbench = opening.attributes?.get('view') !== 'stage' && !this.hasAttribute('logs');
+      const [loaded] = await Promise.all([engine(), needsWorkbench && WORKBENCH.load().catch(() => {})]);
+      this.#effects = new Effects(loaded, this.#store);
+      if (this.hasAttribute('linked')) this.#places = new Places(this.#store, this.#effects);
+      await this.#open({});
+      if (opening.url.fragment !== '') this.#places?.follow();
+      if (this.state.scene.view === 'stage' && this.state.scene.controls !== 'play') PARTS.menu.request();
     } catch (thrown) {
       console.error(thrown);
-      this.#dispatch({ type: 'engineBroke', message: String(thrown) });
+      this.#store.apply({ type: 'engineBroke', message: String(thrown) });
     }
   }
 
-  /** The link to open first: the attribute `link`, or the page's address. */
-  #link(): string {
-    const follows = this.hasAttribute('linked') && !this.getAttribute('lesson');
-    return this.getAttribute('link') ?? (follows ? location.hash.slice(1) : '');
+  async #open(kept: Partial<Scene>): Promise<void> {
+    this.#store.apply({
+      type: 'hostChanged',
+      host: { isQuestionSet: this.guest && this.hasAttribute('logs') },
+    });
+    this.#store.apply({ type: 'sceneChanged', changes: { controls: this.chosenControls() } });
+    await this.#effects?.opener.open({ ...openingOf(this), kept });
   }
 
-  /** Whether a visitor opens the playground itself, without a link, and did not use the workbench last time. */
-  #isFirstVisit(): boolean {
-    const isNamed =
-      this.#link() !== '' || this.getAttribute('lesson') || NAMED.some((name) => this.hasAttribute(name));
-    return this.hasAttribute('linked') && !isNamed && !prefersWorkbench();
+  protected chosenControls(): Scene['controls'] {
+    return readScene(sceneAttributes(this)).stated.controls ?? 'all';
   }
 
-  async #openFirst(): Promise<void> {
-    const link = this.#link();
-    const restsAtLink = link !== '' && (await this.#effects?.places.open(link));
-    if (link === '') await this.#openUnlinked();
-    const atUs = microseconds(this.getAttribute('at') ?? '');
-    if (atUs !== null) this.#dispatch({ type: 'scrubbed', atUs });
-    if (this.hasAttribute('edit')) this.#dispatch({ type: 'editorToggled' });
-    const lesson = this.getAttribute('lesson');
-    if (lesson) this.#dispatch({ type: 'lessonCommanded', command: { type: 'open', name: lesson } });
-    else if (lesson === '') this.#dispatch({ type: 'lessonsToggled' });
-    const logs = this.getAttribute('logs');
-    this.#state = { ...this.#state, isQuestionSet: this.guest && logs !== null };
-    if (logs !== null) this.#dispatch({ type: 'logsAsked', logs, ask: this.getAttribute('ask') });
-    const isStill = restsAtLink || lesson !== null || logs !== null || this.#state.prefersStill;
-    if (this.hasAttribute('playing') && !isStill) this.#dispatch({ type: 'playToggled' });
-  }
-
-  async #openUnlinked(): Promise<void> {
-    const own = ownText(this);
-    const src = this.getAttribute('src');
-    if (own !== '') this.#dispatch({ type: 'scenarioApplied', text: own });
-    else if (src !== null) await this.#openFrom(src);
-    else
-      await this.#openNamed(
-        this.getAttribute('scenario') || (this.#isFirstVisit() ? OPENING : DEFAULT_SCENARIO),
-      );
-  }
-
-  /** Opens the scenario at an address. If it cannot be fetched, opens the first built-in scenario and says why. */
-  async #openFrom(address: string): Promise<void> {
-    try {
-      this.#dispatch({
-        type: 'scenarioApplied',
-        text: await fetchText(address),
-      });
-    } catch (thrown) {
-      await this.#openNamed(DEFAULT_SCENARIO);
-      this.#dispatch({ type: 'commandRefused', message: (thrown as Error).message });
-    }
-  }
-
-  /** Opens a built-in scenario. If it does not exist or cannot be fetched, opens the first one and says why. */
-  async #openNamed(name: string): Promise<void> {
-    const text = await scenarioText(name).catch(() => undefined);
-    this.#dispatch({ type: 'presetChosen', name: text ? name : DEFAULT_SCENARIO });
-    if (!text)
-      this.#dispatch({
-        type: 'commandRefused',
-        message: text === null ? unknownScenario(name) : SCENARIO_NOT_LOADED,
-      });
-  }
-
-  readonly #dispatch = (action: Action): void => {
-    this.#state = update(this.#state, action);
-    if (action.type === 'viewChosen' && this.hasAttribute('linked'))
-      rememberWorkbench(action.view !== 'stage');
-    if (action.type === 'restartRequested' && this.#effects === null) void this.#load();
-    this.#effects?.perform(action, this.#state);
-    if (action.type !== 'ticked' && action.type !== 'playheadMoved') this.#acted = true;
+  #changed(change: Action | Report): void {
+    if (change.type === 'viewChosen' && this.hasAttribute('linked'))
+      rememberWorkbench(change.view !== 'stage');
+    if (change.type === 'restartRequested' && this.#effects === null) void this.#load();
+    if (change.type !== 'ticked' && change.type !== 'playheadMoved') this.#acted = true;
     this.#requestRender();
-  };
-
-  /** Changes the playground as a reader would. The embedded element uses it for its page. */
-  protected act(action: Action): void {
-    this.#dispatch(action);
   }
+
+  protected get state(): State {
+    return this.#store.state;
+  }
+
+  /** The link to what the playground shows; `null` while it loads. */
+  protected currentLink(): SceneLink | null {
+    return this.#effects?.link()?.() ?? null;
+  }
+
+  /** Changes the playground as a reader would. */
+  protected readonly act = this.#store.dispatch;
 
   /** Like {@link act}, for what the reader does outside the element. */
   protected async actForReader(action: Action): Promise<void> {
     await this.ready();
     this.#readerActed();
-    this.#dispatch(action);
+    this.act(action);
   }
 
   /** Writes the run and its moment into the address, so that *Back* returns here. */
   protected async leave(): Promise<void> {
-    await this.#effects?.places.leave();
+    await this.#places?.leave();
   }
 
   /** Loads the playground even if it is out of sight. Resolves when its scenario is open. */
@@ -282,10 +209,15 @@ export class RaftPlayground extends HTMLElement {
   }
 
   /** Opens what the attributes name, after they have changed. */
-  protected async reopen(): Promise<void> {
-    if (this.#loading === null) return;
-    await this.#loading;
-    await this.#openFirst();
+  protected reopen(): void {
+    if (this.#effects === null || this.#isReopening) return;
+    this.#isReopening = true;
+    // A script often changes several attributes in a row.
+    this.#loading = Promise.resolve().then(() => {
+      const { mode, view, speed, playing } = this.state.scene;
+      this.#isReopening = false;
+      return this.#open(mode.type === 'play' ? { view, speed, playing } : {});
+    });
   }
 
   readonly #partSettled = (): void => {
@@ -313,7 +245,7 @@ export class RaftPlayground extends HTMLElement {
       render(this.#template(), this.#root);
       this.#rendered();
     } catch (thrown) {
-      this.#effects?.broke(thrown);
+      this.#effects?.run.broke(thrown);
     }
     this.#isRendering = false;
     this.#replaceFirstPicture();
@@ -330,71 +262,54 @@ export class RaftPlayground extends HTMLElement {
   }
 
   #buildViewModel(): ViewModel | null {
-    const session = this.#effects?.session ?? null;
+    const session = this.#effects?.run.session ?? null;
     if (session === null) {
       this.#builder = null;
       return null;
     }
     if (this.#builder?.session !== session) this.#builder = new ViewModelBuilder(session);
     if (this.#acted) this.#builder.invalidateAll();
-    return this.#builder.build(this.#state, this.#effects?.undoable ?? null);
+    return this.#builder.build(this.state, this.#effects?.run.undoable ?? null);
   }
 
   #template(): TemplateResult {
-    if (this.#state.phase === 'broken') return engineFailure(this.#state, this.#dispatch);
+    if (this.state.phase === 'broken') return engineFailure(this.state, this.act);
     if (this.#viewModel === null)
-      return this.#state.errors.length > 0
-        ? unreadableScenario(this.#state)
+      return this.state.errors.length > 0
+        ? unreadableScenario(this.state)
         : html`<slot name="first-picture">${loadingPage()}</slot>`;
-    return page(this.#viewModel, this.#state, this.#dispatch);
+    return page(this.#viewModel, this.state, this.act);
   }
 
   /** Called after each rendering. Does the work that depends on it, such as measuring and scrolling. */
   #rendered(): void {
-    const { playing, atUs, speed, hasOwnSpeed } = this.#state;
+    const { playing, atUs, speed } = this.state.scene;
     const running = playing && this.#isVisible && document.visibilityState === 'visible';
-    const pace = hasOwnSpeed ? undefined : (this.#viewModel?.story?.pace ?? lessonPace(this.#state));
-    this.#player.follow(atUs, running, pace ?? SPEEDS[speed] ?? 1);
+    const pace = speed !== null ? undefined : (this.#viewModel?.story?.pace ?? lessonPace(this.state));
+    this.#player.follow(atUs, running, pace ?? speedAt(speed));
     // Elements appear and disappear through actions, not through time. Searching for them in every frame would take a tenth of its time.
     const acted = !playing || this.#acted;
     this.#acted = false;
     if (acted) this.#observeSizes();
     if (this.#viewModel === null) return;
-    if (this.#builder) this.shown(this.#viewModel, this.#state, this.#builder);
+    if (this.#builder) this.shown(this.#viewModel, this.state, this.#builder);
     if (acted || !running) this.#compareReads(this.#viewModel);
     const { branchComparison, frame, story } = this.#viewModel;
     if (story?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
-    if (this.#state.logsView !== 'open') this.#announcer.tell(this.#viewModel, playing, performance.now());
+    if (this.state.scene.mode.type !== 'logs')
+      this.#announcer.tell(this.#viewModel, playing, performance.now());
     this.#scrollEvents();
-    const sheet = acted ? this.#root.querySelector<HTMLElement>('.sheet') : null;
-    if (sheet && !sheet.contains(this.shadowRoot?.activeElement ?? null))
-      focusFirst(sheet, 'input[type=search]');
-    if (acted) this.#focusMenu();
     this.#focusAfterQuestion();
   }
 
   /** The focus was in *Ask the logs*. It goes on to the story that plays an answer, or back to the button that opened the view. */
   #focusAfterQuestion(): void {
-    const { logsView } = this.#state;
-    const next = logsView === 'left' ? '.stage-controls .primary' : '.ask-logs';
-    if (this.#wasAsking && logsView !== 'open')
+    const isAsking = this.state.scene.mode.type === 'logs';
+    const next = playsAnswer(this.state) ? '.stage-controls .primary' : '.ask-logs';
+    if (this.#wasAsking && !isAsking)
       this.#root.querySelector<HTMLElement>(next)?.focus({ preventScroll: true });
-    this.#wasAsking = logsView === 'open';
-  }
-
-  /** Moves the focus into a menu that has just opened, and back after it has closed. */
-  #focusMenu(): void {
-    const menu = this.#root.querySelector<HTMLElement>('.stage-menu');
-    const focused = this.shadowRoot?.activeElement ?? null;
-    const isNew = this.#menuOpener === null || focused === null; // another menu can replace the one with the focus
-    if (menu !== null && isNew) {
-      this.#menuOpener ??= focused ?? this.#root;
-      focusFirst(menu, 'input');
-    } else if (menu === null && this.#menuOpener !== null) {
-      if (focused === null) (this.#menuOpener as HTMLElement | SVGElement).focus({ preventScroll: true });
-      this.#menuOpener = null;
-    }
+    this.#wasAsking = isAsking;
   }
 
   /** Called after each rendering of a run. The embedded element overrides it to send events to its page. */
@@ -414,7 +329,7 @@ export class RaftPlayground extends HTMLElement {
 
   /** Scrolls the event list to the selected event or to the playhead, but only once, so that the reader can scroll away. */
   #scrollEvents(): void {
-    const { selection, level, playing } = this.#state;
+    const { selection, level, playing } = this.state.scene;
     // During playback the list follows its own end. Measuring it in every frame would cost more than the rest of the rendering.
     const box = playing ? null : this.#root.querySelector<HTMLElement>('#events');
     const seq = selection?.type === 'event' ? selection.seq : box?.dataset.current;
@@ -448,7 +363,7 @@ export class RaftPlayground extends HTMLElement {
       if (name) size[name] = { width: Math.floor(contentRect.width), height: Math.floor(contentRect.height) };
     }
     const page = { width: this.clientWidth, height: this.clientHeight };
-    this.#dispatch({ type: 'resized', layout: layoutFor(page), page, size });
+    this.act({ type: 'resized', layout: layoutFor(page), page, size });
   }
 
   #visibilityChanged(inSight: boolean): void {
@@ -466,18 +381,14 @@ export class RaftPlayground extends HTMLElement {
     const given = data?.files[0] ?? data?.getData('text'); // empty while it is still dragged
     if (!given || (await helpers.openTrace?.(given, () => this.leave()))) return;
     await this.#loading;
-    this.#follow();
-    await this.#effects?.openPasted(given);
+    this.#places?.follow();
+    await openPasted(given, this.#store);
   };
 
-  /** After the reader's first action, the page's address becomes a link to the run. */
-  readonly #follow = (): void => {
-    if (this.#isOpen && this.hasAttribute('linked')) this.#effects?.places.follow();
-  };
-
+  /** After the reader's first action, the page's URL becomes a link to the run. */
   readonly #readerActed = (): void => {
-    this.#follow();
-    if (this.#state.chrome !== 'play')
+    this.#places?.follow();
+    if (this.state.scene.controls !== 'play')
       for (const part of [WORKBENCH, LESSON_VIEW, ...Object.values(PARTS)]) part.request();
   };
 
@@ -486,7 +397,7 @@ export class RaftPlayground extends HTMLElement {
     // If nothing has the focus, keys are shortcuts only for a playground that fills the page, not for one within an article.
     const wholePage = event.target === document.body && this.clientHeight >= window.innerHeight * 0.8;
     if (event.currentTarget !== this && !wholePage) return;
-    if (this.#state.chrome === 'play' && event.key !== ' ') return; // the other keys belong to the article
+    if (this.state.scene.controls === 'play' && event.key !== ' ') return; // the other keys belong to the article
     this.#readerActed();
     const isUsed = belongsToFocus(event) || this.#useShortcut(event);
     if (isUsed && this.guest) event.stopPropagation();
@@ -496,17 +407,11 @@ export class RaftPlayground extends HTMLElement {
     this.#renderActions();
     if (this.#viewModel === null) return false;
     const { frame, violation, story } = this.#viewModel;
-    const action = shortcut(event.key, this.#state, frame, violation, story);
+    const action = shortcut(event.key, this.state, frame, violation, story);
     if (!action) return false;
     event.preventDefault();
     const skipsText = event.repeat && action.type === 'lessonCommanded'; // the reader holds the key
-    if (!skipsText) this.#dispatch(action);
+    if (!skipsText) this.act(action);
     return true;
   }
-}
-
-/** Focuses a field of a menu or dialog, or else the whole. On a touch screen the focus in a field would open the keyboard, which covers it. */
-function focusFirst(whole: HTMLElement, field: string): void {
-  const first = matchMedia('(hover: hover)').matches ? whole.querySelector<HTMLElement>(field) : null;
-  (first ?? whole).focus({ preventScroll: true });
 }

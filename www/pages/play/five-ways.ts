@@ -7,7 +7,7 @@ import { type ReadQuestion, reasonOf } from '../../explain/read-reasons.ts';
 import { WAYS, type Way } from '../../explain/ways-to-read.ts';
 import { type Frame, ONE_BY_ONE } from '../../generated/engine.ts';
 import { askers, keysOf, questionAt, readCommands } from '../../scenario/read-question.ts';
-import type { FiveReads, StagePanels } from '../../state/stage-panels.ts';
+import type { FiveReads } from '../../state/stage-panels.ts';
 
 /** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
 const suitsASplit = (frame: Frame): boolean =>
@@ -16,7 +16,7 @@ const suitsASplit = (frame: Frame): boolean =>
 /** The five answers to a question at the playhead. The session does not change. */
 export function askFiveWays(
   session: Session,
-  wish: StagePanels['wish'],
+  wish: Partial<ReadQuestion>,
 ): Omit<FiveReads, 'played' | 'readCase' | 'canReturn'> {
   const frame = session.frame(1, 0);
   const question = questionAt(frame, wish);

@@ -1,197 +1,247 @@
-// Opens a link to a run, and tells the reader if the page does not show what its author saw.
+// Opens a run in a scene, from a URL or from attributes, and tells the reader if the page does not show what the sender saw.
 
-import { type Engine, parseScenario, type Session } from '../../engine/engine.ts';
-import { PARTS } from '../../panels/on-demand.ts';
+import { parseScenario } from '../../engine/engine.ts';
+import { prepare } from '../../engine/prepare.ts';
 import { isSameRun } from '../../scenario/captions.ts';
-import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
+import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
+import { fetchText } from '../../scenario/fetch-text.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
+import { FIRST_RELEASE, isRunOf, type LinkNotes, openLink, titleSourceOf } from '../../scenario/links.ts';
+import { FIELDS, type Field } from '../../scene/fields.ts';
 import {
-  FIRST_RELEASE,
-  isRunOf,
-  type LinkNotes,
-  type OpenedLink,
-  openLink,
-  scenarioNamed,
-  YOUR_RUN,
-} from '../../scenario/links.ts';
-import type { Action } from '../../state/actions.ts';
-import { parseView, VIEW_NAMES } from '../../state/layout.ts';
-import { linkedUs, panelActions, panelNotes } from '../../state/panel-notes.ts';
-import { DEFAULT_SPEED, INITIAL_STATE, SPEEDS, type State } from '../../state/state.ts';
+  playsByDefault,
+  readScene,
+  type Scene,
+  type SceneText,
+  type StatedScene,
+  withDefaults,
+} from '../../scene/scene.ts';
+import { fieldsIn, joinUrl, type UrlParts } from '../../scene/url.ts';
+import { problem } from '../../state/actions.ts';
+import type { Problem } from '../../state/problems.ts';
+import type { Run } from '../run/run.ts';
+import type { Store } from '../run/store.ts';
+import type { Modes } from './modes.ts';
 import { originalRun } from './original-run.ts';
+import { existsIn, restoreHistory } from './restore.ts';
 
 /** Longer links are refused without reading them. */
 const LONGEST_LINK = 4 * LONGEST_TEXT;
-/** How long the page may simulate to reach the time in a link, and how long one slice of this is. */
-const SEARCH_MS = 10_000;
-const SLICE_MS = 40;
+/** How long the page may simulate to reach the time in a link. */
+const PATIENCE_MS = 10_000;
 
-const DIFFERS = 'This run differs from the one that the author of the link saw.';
-const otherRelease = (theirs: string, ours: string): string =>
-  `This link was made with release ${theirs}. This page is release ${ours}, and runs the same scenario differently.`;
-const CHANGED = 'This link was cut off or changed, so you may not see what its author saw.';
-const TOO_LONG = 'This link is longer than a link can be. The page keeps the current run.';
-const TOO_FAR =
-  'It takes long to reach the moment of this link, so the page has stopped earlier. You can play on.';
-const NO_LINK = 'This address links to no scenario: after the #, a link begins with “raft+1”.';
+/** The scenario that runs if the URL names none. */
+export type ScenarioSource = { readonly text: string } | { readonly src: string } | { readonly name: string };
 
-/** The functions of the page that the permalink uses. */
-export interface PermalinkHost {
-  engine: Pick<Engine, 'readLink' | 'linkOf' | 'open' | 'version'>;
-  session(): Session | null;
-  state(): State;
-  dispatch(action: Action): void;
-  /** Tells the page that the playhead was moved. */
-  moved(session: Session): void;
-  /** The text of the previous run, if the page keeps it. */
-  previousText(): string | null;
-  /** Returns to the previous run, with its branches and their names. */
-  resumePrevious(): void;
+export interface Opening {
+  readonly url: UrlParts;
+  /** Without one, the current run stays. */
+  readonly source?: ScenarioSource;
+  readonly attributes?: SceneText;
+  /** What stays as it is, unless the URL or an attribute says otherwise. */
+  readonly kept?: Partial<Scene>;
+}
+
+/** The scenario of an opening, as far as it could be found. */
+interface Found {
+  readonly text?: string;
+  readonly notes?: LinkNotes;
+  readonly problem?: Problem;
 }
 
 export class LinkOpener {
-  readonly #host: PermalinkHost;
+  readonly #store: Store;
+  readonly #run: Run;
+  readonly #modes: Modes;
+  /** The opening that is under way. A later one ends it. */
+  #current: object | null = null;
 
-  constructor(host: PermalinkHost) {
-    this.#host = host;
+  constructor(store: Store, run: Run, modes: Modes) {
+    this.#store = store;
+    this.#run = run;
+    this.#modes = modes;
   }
 
-  /** Opens a link. Returns whether the page stays paused at the time in the link. */
-  async open(link: string): Promise<boolean> {
-    if (link === '') return false;
-    const read = await this.#read(link);
-    if (typeof read !== 'string') return read.stays;
-    this.#refuse(read);
-    return false;
+  get isBusy(): boolean {
+    return this.#current !== null;
   }
 
-  /** Reads and opens a link. Returns a sentence if it cannot be read. */
-  async #read(link: string): Promise<string | { stays: boolean }> {
-    const { engine, dispatch, session } = this.#host;
-    if (link.length > LONGEST_LINK) return TOO_LONG;
-    let opened: OpenedLink | null;
+  open(opening: Opening): Promise<void> {
+    return this.#exclusively(async (isCurrent) => {
+      const { apply } = this.#store;
+      const { url } = opening;
+      const query = new URLSearchParams(url.query);
+      const name = query.get('scenario');
+      const found = url.fragment
+        ? await this.#read(url.fragment)
+        : await fetched(name ? { name } : opening.source);
+      if (!isCurrent()) return;
+      const { text, notes = {} } = found;
+      const fields = fieldsIn(query, notes);
+      const stated = statedBy(fields, opening, this.#store.state.scene.controls);
+      const keepsPage = text === undefined && found.problem && this.#run.session;
+      const isLesson = stated.mode?.type === 'lesson'; // it opens its run itself
+      const opens = !keepsPage && this.#openRun(isLesson ? undefined : text, url.fragment !== '');
+      const missing = opens ? await this.#restore(stated, text, isCurrent) : [];
+      if (!isCurrent()) return;
+      const damaged = [...readScene(fields).damaged, ...missing.filter((field) => fields.has(field.name))];
+      if (found.problem) apply(problem(found.problem));
+      else if (damaged.length > 0) apply(problem({ type: 'fieldsDamaged', fields: damaged }));
+      if ((opens && !found.problem) || found.problem?.type === 'unknownScenario')
+        this.#compare(found, url).catch(() => {}); // the run of a lesson may be no scenario
+    });
+  }
+
+  /** Shows another scene of the current run. */
+  show(stated: StatedScene): Promise<void> {
+    return this.#exclusively((isCurrent) => this.#restore(stated, undefined, isCurrent));
+  }
+
+  async #exclusively(work: (isCurrent: () => boolean) => Promise<unknown>): Promise<void> {
+    this.#current = work;
+    const isCurrent = () => this.#current === work;
+    await work(isCurrent).catch(this.#run.failed);
+    if (!isCurrent()) return;
+    this.#current = null;
+    this.#store.apply({ type: 'linkOpened' });
+  }
+
+  async #read(fragment: string): Promise<Found> {
+    if (fragment.length > LONGEST_LINK) return { problem: { type: 'linkTooLong' } };
     try {
-      opened = await openLink(engine, `#${link}`);
+      const opened = await openLink(this.#run.engine, `#${fragment}`);
+      if (opened === null) return { problem: { type: 'noScenarioInLink' } };
+      const { text, notes, isWhole } = opened;
+      if (text === '') return { notes, problem: { type: 'unknownScenario', name: notes.scenario ?? '' } };
+      if (text.length > LONGEST_TEXT) return { problem: { type: 'linkTooLong' } };
+      return { text, notes, ...(!isWhole && { problem: { type: 'linkCutOff' } }) };
     } catch (thrown) {
-      return (thrown as Error).message;
+      return { problem: { type: 'linkUnreadable', reason: (thrown as Error).message } };
     }
-    if (opened === null) return NO_LINK;
-    const { text, notes, isWhole } = opened;
-    if (text.length > LONGEST_TEXT) return TOO_LONG;
-    const choice = await this.#choice(text, notes.from);
-    const before = session();
-    const isReturn = this.#isPrevious(text);
-    if (isReturn) this.#host.resumePrevious();
-    else dispatch(choice);
-    const now = session();
-    if (!isWhole) dispatch({ type: 'commandRefused', message: CHANGED });
-    if (now === null || now === before) return { stays: true }; // refused: the page shows the errors
-    const stays = this.#arrange(now, notes);
-    if (isWhole) void this.#compare(isReturn ? text : now.text(), link, notes);
-    return { stays };
+  }
+
+  /** Returns false if the text has errors. Those of a link are shown next to a running scenario. */
+  #openRun(text: string | undefined, isLink: boolean): boolean {
+    const run = this.#run;
+    const needsDefault = text === undefined || (isLink && !isScenario(text));
+    if (needsDefault && run.session === null) run.open(loadedText(DEFAULT_SCENARIO) ?? '');
+    if (text === undefined) return true;
+    if (!isLink || !this.#isPrevious(text)) return run.open(text);
+    run.resumePrevious('keep');
+    return true;
   }
 
   /** Whether this is the previous run: then the reader goes back to it. */
   #isPrevious(text: string): boolean {
-    const { engine, previousText } = this.#host;
-    try {
-      const run = previousText();
-      if (run === null) return false;
-      const linked = parseScenario(text);
-      const { title } = linked;
-      // The link of a changed run has another title and fewer captions than the run itself.
-      return title.startsWith(YOUR_RUN)
-        ? isSameRun({ ...parseScenario(run), title }, linked)
-        : engine.linkOf(run) === engine.linkOf(text);
-    } catch {
-      return false;
-    }
+    const { engine, previousText } = this.#run;
+    if (previousText === null || !isScenario(text)) return false;
+    const linked = parseScenario(text);
+    if (titleSourceOf(linked) === 'author') return engine.linkOf(previousText) === engine.linkOf(text);
+    return isSameRun({ ...parseScenario(previousText), title: linked.title }, linked);
   }
 
-  /** The action that opens the linked scenario: by its name if it is a built-in one, otherwise by its text. */
-  async #choice(text: string, from: string | undefined): Promise<Action> {
-    const { engine, session, dispatch } = this.#host;
-    const typed: Action = { type: 'scenarioApplied', text };
-    try {
-      const link = engine.linkOf(text);
-      if (from === undefined) return typed;
-      const name = scenarioNamed(from);
-      const own = await scenarioText(name);
-      return own === null || engine.linkOf(own) !== link ? typed : { type: 'presetChosen', name };
-    } catch {
-      if (session() === null) dispatch({ type: 'presetChosen', name: DEFAULT_SCENARIO }); // the errors of the text are shown next to a running scenario
-      return typed;
-    }
-  }
-
-  /** Applies the rest of the link: view, panel, speed and time. Returns whether the page stays paused at that time. */
-  #arrange(session: Session, { view, at, speed, play, panel, ask }: LinkNotes): boolean {
-    const { dispatch } = this.#host;
-    const shown = parseView(view ?? null);
-    const { soloView, chrome } = this.#host.state();
-    const keepsStage = chrome === 'play' || chrome === 'explore'; // stays on the stage, whatever the link's author saw
-    if (!keepsStage && (shown !== null || soloView !== null)) dispatch({ type: 'viewChosen', view: shown });
-    for (const action of panelActions(this.#host.state(), { panel, ask })) dispatch(action);
-    const fast = SPEEDS.findIndex((one) => String(one) === speed);
-    if (fast >= 0) dispatch({ type: 'speedChanged', speed: fast });
-    const atUs = Math.round(Number(/^([\d.]{1,15})ms$/.exec(at ?? '')?.[1]) * 1000);
-    if (atUs > 0) this.#goTo(session, atUs);
-    return (atUs > 0 || panel === 'reads') && play === undefined;
-  }
-
-  /** Plays up to the time in the link, in slices, so that the page stays responsive. */
-  #goTo(session: Session, atUs: number, until = performance.now() + SEARCH_MS): void {
-    if (this.#host.session() !== session) return;
-    const before = session.atUs();
-    const reached = session.playTo(atUs, SLICE_MS);
-    this.#host.moved(session);
-    const { moves } = this.#host.state();
-    const on = () => {
-      if (this.#host.state().moves === moves) this.#goTo(session, atUs, until);
+  /** Returns the fields that name something which this run or lesson does not have. */
+  async #restore(
+    stated: StatedScene,
+    text: string | undefined,
+    isCurrent: () => boolean,
+  ): Promise<Field<unknown>[]> {
+    const { apply } = this.#store;
+    const run = this.#run;
+    const scene = withDefaults(stated);
+    const missing: Field<unknown>[] = [];
+    const restoreMode = async () => {
+      const controller = await this.#modes.load();
+      if (controller && isCurrent()) missing.push(...(await controller.restore(stated, text)));
     };
-    if (reached >= atUs || reached <= before) return;
-    if (performance.now() < until) setTimeout(on);
-    else this.#host.dispatch({ type: 'commandRefused', message: TOO_FAR });
+    apply({ type: 'sceneEntered', scene });
+    // A lesson finds its moment itself. The other modes are about the moment of the link.
+    if (scene.mode.type === 'lesson') await restoreMode();
+    if (!isCurrent()) return [];
+    const journey = stated.atUs === undefined ? 'arrived' : await run.goTo(stated.atUs, PATIENCE_MS);
+    if (journey === 'gave up') apply(problem({ type: 'momentTooFar' }));
+    if (journey === 'arrived' && isCurrent()) missing.push(...restoreHistory(stated, this.#store, run));
+    if (scene.mode.type !== 'lesson') await restoreMode();
+    if (journey !== 'arrived' || !isCurrent() || run.session === null) return missing;
+    if (scene.mode.type === 'lesson') this.#modes.controller?.moved?.(run.session);
+
+    const { mode: _, atUs: __, history: ___, ...rest } = stated;
+    const isMissing = scene.selection !== null && !existsIn(run.session, scene.selection);
+    if (isMissing) missing.push(FIELDS.common.selection);
+    const { view, tab, sheet } = scene;
+    const playing = scene.playing && !this.#store.state.prefersStill;
+    apply({
+      type: 'sceneChanged',
+      changes: { ...rest, view, tab, sheet, playing, ...(isMissing && { selection: null }) },
+    });
+    if (playing && run.session.isOver()) run.seek(0); // as *Play* does
+    return missing;
   }
 
   /** Compares the run's fingerprint with the link's. If they differ, says so and offers the build in which they do not. */
-  async #compare(text: string, link: string, { is = '', by = FIRST_RELEASE }: LinkNotes): Promise<void> {
+  async #compare({ text, notes = {} }: Found, url: UrlParts): Promise<void> {
+    const { is = '', by = FIRST_RELEASE, scenario } = notes;
+    const { engine, text: shown } = this.#run;
+    const { apply } = this.#store;
     if (!/^[\da-f]{4,16}$/.test(is)) return;
-    const { engine, session, state, dispatch } = this.#host;
-    const shown = session()?.text();
-    if ((await isRunOf(engine, text, is)) !== false || session()?.text() !== shown) return;
-    const message = by === engine.version() ? DIFFERS : otherRelease(by.slice(0, 20), engine.version());
-    dispatch({ type: 'commandRefused', message });
-    if (state().home === '') return; // only the playground's own website keeps earlier builds
-    const original = await originalRun(by, link, text, is);
-    if (original && state().refusal === message)
-      dispatch({ type: 'commandRefused', message, originalRun: original });
-  }
-
-  #refuse(message: string): void {
-    const { session, dispatch } = this.#host;
-    if (session() === null) dispatch({ type: 'presetChosen', name: DEFAULT_SCENARIO });
-    dispatch({ type: 'commandRefused', message });
+    const differs =
+      text === undefined ? by !== engine.version() : (await isRunOf(engine, text, is)) === false;
+    if (!differs || this.#run.text !== shown) return;
+    const notice: Problem = { type: 'runDiffers', theirs: by, ours: engine.version() };
+    apply(problem(notice));
+    if (this.#store.state.home === '') return; // only the playground's own website keeps earlier builds
+    // Only its own release knows the text of a short link.
+    const original = await originalRun(by, joinUrl('', url), scenario ? undefined : text, is);
+    if (original && this.#store.state.problem === notice)
+      apply(problem({ ...notice, originalRun: original }));
   }
 }
 
-/** Gives the scenario for a link to this moment. Writing it can wait, so that it does not delay the answer to a command. */
-export function linkedText(session: Session, state: State): () => string {
-  const [text, frame] = [session.text(), session.frame(1, 0, true)];
-  return () => PARTS.yourRun.value?.sharedText({ scenario: parseScenario(text), text, frame }, state) ?? text;
-}
-
-/** The parts of the page's state that the link restores. */
-export function notesOf(state: State, text: string): LinkNotes {
-  const { soloView, playing, speed, hasOwnSpeed, preset, written } = state;
-  const atUs = linkedUs(state);
-  // The stage chooses its speed itself, unless the reader has chosen one.
-  const isUsualSpeed = soloView === 'stage' ? !hasOwnSpeed : speed === DEFAULT_SPEED;
+/** Combines the fields of a URL with the element's attributes. The URL wins, except for the moment and for whether to play at all. */
+function statedBy(
+  fields: SceneText,
+  { attributes = new Map(), kept }: Opening,
+  controls: Scene['controls'],
+): StatedScene {
+  const [linked, own] = [readScene(fields).stated, readScene(attributes).stated];
+  const { stated } = readScene(new Map([...attributes, ...fields]));
+  const isFreePlay = stated.mode?.type === 'play';
+  const mayPlay = own.playing ?? (kept?.playing === true && own.atUs === undefined);
   return {
-    ...(preset !== null && text === written.canonical && { from: preset }),
-    ...(soloView !== null && { view: VIEW_NAMES[soloView].toLowerCase() }),
-    ...panelNotes(state),
-    ...(!isUsualSpeed && { speed: String(SPEEDS[speed] ?? SPEEDS[INITIAL_STATE.speed]) }),
-    ...(!playing && atUs > 0 && { at: `${atUs / 1000}ms` }),
+    ...(isFreePlay && kept),
+    ...stated,
+    ...(own.atUs !== undefined && { atUs: own.atUs }),
+    ...((controls === 'play' || controls === 'explore') && { view: 'stage' }),
+    controls,
+    playing:
+      isFreePlay &&
+      stated.overlay !== 'lessons' &&
+      mayPlay &&
+      (linked.playing ?? playsByDefault(withDefaults(linked))),
   };
+}
+
+async function fetched(source: ScenarioSource | undefined): Promise<Found> {
+  if (source === undefined) return {};
+  try {
+    if ('name' in source) {
+      const text = await scenarioText(source.name);
+      return text === null ? { problem: { type: 'unknownScenario', ...source } } : { text };
+    }
+    const text = 'src' in source ? await fetchText(source.src) : source.text;
+    await prepare(text);
+    return { text };
+  } catch (thrown) {
+    if ('src' in source) return { problem: { type: 'fileUnreadable', reason: (thrown as Error).message } };
+    return { problem: { type: 'scenarioNotLoaded' } };
+  }
+}
+
+function isScenario(text: string): boolean {
+  try {
+    parseScenario(text);
+    return true;
+  } catch {
+    return false;
+  }
 }

@@ -1,41 +1,43 @@
 // Keeps the answers of *Ask the logs* up to date with its logs, and plays them on the stage.
 
 import type { Session } from '../../engine/engine.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { type Answers, answers } from '../../engine/outlook.ts';
 import type { AskedLogs } from '../../explain/logs/table.ts';
 import type { LogsQuestion, Origin } from '../../generated/outlook.ts';
+import type { Field } from '../../scene/fields.ts';
+import type { ModeOf, StatedScene, View } from '../../scene/scene.ts';
+import { modeOf } from '../../scene/scene.ts';
 import type { Action } from '../../state/actions.ts';
-import type { Answered, AskCommand, Asking, LogsAddress } from '../../state/ask/asking.ts';
+import { problem } from '../../state/actions.ts';
+import type { Answered, AskCommand, Asking } from '../../state/ask/asking.ts';
 import { answerable, subjectOf } from '../../state/ask/exercise.ts';
-import { isAboutRun, logsQuery } from '../../state/ask/query.ts';
-import { addressOf, exerciseOf, fromAddress, fromRun } from '../../state/ask/start.ts';
+import { atPosition, positionIn } from '../../state/ask/position.ts';
+import { isAboutRun } from '../../state/ask/query.ts';
+import { addressOf, exerciseOf, fromAddress, fromRun, termsOf } from '../../state/ask/start.ts';
 import { updateAsking } from '../../state/ask/update.ts';
-import type { View } from '../../state/layout.ts';
-import type { State } from '../../state/state.ts';
+import type { Controller, ModeLink } from '../run/controller.ts';
+import type { Run } from '../run/run.ts';
+import type { Store } from '../run/store.ts';
+import { exporting } from './files.ts';
 
-const TOO_LONG = 'This takes more steps than a scenario can have, so it cannot be played.';
 const NOT_SAVED = 'The picture could not be made. Are you offline?';
 
-export interface AskHost {
-  session(): Session | null;
-  state(): State;
-  dispatch(action: Action): void;
-  /** Returns to the run before the current one, as the reader left it. */
-  leaveRun(): void;
-  broke(thrown: unknown): void;
-}
+const pictures = new Lazy(() => import('../../export/question.ts'));
 
 const questionOf = ({ logs, learners, term }: AskedLogs): LogsQuestion => ({ logs, learners, term });
 
 /** Loads what finds the answers. */
-export const askRunner = async (host: AskHost): Promise<AskRunner> => new AskRunner(host, await answers());
+export const logsController = async (store: Store, run: Run): Promise<Controller> =>
+  new LogsController(store, run, await answers());
 
-export class AskRunner {
-  readonly #host: AskHost;
+class LogsController implements Controller {
+  readonly #store: Store;
+  readonly #run: Run;
   readonly #answers: Answers;
   #answered: Answered | null = null;
-  /** The address at which the view has opened, until the reader does something. */
-  #untouched: LogsAddress | null = null;
+  /** The position at which the view has opened, until the reader does something. */
+  #untouched: ModeOf<'logs'> | null = null;
   /** The search for the story of the logs. */
   #search: {
     readonly key: string;
@@ -43,35 +45,66 @@ export class AskRunner {
     readonly found: Promise<Origin | null>;
   } | null = null;
   /** The run that plays an answer, and the view that the reader had before. */
-  #played: { readonly session: Session | null; readonly view: View | null } | null = null;
+  #played: { readonly session: Session | null; readonly view: View } | null = null;
 
-  constructor(host: AskHost, answers: Answers) {
-    this.#host = host;
+  constructor(store: Store, run: Run, answers: Answers) {
+    this.#store = store;
+    this.#run = run;
     this.#answers = answers;
   }
 
-  did(action: Action): void {
-    if (action.type === 'logsAsked')
-      this.#open({ logs: action.logs, ask: action.ask ?? null }, action.returns);
-    else if (action.type === 'askCommanded') this.#do(action.command);
-    else if (action.type === 'playheadMoved') this.#followRun();
-    else if (action.type === 'logsViewChanged' && action.view === 'closed') this.#stopSearch();
+  handle(action: Action): void {
+    if (action.type === 'askCommanded') this.#do(action.command);
+    if (action.type !== 'logsAsked') return;
+    const last = action.returns && this.#answered?.address.logs === action.logs ? this.#answered : null;
+    if (last === null) this.#open(modeOf('logs', { logs: action.logs, ask: action.ask ?? null }));
+    else {
+      this.#leaveAnswer();
+      this.#show(last);
+    }
   }
 
-  #open(address: LogsAddress, returns = false): void {
-    const [session, last, played] = [this.#host.session(), this.#answered, this.#played];
-    if (session === null) return;
+  async restore({ mode }: StatedScene): Promise<Field<unknown>[]> {
+    this.#leaveAnswer();
+    return mode?.type === 'logs' ? this.#open(mode) : [];
+  }
+
+  link(): ModeLink | null {
+    const { asking } = this.#store.state;
+    return asking && { needsRun: isAboutRun(asking.address) };
+  }
+
+  /** A page may move the playhead of its element. */
+  moved(): void {
+    if (this.#untouched && isAboutRun(this.#untouched)) this.#open(this.#untouched);
+  }
+
+  leave(): void {
+    if (this.#answered?.origin) return; // a finished search serves the way back to the question
+    this.#search?.stop.abort();
+    this.#search = null;
+  }
+
+  #open(position: ModeOf<'logs'>): Field<unknown>[] {
+    const { session } = this.#run;
+    if (session === null) return [];
     this.#played = null;
-    if (!returns || last === null || logsQuery(last.address) !== logsQuery(address)) {
-      this.#untouched = address;
-      this.#show(this.#withAnswerable(fromAddress(address, () => session.diskLogs())));
-      return;
-    }
-    if (played?.session === session) {
-      this.#host.leaveRun();
-      this.#host.dispatch({ type: 'viewChosen', view: played.view });
-    }
-    this.#show(last);
+    this.#untouched = position;
+    const { asking, missing } = atPosition(
+      this.#withAnswerable(fromAddress(position, () => session.diskLogs())),
+      position,
+    );
+    this.#show(asking);
+    return missing;
+  }
+
+  /** Returns from the run that plays an answer to the reader's own. */
+  #leaveAnswer(): void {
+    const played = this.#played;
+    this.#played = null;
+    if (played?.session !== this.#run.session) return;
+    this.#run.resumePrevious('drop');
+    this.#store.apply({ type: 'viewChosen', view: played.view });
   }
 
   #withAnswerable(asking: Asking): Asking {
@@ -85,7 +118,7 @@ export class AskRunner {
   }
 
   #do(command: AskCommand): void {
-    const [session, answered] = [this.#host.session(), this.#answered];
+    const [session, answered] = [this.#run.session, this.#answered];
     if (session === null || answered === null) return;
     this.#untouched = null;
     if (command.type === 'shown') this.#play(command, answered);
@@ -93,12 +126,6 @@ export class AskRunner {
     else if (command.type === 'runChosen')
       this.#show({ ...fromRun(session.diskLogs()), puzzle: answered.puzzle });
     else this.#show(updateAsking(answered, command));
-  }
-
-  /** A link may take a while to reach its moment, and a page may move the playhead of its element. */
-  #followRun(): void {
-    if (this.#untouched && isAboutRun(this.#untouched) && this.#host.state().logsView === 'open')
-      this.#open(this.#untouched);
   }
 
   /** Winners and fates take microseconds, so they are never behind the logs. The story follows. */
@@ -112,55 +139,50 @@ export class AskRunner {
     const origin = isSame ? (this.#answered?.origin ?? null) : null;
     this.#answered = { ...asking, address: addressOf(asking), outlook, entry, origin };
     if (!isSame) this.#searchOrigin(question, key);
-    this.#host.dispatch({ type: 'logsAnswered', asking: this.#answered });
+    this.#store.apply({ type: 'logsAnswered', asking: this.#answered, mode: positionIn(this.#answered) });
   }
 
   #searchOrigin(question: LogsQuestion, key: string): void {
-    this.#stopSearch();
+    this.#search?.stop.abort();
     const stop = new AbortController();
     const found = this.#answers.origin(question, stop.signal).then(
       (origin) => {
         if (stop.signal.aborted || this.#answered === null) return null;
         this.#answered = { ...this.#answered, origin };
-        this.#host.dispatch({ type: 'logsAnswered', asking: this.#answered });
+        this.#store.apply({ type: 'logsAnswered', asking: this.#answered, mode: positionIn(this.#answered) });
         return origin;
       },
       (thrown) => {
-        if (!stop.signal.aborted) this.#host.broke(thrown);
+        if (!stop.signal.aborted) this.#run.broke(thrown);
         return null;
       },
     );
     this.#search = { key, stop, found };
   }
 
-  #stopSearch(): void {
-    this.#search?.stop.abort();
-    this.#search = null;
-  }
-
   #play({ what, reign }: AskCommand & { type: 'shown' }, { asked }: Answered): void {
-    const { dispatch, session, state } = this.#host;
+    const { apply, state } = this.#store;
     const shown = this.#answers.show(questionOf(asked), what, asked.down);
     if (shown === null) {
-      dispatch({ type: 'commandRefused', message: TOO_LONG });
+      apply(problem({ type: 'answerTooLong' }));
       return;
     }
-    const { soloView: view, lesson, prefersStill } = state();
-    if (lesson !== null) dispatch({ type: 'lessonCommanded', command: { type: 'leave' } });
-    dispatch({ type: 'viewChosen', view: 'stage' });
-    dispatch({ type: 'scenarioApplied', text: shown.text });
-    this.#played = { session: session(), view };
-    dispatch({ type: 'logsViewChanged', view: 'left' });
-    const atUs = reign === undefined ? 0 : (shown.startsUs[reign] ?? 0);
-    dispatch({ type: 'stepChosen', atUs, playing: !prefersStill });
+    this.#run.open(shown.text);
+    this.#run.seek(reign === undefined ? 0 : (shown.startsUs[reign] ?? 0));
+    this.#played = { session: this.#run.session, view: state.scene.view };
+    const mode = modeOf('play', { question: termsOf(asked) });
+    apply({
+      type: 'sceneChanged',
+      changes: { mode, view: 'stage', editing: false, playing: !state.prefersStill },
+    });
   }
 
   async #save({ format, ask }: AskCommand & { type: 'pictureSaved' }, answered: Answered): Promise<void> {
-    const tell = (value: string) => this.#host.dispatch({ type: 'fieldEdited', name: 'exported', value });
+    const tell = (status: string) => this.#store.apply({ type: 'exportProgressed', status });
     try {
       const [{ questionFile }, { saveExport }, origin] = await Promise.all([
-        import('../../export/question.ts'),
-        import('../../export/export.ts'),
+        pictures.load(),
+        exporting.load(),
         ask === null ? this.#search?.found : null,
       ]);
       await saveExport(questionFile({ ...answered, origin: origin ?? null }, format, ask), null, tell);

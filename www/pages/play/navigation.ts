@@ -7,9 +7,8 @@ import { splitCommand } from '../../scenario/instructive.ts';
 import type { Action } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import { longest } from '../../state/story.ts';
+import { SEARCH_BUDGET_MS } from '../run/run.ts';
 
-/** The longest time for which a search in the run may block the page. */
-export const SEARCH_BUDGET_MS = 400;
 /** How much simulated time *Jump to the end* adds if the scenario has no end. */
 const BEYOND_END_US = 1_000_000;
 /** How many events *Previous event* looks at. */
@@ -27,11 +26,11 @@ export function navigate(session: Session, action: Action, state: State): boolea
       return true;
     case 'eventSelected':
     case 'evidenceShown':
-      session.seek(session.events(action.seq, 1)[0]?.atUs ?? state.atUs);
+      session.seek(session.events(action.seq, 1)[0]?.atUs ?? state.scene.atUs);
       return true;
     case 'playToggled':
       // At the end of a run, *Play* starts it from the beginning.
-      if (!state.playing || !session.isOver()) return false;
+      if (!state.scene.playing || !session.isOver()) return false;
       session.toStart();
       return true;
     case 'steppedForward':

@@ -17,15 +17,15 @@ interface EarlierEngine {
 export async function originalRun(
   release: string,
   link: string,
-  text: string,
+  text: string | undefined,
   is: string,
 ): Promise<string | undefined> {
   let untried: string | undefined;
   const builds = await buildsOf(release);
   for (const folder of builds) {
-    const found = builds.length > 1 ? await fingerprintIn(folder, text) : null;
-    if (found?.startsWith(is)) return `${folder}#${link}`;
-    if (found === null) untried ??= `${folder}#${link}`;
+    const found = text && builds.length > 1 ? await fingerprintIn(folder, text) : null;
+    if (found?.startsWith(is)) return folder + link;
+    if (found === null) untried ??= folder + link;
   }
   return untried;
 }

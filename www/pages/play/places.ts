@@ -1,124 +1,124 @@
-// Keeps the page's address a link to the current run, and gives each place an entry in the browser's history: a scenario, the stage or the
+// Keeps the page's URL a link to what it shows, and gives each place an entry in the browser's history: a scenario, the stage or the
 // workbench, the list of lessons, a lesson, a question about logs.
 
-import { LinkMaker, type LinkNotes } from '../../scenario/links.ts';
+import { LinkMaker } from '../../scenario/links.ts';
+import { ALL_FIELDS, type ModeName, writeScene } from '../../scene/scene.ts';
+import { joinUrl, queryOf, type SceneLink, splitUrl, type UrlParts, urlOf } from '../../scene/url.ts';
 import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
-import { type Action, CLOSE_QUESTION } from '../../state/actions.ts';
-import type { LogsAddress } from '../../state/ask/asking.ts';
-import { isAboutRun, logsQuery } from '../../state/ask/query.ts';
-import { LinkOpener, linkedText, notesOf, type PermalinkHost } from './link-opener.ts';
+import { Stored } from '../../shell/storage.ts';
+import type { Action, Report } from '../../state/actions.ts';
+import type { Store } from '../run/store.ts';
+import type { Effects } from './effects.ts';
 
 /** The shortest time between two updates of an entry. */
 const PAUSE_MS = 1000;
+
+/** The URL lags behind the page, and a very long run has none. So a page that unloads leaves its link here. */
+const lastLink = new Stored('raft-playground.last-link', 'tab');
+
+/** The URL to open. After a reload, it is the link to what the page showed last. */
+export function pageUrl(): UrlParts {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  const [href, link] = lastLink.read()?.split('\n') ?? [];
+  return splitUrl(navigation?.type === 'reload' && href === location.href && link ? link : location.href);
+}
 
 /** What an entry of the history stands for. */
 interface Place {
   /** Entries with the same number show the same run. So *Back* from the workbench to the stage keeps the reader's commands. */
   readonly run: number | null;
+  readonly mode: ModeName;
   readonly lesson: string | null;
   readonly showsLessons: boolean;
   readonly isOnStage: boolean;
-  readonly asks: boolean;
 }
 
-/** All that an entry is made from. */
 interface Snapshot {
   readonly place: Place;
-  readonly text: () => string;
-  readonly notes: LinkNotes;
-  readonly question: LogsAddress | null;
+  readonly link: () => SceneLink;
 }
 
 const isSame = (a: Place | null, b: Place): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 export class Places {
-  readonly #host: PermalinkHost;
-  readonly #opener: LinkOpener;
+  readonly #store: Store;
+  readonly #effects: Effects;
   readonly #links: LinkMaker;
   readonly #history = new PageHistory<Place>('play');
-  #run = Math.random();
-  /** The page after its last action. `null` until the address follows the page. */
+  #run: number;
+  #follows = false;
+  /** The page after its last action. `null` until the current entry has opened. */
   #last: Snapshot | null = null;
+  #isDue = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Entries are written in order, although a long link takes time. */
   #writing: Promise<void> = Promise.resolve();
   /** Counts the moves through the history. A link that was begun before a move belongs to another entry. */
   #arrivals = 0;
-  #isArriving = false;
 
-  constructor(host: PermalinkHost) {
-    this.#host = host;
-    this.#opener = new LinkOpener(host);
-    this.#links = new LinkMaker(host.engine);
+  /** Follows *Back*, *Forward* and changes of the URL. */
+  constructor(store: Store, effects: Effects) {
+    this.#store = store;
+    this.#effects = effects;
+    this.#links = new LinkMaker(effects.run.engine);
+    this.#run = this.#history.state?.run ?? Math.random(); // a reload keeps it
+    this.#history.listen(() => this.#arrive());
+    store.subscribe((change) => this.#changed(change));
+    window.addEventListener('pagehide', () => this.#keepForReload());
   }
 
-  /** Opens a link. Returns whether the page stays paused at the time in the link. */
-  open(link: string): Promise<boolean> {
-    return this.#opener.open(link);
-  }
-
-  /** Starts to follow *Back*, *Forward* and changes of the address. */
-  listen(): void {
-    this.#run = this.#history.state?.run ?? this.#run; // after a reload
-    this.#history.listen(() => void this.#arrive());
-  }
-
-  /** Starts to update the address. */
+  /** Starts to update the URL. */
   follow(): void {
-    if (this.#last !== null) return;
-    this.#last = this.#snapshot();
-    if (this.#last !== null && location.hash === '') this.#write(this.#last, 'replace');
-    else this.#updateSoon();
+    if (this.#follows) return;
+    this.#follows = true;
+    this.#record();
   }
 
-  /** Called after every action. */
-  did(action: Action): void {
-    if (this.#isArriving) return;
-    if (action.type === 'scenarioOpened' && action.written !== null && !action.typed)
-      this.#run = Math.random();
+  /** Writes the entry at once, with the moment that the reader leaves. */
+  leave(): Promise<void> {
+    const now = this.#snapshot();
+    this.#wait();
+    if (now !== null) this.#write(now, 'replace');
+    return this.#writing;
+  }
+
+  #changed(change: Action | Report): void {
+    const isNewRun = change.type === 'scenarioOpened' && change.written !== null && !change.typed;
+    if (isNewRun && !this.#effects.opener.isBusy) this.#run = Math.random();
     const isPlayback =
-      this.#host.state().playing && (action.type === 'playheadMoved' || action.type === 'ticked');
-    const before = this.#last;
-    const now = before === null || isPlayback ? null : this.#snapshot();
-    if (before === null || now === null) return;
+      this.#store.state.scene.playing && (change.type === 'playheadMoved' || change.type === 'ticked');
+    if (!this.#follows || isPlayback || this.#isDue) return;
+    this.#isDue = true;
+    queueMicrotask(() => this.#record());
+  }
+
+  #record(): void {
+    this.#isDue = false;
+    const [before, now] = [this.#last, this.#snapshot()];
+    if (now === null) return;
     this.#last = now;
-    if (!isSame(before.place, now.place)) {
+    if (before === null && location.hash === '') this.#write(now, 'replace');
+    else if (before !== null && !isSame(before.place, now.place)) {
       if (this.#timer !== undefined) this.#write(before, 'replace');
       this.#write(now, 'push');
     }
     this.#updateSoon();
   }
 
-  /** Writes the entry at once, with the moment that the reader leaves. */
-  leave(): Promise<void> {
-    const now = this.#snapshot();
-    const { playing, atUs } = this.#host.state();
-    const moment = playing ? { at: `${atUs / 1000}ms`, play: '1' } : {};
-    this.#wait();
-    if (now !== null) this.#write({ ...now, notes: { ...now.notes, ...moment } }, 'replace');
-    return this.#writing;
-  }
-
-  /** `null` while the page has no run, shows the errors of a text, or loads a question. */
+  /** `null` while the page loads something, or shows the errors of a text. */
   #snapshot(): Snapshot | null {
-    const state = this.#host.state();
-    const session = this.#host.session();
-    if (session === null || state.errors.length > 0) return null;
-    const { overlay, soloView, logsView, asking } = state;
-    const asks = logsView === 'open';
-    if (asks && asking === null) return null;
-    const lesson = asks ? null : state.lesson;
-    const run = lesson === null ? this.#run : null;
+    const { scene, errors } = this.#store.state;
+    const { mode, overlay, view } = scene;
+    const link = errors.length > 0 ? null : this.#effects.link();
     const place = {
-      run,
-      lesson,
+      run: mode.type === 'lesson' ? null : this.#run,
+      mode: mode.type,
+      lesson: mode.type === 'lesson' ? mode.name : null,
       showsLessons: overlay === 'lessons',
-      isOnStage: asks || soloView === 'stage',
-      asks,
+      isOnStage: view === 'stage',
     };
-    const question = asks ? (asking?.address ?? null) : null;
-    return { place, question, text: linkedText(session, state), notes: notesOf(state, session.text()) };
+    return link && { place, link };
   }
 
   #wait(): void {
@@ -130,77 +130,72 @@ export class Places {
     this.#timer ??= setTimeout(() => void this.#update(), PAUSE_MS);
   }
 
-  /** Updates the current entry. The link of a paused run gets its fingerprint. */
+  /** Updates the current entry. The link of a paused run gets its fingerprint, unless a limit has stopped the run. */
   async #update(): Promise<void> {
     const [last, timer] = [this.#last, this.#timer];
     if (last === null) return;
-    const isPaused = !this.#host.state().playing && last.place.lesson === null;
-    // A run that was stopped has no fingerprint.
-    if (isPaused && this.#host.session()?.frame(1, 0).limit === null)
-      await this.#links.make(last.text(), last.notes, true);
+    if (!this.#store.state.scene.playing && this.#effects.run.session?.frame(1, 0).limit === null)
+      await urlOf(last.link(), this.#links, true);
     if (this.#timer !== timer) return;
     this.#wait();
     if (this.#last !== last) this.#updateSoon();
     else if (this.#snapshot() !== null) this.#write(last, 'replace');
   }
 
-  #write({ place, question, text, notes }: Snapshot, how: 'push' | 'replace'): void {
+  #write({ place, link }: Snapshot, how: 'push' | 'replace'): void {
     const arrivals = this.#arrivals;
-    const making =
-      place.lesson === null && (!question || isAboutRun(question))
-        ? this.#links.make(text(), notes, false)
-        : '';
-    this.#writing = this.#writing.then(async () => {
-      const link = await making;
+    const write = async () => {
+      const url = await urlOf(link(), this.#links, false);
       if (arrivals !== this.#arrivals || !this.#history.isCurrent) return;
-      const address = addressOf(place, question, link ?? ''); // a run that is too long has no link
+      const address = addressOf(url ?? { query: '', fragment: '' }, place); // a run that is too long has no link
       const isWritten =
         address === location.pathname + location.search + location.hash && isSame(this.#history.state, place);
       if (!isWritten) this.#history[how](address, place);
-    });
+    };
+    this.#writing = this.#writing.then(write).catch(console.warn); // a failure must not end later updates
+  }
+
+  #keepForReload(): void {
+    const link = this.#follows && this.#history.isCurrent ? this.#snapshot()?.link() : undefined;
+    if (link === undefined) {
+      lastLink.write(null);
+      return;
+    }
+    const fragment = link.run ? this.#links.uncompressed(link.run) : '';
+    lastLink.write(`${location.href}\n?${queryOf(writeScene(link.scene))}#${fragment}`);
   }
 
   /** Shows what the current entry stands for. */
-  async #arrive(): Promise<void> {
-    const { dispatch, state } = this.#host;
-    const [place, link] = [this.#history.state, location.hash.slice(1)];
-    if (place === null && link === '') {
-      if (query().size > 0) location.reload(); // the parameters of the address say what to open
+  #arrive(): void {
+    const { state, apply } = this.#store;
+    const [place, url] = [this.#history.state, splitUrl(location.search + location.hash)];
+    if (place === null && url.query === '' && url.fragment === '') return;
+    const isSameRun = place?.run === this.#run && place.mode === 'play' && state.scene.mode.type !== 'lesson';
+    this.#arrivals += 1;
+    this.#wait();
+    this.#last = null;
+    this.#follows = true;
+    if (isSameRun) {
+      if (state.scene.mode.type === 'logs') apply({ type: 'modeLeft' });
+      if (place.isOnStage !== (state.scene.view === 'stage'))
+        apply({ type: 'viewChosen', view: place.isOnStage ? 'stage' : 'workbench' });
+      apply({ type: 'sceneChanged', changes: { overlay: place.showsLessons ? 'lessons' : null } });
       return;
     }
-    const arrivals = ++this.#arrivals;
-    const lesson = place?.lesson ?? null;
-    this.#wait();
-    this.#isArriving = true;
-    dispatch({ type: 'overlayClosed' });
-    if (lesson !== state().lesson)
-      dispatch({
-        type: 'lessonCommanded',
-        command: lesson === null ? { type: 'leave' } : { type: 'open', name: lesson },
-      });
-    if (lesson === null && place?.run !== this.#run) {
-      await this.#opener.open(link);
-      if (arrivals !== this.#arrivals) return;
-      this.#run = place?.run ?? Math.random();
-    }
-    if (place !== null && place.isOnStage !== (state().soloView === 'stage'))
-      dispatch({ type: 'viewChosen', view: place.isOnStage ? 'stage' : null });
-    const [logs, ask] = [query().get('logs'), query().get('ask')];
-    if (logs !== null) dispatch({ type: 'logsAsked', logs, ask, returns: true });
-    else if (state().logsView === 'open') dispatch(CLOSE_QUESTION);
-    if (place?.showsLessons) dispatch({ type: 'lessonsToggled' });
-    this.#isArriving = false;
-    this.#last = this.#snapshot() ?? this.#last;
-    this.#updateSoon();
+    // A question about the run that is still open needs no new one.
+    const keepsRun = place?.run === this.#run && place.mode === 'logs';
+    this.#run = place?.run ?? Math.random();
+    void this.#effects.opener.open({
+      url: keepsRun ? { ...url, fragment: '' } : url,
+      kept: { playing: state.scene.playing },
+    });
   }
 }
 
-/** A lesson has its name in the address, a question its logs, and any other run its link. */
-function addressOf({ lesson, showsLessons }: Place, question: LogsAddress | null, link: string): string {
-  const parameters = query();
-  for (const name of ['scenario', 'lesson', 'edit', 'logs', 'ask']) parameters.delete(name);
-  if (lesson !== null || showsLessons) parameters.set('lesson', lesson ?? '');
-  const parts = [`${parameters}`.replace(/\blesson=$/, 'lesson'), question && logsQuery(question)];
-  const search = parts.filter(Boolean).join('&');
-  return `${location.pathname}${search && `?${search}`}${link && `#${link}`}`;
+/** Keeps the parameters that are not the playground's. The bar knows the list of lessons as `?lesson`. */
+function addressOf(url: UrlParts, { mode, showsLessons }: Place): string {
+  const others = query();
+  for (const { name } of [{ name: 'scenario' }, ...ALL_FIELDS]) others.delete(name);
+  const parts = [others.toString(), mode === 'play' && showsLessons ? 'lesson' : url.query];
+  return joinUrl(location.pathname, { ...url, query: parts.filter(Boolean).join('&') });
 }

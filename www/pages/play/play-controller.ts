@@ -1,15 +1,22 @@
-// Keeps the open panel of the stage up to date with the run, and carries out what the reader chooses in Compare reads.
+// The controller of free play. It keeps the open panel of the stage up to date with the run, and carries out what the reader chooses in Compare reads.
 
 import { isRefusal, type Session } from '../../engine/engine.ts';
 import { identityOf } from '../../engine/scenario.ts';
 import { whyNoWays } from '../../explain/five-reads.ts';
 import type { Way } from '../../explain/ways-to-read.ts';
-import type { Frame, Setting } from '../../generated/engine.ts';
-import { SCENARIO_NOT_LOADED, scenarioText } from '../../scenario/catalog.ts';
+import type { Command, Frame, Setting } from '../../generated/engine.ts';
+import { scenarioText } from '../../scenario/catalog.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
+import type { Field } from '../../scene/fields.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import type { ModeOf, StatedScene } from '../../scene/scene.ts';
 import type { Action } from '../../state/actions.ts';
-import type { FiveReads, PanelResults, StagePanels } from '../../state/stage-panels.ts';
-import type { State } from '../../state/state.ts';
+import { problem } from '../../state/actions.ts';
+import type { FiveReads, PanelResults } from '../../state/stage-panels.ts';
+import { showsControls, stagePanelOf } from '../../state/state.ts';
+import type { Controller, ModeLink } from '../run/controller.ts';
+import type { Run } from '../run/run.ts';
+import type { Store } from '../run/store.ts';
 import { differenceAt } from './differing-reads.ts';
 import { askFiveWays } from './five-ways.ts';
 import { electionsText, trialText } from './timeouts-report.ts';
@@ -17,57 +24,71 @@ import { electionsText, trialText } from './timeouts-report.ts';
 /** While time runs, a panel gets new results at most this often. */
 const PAUSE_MS = { reads: 1000, timeouts: 200 };
 
-const NO_DIFFERENCE =
-  'After a split, these servers commit no new value in time. Try the usual timeouts, or one of the prepared cases.';
+type Wish = ModeOf<'play'>['read'];
 
-export interface StagePanelHost {
-  session(): Session | null;
-  state(): State;
-  dispatch(action: Action): void;
-  broke(thrown: unknown): void;
-}
-
-export class StagePanelRunner {
-  readonly #host: StagePanelHost;
+export class PlayController implements Controller {
+  readonly #store: Store;
+  readonly #run: Run;
   /** What the shown results are about. */
   #shown: { session: Session; subject: string; moment: string; realMs: number } | null = null;
-  #isDue = false;
-  /** The row that the run plays, as undo names it. */
-  #played: string | undefined;
+  /** The run that plays a row. The row of a link cannot be undone. */
+  #played: { session: Session; text: string; canUndo: boolean } | null = null;
   /** The run of a prepared case, and the question in the run that the reader has left for it. */
-  #visit: { session: Session | null; ownWish: StagePanels['wish'] } | null = null;
+  #visit: { session: Session | null; ownWish: Wish } | null = null;
   #trial = { subject: '', text: '' };
 
-  constructor(host: StagePanelHost) {
-    this.#host = host;
+  constructor(store: Store, run: Run) {
+    this.#store = store;
+    this.#run = run;
   }
 
-  /** Called after each action while a panel is open. One click can cause many actions, so the update waits for the last one. */
-  did(action: Action): void {
+  handle(action: Action): void {
     if (action.type === 'readPlayed') this.#play(action.way);
     else if (action.type === 'readsMadeToDiffer') this.#makeDiffer();
-    else if (action.type === 'readCaseChosen') void this.#openCase(action.name);
+    else if (action.type === 'readCaseChosen') this.#openCase(action.name).catch(this.#run.failed);
     else if (action.type === 'stagePanelToggled' || action.type === 'readWished') this.#askAgain();
-    if (this.#isDue) return;
-    this.#isDue = true;
-    queueMicrotask(() => {
-      try {
-        this.#update();
-      } catch (thrown) {
-        this.#host.broke(thrown);
-      }
-      this.#isDue = false;
-    });
+  }
+
+  link(): ModeLink {
+    const { fiveReads } = this.#store.state.stagePanels;
+    const isPlayed = stagePanelOf(this.#store.state) === 'reads' && fiveReads?.played;
+    return {
+      needsRun: true,
+      history: isPlayed ? { playedWay: fiveReads.played, beganUs: fiveReads.atUs } : {},
+    };
+  }
+
+  /** While a row is played, the panel shows the rows of the moment before its commands. */
+  async restore({ history }: StatedScene): Promise<Field<unknown>[]> {
+    const { session } = this.#run;
+    const { playedWay, beganUs } = history ?? {};
+    this.#askAgain();
+    if (!session || !playedWay || typeof beganUs !== 'number') return [];
+    const [atUs, seq] = [session.atUs(), session.seq()];
+    if (beganUs > atUs) return [FIELDS.history.beganUs];
+    session.seek(beganUs);
+    this.#ask(session, playedWay);
+    session.seek(atUs);
+    while (session.seq() > seq && session.stepBack());
+    this.#played = { session, text: session.text(), canUndo: false };
+    return [];
   }
 
   #askAgain(): void {
-    this.#played = undefined;
+    this.#played = null;
     this.#shown = null;
   }
 
-  #update(): void {
-    const [session, state] = [this.#host.session(), this.#host.state()];
-    const { stagePanel, playing, stagePanels } = state;
+  get #wish(): Wish {
+    const { mode } = this.#store.state.scene;
+    return mode.type === 'play' ? mode.read : {};
+  }
+
+  settled(): void {
+    const [{ session }, { state }] = [this.#run, this.#store];
+    const stagePanel = showsControls(state) ? stagePanelOf(state) : null;
+    const { stagePanels } = state;
+    const { playing } = state.scene;
     if (session === null || stagePanel === null || (stagePanel === 'reads' && this.#isPlaying(session)))
       return;
     const { draft } = stagePanels;
@@ -79,24 +100,25 @@ export class StagePanelRunner {
       return;
     if (!isSame) this.#trial.subject = '';
     this.#shown = { session, subject, moment, realMs };
-    if (stagePanel === 'reads') this.#ask(session, state);
+    if (stagePanel === 'reads') this.#ask(session, null);
     else this.#report(session, session.frame(1, 0), draft);
   }
 
   /** Whether the run still plays a row. */
   #isPlaying(session: Session): boolean {
-    const askedUs = this.#host.state().stagePanels.fiveReads?.atUs ?? Infinity;
-    const isPlayed = this.#played !== undefined && session.undoable() === this.#played;
-    return isPlayed && session === this.#shown?.session && session.atUs() >= askedUs;
+    const askedUs = this.#store.state.stagePanels.fiveReads?.atUs ?? Infinity;
+    const isPlayed = this.#played?.session === session && this.#played.text === session.text();
+    return isPlayed && session.atUs() >= askedUs;
   }
 
-  #ask(session: Session, { preset, written, stagePanels }: State): void {
+  #ask(session: Session, played: Way | null): void {
+    const { preset, written } = this.#store.state;
     const found = READ_CASES.find(({ scenario, atUs }) => scenario === preset && atUs === session.atUs());
     const readCase = found && session.text() === written.canonical ? found.name : null;
     if (readCase === null || session !== this.#visit?.session) this.#visit = null;
-    this.#played = undefined;
-    const asked = askFiveWays(session, stagePanels.wish);
-    this.#tell({ fiveReads: { ...asked, played: null, readCase, canReturn: this.#visit !== null } });
+    this.#played = null;
+    const asked = askFiveWays(session, this.#wish);
+    this.#tell({ fiveReads: { ...asked, played, readCase, canReturn: this.#visit !== null } });
   }
 
   #report(session: Session, frame: Frame, draft: Setting | null): void {
@@ -107,68 +129,76 @@ export class StagePanelRunner {
       if (subject !== this.#trial.subject) this.#trial = { subject, text: tried(session, draft) };
       report = this.#trial.text;
     }
-    if ((report ?? '') !== this.#host.state().stagePanels.report) this.#tell({ report: report ?? '' });
+    if ((report ?? '') !== this.#store.state.stagePanels.report) this.#tell({ report: report ?? '' });
   }
 
   #tell(results: Partial<PanelResults>): void {
-    this.#host.dispatch({ type: 'stagePanelUpdated', results });
+    this.#store.apply({ type: 'stagePanelUpdated', results });
   }
 
   /** Makes a row part of the scenario, in place of the row that was played before. */
   #play(way: Way): void {
-    const { dispatch } = this.#host;
-    const [session, { fiveReads }] = [this.#host.session(), this.#host.state().stagePanels];
+    const [{ session }, { fiveReads }] = [this.#run, this.#store.state.stagePanels];
     const row = fiveReads?.rows.find((one) => one.way === way);
     if (!session || !fiveReads || !row) return;
     this.#returnTo(fiveReads, session);
-    const before = session.branch();
-    dispatch({ type: 'commandGiven', commands: row.commands, plays: true, startsBranch: true });
-    if (session.branch() === before) return; // refused
-    this.#played = session.undoable();
-    if (this.#shown) this.#shown.subject = '';
+    this.#branchWith(row.commands, true);
+    this.#played = { session, text: session.text(), canUndo: true };
+    this.#shown = null;
     this.#tell({ fiveReads: { ...fiveReads, played: way } });
   }
 
   /** Gives the commands after which some ways return an old value, and asks again there. */
   #makeDiffer(): void {
-    const { dispatch } = this.#host;
-    const [session, { fiveReads }] = [this.#host.session(), this.#host.state().stagePanels];
+    const [{ session }, { fiveReads }] = [this.#run, this.#store.state.stagePanels];
     if (!session || !fiveReads) return;
     this.#returnTo(fiveReads, session);
     const difference = differenceAt(session, fiveReads.question.key);
     if (difference === null) {
-      dispatch({ type: 'commandRefused', message: NO_DIFFERENCE });
+      this.#store.apply(problem({ type: 'readsDoNotDiffer' }));
       return;
     }
-    dispatch({ type: 'commandGiven', commands: difference.commands, startsBranch: true });
-    dispatch({ type: 'stepChosen', atUs: difference.atUs, playing: false });
-    dispatch({ type: 'readWished', wish: difference.wish });
+    this.#branchWith(difference.commands, false);
+    this.#run.seek(difference.atUs);
+    this.#pauseAndAsk(difference.wish);
+  }
+
+  /** Gives commands and drops the rest of the script, as for a command in the past. */
+  #branchWith(commands: readonly Command[], plays: boolean): void {
+    this.#run.session?.branchWith(commands);
+    this.#store.apply({ type: 'commandGiven', commands, plays });
+    this.#run.moved();
+  }
+
+  #pauseAndAsk(wish: Wish): void {
+    this.#askAgain();
+    this.#store.apply({ type: 'paused' });
+    this.#store.apply({ type: 'readWished', wish });
   }
 
   /** Goes back to the moment of the rows, and removes the row that is played. */
   #returnTo({ atUs }: FiveReads, session: Session): void {
-    if (this.#isPlaying(session)) this.#host.dispatch({ type: 'undoRequested' });
-    if (session.atUs() !== atUs) this.#host.dispatch({ type: 'stepChosen', atUs, playing: false });
+    this.#store.apply({ type: 'paused' });
+    if (this.#isPlaying(session) && this.#played?.canUndo) this.#run.undo();
+    if (session.atUs() !== atUs) this.#run.seek(atUs);
   }
 
   /** Opens a prepared case. With `null`, returns to the reader's own run and asks at its playhead. */
   async #openCase(name: string | null): Promise<void> {
-    const { dispatch, session, state } = this.#host;
+    const run = this.#run;
     const chosen = READ_CASES.find((one) => one.name === name);
-    if (chosen && !(await scenarioText(chosen.scenario).catch(() => null))) {
-      dispatch({ type: 'commandRefused', message: SCENARIO_NOT_LOADED });
+    const text = chosen && (await scenarioText(chosen.scenario).catch(() => null));
+    if (text === null) {
+      this.#store.apply(problem({ type: 'scenarioNotLoaded' }));
       return;
     }
-    const ownWish = this.#visit?.ownWish ?? state().stagePanels.wish;
-    if (this.#visit !== null) {
-      // So however many cases the reader looks at, one undo leads back.
-      if (session()?.undoable() !== undefined) dispatch({ type: 'undoRequested' });
-      dispatch({ type: 'undoRequested' });
-    }
-    if (chosen) dispatch({ type: 'presetChosen', name: chosen.scenario });
-    this.#visit = chosen ? { session: session(), ownWish } : null;
-    dispatch(chosen ? { type: 'stepChosen', atUs: chosen.atUs, playing: false } : { type: 'paused' });
-    dispatch({ type: 'readWished', wish: chosen?.question ?? ownWish });
+    const ownWish = this.#visit?.ownWish ?? this.#wish;
+    // So however many cases the reader looks at, one undo leads back.
+    if (this.#visit !== null && run.session?.undoable() !== undefined) run.undo();
+    if (this.#visit !== null) run.undo();
+    if (chosen && text && run.open(text)) run.seek(chosen.atUs);
+    this.#visit = chosen ? { session: run.session, ownWish } : null;
+    this.#pauseAndAsk(chosen?.question ?? ownWish);
   }
 }
 

@@ -3,13 +3,13 @@
 import { closeMenu, linkTo, markPage, offerShare } from '../../shell/bar.ts';
 import { carriedScenario } from '../../shell/carried.ts';
 import { opensHere } from '../../shell/history.ts';
-import { CLOSE_QUESTION } from '../../state/actions.ts';
+import { SHOW_LESSONS } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { RaftPlayground } from './element.ts';
 
 export class PlayPage extends RaftPlayground {
-  #last: { readonly text: string; readonly state: State } | null = null;
+  #last: { readonly text: string; readonly page: 'play' | 'lessons' } | null = null;
 
   /** The preview in the share dialog is a playground too. */
   get #isPage(): boolean {
@@ -20,7 +20,7 @@ export class PlayPage extends RaftPlayground {
     super.connectedCallback();
     if (!this.#isPage) return;
     document.addEventListener('click', this.#clicked);
-    offerShare(() => void this.actForReader({ type: 'overlayToggled', overlay: 'share' }));
+    offerShare(() => void this.actForReader({ type: 'shareRequested' }));
   }
 
   override disconnectedCallback(): void {
@@ -28,18 +28,16 @@ export class PlayPage extends RaftPlayground {
     document.removeEventListener('click', this.#clicked);
   }
 
-  protected override shown({ text }: ViewModel, state: State): void {
-    const before = this.#last?.state;
-    this.#last = { text, state };
-    const isSame = before?.lesson === state.lesson && before.overlay === state.overlay;
-    if (this.#isPage && !isSame)
-      markPage(state.lesson !== null || state.overlay === 'lessons' ? 'lessons' : 'play');
+  protected override shown({ text }: ViewModel, { scene }: State): void {
+    const page = scene.mode.type === 'lesson' || scene.overlay === 'lessons' ? 'lessons' : 'play';
+    if (this.#isPage && page !== this.#last?.page) markPage(page);
+    this.#last = { text, page };
   }
 
   readonly #clicked = (event: MouseEvent): void => {
     const link = event.composedPath().find((target) => target instanceof HTMLAnchorElement);
     if (!link || this.#last === null || event.defaultPrevented || !opensHere(event)) return;
-    const { text, state } = this.#last;
+    const { text } = this.#last;
     if (link !== linkTo('play') && link !== linkTo('lessons')) {
       carriedScenario.write(text); // so that the reader can break it
       void this.leave();
@@ -48,9 +46,9 @@ export class PlayPage extends RaftPlayground {
     event.preventDefault();
     closeMenu();
     link.blur(); // the keys are for the playground again
-    if (link === linkTo('play')) this.act(CLOSE_QUESTION);
-    if (link === linkTo('lessons')) void this.actForReader({ type: 'lessonsToggled' });
-    else if (state.lesson === null) void this.actForReader({ type: 'overlayClosed' });
-    else void this.actForReader({ type: 'lessonCommanded', command: { type: 'leave' } });
+    if (link === linkTo('play') && this.state.scene.mode.type === 'logs') this.act({ type: 'modeLeft' });
+    if (link === linkTo('lessons')) void this.actForReader(SHOW_LESSONS);
+    else
+      void this.actForReader({ type: this.state.scene.mode.type === 'play' ? 'overlayClosed' : 'modeLeft' });
   };
 }

@@ -13,11 +13,12 @@ import {
   serverActions,
 } from '../../panels/selection-actions.ts';
 import { HEAL } from '../../scenario/commands.ts';
-import { type Action, ASK_THE_LOGS, backToQuestion, CLOSE_QUESTION } from '../../state/actions.ts';
+import { VIEWS } from '../../scene/fields.ts';
+import { DEFAULT_SPEED } from '../../scene/speed.ts';
+import { type Action, ASK_THE_LOGS, backToQuestion, SHOW_LESSONS } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
-import { VIEWS } from '../../state/layout.ts';
 import { isLessonOnStage, isTimeHeld, lessonPhase, optionWithNumber } from '../../state/lesson.ts';
-import { type State, showsControls } from '../../state/state.ts';
+import { hasDialog, type State, showsControls } from '../../state/state.ts';
 import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
 import { showWholeRunAction, zoomWindowAction } from '../../state/time-window.ts';
 
@@ -35,14 +36,14 @@ type Shortcut =
       story: StoryView | null,
     ) => Action | null);
 
-const selectedServer = ({ selection }: State): string | undefined =>
+const selectedServer = ({ scene: { selection } }: State): string | undefined =>
   selection?.type === 'server' ? selection.id : undefined;
 
 const act = (item: Item | undefined): Action | null => (item ? actionOf(item) : null);
 
 /** What a key does with the selected server or client. */
 const withSelected = (key: string, state: State, frame: Frame): Action | null => {
-  const { selection } = state;
+  const { selection } = state.scene;
   if (selection?.type === 'client') return withKey(key, clientItems(selection.id, frame));
   const server = frame.servers.find(({ id }) => id === selectedServer(state));
   return server ? withKey(key, Object.values(serverActions(server, frame))) : null;
@@ -51,8 +52,8 @@ const withSelected = (key: string, state: State, frame: Frame): Action | null =>
 const withKey = (key: string, items: readonly Item[]): Action | null =>
   act(items.find((item) => item.key?.toLowerCase() === key && isPossible(item)));
 
-const faster: Shortcut = ({ speed }) => ({ type: 'speedChanged', speed: speed + 1 });
-const slower: Shortcut = ({ speed }) => ({ type: 'speedChanged', speed: speed - 1 });
+const faster: Shortcut = ({ scene }) => ({ type: 'speedChanged', speed: (scene.speed ?? DEFAULT_SPEED) + 1 });
+const slower: Shortcut = ({ scene }) => ({ type: 'speedChanged', speed: (scene.speed ?? DEFAULT_SPEED) - 1 });
 
 /** What each key does, by `KeyboardEvent.key`. All other keys belong to the actions of the selection, or to the controls of the stage. */
 export const KEYS: Readonly<Record<string, Shortcut>> = {
@@ -75,34 +76,34 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   '0': (_, frame) => showWholeRunAction(frame),
   // On the stage, a write goes to the selected server, as the menu next to it says.
   a: (state, frame) =>
-    act(operationItems(frame, state.soloView === 'stage' ? selectedServer(state) : undefined)[0]),
+    act(operationItems(frame, state.scene.view === 'stage' ? selectedServer(state) : undefined)[0]),
   r: (state, frame) => act(operationItems(frame, selectedServer(state))[1]),
   h: () => ({ type: 'commandGiven', commands: [HEAL] }),
   z: 'undoRequested',
   e: 'editorToggled',
-  l: 'lessonsToggled',
+  l: () => SHOW_LESSONS,
   q: (state) => (state.isQuestionSet ? backToQuestion(state) : ASK_THE_LOGS),
   g: (state) => inLesson(state, { type: 'next' }),
   G: (state) => inLesson(state, { type: 'back' }),
   f: 'pauseAtViolationToggled',
   w: (state, frame, violation) => (violation ? stepEvidence(violation, 1) : withSelected('w', state, frame)),
   W: (_, __, violation) => violation && stepEvidence(violation, -1),
-  v: ({ soloView }) => ({
+  v: ({ scene }) => ({
     type: 'viewChosen',
-    view: VIEWS[soloView === null ? 0 : VIEWS.indexOf(soloView) + 1] ?? null,
+    view: VIEWS[VIEWS.indexOf(scene.view) + 1] ?? 'workbench',
   }),
   b: () => ({ type: 'overlayToggled', overlay: 'branches' }),
-  s: () => ({ type: 'overlayToggled', overlay: 'share' }),
-  Escape: ({ overlay, partitionChoice }) => {
-    if (overlay !== null) return { type: 'overlayClosed' };
-    return { type: partitionChoice === null ? 'selectionCleared' : 'partitionCancelled' };
+  s: ({ sharing }) => ({ type: sharing ? 'overlayClosed' : 'shareRequested' }),
+  Escape: (state) => {
+    if (hasDialog(state)) return { type: 'overlayClosed' };
+    return { type: state.partitionChoice === null ? 'selectionCleared' : 'partitionCancelled' };
   },
   x: () => ({ type: 'overlayToggled', overlay: 'export' }),
   '?': () => ({ type: 'overlayToggled', overlay: 'help' }),
 };
 
-const inLesson = ({ lesson }: State, command: LessonCommand): Action | null =>
-  lesson === null ? null : { type: 'lessonCommanded', command };
+const inLesson = ({ scene }: State, command: LessonCommand): Action | null =>
+  scene.mode.type !== 'lesson' ? null : { type: 'lessonCommanded', command };
 
 /** On the stage, the keys that move through a story move through a lesson. */
 function lessonKey(key: string, state: State): LessonCommand | null {
@@ -129,13 +130,13 @@ function lessonKey(key: string, state: State): LessonCommand | null {
 }
 
 /** *Ask the logs* covers the run, so the keys that act on the run do nothing. Its table has keys of its own. */
-function questionKey(key: string, { overlay, isQuestionSet }: State): Action | null {
-  if (overlay !== null) return key === 'Escape' ? { type: 'overlayClosed' } : null;
+function questionKey(key: string, state: State): Action | null {
+  if (hasDialog(state)) return key === 'Escape' ? { type: 'overlayClosed' } : null;
   if (key === 'Escape' || key === 'z')
     return { type: 'askCommanded', command: { type: key === 'z' ? 'undone' : 'cleared' } };
-  if (isQuestionSet) return null;
-  if (key === 's' || key === 'x') return { type: 'overlayToggled', overlay: 'share' };
-  return key === 'q' ? CLOSE_QUESTION : null;
+  if (state.isQuestionSet) return null;
+  if (key === 's' || key === 'x') return { type: 'shareRequested' };
+  return key === 'q' ? { type: 'modeLeft' } : null;
 }
 
 /** The action of a key, or `null` if the key has none. Digits select servers, or the options of a lesson's question. */
@@ -146,7 +147,7 @@ export function shortcut(
   violation: ShownViolation | null = null,
   story: StoryView | null = null,
 ): Action | null {
-  if (state.logsView === 'open') return questionKey(key, state);
+  if (state.scene.mode.type === 'logs') return questionKey(key, state);
   if (/^[1-9]$/.test(key)) {
     const option = optionWithNumber(state, Number(key));
     if (option !== undefined) return inLesson(state, { type: 'choose', option });
@@ -154,12 +155,12 @@ export function shortcut(
     return server ? { type: 'serverSelected', id: server.id } : null;
   }
   const command = isLessonOnStage(state) ? lessonKey(key, state) : null;
-  if (command) return state.overlay === null ? inLesson(state, command) : null;
+  if (command) return !hasDialog(state) ? inLesson(state, command) : null;
   // The keys of a menu's actions belong to that menu while it is open.
-  const isMain = showsControls(state) && state.selection === null && state.overlay === null;
+  const isMain = showsControls(state) && state.scene.selection === null && !hasDialog(state);
   const main = isMain ? withKey(key, Object.values(mainActions(frame))) : null;
   if (main) return main;
-  if (state.selection?.type === 'client' && /^[ar]$/.test(key)) return withSelected(key, state, frame);
+  if (state.scene.selection?.type === 'client' && /^[ar]$/.test(key)) return withSelected(key, state, frame);
   const meaning = Object.hasOwn(KEYS, key) ? KEYS[key] : undefined;
   if (!meaning) return withSelected(key, state, frame);
   // TypeScript can check this only for up to 25 plain actions.

@@ -7,8 +7,9 @@ import type { State } from '../../state/state.ts';
 const MOST_PREVIOUS = 20;
 
 /** A scenario that another one replaced. */
-export interface PreviousScenario extends Pick<State, 'preset' | 'written' | 'draft' | 'atUs' | 'branches'> {
+export interface PreviousScenario extends Pick<State, 'preset' | 'written' | 'draft' | 'branches'> {
   readonly text: string;
+  readonly atUs: number;
   /** The run with its branches. Only the most recent scenario keeps it, because a run takes much memory. */
   readonly session: Session | null;
 }

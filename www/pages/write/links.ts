@@ -6,7 +6,7 @@ import { LinkMaker, openLink } from '../../scenario/links.ts';
 
 /** The part of a link after the `#`, for a scenario with a program; `null` if it would be too long. */
 export const linkTo = (engine: Engine, run: string): Promise<string | null> =>
-  new LinkMaker(engine).make(run, {}, false);
+  new LinkMaker(engine).make({ text: run }, {}, false);
 
 /** The scenario with a program in the page's address; `null` if there is none. Throws an error if the link is damaged. */
 export async function linkedRun(engine: Engine, hash: string): Promise<string | null> {

@@ -41,7 +41,7 @@ export class ProgramCluster extends RaftPlayground {
     if (plays && !matchMedia('(prefers-reduced-motion: reduce)').matches) this.act({ type: 'playToggled' });
   }
 
-  protected override shown({ frame: { seq } }: ViewModel, { playing }: State): void {
+  protected override shown({ frame: { seq } }: ViewModel, { scene: { playing } }: State): void {
     if (seq === this.#seq && playing === this.#playing) return;
     this.#seq = seq;
     this.#playing = playing;

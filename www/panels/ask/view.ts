@@ -5,22 +5,21 @@ import { ref } from 'lit-html/directives/ref.js';
 import { logTable } from '../../diagrams/log-table/table.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import type { Reign } from '../../generated/outlook.ts';
-import { CLOSE_QUESTION } from '../../state/actions.ts';
 import type { Answered, AskCommand } from '../../state/ask/asking.ts';
 import { isOutdated } from '../../state/ask/exercise.ts';
 import { tableOf } from '../../state/ask/table.ts';
 import { type AskWords, askWords, type Offer } from '../../state/ask/words.ts';
+import { noticeOf } from '../../state/problems.ts';
 import askStyle from '../../style/ask.css?inline';
 import tableStyle from '../../style/log-table.css?inline';
 import { askSheet } from '../../style/sheets.ts';
 import { diagramArea, type PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { PARTS, placeholder } from '../on-demand.ts';
+import { openDialog } from '../on-demand.ts';
 import { choiceButton } from '../stage/choice.ts';
 import { isLow } from '../stage/shapes.ts';
 import { textField, tools } from './editing.ts';
 import type { AskProps } from './props.ts';
-import { shareSheet } from './share.ts';
 import { storyCards } from './story.ts';
 
 /** On a phone that is lower than this, the words give way to the table. */
@@ -36,18 +35,18 @@ export function askView(page: PageProps, answered: Answered): TemplateResult {
     command: (command) => dispatch({ type: 'askCommanded', command }),
   };
   const words: AskWords =
-    state.refusal === null
+    state.problem === null
       ? askWords(answered)
-      : { ...askWords(answered), text: state.refusal, aside: '', tone: 'bad' };
+      : { ...askWords(answered), text: noticeOf(state.problem), aside: '', tone: 'bad' };
   return html`<div class=${classes('page ask', isLow(state.page) && 'low', state.page.height < SHORT && 'short', answered.field && 'typing')}>
-    ${state.chrome === 'all' ? head(props) : nothing}
+    ${state.scene.controls === 'all' ? head(props) : nothing}
     <div class="ask-main" role=${state.isEmbedded ? 'group' : 'main'} aria-label="Ask the logs" tabindex="-1" ${ref(state.isQuestionSet ? undefined : takeFocus)}>
       <div class="ask-picture">${textField(props)}${picture(props)}</div>
       ${storyOf(answered) ? nothing : html`<div class="ask-tools">${tools(props)}</div>`}
       <p class=${classes('ask-text', words.tone)} role="status"><span>${words.text}</span> <span class="aside">${words.aside}</span></p>
-      ${state.chrome === 'none' ? nothing : footer(props, words)}
+      ${state.scene.controls === 'none' ? nothing : footer(props, words)}
     </div>
-    ${dialog(props)}
+    ${openDialog(props)}
   </div>`;
 }
 
@@ -57,7 +56,7 @@ const takeFocus = (main?: Element): void =>
 
 function head(props: AskProps): TemplateResult {
   const { state, dispatch } = props;
-  const share = () => dispatch({ type: 'overlayToggled', overlay: 'share' });
+  const share = () => dispatch({ type: 'shareRequested' });
   return html`<div class="ask-head" role=${state.isEmbedded ? nothing : 'region'} aria-label=${state.isEmbedded ? nothing : 'Tools'}>
     ${state.isEmbedded ? html`<b class="ask-title">Ask the logs</b>` : html`<h1 class="ask-title">Ask the logs</h1>`}
     ${state.isQuestionSet ? nothing : sources(props)}
@@ -100,7 +99,7 @@ function footer({ state, dispatch, command }: AskProps, { main, others }: AskWor
   };
   const button = (offer: Offer) =>
     html`<button type="button" class=${classes('button', offer === main && 'primary', offer.command.type === 'told' && 'bare')} @click=${(event: Event) => press(event, offer)}>${offer.label}</button>`;
-  const close = () => dispatch(CLOSE_QUESTION);
+  const close = () => dispatch({ type: 'modeLeft' });
   const [quiet, loud] = [others.filter(isTelling), others.filter((offer) => !isTelling(offer))];
   return html`<div class="ask-footer">
     <div class="ask-first">${state.isQuestionSet ? nothing : html`<button type="button" class="button bare" title="Close (Q)" @click=${close}>Close</button>`}
@@ -110,17 +109,3 @@ function footer({ state, dispatch, command }: AskProps, { main, others }: AskWor
 }
 
 const isTelling = ({ command }: Offer): boolean => command.type === 'told';
-
-function dialog(props: AskProps): TemplateResult | typeof nothing {
-  const { viewModel, state, dispatch } = props;
-  if (state.overlay === null) return nothing;
-  const sheets = PARTS.sheets.request();
-  if (sheets === null) return placeholder(PARTS.sheets);
-  if (state.overlay !== 'share') return sheets.overlay(viewModel, state, dispatch);
-  return sheets.sheet(
-    'Share or embed',
-    shareSheet(props),
-    () => dispatch({ type: 'overlayClosed' }),
-    'share',
-  );
-}

@@ -19,7 +19,7 @@ export function controlsPanel(viewModel: ViewModel, state: State, dispatch: Disp
   const panel: Panel = { viewModel, state, dispatch };
   const isRaft = viewModel.frame.protocol === 'raft';
   const items = (Object.keys(GROUPS) as Group[]).filter((id) => isRaft || !RAFT_ONLY.includes(id));
-  const group = items.includes(state.group) ? state.group : 'faults';
+  const group = items.includes(state.scene.group) ? state.scene.group : 'faults';
   const find = field(panel, 'find', '').trim().toLowerCase();
   const marked = PARTS.settings.value?.groupsWithWarnings(panel) ?? [];
   const groups = items.map((id) => ({ id, label: GROUPS[id], mark: marked.includes(id) }));

@@ -6,7 +6,7 @@ import { currentConfiguration, leaderOf } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { checkTiming, type TimingReport, type Warning } from '../../scenario/timing-checks.ts';
 import { type Group, isAvailable } from '../../scenario/vocabulary.ts';
-import { SPEEDS, speedLabel } from '../../state/state.ts';
+import { SPEEDS, speedAt, speedLabel } from '../../scene/speed.ts';
 import type { Content, Panel } from './panel.ts';
 import { settings } from './setting.ts';
 
@@ -47,7 +47,7 @@ const FAST_WAIT_S = 5;
 /** Offers a higher speed if a failover takes long to watch. This happens with the long timeouts of some real systems. */
 function fasterPlayback(failoverUs: number, { state, dispatch }: Panel): Content {
   const lasts = (speed: number) => failoverUs / 1e6 / speed;
-  if (lasts(SPEEDS[state.speed] ?? 1) <= LONGEST_WAIT_S) return nothing;
+  if (lasts(speedAt(state.scene.speed)) <= LONGEST_WAIT_S) return nothing;
   const found = SPEEDS.findIndex((speed) => lasts(speed) <= FAST_WAIT_S);
   const speed = found < 0 ? SPEEDS.length - 1 : found;
   return html`<p class="soft">At this speed a failover takes more than ${LONGEST_WAIT_S} s to watch.

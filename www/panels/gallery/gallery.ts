@@ -22,7 +22,7 @@ export function gallery(props: PageProps): TemplateResult {
   // The pictures load first, because the reader sees them before typing.
   if (pictures.request() !== null || query !== '') search.request();
   // The run may play on behind the gallery.
-  return html`${guard([query, preset, search.value, search.failures, pictures.value, props.state.playing], () => content(query, props))}`;
+  return html`${guard([query, preset, search.value, search.failures, pictures.value, props.state.scene.playing], () => content(query, props))}`;
 }
 
 function content(query: string, props: PageProps): TemplateResult {
@@ -65,7 +65,8 @@ function open({ kind, name }: Pick<Result, 'kind' | 'name'>, { state, dispatch }
   }
   dispatch({ type: 'presetChosen', name });
   // The stage begins to tell it.
-  if (state.soloView === 'stage' && !state.playing && !state.prefersStill) dispatch({ type: 'playToggled' });
+  if (state.scene.view === 'stage' && !state.scene.playing && !state.prefersStill)
+    dispatch({ type: 'playToggled' });
 }
 
 function overview(props: PageProps): TemplateResult {

@@ -12,7 +12,7 @@ import { FEATURED, type Featured } from './featured.ts';
 const SIZE: Size = { width: 324, height: 220 };
 
 async function draw({ name, atMs, shows }: Featured): Promise<TemplateResult> {
-  const moment = await momentOf((await scenarioText(name)) ?? '', atMs * 1000);
+  const moment = await momentOf((await scenarioText(name)) ?? '', { atUs: atMs * 1000 });
   const ui: Ui = { ...moment.ui, size: { ...moment.ui.size, cluster: SIZE, logs: SIZE }, isEnlarged: true };
   const frame = { ...moment.frame, clients: [], lost: [] };
   const ignoreInput = () => {};

@@ -2,7 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { LESSONS } from '../../lessons/lesson.ts';
+import { SHOW_LESSONS } from '../../state/actions.ts';
 import { isTimeHeld } from '../../state/lesson.ts';
+import { hasDialog } from '../../state/state.ts';
 import { playButton, progressDots } from '../stage/parts.ts';
 import { takeFocus } from './take-focus.ts';
 import type { LessonView } from './view.ts';
@@ -35,7 +37,7 @@ export function stageControls(view: LessonView): TemplateResult {
 export function backButton({ phase, progress, state, dispatch, act }: LessonView): TemplateResult {
   const undoes = phase === 'own' && progress.isChanged;
   const isFirst = (phase === 'text' || phase === 'question') && progress.step === 0 && progress.screen === 0;
-  const key = state.soloView === 'stage' ? '←' : 'Shift G';
+  const key = state.scene.view === 'stage' ? '←' : 'Shift G';
   const press = () => (undoes ? dispatch({ type: 'undoRequested' }) : act({ type: 'back' }));
   return html`<button type="button" class="button lesson-back" title=${undoes ? 'Undo the last change (Z)' : `Back (${key})`} aria-disabled=${isFirst}
     @click=${press}>${undoes ? 'Undo' : '◂ Back'}</button>`;
@@ -43,7 +45,7 @@ export function backButton({ phase, progress, state, dispatch, act }: LessonView
 
 /** Answers a question or does a task for the reader. A task with a single button needs no help. */
 export function helpButton({ phase, step, state, act }: LessonView): TemplateResult | typeof nothing {
-  const canDoTask = phase === 'task' && !state.playing && step.goal?.buttons.length !== 1;
+  const canDoTask = phase === 'task' && !state.scene.playing && step.goal?.buttons.length !== 1;
   if (phase !== 'question' && !canDoTask) return nothing;
   const press = () => {
     act({ type: 'focus' });
@@ -55,11 +57,11 @@ export function helpButton({ phase, step, state, act }: LessonView): TemplateRes
 export function largeButton(view: LessonView): TemplateResult {
   const { state, progress, phase } = view;
   const [label, press] = wayOn(view);
-  const isOnStage = state.soloView === 'stage';
+  const isOnStage = state.scene.view === 'stage';
   const key = phase === 'task' || phase === 'end' ? 'Enter' : isOnStage ? '→' : 'G';
   // Neither a double click nor a held key skips a text.
   return html`<button type="button" class="button primary" title="Key: ${key}" data-keys="enter"
-    ${takeFocus(progress.focusRequests, isOnStage && !state.isEmbedded && state.overlay === null && state.selection === null && state.site === null)}
+    ${takeFocus(progress.focusRequests, isOnStage && !state.isEmbedded && !hasDialog(state) && state.scene.selection === null && state.site === null)}
     @keydown=${(event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault()}
     @click=${(event: MouseEvent) => event.detail !== 2 && press()}>${label}</button>`;
 }
@@ -83,9 +85,9 @@ function wayOn({
   if (isLast && lesson.endsInLogs !== null) return ['Ask the logs ▸', next];
   if (phase === 'end' && following)
     return ['Next lesson ▸', () => act({ type: 'open', name: following.name })];
-  if (phase === 'end') return ['All lessons', () => dispatch({ type: 'lessonsToggled' })];
+  if (phase === 'end') return ['All lessons', () => dispatch(SHOW_LESSONS)];
   if (phase === 'task' && viewModel.frame.ended) return ['Try again', () => act({ type: 'again' })];
   if (phase === 'task' && offered) return [`${offered.label} ▸`, () => act({ type: 'press', offered })];
-  if (state.playing) return ['Skip ahead ▸', next];
+  if (state.scene.playing) return ['Skip ahead ▸', next];
   return [phase === 'task' ? 'Let time run ▸' : 'Continue ▸', next];
 }

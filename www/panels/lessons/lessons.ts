@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { PageProps } from '../card.ts';
-import { isRoomy, refusalText, stagePage } from '../stage/parts.ts';
+import { isRoomy, problemText, stagePage } from '../stage/parts.ts';
 import { titleButton, titleRow } from '../title-row.ts';
 import { backButton, helpButton, largeButton, stageControls } from './buttons.ts';
 import { hasOptions, options } from './options.ts';
@@ -13,10 +13,12 @@ import { words } from './words.ts';
 export function lessonStage(props: PageProps): TemplateResult {
   const view = lessonView(props);
   const refusal =
-    props.state.refusal === null ? null : html`<div class="lesson-words">${refusalText(props)}</div>`;
+    props.state.problem === null
+      ? null
+      : html`<div class="lesson-words">${problemText(props.state.problem, props.dispatch)}</div>`;
   return stagePage(props, {
     look: `lesson lesson-${view?.phase ?? 'loading'} ${view && hasOptions(view) ? 'asks' : ''}`,
-    bar: props.state.chrome === 'all' ? bar(props, view) : nothing,
+    bar: props.state.scene.controls === 'all' ? bar(props, view) : nothing,
     main: view
       ? html`${lessonPictures(view)}${refusal ?? words(view)}${options(view)}${stageControls(view)}`
       : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),
@@ -31,7 +33,7 @@ function bar(props: PageProps, view: LessonView | null): TemplateResult {
     'lessons',
     'All lessons (L)',
   );
-  const leave = html`<button type="button" class="button quiet" @click=${() => dispatch({ type: 'lessonCommanded', command: { type: 'leave' } })}>Leave the lesson</button>`;
+  const leave = html`<button type="button" class="button quiet" @click=${() => dispatch({ type: 'modeLeft' })}>Leave the lesson</button>`;
   return titleRow(props, title, html`<span class="spring"></span>${isRoomy(state) ? leave : nothing}`);
 }
 

@@ -9,6 +9,7 @@ import { importButton, unsavedNotice } from './results-file.ts';
 
 export function lessonList({ state, dispatch }: PageProps): TemplateResult {
   const { completed = [], scores = {}, error = null } = state.lessonProgress ?? {};
+  const { mode } = state.scene;
   const act = (command: LessonCommand) => dispatch({ type: 'lessonCommanded', command });
   // Each lesson is a link, so that readers can copy its address.
   const item = ({ name, title, minutes }: LessonSummary, i: number) => {
@@ -18,14 +19,14 @@ export function lessonList({ state, dispatch }: PageProps): TemplateResult {
       act({ type: 'open', name });
       act({ type: 'focus' });
     };
-    return html`<li><a href="?lesson=${name}" aria-current=${name === state.lesson} @click=${open}>
+    return html`<li><a href="?lesson=${name}" aria-current=${mode.type === 'lesson' && name === mode.name} @click=${open}>
       <span class="soft" aria-hidden="true">${i + 1}</span><span>${title}${scoreText(scores[name])}</span>
       ${completed.includes(name) ? html`<span role="img" aria-label="done">${icons.good}</span>` : html`<span class="soft">${minutes} min</span>`}</a></li>`;
   };
   return html`<div class="lesson-list">
     ${error === null ? nothing : html`<p role="alert">${error}</p>`}
     ${unsavedNotice(state.lessonProgress)}
-    ${state.lesson === null ? nothing : html`<button type="button" class="button" @click=${() => act({ type: 'leave' })}>Leave the lesson</button>`}
+    ${mode.type !== 'lesson' ? nothing : html`<button type="button" class="button" @click=${() => dispatch({ type: 'modeLeft' })}>Leave the lesson</button>`}
     <ol>${LESSONS.map(item)}</ol>
     ${importButton(act)}
   </div>`;

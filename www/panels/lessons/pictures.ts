@@ -1,4 +1,4 @@
-// The pictures of a lesson's screen: the cluster, another picture, or both side by side.
+// The pictures that a lesson's screen or a scene chooses: the cluster, another picture, or both side by side.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
@@ -7,6 +7,8 @@ import { isSelected } from '../../diagrams/selectable.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
+import type { Picture } from '../../lessons/pictures.ts';
+import type { PageProps } from '../card.ts';
 import { diagramArea } from '../card.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import { actionOf, serverActions } from '../selection-actions.ts';
@@ -30,36 +32,47 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
     dispatch: choosingInPicture(lesson),
     viewModel: { ...viewModel, ui: { ...viewModel.ui, spotlight: spotlightOf(lesson) } },
   };
-  const other = otherPicture(view);
-  const isUpright = state.page.height > state.page.width;
-  const hasSpareRoom = isUpright && state.page.height >= TALL && screen.pictures.includes('space-time');
+  const { width, height } = state.page;
+  let pictures = state.scene.pictures ?? screen.pictures;
   // On a small phone, the options of a question leave room for only one picture.
-  const isCrowded =
-    isUpright && state.page.height < TALL_WITH_OPTIONS && hasOptions(lesson) && other !== null;
-  // Menus open in the cluster, and the reader's commands take effect there.
-  const hasCluster =
-    (screen.pictures.includes('cluster') && !isCrowded) ||
-    hasSpareRoom ||
-    phase === 'own' ||
-    state.selection !== null ||
-    state.site !== null;
-  return html`<div class="lesson-scene ${isUpright ? 'upright' : ''}">
-    ${hasCluster ? html`<div class="lesson-cluster">${stagePicture(view, { hasLogs: false, forServers: handOver(view) })}</div>` : nothing}
+  if (height > width && height < TALL_WITH_OPTIONS && hasOptions(lesson))
+    pictures = pictures.filter((one) => one !== 'cluster');
+  const hasSpareRoom = height > width && height >= TALL && pictures.includes('space-time');
+  // The reader's commands take effect in the cluster.
+  return chosenPictures(view, pictures, hasSpareRoom || phase === 'own', handOver(view));
+}
+
+/** Draws the pictures that a `show` names. */
+export function chosenPictures(
+  { viewModel, state, dispatch }: PageProps,
+  pictures: readonly Picture[],
+  needsCluster = false,
+  forServers: TemplateResult | typeof nothing = nothing,
+): TemplateResult {
+  const key = viewModel.frame.servers.flatMap((server) => server.state)[0]?.key;
+  const hasValues = pictures.includes('values') && !pictures.includes('logs');
+  const spotlight = {
+    ...viewModel.ui.spotlight,
+    ...(pictures.includes('leases') && { hasLeases: true }),
+    ...(hasValues && key !== undefined && { key }),
+  };
+  const props = { state, dispatch, viewModel: { ...viewModel, ui: { ...viewModel.ui, spotlight } } };
+  const other = otherPicture(props, pictures);
+  const hasMenu = state.scene.selection !== null || state.site !== null; // menus open in the cluster
+  const hasCluster = pictures.includes('cluster') || needsCluster || hasMenu || other === null;
+  return html`<div class="lesson-scene ${state.page.height > state.page.width ? 'upright' : ''}">
+    ${hasCluster ? html`<div class="lesson-cluster">${stagePicture(props, { hasLogs: false, forServers })}</div>` : nothing}
     ${other === null ? nothing : html`<div class="lesson-picture">${other}</div>`}
   </div>`;
 }
 
 /** What the text is about. Its marks hold only at the moment that it describes. */
 function spotlightOf(view: LessonView): Spotlight {
-  const { screen, phase, progress, viewModel } = view;
-  const { pictures, mark, nextIndexOf } = screen;
+  const { screen, phase, progress } = view;
+  const { mark, nextIndexOf } = screen;
   const isRead = phase === 'text' || phase === 'question' || phase === 'verdict';
   const isAsTold = isRead || (phase === 'task' && !progress.isChanged);
-  const key = viewModel.frame.servers.flatMap(({ state }) => state)[0]?.key;
-  const hasValues = pictures.includes('values') && !pictures.includes('logs');
   return {
-    hasLeases: pictures.includes('leases'),
-    ...(hasValues && key !== undefined && { key }),
     ...(isAsTold && { nextIndexOf, ...(mark && { entries: mark }) }),
     ...((isRead || phase === 'done') && { removed: progress.removed }),
     ...chosenInPicture(view),
@@ -73,16 +86,18 @@ function handOver({
   state,
   dispatch,
 }: LessonView): TemplateResult | typeof nothing {
-  const server = frame.servers.find(({ id }) => isSelected(state.selection, id));
+  const server = frame.servers.find(({ id }) => isSelected(state.scene.selection, id));
   if (!server || !step.goal?.buttons.some(({ command }) => command.startsWith('transfer '))) return nothing;
   const { transfer } = serverActions(server, frame);
   if (!transfer.can) return nothing;
   return html`<button type="button" class="menu-item" @click=${() => dispatch(actionOf(transfer))}>${transfer.label}</button>`;
 }
 
-function otherPicture({ screen, viewModel, state, dispatch }: LessonView): TemplateResult | null {
+function otherPicture(
+  { viewModel, state, dispatch }: PageProps,
+  pictures: readonly Picture[],
+): TemplateResult | null {
   const { frame, ui, spaceTime } = viewModel;
-  const { pictures } = screen;
   if (pictures.includes('reads'))
     return html`<div class="reads-card fill">${withPart(PARTS.reads, ({ reads }) => reads(viewModel, state, dispatch))}</div>`;
   if (pictures.includes('costs')) return costs(frame);

@@ -25,7 +25,7 @@ export interface LessonView extends PageProps {
 export function lessonView(props: PageProps): LessonView | null {
   const { state, dispatch } = props;
   const [progress, phase] = [state.lessonProgress, lessonPhase(state)];
-  if (!progress?.lesson || phase === null) return null;
+  if (!progress?.lesson || progress.isRestoring || phase === null) return null;
   const { lesson } = progress;
   const step = lesson.steps[phase === 'done' ? progress.step - 1 : progress.step];
   const isWithinText = phase === 'text' || phase === 'own';

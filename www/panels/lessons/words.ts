@@ -84,7 +84,7 @@ function wordsOf(view: LessonView): Words {
       return { ...verdictHeading(view), text: screen.text };
     case 'running': {
       const isNew = frame.said !== progress.captionAtStart && frame.saidHolds !== false;
-      const heading = state.playing || progress.isSearching ? 'Watch' : 'Paused';
+      const heading = state.scene.playing || progress.isSearching ? 'Watch' : 'Paused';
       return { heading, text: `Time runs until ${goal}.`, aside: isNew ? frame.said : null };
     }
     case 'task': {

@@ -6,10 +6,12 @@ import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { hasCommand } from '../../engine/scenario.ts';
 import { summary } from '../../explain/summary.ts';
+import { noticeOf } from '../../state/problems.ts';
 import { isTold } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { diagramArea, type PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
+import { drawChosen } from './chosen.ts';
 import { sentenceOf, showing, stageText } from './sentence.ts';
 import { ARTICLE_SHAPES, type Shapes, sizeFor } from './shapes.ts';
 
@@ -31,13 +33,18 @@ export function article(props: PageProps): TemplateResult {
 export function articleWith(area: Area, props: PageProps): TemplateResult {
   const { viewModel, state } = props;
   const { atUs, scenarioEndUs, servers } = viewModel.frame;
-  const said = state.refusal === null ? sentenceOf(viewModel) : { text: state.refusal, isBad: true };
+  const said =
+    state.problem === null ? sentenceOf(viewModel) : { text: noticeOf(state.problem), isBad: true };
+  const { pictures } = state.scene;
+  const picture = pictures
+    ? html`<div class="fill" inert>${drawChosen({ ...props, viewModel: showing(said, viewModel) }, pictures)}</div>`
+    : stillPicture(
+        area,
+        viewModel,
+        hasCommand(viewModel.scenario, (command) => 'client' in command),
+      );
   return html`<div class="page stage article">
-    <div class="stage-picture" role="img" aria-label="A cluster of ${servers.length}. ${summary(viewModel.frame)}">${stillPicture(
-      area,
-      viewModel,
-      hasCommand(viewModel.scenario, (command) => 'client' in command),
-    )}</div>
+    <div class="stage-picture" role="img" aria-label="A cluster of ${servers.length}. ${summary(viewModel.frame)}">${picture}</div>
     <progress aria-hidden="true" value=${scenarioEndUs ? atUs / scenarioEndUs : 0}></progress>
     <div class="article-caption">${button(props)}${stageText(said, nothing, LONG)}</div>
   </div>`;
@@ -60,14 +67,14 @@ export function stillPicture(area: Area, viewModel: ViewModel, hasClients: boole
 }
 
 function button({ viewModel: { frame, story }, state, dispatch }: PageProps): TemplateResult {
-  const rests = !state.playing && !state.hasOwnSpeed && story !== null && isTold(story);
-  const [label, icon] = state.playing
+  const rests = !state.scene.playing && state.scene.speed === null && story !== null && isTold(story);
+  const [label, icon] = state.scene.playing
     ? ['Pause', icons.pause]
     : rests || (frame.ended && frame.live)
       ? ['Play again', icons.again]
       : ['Play', icons.play];
   const press = () => {
-    dispatch({ type: 'refusalDismissed' });
+    dispatch({ type: 'problemDismissed' });
     dispatch(rests ? { type: 'stepChosen', atUs: 0, playing: true } : { type: 'playToggled' });
   };
   return html`<button type="button" class="button primary" aria-label=${label} title=${label} ?disabled=${state.phase === 'loading'} @click=${press}>${icon}</button>`;

@@ -32,7 +32,7 @@ function answers(reads: FiveReads, props: PageProps): TemplateResult {
     <div class="read-rows" .style=${`--now:${round(Math.min(Math.max(now, 0), 100))}%`}>
       ${guard([reads], () => reads.rows.map((one) => row(one, reads, lengthUs, dispatch)))}
     </div>
-    <p class="visually-hidden" role="status">${state.playing ? '' : `${text} ${aside}`}</p>`;
+    <p class="visually-hidden" role="status">${state.scene.playing ? '' : `${text} ${aside}`}</p>`;
 }
 
 /** The question as a sentence, whose client, server and key the reader can change. */
@@ -63,7 +63,7 @@ function tools(reads: FiveReads, { state, dispatch }: PageProps): TemplateResult
   return html`<div class="read-tools">
     ${reads.canDiffer ? html`<button type="button" class="choice differ" title=${effect} @click=${makeDiffer}>Make them differ</button>` : nothing}
     ${cases(reads, dispatch)}
-    ${state.chrome === 'all' ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}
+    ${state.scene.controls === 'all' ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}
   </div>`;
 }
 

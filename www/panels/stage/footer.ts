@@ -1,8 +1,9 @@
 // The footer of the stage: the way through the story on the left, and the five controls on the right.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { SPEEDS, speedLabel } from '../../scene/speed.ts';
 import { backToQuestion } from '../../state/actions.ts';
-import { isOwnRun, SPEEDS, showsControls, speedLabel } from '../../state/state.ts';
+import { isOwnRun, playsAnswer, showsControls, stagePanelOf } from '../../state/state.ts';
 import { continueStory, isAtRest, rewindStory, type StoryView } from '../../state/story.ts';
 import { BACK_TO_QUESTION } from '../ask-buttons.ts';
 import { breakLink } from '../break-link.ts';
@@ -47,7 +48,7 @@ export function footerWith(story: TemplateResult, { viewModel, state, dispatch }
       if (name === 'restart') ((currentTarget as Element).previousElementSibling as HTMLElement).focus();
       if (isPossible(item)) dispatch(action);
     };
-    const isOpen = action.type === 'stagePanelToggled' ? state.stagePanel === action.panel : nothing;
+    const isOpen = action.type === 'stagePanelToggled' ? stagePanelOf(state) === action.panel : nothing;
     return html`<button type="button" class="control ${item.kind ?? ''}" data-control=${name} aria-label=${item.label} title="${item.label} (${item.key})"
       aria-expanded=${isOpen} aria-disabled=${isPossible(item) ? nothing : 'true'} @click=${press}>${ICONS[name as MainAction]}${label(name, item.label)}</button>`;
   };
@@ -81,7 +82,7 @@ function storyControls(props: PageProps, story: StoryView): TemplateResult {
           ? html`<button type="button" class="button undo" aria-label="Undo ${undoable}" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>`
           : progressDots(story, ({ atUs }) => dispatch({ type: 'stepChosen', atUs, playing: false }))
     }
-    ${(!isOwn && restartLink(props, story)) || (state.hasOwnSpeed || state.isEmbedded ? speedList(props) : nothing)}
+    ${(!isOwn && restartLink(props, story)) || (state.scene.speed !== null || state.isEmbedded ? speedList(props) : nothing)}
   </div>`;
 }
 
@@ -103,7 +104,7 @@ function mainButton(props: PageProps, story: StoryView) {
   if (isInvitation(props, story))
     return button('Crash the leader', 'C', () => dispatch(actionOf(mainActions(viewModel.frame).crash)));
   if (!ended || !live) return button('Continue', '→', () => dispatch(continueStory(state, story)));
-  if (state.logsView === 'left') return button(BACK_TO_QUESTION, '', () => dispatch(backToQuestion(state)));
+  if (playsAnswer(state)) return button(BACK_TO_QUESTION, '', () => dispatch(backToQuestion(state)));
   if (state.preset === null) return button('Play again', 'Space', () => dispatch({ type: 'playToggled' }));
   const sequel = SEQUELS[state.preset];
   if (!sequel && state.home !== '')
@@ -111,7 +112,7 @@ function mainButton(props: PageProps, story: StoryView) {
   const [name, label] = sequel ?? [`broken/${FIRST_BROKEN}`, 'Now break it'];
   return button(label, '', () => {
     dispatch({ type: 'presetChosen', name });
-    if (!state.playing && !state.prefersStill) dispatch({ type: 'playToggled' });
+    if (!state.scene.playing && !state.prefersStill) dispatch({ type: 'playToggled' });
   });
 }
 
@@ -121,7 +122,7 @@ function restartLink(
   { at, steps }: StoryView,
 ): TemplateResult | null {
   const hasEnded = at === steps.length - 1 || viewModel.violation !== null;
-  if (!showsControls(state) || state.playing || viewModel.frame.atUs === 0 || !hasEnded) return null;
+  if (!showsControls(state) || state.scene.playing || viewModel.frame.atUs === 0 || !hasEnded) return null;
   const restart = () => dispatch({ type: 'stepChosen', atUs: 0, playing: !state.prefersStill });
   return html`<button type="button" class="tool restart" aria-label="From the start" title="From the start" @click=${restart}>${icons.again}</button>`;
 }
@@ -133,7 +134,7 @@ function speedList({ state, dispatch }: PageProps): TemplateResult {
     dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
   };
   return html`<select class="speed-list stage-speed" aria-label="Speed" title="Speed (+ and −): simulated time over real time" @change=${choose}>
-    <option value="" .selected=${!state.hasOwnSpeed}>Auto speed</option>
-    ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${state.hasOwnSpeed && at === state.speed}>${speedLabel(at)}</option>`)}
+    <option value="" .selected=${state.scene.speed === null}>Auto speed</option>
+    ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${at === state.scene.speed}>${speedLabel(at)}</option>`)}
   </select>`;
 }

@@ -49,7 +49,7 @@ export function stageMenu(
 ): TemplateResult | typeof nothing {
   const { viewModel, state, dispatch } = props;
   const { frame } = viewModel;
-  const { selection } = state;
+  const { selection } = state.scene;
   const menu = selection && menuOf(selection, viewModel);
   if (!menu) return nothing;
   const last = selection.type === 'server' ? forServers : nothing;

@@ -5,7 +5,7 @@ import { settingValue } from '../../engine/settings.ts';
 import type { Claim } from '../../explain/claims.ts';
 import { readClaims } from '../../explain/stale-answer.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
-import { type State, showsControls } from '../../state/state.ts';
+import { type State, showsControls, stagePanelOf } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import type { Sentence } from './sentence.ts';
@@ -13,8 +13,8 @@ import type { Sentence } from './sentence.ts';
 /** The open panel, as `stagePicture` takes it. */
 export function stagePanel(props: PageProps): { content: TemplateResult; isWide: boolean } | null {
   const { state } = props;
-  if (state.stagePanel === null || !showsControls(state)) return null;
-  const isWide = state.stagePanel === 'reads';
+  if (stagePanelOf(state) === null || !showsControls(state)) return null;
+  const isWide = stagePanelOf(state) === 'reads';
   const content = isWide
     ? withPart(PARTS.fiveReads, ({ fiveReadsPanel }) => fiveReadsPanel(props))
     : withPart(PARTS.timeouts, ({ timeoutsPanel }) => timeoutsPanel(props));
@@ -22,12 +22,12 @@ export function stagePanel(props: PageProps): { content: TemplateResult; isWide:
 }
 
 const fiveReadsIn = (state: State): FiveReads | null =>
-  state.stagePanel === 'reads' && showsControls(state) ? state.stagePanels.fiveReads : null;
+  stagePanelOf(state) === 'reads' && showsControls(state) ? state.stagePanels.fiveReads : null;
 
 /** What the five answers show. It takes the place of the story while the stage stands still at their moment. */
 export function panelSentence({ state }: PageProps): Sentence | null {
   const reads = fiveReadsIn(state);
-  return reads?.played === null && !state.playing ? reads.comparison : null;
+  return reads?.played === null && !state.scene.playing ? reads.comparison : null;
 }
 
 /** While Compare reads is open, the picture shows each server's value of the key, whatever the sentence is. */

@@ -1,11 +1,14 @@
 // What every stage is made of, besides its picture: the page, the bar, the play button and the progress dots.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import type { Dispatch } from '../../state/actions.ts';
+import type { Problem } from '../../state/problems.ts';
+import { noticeOf } from '../../state/problems.ts';
 import type { State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { PARTS, withPart } from '../on-demand.ts';
-import { originalRunLink } from '../original-run.ts';
+import { problemButtons } from '../notice.ts';
+import { openDialog } from '../on-demand.ts';
 import { isLow } from './shapes.ts';
 
 /** A page of less than this width has no room for the list of systems in its toolbar, nor for a menu in a corner of the cluster. */
@@ -18,7 +21,7 @@ type Content = TemplateResult | typeof nothing;
 export const isRoomy = ({ layout, page }: State): boolean => layout !== 'narrow' && page.width >= ROOMY;
 
 /** Whether the stage is the page itself, and no part of another one. Then its text is large enough for a projector. */
-export const isWholePage = ({ isEmbedded, chrome }: State): boolean => !isEmbedded && chrome === 'all';
+export const isWholePage = ({ isEmbedded, scene }: State): boolean => !isEmbedded && scene.controls === 'all';
 
 /** The page of a stage, with the open dialog. `look` is a further class. */
 export function stagePage(
@@ -28,18 +31,17 @@ export function stagePage(
   return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${isWholePage(state) ? 'whole' : ''} ${look}">
     ${bar}
     <div class="stage-main" role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
-    ${state.overlay === null ? nothing : withPart(PARTS.sheets, ({ overlay }) => overlay(viewModel, state, dispatch))}
+    ${openDialog({ viewModel, state, dispatch })}
   </div>`;
 }
 
-/** Why the reader's last command was refused. It takes the place of the sentence. */
-export function refusalText({ state, dispatch }: PageProps): TemplateResult {
-  return html`<p class="stage-text bad" role="alert">${state.refusal} ${originalRunLink(state.originalRun)} <button type="button" class="link" @click=${() => dispatch({ type: 'refusalDismissed' })}>Close</button></p>`;
-}
+/** A notice takes the place of the sentence. */
+export const problemText = (problem: Problem, dispatch: Dispatch): TemplateResult =>
+  html`<p class="stage-text bad" role="alert">${noticeOf(problem)} ${problemButtons(problem, dispatch)}</p>`;
 
 export function playButton({ state, dispatch }: PageProps): TemplateResult {
-  const label = state.playing ? 'Pause' : 'Play';
-  return html`<button type="button" class="tool" aria-label=${label} title="${label} (Space)" @click=${() => dispatch({ type: 'playToggled' })}>${state.playing ? icons.pause : icons.play}</button>`;
+  const label = state.scene.playing ? 'Pause' : 'Play';
+  return html`<button type="button" class="tool" aria-label=${label} title="${label} (Space)" @click=${() => dispatch({ type: 'playToggled' })}>${state.scene.playing ? icons.pause : icons.play}</button>`;
 }
 
 interface Progress<Step> {

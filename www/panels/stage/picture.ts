@@ -54,7 +54,7 @@ export function stagePicture(
   return html`<div class="stage-picture ${isStacked(state.page) ? 'stacked' : ''}">
       <div class="stage-cluster">
         ${diagramArea('cluster', ui, () => clusterDiagram(frame, ui, dispatch))}
-        ${area.width > 0 && state.selection !== null ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, ui, forServers)) : nothing}
+        ${area.width > 0 && state.scene.selection !== null ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, ui, forServers)) : nothing}
       </div>
       ${panel ? html`<div class="stage-aside ${panel.isWide ? 'broad' : ''}">${panel.content}</div>` : hasLogs ? logs() : nothing}
       ${hasRoom ? openSite(props, 'corner') : nothing}

@@ -11,6 +11,7 @@ import type { Command, Frame, TimeRange } from '../../generated/engine.ts';
 import { HEAL, partition, set } from '../../scenario/commands.ts';
 import { refusalOf } from '../../scenario/entered.ts';
 import { siteReport } from '../../scenario/site-report.ts';
+import { giving } from '../../state/actions.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
 import { toggleName } from '../../state/update.ts';
 import type { PageProps, SitePlace } from '../card.ts';
@@ -135,8 +136,7 @@ function distanceForm(
   const apply = (event: Event) => {
     event.preventDefault();
     if (typed.trim() === '') return;
-    if (typeof us !== 'number' || us < 0)
-      return dispatch({ type: 'commandRefused', message: refusalOf('time', typed) });
+    if (typeof us !== 'number' || us < 0) return dispatch(giving(refusalOf('time', typed)));
     const commands = distanceCommands(sides, us);
     const isSplit = frame.groups !== null;
     const replacesLast = isSplit && lastCommands[0]?.type === 'partition';

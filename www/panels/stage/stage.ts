@@ -2,31 +2,33 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Dispatch } from '../../state/actions.ts';
-import { type State, showsControls } from '../../state/state.ts';
+import { playsAnswer, type State, showsControls, stagePanelOf } from '../../state/state.ts';
 import { isAtRest } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { askButton } from '../ask-buttons.ts';
 import type { PageProps } from '../card.ts';
 import { helpLink } from '../help-link.ts';
+import { replayButton } from '../notice.ts';
 import { undoButton } from '../shared-tools.ts';
 import { scenarioTitle, titleRow } from '../title-row.ts';
 import { article } from './article.ts';
+import { drawChosen } from './chosen.ts';
 import { footer } from './footer.ts';
 import { panelClaims, panelSentence, stagePanel } from './panel.ts';
-import { isWholePage, refusalText, stagePage } from './parts.ts';
+import { isWholePage, problemText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { type Sentence, sentenceOf, showing, stageText } from './sentence.ts';
 import { STORY_SHAPES } from './shapes.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
-  const hasWayBack = state.logsView === 'left';
-  if (state.chrome === 'play' && !hasWayBack) return article(props);
+  const hasWayBack = playsAnswer(state);
+  if (state.scene.controls === 'play' && !hasWayBack) return article(props);
   const said = panelSentence(props) ?? sentenceOf(viewModel);
   return stagePage(props, {
     look: isWholePage(state) ? 'story' : '',
-    bar: state.chrome === 'all' || hasWayBack ? bar(props) : nothing,
-    main: html`${picture(props, said)}${sentence(props, said)}${state.chrome === 'none' ? nothing : footer(props)}`,
+    bar: state.scene.controls === 'all' || hasWayBack ? bar(props) : nothing,
+    main: html`${picture(props, said)}${sentence(props, said)}${state.scene.controls === 'none' ? nothing : footer(props)}`,
   });
 }
 
@@ -41,10 +43,12 @@ function picture(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state } = props;
   const panel = stagePanel(props);
   // A reader who has selected something needs the whole picture. During a drag, nothing may move under the pointer.
-  const isBusy = state.selection !== null || state.site !== null;
+  const isBusy = state.scene.selection !== null || state.site !== null;
   const told: Sentence = isBusy ? { text: '' } : said;
   const claims = [...panelClaims(props), ...(told.claims ?? [])];
   const shown = showing(panel ? { ...told, claims, unnamed: [] } : told, viewModel);
+  const { pictures } = state.scene;
+  if (pictures && !panel) return drawChosen({ ...props, viewModel: shown }, pictures);
   return stagePicture(
     { ...props, viewModel: shown },
     isWholePage(state) ? { shapes: STORY_SHAPES, panel } : { panel },
@@ -53,18 +57,18 @@ function picture(props: PageProps, said: Sentence): TemplateResult {
 
 function sentence(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state, dispatch } = props;
-  if (state.refusal !== null) return refusalText(props);
-  const invites = showsControls(state) && !state.hasSelected && state.stagePanel === null && !said.isBad;
+  if (state.problem !== null) return problemText(state.problem, dispatch);
+  const invites = showsControls(state) && !state.hasSelected && stagePanelOf(state) === null && !said.isBad;
   const { story, frame } = viewModel;
   const isIdle = story !== null && isAtRest(story, frame);
   // An ordinary election needs no help, nor does a run that plays an answer.
   const isStuck = isIdle || story?.steps[story.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
-  const help =
-    isStuck && !said.isBad && state.logsView !== 'left' ? helpLink(frame, state, dispatch) : nothing;
+  const help = isStuck && !said.isBad && !playsAnswer(state) ? helpLink(frame, state, dispatch) : nothing;
   const hint = invites && isIdle ? html` You can also click a server.` : nothing;
   // The note stands at the beginning and at the end, so that it is not in the way of the story.
   const hasNote = story?.at === 0 || ((isIdle || frame.ended) && help === nothing);
+  const replay = state.scene.sinceUs === null ? undefined : replayButton(dispatch);
   if (hasNote && state.beginningNote !== null && !said.isBad)
-    return stageText({ ...said, aside: state.beginningNote });
-  return stageText(said, help === nothing ? hint : help);
+    return stageText({ ...said, aside: state.beginningNote }, replay);
+  return stageText(said, replay ?? (help === nothing ? hint : help));
 }

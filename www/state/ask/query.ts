@@ -2,10 +2,6 @@
 
 import type { LogsAddress } from './asking.ts';
 
-/** `logs=112/11/13&ask=win`. The view writes logs only with characters that need no escape. */
-export const logsQuery = ({ logs, ask }: LogsAddress): string =>
-  `logs${logs && `=${logs}`}${ask === null ? '' : `&ask=${ask || 'all'}`}`;
-
 const DOWN = /(?:^|\/)\s*down: ?(S\d(?:[ ,]+S\d)*)\s*$/i;
 
 /** Splits `112/11/13/down:S2` into the logs and the servers that are down. */

@@ -1,11 +1,12 @@
 // The logs with which *Ask the logs* begins, and the address that leads to them again.
 
 import { PROMPT_NAMES, type Prompt } from '../../explain/logs/prompts.ts';
+import { isCut } from '../../explain/logs/table.ts';
 import type { DiskLogs } from '../../generated/outlook.ts';
 import { FIGURES, PUZZLES } from '../../scenario/logs/prepared.ts';
 import { MOST_SERVERS, readLogs } from '../../scenario/logs/read.ts';
 import { logsInAddress } from '../../scenario/logs/write.ts';
-import type { Asking, Exercise, LogsAddress } from './asking.ts';
+import type { Answered, Asking, Exercise, LogsAddress } from './asking.ts';
 import { joinDown, splitDown } from './query.ts';
 
 /** The questions of an address that names none. */
@@ -99,4 +100,16 @@ export function addressOf({ source, asked, puzzle, exercise }: Asking): LogsAddr
     logs: joinDown(logs, asked.down),
     ask: exercise?.prompts.map(({ about }) => about).join('-') ?? null,
   };
+}
+
+export const termsOf = (asked: Asking['asked']): string => joinDown(logsInAddress(asked), asked.down);
+
+/** The address for others. It needs the run only if the terms alone would get other answers, or other indexes. */
+export function sharedAddress(
+  { source, asked, gap, address }: Answered,
+  ask: LogsAddress['ask'],
+): LogsAddress {
+  if (source === 'puzzle') return { logs: ask === null ? termsOf(asked) : address.logs, ask: null };
+  const isPlain = gap === null && asked.learners.length === 0 && !isCut(asked);
+  return { logs: source === 'run' && isPlain ? termsOf(asked) : address.logs, ask };
 }

@@ -5,14 +5,19 @@ import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { keyAction } from '../../diagrams/log-table/keys.ts';
 import { modules } from '../../engine/compiled.ts';
 import { cellsOf } from '../../explain/logs/table.ts';
-import { questionText, sharedAddress } from '../../panels/ask/share-texts.ts';
+import type { ShareFormat } from '../../panels/share/snippets.ts';
+import { snippetText } from '../../panels/share/snippets.ts';
+import { LinkMaker } from '../../scenario/links.ts';
 import { PUZZLES } from '../../scenario/logs/prepared.ts';
 import { logsInAddress } from '../../scenario/logs/write.ts';
+import { modeOf } from '../../scene/scene.ts';
+import { urlOf } from '../../scene/url.ts';
 import { backToQuestion } from '../../state/actions.ts';
 import type { Answered, AskCommand } from '../../state/ask/asking.ts';
+import { sharedAddress } from '../../state/ask/start.ts';
 import { tableOf } from '../../state/ask/table.ts';
 import { askWords } from '../../state/ask/words.ts';
-import { given, startEngine } from '../engine.ts';
+import { ENGINE, given, startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
 beforeAll(() => {
@@ -165,11 +170,16 @@ describe('a run', () => {
     expect([view.answered().source, view.logs()]).toEqual(['run', '11/11/11']);
     const own = view.session();
     view.press('Let S1 win');
-    expect(view.state()).toMatchObject({ logsView: 'left', soloView: 'stage', playing: true });
+    expect(view.scene()).toMatchObject({ mode: { type: 'play', question: view.logs() }, view: 'stage', playing: true });
     view.dispatch(given('crash S2'));
     view.dispatch(backToQuestion(view.state()));
     expect(view.session()).toBe(own);
-    expect(view.state()).toMatchObject({ logsView: 'open', soloView: null, playing: false, atUs: 900_000 });
+    expect(view.scene()).toMatchObject({
+      mode: { type: 'logs' },
+      view: 'workbench',
+      playing: false,
+      atUs: 900_000,
+    });
   });
 
   test('without a rule says which answers are missing, and its link needs the run', async () => {
@@ -278,14 +288,16 @@ describe('exercises', () => {
 
 test('a question is a link, a frame and a tag, with its answers or without them', async () => {
   const [own, puzzle] = [(await asking('1 1 2\n1\n-')).answered(), (await asking('puzzle-1')).answered()];
-  const where = { page: 'https://a.example/', run: '' };
-  expect(questionText('Link', sharedAddress(own, null), where)).toBe('https://a.example/?logs=112/1/0');
-  expect(questionText('Frame', sharedAddress(own, ''), where)).toContain(
+  const shared = async (format: ShareFormat, ask: string | null) => {
+    const scene = { mode: modeOf('logs', sharedAddress(own, ask)) };
+    const url = await urlOf({ run: null, scene }, new LinkMaker(ENGINE), false);
+    return snippetText(format, { title: '', url, scene }, 'https://a.example/');
+  };
+  expect(await shared('link', null)).toBe('https://a.example/?logs=112/1/0');
+  expect(await shared('frame', 'all')).toContain(
     'src="https://a.example/?embed&amp;logs=112/1/0&amp;ask=all"',
   );
-  expect(questionText('Tag', sharedAddress(own, 'win'), where)).toContain(
-    '<raft-playground logs="112/1/0" ask="win">',
-  );
+  expect(await shared('tag', 'win')).toContain('<raft-playground logs="112/1/0" ask="win">');
   expect([sharedAddress(puzzle, '').logs, sharedAddress(puzzle, null).logs]).toEqual([
     'puzzle-1',
     '1111/12/12',

@@ -14,6 +14,7 @@ import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { update } from '../../state/update.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { aClient, aFrame, anOp, aServer } from '../frames.ts';
+import { withScene } from '../unrendered-page.ts';
 
 beforeAll(() => {
   initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
@@ -144,7 +145,7 @@ function openBranchesDialog() {
   session.seek(700_000);
   session.command('crash S1');
   session.seek(1_500_000);
-  let state: State = { ...INITIAL_STATE, page: { width: 900, height: 600 }, overlay: 'branches' };
+  let state: State = { ...withScene({ overlay: 'branches' }), page: { width: 900, height: 600 } };
   const sent: Action[] = [];
   const container = document.createElement('div');
   document.body.append(container);

@@ -34,14 +34,14 @@ test.each(brokenScenarioTexts())(
     const { dispatch, state, frame } = unrenderedPage();
     dispatch({ type: 'scenarioApplied', text });
     dispatch({ type: 'playToggled' });
-    while (state().playing) dispatch({ type: 'ticked', atUs: state().atUs + 160_000 });
+    while (state().scene.playing) dispatch({ type: 'ticked', atUs: state().scene.atUs + 160_000 });
     const last = captions.at(-1);
     expect(frame().said).toBe(last?.said);
     const [, expected] = text.match(/^expect violation (\w+)/m) ?? [];
     if (expected === undefined) expect(frame().ended).toBe(true);
     else {
       expect(frame().violations.map(({ property }) => property)).toContain(expected);
-      expect(state().atUs).toBe(last?.atUs);
+      expect(state().scene.atUs).toBe(last?.atUs);
     }
   },
 );

@@ -18,8 +18,9 @@ const DOUBLE_VOTE = 'raft 1;servers 3;off one-vote\n@100ms timeout S1\n@101ms ti
 /** Plays at ten times real time until playback pauses, and returns that time. */
 function play({ dispatch, state }: ReturnType<typeof unrenderedPage>): number {
   dispatch({ type: 'playToggled' });
-  for (let i = 0; state().playing && i < 100; i++) dispatch({ type: 'ticked', atUs: state().atUs + 166_000 });
-  return state().atUs;
+  for (let i = 0; state().scene.playing && i < 100; i++)
+    dispatch({ type: 'ticked', atUs: state().scene.atUs + 166_000 });
+  return state().scene.atUs;
 }
 
 test('playback pauses at the event that violates a property, and only once', () => {
@@ -42,7 +43,7 @@ test('playback pauses at the event that violates a property, and only once', () 
   dispatch({ type: 'scrubbed', atUs: 105_000 });
   dispatch(given('C1 get x'));
   expect(play(page), 'the violation on another branch').toBe(pausedAt);
-  expect(state().playing).toBe(false);
+  expect(state().scene.playing).toBe(false);
 });
 
 test('playback does not pause before the violation that the scenario expects, unless the reader has changed the run', () => {
@@ -69,9 +70,9 @@ test('playback does not pause at a violation if the reader has switched that off
 test('opening the share dialog creates a link', async () => {
   const { dispatch, state } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
-  expect(state().fields.link, 'the dialog is closed').toBeUndefined();
-  dispatch({ type: 'overlayToggled', overlay: 'share' });
-  await until(() => expect(state().fields.link).toMatch(/^raft\+1\/by=[\d.]+\/is=.*\/from=first-value/));
+  expect(state().sharing, 'the dialog is closed').toBeNull();
+  dispatch({ type: 'shareRequested' });
+  await until(() => expect(state().sharing?.run?.builtIn).toBe('first-value'));
 });
 
 test('a built-in scenario opens at its start, with the caption of that time', () => {
@@ -87,11 +88,11 @@ test('"to the end" goes to the end of the scenario, and after that to the end of
   dispatch({ type: 'jumpedToEnd' });
   expect(frame().ended).toBe(true);
   dispatch({ type: 'jumpedToStart' });
-  expect(state().atUs).toBe(0);
+  expect(state().scene.atUs).toBe(0);
   dispatch({ type: 'jumpedToEnd' });
   expect(frame().ended).toBe(true);
   dispatch({ type: 'playToggled' }); // at the end, playback starts again from 0
-  expect(state()).toMatchObject({ atUs: 0, playing: true });
+  expect(state().scene).toMatchObject({ atUs: 0, playing: true });
 });
 
 test('playback stops at the end', () => {
@@ -99,9 +100,9 @@ test('playback stops at the end', () => {
   dispatch({ type: 'scenarioApplied', text: 'raft 1\n@10ms end\n' });
   dispatch({ type: 'playToggled' });
   dispatch({ type: 'ticked', atUs: 5_000 });
-  expect(state()).toMatchObject({ atUs: 5_000, playing: true });
+  expect(state().scene).toMatchObject({ atUs: 5_000, playing: true });
   dispatch({ type: 'ticked', atUs: 50_000 });
-  expect(state()).toMatchObject({ atUs: 10_000, playing: false });
+  expect(state().scene).toMatchObject({ atUs: 10_000, playing: false });
 });
 
 test('a tick that arrives after the pause has no effect', () => {
@@ -111,7 +112,7 @@ test('a tick that arrives after the pause has no effect', () => {
   dispatch({ type: 'ticked', atUs: 5_000 });
   dispatch({ type: 'playToggled' });
   dispatch({ type: 'ticked', atUs: 6_000 });
-  expect(state()).toMatchObject({ atUs: 5_000, playing: false });
+  expect(state().scene).toMatchObject({ atUs: 5_000, playing: false });
 });
 
 test('a command in the past starts a new branch', () => {
@@ -142,12 +143,12 @@ test('the reader can jump to the next and the previous notable event', () => {
   const seen: number[] = [];
   for (let i = 0; i < 4; i++) {
     dispatch({ type: 'storyForward' });
-    seen.push(state().atUs);
+    seen.push(state().scene.atUs);
   }
   expect(new Set(seen).size).toBe(4);
   expect(frame().servers.some(({ role }) => role === 'candidate')).toBe(true);
   dispatch({ type: 'storyBack' });
-  expect(state().atUs).toBe(seen[2]);
+  expect(state().scene.atUs).toBe(seen[2]);
 });
 
 test('changing a header line restarts the scenario', () => {
@@ -170,7 +171,7 @@ test('a wrong scenario and a wrong command do not change the run', () => {
   expect(state().errors).toMatchObject([{ line: 1 }]);
   expect(session()).toBe(before);
   dispatch(given('crash S77'));
-  expect(state().refusal).toMatch(/S77/);
+  expect(state().problem).toMatchObject({ reason: expect.stringContaining('S77') });
   expect(session()).toBe(before);
 });
 
@@ -206,7 +207,7 @@ test('a wrong text does not change the run, and all its errors are reported', ()
   dispatch({ type: 'draftEdited', text });
   vi.advanceTimersByTime(300);
   expect(session()).toBe(before);
-  expect(state()).toMatchObject({ draft: text, playing: true });
+  expect(state()).toMatchObject({ draft: text, scene: { playing: true } });
   expect(state().errors).toMatchObject([
     { line: 2, nearest: 'crash' },
     { line: 4, found: 'S9' },
@@ -268,16 +269,16 @@ test('undo removes the last command, and then returns to the previous scenario',
   dispatch({ type: 'scrubbed', atUs: 500_000 });
   dispatch(given('crash S3'));
   dispatch(given('crash S2'));
-  expect(effects.undoable).toBe('crash S2');
+  expect(effects.run.undoable).toBe('crash S2');
   dispatch({ type: 'undoRequested' });
   expect(frame().servers.filter(({ up }) => !up)).toMatchObject([{ id: 'S3' }]);
   dispatch({ type: 'undoRequested' });
   expect(frame()).toMatchObject({ atUs: 500_000, branch: 0 });
-  expect(effects.undoable).toBe('the change of scenario');
+  expect(effects.run.undoable).toBe('the change of scenario');
   dispatch({ type: 'undoRequested' });
   expect(frame().servers).toHaveLength(5);
   expect(state().preset).toBe('first-value');
-  expect(effects.undoable).toBeNull();
+  expect(effects.run.undoable).toBeNull();
 });
 
 test('undoing a change of the scenario restores the branches and the undo history of the earlier run', () => {
@@ -295,7 +296,7 @@ test('undoing a change of the scenario restores the branches and the undo histor
   expect(frame()).toEqual(before);
   expect(state().branches.names).toEqual({ 1: 'without S3' });
   expect(session().branches()).toHaveLength(2);
-  expect(effects.undoable).toBe('crash S3');
+  expect(effects.run.undoable).toBe('crash S3');
 });
 
 test('after an edit, a long run is simulated up to the playhead in slices, until the reader moves the playhead', async () => {
@@ -304,14 +305,14 @@ test('after an edit, a long run is simulated up to the playhead in slices, until
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 100)); // a slow machine
   const text = (put: string) => `raft 1\nservers 3\n@100ms ${put}\n@100ms load C1 put every 20ms\n@9s end\n`;
   dispatch({ type: 'scenarioApplied', text: text('C1 put y=1') });
-  dispatch({ type: 'playheadMoved', atUs: 3_000_000, over: false });
+  dispatch({ type: 'scrubbed', atUs: 3_000_000 });
   dispatch({ type: 'scenarioApplied', text: text('C1 put y=2'), typed: true });
-  expect(state().atUs, 'the first slice ends before the playhead').toBeLessThan(3_000_000);
-  await until(() => expect(state().atUs).toBe(3_000_000));
+  expect(state().scene.atUs, 'the first slice ends before the playhead').toBeLessThan(3_000_000);
+  await until(() => expect(state().scene.atUs).toBe(3_000_000));
   dispatch({ type: 'scenarioApplied', text: text('C1 put y=3'), typed: true });
   dispatch({ type: 'jumpedToStart' });
   await new Promise((done) => setTimeout(done, 50));
-  expect(state().atUs).toBe(0);
+  expect(state().scene.atUs).toBe(0);
   clock.mockRestore();
 });
 
@@ -326,7 +327,7 @@ test('choosing a read mode opens the same run with that mode at its first stale 
   dispatch({ type: 'readModeChosen', mode: 'stale', stale });
   expect(session().text()).toContain('set reads stale');
   expect(frame().atUs).toBe(stale?.atUs);
-  expect(state()).toMatchObject({ preset: null, selection: { type: 'event', seq: stale?.invoked } });
+  expect(state()).toMatchObject({ preset: null, scene: { selection: { type: 'event', seq: stale?.invoked } } });
   expect(session().events(stale?.invoked ?? 0, 1)[0]?.event).toMatchObject({
     type: 'Invoked',
     op: stale?.op,

@@ -17,9 +17,11 @@ import { MAX_MESSAGES } from '../../export/mermaid.ts';
 import type { PictureRenderer, PictureTexts } from '../../export/renderer.ts';
 import { escapeXml } from '../../export/svg.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
+import type { Scene } from '../../scene/scene.ts';
 import { animationRange, type ExportRequest } from '../../state/export-request.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
+import { withScene } from '../unrendered-page.ts';
 
 beforeAll(() => {
   initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
@@ -35,12 +37,12 @@ function played(text: string, us?: number): Session {
 }
 
 const scenario = (name: string) => readFileSync(`scenarios/${name}.raft`, 'utf8');
-const state = (session: Session, more: Partial<State> = {}): State => {
+const state = (session: Session, more: Partial<Scene> = {}): State => {
   const { endUs, atUs } = session.frame(1, 0);
-  return { ...INITIAL_STATE, window: { fromUs: 0, toUs: endUs }, atUs, ...more };
+  return withScene({ window: { fromUs: 0, toUs: endUs }, atUs, ...more });
 };
 
-async function exported(request: Partial<ExportRequest>, session: Session, more: Partial<State> = {}) {
+async function exported(request: Partial<ExportRequest>, session: Session, more: Partial<Scene> = {}) {
   const complete: ExportRequest = { source: 'trace', format: 'jsonl', theme: 'light', ...request };
   const made = await exportFile(complete, { session, state: state(session, more), open });
   if (typeof made === 'string') throw new Error(made);
@@ -83,7 +85,7 @@ const GRAMMAR = new RegExp(
 );
 
 describe('Mermaid', () => {
-  const diagram = async (text: string, more: Partial<State> = {}, us?: number) =>
+  const diagram = async (text: string, more: Partial<Scene> = {}, us?: number) =>
     exported({ source: 'space-time', format: 'mermaid' }, played(text, us), more);
 
   test.each(readdirSync('scenarios').flatMap((name) => /(.*)\.raft$/.exec(name)?.[1] ?? []))(
@@ -226,17 +228,17 @@ describe('an animated picture', () => {
   });
 
   test('plays the period of the diagram at the speed of the page, in 3 to 20 seconds', () => {
-    const at = { ...INITIAL_STATE, atUs: 250_000 };
+    const at = (window: Scene['window']) => withScene({ window, atUs: 250_000 });
     const window = { fromUs: 100_000, toUs: 900_000 };
-    expect(animationRange({ ...at, window }, 2e6)).toEqual({ ...window, seconds: 8, stillUs: 250_000 });
-    expect(animationRange({ ...at, window }, 300_000)).toEqual({
+    expect(animationRange(at(window), 2e6)).toEqual({ ...window, seconds: 8, stillUs: 250_000 });
+    expect(animationRange(at(window), 300_000)).toEqual({
       fromUs: 100_000,
       toUs: 300_000,
       seconds: 3,
       stillUs: 250_000,
     });
-    expect(animationRange({ ...at, window: { fromUs: 0, toUs: 9e6 } }, 2e7).seconds).toBe(20);
-    const empty = animationRange({ ...at, window: { fromUs: 5e6, toUs: 6e6 } }, 2e6);
+    expect(animationRange(at({ fromUs: 0, toUs: 9e6 }), 2e7).seconds).toBe(20);
+    const empty = animationRange(at({ fromUs: 5e6, toUs: 6e6 }), 2e6);
     expect(empty.toUs).toBeGreaterThan(empty.fromUs);
   });
 

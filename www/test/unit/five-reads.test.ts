@@ -5,8 +5,6 @@ import { answerText, isProven, verdictOf } from '../../explain/five-reads.ts';
 import { reasonText } from '../../explain/read-reasons.ts';
 import { WAYS } from '../../explain/ways-to-read.ts';
 import { askFiveWays } from '../../pages/play/five-ways.ts';
-import { notesOf } from '../../pages/play/link-opener.ts';
-import { LinkMaker } from '../../scenario/links.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Action } from '../../state/actions.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
@@ -118,7 +116,7 @@ test('each prepared case makes one more way fail, and the reader can return to t
   page.dispatch({ type: 'readPlayed', way: 'lease' });
   page.dispatch({ type: 'readCaseChosen', name: null });
   expect(await shown(page, ({ readCase }) => readCase === null)).toEqual(own);
-  expect(page.effects.undoable).toBeNull();
+  expect(page.effects.run.undoable).toBeNull();
 });
 
 test('a busy client gets a new one at its side, which asks the leader that was replaced', () => {
@@ -276,12 +274,13 @@ test('a link restores the panel with its question and its answers, wherever its 
   author.dispatch({ type: 'scrubbed', atUs: 1_290_000 });
   author.dispatch({ type: 'readWished', wish: { client: 'C1', server: 'S4', key: 'a.b' } });
   const reads = await shown(author, ({ question }) => question.key === 'a.b');
-  const link = await new LinkMaker(ENGINE).make(author.text(), notesOf(author.state(), author.text()), false);
-  expect(link).toContain('/panel=reads/ask=C1.S4.a.b/at=1290ms');
+  const link = await author.url();
+  expect(link).toContain('/view=stage/at=1290ms/panel=reads/ask=C1.S4.a.b');
   const reader = unrenderedPage();
-  expect(await reader.effects.places.open(link ?? '')).toBe(true);
+  await reader.open(link);
+  expect(reader.scene().playing).toBe(false);
   expect(await shown(reader, ({ atUs }) => atUs > 0)).toEqual(reads);
-  await reader.effects.places.open('raft+1/view=stage/panel=reads/ask=C77.S0.x;crash');
+  await reader.open('raft+1/view=stage/panel=reads/ask=C77.S0.x;crash');
   expect((await shown(reader, ({ atUs }) => atUs === 0)).question).toEqual({
     client: 'C1',
     server: 'S1',

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { layoutFor, parseView } from '../../state/layout.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import { layoutFor } from '../../state/layout.ts';
 import { paneSizeOf } from '../../state/pane-sizes.ts';
 
 const of = (width: number, height: number) => ({
@@ -17,10 +18,10 @@ test('a phone shows one view in both orientations, a small frame two columns, a 
 });
 
 test('a view is found by its name on the page', () => {
-  expect(parseView('space-time')).toBe('space-time');
-  expect(parseView(' Logs')).toBe('logs');
-  expect(parseView('ladders')).toBeNull();
-  expect(parseView(null)).toBeNull();
+  expect(FIELDS.common.view.format.read('space-time')).toBe('space-time');
+  expect(FIELDS.common.view.format.read(' Logs')).toBe('logs');
+  expect(FIELDS.common.view.format.read('ladders')).toBeUndefined();
+  expect(FIELDS.common.view.format.read('')).toBeUndefined();
 });
 
 test('a pane keeps the size that the reader chose, within the limits of both panes', () => {

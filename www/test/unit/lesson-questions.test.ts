@@ -56,7 +56,7 @@ function tryEveryOption(page: LessonPage, { subject, options }: LessonQuestion):
     expect(progress().verdict?.result, label).toBe(right.join() === id ? 'right' : 'wrong');
     if (!right.includes(id)) expect(progress().verdict?.about, 'is explained first').toBe(id);
     act({ type: 'choose', option: id });
-    expect([phase(), state().refusal, frame().ended], label).toEqual(['verdict', null, false]);
+    expect([phase(), state().problem, frame().ended], label).toEqual(['verdict', null, false]);
     expect(frame().seq > asked, `${label} is played`).toBe(until !== null);
     const { mark, pictures } = explanation;
     if (mark) expect(pictures.join(), label).toMatch(/logs|terms/);
@@ -140,15 +140,15 @@ describe('an answer', () => {
   test('is judged only when its trial has been played, which the reader can skip', async () => {
     const page = await whoCanWin();
     const { act, dispatch, state, phase } = page;
-    browser.reducesMotion = false;
+    page.reduceMotion(false);
     answer(page, ['S6']);
-    expect([phase(), state().playing, standing(page)]).toEqual(['running', true, []]);
-    while (state().playing) dispatch({ type: 'ticked', atUs: state().atUs + 3_300 });
+    expect([phase(), state().scene.playing, standing(page)]).toEqual(['running', true, []]);
+    while (state().scene.playing) dispatch({ type: 'ticked', atUs: state().scene.atUs + 3_300 });
     expect([phase(), standing(page)]).toEqual(['verdict', ['S6 candidate']]);
     act({ type: 'next' });
     expect(phase()).toBe('running');
     act({ type: 'next' });
-    expect([phase(), state().playing, standing(page)]).toEqual(['verdict', false, ['S1 leader']]);
+    expect([phase(), state().scene.playing, standing(page)]).toEqual(['verdict', false, ['S1 leader']]);
   });
 
   test('cannot be passed by moving the playhead, or by changing the run', async () => {
@@ -195,9 +195,11 @@ test.each([
 ])('%s ends in Ask the logs', async (name, logs) => {
   const page = await openLesson(name);
   goToStep(page, (page.progress().lesson?.steps.length ?? 0) - 1);
-  expect([page.progress().lesson?.endsInLogs, page.state().logsView]).toEqual([logs, 'closed']);
+  expect([page.progress().lesson?.endsInLogs, page.state().scene.mode.type]).toEqual([logs, 'lesson']);
   page.act({ type: 'next' });
-  expect([page.phase(), page.state().logsView]).toEqual(['end', 'open']);
+  expect(page.state().scene.mode).toMatchObject({ type: 'logs', logs });
+  page.dispatch({ type: 'modeLeft' });
+  expect(page.phase()).toBe('end');
   await vi.dynamicImportSettled();
 });
 

@@ -26,17 +26,17 @@ afterEach(() => {
 });
 
 test('pauses when the condition of the step holds, at the same time for every way of playing', async () => {
-  browser.reducesMotion = false;
-  const { act, dispatch, state, frame, expectStep, read } = await openLesson('01-consensus');
+  const { act, dispatch, state, frame, expectStep, read, reduceMotion } = await openLesson('01-consensus');
+  reduceMotion(false);
   read();
   act({ type: 'next' });
-  for (let ms = 3; state().playing; ms += 3.3) dispatch({ type: 'ticked', atUs: ms * 1000 });
+  for (let ms = 3; state().scene.playing; ms += 3.3) dispatch({ type: 'ticked', atUs: ms * 1000 });
   expectStep(1);
   const slowly = frame();
-  expect(state().playing).toBe(false);
+  expect(state().scene.playing).toBe(false);
   act({ type: 'back' });
   act({ type: 'next' });
-  for (let ms = 150; state().playing; ms += 150) dispatch({ type: 'ticked', atUs: ms * 1000 });
+  for (let ms = 150; state().scene.playing; ms += 150) dispatch({ type: 'ticked', atUs: ms * 1000 });
   expect(frame()).toMatchObject({ atUs: slowly.atUs, seq: slowly.seq });
   act({ type: 'next' });
   act({ type: 'next' }); // a second time: it skips ahead
@@ -44,18 +44,18 @@ test('pauses when the condition of the step holds, at the same time for every wa
 });
 
 test('lets time run after a command in a task, but not in other steps', async () => {
-  browser.reducesMotion = false;
   const page = await openLesson('01-consensus');
+  page.reduceMotion(false);
   const { dispatch, state } = page;
   dispatch({ type: 'commandsWritten', lines: 'heal' });
-  expect(state().playing).toBe(false);
+  expect(state().scene.playing).toBe(false);
   page.act({ type: 'again' });
-  browser.reducesMotion = true;
+  page.reduceMotion(true);
   goToStep(page, 7);
-  browser.reducesMotion = false;
-  expect(state().playing).toBe(false);
+  page.reduceMotion(false);
+  expect(state().scene.playing).toBe(false);
   dispatch({ type: 'commandsWritten', lines: 'crash S2 S3' });
-  expect(state().playing).toBe(true);
+  expect(state().scene.playing).toBe(true);
 });
 
 test('confirms a solved task once, and no other step', async () => {
@@ -97,17 +97,17 @@ test('plays a long way to the next step in a few seconds, and its end slowly', a
   const { act, dispatch, state, progress, phase } = page;
   goToStep(page, 1);
   advanceClockOnRead(0.1);
-  browser.reducesMotion = false;
+  page.reduceMotion(false);
   act({ type: 'next' });
   expect(phase()).toBe('running');
-  const times = [state().atUs];
-  while (state().playing) {
-    dispatch({ type: 'ticked', atUs: advance(lessonPace(state()) ?? [], state().atUs, 0.1) });
-    times.unshift(state().atUs);
+  const times = [state().scene.atUs];
+  while (state().scene.playing) {
+    dispatch({ type: 'ticked', atUs: advance(lessonPace(state()) ?? [], state().scene.atUs, 0.1) });
+    times.unshift(state().scene.atUs);
   }
   expect(progress().step).toBe(2);
   expect(times.length, 'tenths of a second').toBeLessThan(65);
-  expect(state().atUs - (times[10] ?? 0), 'in the last second').toBeLessThanOrEqual(20_000);
+  expect(state().scene.atUs - (times[10] ?? 0), 'in the last second').toBeLessThanOrEqual(20_000);
 });
 
 test('shows no text at a moment that it does not describe', async () => {
@@ -127,14 +127,14 @@ test('simulates only a little at a time while a task is open, and can start it a
   const page = await openLesson('01-consensus');
   const { act, expectStep, state, progress, dispatch, session } = page;
   goToStep(page, 7);
-  const { atUs } = state();
+  const { atUs } = state().scene;
   dispatch({ type: 'commandsWritten', lines: 'crash S1 S2 S3' });
   act({ type: 'next' });
   expectStep(7);
-  expect(Math.abs(state().atUs - atUs - 300_000)).toBeLessThanOrEqual(1);
+  expect(Math.abs(state().scene.atUs - atUs - 300_000)).toBeLessThanOrEqual(1);
   expect(progress().isChanged).toBe(true);
   act({ type: 'again' });
-  expect(Math.abs(state().atUs - atUs)).toBeLessThanOrEqual(1);
+  expect(Math.abs(state().scene.atUs - atUs)).toBeLessThanOrEqual(1);
   expect(progress().isChanged).toBe(false);
   expect(session().text()).not.toContain('crash');
 });
@@ -189,7 +189,8 @@ test.each(sample(LESSONS, 8))(
         }),
       () =>
         dispatch({ type: 'commandsWritten', lines: choose(['set latency 40ms', 'pause S2', 'resume S2']) }),
-      () => dispatch({ type: 'scrubbed', atUs: state().atUs + choose([-60_000, -5_000, 5_000, 60_000]) }),
+      () =>
+        dispatch({ type: 'scrubbed', atUs: state().scene.atUs + choose([-60_000, -5_000, 5_000, 60_000]) }),
       () => dispatch({ type: choose(['undoRequested', 'steppedBack', 'storyForward']) }),
       () => act({ type: choose(['back', 'again', 'next', 'help']) }),
       () => act({ type: 'goTo', step: progress().step + 1 }),
@@ -300,7 +301,7 @@ test('does nothing after the reader has left, and goes on at the same step', asy
   const page = await openLesson('01-consensus');
   const { act, dispatch, progress, phase } = page;
   goToStep(page, 1);
-  act({ type: 'leave' });
+  dispatch({ type: 'modeLeft' });
   dispatch({ type: 'scrubbed', atUs: 300_000 });
   expect([progress().step, phase()]).toEqual([1, null]);
   act({ type: 'open', name: '01-consensus' });

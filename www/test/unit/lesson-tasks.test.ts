@@ -3,17 +3,9 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LESSONS, type Lesson } from '../../lessons/lesson.ts';
 import { shortcut } from '../../pages/play/shortcuts.ts';
-import { DEFAULT_SPEED, SPEEDS } from '../../state/state.ts';
+import { DEFAULT_SPEED, SPEEDS } from '../../scene/speed.ts';
 import { commandsOf, given } from '../engine.ts';
-import {
-  browser,
-  goBack,
-  goToStep,
-  type LessonPage,
-  openLesson,
-  resetBrowser,
-  startLessons,
-} from '../lessons.ts';
+import { goBack, goToStep, type LessonPage, openLesson, resetBrowser, startLessons } from '../lessons.ts';
 import { sample } from '../sample.ts';
 
 beforeAll(startLessons);
@@ -53,7 +45,7 @@ function stateOf({ frame, state, progress }: LessonPage): string {
   const offered = progress().offered.map(({ label }) => label);
   const found = violations.map(({ property }) => property);
   const last = clients.map((one) => `${one.id} ${one.current?.text} ${one.last?.text} ${one.last?.outcome}`);
-  return [`at ${atUs / 1000} ms`, ...logs, ...last, `${found} offered: ${offered}`, state().refusal].join(
+  return [`at ${atUs / 1000} ms`, ...logs, ...last, `${found} offered: ${offered}`, state().problem].join(
     '\n',
   );
 }
@@ -121,7 +113,7 @@ describe.each(sample(LESSONS, 8))('$name', ({ name, steps }) => {
       if (phase() === 'question' && option) act({ type: 'choose', option });
       act(offered ? { type: 'press', offered } : { type: 'next' });
       vi.runAllTimers();
-      expect(state().refusal).toBeNull();
+      expect(state().problem).toBeNull();
     }
     expect(phase(), stateOf(page)).toBe('end');
     expect(progress().step).toBe(steps - 1);
@@ -187,7 +179,7 @@ function solve({ dispatch, state }: LessonPage, solution: string): void {
   for (const part of solution.split('; ')) {
     const [, sign, ms, line = ''] = /^(?:([+@])(\d+) )?(.+)$/.exec(part) ?? [];
     if (sign !== undefined)
-      dispatch({ type: 'scrubbed', atUs: Number(ms) * 1000 + (sign === '+' ? state().atUs : 0) });
+      dispatch({ type: 'scrubbed', atUs: Number(ms) * 1000 + (sign === '+' ? state().scene.atUs : 0) });
     dispatch(given(line));
   }
 }
@@ -198,7 +190,7 @@ describe('a task is complete when its goal is reached, no matter how', () => {
     goToStep(page, step - 1);
     expect(page.progress().lesson?.steps[step - 1]?.goal?.isTask, 'is a task').toBe(true);
     solve(page, solution);
-    expect(page.state().refusal).toBeNull();
+    expect(page.state().problem).toBeNull();
     letTimeRun(page, step - 1);
     expect(page.progress().step).toBe(step);
   });
@@ -211,15 +203,14 @@ describe('a task is complete when its goal is reached, no matter how', () => {
     for (const reducesMotion of [true, false]) {
       const page = await openLesson('01-consensus');
       goToStep(page, 7);
-      browser.reducesMotion = reducesMotion;
+      page.reduceMotion(reducesMotion);
       page.dispatch(given('C2 put a=1'));
-      expect(page.state().playing).toBe(!reducesMotion);
+      expect(page.state().scene.playing).toBe(!reducesMotion);
       for (let ms = 1; ms < 400 && page.progress().step === 7; ms++) {
-        const atUs = page.state().atUs + 1000;
-        page.dispatch(page.state().playing ? { type: 'ticked', atUs } : { type: 'scrubbed', atUs });
+        const atUs = page.state().scene.atUs + 1000;
+        page.dispatch(page.state().scene.playing ? { type: 'ticked', atUs } : { type: 'scrubbed', atUs });
       }
       expect(page.progress().step).toBe(8);
-      browser.reducesMotion = true;
     }
   });
 

@@ -185,7 +185,10 @@ test.each(sample(STATES, 2))(
       page.dispatch(actionOf(mainActions(page.frame())[name]));
       expect(page.sentence(), name).not.toBe(sentence);
       page.dispatch({ type: 'undoRequested' });
-      expect([commandsOf(page.text()), page.state().playing], name).toEqual([commandsOf(before), false]);
+      expect([commandsOf(page.text()), page.state().scene.playing], name).toEqual([
+        commandsOf(before),
+        false,
+      ]);
       page.press(name);
     }
     expect(page.refusals).toEqual([]);
@@ -235,11 +238,11 @@ test('where there is nothing more to tell, the stage stands still, and Continue 
   const { dispatch, watch, state } = stage('raft 1;@0ms timeout S1', 0);
   dispatch({ type: 'playToggled' });
   expect(watch().at(-1)).toBe('S1 is the leader in term 1. All five servers have the same log.');
-  const { atUs } = state();
+  const { atUs } = state().scene;
   expect(atUs).toBeLessThan(200_000);
   dispatch({ type: 'playToggled' });
   expect(watch()).toHaveLength(1);
-  expect(state().atUs).toBe(atUs + 200_000);
+  expect(state().scene.atUs).toBe(atUs + 200_000);
 });
 
 test('a command while the stage is paused replaces its sentence, also right after a step or a caption', () => {

@@ -78,7 +78,16 @@ test('a time is parsed to the microsecond', () => {
 function opened(text: string): { session: Session; written: ScenarioText } {
   const session = Session.open(text);
   const canonical = session.text();
-  return { session, written: { text, canonical, canonicalAtOpening: canonical, opened: session.scenario() } };
+  return {
+    session,
+    written: {
+      text,
+      canonical,
+      canonicalAtOpening: canonical,
+      opened: session.scenario(),
+      titleSource: 'page',
+    },
+  };
 }
 
 /** Expects that a text describes the run of a session, whatever comments it has. */
@@ -190,7 +199,12 @@ test('a statement removed from a line with several becomes a comment at the end 
 test('a text that does not match the earlier run is replaced by the current run', () => {
   expect(
     mergeEdits(
-      { text: 'raft 1\n@1s heal\n', canonical: 'raft 1\n@1s heal\n@2s heal\n', canonicalAtOpening: '' },
+      {
+        text: 'raft 1\n@1s heal\n',
+        canonical: 'raft 1\n@1s heal\n@2s heal\n',
+        canonicalAtOpening: '',
+        titleSource: 'page',
+      },
       'raft 1\n',
     ),
   ).toBe('raft 1\n');

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { COMMANDS, LINES } from '../../generated/language.ts';
 
 /** The editors, whose job is the text. */
-const EDITORS = /^(editor\/|pages\/experiments\/text\.ts|pages\/play\/scenario-errors\.ts)/;
+const EDITORS = /^(editor\/|pages\/experiments\/text\.ts|pages\/run\/scenario-errors\.ts)/;
 
 const SOURCES = readdirSync('www', { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/'))
@@ -39,7 +39,8 @@ test('the signs of reading text are found', () => {
 
 test('only the editors read the lines of a scenario', () => {
   // A button of a lesson has placeholders such as LEADER, so the engine can parse it only when the reader presses it.
-  expect(filesWith(READS_A_LINE)).toEqual(['lessons/lesson.ts', 'panels/lessons/pictures.ts']);
+  // A scene writes its ranges like the language.
+  expect(filesWith(READS_A_LINE)).toEqual(['lessons/lesson.ts', 'panels/lessons/pictures.ts', 'scene/formats.ts']);
 });
 
 test('only the editors know the units of the language', () => {
@@ -47,8 +48,7 @@ test('only the editors know the units of the language', () => {
   expect(filesWith(KNOWS_UNITS)).toEqual([
     'lessons/conditions.ts',
     'lessons/lesson.ts',
-    'pages/play/element-content.ts',
-    'pages/play/link-opener.ts',
+'scene/formats.ts',
   ]);
 });
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import type { Effects } from '../../pages/play/effects.ts';
+import { Places } from '../../pages/play/places.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { compress, decompress } from '../../scenario/link-compression.ts';
 import { fingerprintOf, LinkMaker } from '../../scenario/links.ts';
@@ -46,18 +46,18 @@ async function settle(): Promise<void> {
   }
 }
 
-function follow({ places }: Effects): void {
-  places.listen();
-  places.follow();
+function follow({ store, effects }: Pick<ReturnType<typeof unrenderedPage>, 'store' | 'effects'>): void {
+  new Places(store, effects).follow();
 }
 
 async function openLink(link: string) {
   address.hash = `#${link}`;
   const page = unrenderedPage();
-  const staysPaused = page.effects.places.open(link);
+  const opening = page.open(link);
   await settle();
-  follow(page.effects);
-  return { ...page, staysPaused: await staysPaused };
+  await opening;
+  follow(page);
+  return { ...page, staysPaused: !page.scene().playing };
 }
 
 test.each(PUBLISHED_LINKS.map((line) => line.split(' ')))(
@@ -86,7 +86,7 @@ test('a link for five servers and twenty commands is at most 700 characters long
       [`@${n * 137 + 100}ms crash S${(n % 5) + 1}`, `@${n * 137 + 100}ms C1 put colour=blue${n}`][n % 2],
   );
   const text = `raft 1\ntitle Crashes, and what clients see of them\nservers 5\nset pre-vote on\n${commands.join('\n')}\n@9s end\n`;
-  const link = (await new LinkMaker(ENGINE).make(text, { at: '1500ms', view: 'space-time' }, true)) ?? '';
+  const link = (await new LinkMaker(ENGINE).make({ text }, { at: '1500ms', view: 'space-time' }, true)) ?? '';
   expect(link).toMatch(URL_SAFE);
   expect(link.length).toBeLessThanOrEqual(700 - 'https://raft-playground.example/#'.length);
 });
@@ -96,12 +96,12 @@ test('a long scenario is compressed and read back, and one that is too long has 
     Array.from({ length: n }, (_, i) => what(i)).join('\n');
   const links = new LinkMaker(ENGINE);
   const long = ENGINE.open(`raft 1\n${lines(200, (i) => `@${i * 97}ms C1 put key${i}=value${i}`)}`).text();
-  const link = (await links.make(long, {}, false)) ?? '';
+  const link = (await links.make({ text: long }, {}, false)) ?? '';
   expect(link).toMatch(URL_SAFE);
   expect(link.length).toBeLessThan(3000);
   expect((await openLink(link)).text()).toBe(long);
   const noise = lines(1900, (i) => `@${i}ms C1 put k${(i * 7919) % 9973}=v${(i * i * 31) % 99991}`);
-  expect(await links.make(`raft 1\n${noise}\n`, {}, false)).toBeNull();
+  expect(await links.make({ text: `raft 1\n${noise}\n` }, {}, false)).toBeNull();
 });
 
 test('compressed text is restored exactly, and damaged, incomplete or oversized data are refused', async () => {
@@ -122,11 +122,11 @@ test('compressed text is restored exactly, and damaged, incomplete or oversized 
 test('a link restores the time, the speed and the view', async () => {
   const link = `${ENGINE.linkOf(TEXT)}/at=700.5ms/view=space-time/speed=0.01/is=`;
   const { state, staysPaused, refusals } = await openLink(link);
-  expect(state()).toMatchObject({
+  expect(state().preset).toBeNull();
+  expect(state().scene).toMatchObject({
     atUs: 700_500,
-    soloView: 'space-time',
+    view: 'space-time',
     speed: 3,
-    preset: null,
     playing: false,
   });
   expect({ staysPaused, refusals }).toEqual({ staysPaused: true, refusals: [] });
@@ -143,7 +143,7 @@ test('a link with the name of a built-in scenario opens it, unless the texts dif
   expect((await openLink(`${ENGINE.linkOf(TEXT)}/from=split-vote`)).state().preset).toBeNull();
   const name = 'broken/one-vote'; // a `/` ends a line of a link
   const text = readFileSync(`scenarios/${name}.raft`, 'utf8');
-  const link = (await new LinkMaker(ENGINE).make(text, { from: name }, false)) ?? '';
+  const link = (await new LinkMaker(ENGINE).make({ text, builtIn: name }, {}, false)) ?? '';
   expect(link).toMatch(URL_SAFE);
   expect((await openLink(link)).state().preset).toBe(name);
 });
@@ -187,14 +187,14 @@ test('an invalid or damaged link gives an error message and does not change the 
   address.hash = '#raft+1/1s+crahs+S1';
   onArrival();
   await settle();
-  expect(page.state()).toMatchObject({ editing: true, errors: [{ line: 2, nearest: 'crash' }] });
+  expect(page.state()).toMatchObject({ scene: { editing: true }, errors: [{ line: 2, nearest: 'crash' }] });
   expect(page.text()).toBe(text);
 });
 
 test('the address follows the reader’s actions at most once a second, but not playback', async () => {
-  const { dispatch, effects } = unrenderedPage();
+  const { dispatch, effects, store } = unrenderedPage();
   dispatch({ type: 'scenarioApplied', text: TEXT });
-  follow(effects);
+  follow({ store, effects });
   await settle();
   expect(historyEntries).toHaveLength(1);
   expect(address.hash).toMatch(/2s\+end|2000ms\+end/);
@@ -202,11 +202,11 @@ test('the address follows the reader’s actions at most once a second, but not 
   for (let n = 0; n < 50; n += 1) dispatch({ type: 'steppedForward' });
   expect(address.hash).toBe(before);
   await settle();
-  expect(address.hash).toMatch(/^#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/.*\/at=[\d.]+ms$/);
+  expect(address.hash).toMatch(/^#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/.*\/at=[\d.]+ms\/zoom=[\d.ms]+$/);
   dispatch({ type: 'playToggled' });
   dispatch({ type: 'ticked', atUs: 400_000 });
   await settle();
-  expect(address.hash).not.toContain('/at=');
+  expect(address.hash).toContain('/at=500.013ms/play=1');
   expect(vi.getTimerCount()).toBe(0);
   dispatch({ type: 'ticked', atUs: 500_000 });
   expect(vi.getTimerCount()).toBe(0);
@@ -214,18 +214,18 @@ test('the address follows the reader’s actions at most once a second, but not 
   await settle();
   expect(address.hash).toMatch(/\/5000\d\dus\+crash\+S2\//);
   expect(historyEntries).toHaveLength(1);
-  effects.session?.free();
+  effects.run.session?.free();
 });
 
 test('the browser’s Back button returns to the previous scenario', async () => {
-  const { dispatch, text, effects } = unrenderedPage();
+  const { dispatch, text, effects, store } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
-  follow(effects);
+  follow({ store, effects });
   await settle();
   dispatch({ type: 'scenarioApplied', text: TEXT });
   await settle();
   expect(historyEntries).toHaveLength(2);
-  expect(historyEntries[0]).toContain('/from=first-value');
+  expect(historyEntries[0]).toContain('/scenario=first-value');
   address.hash = historyEntries[0]?.replace('/', '') ?? '';
   onArrival();
   await settle();
@@ -235,9 +235,9 @@ test('the browser’s Back button returns to the previous scenario', async () =>
 
 test('Back and Forward restore the branches and their names', async () => {
   await PARTS.yourRun.load();
-  const { dispatch, state, session, text, effects, refusals } = unrenderedPage();
+  const { dispatch, state, session, text, effects, store, refusals } = unrenderedPage();
   dispatch({ type: 'scenarioApplied', text: TEXT });
-  follow(effects);
+  follow({ store, effects });
   dispatch({ type: 'scrubbed', atUs: 700_000 });
   dispatch({ type: 'scrubbed', atUs: 300_000 });
   dispatch(given('crash S1'));
@@ -258,7 +258,7 @@ test('Back and Forward restore the branches and their names', async () => {
   expect(text()).toContain('crash S1');
   expect(session().branches()).toHaveLength(2);
   expect(state().branches.names).toEqual({ [branch]: 'what I tried' });
-  expect(state().atUs).toBe(300_000);
+  expect(state().scene.atUs).toBe(300_000);
   await goTo(other);
   expect(state()).toMatchObject({ preset: 'first-value', branches: { names: {} } });
   await goTo(one);
@@ -269,18 +269,18 @@ test('Back and Forward restore the branches and their names', async () => {
 
 test('the address names the open lesson, and not its run', async () => {
   address.search = '?lesson=02-elections';
-  const { dispatch, effects } = unrenderedPage();
+  const { dispatch, effects, store } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
   dispatch({ type: 'lessonCommanded', command: { type: 'open', name: '02-elections' } });
   await vi.dynamicImportSettled();
-  follow(effects);
+  follow({ store, effects });
   await settle();
   expect(historyEntries).toEqual(['/?lesson=02-elections']);
   dispatch({ type: 'lessonCommanded', command: { type: 'open', name: '03-split-votes' } });
   await vi.dynamicImportSettled();
   await settle();
   expect(historyEntries).toEqual(['/?lesson=02-elections', '/?lesson=03-split-votes']);
-  dispatch({ type: 'lessonCommanded', command: { type: 'leave' } });
+  dispatch({ type: 'modeLeft' });
   dispatch({ type: 'steppedForward' });
   await settle();
   expect(historyEntries.at(-1)).toMatch(/^\/#raft\+1/);
@@ -288,7 +288,8 @@ test('the address names the open lesson, and not its run', async () => {
 
 test('a link is called cut off only if its text is, even where the run stays the same', async () => {
   const link =
-    (await vi.waitFor(() => new LinkMaker(ENGINE).make(`${TEXT}expect leader S1\n`, {}, true))) ?? '';
+    (await vi.waitFor(() => new LinkMaker(ENGINE).make({ text: `${TEXT}expect leader S1\n` }, {}, true))) ??
+    '';
   expect((await openLink(link)).refusals).toEqual([]);
   expect((await openLink(link.replaceAll('+', '%2B'))).refusals).toEqual([]);
   const { refusals } = await openLink(link.slice(0, link.lastIndexOf('/')));

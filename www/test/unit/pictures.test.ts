@@ -18,6 +18,7 @@ import { ViewModelBuilder } from '../../state/view-model.ts';
 import { aUi } from '../frames.ts';
 import { handmadeRun } from '../gallery/run.ts';
 import { type DrawnMoment, states } from '../gallery/states.ts';
+import { withScene } from '../unrendered-page.ts';
 
 beforeAll(() => {
   initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
@@ -64,7 +65,7 @@ describe.each(SNAPSHOTS)('%s', (name, ms, pastMs, selection) => {
       'space-time': { width: 920, height: 400 },
     };
     const window = { fromUs: (ms - pastMs) * 1000, toUs: (ms + pastMs * 0.15) * 1000 };
-    return new ViewModelBuilder(session).build({ ...INITIAL_STATE, size, window, selection }, null);
+    return new ViewModelBuilder(session).build({ ...withScene({ window, selection }), size }, null);
   };
 
   test('cluster', async () => {

@@ -12,7 +12,7 @@ import { ReadComparison } from '../../pages/play/read-comparison.ts';
 import { reads } from '../../panels/reads.ts';
 import { initSync, ReadModes } from '../../pkg/raft_wasm.js';
 import { hasReads } from '../../scenario/read-modes.ts';
-import type { Action } from '../../state/actions.ts';
+import type { Action, Report } from '../../state/actions.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { update } from '../../state/update.ts';
 import type { ViewModel } from '../../state/view-model.ts';
@@ -123,7 +123,7 @@ test('reads are recognized in a scenario', () => {
 
 /** Renders the complete comparison for a scenario. Returns it with the actions that its controls dispatch. */
 function renderReads(text: string) {
-  const actions: Action[] = [];
+  const actions: (Action | Report)[] = [];
   let state: State = INITIAL_STATE;
   const modes = ReadModes.open(text);
   while (modes.runSome(1000)) {}
@@ -132,7 +132,7 @@ function renderReads(text: string) {
     scenario: parseScenario(text),
     frame: aFrame([aServer(1)], { clients: [aClient(1)] }),
   } as ViewModel;
-  const send = (action: Action) => {
+  const send = (action: Action | Report) => {
     actions.push(action);
     state = update(state, action);
     draw();

@@ -9,6 +9,7 @@ import type { Action } from '../../state/actions.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { linesOf, startEngine } from '../engine.ts';
 import { aClient, aFrame, aServer } from '../frames.ts';
+import { withScene } from '../unrendered-page.ts';
 
 startEngine();
 
@@ -38,7 +39,7 @@ test('a digit selects the server with this number, if there is one', () => {
 
 test('C crashes the selected server, or restarts it if it is down', () => {
   expect(shortcut('c', INITIAL_STATE, idleFrame)).toBeNull();
-  const selected: State = { ...INITIAL_STATE, selection: { type: 'server', id: 'S2' } };
+  const selected: State = withScene({ selection: { type: 'server', id: 'S2' } });
   expect(shortcut('c', selected, idleFrame)).toEqual({
     type: 'commandGiven',
     commands: [fault('crash', ['S2'])],
@@ -53,7 +54,7 @@ test('C crashes the selected server, or restarts it if it is down', () => {
 test('I splits off the selected server, A writes, and R reads from the selected server', () => {
   expect(shortcut('i', INITIAL_STATE, idleFrame)).toBeNull();
   const frame = { ...idleFrame, clients: [aClient(1)] };
-  const selected: State = { ...INITIAL_STATE, selection: { type: 'server', id: 'S2' } };
+  const selected: State = withScene({ selection: { type: 'server', id: 'S2' } });
   const line = (key: string, state = selected) =>
     linesOf((shortcut(key, state, frame) as Action & { type: 'commandGiven' }).commands);
   expect(line('i')).toBe('partition S1 S3 S4 S5 C1 | S2');
@@ -63,7 +64,7 @@ test('I splits off the selected server, A writes, and R reads from the selected 
 });
 
 test('without a selection, the keys press the five controls of the stage', () => {
-  const onStage: State = { ...INITIAL_STATE, soloView: 'stage' };
+  const onStage: State = withScene({ view: 'stage' });
   const controls = Object.values(mainActions(idleFrame)).filter(isPossible);
   expect([...'acitm'].map((key) => shortcut(key, onStage, idleFrame))).toEqual(
     controls.map(({ does }) => does),
@@ -72,7 +73,7 @@ test('without a selection, the keys press the five controls of the stage', () =>
 });
 
 test('Escape closes the topmost part first', () => {
-  expect(shortcut('Escape', { ...INITIAL_STATE, overlay: 'help', partitionChoice: [] }, idleFrame)).toEqual({
+  expect(shortcut('Escape', { ...withScene({ overlay: 'help' }), partitionChoice: [] }, idleFrame)).toEqual({
     type: 'overlayClosed',
   });
   expect(shortcut('Escape', { ...INITIAL_STATE, partitionChoice: [] }, idleFrame)).toEqual({

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import { NO_SCENARIO } from '../../engine/scenario.ts';
-import type { Action } from '../../state/actions.ts';
-import { HINT_COUNT, INITIAL_STATE, isEditing, SPEEDS, type State } from '../../state/state.ts';
+import { SPEEDS } from '../../scene/speed.ts';
+import type { Action, Report } from '../../state/actions.ts';
+import { giving } from '../../state/actions.ts';
+import { HINT_COUNT, INITIAL_STATE, isEditing, type State } from '../../state/state.ts';
 import { update } from '../../state/update.ts';
 import { commandsOf, given, startEngine } from '../engine.ts';
+import { withScene } from '../unrendered-page.ts';
 
 startEngine();
 
@@ -12,41 +15,39 @@ const WRITTEN = {
   canonical: 'raft 1\nservers 5\n',
   canonicalAtOpening: 'raft 1\nservers 5\n',
   opened: NO_SCENARIO,
-};
-const after = (state: State, ...actions: Action[]): State => actions.reduce(update, state);
+  titleSource: 'page',
+} as const;
+const after = (state: State, ...actions: (Action | Report)[]): State => actions.reduce(update, state);
 
 test('selecting a server inspects it, and selecting it again clears the selection', () => {
   const selected = after(INITIAL_STATE, { type: 'serverSelected', id: 'S2' });
-  expect(selected.selection).toEqual({ type: 'server', id: 'S2' });
-  expect(selected.tab).toBe('inspector');
+  expect(selected.scene.selection).toEqual({ type: 'server', id: 'S2' });
+  expect(selected.scene.tab).toBe('inspector');
   const deselected = after(selected, { type: 'serverSelected', id: 'S2' });
-  expect(deselected.selection).toBeNull();
-  expect(deselected.tab).toBe('events');
+  expect(deselected.scene.selection).toBeNull();
+  expect(deselected.scene.tab).toBe('events');
 });
 
 test('a command closes the menu of a server on the stage, and keeps the selection in the workbench', () => {
   const actions: Action[] = [{ type: 'serverSelected', id: 'S2' }, given('timeout S2')];
-  expect(after({ ...INITIAL_STATE, soloView: 'stage' }, ...actions).selection).toBeNull();
-  expect(after({ ...INITIAL_STATE, soloView: null }, ...actions).selection).toMatchObject({ id: 'S2' });
+  expect(after(withScene({ view: 'stage' }), ...actions).scene.selection).toBeNull();
+  expect(after(withScene({ view: 'workbench' }), ...actions).scene.selection).toMatchObject({ id: 'S2' });
 });
 
 test('the editor opens in the workbench, and a lesson on the stage', () => {
   const open = { type: 'lessonCommanded', command: { type: 'open', name: '01-consensus' } } as const;
   const stage = after(INITIAL_STATE, open);
-  expect(stage.soloView).toBe('stage');
-  expect(after({ ...INITIAL_STATE, isEmbedded: true, soloView: 'logs' }, open).soloView).toBe('logs');
-  expect(after(stage, { type: 'editorToggled' }).soloView).toBeNull();
-  expect(after(stage, { type: 'overlayToggled', overlay: 'share' }).soloView).toBe('stage');
+  expect(stage.scene.view).toBe('stage');
+  expect(after({ ...withScene({ view: 'logs' }), isEmbedded: true }, open).scene.view).toBe('logs');
+  expect(after(stage, { type: 'editorToggled' }).scene.view).toBe('workbench');
+  expect(after(stage, { type: 'shareRequested' }).scene.view).toBe('stage');
 });
 
 test('the stage chooses the speed until the reader does', () => {
-  expect(INITIAL_STATE.hasOwnSpeed).toBe(false);
+  expect(INITIAL_STATE.scene.speed).toBeNull();
   const chosen = after(INITIAL_STATE, { type: 'speedChanged', speed: 3 });
-  expect(chosen).toMatchObject({ hasOwnSpeed: true, speed: 3 });
-  expect(after(chosen, { type: 'speedChanged', speed: null })).toMatchObject({
-    hasOwnSpeed: false,
-    speed: INITIAL_STATE.speed,
-  });
+  expect(chosen.scene.speed).toBe(3);
+  expect(after(chosen, { type: 'speedChanged', speed: null }).scene.speed).toBeNull();
 });
 
 test('while a partition is drawn, a click on a server chooses its group', () => {
@@ -59,7 +60,7 @@ test('while a partition is drawn, a click on a server chooses its group', () => 
     { type: 'serverSelected', id: 'S3' },
   );
   expect(chosen.partitionChoice).toEqual(['S1', 'S2']);
-  expect(chosen.selection).toBeNull();
+  expect(chosen.scene.selection).toBeNull();
   expect(
     after(chosen, { type: 'partitionConfirmed', commands: commandsOf('partition S1 S2 | S3') })
       .partitionChoice,
@@ -75,8 +76,8 @@ test.each<Action['type']>([
   'jumpedToEnd',
 ])('%s stops playback', (type) => {
   const playing = after(INITIAL_STATE, { type: 'playToggled' });
-  expect(playing.playing).toBe(true);
-  expect(after(playing, { type } as Action).playing).toBe(false);
+  expect(playing.scene.playing).toBe(true);
+  expect(after(playing, { type } as Action).scene.playing).toBe(false);
 });
 
 test('playback ends when there are no more events', () => {
@@ -85,47 +86,47 @@ test('playback ends when there are no more events', () => {
     { type: 'playToggled' },
     { type: 'playheadMoved', atUs: 10, over: false },
   );
-  expect(playing.playing).toBe(true);
-  expect(after(playing, { type: 'playheadMoved', atUs: 20, over: true }).playing).toBe(false);
+  expect(playing.scene.playing).toBe(true);
+  expect(after(playing, { type: 'playheadMoved', atUs: 20, over: true }).scene.playing).toBe(false);
 });
 
 test('during playback the window follows the playhead and shows mostly the past', () => {
   const playing = after(INITIAL_STATE, { type: 'playToggled' });
-  const span = INITIAL_STATE.window.toUs - INITIAL_STATE.window.fromUs;
+  const span = INITIAL_STATE.scene.window.toUs - INITIAL_STATE.scene.window.fromUs;
   const near = after(playing, { type: 'playheadMoved', atUs: span * 0.79, over: false });
-  expect(near.window).toEqual(INITIAL_STATE.window);
+  expect(near.scene.window).toEqual(INITIAL_STATE.scene.window);
   const on = after(near, { type: 'playheadMoved', atUs: span * 0.9, over: false });
-  expect(on.window.toUs - on.window.fromUs).toBe(span);
-  expect(on.window.fromUs).toBeCloseTo(span * 0.1, 0);
+  expect(on.scene.window.toUs - on.scene.window.fromUs).toBe(span);
+  expect(on.scene.window.fromUs).toBeCloseTo(span * 0.1, 0);
 });
 
 test('after a long jump, the playhead is in the middle of the window', () => {
-  const { window } = after(INITIAL_STATE, { type: 'playheadMoved', atUs: 5_000_000, over: false });
+  const { window } = after(INITIAL_STATE, { type: 'playheadMoved', atUs: 5_000_000, over: false }).scene;
   expect((window.fromUs + window.toUs) / 2).toBeCloseTo(5_000_000, 0);
 });
 
 test('moving the playhead within the window does not move the window', () => {
   const state = after(INITIAL_STATE, {
     type: 'playheadMoved',
-    atUs: INITIAL_STATE.window.toUs - 1,
+    atUs: INITIAL_STATE.scene.window.toUs - 1,
     over: false,
   });
-  expect(state.window).toEqual(INITIAL_STATE.window);
+  expect(state.scene.window).toEqual(INITIAL_STATE.scene.window);
 });
 
 test('the window has a minimum and a maximum size and never begins before 0', () => {
   const moved = after(INITIAL_STATE, { type: 'windowMoved', fromUs: -500, toUs: -400 });
-  expect(moved.window.fromUs).toBe(0);
-  expect(moved.window.toUs).toBe(100);
+  expect(moved.scene.window.fromUs).toBe(0);
+  expect(moved.scene.window.toUs).toBe(100);
   const huge = after(INITIAL_STATE, { type: 'windowMoved', fromUs: 0, toUs: 1e12 });
-  expect(huge.window.toUs - huge.window.fromUs).toBe(4_000_000_000);
+  expect(huge.scene.window.toUs - huge.scene.window.fromUs).toBe(4_000_000_000);
   const tiny = after(INITIAL_STATE, { type: 'windowMoved', fromUs: 700, toUs: 702 });
-  expect(tiny.window).toEqual({ fromUs: 700, toUs: 750 });
+  expect(tiny.scene.window).toEqual({ fromUs: 700, toUs: 750 });
 });
 
 test('the speed stays within its limits', () => {
-  expect(after(INITIAL_STATE, { type: 'speedChanged', speed: -3 }).speed).toBe(0);
-  expect(after(INITIAL_STATE, { type: 'speedChanged', speed: 99 }).speed).toBe(SPEEDS.length - 1);
+  expect(after(INITIAL_STATE, { type: 'speedChanged', speed: -3 }).scene.speed).toBe(0);
+  expect(after(INITIAL_STATE, { type: 'speedChanged', speed: 99 }).scene.speed).toBe(SPEEDS.length - 1);
   expect(SPEEDS[0]).toBe(0.001);
   expect(SPEEDS[SPEEDS.length - 1]).toBe(10);
 });
@@ -137,16 +138,20 @@ test('a wrong text is kept with its error and does not change the run', () => {
     { type: 'playheadMoved', atUs: 7, over: false },
   );
   const error = { line: 2, column: 1, found: 'x', expected: 'y', nearest: null, message: 'No.' };
-  const refused: Action = { type: 'scenarioRefused', errors: [error], text: 'raft 1\nx', typed: false };
+  const refused: Report = { type: 'scenarioRefused', errors: [error], text: 'raft 1\nx', typed: false };
   const wrong = after(running, refused);
-  expect(wrong).toMatchObject({ draft: 'raft 1\nx', errors: [error], editing: true, preset: 'a', atUs: 7 });
+  expect(wrong).toMatchObject({
+    draft: 'raft 1\nx',
+    errors: [error],
+    preset: 'a',
+    scene: { editing: true, atUs: 7 },
+  });
   expect(after(wrong, { type: 'draftDiscarded' })).toMatchObject({ draft: null, errors: [] });
   const typing = after(running, { type: 'playToggled' }, { type: 'draftEdited', text: 'raft 1\ny' });
   expect(after(typing, { ...refused, typed: true })).toMatchObject({
     draft: 'raft 1\ny',
     errors: [error],
-    editing: false,
-    playing: true,
+    scene: { editing: false, playing: true },
   });
 });
 
@@ -159,12 +164,11 @@ test('editing the scenario keeps the selection and the window', () => {
     { type: 'draftEdited', text: 'raft 1' },
   );
   expect(after(looking, typed)).toMatchObject({
-    selection: { id: 'S2' },
-    window: { fromUs: 100 },
+    scene: { selection: { id: 'S2' }, window: { fromUs: 100 } },
     draft: null,
     written: WRITTEN,
   });
-  expect(after(INITIAL_STATE, { type: 'messageSelected', id: 3, seq: 9 }, typed).selection).toBeNull();
+  expect(after(INITIAL_STATE, { type: 'messageSelected', id: 3, seq: 9 }, typed).scene.selection).toBeNull();
   // A control that changes the start of the scenario keeps the text that the reader is typing.
   expect(after(looking, { ...typed, written: null, typed: false }).draft).toBe('raft 1');
 });
@@ -172,9 +176,9 @@ test('editing the scenario keeps the selection and the window', () => {
 test('the text opens beside the current view, and alone if all views are shown', () => {
   const edited = after(INITIAL_STATE, { type: 'viewChosen', view: 'cluster' }, { type: 'editorToggled' });
   expect(isEditing(edited)).toBe(true);
-  expect(after(edited, { type: 'editorToggled' })).toMatchObject({ soloView: 'cluster', editing: false });
+  expect(after(edited, { type: 'editorToggled' }).scene).toMatchObject({ view: 'cluster', editing: false });
   const alone = after(edited, { type: 'viewChosen', view: 'scenario' });
-  expect(after(alone, { type: 'editorToggled' })).toMatchObject({ soloView: null, editing: false });
+  expect(after(alone, { type: 'editorToggled' }).scene).toMatchObject({ view: 'workbench', editing: false });
 });
 
 test('a failed engine stops playback and can be restarted', () => {
@@ -183,7 +187,7 @@ test('a failed engine stops playback and can be restarted', () => {
     { type: 'playToggled' },
     { type: 'engineBroke', message: 'unreachable' },
   );
-  expect(broken).toMatchObject({ phase: 'broken', playing: false, failure: 'unreachable' });
+  expect(broken).toMatchObject({ phase: 'broken', scene: { playing: false }, failure: 'unreachable' });
   expect(after(broken, { type: 'restartRequested' })).toMatchObject({ phase: 'ready', failure: null });
 });
 
@@ -196,8 +200,7 @@ test('opening a scenario clears the selection', () => {
   expect(
     after(looked, { type: 'scenarioOpened', preset: null, written: WRITTEN, typed: false }),
   ).toMatchObject({
-    selection: null,
-    logFrom: null,
+    scene: { selection: null, logFrom: null },
     partitionChoice: null,
     site: null,
   });
@@ -208,11 +211,11 @@ test('opening a scenario clears the errors of the last text and the last refusal
   const refused = after(
     INITIAL_STATE,
     { type: 'scenarioRefused', errors: [error], text: 'raft 1\nx', typed: true },
-    { type: 'commandRefused', message: 'No.' },
+    giving('No.'),
   );
-  expect(refused).toMatchObject({ errors: [error], refusal: 'No.' });
+  expect(refused).toMatchObject({ errors: [error], problem: { reason: 'No.' } });
   const next = after(refused, { type: 'scenarioOpened', preset: null, written: WRITTEN, typed: true });
-  expect(next).toMatchObject({ errors: [], refusal: null, draft: null });
+  expect(next).toMatchObject({ errors: [], problem: null, draft: null });
 });
 
 test('the next hint appears only after the reader has followed the current one', () => {
@@ -233,15 +236,17 @@ test('the next hint appears only after the reader has followed the current one',
 });
 
 test('a command continues playback that had stopped at the end of the run, unless the reader moved or paused since', () => {
-  const ended: Action = { type: 'playheadMoved', atUs: 1_200_000, over: true };
+  const ended: Report = { type: 'playheadMoved', atUs: 1_200_000, over: true };
   const stoppedAtEnd = after(INITIAL_STATE, { type: 'playToggled' }, ended);
-  expect(stoppedAtEnd.playing).toBe(false);
-  expect(after(stoppedAtEnd, given('crash S1')).playing).toBe(true);
-  expect(after(stoppedAtEnd, { type: 'gestureDone', commands: commandsOf('cut S1->S2') }).playing).toBe(true);
-  const scrubbed = after(stoppedAtEnd, { type: 'scrubbed', atUs: 5 }, { ...ended, atUs: 5, over: false });
-  expect(after(scrubbed, given('crash S1')).playing).toBe(false);
-  expect(after(INITIAL_STATE, ended, given('crash S1')).playing).toBe(false);
-  expect(after(INITIAL_STATE, { type: 'playToggled' }, { type: 'paused' }, given('crash S1')).playing).toBe(
-    false,
+  expect(stoppedAtEnd.scene.playing).toBe(false);
+  expect(after(stoppedAtEnd, given('crash S1')).scene.playing).toBe(true);
+  expect(after(stoppedAtEnd, { type: 'gestureDone', commands: commandsOf('cut S1->S2') }).scene.playing).toBe(
+    true,
   );
+  const scrubbed = after(stoppedAtEnd, { type: 'scrubbed', atUs: 5 }, { ...ended, atUs: 5, over: false });
+  expect(after(scrubbed, given('crash S1')).scene.playing).toBe(false);
+  expect(after(INITIAL_STATE, ended, given('crash S1')).scene.playing).toBe(false);
+  expect(
+    after(INITIAL_STATE, { type: 'playToggled' }, { type: 'paused' }, given('crash S1')).scene.playing,
+  ).toBe(false);
 });

@@ -6,6 +6,7 @@ import type { Session } from '../../engine/engine.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { continueStory, isLatest, rewindStory, StoryBuilder, type StoryView } from '../../state/story.ts';
 import { ENGINE, startEngine } from '../engine.ts';
+import { withScene } from '../unrendered-page.ts';
 
 beforeAll(startEngine);
 
@@ -24,8 +25,8 @@ test('Continue and Back visit every step of the first story in order', () => {
   const session = ENGINE.open(readFileSync('scenarios/first-value.raft', 'utf8'));
   const { steps } = fullView(session);
   const state: State = { ...INITIAL_STATE, prefersStill: true };
-  const goOn = () => continueStory({ ...state, atUs: session.frame(1, 0).atUs }, fullView(session));
-  const goBack = () => rewindStory({ ...state, atUs: session.frame(1, 0).atUs }, fullView(session));
+  const goOn = () => continueStory(withScene({ atUs: session.atUs() }, state), fullView(session));
+  const goBack = () => rewindStory(withScene({ atUs: session.atUs() }, state), fullView(session));
   for (const [i, step] of steps.entries()) {
     const now = fullView(session);
     expect(now.at).toBe(i);
@@ -50,7 +51,7 @@ test('Continue plays a paused run, and Back returns to the beginning of a step',
   const [, step, next] = story.steps;
   if (!step || !next) return expect.fail('the story has too few steps');
   const atUs = step.atUs + (next.atUs - step.atUs) * 0.9;
-  const playing = { ...INITIAL_STATE, playing: true, atUs };
+  const playing = withScene({ playing: true, atUs });
   const at = { ...story, at: 1 };
   expect(rewindStory(playing, at)).toEqual({ type: 'stepChosen', atUs: step.atUs, playing: true });
   expect(continueStory(playing, at)).toEqual({ type: 'stepChosen', atUs: next.atUs, playing: true });

@@ -10,11 +10,14 @@ import type { Ui } from '../../diagrams/types.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { page, WORKBENCH } from '../../panels/page.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
-import { INITIAL_STATE, SPEEDS, type State } from '../../state/state.ts';
+import type { Scene } from '../../scene/scene.ts';
+import { SPEEDS } from '../../scene/speed.ts';
+import { INITIAL_STATE, type State } from '../../state/state.ts';
 import type { UpdatedPart } from '../../state/update-schedule.ts';
 import { type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import { aUi, flightsOf } from '../frames.ts';
 import { states } from '../gallery/states.ts';
+import { withScene } from '../unrendered-page.ts';
 
 initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 await Promise.all([WORKBENCH, ...Object.values(PARTS)].map((part) => part.load()));
@@ -36,8 +39,8 @@ const size = {
 function play(
   frames: number,
   each: (viewModel: ViewModel, calls: readonly string[], state: State) => void,
-  speed = INITIAL_STATE.speed,
-  given: Partial<State> = {},
+  speed = INITIAL_STATE.scene.speed,
+  given: Partial<Scene> = {},
 ): void {
   const engine = Session.open(BUSY);
   let calls: string[] = [];
@@ -51,11 +54,11 @@ function play(
           },
   });
   const builder = new ViewModelBuilder(session);
-  let state: State = { ...INITIAL_STATE, phase: 'ready', playing: true, size, speed, ...given };
+  let state: State = { ...withScene({ playing: true, speed, ...given }), phase: 'ready', size };
   engine.playTo(2_000_000, 1e6);
   for (let n = 0; n < frames; n += 1) {
     const atUs = engine.playTo(2_000_000 + n * 16_667, 1e6);
-    state = { ...state, atUs, window: { fromUs: atUs - 300_000, toUs: atUs + 100_000 } };
+    state = withScene({ atUs, window: { fromUs: atUs - 300_000, toUs: atUs + 100_000 } }, state);
     calls = [];
     each(builder.build(state, null), calls, state);
   }
@@ -63,7 +66,7 @@ function play(
 
 test('each frame requests the messages in flight and at most one other slow item', () => {
   const often = new Map<string, number>();
-  play(161, (_, calls, { atUs }) => {
+  play(161, (_, calls, { scene: { atUs } }) => {
     if (atUs === 2_000_000) return; // the first frame requests everything
     expect(calls).toContain('flights');
     const long = calls.filter((name) => ['frame', 'outline', 'events'].includes(name));
@@ -118,7 +121,7 @@ test('the space-time diagram draws the data that were requested one frame earlie
   const drawn: [number, number][] = [];
   let before = 0;
   let turn = 0;
-  play(20, ({ revisions, spaceTime }, calls, { atUs }) => {
+  play(20, ({ revisions, spaceTime }, calls, { scene: { atUs } }) => {
     if (turn > 0 && revisions['space-time'] !== turn) drawn.push([spaceTime.frame.endUs, before]);
     if (calls.includes('lanes')) before = Math.max(before, atUs);
     turn = revisions['space-time'];
@@ -131,7 +134,7 @@ test('the latest events are found in several frames, and none is left out', () =
   const lists = new Set<string>();
   play(
     70,
-    ({ past, trace }, calls, { atUs }) => {
+    ({ past, trace }, calls, { scene: { atUs } }) => {
       if (atUs > 2_000_000) expect(calls.filter((name) => name === 'events').length).toBeLessThanOrEqual(1);
       const seqs = (events: typeof past) => events.map(({ seq }) => seq).join();
       lists.add(seqs(past));
@@ -143,7 +146,7 @@ test('the latest events are found in several frames, and none is left out', () =
 });
 
 test('during playback, a frame has no messages unless one is selected', () => {
-  const of = (given: Partial<State>): number[] => {
+  const of = (given: Partial<Scene>): number[] => {
     const known: number[] = [];
     play(12, ({ frame }) => known.push(frame.messages.length), undefined, given);
     return known.slice(6);
@@ -204,7 +207,7 @@ test('a paused page draws messages once the size of the diagram is known', () =>
   const engine = Session.open(BUSY);
   const builder = new ViewModelBuilder(engine);
   const atUs = engine.playTo(700_000, 1e6);
-  const state: State = { ...INITIAL_STATE, phase: 'ready', atUs, window: { fromUs: 400_000, toUs: 800_000 } };
+  const state: State = { ...withScene({ atUs, window: { fromUs: 400_000, toUs: 800_000 } }), phase: 'ready' };
   expect(builder.build(state, null).spaceTime.arrows).toHaveLength(0);
   expect(builder.build({ ...state, size }, null).spaceTime.arrows.length).toBeGreaterThan(0);
 });

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { parseScenario } from '../../engine/engine.ts';
+import { shareableRun } from '../../panels/share/run.ts';
 import { fingerprintOf, openLink } from '../../scenario/links.ts';
 import { deedsOf } from '../../scenario/run-title.ts';
 import { sharedText, titleOf } from '../../state/your-run.ts';
@@ -51,12 +52,18 @@ test('the title does not name the write of the original', () => {
   expect(page.shared()?.title).toBe('Your run: time out S2');
 });
 
-test('the link has the title and the same run, without the captions of the original', async () => {
+test('a link from the first command has the title and the same run, without the captions of the original', async () => {
   const page = opened();
   page.press('crash');
-  page.dispatch({ type: 'overlayToggled', overlay: 'share' });
-  await vi.waitFor(() => expect(page.state().fields.link).toContain('/is='), { timeout: 50_000 });
-  const text = (await openLink(ENGINE, `#${page.state().fields.link}`))?.text ?? '';
+  page.dispatch({ type: 'shareRequested' });
+  const shown = await vi.waitUntil(() => page.state().sharing, { timeout: 50_000 });
+  const shareable = shareableRun(
+    { viewModel: page.view(), state: page.state(), dispatch: page.dispatch },
+    shown,
+  );
+  const { url } = await shareable.snippet({ format: 'link', start: 'story' }, true);
+  expect(url?.fragment).toContain('/is=');
+  const text = (await openLink(ENGINE, `#${url?.fragment}`))?.text ?? '';
   expect(parseScenario(text).title).toBe('Your run: crash S3');
   expect(page.text()).toContain(' say ');
   expect(text).not.toContain(' say ');

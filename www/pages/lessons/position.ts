@@ -1,0 +1,66 @@
+// Where the reader is in a lesson, as the fields of a scene.
+
+import { clampWindow, followPlayhead } from '../../diagrams/geometry.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import type { LessonProgress } from '../../lessons/progress.ts';
+import { FIELDS, type Field } from '../../scene/fields.ts';
+import type { ModeOf, Scene } from '../../scene/scene.ts';
+import { INITIAL_SCENE } from '../../scene/scene.ts';
+
+/** `null` while the lesson is on its way to a position. */
+export function positionOf(progress: LessonProgress): ModeOf<'lesson'> | null {
+  const { name, lesson, step, screen, isJustDone, chosen, verdict } = progress;
+  if (name === null || lesson === null || progress.isRestoring) return null;
+  const ids = lesson.steps[step]?.question?.options.map(({ id }) => id) ?? [];
+  const options = chosen.map((id) => ids.indexOf(id));
+  return {
+    type: 'lesson',
+    name,
+    step,
+    screen,
+    isJustDone,
+    options,
+    explained: verdict && ids.indexOf(verdict.about),
+  };
+}
+
+/** A link's position without what this lesson does not have. Options are given by their ids. */
+export function fitPosition(wanted: ModeOf<'lesson'>, { steps }: Lesson) {
+  const missing: Field<unknown>[] = [];
+  const check = (field: Field<unknown>, fits: boolean) => {
+    if (!fits) missing.push(field);
+    return fits;
+  };
+  const step = check(FIELDS.lesson.step, wanted.step < steps.length) ? wanted.step : 0;
+  const { screens = [], question } = steps[step] ?? {};
+  const count = screens.length + (step === steps.length - 1 ? 1 : 0); // the end is a screen too
+  const screen = check(FIELDS.lesson.screen, wanted.screen < count) ? wanted.screen : 0;
+  const ids = question?.options.map(({ id }) => id) ?? [];
+  const chosen = wanted.options.flatMap((position) => ids[position] ?? []);
+  const explained = wanted.explained === null ? undefined : ids[wanted.explained];
+  check(FIELDS.lesson.options, chosen.length === wanted.options.length);
+  check(FIELDS.lesson.explained, wanted.explained === null || explained !== undefined);
+  const isJustDone =
+    wanted.isJustDone && check(FIELDS.lesson.isJustDone, steps[step - 1]?.goal?.isTask === true);
+  return { step, screen, isJustDone, chosen, explained, missing };
+}
+
+/** Moves the window of the space-time diagram, so that most of it shows the time before a moment. */
+export function windowBefore({ fromUs, toUs }: Scene['window'], atUs: number): Scene['window'] {
+  return clampWindow(atUs - 0.8 * (toUs - fromUs), atUs + 0.2 * (toUs - fromUs));
+}
+
+/** What a position implies, so that a link need not state it. */
+export function impliedBy({ lesson, step, verdict, atUs }: LessonProgress, scene: Scene): Partial<Scene> {
+  const toldUs = verdict?.endUs ?? atUs;
+  const drawsTime =
+    scene.view !== 'stage' ||
+    lesson?.steps[step]?.screens.some(({ pictures }) => pictures.includes('space-time'));
+  return {
+    atUs: Math.abs(scene.atUs - toldUs) <= 1 ? scene.atUs : toldUs,
+    window: drawsTime
+      ? followPlayhead(windowBefore(INITIAL_SCENE.window, toldUs), scene.atUs, false)
+      : scene.window,
+    playing: scene.playing, // a lesson always opens paused
+  };
+}

@@ -1,0 +1,72 @@
+// The link to what a playground shows: its run, and the fields of its scene that a fresh page would not have anyway.
+
+import { followPlayhead } from '../../diagrams/geometry.ts';
+import { type Fork, parseScenario, type Session } from '../../engine/engine.ts';
+import type { BranchFrame } from '../../generated/engine.ts';
+import { PARTS } from '../../panels/on-demand.ts';
+import { differenceOf } from '../../scenario/difference.ts';
+import { INITIAL_SCENE, playsByDefault, withoutDefaults } from '../../scene/scene.ts';
+import type { SceneLink } from '../../scene/url.ts';
+import type { Controller, ModeLink } from '../run/controller.ts';
+import type { Run } from '../run/run.ts';
+import type { Store } from '../run/store.ts';
+
+/** Captures the present moment. The rest of the work waits in the returned function, so that it does not delay the answer to a command. */
+export function currentLink(store: Store, run: Run, controller?: Controller): (() => SceneLink) | null {
+  const { session, text } = run;
+  if (session === null) return null;
+  const ofMode: ModeLink | null = controller ? controller.link(session) : { needsRun: true };
+  if (ofMode === null) return null;
+  const { state } = store;
+  const { scene, branches, evidence, moves, preset, written } = state;
+  if (scene.mode.type === 'logs' && !ofMode.needsRun)
+    return () => ({ run: null, scene: { mode: scene.mode } });
+  const frame = session.frame(1, 0, true);
+  const compared = branches.comparedWith;
+  const otherText = compared === null ? null : session.branchText(compared);
+  const rows = compared === null ? [] : session.branches();
+  const drawsTime = scene.view !== 'stage' || scene.pictures?.includes('space-time');
+  const needsFuture = drawsTime || (scene.selection !== null && 'seq' in scene.selection);
+
+  return () => {
+    const stated = withoutDefaults(scene, {
+      playing: playsByDefault(scene),
+      window: drawsTime ? followPlayhead(INITIAL_SCENE.window, scene.atUs, false) : scene.window,
+      ...ofMode.implied,
+    });
+    const isUnmoved = run.session === session && store.state.moves === moves;
+    const history = {
+      seq: scene.playing || (isUnmoved && isAfterAllEvents(session)) ? null : frame.seq,
+      knownUs: needsFuture && frame.endUs > frame.atUs ? frame.endUs : null,
+      evidenceOf: evidence && moves <= evidence.moves ? evidence.violation.seq : null,
+      branchName: branches.names[frame.branch] ?? null,
+      otherBranch: otherText && differenceOf(run.engine, text, otherText),
+      fork: forkOf(rows, frame.branch, compared),
+      otherFork: forkOf(rows, compared, frame.branch),
+      otherBranchName: compared === null ? null : (branches.names[compared] ?? null),
+      ...ofMode.history,
+    };
+    // A lesson recognises its run by the title.
+    const titles = scene.mode.type === 'lesson' ? null : PARTS.yourRun.value;
+    const titled = titles?.titledText({ scenario: parseScenario(text), text, frame }, state) ?? text;
+    const linked = { text: titled, builtIn: titled === written.canonicalAtOpening ? preset : null };
+    return { run: ofMode.needsRun ? linked : null, scene: { ...stated, history } };
+  };
+}
+
+function forkOf(rows: readonly BranchFrame[], id: number | null, other: number | null): Fork | null {
+  const row = rows.find((one) => one.id === id);
+  if (!row || row.command === null) return null;
+  return { forkUs: row.forkUs, command: row.command, isUndo: row.isUndo, isChild: row.parent === other };
+}
+
+/** Whether the time alone says where the playhead is. A reader can step between events of the same time. */
+function isAfterAllEvents(session: Session): boolean {
+  const [last, next] = session.events(session.seq() - 1, 2);
+  if (next || last?.atUs !== session.atUs()) return next?.atUs !== session.atUs();
+  const copy = session.copy();
+  copy.seek(session.atUs());
+  const isLast = copy.seq() === session.seq();
+  copy.free();
+  return isLast;
+}

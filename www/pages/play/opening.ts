@@ -1,0 +1,39 @@
+// What an element opens, by its attributes, its content and the page's URL.
+
+import { DEFAULT_SCENARIO, OPENING } from '../../scenario/catalog.ts';
+import { ALL_FIELDS } from '../../scene/scene.ts';
+import { splitUrl } from '../../scene/url.ts';
+import { ownText } from './element-content.ts';
+import type { Opening } from './link-opener.ts';
+import { prefersWorkbench } from './memory.ts';
+import { pageUrl } from './places.ts';
+
+export function sceneAttributes(element: Element): Map<string, string> {
+  const attributes = new Map<string, string>();
+  for (const { name } of ALL_FIELDS) {
+    const value = element.getAttribute(name);
+    if (value !== null) attributes.set(name, value);
+  }
+  return attributes;
+}
+
+export function openingOf(element: Element): Opening {
+  const isPage = element.hasAttribute('linked');
+  const url = isPage ? pageUrl() : splitUrl(element.getAttribute('link') ?? '');
+  const attributes = sceneAttributes(element);
+  const query = new URLSearchParams(url.query);
+  const namesRun =
+    url.fragment !== '' ||
+    query.get('lesson') ||
+    ['scenario', 'edit', 'view'].some((name) => query.has(name));
+  // A visitor who did not use the workbench last time gets the opening story.
+  if (isPage && !namesRun && !prefersWorkbench())
+    return { url, attributes: attributes.set('view', 'stage'), source: { name: OPENING } };
+  const [text, src] = [ownText(element), element.getAttribute('src')];
+  if (text !== '') return { url, attributes, source: { text } };
+  return {
+    url,
+    attributes,
+    source: src === null ? { name: element.getAttribute('scenario') || DEFAULT_SCENARIO } : { src },
+  };
+}

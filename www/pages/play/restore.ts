@@ -1,0 +1,81 @@
+// Restores the parts of a link that live in the session, and checks that they exist in this run.
+
+import type { Selection } from '../../diagrams/types.ts';
+import { isRefusal, type Session } from '../../engine/engine.ts';
+import { violationAt } from '../../explain/violations.ts';
+import { withDifference } from '../../scenario/difference.ts';
+import { FIELDS, type Field } from '../../scene/fields.ts';
+import type { StatedScene } from '../../scene/scene.ts';
+import { type Run, SEARCH_BUDGET_MS } from '../run/run.ts';
+import type { Store } from '../run/store.ts';
+
+/** Call this at the link's time. Returns the fields that do not fit the run. */
+export function restoreHistory(
+  { history = {}, selection }: StatedScene,
+  { apply }: Store,
+  run: Run,
+): Field<unknown>[] {
+  const { session } = run;
+  if (session === null) return [];
+  const { seq, knownUs, evidenceOf, branchName, otherBranch, otherBranchName } = history;
+  const missing: Field<unknown>[] = [];
+  const atUs = session.atUs();
+  if (knownUs) session.lookAhead(knownUs, SEARCH_BUDGET_MS);
+  if (otherBranch) {
+    const id = addBranch(session, withDifference(run.engine, run.text, otherBranch), history);
+    if (id === null) missing.push(FIELDS.history.otherBranch);
+    else if (otherBranchName) apply({ type: 'branchNamed', id, name: otherBranchName });
+    apply({ type: 'branchCompared', id });
+  }
+  if (branchName) apply({ type: 'branchNamed', id: session.branch(), name: branchName });
+  if (evidenceOf && selection?.type === 'event') {
+    session.seek(session.events(evidenceOf, 1)[0]?.atUs ?? atUs);
+    const violation = violationAt(session.frame(1, 0), evidenceOf);
+    session.seek(atUs);
+    const at = violation ? session.violationContext(evidenceOf).events.indexOf(selection.seq) : -1;
+    if (violation) apply({ type: 'evidenceShown', violation, at, seq: selection.seq });
+    else missing.push(FIELDS.history.evidenceOf);
+  }
+  if (seq) {
+    while (session.seq() > seq && session.atUs() === atUs && session.stepBack());
+    if (session.seq() !== seq || session.atUs() !== atUs) {
+      session.seek(atUs);
+      missing.push(FIELDS.history.seq);
+    }
+  }
+  run.moved();
+  return missing;
+}
+
+function addBranch(session: Session, text: string | null, history: StatedScene['history']): number | null {
+  try {
+    if (text === null) return null;
+    // After *Back*, the run still has its branches.
+    const kept = session.branches().find(({ id, current }) => !current && session.branchText(id) === text);
+    return kept?.id ?? session.addBranch(text, history?.fork ?? null, history?.otherFork ?? null);
+  } catch (thrown) {
+    if (isRefusal(thrown)) return null;
+    throw thrown;
+  }
+}
+
+export function existsIn(session: Session, selection: Selection): boolean {
+  const { servers } = session.frame(1, 0, true);
+  // A client can join later in the run.
+  const has = (name: string) => /^C[1-9]$/.test(name) || servers.some(({ id }) => id === name);
+  switch (selection.type) {
+    case 'server':
+    case 'client':
+      return has(selection.id);
+    case 'entry':
+      return has(selection.server);
+    case 'link':
+      return has(selection.from) && has(selection.to) && selection.from !== selection.to;
+    case 'event':
+      return selection.seq < session.eventCount();
+    case 'message': {
+      const type = session.events(selection.seq, 1)[0]?.event.type;
+      return type === 'Sent' || type === 'Duplicated';
+    }
+  }
+}

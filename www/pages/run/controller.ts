@@ -1,0 +1,37 @@
+// What the playground expects from the controller of a mode. Only the controller of the current mode is called.
+
+import type { Session } from '../../engine/engine.ts';
+import type { Field } from '../../scene/fields.ts';
+import type { Scene, StatedScene } from '../../scene/scene.ts';
+import type { Action } from '../../state/actions.ts';
+
+/** How far playback came, and whether it stops there. */
+export interface PlayResult {
+  readonly atUs: number;
+  readonly over: boolean;
+}
+
+/** What a link needs from a mode, besides the mode's fields. */
+export interface ModeLink {
+  readonly needsRun: boolean;
+  /** The values that the mode restores by itself. */
+  readonly implied?: Partial<Scene>;
+  readonly history?: StatedScene['history'];
+}
+
+export interface Controller {
+  /** Shows what a link says. `text` is its scenario. Returns the fields that name something which does not exist. */
+  restore(stated: StatedScene, text: string | undefined): Promise<Field<unknown>[]>;
+  /** `null` while the mode is loading. */
+  link(session: Session): ModeLink | null;
+  /** Called after the run has carried out an action. */
+  handle(action: Action): void;
+  /** Called after somebody else has moved the playhead or changed the run. */
+  moved?(session: Session): void;
+  /** Called when the state has stopped changing, for work that is too slow to repeat after each change. */
+  settled?(): void;
+  /** Plays in the mode's own way. `null` leaves playback to the run. */
+  play?(session: Session, toUs: number, budgetMs: number, unseenFrom?: number): PlayResult | null;
+  /** Called when another mode takes over. */
+  leave?(): void;
+}

@@ -1,0 +1,239 @@
+// The run that a playground shows: opens scenarios, moves the playhead, and keeps earlier runs for undo. It reports each change to the store.
+
+import { type Engine, isRefusal, type Session } from '../../engine/engine.ts';
+import { watchProgram } from '../../engine/prepare.ts';
+import { catalogNameOf } from '../../scenario/catalog.ts';
+import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
+import { titleSourceOf } from '../../scenario/links.ts';
+import { problem, type Report } from '../../state/actions.ts';
+import { type ScenarioText, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
+import { noteOnBeginning } from './beginning.ts';
+import type { Controller } from './controller.ts';
+import { scenarioErrors } from './scenario-errors.ts';
+import { type PreviousScenario, ScenarioHistory } from './scenario-history.ts';
+import type { Store } from './store.ts';
+
+/** How long the engine may simulate within one frame of the page. */
+const PLAY_BUDGET_MS = 8;
+/** The longest time for which a search in the run may block the page. */
+export const SEARCH_BUDGET_MS = 400;
+/** A longer simulation goes on in slices of this length, so that the page stays responsive. */
+const SLICE_MS = 40;
+
+/** How a scenario's text is opened. */
+export interface OpenOptions {
+  /** The text as its author wrote it, if the opened text differs from it. `null` keeps the text that the page shows. */
+  readonly written?: ScenarioText | null;
+  /** Its name in the catalogue, if the text does not show that. */
+  readonly preset?: string | null;
+  /** Whether the reader is typing the text. Then the playhead keeps its time. */
+  readonly typed?: boolean;
+  /** Whether this undoes a change of the scenario, so the current scenario is not kept. */
+  readonly isUndo?: boolean;
+  readonly isLesson?: boolean;
+}
+
+export class Run {
+  readonly engine: Engine;
+  readonly #store: Store;
+  readonly #history = new ScenarioHistory();
+  #session: Session | null = null;
+  #text = '';
+  /** Playback pauses only at violations from this event on, because it has already paused at the earlier ones. */
+  #unseenFrom = 0;
+  #branch = 0;
+  /** Aborts when another run is shown. */
+  #shown = new AbortController();
+
+  constructor(engine: Engine, store: Store) {
+    this.engine = engine;
+    this.#store = store;
+  }
+
+  /** `null` until a scenario is open, and after the engine has failed. */
+  get session(): Session | null {
+    return this.#session;
+  }
+
+  /** The scenario in canonical form. If the engine fails, it starts again from this text. */
+  get text(): string {
+    return this.#session?.text() ?? this.#text;
+  }
+
+  /** The scenario of the previous run, if that run is kept. */
+  get previousText(): string | null {
+    return this.#history.lastRunText();
+  }
+
+  /** What undo would remove: the last command, otherwise the last change of the scenario. */
+  get undoable(): string | null {
+    return this.#session?.undoable() ?? (this.#history.isEmpty ? null : UNDO_SCENARIO_CHANGE);
+  }
+
+  /** Opens a scenario, or reports its errors and returns false. A scenario with a program needs `prepare` first. */
+  open(text: string, options: OpenOptions = {}): boolean {
+    const { written, preset = catalogNameOf(text), typed = false, isUndo = false } = options;
+    const { state, apply } = this.#store;
+    let session: Session;
+    try {
+      session = this.engine.open(text);
+    } catch (thrown) {
+      if (!isRefusal(thrown)) throw thrown;
+      apply({ type: 'scenarioRefused', text, errors: scenarioErrors(text, this.engine), typed });
+      return false;
+    }
+    const canonical = session.text();
+    if (typed && canonical === this.#session?.text()) {
+      session.free();
+      apply({ type: 'scenarioReworded', written: { ...state.written, text, canonical } });
+      return true;
+    }
+    // Undo must not restore a draft that now runs, or one that stays in the editor because only the start of the scenario has changed.
+    const kept = typed || written === null ? { ...state, draft: null } : state;
+    if (isUndo) this.#session?.free();
+    else this.#history.push(this.#session, this.#text, kept, typed);
+    const opened = session.scenario();
+    const titleSource = options.isLesson ? 'lesson' : titleSourceOf(opened);
+    const fresh: ScenarioText = { text, canonical, canonicalAtOpening: canonical, opened, titleSource };
+    this.#show(session, {
+      type: 'scenarioOpened',
+      preset,
+      written: written === undefined ? fresh : written,
+      typed,
+    });
+    void this.#noteBeginning(session);
+    void this.goTo(typed ? state.scene.atUs : 0);
+    return true;
+  }
+
+  #show(session: Session, opened: Report & { type: 'scenarioOpened' }): void {
+    const { apply } = this.#store;
+    this.#session = session;
+    this.#text = session.text();
+    this.#unseenFrom = 0;
+    this.#shown.abort();
+    this.#shown = new AbortController();
+    this.#shown.signal.onabort = watchProgram(session, (reason) => {
+      apply({ type: 'paused' });
+      apply(problem({ type: 'programStopped', reason }));
+    });
+    apply(opened);
+  }
+
+  /** Tells the reader if a run that has not begun has logs that cannot arise. */
+  async #noteBeginning(session: Session): Promise<void> {
+    const { signal } = this.#shown;
+    const note = await noteOnBeginning(session.diskLogs(), signal).catch(() => null); // offline, or aborted
+    if (note !== null && !signal.aborted) this.#store.apply({ type: 'beginningNoted', note });
+  }
+
+  /** Undoes the last command, otherwise the last change of the scenario. */
+  undo(): void {
+    if (this.#session?.undo()) {
+      this.moved();
+      return;
+    }
+    const previous = this.#history.pop();
+    if (!previous) return;
+    const { text, atUs, preset, written } = previous;
+    const draft = previous.draft ?? this.#store.state.draft;
+    if (previous.session) this.#resume(previous, 'drop');
+    else if (this.open(text, { preset, written, isUndo: true })) void this.goTo(atUs);
+    this.#history.endTyping();
+    if (draft !== null) this.#store.dispatch({ type: 'draftEdited', text: draft });
+  }
+
+  /** Returns to the previous run as the reader left it, with its branches. `current` says what becomes of this one. */
+  resumePrevious(current: 'keep' | 'drop'): void {
+    const previous = this.#history.pop();
+    if (previous) this.#resume(previous, current);
+  }
+
+  #resume({ session, preset, written, branches }: PreviousScenario, current: 'keep' | 'drop'): void {
+    if (session === null) return;
+    if (current === 'keep') this.#history.push(this.#session, this.#text, this.#store.state, false);
+    else this.#session?.free();
+    this.#show(session, { type: 'scenarioOpened', preset, written, typed: false, names: branches.names });
+    this.moved();
+  }
+
+  seek(atUs: number): void {
+    this.#session?.seek(atUs);
+    this.moved();
+  }
+
+  /** Like `seek`, but a long simulation goes on in slices, until the reader does something else or `patienceMs` has passed. */
+  async goTo(atUs: number, patienceMs = Infinity): Promise<'arrived' | 'interrupted' | 'gave up'> {
+    const session = this.#session;
+    const deadline = performance.now() + patienceMs;
+    try {
+      if (session && atUs < session.atUs()) session.seek(atUs);
+      for (let budgetMs = SEARCH_BUDGET_MS; session !== null; budgetMs = SLICE_MS) {
+        const reached = session.playTo(atUs, budgetMs);
+        this.moved();
+        if (reached >= atUs || session.isOver()) return 'arrived';
+        if (performance.now() > deadline) return 'gave up';
+        const { moves } = this.#store.state;
+        await new Promise((resolve) => setTimeout(resolve));
+        if (this.#session !== session || this.#store.state.moves !== moves) break;
+      }
+    } catch (thrown) {
+      this.failed(thrown);
+    }
+    return 'interrupted';
+  }
+
+  /** Plays for one frame of the page. With `rests`, playback stops at `toUs`. */
+  play(toUs: number, rests: boolean, controller: Controller | undefined): void {
+    const session = this.#session;
+    if (session === null) return;
+    const { pausesAtViolation, replay, written } = this.#store.state;
+    const unseenFrom = pausesAtViolation && replay === null ? this.#unseenFrom : undefined;
+    const guided = controller?.play?.(session, toUs, PLAY_BUDGET_MS, unseenFrom);
+    const reached = guided?.atUs ?? session.playTo(toUs, PLAY_BUDGET_MS, unseenFrom);
+    let pauses = session.stoppedAtViolation();
+    if (pauses) {
+      this.#unseenFrom = session.seq();
+      // If the reader has changed anything, such as the seed, the expected violation may never come.
+      const isUnchanged = session.text() === written.canonicalAtOpening;
+      pauses = !isUnchanged || !isMainViolationAhead(written.opened, session.frame(1, 0).violations);
+    }
+    // If the engine has only used up its time for this frame, playback continues.
+    const over = pauses || guided?.over || (reached < toUs ? session.isOver() : rests);
+    this.#store.apply({ type: 'playheadMoved', atUs: reached, over });
+  }
+
+  /** Makes playback pause again at violations that it has passed. */
+  forgetViolations(): void {
+    this.#unseenFrom = 0;
+  }
+
+  /** Call this after moving or changing the session directly. */
+  moved(): void {
+    const session = this.#session;
+    if (session === null) return;
+    this.#text = session.text();
+    // Another branch has its own violations, at which playback has not paused yet.
+    if (session.branch() !== this.#branch) this.#unseenFrom = Math.min(this.#unseenFrom, session.seq());
+    this.#branch = session.branch();
+    this.#store.apply({ type: 'playheadMoved', atUs: session.atUs(), over: false });
+  }
+
+  /** Reports what the engine has thrown. After a refusal, the run goes on. */
+  readonly failed = (thrown: unknown): void => {
+    if (isRefusal(thrown)) this.#store.apply(problem({ type: 'commandRefused', reason: thrown.message }));
+    else this.broke(thrown);
+  };
+
+  /** Reports that the engine failed. The run is lost; the scenario is kept and can start again. */
+  readonly broke = (thrown: unknown): void => {
+    console.error(thrown);
+    this.#session = null; // not freed, because a broken engine cannot free memory
+    this.#history.dropRuns();
+    this.#shown.abort();
+    this.#store.apply({
+      type: 'engineBroke',
+      message: thrown instanceof Error ? thrown.message : String(thrown),
+    });
+  };
+}

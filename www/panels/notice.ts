@@ -1,0 +1,14 @@
+// What the stage and the workbench tell the reader beside the run: a problem, or the offer to play how a link's moment came about.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { Dispatch } from '../state/actions.ts';
+import type { Problem } from '../state/problems.ts';
+
+export function problemButtons(problem: Problem, dispatch: Dispatch): TemplateResult {
+  const original = problem.type === 'runDiffers' ? problem.originalRun : undefined;
+  return html`${original ? html`<a class="link" href=${original}>Open the original run</a>` : nothing}
+    <button type="button" class="link" @click=${() => dispatch({ type: 'problemDismissed' })}>Close</button>`;
+}
+
+export const replayButton = (dispatch: Dispatch): TemplateResult =>
+  html` <button type="button" class="link" @click=${() => dispatch({ type: 'replayRequested' })}>Play how it came about</button>`;

@@ -1,0 +1,182 @@
+// Shares a run or a lesson. By default a link shows the sender's screen, and an embed tells the story on the stage.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
+import { engine } from '../../engine/engine.ts';
+import { time } from '../../explain/format.ts';
+import { LinkMaker } from '../../scenario/links.ts';
+import { readersStartUs } from '../../scenario/readers-start.ts';
+import { PANES } from '../../scene/fields.ts';
+import { modeOf, playsByDefault, type StatedScene, type View, withDefaults } from '../../scene/scene.ts';
+import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../../scene/speed.ts';
+import { joinUrl, type SceneLink, urlOf } from '../../scene/url.ts';
+import { VIEW_NAMES } from '../../state/layout.ts';
+import { stagePanelOf } from '../../state/state.ts';
+import { sharedText, titleOf } from '../../state/your-run.ts';
+import type { PageProps } from '../card.ts';
+import { fileName, readFile } from '../scenario-file.ts';
+import { type Chosen, checkbox, type Shareable, selectOption } from './form.ts';
+import { isArticle, isEmbedding, type ShareFormat, type Snippet } from './snippets.ts';
+
+interface Options {
+  readonly format: ShareFormat;
+  /** `story` is just before the sender's first command. */
+  readonly start: 'moment' | 'story' | 'start';
+  readonly view: View;
+  readonly theme: string;
+  readonly speed: number | null;
+  readonly plays: boolean;
+  /** Whether an embedded stage has the five controls, instead of one button. */
+  readonly explores: boolean;
+}
+
+const VIEW_OPTIONS: readonly (readonly [View, string])[] = [
+  ['stage', 'Stage: one picture, one sentence'],
+  ['workbench', 'Workbench: all views'],
+  ...PANES.map((view) => [view, VIEW_NAMES[view]] as const),
+];
+const THEMES = [
+  ['', 'As the reader’s system'],
+  ['light', 'Light'],
+  ['dark', 'Dark'],
+] as const;
+
+/** It keeps the last fingerprint, so that an option does not run the scenario again. */
+let links: LinkMaker | undefined;
+
+export async function snippetOf(link: SceneLink, title: string, withFingerprint: boolean): Promise<Snippet> {
+  links ??= new LinkMaker(await engine());
+  const { controls: _, playing, ...rest } = link.scene;
+  const isUsual = playing === undefined || playing === playsByDefault(withDefaults(rest));
+  const url = await urlOf({ ...link, scene: isUsual ? rest : { ...rest, playing } }, links, withFingerprint);
+  return { title, url, scene: link.scene, text: link.run?.text };
+}
+
+export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Options> {
+  const { viewModel, state } = props;
+  const lesson = state.scene.mode.type === 'lesson' ? state.lessonProgress?.lesson : null;
+  const title = lesson?.title ?? (titleOf(viewModel, state) || 'Raft Playground');
+  return {
+    about: 'For chats, emails and bookmarks. Everything is in the link: nothing is uploaded.',
+    ifTooLong: 'This scenario is too long for a link. Save it as a file, or use the tag.',
+    async snippet(chosen, withFingerprint) {
+      const options = withDefaultOptions(chosen, props);
+      return {
+        ...(await snippetOf(linkWith(options, shown, props), title, withFingerprint)),
+        theme: options.theme,
+      };
+    },
+    options(chosen, choose, snippet) {
+      const options = withDefaultOptions(chosen, props);
+      return html`${starts(options, choose, props)}${looks(options, choose, props)}${snippet && preview(snippet, options)}${asFile(title, props)}`;
+    },
+  };
+}
+
+/** When the sender's own part of the run begins. A link that is passed on keeps the time that it came with. */
+function storyUsOf({ viewModel, state }: PageProps): number {
+  if (state.scene.mode.type !== 'play') return 0;
+  return state.scene.sinceUs ?? readersStartUs(viewModel.scenario, state.written.opened) ?? 0;
+}
+
+function withDefaultOptions(chosen: Chosen<Options>, props: PageProps): Options {
+  const { view, speed, mode } = props.state.scene;
+  const panel = stagePanelOf(props.state);
+  const embeds = isEmbedding(chosen.format);
+  // A comparison of reads is about this moment.
+  const tellsStory = embeds && mode.type === 'play' && panel !== 'reads';
+  const { start = !tellsStory ? 'moment' : storyUsOf(props) > 0 ? 'story' : 'start' } = chosen;
+  return {
+    start,
+    view: embeds && view === 'workbench' ? 'stage' : view,
+    theme: '',
+    speed,
+    plays: start !== 'moment' && !embeds && mode.type === 'play',
+    explores: panel !== null,
+    ...chosen,
+  };
+}
+
+function linkWith(options: Options, shown: SceneLink, props: PageProps): SceneLink {
+  const { format, start, view, speed, plays, explores } = options;
+  const { mode, atUs } = props.state.scene;
+  const embeds = isEmbedding(format);
+  const storyUs = storyUsOf(props);
+  const { view: _, ...moment } = shown.scene;
+  const look: StatedScene = {
+    ...(view !== withDefaults({ mode }).view && { view }),
+    ...(embeds && explores && view === 'stage' && { controls: 'explore' }),
+    speed,
+    playing: plays,
+  };
+  if (mode.type === 'lesson' && start !== 'moment')
+    return { run: null, scene: { ...look, mode: modeOf('lesson', { name: mode.name }) } };
+  if (mode.type === 'lesson' || shown.run === null) return { run: shown.run, scene: { ...moment, ...look } };
+
+  // An embed has the whole text, so that an article stays the same when a built-in scenario changes.
+  const builtIn = embeds ? null : (shown.run.builtIn ?? null);
+  const panel = embeds && isArticle(look) ? null : stagePanelOf(props.state);
+  if (start !== 'moment') {
+    const scene = { ...look, mode: modeOf('play', { panel }), ...(start === 'story' && { atUs: storyUs }) };
+    return { run: { text: sharedText(props.viewModel, props.state), builtIn }, scene };
+  }
+  const run = { text: shown.run.text, builtIn };
+  if (embeds && isArticle(look)) return { run, scene: { ...look, atUs } };
+  const offersReplay = !embeds && !plays && atUs > 0;
+  return { run, scene: { ...moment, ...look, sinceUs: !offersReplay ? null : storyUs < atUs ? storyUs : 0 } };
+}
+
+type Choose = (change: Partial<Options>) => void;
+
+function starts(options: Options, choose: Choose, props: PageProps): TemplateResult {
+  const { mode, atUs } = props.state.scene;
+  const storyUs = storyUsOf(props);
+  const radio = (start: Options['start'], label: string) =>
+    html`<label class="share-check"><input type="radio" name="start" .checked=${options.start === start} @change=${() => choose({ start })} /> ${label}</label>`;
+  return html`<div class="share-choices" role="radiogroup" aria-label="Where it opens">
+    ${radio('moment', mode.type === 'lesson' ? 'This step' : `This moment, ${time(atUs)}`)}
+    ${storyUs > 0 ? radio('story', 'From your first command') : nothing}
+    ${radio('start', 'From the start')}
+  </div>`;
+}
+
+function looks(
+  { format, view, theme, speed, plays, explores }: Options,
+  choose: Choose,
+  { state }: PageProps,
+): TemplateResult {
+  const embeds = isEmbedding(format);
+  const isFreePlay = state.scene.mode.type === 'play';
+  const fixed = SPEEDS.map((_, at) => [at, speedLabel(at)] as const);
+  const speeds = view === 'stage' ? [[null, 'Adapted to the story'] as const, ...fixed] : fixed;
+  return html`<div class="share-choices">
+    ${selectOption('View', view, VIEW_OPTIONS, (view) => choose({ view }))}
+    ${embeds ? selectOption<string>('Colours', theme, THEMES, (theme) => choose({ theme })) : nothing}
+    ${selectOption('Speed', view === 'stage' ? speed : (speed ?? DEFAULT_SPEED), speeds, (speed) => choose({ speed }))}
+    ${isFreePlay ? checkbox('Play automatically', plays, (plays) => choose({ plays })) : nothing}
+    ${isFreePlay && embeds && view === 'stage' ? checkbox('With the five controls', explores, (explores) => choose({ explores })) : nothing}
+  </div>`;
+}
+
+/** A live playground that shows what others will see. */
+function preview({ url, scene, theme }: Snippet, { format }: Options): TemplateResult | typeof nothing {
+  if (url === null) return nothing;
+  const link = joinUrl('', url);
+  const hasPanel = scene.view === 'stage' && scene.mode?.type === 'play' && scene.mode.panel !== null;
+  const controls = hasPanel ? 'explore' : isEmbedding(format) && isArticle(scene) ? 'play' : 'none';
+  return html`<h3>Preview</h3>${keyed(
+    `${link} ${theme} ${controls}`,
+    html`<raft-playground class="share-preview" controls=${controls} inert link=${link} theme=${theme || nothing} ?playing=${scene.playing}></raft-playground>`,
+  )}`;
+}
+
+function asFile(title: string, { viewModel, state, dispatch }: PageProps): TemplateResult {
+  const open = async (event: Event) => {
+    const [file] = (event.target as HTMLInputElement).files ?? [];
+    if (file) dispatch(await readFile(file));
+  };
+  return html`<h3>As a file</h3>
+    <div class="row wrap"><a class="button" download=${fileName(title)} title=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(sharedText(viewModel, state))}">Save as a file</a>
+      <label class="button share-file">Open a file<input type="file" class="visually-hidden" accept=".raft,.txt,text/plain" @change=${open} /></label>
+      <span class="soft">You can also drop or paste a file or its text anywhere on the page.</span></div>`;
+}

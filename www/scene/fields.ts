@@ -1,0 +1,174 @@
+// The table of everything that a scene can say. A row gives a field its type and default, and makes it an attribute of the element, a
+// parameter of the page and of an iframe, and a field of links. Its comment becomes its row in the manual and in the package's types
+// (scripts/test/scene-reference.test.mjs).
+//
+// Names never change, because links contain them.
+
+import type { Group } from '../scenario/vocabulary.ts';
+import { GROUPS } from '../scenario/vocabulary.ts';
+import {
+  CELL,
+  COUNT,
+  FLAG,
+  FORK,
+  type Format,
+  listOf,
+  oneOf,
+  PICTURES,
+  POSITION,
+  READ,
+  SELECTION,
+  SPEED,
+  TEXT,
+  TIME,
+  TIME_RANGE,
+} from './formats.ts';
+
+export interface Field<Value> {
+  readonly name: string;
+  readonly format: Format<NonNullable<Value>>;
+  readonly initial: Value;
+  /** Its name after the `#` of a link, if that differs. */
+  readonly inFragment?: string;
+  /** `embed`: only the embedding page can set it. `workbench`: links to the stage leave it out. */
+  readonly only?: 'embed' | 'workbench';
+}
+
+type Options = Pick<Field<unknown>, 'inFragment' | 'only'>;
+
+function field<Value extends {}>(
+  name: string,
+  format: Format<Value>,
+  initial: NoInfer<Value>,
+  options?: Options,
+): Field<Value> {
+  return { name, format, initial, ...options };
+}
+
+function optional<Value extends {}>(
+  name: string,
+  format: Format<Value>,
+  options?: Options,
+): Field<Value | null> {
+  return { name, format, initial: null, ...options };
+}
+
+/** The views that the workbench shows side by side. Each of them can be shown alone. */
+export const PANES = ['cluster', 'logs', 'space-time', 'events', 'reads', 'controls', 'scenario'] as const;
+export const VIEWS = ['workbench', ...PANES, 'stage'] as const;
+const WAYS = ['log', 'read-index', 'lease', 'leader-local', 'stale'] as const;
+const WORKBENCH = { only: 'workbench' } as const;
+
+export const FIELDS = {
+  /** In every mode */
+  common: {
+    /** The stage, the workbench, or one of its views alone. The default is `stage` for a lesson or `logs`, otherwise `workbench`. */
+    view: field('view', oneOf(VIEWS), 'workbench'),
+    /** The pictures on the stage, in the words of a lesson's `show` line, such as `cluster leases` or `logs indexes`. */
+    pictures: optional('show', PICTURES),
+    /** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
+    controls: field('controls', oneOf(['all', 'explore', 'time', 'play', 'none']), 'all', { only: 'embed' }),
+    /** The playhead, such as `600ms`. */
+    atUs: field('at', TIME, 0),
+    /** Plays while visible, unless the user prefers reduced motion. */
+    playing: field('playing', FLAG, false, { inFragment: 'play' }),
+    /** Simulated time per real time, from `0.001` to `10`. An attribute also takes `1/10`, which is the default. The stage adapts to its story instead. */
+    speed: optional('speed', SPEED),
+    /** Offers *Play how it came about*, which plays from this time to `at`. */
+    sinceUs: optional('since', TIME),
+    /** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
+    selection: optional('select', SELECTION),
+    /** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
+    window: field('zoom', TIME_RANGE, { fromUs: 0, toUs: 400_000 }),
+    /** The first log index shown. By default the logs show their end. */
+    logFrom: optional('index', COUNT),
+    /** The number of an event whose violation is not pointed out. */
+    dismissedViolation: optional('dismissed', COUNT),
+    /** The open dialog. */
+    overlay: optional('dialog', oneOf(['help', 'verdict', 'branches', 'export', 'lessons', 'scenarios'])),
+    /** Opens the editor, in the workbench. */
+    editing: field('edit', FLAG, false, WORKBENCH),
+    /** The chosen tab, where views share a place. */
+    tab: field('tab', oneOf([...PANES, 'inspector']), 'logs', WORKBENCH),
+    /** The view that a narrow workbench shows. */
+    activeView: field('pane', oneOf(PANES), 'cluster', WORKBENCH),
+    /** The panel beside a single view. */
+    sheet: optional('dock', oneOf(['controls', 'inspector']), WORKBENCH),
+    /** The open group of controls. */
+    group: field('group', oneOf(Object.keys(GROUPS) as Group[]), 'faults', WORKBENCH),
+    /** How much the list of events shows. */
+    level: field('detail', oneOf(['story', 'messages', 'everything']), 'story', WORKBENCH),
+    /** The read mode whose stale reads the view `reads` lists. */
+    staleReadsOf: optional('stale', TEXT),
+  },
+
+  /** In free play, the default mode */
+  play: {
+    /** Opens *Timeouts* or *Compare reads* on a stage that has the five controls. */
+    panel: optional('panel', oneOf(['timeouts', 'reads'])),
+    /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
+    read: field('read', READ, {}, { inFragment: 'ask' }),
+    /** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
+    question: optional('question', TEXT),
+  },
+
+  /** In a lesson */
+  lesson: {
+    /** Opens a lesson, such as `01-consensus`. If it is empty, it opens the list of lessons. */
+    name: field('lesson', TEXT, ''),
+    /** The step of the lesson, from 1. */
+    step: field('step', POSITION, 0),
+    /** The paragraph of that step, from 1. */
+    screen: field('screen', POSITION, 0),
+    /** Confirms the task before this step. */
+    isJustDone: field('done', FLAG, false),
+    /** The chosen options of the step's question, such as `1_3`. */
+    options: field('options', listOf(POSITION), []),
+    /** Shows the answer, and explains this option. */
+    explained: optional('explain', POSITION),
+  },
+
+  /** In *Ask the logs* */
+  logs: {
+    /** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
+    logs: field('logs', TEXT, ''),
+    /** Asks the user before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
+    ask: optional('ask', TEXT),
+    /** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
+    cursor: optional('cell', CELL),
+    /** The servers or entries that the user has chosen as an answer, such as `S1_S3`. */
+    chosen: field('chosen', listOf(CELL), []),
+    /** The user's answer to a multiple-choice question. */
+    guess: optional('guess', oneOf(['Safe', 'CanBeLost', 'WillBeLost', 'CanArise', 'CannotArise'])),
+    /** Whether the answer was checked or revealed. */
+    phase: field('answer', oneOf(['open', 'checked', 'told']), 'open'),
+    /** Shows how the logs arose. */
+    showsStory: field('origin', FLAG, false),
+  },
+
+  /** How the sender got there. *Share* writes these fields. */
+  history: {
+    /** The number of the next event, if the playhead is between two events of the same time. */
+    seq: optional('event', COUNT),
+    /** How far the run was simulated beyond the playhead. */
+    knownUs: optional('known', TIME),
+    /** The event of the violation whose evidence is selected. */
+    evidenceOf: optional('evidence', COUNT),
+    /** The name of the current branch. */
+    branchName: optional('branch', TEXT),
+    /** The compared branch, as its difference from the scenario. */
+    otherBranch: optional('versus', TEXT),
+    /** How the current branch began. */
+    fork: optional('fork', FORK),
+    /** How the compared branch began. */
+    otherFork: optional('versusfork', FORK),
+    /** The name of the compared branch. */
+    otherBranchName: optional('versusname', TEXT),
+    /** The row of *Compare reads* that the run plays. */
+    playedWay: optional('way', oneOf(WAYS)),
+    /** When that row began, or the lesson's step. A lesson uses the link's scenario only with this field. */
+    beganUs: optional('began', TIME),
+    /** The lesson's run with the user's solutions, as its difference from the scenario. */
+    solution: optional('solution', TEXT),
+  },
+};

@@ -1,0 +1,164 @@
+// How the values of a scene are written in links and attributes.
+
+import { clampWindow } from '../diagrams/geometry.ts';
+import type { Selection, Ui } from '../diagrams/types.ts';
+import type { Fork } from '../engine/engine.ts';
+import type { ReadQuestion } from '../explain/read-reasons.ts';
+import type { Cell } from '../generated/outlook.ts';
+import { type Picture, readPictures } from '../lessons/pictures.ts';
+import { nearestSpeed, SPEEDS } from './speed.ts';
+
+export interface Format<Value> {
+  /** Completes "expected …" in the notice about a damaged field. */
+  readonly expected: string;
+  /** All valid texts, if they can be listed. */
+  readonly choices?: readonly string[];
+  /** Returns `undefined` if the text is invalid. */
+  read(text: string): Value | undefined;
+  write(value: Value): string;
+}
+
+export function oneOf<const Word extends string>(choices: readonly Word[]): Format<Word> {
+  return {
+    expected: `one of ${choices.join(', ')}`,
+    choices,
+    read: (text) => choices.find((word) => word.toLowerCase() === text.trim().toLowerCase()),
+    write: (word) => word.toLowerCase(),
+  };
+}
+
+export function listOf<Item>(item: Format<Item>): Format<readonly Item[]> {
+  return {
+    expected: item.expected,
+    read(text) {
+      const items = text.split('_').map(item.read);
+      return items.every((one) => one !== undefined) ? items : undefined;
+    },
+    write: (items) => items.map(item.write).join('_'),
+  };
+}
+
+export const TEXT: Format<string> = { expected: 'text', read: (text) => text, write: (text) => text };
+
+/** As in HTML, the name alone switches a flag on. */
+export const FLAG: Format<boolean> = {
+  expected: '1 or 0',
+  read: (text) => text !== '0',
+  write: (isOn) => (isOn ? '' : '0'),
+};
+
+/** The engine counts in 32 bits, so nine digits always fit. */
+export const COUNT: Format<number> = {
+  expected: 'a whole number',
+  read: (text) => (/^\d{1,9}$/.test(text) ? Number(text) : undefined),
+  write: (count) => String(Math.round(count)),
+};
+
+/** People count from 1, and arrays from 0. */
+export const POSITION: Format<number> = {
+  expected: 'a number from 1',
+  read: (text) => (/^[1-9]\d{0,3}$/.test(text) ? Number(text) - 1 : undefined),
+  write: (index) => String(index + 1),
+};
+
+/** In µs. A number without a unit means milliseconds. */
+export const TIME: Format<number> = {
+  expected: 'a time such as 600ms',
+  read(text) {
+    const [, number, unit] = /^\s*(\d{0,15}\.?\d{1,20})\s*(ms|s)?\s*$/.exec(text) ?? [];
+    if (number === undefined) return undefined;
+    return Math.round(Number(number) * (unit === 's' ? 1_000_000 : 1000));
+  },
+  write: (us) => `${us / 1000}ms`,
+};
+
+export const TIME_RANGE: Format<Ui['window']> = {
+  expected: 'a range such as 100ms..500ms',
+  read(text) {
+    const [fromUs, toUs] = text.split('..').map(TIME.read);
+    if (fromUs === undefined || toUs === undefined || toUs <= fromUs) return undefined;
+    return clampWindow(fromUs, toUs);
+  },
+  write: ({ fromUs, toUs }) => `${TIME.write(fromUs)}..${TIME.write(toUs)}`,
+};
+
+/** A position in {@link SPEEDS}. */
+export const SPEED: Format<number> = {
+  expected: 'a speed such as 0.1',
+  read(text) {
+    const [, over, under = '1'] = /^\s*([\d.]+)(?:\s*\/\s*([\d.]+))?\s*[x×]?\s*$/.exec(text) ?? [];
+    const speed = Number(over) / Number(under);
+    return speed > 0 ? nearestSpeed(speed) : undefined;
+  },
+  write: (position) => String(SPEEDS[position]),
+};
+
+export const PICTURES: Format<readonly Picture[]> = {
+  expected: 'pictures such as “cluster logs”',
+  read: readPictures,
+  write: (pictures) => pictures.join(' '),
+};
+
+export const SELECTION: Format<Selection> = {
+  expected: 'something in this run, such as S2, or S2.3 for an entry',
+  read(text) {
+    const [name = '', first = '', second = ''] = text.split(/[.-]/);
+    if (/^S\d+$/.test(text)) return { type: 'server', id: name };
+    if (/^C\d+$/.test(text)) return { type: 'client', id: name };
+    if (/^S\d+\.[1-9]\d{0,8}$/.test(text)) return { type: 'entry', server: name, index: Number(first) };
+    if (/^[SC]\d+-[SC]\d+$/.test(text)) return { type: 'link', from: name, to: first };
+    if (/^event\.\d{1,9}$/.test(text)) return { type: 'event', seq: Number(first) };
+    if (/^message(\.\d{1,9}){2}$/.test(text))
+      return { type: 'message', id: Number(first), seq: Number(second) };
+    return undefined;
+  },
+  write(selection) {
+    switch (selection.type) {
+      case 'server':
+      case 'client':
+        return selection.id;
+      case 'entry':
+        return `${selection.server}.${selection.index}`;
+      case 'link':
+        return `${selection.from}-${selection.to}`;
+      case 'event':
+        return `event.${selection.seq}`;
+      case 'message':
+        return `message.${selection.id}.${selection.seq}`;
+    }
+  },
+};
+
+/** Index 0 stands for the server itself. */
+export const CELL: Format<Cell> = {
+  expected: 'a server or entry of these logs, such as S2 or S2.3',
+  read(text) {
+    const [, server, index = 0] = /^S([1-9]\d?)(?:\.(\d{1,3}))?$/.exec(text) ?? [];
+    return server === undefined ? undefined : { server: Number(server), index: Number(index) };
+  },
+  write: ({ server, index }) => (index === 0 ? `S${server}` : `S${server}.${index}`),
+};
+
+export const READ: Format<Partial<ReadQuestion>> = {
+  expected: 'a client, a server and a key, such as C1.S3.x',
+  read(text) {
+    const [, client, server, key] = /^(C\d+)(?:\.(S\d+)(?:\.(.+))?)?$/.exec(text) ?? [];
+    return client === undefined ? undefined : { client, ...(server && { server }), ...(key && { key }) };
+  },
+  write: ({ client = 'C1', server, key }) => [client, server, key].filter(Boolean).join('.'),
+};
+
+/** How a branch began: `300ms.child.crash S1`. */
+export const FORK: Format<Fork> = {
+  expected: 'a time and a command',
+  read(text) {
+    const [, time = '', child, undo, command = ''] =
+      /^([\d.]+ms)\.(child\.)?(undo\.)?(.+)$/s.exec(text) ?? [];
+    const forkUs = TIME.read(time);
+    return forkUs === undefined
+      ? undefined
+      : { forkUs, command, isChild: Boolean(child), isUndo: Boolean(undo) };
+  },
+  write: ({ forkUs, command, isChild, isUndo }) =>
+    `${TIME.write(forkUs)}.${isChild ? 'child.' : ''}${isUndo ? 'undo.' : ''}${command}`,
+};

@@ -1,0 +1,122 @@
+// The scene: one value that says what is shown of a run. Its types, its defaults and its text form all follow from the table in fields.ts.
+
+import { FIELDS, type Field, type PANES } from './fields.ts';
+
+type Section = keyof typeof FIELDS;
+type Values<Name extends Section> = {
+  readonly [Key in keyof (typeof FIELDS)[Name]]: (typeof FIELDS)[Name][Key] extends { initial: infer Value }
+    ? Value
+    : never;
+};
+
+export type ModeName = 'play' | 'lesson' | 'logs';
+export type ModeOf<Name extends ModeName> = { readonly type: Name } & Values<Name>;
+/** What the user is doing. Each mode has its own fields, and one controller. */
+export type Mode = ModeOf<'play'> | ModeOf<'lesson'> | ModeOf<'logs'>;
+
+export interface Scene extends Values<'common'> {
+  readonly mode: Mode;
+}
+
+/** What a link or attributes state. The session and the controllers keep the `history` once it is restored. */
+export interface StatedScene extends Partial<Scene> {
+  readonly history?: Partial<Values<'history'>>;
+}
+
+export type View = Scene['view'];
+export type Pane = (typeof PANES)[number];
+export type Tab = Scene['tab'];
+export type Sheet = NonNullable<Scene['sheet']>;
+export type Overlay = NonNullable<Scene['overlay']>;
+export type StagePanel = NonNullable<ModeOf<'play'>['panel']>;
+
+/** The text of each field, by its name. */
+export type SceneText = ReadonlyMap<string, string>;
+
+const rowsOf = (section: Section): [key: string, field: Field<unknown>][] => Object.entries(FIELDS[section]);
+
+export const ALL_FIELDS: readonly Field<unknown>[] = Object.values(FIELDS).flatMap(Object.values);
+
+function initial<Name extends Section>(section: Name): Values<Name> {
+  return Object.fromEntries(rowsOf(section).map(([key, field]) => [key, field.initial])) as Values<Name>;
+}
+
+export function modeOf<Name extends ModeName>(type: Name, values: Partial<Values<Name>> = {}): ModeOf<Name> {
+  return { ...initial(type), ...values, type };
+}
+
+export const INITIAL_SCENE: Scene = { ...initial('common'), mode: modeOf('play') };
+
+/** Completes a stated scene. A few defaults depend on other fields. */
+export function withDefaults({ history: _, ...stated }: StatedScene): Scene {
+  const isGuided = stated.mode !== undefined && stated.mode.type !== 'play';
+  const inspects = stated.selection && stated.selection.type !== 'event';
+  const scene: Scene = {
+    ...INITIAL_SCENE,
+    ...((isGuided || stated.pictures) && { view: 'stage' }),
+    ...(inspects && { tab: 'inspector', sheet: 'inspector' }),
+    ...stated,
+  };
+  return scene.editing && scene.view === 'stage' ? { ...scene, view: 'workbench' } : scene;
+}
+
+/** Whether a link that does not say so plays. One that names a moment rests there. */
+export const playsByDefault = ({ atUs, mode }: Scene): boolean =>
+  atUs === 0 && mode.type === 'play' && mode.panel !== 'reads';
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/** What a link must state to restore a scene. `implied` are the values that opening the link gives without being told. */
+export function withoutDefaults(scene: Scene, implied: Partial<Scene>): StatedScene {
+  const { mode, selection, pictures, view } = scene;
+  const defaults: Record<string, unknown> = {
+    ...withDefaults({ mode, selection, pictures }),
+    selection: null,
+    pictures: null,
+    ...implied,
+  };
+  const stated: Record<string, unknown> = { ...scene };
+  for (const [key, { only }] of rowsOf('common')) {
+    const isUnused = only === 'embed' || (only === 'workbench' && view === 'stage');
+    if (isUnused || isSame(stated[key], defaults[key])) delete stated[key];
+  }
+  return stated;
+}
+
+/** Reads the fields. One that is damaged is left out and reported; unknown names are ignored. */
+export function readScene(text: SceneText): { stated: StatedScene; damaged: Field<unknown>[] } {
+  const damaged: Field<unknown>[] = [];
+  function read<Name extends Section>(section: Name): Partial<Values<Name>> {
+    const values: Record<string, unknown> = {};
+    for (const [key, field] of rowsOf(section)) {
+      const written = text.get(field.name);
+      if (written === undefined) continue;
+      const value = field.format.read(written);
+      if (value === undefined) damaged.push(field);
+      else values[key] = value;
+    }
+    return values as Partial<Values<Name>>;
+  }
+  let mode: Mode;
+  if (text.has('logs')) mode = modeOf('logs', read('logs'));
+  else if (text.get('lesson')) mode = modeOf('lesson', read('lesson'));
+  else mode = modeOf('play', read('play'));
+  const stated: StatedScene = { ...read('common'), mode, history: read('history') };
+  return { stated: text.get('lesson') === '' ? { ...stated, overlay: 'lessons' } : stated, damaged };
+}
+
+export function writeScene(stated: StatedScene): Map<string, string> {
+  const text = new Map<string, string>();
+  function write(section: Section, values: Readonly<Record<string, unknown>>): void {
+    for (const [key, { name, format, initial }] of rowsOf(section)) {
+      const value = values[key];
+      // A mode always has all its fields. The one with the mode's name opens it.
+      const isImplied = section === stated.mode?.type && name !== section && isSame(value, initial);
+      if (value !== undefined && value !== null && !isImplied) text.set(name, format.write(value));
+    }
+  }
+  if (stated.mode) write(stated.mode.type, stated.mode);
+  write('common', { ...stated });
+  write('history', { ...stated.history });
+  return text;
+}

@@ -1,0 +1,68 @@
+// A run and its scene as a URL.
+//
+//   #raft+1/servers+3/view=stage/at=600ms     free play: all of it follows the `#`, which no server sees
+//   ?lesson=02-elections&step=3               other modes: the scene is the query, and a run follows only if it is needed
+
+import type { LinkedRun, LinkMaker, LinkNotes } from '../scenario/links.ts';
+import { ALL_FIELDS, type SceneText, type StatedScene, writeScene } from './scene.ts';
+
+export interface SceneLink {
+  /** `null` if the scene says it all, as in a lesson. */
+  readonly run: LinkedRun | null;
+  readonly scene: StatedScene;
+}
+
+/** The parts of a URL after `?` and `#`. */
+export interface UrlParts {
+  readonly query: string;
+  readonly fragment: string;
+}
+
+export const joinUrl = (page: string, { query, fragment }: UrlParts): string =>
+  `${page}${query && `?${query}`}${fragment && `#${fragment}`}`;
+
+/** Splits a URL. Any other text is taken as a fragment. */
+export function splitUrl(link: string): UrlParts {
+  const [isUrl, query = '', fragment = ''] =
+    /^\s*(?:\w+:\/\/[^?#]*|(?=[?#]))(?:\?([^#]*))?(?:#(.*))?$/s.exec(link) ?? [];
+  return isUrl ? { query, fragment } : { query: '', fragment: link };
+}
+
+/** `null` if the URL would be too long. */
+export async function urlOf(
+  { run, scene }: SceneLink,
+  links: LinkMaker,
+  withFingerprint: boolean,
+): Promise<UrlParts | null> {
+  const fields = writeScene(scene);
+  const isInQuery = scene.mode !== undefined && scene.mode.type !== 'play';
+  const fragment =
+    run === null ? '' : await links.make(run, isInQuery ? {} : notesOf(fields), withFingerprint);
+  return fragment === null ? null : { query: isInQuery ? queryOf(fields) : '', fragment };
+}
+
+/** Logs such as `112/11/down:S1,S2` stay readable. Parentheses would end a link in Markdown. */
+export function queryOf(fields: SceneText): string {
+  const query = new URLSearchParams([...fields]).toString();
+  return query.replace(/%2F|%3A|%2C/g, decodeURIComponent).replace(/=(?=&|$)/g, '');
+}
+
+function notesOf(fields: SceneText): LinkNotes {
+  const notes: Record<string, string> = {};
+  for (const { name, inFragment = name } of ALL_FIELDS) {
+    const value = fields.get(name);
+    if (value !== undefined) notes[inFragment] = value || '1'; // a link must not end with `=`
+  }
+  return notes;
+}
+
+/** The fields in a URL's query and in the notes of its fragment. */
+export function fieldsIn(query: URLSearchParams, notes: LinkNotes): Map<string, string> {
+  const fields = new Map<string, string>();
+  for (const { name, inFragment = name, only } of ALL_FIELDS) {
+    const isTaken = ALL_FIELDS.some((other) => other.inFragment === name);
+    const value = (isTaken ? undefined : notes[inFragment]) ?? query.get(name);
+    if (value !== null && only !== 'embed') fields.set(name, value);
+  }
+  return fields;
+}

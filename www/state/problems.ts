@@ -1,0 +1,57 @@
+// What can go wrong while the run goes on, and the notice that tells the user.
+
+import type { Field } from '../scene/fields.ts';
+
+export type Problem =
+  /** The engine or a form gives the reason for these. */
+  | {
+      readonly type: 'commandRefused' | 'programStopped' | 'fileUnreadable' | 'linkUnreadable';
+      readonly reason: string;
+    }
+  | { readonly type: 'unknownScenario'; readonly name: string }
+  | { readonly type: 'fieldsDamaged'; readonly fields: readonly Field<unknown>[] }
+  /** The link's fingerprint differs. `originalRun` is the URL of the release that made the link, if this site keeps it. */
+  | {
+      readonly type: 'runDiffers';
+      readonly theirs: string;
+      readonly ours: string;
+      readonly originalRun?: string;
+    }
+  | { readonly type: keyof typeof NOTICES };
+
+const NOTICES = {
+  partNotLoaded: 'This part of the page could not be loaded. Are you offline?',
+  scenarioNotLoaded: 'This scenario could not be loaded. Are you offline?',
+  noScenarioInLink: 'This URL links to no scenario: after the #, a link begins with “raft+1”.',
+  linkTooLong: 'This link is longer than a link can be. The page keeps the current run.',
+  linkCutOff: 'This link was cut off or changed, so you may not see what its author saw.',
+  momentTooFar:
+    'It takes long to reach the moment of this link, so the page has stopped earlier. You can play on.',
+  answerTooLong: 'This takes more steps than a scenario can have, so it cannot be played.',
+  readsDoNotDiffer:
+    'After a split, these servers commit no new value in time. Try the usual timeouts, or one of the prepared cases.',
+};
+
+export function noticeOf(problem: Problem): string {
+  switch (problem.type) {
+    case 'commandRefused':
+    case 'programStopped':
+    case 'fileUnreadable':
+    case 'linkUnreadable':
+      return problem.reason;
+    case 'unknownScenario':
+      return `There is no scenario named “${problem.name.slice(0, 40)}”. This is the default one.`;
+    case 'fieldsDamaged': {
+      const [first, second] = problem.fields;
+      const names = problem.fields.map(({ name }) => `“${name}”`).join(', ');
+      if (second) return `These fields of the link are damaged and were ignored: ${names}.`;
+      return `The link’s field ${names} is damaged and was ignored. Expected ${first?.format.expected}.`;
+    }
+    case 'runDiffers':
+      if (problem.theirs === problem.ours)
+        return 'This run differs from the one that the author of the link saw.';
+      return `This link was made with release ${problem.theirs.slice(0, 20)}. This page is release ${problem.ours}, and runs the same scenario differently.`;
+    default:
+      return NOTICES[problem.type];
+  }
+}

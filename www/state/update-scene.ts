@@ -1,0 +1,217 @@
+// Computes the next scene from the current state and an action.
+
+import { clampWindow, followPlayhead } from '../diagrams/geometry.ts';
+import type { Selection } from '../diagrams/types.ts';
+import type { LessonCommand } from '../lessons/progress.ts';
+import { INITIAL_SCENE, type ModeOf, modeOf, type Scene } from '../scene/scene.ts';
+import { SPEEDS } from '../scene/speed.ts';
+import type { Action, Report } from './actions.ts';
+import { type State, stagePanelOf, tellsStory } from './state.ts';
+
+type Changes = Partial<Scene>;
+
+/** The fields of the scene that an action changes. */
+// biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
+export function sceneChanges(state: State, action: Action | Report): Changes {
+  const { scene } = state;
+  switch (action.type) {
+    case 'sceneChanged':
+      return action.changes;
+    case 'sceneEntered':
+      // The rest follows when the run has reached its moment.
+      return { ...action.scene, atUs: scene.atUs, playing: false, selection: null, overlay: null };
+    case 'replayStarted':
+      return { ...unselected(state), ...inPlay(scene, { panel: null }), overlay: null, playing: true };
+
+    case 'serverSelected':
+    case 'clientSelected':
+      if (state.partitionChoice !== null) return {};
+      return select(state, { type: action.type === 'serverSelected' ? 'server' : 'client', id: action.id });
+    case 'messageSelected':
+      return select(state, { type: 'message', id: action.id, seq: action.seq });
+    case 'entrySelected':
+      return select(state, { type: 'entry', server: action.server, index: action.index });
+    case 'linkSelected':
+      return select(state, { type: 'link', from: action.from, to: action.to });
+    case 'eventSelected':
+      return { selection: { type: 'event', seq: action.seq }, playing: false };
+    case 'evidenceShown':
+      return {
+        selection: { type: 'event', seq: action.seq },
+        playing: false,
+        dismissedViolation: null,
+        overlay: null,
+      };
+    case 'siteChosen':
+    case 'selectionCleared':
+      return unselected(state);
+    case 'partitionStarted':
+      return { selection: null };
+    case 'branchChosen':
+    case 'branchRemoved':
+      return onOtherBranch(scene);
+    case 'violationDismissed':
+      return { dismissedViolation: action.seq };
+
+    case 'playToggled':
+      return { playing: !scene.playing };
+    case 'stepChosen':
+      return { playing: action.playing };
+    case 'scrubbed':
+    case 'paused':
+    case 'steppedForward':
+    case 'steppedBack':
+    case 'storyForward':
+    case 'storyBack':
+    case 'jumpedToStart':
+    case 'jumpedToEnd':
+    case 'engineBroke':
+      return { playing: false };
+    case 'playheadMoved': {
+      const playing = scene.playing && !action.over;
+      return {
+        atUs: action.atUs,
+        playing,
+        sinceUs: null,
+        window: followPlayhead(scene.window, action.atUs, playing),
+      };
+    }
+    case 'speedChanged':
+      return { speed: action.speed && Math.min(Math.max(Math.round(action.speed), 0), SPEEDS.length - 1) };
+
+    case 'commandGiven':
+      return {
+        // On the stage, the menu of the selection would cover what follows from the command.
+        ...(scene.view === 'stage' && unselected(state)),
+        playing: playsOn(state) || (action.plays === true && !state.prefersStill),
+      };
+    case 'commandsWritten':
+    case 'gestureDone':
+    case 'partitionConfirmed':
+      return { playing: playsOn(state) };
+    case 'splitAfterElection':
+      return { playing: !state.prefersStill };
+    case 'undoRequested':
+      // The stage shows the moment before the command, until the reader goes on.
+      return { playing: scene.playing && !tellsStory(state) };
+    case 'scenarioOpened':
+      return action.typed ? onOtherBranch(scene) : inOtherRun(state, action.written !== null);
+    case 'scenarioRefused':
+      return action.typed ? {} : { ...withEditor(scene, true), playing: false };
+
+    case 'editorToggled':
+      return scene.view === 'scenario'
+        ? { view: 'workbench', editing: false }
+        : withEditor(scene, !scene.editing);
+    case 'viewChosen':
+      return { view: action.view, editing: false };
+    case 'activeViewChosen':
+      return { activeView: action.view, editing: false };
+    case 'sheetToggled':
+      return { sheet: scene.sheet === action.sheet ? null : action.sheet };
+    case 'tabChosen':
+      return { tab: action.tab };
+    case 'groupChosen':
+      return { group: action.group };
+    case 'levelChosen':
+      return { level: action.level };
+    case 'windowMoved':
+      return { window: clampWindow(action.fromUs, action.toUs) };
+    case 'logScrolled':
+      return { logFrom: action.from };
+    case 'staleReadsListed':
+      return { staleReadsOf: scene.staleReadsOf === action.mode ? null : action.mode };
+    case 'overlayToggled':
+      return { overlay: scene.overlay === action.overlay ? null : action.overlay };
+    case 'overlayClosed':
+      return state.sharing === null ? { overlay: null } : {};
+    case 'shareRequested': {
+      const isAboutRun = scene.overlay === 'branches' || scene.overlay === 'verdict';
+      return { playing: false, overlay: isAboutRun ? scene.overlay : null };
+    }
+
+    case 'stagePanelToggled': {
+      const panel = stagePanelOf(state) === action.panel ? null : action.panel;
+      // Compare reads is about one moment, so it pauses.
+      return { ...inPlay(scene, { panel, read: {} }), playing: scene.playing && panel !== 'reads' };
+    }
+    case 'readWished':
+      return inPlay(scene, { read: action.wish });
+    case 'lessonCommanded':
+      return afterLessonCommand(state, action.command);
+    case 'logsAsked':
+      return {
+        mode: modeOf('logs', { logs: action.logs, ask: action.ask ?? null }),
+        playing: false,
+        overlay: null,
+      };
+    case 'lessonProgressChanged':
+    case 'logsAnswered':
+      return action.mode?.type === scene.mode.type ? { mode: action.mode } : {};
+    case 'modeLeft':
+      return { mode: scene.mode.type === 'logs' ? state.covered : INITIAL_SCENE.mode, overlay: null };
+    default:
+      return {};
+  }
+}
+
+const inPlay = ({ mode }: Scene, changes: Partial<ModeOf<'play'>>): Changes =>
+  mode.type === 'play' ? { mode: { ...mode, ...changes } } : {};
+
+/** After a command, playback continues if only the end of the run had stopped it. */
+const playsOn = ({ scene, stoppedAtMove, moves }: State): boolean => scene.playing || stoppedAtMove === moves;
+
+/** The editor belongs to the workbench. */
+const withEditor = ({ view }: Scene, editing: boolean): Changes => ({
+  editing,
+  view: view === 'stage' ? 'workbench' : view,
+});
+
+/** Selects something and opens the inspector. Selecting the same thing again clears the selection. */
+function select(state: State, selection: Selection): Changes {
+  if (JSON.stringify(state.scene.selection) === JSON.stringify(selection)) return unselected(state);
+  return { selection, tab: 'inspector', sheet: 'inspector' };
+}
+
+function unselected({ scene: { tab, sheet }, layout }: State): Changes {
+  const usualTab = layout === 'wide' ? 'events' : 'logs';
+  return {
+    selection: null,
+    tab: tab === 'inspector' ? usualTab : tab,
+    sheet: sheet === 'inspector' ? null : sheet,
+  };
+}
+
+/** Messages, events and log entries exist only on one branch. Servers, clients and links exist on all of them. */
+function onOtherBranch({ selection }: Scene): Changes {
+  const isGone = selection?.type === 'message' || selection?.type === 'event' || selection?.type === 'entry';
+  return isGone ? { selection: null } : {};
+}
+
+function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean): Changes {
+  // A question that still waits for its logs is about the new run.
+  const endsQuestion = isOtherScenario && scene.mode.type === 'logs' && asking !== null;
+  return {
+    ...inPlay(scene, { read: {}, ...(isOtherScenario && { question: null }) }),
+    ...(endsQuestion && { mode: covered }),
+    selection: null,
+    logFrom: null,
+    overlay: null,
+    dismissedViolation: null,
+    window: INITIAL_SCENE.window,
+  };
+}
+
+/** A lesson opens on the stage, unless an embedding page has chosen a view. There, moving on closes menus, because they cover the picture. */
+function afterLessonCommand(state: State, command: LessonCommand): Changes {
+  const { view } = state.scene;
+  if (command.type !== 'open') return view === 'stage' ? unselected(state) : {};
+  return {
+    ...unselected(state),
+    mode: modeOf('lesson', { name: command.name }),
+    view: state.isEmbedded && view !== 'workbench' ? view : 'stage',
+    pictures: null,
+    overlay: null,
+    editing: false,
+  };
+}

@@ -1,0 +1,92 @@
+// The playground in happy-dom: it draws, and its controls can be used. Time stands still except when a test moves it.
+
+import { readFileSync } from 'node:fs';
+import { render } from 'lit-html';
+import { vi } from 'vitest';
+import { modules } from '../engine/compiled.ts';
+import { shortcut } from '../pages/play/shortcuts.ts';
+import { PARTS } from '../panels/on-demand.ts';
+import { ASK_VIEW, LESSON_VIEW, page, WORKBENCH } from '../panels/page.ts';
+import { layoutFor } from '../state/layout.ts';
+import { isCatchingUp, ViewModelBuilder } from '../state/view-model.ts';
+import { startEngine } from './engine.ts';
+import { unrenderedPage } from './unrendered-page.ts';
+
+export async function loadPage() {
+  startEngine();
+  // In happy-dom, a cancelled animation is an unhandled rejection.
+  vi.spyOn(Animation.prototype, 'cancel').mockImplementation(() => {});
+  modules.fetch = async (address) =>
+    new Response(readFileSync(`www/pkg/${/\w+\.wasm/.exec(String(address))?.[0]}`));
+  await Promise.all([WORKBENCH, LESSON_VIEW, ASK_VIEW, ...Object.values(PARTS)].map((part) => part.load()));
+}
+
+export async function drawnPage(link: string, window = { width: 1366, height: 768 }) {
+  const app = unrenderedPage();
+  const root = document.createElement('div');
+  const area = { width: Math.min(600, window.width), height: 360 };
+  const size = { cluster: area, logs: area, 'space-time': area, timeline: { ...area, height: 30 } };
+  app.dispatch({ type: 'resized', layout: layoutFor(window), page: window, size });
+  app.dispatch({ type: 'hintsSkipped' });
+  let builder: ViewModelBuilder | undefined;
+
+  function view() {
+    if (builder?.session !== app.session()) builder = new ViewModelBuilder(app.session());
+    for (;;) {
+      builder.invalidateAll();
+      const built = builder.build(app.state(), app.effects.run.undoable);
+      const { story, branchComparison, frame } = built;
+      if (!story?.isReading && !(branchComparison && isCatchingUp(branchComparison.frame, frame.atUs)))
+        return built;
+    }
+  }
+
+  /** Waits for downloads and for work that goes on in slices, and draws. */
+  async function settle() {
+    for (let before = null; ; ) {
+      before = app.state();
+      await vi.dynamicImportSettled();
+      const { scene, asking, phase, failure } = app.state();
+      if (phase === 'broken') throw new Error(`The engine stopped: ${failure}`);
+      const isWaiting = app.effects.link() === null || (scene.mode.type === 'logs' && !asking?.origin);
+      if (before === app.state() && !isWaiting) break;
+    }
+    render(page(view(), app.state(), app.dispatch), root);
+  }
+
+  async function press(key: string) {
+    const { frame, violation, story } = view();
+    const action = shortcut(key, app.state(), frame, violation, story);
+    if (action) app.dispatch(action);
+    await settle();
+  }
+
+  async function click(label: string) {
+    const named = (one: Element) =>
+      (one.getAttribute('aria-label') ?? one.textContent).trim().startsWith(label);
+    const control = [...root.querySelectorAll('button, [role=button], label')].find(named);
+    if (!control) throw new Error(`There is no “${label}” in: ${root.textContent}`);
+    control.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    await settle();
+  }
+
+  /** The link that Share offers, after choosing these options. */
+  async function share(...options: string[]) {
+    app.dispatch({ type: 'shareRequested' });
+    await settle();
+    for (const option of options) await click(option);
+    const text = await vi.waitUntil(() => root.querySelector<HTMLTextAreaElement>('.share-text')?.value, {
+      timeout: 30_000,
+      interval: 1,
+    });
+    app.dispatch({ type: 'overlayClosed' });
+    await settle();
+    return text;
+  }
+
+  await app.open(link);
+  await settle();
+  return { ...app, root, view, settle, press, click, share };
+}
+
+export type DrawnPage = Awaited<ReturnType<typeof drawnPage>>;

@@ -1,0 +1,160 @@
+// @vitest-environment happy-dom
+
+// Random walks over the real controls of every mode. Now and then the walk makes a link, and a fresh page must draw the same from it.
+
+import { beforeAll, expect, test } from 'vitest';
+import { LESSONS } from '../../lessons/lesson.ts';
+import { SCENARIOS } from '../../scenario/catalog-titles.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
+
+beforeAll(loadPage);
+
+const SEEDS = Number(process.env.SWEEP ?? 1);
+const FIRST = Number(process.env.FIRST ?? 0);
+const LINKS_PER_WALK = 4;
+const MOVES_PER_LINK = 6;
+const WINDOWS = [
+  { width: 1366, height: 768 },
+  { width: 900, height: 700 },
+  { width: 390, height: 800 },
+];
+const KEYS = [...'nnp.,[]0wWzgq12', 'ArrowRight', 'ArrowRight', 'ArrowLeft', 'End', 'Escape'];
+
+type Pick = <T>(all: readonly T[]) => T;
+
+function picker(seed: number): Pick {
+  let state = seed;
+  return (all) => {
+    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+    return all[(Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) >>> 8) % all.length] as never;
+  };
+}
+
+const scenario = (pick: Pick) => `?scenario=${pick(SCENARIOS).name}&at=${pick([150, 420, 700, 1100])}ms`;
+
+/** Where a walk begins, and the part of the page in which it makes most of its moves. */
+const WALKS: Record<string, readonly [start: (pick: Pick) => string, mostly: string]> = {
+  stage: [(pick) => `${scenario(pick)}&view=stage`, '.stage-main'],
+  'Compare reads': [(pick) => `${scenario(pick)}&view=stage&panel=reads`, '.stage-aside'],
+  workbench: [scenario, '.main'],
+  controls: [
+    (pick) => `${scenario(pick)}&view=controls&group=${pick(['network', 'members', 'clients', 'rules'])}`,
+    '.main',
+  ],
+  Start: [(pick) => `${scenario(pick)}&view=controls&group=start`, '[role=tabpanel]'],
+  branches: [scenario, '.tree'],
+  lesson: [(pick) => `?lesson=${pick(LESSONS).name}`, '.stage-controls, .lesson-options'],
+  'Ask the logs': [
+    (pick) => `${scenario(pick)}&logs=${pick(['', 'figure-7', 'figure-8&ask=all', 'puzzle-3'])}`,
+    '.ask-main',
+  ],
+};
+
+/** These leave the page, or are not random by the seed. */
+const SKIPPED = /^(Share|Save|Pictures|Choose a scenario|.*[Ss]eed)/;
+
+const nameOf = (control: Element) =>
+  (control.getAttribute('title') ?? control.getAttribute('aria-label') ?? control.textContent).trim();
+
+/** Uses a random control or key, and returns what it was. */
+async function move(page: DrawnPage, pick: Pick, mostly: string): Promise<string> {
+  const within = (scope: string) =>
+    [...page.root.querySelectorAll(scope)].flatMap((part) => [
+      ...part.querySelectorAll('button, [role=button], select, input'),
+    ]);
+  const usable = (control: Element) =>
+    !control.closest('[inert], [disabled], [type=file]') && !SKIPPED.test(nameOf(control));
+  const controls = within(pick([mostly, mostly, mostly, '.page', 'keys'])).filter(usable);
+  if (controls.length === 0) {
+    const key = pick(KEYS);
+    await page.press(key);
+    return `key ${key}`;
+  }
+  const control = pick(controls);
+  const name = nameOf(control);
+  let events = ['input', 'change'];
+  if (control instanceof HTMLSelectElement)
+    control.selectedIndex = pick([...control.options].map((_, at) => at));
+  else if (control instanceof HTMLInputElement && control.type === 'range')
+    control.value = pick([control.min, '2', '5']);
+  else if (control instanceof HTMLInputElement && control.type === 'text')
+    control.value = pick(['', '0', '3', '40', 'x', 'a; #b "ü"']);
+  else events = ['click'];
+  for (const type of events) control.dispatchEvent(new MouseEvent(type, { bubbles: true, cancelable: true }));
+  await page.settle();
+  return name;
+}
+
+/** Ends what a link is not meant to keep: a notice, and input that is not complete. */
+async function finishInput({ dispatch, state, settle }: DrawnPage) {
+  dispatch({ type: 'paused' });
+  dispatch({ type: 'problemDismissed' });
+  dispatch({ type: 'partitionCancelled' });
+  const { site, asking, scene } = state();
+  if (site) dispatch({ type: 'selectionCleared' });
+  if (scene.mode.type === 'logs' && (asking?.field || asking?.notice))
+    dispatch({ type: 'askCommanded', command: { type: 'cleared' } });
+  await settle();
+}
+
+const plain = (text: string) =>
+  text
+    .replace(/<!--.*?-->/g, '')
+    .replace(/\s+/g, ' ')
+    .trim();
+
+/** Every diagram, shape by shape, and every text about the run. */
+function drawn({ root }: DrawnPage) {
+  const all = (selector: string) => [...root.querySelectorAll(selector)];
+  const words = (selector: string) =>
+    all(selector).map((part) => {
+      const copy = part.cloneNode(true) as Element;
+      for (const offer of copy.querySelectorAll('.link')) offer.remove();
+      return plain(copy.textContent.replace('You can also click a server.', ''));
+    });
+  return {
+    title: words('.title, .ask-title'),
+    sentence: words('.stage-text, .lesson-words, .lesson-options, .ask-text, .notes > *').filter(Boolean),
+    mainButton: words('.lesson .primary, .ask .primary'),
+    tabs: words('[aria-selected=true]'),
+    panels: words('.stage-menu, .read-rows, .panel:has(.inspect-title), .beside'),
+    diagrams: all('[data-picture] > svg, .beside svg').flatMap(({ outerHTML }) =>
+      plain(outerHTML).split(/(?=<[a-z])/),
+    ),
+  };
+}
+
+const cases = Object.entries(WALKS).flatMap(([name, walk], at) =>
+  Array.from({ length: SEEDS }, (_, n) => [name, 100 * (FIRST + n) + at, walk] as const),
+);
+
+test.each(cases)(
+  'a link draws what its sender saw: %s, seed %i',
+  async (name, seed, [start, mostly]) => {
+    const pick = picker(seed);
+    const [first, window] = [start(pick), pick(WINDOWS)];
+    const sender = await drawnPage(first, window);
+    const path = [first];
+    if (name === 'branches') for (const key of 'p1cnnp2cnb') await sender.press(key);
+    for (let link = 0; link < LINKS_PER_WALK; link += 1) {
+      for (let n = 0; n < MOVES_PER_LINK; n += 1) {
+        path.push(await move(sender, pick, mostly));
+        expect(sender.state().errors, path.join(' › ')).toEqual([]);
+        expect(sender.notice() ?? '', path.join(' › ')).not.toMatch(/\bline \d+\b/i);
+        const atUs = sender.scene().atUs + pick([700, 12_000, 90_000, 400_000]);
+        while (sender.scene().playing && sender.scene().atUs < atUs)
+          sender.dispatch({ type: 'ticked', atUs });
+        await sender.settle();
+      }
+      await finishInput(sender);
+      // Share's link and the address bar take turns.
+      const url = link % 2 === 0 ? await sender.share() : await sender.url();
+      const reader = await drawnPage(url, window);
+      const how = `${path.join(' › ')}\n${url}\n`;
+      expect(reader.refusals, how).toEqual([]);
+      expect(reader.scene().playing, how).toBe(false);
+      expect(drawn(reader), how).toEqual(drawn(sender));
+    }
+  },
+  240_000,
+);
