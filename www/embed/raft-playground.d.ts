@@ -33,6 +33,7 @@ export interface RaftViolation {
 export type RaftCommandResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
 /** The attributes of the element. */
+// biome-ignore format: the manifest reads one attribute from each line
 export interface RaftPlaygroundAttributes {
   /** The name of a built-in scenario, such as `leader-crash`. */
   scenario?: string;
@@ -40,16 +41,6 @@ export interface RaftPlaygroundAttributes {
   src?: string;
   /** A link to the playground, or the part after its `#`. */
   link?: string;
-  /** The time at which to begin, such as `600ms`. */
-  at?: string;
-  /** The only view to show. */
-  view?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'stage';
-  /** The controls around the views. The default is `play` for the stage, which is one button, and otherwise `all`. `explore` gives the stage its five controls. */
-  controls?: 'all' | 'explore' | 'time' | 'play' | 'none';
-  /** Plays while the element is visible, unless the reader prefers reduced motion. */
-  playing?: boolean | '';
-  /** Simulated time divided by real time, such as `1/10`. */
-  speed?: string;
   theme?: 'light' | 'dark';
   /** A sentence below the playground. */
   caption?: string;
@@ -57,12 +48,99 @@ export interface RaftPlaygroundAttributes {
   poster?: string;
   /** The address of the playground to which the element links. */
   home?: string;
-  /** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. Empty for the logs of the run. */
-  logs?: string;
-  /** Asks the reader before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
-  ask?: string;
-  lesson?: string;
+  // Generated from the table of the scene.
+  /** The stage, the workbench, or one of its views alone. The default is `stage` for a lesson or `logs`, otherwise `workbench`. */
+  view?: 'workbench' | 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'stage';
+  /** The pictures on the stage, in the words of a lesson's `show` line, such as `cluster leases` or `logs indexes`. */
+  show?: string;
+  /** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
+  controls?: 'all' | 'explore' | 'time' | 'play' | 'none';
+  /** The playhead, such as `600ms`. */
+  at?: string;
+  /** Plays while visible, unless the user prefers reduced motion. */
+  playing?: boolean | '';
+  /** Simulated time per real time, from `0.001` to `10`. An attribute also takes `1/10`, which is the default. The stage adapts to its story instead. */
+  speed?: string;
+  /** Offers *Play how it came about*, which plays from this time to `at`. */
+  since?: string;
+  /** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
+  select?: string;
+  /** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
+  zoom?: string;
+  /** The first log index shown. By default the logs show their end. */
+  index?: string;
+  /** The number of an event whose violation is not pointed out. */
+  dismissed?: string;
+  /** The open dialog. */
+  dialog?: 'help' | 'verdict' | 'branches' | 'export' | 'lessons' | 'scenarios';
+  /** Opens the editor, in the workbench. */
   edit?: boolean | '';
+  /** The chosen tab, where views share a place. */
+  tab?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'inspector';
+  /** The view that a narrow workbench shows. */
+  pane?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario';
+  /** The panel beside a single view. */
+  dock?: 'controls' | 'inspector';
+  /** The open group of controls. */
+  group?: 'faults' | 'clients' | 'network' | 'timing' | 'log' | 'reads' | 'disk' | 'clocks' | 'members' | 'rules' | 'start';
+  /** How much the list of events shows. */
+  detail?: 'story' | 'messages' | 'everything';
+  /** The read mode whose stale reads the view `reads` lists. */
+  stale?: string;
+  /** Opens *Timeouts* or *Compare reads* on a stage that has the five controls. */
+  panel?: 'timeouts' | 'reads';
+  /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
+  read?: string;
+  /** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
+  question?: string;
+  /** Opens a lesson, such as `01-consensus`. If it is empty, it opens the list of lessons. */
+  lesson?: string;
+  /** The step of the lesson, from 1. */
+  step?: string;
+  /** The paragraph of that step, from 1. */
+  screen?: string;
+  /** Confirms the task before this step. */
+  done?: boolean | '';
+  /** The chosen options of the step's question, such as `1_3`. */
+  options?: string;
+  /** Shows the answer, and explains this option. */
+  explain?: string;
+  /** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
+  logs?: string;
+  /** Asks the user before the answers show: `all`, or some of `win`, `safe`, `lost` and `arise`. */
+  ask?: string;
+  /** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
+  cell?: string;
+  /** The servers or entries that the user has chosen as an answer, such as `S1_S3`. */
+  chosen?: string;
+  /** The user's answer to a multiple-choice question. */
+  guess?: 'safe' | 'canbelost' | 'willbelost' | 'canarise' | 'cannotarise';
+  /** Whether the answer was checked or revealed. */
+  answer?: 'open' | 'checked' | 'told';
+  /** Shows how the logs arose. */
+  origin?: boolean | '';
+  /** The number of the next event, if the playhead is between two events of the same time. */
+  event?: string;
+  /** How far the run was simulated beyond the playhead. */
+  known?: string;
+  /** The event of the violation whose evidence is selected. */
+  evidence?: string;
+  /** The name of the current branch. */
+  branch?: string;
+  /** The compared branch, as its difference from the scenario. */
+  versus?: string;
+  /** How the current branch began. */
+  fork?: string;
+  /** How the compared branch began. */
+  versusfork?: string;
+  /** The name of the compared branch. */
+  versusname?: string;
+  /** The row of *Compare reads* that the run plays. */
+  way?: 'log' | 'read-index' | 'lease' | 'leader-local' | 'stale';
+  /** When that row began, or the lesson's step. A lesson uses the link's scenario only with this field. */
+  began?: string;
+  /** The lesson's run with the user's solutions, as its difference from the scenario. */
+  solution?: string;
 }
 
 /** The element. Pages control it like a video. */

@@ -146,7 +146,7 @@ export const FIELDS = {
     showsStory: field('origin', FLAG, false),
   },
 
-  /** How the sender got there. *Share* writes these fields. */
+  /** Written by *Share* */
   history: {
     /** The number of the next event, if the playhead is between two events of the same time. */
     seq: optional('event', COUNT),

@@ -64,17 +64,16 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
   async function click(label: string) {
     const named = (one: Element) =>
       (one.getAttribute('aria-label') ?? one.textContent).trim().startsWith(label);
-    const control = [...root.querySelectorAll('button, [role=button], label')].find(named);
+    const control = [...root.querySelectorAll('button, [role=button]')].find(named);
     if (!control) throw new Error(`There is no “${label}” in: ${root.textContent}`);
     control.dispatchEvent(new MouseEvent('click', { bubbles: true }));
     await settle();
   }
 
-  /** The link that Share offers, after choosing these options. */
-  async function share(...options: string[]) {
+  /** The link that Share offers. */
+  async function share() {
     app.dispatch({ type: 'shareRequested' });
     await settle();
-    for (const option of options) await click(option);
     const text = await vi.waitUntil(() => root.querySelector<HTMLTextAreaElement>('.share-text')?.value, {
       timeout: 30_000,
       interval: 1,

@@ -116,7 +116,10 @@ export class LessonController implements Controller {
   }
 
   /** Goes through the lesson up to the link's step, so that *Back* works. That earns no results. */
-  async restore({ mode, history }: StatedScene, text: string | undefined): Promise<Field<unknown>[]> {
+  async restore(
+    { mode, atUs = Infinity, history }: StatedScene,
+    text: string | undefined,
+  ): Promise<Field<unknown>[]> {
     if (mode?.type !== 'lesson' || !(await this.#open(mode.name, true)) || !this.#progress.lesson) return [];
     const { step, screen, isJustDone, chosen, explained, missing } = fitPosition(mode, this.#progress.lesson);
     const { beganUs = null, solution } = history ?? {};
@@ -133,7 +136,7 @@ export class LessonController implements Controller {
     const quiz = this.#quiz;
     if (quiz) for (const option of chosen) this.#update({ chosen: quiz.choose(option) });
     if (quiz && explained) this.#explain(quiz.resume(explained), true);
-    if (text && beganUs !== null) this.#show(text, this.#progress.atUs);
+    if (text && beganUs !== null) this.#show(text, Math.min(atUs, this.#progress.atUs));
     this.#run.moved();
     this.#update({ isRestoring: false });
     return missing;

@@ -37,7 +37,7 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
     const isUnmoved = run.session === session && store.state.moves === moves;
     const history = {
       seq: scene.playing || (isUnmoved && isAfterAllEvents(session)) ? null : frame.seq,
-      knownUs: needsFuture && frame.endUs > frame.atUs ? frame.endUs : null,
+      knownUs: needsFuture && (frame.endUs > frame.atUs || !frame.live) ? frame.endUs : null,
       evidenceOf: evidence && moves <= evidence.moves ? evidence.violation.seq : null,
       branchName: branches.names[frame.branch] ?? null,
       otherBranch: otherText && differenceOf(run.engine, text, otherText),

@@ -158,7 +158,8 @@ export class LinkOpener {
     // A lesson finds its moment itself. The other modes are about the moment of the link.
     if (scene.mode.type === 'lesson') await restoreMode();
     if (!isCurrent()) return [];
-    const journey = stated.atUs === undefined ? 'arrived' : await run.goTo(stated.atUs, PATIENCE_MS);
+    const atUs = stated.history?.seq ? Math.max(0, scene.atUs - 1) : scene.atUs; // from there it goes event by event
+    const journey = stated.atUs === undefined ? 'arrived' : await run.goTo(atUs, PATIENCE_MS);
     if (journey === 'gave up') apply(problem({ type: 'momentTooFar' }));
     if (journey === 'arrived' && isCurrent()) missing.push(...restoreHistory(stated, this.#store, run));
     if (scene.mode.type !== 'lesson') await restoreMode();

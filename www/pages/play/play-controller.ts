@@ -31,8 +31,8 @@ export class PlayController implements Controller {
   readonly #run: Run;
   /** What the shown results are about. */
   #shown: { session: Session; subject: string; moment: string; realMs: number } | null = null;
-  /** The run that plays a row. The row of a link cannot be undone. */
-  #played: { session: Session; text: string; canUndo: boolean } | null = null;
+  /** The run that plays a row, and the last moment before its commands. The row of a link cannot be undone. */
+  #played: { session: Session; text: string; beganUs: number; canUndo: boolean } | null = null;
   /** The run of a prepared case, and the question in the run that the reader has left for it. */
   #visit: { session: Session | null; ownWish: Wish } | null = null;
   #trial = { subject: '', text: '' };
@@ -51,10 +51,10 @@ export class PlayController implements Controller {
 
   link(): ModeLink {
     const { fiveReads } = this.#store.state.stagePanels;
-    const isPlayed = stagePanelOf(this.#store.state) === 'reads' && fiveReads?.played;
+    const played = stagePanelOf(this.#store.state) === 'reads' ? this.#played : null;
     return {
       needsRun: true,
-      history: isPlayed ? { playedWay: fiveReads.played, beganUs: fiveReads.atUs } : {},
+      history: played ? { playedWay: fiveReads?.played ?? null, beganUs: played.beganUs } : {},
     };
   }
 
@@ -70,7 +70,7 @@ export class PlayController implements Controller {
     this.#ask(session, playedWay);
     session.seek(atUs);
     while (session.seq() > seq && session.stepBack());
-    this.#played = { session, text: session.text(), canUndo: false };
+    this.#played = { session, text: session.text(), beganUs, canUndo: false };
     return [];
   }
 
@@ -143,7 +143,7 @@ export class PlayController implements Controller {
     if (!session || !fiveReads || !row) return;
     this.#returnTo(fiveReads, session);
     this.#branchWith(row.commands, true);
-    this.#played = { session, text: session.text(), canUndo: true };
+    this.#played = { session, text: session.text(), beganUs: Math.max(0, session.atUs() - 1), canUndo: true };
     this.#shown = null;
     this.#tell({ fiveReads: { ...fiveReads, played: way } });
   }

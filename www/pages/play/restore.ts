@@ -9,9 +9,9 @@ import type { StatedScene } from '../../scene/scene.ts';
 import { type Run, SEARCH_BUDGET_MS } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 
-/** Call this at the link's time. Returns the fields that do not fit the run. */
+/** Call this at the link's time, or just before it if the link names an event. Returns the fields that do not fit the run. */
 export function restoreHistory(
-  { history = {}, selection }: StatedScene,
+  { history = {}, selection, atUs: linkedUs }: StatedScene,
   { apply }: Store,
   run: Run,
 ): Field<unknown>[] {
@@ -19,7 +19,7 @@ export function restoreHistory(
   if (session === null) return [];
   const { seq, knownUs, evidenceOf, branchName, otherBranch, otherBranchName } = history;
   const missing: Field<unknown>[] = [];
-  const atUs = session.atUs();
+  const atUs = seq ? (linkedUs ?? session.atUs()) : session.atUs();
   if (knownUs) session.lookAhead(knownUs, SEARCH_BUDGET_MS);
   if (otherBranch) {
     const id = addBranch(session, withDifference(run.engine, run.text, otherBranch), history);
@@ -37,7 +37,9 @@ export function restoreHistory(
     else missing.push(FIELDS.history.evidenceOf);
   }
   if (seq) {
-    while (session.seq() > seq && session.atUs() === atUs && session.stepBack());
+    if (atUs === 0) session.toStart();
+    else session.seek(atUs - 1);
+    while (session.seq() < seq && session.atUs() <= atUs && session.stepForward());
     if (session.seq() !== seq || session.atUs() !== atUs) {
       session.seek(atUs);
       missing.push(FIELDS.history.seq);

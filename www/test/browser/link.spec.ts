@@ -24,7 +24,7 @@ test('a link opens the run that its author saw, also after a reload @main', asyn
   await page.keyboard.press('.');
   await expect.poll(() => timeMs(page)).toBeGreaterThan(700.5);
   const at = await timeMs(page);
-  const written = async () => Number(/\/is=[\da-f]{8}\/.*\/at=([\d.]+)ms$/.exec(await hash(page))?.[1]);
+  const written = async () => Number(/\/is=[\da-f]{8}\/.*\/at=([\d.]+)ms/.exec(await hash(page))?.[1]);
   await expect.poll(written).toBeCloseTo(at, 1); // the clock shows tenths of a millisecond
   await page.reload();
   await ready(page);
@@ -76,7 +76,7 @@ test('the address contains the reader’s commands, and Back returns to the prev
   await open(page);
   expect(await hash(page)).toBe('');
   await page.keyboard.press('n');
-  await expect.poll(() => hash(page)).toContain('/from=first-value');
+  await expect.poll(() => hash(page)).toContain('/scenario=first-value');
   await chooseScenario(page, 'A split vote, resolved in the next term');
   await server(page, /^S1, /).click();
   await page.keyboard.press('c');

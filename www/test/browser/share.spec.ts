@@ -34,12 +34,15 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   for (const key of ['n', '2', 'c', 'k', 's']) await page.keyboard.press(key);
   const dialog = page.getByRole('dialog', { name: 'Share' });
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeAttached(); // it has paused
+  await dialog.getByRole('radio', { name: 'From your first command' }).check();
   await expect(toCopy(page)).toHaveValue(/\/206\d+us\+crash\+S2\/.*\/at=206ms\/play=1$/);
   await page.goto('about:blank');
   await open(page);
   for (const key of ['n', 's']) await page.keyboard.press(key);
-  await dialog.getByRole('checkbox', { name: 'Start at this moment' }).check();
-  await expect(toCopy(page)).toHaveValue(/#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/length=\d+\/.*\/at=[\d.]+ms$/);
+  await expect(dialog.getByRole('radio', { name: 'This moment' })).toBeChecked();
+  await expect(toCopy(page)).toHaveValue(
+    /#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/scenario=first-value\/at=[\d.]+ms\/since=0ms$/,
+  );
   await dialog.getByRole('combobox', { name: 'View' }).selectOption('Space-time');
   await expect(toCopy(page)).toHaveValue(/\/view=space-time\//);
   await dialog.getByRole('button', { name: 'Markdown' }).click();
@@ -49,8 +52,9 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
     /^<iframe src="http:\S+\?embed&amp;view=space-time#raft\+1\S+" title="[^"]+"/,
   );
   await dialog.getByRole('button', { name: 'Tag' }).click();
+  await dialog.getByRole('radio', { name: 'This moment' }).check();
   await expect(toCopy(page)).toHaveValue(
-    /^<script type="module" .*\n<raft-playground at="[\d.]+ms" view="space-time">\n<pre hidden>raft 1.*<\/pre>\n<a href="http/s,
+    /^<script type="module" .*\n<raft-playground view="space-time" at="[\d.]+ms">\n<pre hidden>raft 1.*<\/pre>\n<a href="http/s,
   );
   await dialog.getByRole('button', { name: 'Link', exact: true }).click();
   await expect(toCopy(page)).toHaveValue(/^http/); // it appears with the next frame

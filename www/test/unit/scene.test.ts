@@ -1,0 +1,133 @@
+// @vitest-environment happy-dom
+
+// The scene in links: what they restore, and what a damaged one costs. walks.test.ts compares the pictures.
+
+import { beforeAll, describe, expect, test } from 'vitest';
+import { Store } from '../../pages/run/store.ts';
+import { ALL_FIELDS } from '../../scene/scene.ts';
+import { drawnPage, loadPage } from '../drawn-page.ts';
+import { ENGINE, given } from '../engine.ts';
+
+beforeAll(loadPage);
+
+const RUN = '#raft+1/servers+3/0ms+timeout+S1/100ms+C1+put+x=1/900ms+end';
+
+test('the names of the fields are unique, and fit a link', () => {
+  const others = [
+    'scenario',
+    'src',
+    'link',
+    'theme',
+    'embed',
+    'run',
+    'own',
+    'by',
+    'is',
+    'from',
+    'length',
+    'deflate',
+  ];
+  const names = [...ALL_FIELDS.map(({ name }) => name), ...others];
+  expect(new Set(names).size).toBe(names.length);
+  for (const name of names) expect(name).toMatch(/^[a-z]+$/);
+});
+
+test('an action that is dispatched during another one waits for it', () => {
+  const store = new Store();
+  const log: string[] = [];
+  store.perform = ({ type }) => {
+    if (type === 'playToggled') store.dispatch({ type: 'paused' });
+    log.push(`${type}: ${store.state.scene.playing}`);
+  };
+  store.dispatch({ type: 'playToggled' });
+  expect(log).toEqual(['playToggled: true', 'paused: false']);
+});
+
+describe('an unchanged built-in scenario', () => {
+  test('has a short link with its release', async () => {
+    const page = await drawnPage('?scenario=figure-8&view=stage&at=500ms');
+    expect(page.scene()).toMatchObject({ view: 'stage', atUs: 500_000, playing: false });
+    expect(await page.url()).toBe(`#raft+1/by=${ENGINE.version()}/scenario=figure-8/view=stage/at=500ms`);
+  });
+
+  test.each(['figure-8', 'since-removed'])('names its release if %s runs differently today', async (name) => {
+    const page = await drawnPage(`#raft+1/by=0.4.9/is=01234567/scenario=${name}`);
+    await expect.poll(page.notice, { timeout: 30_000 }).toContain('made with release 0.4.9');
+  });
+});
+
+test.each([
+  [`${RUN}/at=300ms/select=S2/zoom=9..3`, 'zoom', { atUs: 300_000, selection: { id: 'S2' } }],
+  [`${RUN}/at=soon/view=logs`, 'at', { atUs: 0, view: 'logs' }],
+  [`${RUN}/at=300ms/view=%FF`, 'view', { atUs: 300_000, view: 'workbench' }],
+  [`${RUN}/at=300ms/select=S7`, 'select', { atUs: 300_000, selection: null }],
+  [`${RUN}/at=300ms/select=event.99999`, 'select', { atUs: 300_000, selection: null }],
+  [`${RUN}/at=300ms/event=99999`, 'event', { atUs: 300_000 }],
+  [`${RUN}/at=300ms/versus=1.0.x0axcrahs`, 'versus', { atUs: 300_000 }],
+  [
+    '?lesson=02-elections&step=99&view=logs',
+    'step',
+    { view: 'logs', mode: { name: '02-elections', step: 0 } },
+  ],
+  ['?lesson=02-elections&step=2&screen=99', 'screen', { mode: { step: 1, screen: 0 } }],
+  ['?logs=112/11/13&cell=S9.9', 'cell', { mode: { logs: '112/11/13', cursor: null } }],
+])('%s loses only “%s”, and says so', async (link, field, scene) => {
+  const page = await drawnPage(link);
+  expect(page.scene()).toMatchObject(scene);
+  expect(page.root.textContent).toContain(`The link’s field “${field}” is damaged`);
+});
+
+test.each(['', '0', '999999999', 'S3.9', '<b>'])(
+  'no field stops a page with the value “%s”',
+  async (value) => {
+    const fields = ALL_FIELDS.filter(({ name }) => name !== 'logs' && name !== 'lesson');
+    const query = new URLSearchParams(fields.map(({ name }) => [name, value]));
+    for (const mode of ['scenario=split-vote', 'lesson=03-split-votes', 'logs=figure-8'])
+      expect((await drawnPage(`?${mode}&${query}`)).root.querySelector('[data-picture] svg')).not.toBeNull();
+  },
+);
+
+test('one click plays how the moment came about, and ends on the sender’s screen', async () => {
+  const sender = await drawnPage(`${RUN}/view=stage/at=300ms`);
+  sender.dispatch(given('crash S1'));
+  sender.dispatch({ type: 'scrubbed', atUs: 800_000 });
+  await sender.press('2');
+  const reader = await drawnPage(await sender.share());
+  await reader.click('Play how it came about');
+  expect(reader.scene()).toMatchObject({ playing: true, selection: null });
+  expect(reader.scene().atUs / 1e6).toBeCloseTo(0.3, 2);
+  expect(reader.frame().servers[0]?.up).toBe(true);
+  while (reader.scene().playing) reader.dispatch({ type: 'ticked', atUs: 2_000_000, restUs: 500_000 });
+  await reader.settle();
+  expect(reader.scene()).toMatchObject({ atUs: 800_000, playing: false, selection: { id: 'S2' } });
+});
+
+test('a link restores two compared branches with their names', async () => {
+  const sender = await drawnPage(`${RUN}/at=600ms`);
+  sender.dispatch({ type: 'scrubbed', atUs: 50_000 });
+  sender.dispatch(given('crash S1'));
+  sender.dispatch({ type: 'scrubbed', atUs: 600_000 });
+  sender.dispatch({ type: 'branchNamed', id: 0, name: '北京 a/b .x41x 100%_' });
+  await sender.press('b');
+  await sender.click('Compare with');
+  const link = await sender.share();
+  expect(link).toMatch(/#[\w+./=-]*[A-Za-z0-9]$/);
+  const { textContent } = (await drawnPage(link)).root.querySelector('.beside') ?? {};
+  expect(textContent).toContain('北京 a/b .x41x 100%_');
+  expect(textContent).toBe(sender.root.querySelector('.beside')?.textContent);
+});
+
+test('a link to the end of a lesson does not complete it, and Back leads through it', async () => {
+  const steps = (await drawnPage('?lesson=03-split-votes')).state().lessonProgress?.lesson?.steps ?? [];
+  const page = await drawnPage(`?lesson=03-split-votes&step=${steps.length}`);
+  expect(page.state().lessonProgress).toMatchObject({ step: steps.length - 1, completed: [], scores: {} });
+  await page.press('ArrowLeft');
+  expect(page.scene().mode).toMatchObject({ step: steps.length - 2 });
+});
+
+test('a scene chooses the pictures of the stage as a lesson does', async () => {
+  const page = await drawnPage(`${RUN}/show=space-time/at=300ms`);
+  await page.settle();
+  const pictures = [...page.root.querySelectorAll<HTMLElement>('[data-picture]')];
+  expect(pictures.map(({ dataset }) => dataset.picture)).toEqual(['space-time']);
+});
