@@ -5,10 +5,12 @@ import { type Engine, engine } from '../../engine/engine.ts';
 import { prepareWorkers } from '../../engine/worker-module.ts';
 import { headline } from '../../explain/harm.ts';
 import { RULES } from '../../generated/rules.ts';
+import { oneOf } from '../../scene/formats.ts';
 import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { createPage, Page } from '../../shell/page.ts';
+import { readParameters, writeParameters } from '../../shell/parameters.ts';
 import type { Shared } from '../../shell/share-dialog.ts';
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import sidePageSheet from '../../style/side-page.css?inline';
@@ -31,7 +33,7 @@ class BreakPage extends Page {
   #shown: BreakView['shown'] = null;
   #prefersPlain = false;
   #compares = false;
-  readonly #own = new ScenarioSearch(() => this.requestRender());
+  readonly #own = new ScenarioSearch(() => this.#changed());
   /** Why the engine did not load. */
   #failure: string | null = null;
 
@@ -39,11 +41,22 @@ class BreakPage extends Page {
     super([...sheets, ...[sidePageSheet, breakSheet].map(sheetOf)]);
   }
 
-  protected begin(): void {
-    [this.#off] = RULES.find(([name]) => name === query().get('break')) ?? RULES[0];
+  protected begin(signal: AbortSignal): void {
+    this.#history.listen(() => this.#openUrl(), signal);
+    this.#openUrl();
+  }
+
+  #openUrl(): void {
+    const { break: rule = RULES[0][0], search } = readParameters({
+      break: oneOf(['none', ...RULES.map(([name]) => name)]).read,
+      search: oneOf(['around', 'shrink']).read,
+    });
+    this.#off = rule === 'none' ? null : rule;
+    this.#prefersPlain = query().has('plain');
+    this.#compares = query().has('compare');
     this.render();
     this.#showRule();
-    void this.#start();
+    void this.#start(location.hash.slice(1), search);
   }
 
   protected override async shared(): Promise<Shared> {
@@ -55,12 +68,14 @@ class BreakPage extends Page {
     };
   }
 
-  async #start(): Promise<void> {
+  /** `fragment` is a link to the sender's own scenario. */
+  async #start(fragment: string, search: Asked | undefined): Promise<void> {
     prepareWorkers();
     try {
       this.#engine = await engine();
-      this.#searches = new Searches(this.#engine.version(), () => this.requestRender());
+      this.#searches ??= new Searches(this.#engine.version(), () => this.requestRender());
       this.#searches.choose(this.#off);
+      if (fragment !== '') void this.#own.open(fragment, search, this.#engine);
     } catch (thrown) {
       console.error(thrown);
       this.#failure = messageOf(thrown);
@@ -79,10 +94,22 @@ class BreakPage extends Page {
     this.#off = rule;
     this.#prefersPlain = false;
     this.#searches?.choose(rule);
-    this.#history.replace(rule === null ? '?break' : `?break=${rule}`);
+    this.#changed();
     if (this.#failure !== null) location.reload(); // the engine loads only once
-    this.requestRender();
   };
+
+  /** Renders the page, and makes the URL open the same. */
+  #changed(): void {
+    const { asked, fragment } = this.#own.view;
+    const parameters = writeParameters({
+      plain: this.#prefersPlain,
+      compare: this.#compares,
+      search: fragment && asked,
+    });
+    const url = `?break=${this.#off ?? 'none'}${parameters}${fragment === null ? '' : `#${fragment}`}`;
+    if (url !== location.search + location.hash) this.#history.replace(url);
+    this.requestRender();
+  }
 
   protected view(): TemplateResult {
     const searches = this.#searches;
@@ -105,11 +132,11 @@ class BreakPage extends Page {
       stopSweep: () => searches?.stopSweep(),
       preferPlain: (plain: boolean) => {
         this.#prefersPlain = plain;
-        this.requestRender();
+        this.#changed();
       },
       compare: () => {
         this.#compares = !this.#compares;
-        this.requestRender();
+        this.#changed();
       },
       own: {
         type: (text: string) => this.#own.type(text),

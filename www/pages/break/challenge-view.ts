@@ -29,6 +29,8 @@ export interface ChallengeView {
   /** The scenario without commands. */
   readonly start: string | null;
   readonly round: number;
+  /** The reader's run from before a reload. It opens instead of `start`. */
+  readonly resumed: { readonly text: string; readonly atUs: number } | null;
   /** The commands that the reader has asked for. */
   readonly hints: readonly TimedCommand[];
   readonly attempt: Attempt;
@@ -50,7 +52,7 @@ export const challengePage = (view: ChallengeView, actions: ChallengeActions): T
         ? nothing
         : keyed(
             view.round,
-            html`<raft-challenge-run view="stage" @progress=${actions.follow}>${view.start}</raft-challenge-run>`,
+            html`<raft-challenge-run view="stage" at=${view.resumed ? `${view.resumed.atUs / 1000}ms` : nothing} @progress=${actions.follow}>${view.resumed?.text ?? view.start}</raft-challenge-run>`,
           )
     }</main>
   </div>`;

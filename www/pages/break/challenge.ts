@@ -5,9 +5,11 @@ import type { TemplateResult } from 'lit-html';
 import { engine, parseScenario } from '../../engine/engine.ts';
 import { timedSettings } from '../../engine/scenario.ts';
 import { RULES } from '../../generated/rules.ts';
-import { query } from '../../shell/address.ts';
+import { COUNT, oneOf } from '../../scene/formats.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { createPage, Page } from '../../shell/page.ts';
+import { readParameters } from '../../shell/parameters.ts';
+import { keepAcrossReload } from '../../shell/reload.ts';
 import type { Shared } from '../../shell/share-dialog.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { sheetOf, sheets } from '../../style/sheets.ts';
@@ -41,13 +43,30 @@ class ChallengePage extends Page {
   #attempt: Attempt = { commands: 0, isDone: false, hasLeft: false };
   /** Changes when the reader starts again. */
   #round = 0;
+  /** The number of commands that the link asks for; 0 if it names none. */
+  #target = 0;
+  /** The reader's run: now, and before the reload. */
+  #run: ChallengeView['resumed'] = null;
+  #resumed: ChallengeView['resumed'] = null;
 
   constructor() {
     super([...sheets, ...[sidePageSheet, breakSheet, challengeSheet].map(sheetOf)]);
   }
 
-  protected begin(): void {
-    [this.#rule] = RULES.find(([name]) => name === query().get('break')) ?? RULES[0];
+  protected begin(signal: AbortSignal): void {
+    const parameters = readParameters({
+      break: oneOf(RULES.map(([name]) => name)).read,
+      challenge: COUNT.read,
+    });
+    this.#rule = parameters.break ?? RULES[0][0];
+    this.#target = parameters.challenge ?? 0;
+    const reloaded = keepAcrossReload(
+      import.meta.url,
+      () => ({ hints: this.#hints, run: this.#run }),
+      signal,
+    );
+    this.#hints = reloaded?.hints ?? 0;
+    this.#run = this.#resumed = reloaded?.run ?? null;
     engine().then(
       () => this.#search(),
       (thrown) => this.#fail(thrown),
@@ -79,7 +98,7 @@ class ChallengePage extends Page {
 
   /** The number of commands to reach. */
   get #beat(): number {
-    return Number(query().get('challenge')) || this.#solution?.commands || 0;
+    return this.#target || this.#solution?.commands || 0;
   }
 
   protected override async shared(): Promise<Shared> {
@@ -92,7 +111,8 @@ class ChallengePage extends Page {
   }
 
   /** Called whenever the playground shows something new. */
-  #follow({ scenario, frame }: ViewModel): void {
+  #follow({ text, scenario, frame }: ViewModel): void {
+    this.#run = { text, atUs: frame.atUs };
     const solution = this.#solution;
     if (solution === null) return;
     const hasLeft = !timedSettings(scenario).some(
@@ -114,6 +134,7 @@ class ChallengePage extends Page {
       beat: this.#beat,
       start: solution === null ? null : startOf(solution.text),
       round: this.#round,
+      resumed: this.#round === 0 ? this.#resumed : null,
       hints: solution === null ? [] : commandsOf(solution.text).slice(0, this.#hints),
       attempt: this.#attempt,
     };

@@ -26,6 +26,8 @@ export interface SearchedScenario {
   readonly text: string;
   /** What the reader has asked for, since the text last changed. */
   readonly asked: Asked | null;
+  /** The scenario that was searched, as the part of a link after the `#`. */
+  readonly fragment: string | null;
   readonly isSearching: boolean;
   readonly report: SearchReport | null;
   /** Why there is no result. */
@@ -34,7 +36,7 @@ export interface SearchedScenario {
   readonly found: ToldRun | null;
 }
 
-const IDLE = { asked: null, isSearching: false, report: null, problem: null, found: null };
+const IDLE = { asked: null, fragment: null, isSearching: false, report: null, problem: null, found: null };
 
 interface ToldRun {
   readonly run: FoundRun;
@@ -64,11 +66,24 @@ export class ScenarioSearch {
     this.#update({ ...IDLE, text });
   }
 
+  /** Shows the scenario of a link, and repeats the sender's search. */
+  async open(fragment: string, asked: Asked | undefined, engine: Engine): Promise<void> {
+    try {
+      const link = await openLink(engine, fragment);
+      if (link === null) return;
+      this.#update({ text: link.text, fragment });
+      if (asked) await this.ask(asked, engine);
+    } catch (thrown) {
+      this.#failed(thrown);
+    }
+  }
+
   async ask(asked: Asked, engine: Engine): Promise<void> {
     this.stop();
     this.#update({ ...IDLE, asked, isSearching: true });
     try {
       const scenario = await checked(this.#view.text, engine);
+      this.#update({ fragment: engine.linkOf(scenario) });
       this.#stop = startSearch(
         { type: asked, scenario },
         {

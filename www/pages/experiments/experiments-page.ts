@@ -6,10 +6,11 @@ import { type Engine, engine, isParseError, isRefusal } from '../../engine/engin
 import { prepareWorkers } from '../../engine/worker-module.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
 import { LinkMaker, openLink } from '../../scenario/links.ts';
-import { query } from '../../shell/address.ts';
+import { oneOf } from '../../scene/formats.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { createPage, Page } from '../../shell/page.ts';
+import { readParameters, writeParameters } from '../../shell/parameters.ts';
 import type { Shared } from '../../shell/share-dialog.ts';
 import panelSheet from '../../style/panels.css?inline';
 import { sheetOf, sheets } from '../../style/sheets.ts';
@@ -20,6 +21,7 @@ import type { Form, Mark } from './chart/types.ts';
 import { draftOf } from './editor.ts';
 import experimentsSheet from './experiments.css?inline';
 import type { Format } from './files.ts';
+import { formsOf } from './model.ts';
 import { OutcomeBuilder } from './outcome.ts';
 import { whole } from './quantities.ts';
 import { Results } from './results.ts';
@@ -68,7 +70,11 @@ class ExperimentsPage extends Page {
 
   /** Chooses the built-in experiment that the address names, unless it has a link. */
   #chooseAddressed(): void {
-    const named = BUILT_IN.find(({ name }) => name === query().get('experiments')) ?? BUILT_IN[0];
+    const { experiments: named = BUILT_IN[0], chart } = readParameters({
+      experiments: (text) => BUILT_IN.find(({ name }) => name === text),
+      chart: oneOf(['curves', 'trend', 'ranges']).read,
+    });
+    this.#form = chart ?? null;
     this.#chosen = location.hash.length > 1 ? null : (named ?? null);
     if (this.#chosen !== null) this.#draft = draftOf(this.#chosen.text);
   }
@@ -92,7 +98,7 @@ class ExperimentsPage extends Page {
       this.#fail(thrown);
       return;
     }
-    await (this.#chosen === null ? this.#follow() : this.#run());
+    await (this.#chosen === null ? this.#follow() : this.#run(this.#form));
   }
 
   /** Opens the link in the address. */
@@ -105,7 +111,7 @@ class ExperimentsPage extends Page {
         throw new Error('This address links to no experiment: after the #, a link begins with “raft+1”.');
       this.#chosen = null;
       this.#draft = draftOf(link.text);
-      await this.#run();
+      await this.#run(this.#form);
     } catch (thrown) {
       this.#fail(thrown);
     }
@@ -118,7 +124,7 @@ class ExperimentsPage extends Page {
   }
 
   /** Runs the text in the editor. If it has an error, shows where, and keeps the results so far. */
-  async #run(): Promise<void> {
+  async #run(form: Form | null = null): Promise<void> {
     const { text } = this.#draft;
     this.#latest += 1;
     const number = this.#latest;
@@ -138,7 +144,8 @@ class ExperimentsPage extends Page {
         return;
       }
       this.#results = results;
-      this.#form = this.#mark = null;
+      this.#form = formsOf(results.plan).find((offered) => offered === form) ?? null;
+      this.#mark = null;
       this.#outcome = new OutcomeBuilder(results, this.#engine);
       await this.#writeAddress(this.#engine);
     } catch (thrown) {
@@ -162,9 +169,10 @@ class ExperimentsPage extends Page {
   async #writeAddress(engine: Engine): Promise<void> {
     const { text } = this.#results ?? {};
     if (text === undefined) return;
+    const chart = writeParameters({ chart: this.#form });
     const known = BUILT_IN.find((one) => one.text === text);
     const link = known ? null : await new LinkMaker(engine).make({ text }, {}, false);
-    const address = known ? `?experiments=${known.name}` : `?experiments#${link ?? ''}`;
+    const address = known ? `?experiments=${known.name}${chart}` : `?experiments${chart}#${link ?? ''}`;
     this.#history.replace(address);
     this.#isTooLong = !known && link === null;
   }
@@ -227,6 +235,7 @@ class ExperimentsPage extends Page {
     save: (format) => void this.#save(format).catch((thrown: unknown) => this.#fail(thrown)),
     chooseForm: (form) => {
       this.#form = form;
+      if (this.#engine) void this.#writeAddress(this.#engine);
       this.#mark = null;
       this.requestRender();
     },

@@ -10,6 +10,7 @@ import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { createPage, Page } from '../../shell/page.ts';
+import { keepAcrossReload } from '../../shell/reload.ts';
 import { failureOf, notStored } from '../../shell/storage.ts';
 import { answerTo } from './answer.ts';
 import { entryOf, type TraceEntry, traceOf } from './entries.ts';
@@ -21,7 +22,7 @@ import opening from './opening.css?inline';
 import { brokenLines, failedOutput } from './parts.ts';
 import { EXAMPLE_LINE, problemNote, progressNote, startPage } from './start-view.ts';
 import { recordingSheet } from './styles.ts';
-import { Viewer, type ViewerHost } from './viewer.ts';
+import { Viewer, type ViewerHost, type ViewerSnapshot } from './viewer.ts';
 
 /** `given` is a trace that the reader has dropped or pasted on the playground. */
 export function create(given?: File | string): HTMLElement {
@@ -51,22 +52,23 @@ class JudgePage extends Page {
     signal.addEventListener('abort', () => this.#close());
     window.addEventListener('focus', () => void this.#listKept(), { signal });
     void this.#listKept();
-    void (this.given === undefined ? this.#followAddress() : this.#open([this.given], 'replace'));
+    const reloaded = keepAcrossReload(import.meta.url, () => this.#shown?.viewer.snapshot() ?? null, signal);
+    void (this.given === undefined ? this.#followAddress(reloaded) : this.#open([this.given], 'replace'));
   }
 
   /** Shows what the current entry of the history stands for: a kept trace, one that was open, or none. */
-  async #followAddress(): Promise<void> {
+  async #followAddress(snapshot: ViewerSnapshot | null = null): Promise<void> {
     this.#close();
     const [wanted, entry] = [query().get('run'), this.#history.state];
     if (wanted) {
       await this.#listKept();
       if (query().get('run') !== wanted) return;
       const kept = this.#kept?.find(({ id }) => String(id) === wanted);
-      if (kept) await this.#read(traceOfKept(kept), kept.id);
+      if (kept) await this.#read(traceOfKept(kept), kept.id, snapshot);
       else this.#tell(this.#kept === null ? NO_ACCESS : NOT_KEPT);
     } else if (entry !== null) {
       const trace = traceOf(entry);
-      if (trace) await this.#read(trace);
+      if (trace) await this.#read(trace, null, snapshot);
       else
         this.#tell(html`<p>“${entry.name}” is too large for the browser’s history. Open its file again.</p>`);
     }
@@ -96,7 +98,11 @@ class JudgePage extends Page {
   };
 
   /** Reads a trace and shows it. If it is none, the page says why and stays as it is, and the result is `null`. */
-  async #read(given: Trace, id: number | null = null): Promise<Trace | null> {
+  async #read(
+    given: Trace,
+    id: number | null = null,
+    snapshot: ViewerSnapshot | null = null,
+  ): Promise<Trace | null> {
     this.#reading?.stop.abort();
     const name = given.files.map((file) => file.name).join(', ');
     const reading = { name, stop: new AbortController(), share: 0 };
@@ -114,6 +120,7 @@ class JudgePage extends Page {
       if (read.some(({ runs }) => runs.length > 0)) {
         this.#shown?.viewer.close();
         const viewer = new Viewer(read, { buttons: this.#buttons, carryOn, answer: this.#answer });
+        if (snapshot) viewer.restore(snapshot);
         this.#shown = { viewer, trace, id };
         return trace;
       }

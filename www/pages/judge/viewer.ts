@@ -35,6 +35,12 @@ interface Shown {
   state: JudgeState;
 }
 
+/** What the viewer shows, as JSON. `run` and `finding` are indexes. */
+export interface ViewerSnapshot extends Omit<JudgeState, 'finding'> {
+  readonly run: number;
+  readonly finding: number;
+}
+
 /** Real traces have bursts and long pauses. So for the player, each step takes one second. */
 const STEP_US = 1_000_000;
 
@@ -63,6 +69,23 @@ export class Viewer {
     this.#shown = opened(firstChoice(this.#choices));
     this.element.className = 'root';
     window.addEventListener('keydown', this.#keyPressed);
+    this.requestRender();
+  }
+
+  snapshot(): ViewerSnapshot {
+    const { replay, state } = this.#shown;
+    const run = this.#choices.findIndex((choice) => choice.run === replay.run);
+    const finding = state.finding === null ? -1 : replay.run.findings.indexOf(state.finding);
+    return { ...state, playing: false, run, finding };
+  }
+
+  /** Shows a snapshot of the same trace. */
+  restore({ run, finding, ...state }: ViewerSnapshot): void {
+    const choice = this.#choices[run];
+    if (choice === undefined) return;
+    if (choice.run !== this.#shown.replay.run) this.#shown = opened(choice);
+    this.#shown.state = { ...state, finding: choice.run.findings[finding] ?? null };
+    if (state.continues) void this.#continue();
     this.requestRender();
   }
 

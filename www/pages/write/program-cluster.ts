@@ -9,6 +9,8 @@ import sheet from './program-cluster.css?inline';
 
 export class ProgramCluster extends RaftPlayground {
   protected override readonly guest = true;
+  /** The playhead. */
+  atUs = 0;
   #shown: Shown | null = null;
   #seq = -1;
   #playing = false;
@@ -41,7 +43,8 @@ export class ProgramCluster extends RaftPlayground {
     if (plays && !matchMedia('(prefers-reduced-motion: reduce)').matches) this.act({ type: 'playToggled' });
   }
 
-  protected override shown({ frame: { seq } }: ViewModel, { scene: { playing } }: State): void {
+  protected override shown({ frame: { seq, atUs } }: ViewModel, { scene: { playing } }: State): void {
+    this.atUs = atUs;
     if (seq === this.#seq && playing === this.#playing) return;
     this.#seq = seq;
     this.#playing = playing;

@@ -50,7 +50,8 @@ export type StageVerdict =
   | { readonly type: 'complete'; readonly attempts: number };
 
 export function verdictOf(state: WriteState): StageVerdict {
-  const { course, chosen, reports, worked } = state;
+  const { course, chosen, reports } = state;
+  const worked = state.restoredWorked ?? state.worked;
   const stage = shownStage(state);
   const attempts = [...reports.values()].reduce((sum, one) => sum + one.attempts, 0);
   const error = withError(state);

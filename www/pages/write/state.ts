@@ -83,6 +83,10 @@ export interface WriteState {
   readonly board: Storyboard | null;
   /** The chosen picture of the storyboard. */
   readonly picture: number;
+  /** The picture that a link or a reload has chosen. The storyboard arrives later. */
+  readonly restoredPicture: number | null;
+  /** The sender's `worked`. It decides the verdict that a link shows, but is not the reader's progress. */
+  readonly restoredWorked: number | null;
   readonly watched: Watched | null;
   readonly calls: Calls | null;
   /** The number of events before the moment that the watched run shows. */
@@ -101,6 +105,12 @@ export interface WriteState {
   readonly notice: string | null;
 }
 
+/** What a link or a reload restores, beside the program. */
+export type Bookmark = Pick<
+  WriteState,
+  'chosen' | 'view' | 'showsSolution' | 'watched' | 'restoredPicture' | 'restoredWorked'
+>;
+
 export const INITIAL_STATE: WriteState = {
   course: null,
   failure: null,
@@ -118,6 +128,8 @@ export const INITIAL_STATE: WriteState = {
   view: 'code',
   board: null,
   picture: -1,
+  restoredPicture: null,
+  restoredWorked: null,
   watched: null,
   calls: null,
   seq: 0,
@@ -140,6 +152,7 @@ export type WriteAction =
       readonly worked: number;
       readonly guest: WriteState['guest'];
     }
+  | { readonly type: 'restored'; readonly bookmark: Bookmark }
   | { readonly type: 'failed'; readonly message: string }
   | { readonly type: 'refused'; readonly message: string }
   | { readonly type: 'typed'; readonly text: string }

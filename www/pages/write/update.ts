@@ -2,7 +2,7 @@
 
 import type { StageReport } from './exam.ts';
 import { shownStage, workStage } from './selectors.ts';
-import { INITIAL_STATE, type WriteAction, type WriteState } from './state.ts';
+import { INITIAL_STATE, type Storyboard, type WriteAction, type WriteState } from './state.ts';
 
 export function update(state: WriteState, action: WriteAction): WriteState {
   switch (action.type) {
@@ -14,6 +14,8 @@ export function update(state: WriteState, action: WriteAction): WriteState {
         worked: action.worked,
         guest: action.guest,
       };
+    case 'restored':
+      return { ...state, ...action.bookmark };
     case 'failed':
       return { ...state, failure: action.message, isJudging: false };
     case 'refused':
@@ -37,9 +39,9 @@ export function update(state: WriteState, action: WriteAction): WriteState {
     case 'runEnded':
       return { ...state, isJudging: false };
     case 'storyboardMade':
-      return { ...state, board: action.board, picture: action.board.first };
+      return { ...state, board: action.board, picture: firstPicture(state, action.board) };
     case 'pictureChosen':
-      return { ...state, picture: action.at };
+      return { ...state, picture: action.at, restoredPicture: null };
     case 'called':
       return { ...state, calls: action.calls };
     case 'watched':
@@ -69,6 +71,9 @@ export function update(state: WriteState, action: WriteAction): WriteState {
   }
 }
 
+const firstPicture = ({ restoredPicture }: WriteState, { panels, first }: Storyboard): number =>
+  restoredPicture !== null && restoredPicture < panels.length ? restoredPicture : first;
+
 /** Back to the stage: neither a run to watch nor a solution. */
 const atStage = (state: WriteState): WriteState => ({
   ...state,
@@ -76,6 +81,8 @@ const atStage = (state: WriteState): WriteState => ({
   showsSolution: false,
   removal: null,
   chosen: null,
+  restoredPicture: null,
+  restoredWorked: null,
 });
 
 /** The program in the editor runs. The last results stay until there are new ones. */

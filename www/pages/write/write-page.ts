@@ -7,11 +7,13 @@ import { download } from '../../export/download.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { createPage, Page } from '../../shell/page.ts';
+import { keepAcrossReload, wasReloaded } from '../../shell/reload.ts';
 import type { Shared } from '../../shell/share-dialog.ts';
 import { type Course, course, runnable } from './exam.ts';
 import '../../style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import { announcementAfter } from './announcement.ts';
+import { bookmarkOf, readBookmark, writeBookmark } from './bookmark.ts';
 import { marksOfCall, marksOfError, movedMarks } from './call-marks.ts';
 import filesSheet from './files.css?inline';
 import { type FoldedPart, foldsOf } from './folds.ts';
@@ -38,7 +40,7 @@ import {
   verdictOf,
   workStage,
 } from './selectors.ts';
-import { INITIAL_STATE, type WriteAction, type WriteState } from './state.ts';
+import { type Bookmark, INITIAL_STATE, type WriteAction, type WriteState } from './state.ts';
 import { update } from './update.ts';
 import { writePage } from './view.ts';
 import ownSheet from './write.css?inline';
@@ -51,11 +53,6 @@ const SHORTEST_STEP_MS = 120;
 const TOO_LONG = 'This program is too long for a link. Save it as a file instead: Versions, Save as a file.';
 const FROM_OTHER_TAB = 'This program was last edited in another tab.';
 const NEWER_IN_OTHER_TAB = 'This is the program of this tab. A newer one from another tab is under Versions.';
-
-const wasReloaded = (): boolean =>
-  performance
-    .getEntriesByType('navigation')
-    .some((entry) => (entry as PerformanceNavigationTiming).type === 'reload');
 
 export function create(): HTMLElement {
   customElements.define('raft-own-run', ProgramCluster);
@@ -103,9 +100,8 @@ class WritePage extends Page {
       this.#engine = loaded;
       this.#runs = new Runs(loaded, this.#dispatch);
       this.#saved = saved;
-      const open = () => this.#open(loaded, learned, saved);
-      this.#history.listen(() => void open(), signal);
-      await open();
+      this.#history.listen(() => void this.#open(loaded, learned, saved, null), signal);
+      await this.#open(loaded, learned, saved, keepAcrossReload(import.meta.url, this.#bookmark, signal));
     } catch (thrown) {
       console.error(thrown);
       this.#dispatch({ type: 'failed', message: `The page could not load: ${messageOf(thrown)}` });
@@ -113,7 +109,12 @@ class WritePage extends Page {
   }
 
   /** Opens the program of a link, or else the reader's work, or else the starter. */
-  async #open(engine: Engine, course: Course, saved: SavedPrograms): Promise<void> {
+  async #open(
+    engine: Engine,
+    course: Course,
+    saved: SavedPrograms,
+    reloaded: Bookmark | null,
+  ): Promise<void> {
     let notice: string | null = null;
     const run = await linkedRun(engine, location.hash).catch((thrown: unknown) => {
       notice = messageOf(thrown);
@@ -131,9 +132,12 @@ class WritePage extends Page {
     this.#showSaved();
     if (notice !== null) this.#dispatch({ type: 'noticed', notice });
     this.#edit();
-    if (run !== null) this.#dispatch({ type: 'watched', watched: { text: run, program: 'mine', atUs: 0 } });
+    this.#dispatch({ type: 'restored', bookmark: reloaded ?? readBookmark(course, run) });
     this.#run(false);
   }
+
+  readonly #bookmark = (): Bookmark =>
+    bookmarkOf(this.#state, this.root.querySelector<ProgramCluster>('raft-own-run')?.atUs ?? 0);
 
   #edit(): void {
     const parent = this.root.querySelector<HTMLElement>('.own-editor');
@@ -334,14 +338,18 @@ class WritePage extends Page {
   }
 
   protected override async shared(): Promise<Shared> {
-    const { text } = this.#state;
+    const { text, running, watched } = this.#state;
     const stage = stageNumbered(this.#state, shownStage(this.#state));
-    const run = shownRun(this.#state) ?? (stage && withProgram(stage.scenario, text, stage.number));
+    // While the editor has an error, the cluster still runs an earlier program.
+    const isCurrent = watched !== null || running === text || failedCall(this.#state) !== null;
+    const run =
+      (isCurrent ? shownRun(this.#state) : null) ??
+      (stage && withProgram(stage.scenario, text, stage.number));
     if (!run) return { link: location.href, about: 'It opens this page.' };
     const fragment = await linkTo(await engine(), run);
     if (fragment === null) return { link: null, about: TOO_LONG };
     return {
-      link: new URL(`?own#${fragment}`, location.href).href,
+      link: new URL(`?own${writeBookmark(this.#bookmark())}#${fragment}`, location.href).href,
       about: 'It contains your program and this run. It is not sent to any server.',
       run: { title: 'My Raft', fragment },
     };

@@ -124,7 +124,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await page.getByRole('button', { name: 'Share or embed' }).click();
   await expect(page.getByRole('textbox', { name: 'The frame' })).toHaveValue(/^<iframe src="http\S+\?embed/);
   const link = await page.getByRole('textbox', { name: 'The link' }).inputValue();
-  expect(link).toMatch(/\?own#raft\+1\//);
+  expect(link).toMatch(/\?own&show=built-in(&at=[\d.]+ms)?#raft\+1\//);
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.goto('./?own');
   await line(page, 'function ElectionTimeout').click();
