@@ -29,7 +29,7 @@ export class ProgramRecords {
   readonly #pending = new Map<string, ProgramRecord>();
   /** The journal entries to clear once the database has their records. */
   readonly #journaled = new Set<ProgramRecord>();
-  readonly #otherTabs = new BroadcastChannel('raft-playground.programs');
+  readonly #otherTabs = openChannel();
   readonly #changed: () => void;
   #lastOrder = 0;
   #flushed = Promise.resolve();
@@ -37,10 +37,10 @@ export class ProgramRecords {
   /** Calls `changed` after a load, and when a write has ended in any tab. */
   constructor(changed: () => void) {
     this.#changed = changed;
-    this.#otherTabs.onmessage = ({ data }: MessageEvent<ProgramRecord[]>) => {
+    this.#otherTabs?.addEventListener('message', ({ data }: MessageEvent<ProgramRecord[]>) => {
       for (const record of data) this.#merge(record);
       changed();
-    };
+    });
   }
 
   /** Newest first. */
@@ -103,7 +103,7 @@ export class ProgramRecords {
 
   async close(): Promise<void> {
     await this.flush();
-    this.#otherTabs.close();
+    this.#otherTabs?.close();
   }
 
   async #writePending(): Promise<void> {
@@ -118,7 +118,7 @@ export class ProgramRecords {
         if (this.#pending.get(record.id) === record) this.#pending.delete(record.id);
       for (const record of journaled) this.#clearJournal(record);
       this.failure = null;
-      this.#otherTabs.postMessage(records);
+      this.#otherTabs?.postMessage(records);
     } catch (thrown) {
       this.failure = failureOf(thrown);
     }
@@ -138,6 +138,14 @@ export class ProgramRecords {
   #clearJournal(record: ProgramRecord): void {
     journalEntry(record).write(null);
     this.#journaled.delete(record);
+  }
+}
+
+function openChannel(): BroadcastChannel | null {
+  try {
+    return new BroadcastChannel('raft-playground.programs');
+  } catch {
+    return null; // Firefox throws where storage is blocked
   }
 }
 

@@ -159,6 +159,14 @@ describe('a failed write', () => {
     expect([(await openTab()).names(), Object.keys(localStorage)]).toEqual([['a', 'old'], [LEGACY]]);
   });
 
+  test('is reported if the browser blocks every kind of storage', async () => {
+    blockDatabase();
+    vi.stubGlobal('localStorage', undefined);
+    vi.spyOn(globalThis, 'BroadcastChannel').mockThrow(new DOMException('refused', 'SecurityError'));
+    const tab = await openTab();
+    expect([tab.text, tab.records.failure]).toEqual([STARTER, 'blocked']);
+  });
+
   test('is retried with the next one, which needs no Web Storage', async () => {
     const tab = await openTab();
     await tab.type(program('a'));
