@@ -246,10 +246,10 @@ export class EmbeddedPlayground extends RaftPlayground {
     // The playground may be another release than this script, so it gets the whole text.
     const run = link.run && { text: link.run.text };
     const whole = this.#links.uncompressed(run ?? { text: this.#reported.text });
-    // A single view opens as part of the workbench.
-    const { view: _, ...inWorkbench } = link.scene;
+    // A single view opens as part of the workbench. The playground has its own speed, and plays a run that has not begun.
+    const { view, speed: _, playing: __, ...shown } = link.scene;
     const url = await urlOf(
-      { run, scene: scene.view === 'stage' ? link.scene : inWorkbench },
+      { run, scene: view === 'stage' ? { view, ...shown } : shown },
       this.#links,
       false,
     );

@@ -22,6 +22,9 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
   if (scene.mode.type === 'logs' && !ofMode.needsRun)
     return () => ({ run: null, scene: { mode: scene.mode } });
   const frame = session.frame(1, 0, true);
+  // A reader can step between events of the same time. Then the time alone does not say where the playhead is.
+  const mayBeBetween =
+    !scene.playing && session.events(frame.seq - 1, 2).every(({ atUs }) => atUs === frame.atUs);
   const compared = branches.comparedWith;
   const otherText = compared === null ? null : session.branchText(compared);
   const rows = compared === null ? [] : session.branches();
@@ -34,9 +37,9 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
       window: drawsTime ? followPlayhead(INITIAL_SCENE.window, scene.atUs, false) : scene.window,
       ...ofMode.implied,
     });
-    const isUnmoved = run.session === session && store.state.moves === moves;
+    const canCheck = frame.live && run.session === session && store.state.moves === moves;
     const history = {
-      seq: scene.playing || (isUnmoved && isAfterAllEvents(session)) ? null : frame.seq,
+      seq: mayBeBetween && (!canCheck || hasEventsDue(session)) ? frame.seq : null,
       knownUs: needsFuture && (frame.endUs > frame.atUs || !frame.live) ? frame.endUs : null,
       evidenceOf: evidence && moves <= evidence.moves ? evidence.violation.seq : null,
       branchName: branches.names[frame.branch] ?? null,
@@ -60,13 +63,11 @@ function forkOf(rows: readonly BranchFrame[], id: number | null, other: number |
   return { forkUs: row.forkUs, command: row.command, isUndo: row.isUndo, isChild: row.parent === other };
 }
 
-/** Whether the time alone says where the playhead is. A reader can step between events of the same time. */
-function isAfterAllEvents(session: Session): boolean {
-  const [last, next] = session.events(session.seq() - 1, 2);
-  if (next || last?.atUs !== session.atUs()) return next?.atUs !== session.atUs();
+/** Whether more happens at this very time. Only a copy can tell, if the run has not been simulated further. */
+function hasEventsDue(session: Session): boolean {
   const copy = session.copy();
   copy.seek(session.atUs());
-  const isLast = copy.seq() === session.seq();
+  const hasMore = copy.seq() > session.seq();
   copy.free();
-  return isLast;
+  return hasMore;
 }

@@ -33,7 +33,7 @@ test('on a phone, pasted logs have their answers after two clicks, and an answer
   await expect(sentence(page)).toContainText(
     'Entry 2 of S2 is on three of five servers, and can still be lost.',
   );
-  await expect(page).toHaveURL(/\?logs=124\/12\/12\/1\/13$/);
+  await expect(page).toHaveURL(/\?logs=124\/12\/12\/1\/13&cell=S2\.2$/);
   await button(page, 'Close').click();
   await expect(scenarioTitle(page)).toHaveText('Five servers agree on a value');
 });
@@ -60,7 +60,7 @@ test('the reader switches the reading of a table, and marks a server as down', a
   await button(page, 'Use the first number as the term').click();
   await page.getByRole('rowheader', { name: /^S3/ }).click();
   await button(page, 'Mark S3 as down').click();
-  await expect(page).toHaveURL(/\?logs=12\/1\/1\/down:S3$/);
+  await expect(page).toHaveURL(/\?logs=12\/1\/1\/down:S3&cell=S3$/);
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.reload();
   await expect(sentence(page)).toContainText('Only S1 can win the next election while S3 is down.');
@@ -105,7 +105,7 @@ test('a question without its answers is a picture, a link, a frame and an elemen
   await expect(sentence(page)).toContainText('Right.');
   await expect(page.getByRole('link', { name: 'Open in the playground' })).toHaveAttribute(
     'href',
-    /\?logs=12\/13\/14&ask=arise$/,
+    /\?logs=12\/13\/14&ask=arise&guess=cannotarise&answer=checked$/,
   );
   close();
 });

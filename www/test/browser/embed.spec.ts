@@ -98,7 +98,7 @@ freshTest('an embedded element sends events to its page and links to the playgro
     branch: 0,
   });
   const open = there.getByRole('link', { name: 'Open in the playground' });
-  expect(decodeURIComponent((await open.getAttribute('href')) ?? '')).toContain('title An election');
+  expect(decodeURIComponent((await open.getAttribute('href')) ?? '')).toContain('title+An+election');
   const remix = there.getByRole('link', { name: 'Remix' });
   await expect(remix).toHaveAttribute('href', /\?edit#raft%201/);
   await remix.focus(); // the link is shortened as soon as it has the focus
