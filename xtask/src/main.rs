@@ -16,7 +16,7 @@ use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> Result<(), Box<dyn Error>> {
     match &args().skip(1).collect::<Vec<_>>()[..] {
-        [task, module, folder] if task == "bindings" => bindings(module, folder, false),
+        [task, module, folder] if task == "bindings" => bindings(module, folder),
         [task, module, folder] if task == "sorted-bindings" => sorted_bindings(module, folder),
         [task, module, file] if task == "meter" => meter::meter(module, file),
         _ => Err(
@@ -26,7 +26,7 @@ fn main() -> Result<(), Box<dyn Error>> {
 }
 
 /// Calls wasm-bindgen's generator as a library. The lock file pins its version, and nobody has to install a program first.
-fn bindings(module: &str, folder: &str, keeps_names: bool) -> Result<(), Box<dyn Error>> {
+fn bindings(module: &str, folder: &str) -> Result<(), Box<dyn Error>> {
     Bindgen::new()
         .input_path(module)
         .web(true)?
@@ -34,14 +34,14 @@ fn bindings(module: &str, folder: &str, keeps_names: bool) -> Result<(), Box<dyn
         // `www/engine/engine.ts` imports the module's address, so that the bundler handles the file only once.
         .omit_default_module_path(true)
         // `strip = true` in the Cargo profile would also remove the target features, which the generator reads.
-        .remove_name_section(!keeps_names)
+        .remove_name_section(true)
         .remove_producers_section(true)
         .generate(folder)?;
     Ok(())
 }
 
 fn sorted_bindings(module: &str, folder: &str) -> Result<(), Box<dyn Error>> {
-    bindings(module, folder, true)?;
+    bindings(module, folder)?;
     let name = Path::new(module).file_stem().ok_or("the module has no name")?;
     let written = Path::new(folder).join(format!("{}_bg.wasm", name.display()));
     fs::write(&written, sort::sorted(&fs::read(&written)?)?)?;

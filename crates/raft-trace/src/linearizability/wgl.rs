@@ -21,7 +21,8 @@ pub enum By {
 #[must_use]
 pub fn is_linearizable(records: &[&Record], by: By, budget: u64) -> Option<bool> {
     let mut accesses: Vec<Access> = records.iter().filter_map(|record| access(record, by)).collect();
-    accesses.sort_by_key(|access| access.invoked);
+    // The page's engine already has the code that sorts by a cached u64. Another sort would add 2 kB to it.
+    accesses.sort_by_cached_key(|access| u64::from(access.invoked.0));
     OrderSearch {
         done: vec![0; accesses.len().div_ceil(64)],
         missing: accesses.iter().filter(|access| access.returned < NEVER).count(),
