@@ -1,7 +1,7 @@
 // Describes the events that events.ts does not cover: timers, log and configuration changes, refusals and the network.
 
 import { type EventLookup, packetOf } from '../engine/causes.ts';
-import type { Configuration, Event, IgnoredBecause, Note, Refusal, TraceEvent } from '../generated/engine.ts';
+import type { Configuration, Event, IgnoredBecause, Note, TraceEvent } from '../generated/engine.ts';
 import { type Explanation, undescribed } from './explanation.ts';
 import { clientName, duration, entries, list, serverName } from './format.ts';
 import { type Delivery, deliveryText, interventionText, orderNoteText } from './interventions.ts';
@@ -9,8 +9,9 @@ import { messageNoun } from './message-names.ts';
 import { describeMessage, readModeSummary } from './messages.ts';
 import { operation } from './operation.ts';
 import { whyChangeRefused, whyOrdered, whyRecovered } from './orders.ts';
-import { ifOn } from './rule-sentences.ts';
-import { ALL_ON, isSound, type RulesOff } from './rules-off.ts';
+import { refusal } from './refusals.ts';
+import { ifOn, offText } from './rule-sentences.ts';
+import { isSound, type RulesOff } from './rules-off.ts';
 import { describeServerEvent } from './server-events.ts';
 import { twoPhaseEvent } from './two-phase.ts';
 
@@ -146,7 +147,7 @@ export function describeNote(
     case 'VoteRefused':
       return {
         what: `${server} refuses to vote for ${serverName(note.candidate)}.`,
-        why: refusal(note.because, off),
+        why: refusal(note.because, off, offText),
       };
     case 'PreVoteGranted':
       return {
@@ -225,7 +226,7 @@ function describeReplication(
     case 'AppendRefused':
       return {
         what: `${server} refuses AppendEntries from ${serverName(note.leader)}.`,
-        why: refusal(note.because, off),
+        why: refusal(note.because, off, offText),
       };
     case 'Progress':
       return {
@@ -268,30 +269,6 @@ function describeTransfer(
           'The leader accepts commands again (thesis 3.10).',
         )}`,
       };
-  }
-}
-
-/** Why a server refused a vote, a pre-vote or an AppendEntries. */
-export function refusal(because: Refusal, off: RulesOff = ALL_ON): string {
-  switch (because.type) {
-    case 'StaleTerm':
-      return `The request is from term ${because.theirs}, but this server is already in term ${because.ours} (§5.1).`;
-    case 'AlreadyVoted':
-      return `It already voted for ${serverName(because.candidate)} in this term, and a server votes only once per term (§5.2).`;
-    case 'LogBehind':
-      return `${ifOn(off, ['term-before-index'], 'Its own log is more up to date (§5.4.1).')} When the request arrived, it ended at entry ${because.ourIndex} of term ${because.ourTerm}, the candidate’s log at entry ${because.theirIndex} of term ${because.theirTerm}.`;
-    case 'NoVote':
-      return 'It is not a voter in the configuration that it uses (thesis 4.2.1).';
-    case 'HearsLeader':
-      return because.leader === null
-        ? 'It heard from a leader recently, or may have done so just before it restarted. No election is needed (thesis 4.2.3, 9.6).'
-        : `As far as it knows, ${serverName(because.leader)} is still the leader. No election is needed (thesis 4.2.3, 9.6).`;
-    case 'LogTooShort':
-      return `It has no entry ${because.prevLogIndex}: its log ends at entry ${because.lastIndex}. The leader will continue from an earlier entry (§5.3).`;
-    case 'TermMismatch':
-      return `Its entry ${because.prevLogIndex} has term ${because.ours}, but the leader’s has term ${because.theirs}. The leader will continue from an earlier entry (§5.3).`;
-    default:
-      return undescribed(because);
   }
 }
 

@@ -5,6 +5,9 @@ const THIN = '\u202f'; // narrow no-break space, between groups of three digits
 /** The name of a server: `S3`. */
 export const serverName = (id: number): string => `S${id}`;
 
+/** The number by which the engine knows a server. */
+export const serverNumber = (name: string): number => Number(name.slice(1));
+
 /** The name of a client: `C1`. */
 export const clientName = (id: number): string => `C${id}`;
 
@@ -35,6 +38,9 @@ export const percent = (ppm: number): string => `${withoutZeros(ppm / 10_000, 2)
 /** A range of log entries: `entry 4`, `entries 4–6`. */
 export const entries = (from: number, through: number): string =>
   from === through ? `entry ${from}` : `entries ${from}–${through}`;
+
+const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+export const inWords = (n: number): string => NUMBERS[n] ?? String(n);
 
 /** A number with its noun: `1 server`, `5 servers`. */
 export const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;

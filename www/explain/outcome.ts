@@ -3,10 +3,19 @@
 
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { type Claim, hasRole, mentions, type Statement } from './claims.ts';
-import { capitalized, list, verb } from './format.ts';
-import { canDecide, currentConfiguration, leaderOf, majorities } from './quorum.ts';
-import { hasMajority, reachedBy } from './reach.ts';
-import { inWords, shareOf } from './steps/cluster.ts';
+import { capitalized, inWords, list, verb } from './format.ts';
+import {
+  canDecide,
+  currentConfiguration,
+  hasMajority,
+  isMajority,
+  leaderOf,
+  leadersOf,
+  majorities,
+  reachedBy,
+  reachOf,
+  shareOf,
+} from './quorum.ts';
 import { summary } from './summary.ts';
 import { badTiming } from './timing.ts';
 
@@ -21,9 +30,6 @@ export function outcome(frame: Frame): Required<Omit<Statement, 'unnamed'>> {
   // Nothing fades while the stage stands still.
   return { aside: null, ...words, claims: [...claims, mentions(...idsOf([...servers, ...clients]))] };
 }
-
-const leadersOf = ({ servers }: Frame): ServerFrame[] =>
-  servers.filter(({ up, role }) => up && role === 'leader');
 
 /** The leader that can commit. */
 const ableLeader = (frame: Frame): ServerFrame | undefined =>
@@ -61,8 +67,7 @@ function stuckWrite(frame: Frame): Statement | null {
 function noMajority(frame: Frame): Statement | null {
   const { servers } = frame;
   const running = idsOf(servers.filter(({ up }) => up));
-  const canElect = (one: ServerFrame) =>
-    one.up && canDecide(frame, reachedBy(frame, one.id), 'election-majority');
+  const canElect = (one: ServerFrame) => one.up && reachOf(frame.reach, one.id).canElect;
   if (ableLeader(frame) || servers.some(canElect)) return null;
   if (running.length === 0) return { text: 'No server runs.', claims: [areDown(frame)] };
   const share = shareOf(majorities(currentConfiguration(frame), running));
@@ -115,9 +120,8 @@ function led(frame: Frame): Statement {
   const reached = reachedBy(frame, leader.id);
   const sets = majorities(leader.configuration, reached);
   const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
-  const isEnough = sets.every(({ counted, needed }) => counted.length >= needed);
   const aside = `${capitalized(shareOf(sets))} servers are still a majority.`;
-  return { text, aside: !isAll && isEnough ? aside : null, claims: [...leads, areDown(frame)] };
+  return { text, aside: !isAll && isMajority(sets) ? aside : null, claims: [...leads, areDown(frame)] };
 }
 
 /** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */

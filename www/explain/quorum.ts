@@ -1,19 +1,35 @@
-// Counts majorities. Only voters of the current configuration count, not spare servers or learners. During joint consensus, the old
-// voters need a majority of their own.
+// Reads majorities and reachability from a frame, and puts them into words. It counts by itself only where no engine can: for the frames of
+// recorded traces, and for servers that the page merely imagines to be down or apart.
 
-import type { ConfigurationFrame, Frame, ServerFrame } from '../generated/engine.ts';
+import type { ConfigurationFrame, Frame, Majority, Reach, ServerFrame } from '../generated/engine.ts';
+import { inWords } from './format.ts';
 import { ALL_ON, type RuleName, type RulesOff, rulesOffIn } from './rules-off.ts';
 
-/** A set of voters, how many of them a majority needs, and which of them agree, hold an entry or can be reached. */
-export interface Majority {
-  readonly voters: readonly string[];
-  readonly counted: readonly string[];
-  readonly needed: number;
-}
+/** The running servers that consider themselves the leader. */
+export const leadersOf = <T extends Pick<ServerFrame, 'up' | 'role'>>({
+  servers,
+}: {
+  servers: readonly T[];
+}): T[] => servers.filter(({ up, role }) => up && role === 'leader');
 
 /** The running leader with the highest term. A leader of an earlier term may not know yet that it has been replaced. */
-export const leaderOf = ({ servers }: Frame): ServerFrame | undefined =>
-  servers.filter(({ up, role }) => up && role === 'leader').sort((a, b) => b.term - a.term)[0];
+export const leaderOf = <T extends Pick<ServerFrame, 'up' | 'role' | 'term'>>(cluster: {
+  servers: readonly T[];
+}): T | undefined => leadersOf(cluster).sort((a, b) => b.term - a.term)[0];
+
+/** For a frame that the engine has not made. */
+const UNKNOWN_REACH: Reach = { from: [], unreachable: [], canElect: true, canCommit: true };
+
+export const reachOf = (all: readonly Reach[], name: string): Reach =>
+  all.find(({ from }) => from.includes(name)) ?? all[0] ?? UNKNOWN_REACH;
+
+/** The running servers that a server or client reaches in both directions. A server reaches itself. */
+export function reachedBy({ reach, servers }: Frame, name: string): readonly string[] {
+  const { unreachable } = reachOf(reach, name);
+  return servers.map(({ id }) => id).filter((id) => !unreachable.includes(id));
+}
+
+export const hasMajority = ({ reach }: Frame, server: string): boolean => reachOf(reach, server).canCommit;
 
 /** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */
 export const isDeposed = ({ role, term, configuration }: ServerFrame, frame: Frame): boolean =>
@@ -85,6 +101,10 @@ export function countText(sets: readonly Majority[], { servers }: Frame): string
   if (old) return `${part(current)} new voters and ${part(old)} old voters`;
   return `${part(current)} ${current.voters.length === servers.length ? 'servers' : 'voters'}`;
 }
+
+/** How many of the voters are counted: `two of five`. */
+export const shareOf = (sets: readonly Majority[]): string =>
+  sets.map(({ counted, voters }) => `${inWords(counted.length)} of ${inWords(voters.length)}`).join(' and ');
 
 /** `3 are needed`; `2 and 2 are needed` during joint consensus. */
 export const neededText = (sets: readonly Majority[]): string => {

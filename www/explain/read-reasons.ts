@@ -3,8 +3,7 @@
 import { settingValue } from '../engine/settings.ts';
 import type { Frame, ReadMessage, ServerFrame, TriedRead } from '../generated/engine.ts';
 import { list } from './format.ts';
-import { isMajority, leaderOf, majorities } from './quorum.ts';
-import { canTalk, hasMajority, reachedBy } from './reach.ts';
+import { hasMajority, isMajority, leaderOf, majorities, reachedBy } from './quorum.ts';
 import { rulesOffIn } from './rules-off.ts';
 import { type StaleCause, staleCause } from './stale-answer.ts';
 import type { Way } from './ways-to-read.ts';
@@ -140,7 +139,7 @@ function silenceOf(trial: Trial): Silence {
   if (refusalsOf(trial).some(({ from }) => from === question.server)) return 'refuses';
   if (!asked?.up) return 'down';
   if (asked.paused) return 'paused';
-  return canTalk(frame, question.client, asked.id) ? 'silent' : 'apart';
+  return reachedBy(frame, question.client).includes(asked.id) ? 'silent' : 'apart';
 }
 
 /** A reason in a few words. */

@@ -5,6 +5,7 @@ import type { Frame, Lanes, ServerFrame, TraceEvent, ViolationContext } from '..
 import type { Claim, Statement } from './claims.ts';
 import { clientName, serverName } from './format.ts';
 import { isRead, writtenValue } from './operation.ts';
+import { leaderOf } from './quorum.ts';
 import type { Way } from './ways-to-read.ts';
 
 /** Why a server that asked nobody else answered with an old value. */
@@ -43,7 +44,7 @@ export function staleCause(
 ): StaleCause {
   const self = servers.find(({ id }) => id === server);
   const ahead = servers.filter(({ term }) => term > (self?.term ?? 0));
-  const [leader] = servers.filter(({ up, role }) => up && role === 'leader').sort((a, b) => b.term - a.term);
+  const leader = leaderOf({ servers });
   const sideOf = (id = '') => groups?.find((group) => group.includes(id));
   const [side, leadersSide] = [sideOf(server), sideOf(leader?.id)];
   const isCutOff = side !== undefined && leadersSide !== undefined && side !== leadersSide;

@@ -1,11 +1,11 @@
 // Tells a run as a list of steps: the moments that matter, each in one or two short sentences. These are the author's captions, and sentences
 // that follow from the events, so they are true whatever the reader has done. Heartbeats and other repetition are no steps.
 
-import { TraceReader, type TraceSource } from '../engine/trace-reader.ts';
-import type { Event, Frame, Lanes, Property, Setting, TraceEvent } from '../generated/engine.ts';
-import { capitalized } from './format.ts';
+import type { Session } from '../engine/engine.ts';
+import { TraceReader } from '../engine/trace-reader.ts';
+import type { Event, Frame, Property, TraceEvent } from '../generated/engine.ts';
+import { capitalized, inWords } from './format.ts';
 import { outcome } from './outcome.ts';
-import { inWords } from './steps/cluster.ts';
 import { Elections } from './steps/elections.ts';
 import { Incidents } from './steps/incidents.ts';
 import { Mishaps } from './steps/mishaps.ts';
@@ -22,15 +22,9 @@ export interface Story {
   readonly flights: readonly Flight[];
 }
 
-/** The part of a session that a story is made from. */
-type Run = TraceSource & {
-  lanes(fromUs: number, toUs: number): Lanes;
-  changedSetting(seq: number): Setting | null;
-};
-
 /** Reads a run and tells its story so far. When more of the run is known, it reads on. After a command, another teller is needed. */
 export class StoryTeller implements Story {
-  readonly #run: Run;
+  readonly #run: Session;
   readonly #trace: TraceReader;
   readonly #narration: Narration;
   readonly #tellers: readonly { read(event: TraceEvent): void }[];
@@ -42,10 +36,10 @@ export class StoryTeller implements Story {
   changedUs = 0;
 
   /** Without a frame, the story begins with the run. */
-  constructor(run: Run, from?: Frame) {
+  constructor(run: Session, from?: Frame) {
     this.#run = run;
     this.#trace = new TraceReader(run, 128);
-    this.#narration = new Narration(this.#trace, (seq) => run.changedSetting(seq));
+    this.#narration = new Narration(this.#trace, run);
     this.seq = from?.seq ?? 0;
     this.knownUs = from?.atUs ?? 0;
     if (from) this.#resume(from);
@@ -69,7 +63,7 @@ export class StoryTeller implements Story {
 
   /** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
   readOn(untilUs: number, mostEvents = Number.POSITIVE_INFINITY): void {
-    const { marks } = this.#run.lanes(this.knownUs, untilUs);
+    const marks = this.#run.violationMarks(this.knownUs, untilUs);
     const violated = new Map(marks.flatMap(({ seq, property }) => (property ? [[seq, property]] : [])));
     const last = this.seq + mostEvents;
     let event = this.#trace.event(this.seq);
@@ -86,9 +80,9 @@ export class StoryTeller implements Story {
 
   #resume(frame: Frame): void {
     const { cluster } = this.#narration;
-    const began = this.#trace.event(0);
-    if (began) cluster.apply(began);
-    cluster.resume(frame);
+    cluster.knowsAll = false;
+    cluster.groups = frame.groups ?? [];
+    this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
     this.#narration.isNew('heartbeats');
     this.#narration.tell({ seq: frame.seq - 1, atUs: frame.atUs }, 'start', [], () => outcome(frame));
   }
@@ -110,10 +104,9 @@ export class StoryTeller implements Story {
   }
 
   #begin(event: TraceEvent): void {
-    const { servers } = this.#narration.cluster;
+    const { servers, isRaft } = this.#narration.cluster;
     const names = `${inWords(servers.length)} server${servers.length === 1 ? '' : 's'}`;
     const { lookup } = this.#narration;
-    const isRaft = lookup.event(1)?.event.type !== 'ProtocolChosen';
     const isStarted = lookup
       .scenario()
       .script.some(({ latestUs, command }) => latestUs === 0 && command.type === 'timeout');

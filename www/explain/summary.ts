@@ -2,7 +2,7 @@
 
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { list } from './format.ts';
-import { canDecide, isDeposed, leaderOf } from './quorum.ts';
+import { canDecide, isDeposed, leaderOf, leadersOf } from './quorum.ts';
 import { ALL_ON, type RulesOff, rulesOffIn } from './rules-off.ts';
 import { waitsForDisk } from './server-health.ts';
 
@@ -42,7 +42,7 @@ const sentence = (ids: readonly string[], singular: string, plural: string): str
 const COMMIT_RULES = ['commit-majority', 'removed-does-not-count'] as const;
 
 function leaders(frame: Frame): string[] {
-  const acting = frame.servers.filter(({ up, role }) => up && role === 'leader');
+  const acting = leadersOf(frame);
   const off = rulesOffIn(frame);
   const isPowerless = (server: ServerFrame) =>
     isDeposed(server, frame) && !COMMIT_RULES.some((rule) => off.has(rule));

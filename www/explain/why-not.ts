@@ -3,28 +3,21 @@
 
 import type { EventLookup } from '../engine/causes.ts';
 import type {
-  ConfigurationFrame,
   Frame,
   LogCell,
+  Obstacle,
   OpFrame,
   Packet,
   Protocol,
   Reply,
   ServerFrame,
   TraceEvent,
+  Uncommitted,
 } from '../generated/engine.ts';
 import { describeEvent } from './events.ts';
 import { capitalized, clientName, list, serverName } from './format.ts';
 import { describeMessage } from './messages.ts';
-import {
-  countText,
-  currentConfiguration,
-  isMajority,
-  leaderOf,
-  type Majority,
-  majorities,
-  neededText,
-} from './quorum.ts';
+import { countText, neededText } from './quorum.ts';
 import { ifOn } from './rule-sentences.ts';
 import { type RulesOff, rulesOffAt, rulesOffIn } from './rules-off.ts';
 import { waitsForDisk } from './server-health.ts';
@@ -38,38 +31,39 @@ export interface Answer {
 /** How many events back the search for an operation's last message goes. Such a message is recent, because clients retry. */
 const SEARCH_LIMIT = 4_000;
 
-/** Why an entry is not committed, as far as its server knows. `null` if it is committed, and for two-phase commit. */
-export function whyNotCommitted(frame: Frame, owner: ServerFrame, cell: LogCell): string | null {
-  const { index } = cell;
-  if (owner.twoPhase || index <= owner.commitIndex) return null;
-  const hasEntry = ({ log }: ServerFrame): boolean =>
-    log.some((other) => other.index === index && other.term === cell.term);
-  const off = rulesOffIn(frame);
-  const holders = frame.servers.filter(hasEntry);
+/** The engine's reason why a server does not know that its entry is committed, in words. */
+export function whyNotCommitted(
+  why: Uncommitted | null,
+  frame: Frame,
+  owner: ServerFrame,
+  cell: LogCell,
+): string | null {
+  if (why === null) return null;
+  const { copies, synced, informed } = why;
+  const leader = frame.servers.find(({ id }) => id === why.leader) ?? null;
   const notTold = `${owner.id} does not know this yet: it learns the commit index from AppendEntries (§5.3).`;
-  const informed = holders.filter(({ commitIndex }) => commitIndex >= index).map(({ id }) => id);
-  if (informed.length > 0) return `It is committed on ${list(informed)}, but ${notTold}`;
-  const covering = frame.servers.find(({ snapshot }) => snapshot !== null && snapshot.lastIndex >= index);
-  if (covering)
-    return `The entry committed at ${index} is part of the snapshot of ${covering.id}. ${notTold}`;
-  const leader = leaderOf(frame);
-  const configuration = currentConfiguration(frame);
-  const sets = majorities(
-    configuration,
-    holders.map(({ id }) => id),
-    off,
-  );
-  const where = `It is on ${countText(sets, frame)}`;
-  if (leader && !hasEntry(leader) && cell.term < leader.term) return whyReplaced(where, owner, leader, cell);
-  if (!isMajority(sets)) {
-    const sections = `§5.3${configuration.outgoing.length > 0 ? ', §6' : ''}`;
-    return `${where}; ${neededText(sets)} (${sections}). ${whyMissing(frame, sets, leader)}`;
+  const where = `It is on ${countText(copies, frame)}`;
+  switch (why.reason) {
+    case 'notTold':
+      return `It is committed on ${list(informed)}, but ${notTold}`;
+    case 'inSnapshot':
+      return `The entry committed at ${cell.index} is part of the snapshot of ${informed[0]}. ${notTold}`;
+    case 'replaced':
+      return leader && whyReplaced(where, owner, leader, cell);
+    case 'tooFewCopies':
+      return `${where}; ${neededText(copies)} (§5.3${copies.length > 1 ? ', §6' : ''}). ${whyMissing(why, frame, leader)}`;
+    case 'noLeader':
+      return `${where}, but there is no leader to commit it. ${ifOn(rulesOffIn(frame), ['own-term-commit'], 'A new leader that has this entry commits it together with the first entry of its own term (§5.4.2).')}`;
+    case 'earlierTerm':
+      return `${where}, but it is of term ${cell.term} and the leader is in term ${leader?.term}. A leader counts copies only for entries of its own term. This entry is committed together with the next one of those (§5.4.2).`;
+    case 'notSynced': {
+      const counts = synced.map(({ counted }) => counted.length).join(' and ');
+      return `${where}, but only ${counts} of them synced it to disk; ${neededText(synced)} (§5.3, Figure 2).`;
+    }
+    case 'notAcknowledged':
+    case 'ready':
+      return leader && whyNotCounted(why, frame, leader, where);
   }
-  if (leader === undefined)
-    return `${where}, but there is no leader to commit it. ${ifOn(off, ['own-term-commit'], 'A new leader that has this entry commits it together with the first entry of its own term (§5.4.2).')}`;
-  if (cell.term < leader.term && !off.has('own-term-commit'))
-    return `${where}, but it is of term ${cell.term} and the leader is in term ${leader.term}. A leader counts copies only for entries of its own term. This entry is committed together with the next one of those (§5.4.2).`;
-  return whyNotCounted(frame, leader, configuration, holders, { index, where });
 }
 
 /** The leader does not have this entry, so its own entry at this index replaces it. */
@@ -81,72 +75,36 @@ function whyReplaced(where: string, owner: ServerFrame, leader: ServerFrame, { i
     : `${where}, but ${name} does not have it. The next entry that ${owner.id} receives at ${index} replaces it (§5.3).`;
 }
 
-/**
- * Why the leader has not committed an entry that a majority has: the copies are not synced, or the leader has not received the
- * acknowledgements. A leader counts its own copy when that is synced.
- */
-function whyNotCounted(
-  frame: Frame,
-  leader: ServerFrame,
-  configuration: ConfigurationFrame,
-  holders: readonly ServerFrame[],
-  { index, where }: { index: number; where: string },
-): string {
+const missingBecause = ({ missing }: Uncommitted, wanted: Obstacle | null): string[] =>
+  missing.filter(({ obstacle }) => obstacle === wanted).map(({ server }) => server);
+
+/** Why the leader has not committed an entry that a majority has synced. */
+function whyNotCounted(why: Uncommitted, frame: Frame, leader: ServerFrame, where: string): string {
   const off = rulesOffIn(frame);
-  const hasSynced = ({ id, syncedIndex, claimedIndex }: ServerFrame) =>
-    off.has(id === leader.id ? 'synced-own-copy' : 'synced-ack') ||
-    Math.max(syncedIndex, claimedIndex ?? 0) >= index;
-  const synced = majorities(
-    configuration,
-    holders.filter(hasSynced).map(({ id }) => id),
-    off,
-  );
-  if (!isMajority(synced)) {
-    const counts = synced.map(({ counted }) => counted.length).join(' and ');
-    return `${where}, but only ${counts} of them synced it to disk; ${neededText(synced)} (§5.3, Figure 2).`;
-  }
   const stored =
     off.has('synced-ack') || off.has('synced-own-copy') || off.has('sync-every')
       ? where
       : `${where}, and enough disks report it as synced`;
   if (leader.paused) return `${stored}, but ${leader.id}, the leader, is paused.`;
   if (waitsForDisk(leader, frame)) return `${stored}, but ${leader.id}, the leader, waits for its disk.`;
-  const acknowledged = leader.progress
-    .filter(({ matchIndex }) => matchIndex >= index)
-    .map(({ server }) => server);
-  if (hasSynced(leader)) acknowledged.push(leader.id);
-  const known = majorities(configuration, acknowledged, off);
-  if (isMajority(known))
+  if (why.reason === 'ready')
     return `${where}, and ${leader.id} knows it. It can commit the entry in its next step.`;
-  const missing = new Set(
-    known.flatMap(({ voters, counted }) => voters.filter((id) => id !== leader.id && !counted.includes(id))),
-  );
-  const unreachable = [...missing].filter((id) => !canReach(frame, id, leader.id));
+  const unreachable = missingBecause(why, 'unreachable');
   const reason =
     unreachable.length > 0
       ? `messages from ${list(unreachable)} do not reach it`
-      : `it has no acknowledgement from ${list([...missing])}`;
+      : `it has no acknowledgement from ${list(missingBecause(why, null))}`;
   return `${stored}, but ${leader.id} does not know this yet: ${reason} (§5.3).`;
 }
 
 /** Why voters that do not have an entry do not receive it now. Voters of a set that has its majority are left out. */
-function whyMissing(frame: Frame, sets: readonly Majority[], leader: ServerFrame | undefined): string {
-  if (leader === undefined) return 'There is no leader to send it.';
-  const lacking = new Set(
-    sets.flatMap(({ voters, counted, needed }) =>
-      counted.length < needed ? voters.filter((id) => !counted.includes(id)) : [],
-    ),
-  );
-  const missing = frame.servers.filter(({ id }) => lacking.has(id));
-  const idsOf = (condition: (server: ServerFrame) => boolean): string[] =>
-    missing.filter(condition).map(({ id }) => id);
-  const needsSnapshot = (id: string) =>
-    leader.progress.find(({ server }) => server === id)?.state === 'snapshot';
-  const isReached = ({ up, id }: ServerFrame) => up && canReach(frame, leader.id, id);
-  const down = idsOf(({ up }) => !up);
-  const cutOff = idsOf((server) => server.up && !isReached(server));
-  const paused = idsOf((server) => isReached(server) && server.paused);
-  const behind = idsOf((server) => isReached(server) && !server.paused && needsSnapshot(server.id));
+function whyMissing(why: Uncommitted, frame: Frame, leader: ServerFrame | null): string {
+  if (leader === null) return 'There is no leader to send it.';
+  const down = missingBecause(why, 'down');
+  const cutOff = missingBecause(why, 'unreachable');
+  const paused = missingBecause(why, 'paused');
+  const behind = missingBecause(why, 'needsSnapshot');
+  const missing = missingBecause(why, null);
   const are = (ids: readonly string[]): string => `${list(ids)} ${ids.length === 1 ? 'is' : 'are'}`;
   const reasons = [
     ...(leader.paused ? [`${leader.id}, the leader, is paused`] : []),
@@ -157,15 +115,8 @@ function whyMissing(frame: Frame, sets: readonly Majority[], leader: ServerFrame
     ...(behind.length > 0 ? [`${list(behind)} must receive a snapshot first`] : []),
   ];
   return reasons.length === 0
-    ? `${list(missing.map(({ id }) => id))} ${missing.length === 1 ? 'has' : 'have'} not received it yet.`
+    ? `${list(missing)} ${missing.length === 1 ? 'has' : 'have'} not received it yet.`
     : `${capitalized(reasons.join(', and '))}.`;
-}
-
-/** Whether the network delivers messages in this direction. */
-function canReach({ groups, cuts }: Frame, from: string, to: string): boolean {
-  if (cuts.some((cut) => cut.from === from && cut.to === to)) return false;
-  const groupOf = (id: string): number => groups?.findIndex((group) => group.includes(id)) ?? -1;
-  return groupOf(from) < 0 || groupOf(to) < 0 || groupOf(from) === groupOf(to);
 }
 
 /** Whether a packet is a reply that refuses a request. */

@@ -175,6 +175,9 @@ condition?: string | null, } | { "type": "end" } | { "type": "wait",
  * commands. A script has none. */
 us: number, };
 
+/** On what grounds a leader has committed an entry. */
+export type CommitReason = "majority" | "laterEntry" | "earlierTermCounted" | "tooFewCopies";
+
 /** The servers of a cluster. Each list is sorted by id. */
 export type Configuration = {
 /** The servers whose majority decides. */
@@ -233,6 +236,15 @@ export type Entry = {
 term: Term,
 /** The content of the entry. */
 payload: Payload, };
+
+/** The servers whose logs have an entry. */
+export type EntryCopies = {
+/** All of them. */
+holders: Array<string>,
+/** Those that have synced it. */
+onDisk: Array<string>,
+/** Those that know that it is committed. */
+informed: Array<string>, };
 
 /** The position of an entry in a server's log. */
 export type EntryFrame = {
@@ -484,6 +496,8 @@ lost: Array<LostFrame>,
 groups: Array<Array<string>> | null,
 /** The links that are cut in one direction. */
 cuts: Array<CutFrame>,
+/** What each server and client reaches. */
+reach: Array<Reach>,
 /** The scenario's plans for messages that are yet to be sent, as commands: `drop AppendEntries S1->S2`. */
 plans: Array<string>,
 /** The properties violated up to the playhead. */
@@ -644,6 +658,15 @@ lostUs: number,
 /** Whether it was lost at the receiver. Otherwise it was lost on the way. */
 onArrival: boolean, };
 
+/** A count among one set of voters. */
+export type Majority = {
+/** All voters of the set. */
+voters: Array<string>,
+/** Those that agree, hold an entry or can be reached. */
+counted: Array<string>,
+/** How many are enough. */
+needed: number, };
+
 /** The kinds of marks. */
 export type MarkKind = "timeout" | "elected" | "steppedDown" | "truncated" | "crashed" | "poweredOff" | "restarted" | "paused" | "resumed" | "clockJumped" | "disk" | "configuration" | "cut" | "healed" | "setting" | "said" | "violation" | "decided" | "blocked";
 
@@ -695,6 +718,13 @@ value?: string, };
 
 /** A message on the network, numbered from 0 in the order of sending. A duplicate has its own id. */
 export type MessageId = number;
+
+/** A voter whose copy the leader cannot count yet. */
+export type MissingCopy = {
+/** The voter. */
+server: string,
+/** `null` if it is only a matter of time. */
+obstacle: Obstacle | null, };
 
 /** The id of a server. `NodeId(1)` is shown as `S1`. */
 export type NodeId = number;
@@ -751,6 +781,9 @@ to: NodeId, } | { "type": "Ignored",
 from: NodeId,
 /** The reason. */
 because: IgnoredBecause, };
+
+/** What keeps an entry from a voter, or its acknowledgement from the leader. */
+export type Obstacle = "down" | "unreachable" | "paused" | "needsSnapshot";
 
 /** An operation of a client. */
 export type OpFrame = {
@@ -953,6 +986,17 @@ bytesPerEntry: number | null, };
 /** How long a disk or link sometimes takes, and in which share of the cases. */
 export type RareTime = { minUs: number, maxUs: number, ppm: number, };
 
+/** What some servers and clients reach. If the network is whole, there is one for all of them. */
+export type Reach = {
+/** The servers and clients that this is about. Empty in the first of a list, which is about all that no other one names. */
+from: Array<string>,
+/** The servers that they cannot talk to, because these do not run or the network is in the way. */
+unreachable: Array<string>,
+/** Whether the other servers are enough to elect a leader. */
+canElect: boolean,
+/** Whether they are enough to commit an entry. */
+canCommit: boolean, };
+
 /** The caller's id for a read, which is returned with the answer. Ids must be unique for a server, even across crashes, because an
  * answer may arrive late. */
 export type ReadId = number;
@@ -1138,6 +1182,19 @@ state: Array<PairFrame>,
 log: Array<LogCell>,
 /** The state of two-phase commit; `null` in Raft. */
 twoPhase: TwoPhaseFrame | null, };
+
+/** A server's part in elections. It is much cheaper than a whole frame. */
+export type ServerRole = {
+/** `S1`… */
+name: string,
+/** Whether its process exists. */
+isUp: boolean,
+/** A server that is down is a follower. */
+role: Role,
+/** `currentTerm`. */
+term: Term,
+/** The servers whose votes it has counted in this term. */
+votes: Array<string>, };
 
 /** The value of a setting, or whether a rule is on. */
 export type Setting = {
@@ -1339,6 +1396,24 @@ because: TwoPhaseRefusal, } | { "type": "TimeIsUp" } | { "type": "Presumed" };
 export type TwoPhaseRefusal = { "type": "Locked",
 /** That transaction. */
 by: TransactionId, } | { "type": "Over" };
+
+/** Why a server does not know that one of its entries is committed. */
+export type Uncommitted = {
+/** The first condition that fails. */
+reason: UncommittedReason,
+/** The leader with the highest term. */
+leader: string | null,
+/** The voters that have the entry. */
+copies: Array<Majority>,
+/** The voters that have synced it, or that need not because a rule is off. */
+synced: Array<Majority>,
+/** The servers that know more, for `notTold` and `inSnapshot`. */
+informed: Array<string>,
+/** The voters that the leader waits for, for `tooFewCopies` and `notAcknowledged`. */
+missing: Array<MissingCopy>, };
+
+/** The conditions for a commit that can fail, in the order in which they are checked. */
+export type UncommittedReason = "notTold" | "inSnapshot" | "replaced" | "tooFewCopies" | "noLeader" | "earlierTerm" | "notSynced" | "notAcknowledged" | "ready";
 
 /** The value of any setting: a number, a word such as `on` or `never`, or a range of times. */
 export type Value = number | string | TimeRange;

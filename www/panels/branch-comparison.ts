@@ -5,6 +5,7 @@ import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
 import type { Ui } from '../diagrams/types.ts';
 import { list, time } from '../explain/format.ts';
 import { operationResult } from '../explain/operation-result.ts';
+import { leaderOf } from '../explain/quorum.ts';
 import { withSpaces } from '../explain/violations.ts';
 import type {
   BranchComparison,
@@ -66,10 +67,6 @@ function smallCluster(frame: Frame, caption: string, { ui }: ViewModel, { page }
   };
   return html`<figure><figcaption>${caption}</figcaption><div inert>${clusterDiagram({ ...frame, clients: [] }, still, () => {})}</div></figure>`;
 }
-
-/** The leader with the highest term. */
-const leaderOf = ({ servers }: Frame): ServerFrame | undefined =>
-  servers.filter(({ up, role }) => up && role === 'leader').sort((a, b) => b.term - a.term)[0];
 
 /** The state machine of the server that has applied the most entries. */
 const appliedState = ({ servers }: Frame): ReadonlyMap<string, string> => {

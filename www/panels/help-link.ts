@@ -1,8 +1,7 @@
 // A link to the causes and remedies, while something keeps the cluster from having a leader that lasts, or clients from getting answers.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { leaderOf } from '../explain/quorum.ts';
-import { hasMajority } from '../explain/reach.ts';
+import { hasMajority, leaderOf } from '../explain/quorum.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';

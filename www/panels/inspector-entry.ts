@@ -56,7 +56,7 @@ export function aboutEntry(
     ['held by', `${countText(sets, frame)}; ${neededText(sets)}`],
   ])}
   ${answer('What becomes of it?', whatBecomesOf(cell, entry?.fate ?? null, frame))}
-  ${answer('Why is this not known to be committed?', whyNotCommitted(frame, owner, cell))}
+  ${answer('Why is this not known to be committed?', whyNotCommitted(entry?.uncommitted ?? null, frame, owner, cell))}
   <table class="inspect-table">
     <thead><tr><th scope="col">server</th><th scope="col">entry ${index}</th><th scope="col">committed</th></tr></thead>
     <tbody>${frame.servers.map((s) => {

@@ -1,7 +1,7 @@
 // Says in a few words what is done in a run: “split, write on each side, heal”.
 
 import { identityOf, isWithoutEffect } from '../engine/scenario.ts';
-import { inWords } from '../explain/steps/cluster.ts';
+import { inWords } from '../explain/format.ts';
 import type { Command, Scenario, Setting, TimedCommand } from '../generated/engine.ts';
 import { FAULTS } from '../generated/faults.ts';
 import { SETTINGS } from '../generated/language.ts';

@@ -2,8 +2,9 @@
 
 import type { Engine, Session } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
+import { serverName } from '../explain/format.ts';
 import { headline } from '../explain/harm.ts';
-import { Cluster } from '../explain/steps/cluster.ts';
+import { entriesAt } from '../explain/steps/cluster.ts';
 import { type StepKind, type StoryStep, StoryTeller } from '../explain/steps.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT } from '../explain/violations.ts';
@@ -123,13 +124,10 @@ const TELLS_COMMIT: ReadonlySet<StepKind> = new Set(['committed', 'violation', '
 /** The commits that the story of a run leaves out, because no client asked for these entries. */
 export function untoldCommits(steps: readonly StoryStep[], session: Session): readonly StoryStep[] {
   const told = new Set(steps.filter(({ kind }) => TELLS_COMMIT.has(kind)).map(({ atUs }) => atUs));
-  const cluster = new Cluster();
-  return session.events(0, session.eventCount()).flatMap((traceEvent) => {
-    cluster.apply(traceEvent);
-    const { seq, atUs, event } = traceEvent;
+  return session.events(0, session.eventCount()).flatMap(({ seq, atUs, event }) => {
     if (event.type !== 'Committed' || told.has(atUs)) return [];
-    const { name, log } = cluster.server(event.server);
-    const entry = log[event.through];
+    const name = serverName(event.server);
+    const [entry] = entriesAt(session, seq, event.server, event.through, event.through);
     const text = entry ? `${name} commits ${entry.text} of term ${entry.term}.` : `${name} commits an entry.`;
     return [{ seq, atUs, untilUs: atUs, kind: 'committed' as const, text, aside: null, claims: [] }];
   });

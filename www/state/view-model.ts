@@ -20,6 +20,7 @@ import type {
   Frame,
   Lanes,
   Scenario,
+  Uncommitted,
 } from '../generated/engine.ts';
 import type { EntryFate } from '../generated/outlook.ts';
 import { OPENING } from '../scenario/catalog.ts';
@@ -42,6 +43,7 @@ export interface ViewModel extends EventList {
     readonly frame: Frame;
     readonly commits: ReadonlyMap<string, number>;
     readonly fate: EntryFate | null;
+    readonly uncommitted: Uncommitted | null;
   } | null;
   /** The whole known run, for the timeline. */
   readonly outline: Lanes;
@@ -258,11 +260,15 @@ export class ViewModelBuilder {
     this.#commits = { index, events };
     const from = Math.floor(this.#logFrom);
     const isInFrame = index >= from && index <= from + logCount;
-    const fate = this.session.entryFate(
-      frame.servers.findIndex(({ id }) => id === selection.server) + 1,
-      index,
-    );
-    this.#entry = { frame: isInFrame ? frame : this.session.frame(index, 1), commits: events, fate };
+    const server = frame.servers.findIndex(({ id }) => id === selection.server) + 1;
+    const fate = this.session.entryFate(server, index);
+    const uncommitted = this.session.whyUncommitted(server, index);
+    this.#entry = {
+      frame: isInFrame ? frame : this.session.frame(index, 1),
+      commits: events,
+      fate,
+      uncommitted,
+    };
     return this.#entry;
   }
 

@@ -137,6 +137,7 @@ export const aFrame = (servers: ServerFrame[], given: Partial<Frame> = {}): Fram
   lost: [],
   groups: null,
   cuts: [],
+  reach: [],
   plans: [],
   violations: [],
   linearizable: { verdict: 'yes' },

@@ -4,6 +4,7 @@ use crate::diagnosis::DiagnosisFrame;
 use crate::experiments::{Figures, ReadTable};
 use crate::session::TriedRead;
 use crate::view::ONE_BY_ONE;
+use crate::view::facts::{CommitReason, EntryCopies, ServerRole, Uncommitted};
 use crate::view::frame::{
     BranchComparison, BranchFrame, Frame, Lanes, LinkFrame, ParseErrorFrame, ViolationContext,
 };
@@ -18,6 +19,10 @@ use ts_rs::TypeVisitor;
 fn the_committed_types_are_up_to_date() {
     let mut types = Declarations::default();
     types.visit::<Frame>();
+    types.visit::<ServerRole>();
+    types.visit::<EntryCopies>();
+    types.visit::<CommitReason>();
+    types.visit::<Uncommitted>();
     types.visit::<Lanes>();
     types.visit::<ViolationContext>();
     types.visit::<BranchFrame>();

@@ -5,6 +5,7 @@
 
 mod commands;
 mod experiments;
+mod facts;
 mod javascript;
 mod language;
 mod session;

@@ -22,7 +22,7 @@ export interface Fork { forkUs: number; command: string; isUndo?: boolean; isChi
 /// A simulated run with its history, its branches and a playhead. All times are whole microseconds of simulated time.
 #[wasm_bindgen]
 pub struct Session(
-    raft_lab::session::Session,
+    pub(crate) raft_lab::session::Session,
     /// The figures that were asked for last.
     FiguresAtPlayhead,
     /// The scenario that was asked for last, as text and as an object.
@@ -253,6 +253,12 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "Lanes")]
     pub fn lanes(&self, from_us: f64, to_us: f64) -> JsValue {
         to_object(&self.0.lanes(time(from_us), time(to_us)))
+    }
+
+    /// Of those lanes, only the marks of violations.
+    #[wasm_bindgen(js_name = violationMarks, unchecked_return_type = "Lanes['marks']")]
+    pub fn violation_marks(&self, from_us: f64, to_us: f64) -> JsValue {
+        to_object(&self.0.violation_marks(time(from_us), time(to_us)))
     }
 
     /// Roles and marks of the whole known history, without other details.

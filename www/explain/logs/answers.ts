@@ -1,8 +1,7 @@
 // Says who can win the next election and what becomes of an entry, each with its reason.
 
 import type { Candidacy, Cell, EntryOutlook, Fate, Outlook, Reign } from '../../generated/outlook.ts';
-import { capitalized, entries, list } from '../format.ts';
-import { inWords } from '../steps/cluster.ts';
+import { capitalized, entries, inWords, list } from '../format.ts';
 import {
   type AskedLogs,
   entryName,

@@ -1,8 +1,7 @@
 // Says how logs can arise, term by term, or which rule they break.
 
 import type { BrokenLogRule, Cell, Origin, Reign } from '../../generated/outlook.ts';
-import { capitalized, entries, list } from '../format.ts';
-import { inWords } from '../steps/cluster.ts';
+import { capitalized, entries, inWords, list } from '../format.ts';
 import { type AskedLogs, entryName, highestTerm, servers, shownIndex, termAt, type Words } from './table.ts';
 
 const NOWHERE: Cell = { server: 0, index: 0 };

@@ -1,12 +1,13 @@
 // Tells elections: timeouts, requests for votes, votes, and how leaders begin and end. The first election is told in more detail.
 // Elections that go on and on are told once, with their cause.
 
-import type { Body, Event, Note, Refusal, TraceEvent } from '../../generated/engine.ts';
+import type { Body, Event, Note, ServerRole, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, hasRole, mentions, type Statement } from '../claims.ts';
-import { capitalized, duration, list, serverName, verb } from '../format.ts';
+import { capitalized, duration, inWords, list, serverName, verb } from '../format.ts';
+import { isMajority, shareOf } from '../quorum.ts';
+import { type BriefRefusal, briefRefusal, sharedRefusal } from '../refusals.ts';
 import { rulesOffAt } from '../rules-off.ts';
 import { badTiming } from '../timing.ts';
-import { type FollowedServer, inWords } from './cluster.ts';
 import type { Narration } from './narration.ts';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
@@ -27,18 +28,17 @@ interface Election {
 export class Elections {
   readonly #story: Narration;
   #election: Election | null = null;
-  /** Whether there has been a leader before. */
-  #hadLeader: boolean;
   /** How many elections have failed in a row since the latest change from outside. */
   #failures = 0;
   /** How many such changes there had been when the last election began. */
   #changes = -1;
   /** When the only leader stopped, if nobody has led since. */
   #stoppedUs: number | null = null;
+  /** The latest reason of each voter to refuse each candidate. */
+  readonly #refusals = new Map<string, BriefRefusal>();
 
   constructor(story: Narration) {
     this.#story = story;
-    this.#hadLeader = story.cluster.servers.some(({ log }) => log.length > 1);
   }
 
   /** Whether the story has said that elections go on and on. */
@@ -50,16 +50,14 @@ export class Elections {
 
   /** Whether the requests for votes and the votes of this candidate are steps of their own. */
   #isInDetail(candidate: number, traceEvent: TraceEvent): boolean {
-    return !this.#hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
+    return !this.#story.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
   }
 
   /** Whether a server reaches too few others to win an election. */
   #isHopeless(id: number, traceEvent: TraceEvent): boolean {
     const { cluster, lookup } = this.#story;
-    const reached = cluster.reachedBy(serverName(id)).map(({ name }) => name);
-    return (
-      cluster.server(id).isUp && !cluster.canDecide(reached) && rulesOffAt(traceEvent, lookup).size === 0
-    );
+    const { name, isUp } = cluster.server(id);
+    return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
   }
 
   read(traceEvent: TraceEvent): void {
@@ -75,7 +73,7 @@ export class Elections {
     } else if (event.type === 'Crashed' || event.type === 'PoweredOff') {
       const { cluster } = this.#story;
       const isLed = cluster.servers.some(({ isUp, role }) => isUp && role === 'leader');
-      if (!isLed && cluster.server(event.server).role === 'leader') this.#stoppedUs ??= traceEvent.atUs;
+      if (!isLed && cluster.previous?.role === 'leader') this.#stoppedUs ??= traceEvent.atUs;
     } else if (event.type === 'Noted' && !this.#story.isRestless) this.#note(traceEvent, event);
   }
 
@@ -104,7 +102,7 @@ export class Elections {
     if (note.type !== 'Became') return;
     if (note.role === 'leader') this.#won(traceEvent, server);
     else if (note.role === 'follower') {
-      if (server.lastRole === 'leader')
+      if (this.#story.cluster.previous?.role === 'leader')
         stepsDown(`${name} learns of term ${term} and steps down.`, ...hasRole([name], 'follower', term));
     } else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
     else if (note.role === 'candidate') this.#stood(traceEvent, server);
@@ -122,19 +120,19 @@ export class Elections {
   }
 
   /** Tells once for each side that its candidates are too few. */
-  #cannotWin(traceEvent: TraceEvent, { name, role }: FollowedServer): void {
+  #cannotWin(traceEvent: TraceEvent, { name, role }: ServerRole): void {
     const { cluster, changes } = this.#story;
     const reached = cluster.reachedBy(name).map((one) => one.name);
     const say = (): Statement => ({
       text: `${name} wants to lead, but cannot win.`,
-      aside: `It reaches only ${cluster.share(reached)} servers.`,
+      aside: `It reaches only ${shareOf(cluster.count(reached, name))} servers.`,
       claims: [...hasRole([name], role), mentions(...reached)],
     });
     this.#story.tell(traceEvent, 'stalemate', [name], say, { once: `${reached} cannot win ${changes}` });
   }
 
   /** A server has become a candidate. */
-  #stood(traceEvent: TraceEvent, { name, term }: FollowedServer): void {
+  #stood(traceEvent: TraceEvent, { name, term }: ServerRole): void {
     const story = this.#story;
     const last = this.#election;
     const isOpen = last !== null && !last.isWon;
@@ -165,7 +163,7 @@ export class Elections {
       if (isOpen && isNext)
         return { text: `Nobody has won term ${last.term}, so ${name} starts an election in term ${term}.` };
       if (isOpen && term === last.term) return { text: `${name} is a candidate in term ${term} too.` };
-      if (this.#hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
+      if (this.#story.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
       return { text: `${name} times out first and becomes a candidate in term ${term}.` };
     };
     story.tell(
@@ -195,15 +193,16 @@ export class Elections {
     const { name, term, role } = cluster.server(from);
     // A slow disk can delay the requests until the server has given up.
     if (role !== 'candidate' || !this.#isInDetail(from, traceEvent)) return;
-    const { voters } = cluster.configuration;
-    const majority = capitalized(inWords(Math.floor(voters.length / 2) + 1));
+    if (!this.#story.isNew(`${name} asks in ${term}`)) return;
+    const [set] = cluster.count([], name);
     const say = (names: readonly string[]): Statement => ({
       text: `${list(names)} ${verb(names, 'votes for itself and asks', 'vote for themselves and ask')} the others.`,
-      aside: `${majority} of ${inWords(voters.length)} are a majority.`,
+      aside: set
+        ? `${capitalized(inWords(set.needed))} of ${inWords(set.voters.length)} are a majority.`
+        : null,
       claims: [...hasRole(names, 'candidate'), { type: 'sends', names }],
     });
-    if (this.#story.isNew(`${name} asks in ${term}`))
-      this.#story.tell(traceEvent, 'votesRequested', [name], say, { topic: 'votesRequested' });
+    this.#story.tell(traceEvent, 'votesRequested', [name], say, { topic: 'votesRequested' });
   }
 
   /** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
@@ -225,28 +224,32 @@ export class Elections {
 
   #refused(
     traceEvent: TraceEvent,
-    { name, term }: FollowedServer,
+    { name, term }: ServerRole,
     { candidate, because }: NoteOf<'VoteRefused'>,
   ): void {
     const asks = serverName(candidate);
-    const reason = whyRefused(because, term, asks);
+    const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#story.lookup), asks, term);
     if (reason === null) return;
+    this.#refusals.set(`${name} ${asks}`, reason);
     this.#story.tell(
       traceEvent,
       'refused',
       [name],
       (names) => ({
         text: `${list(names)} ${verb(names, 'refuses', 'refuse')} to vote for ${asks}.`,
-        aside: reason(names),
+        aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
         claims: [mentions(...names, asks)],
       }),
       // A missing entry decides an election. The other reasons are the same each time.
-      { topic: `refused ${asks}`, once: because.type === 'LogBehind' ? `${asks} ${term}` : because.type },
+      {
+        topic: `refused ${asks}`,
+        once: because.type === 'LogBehind' ? `${asks} ${term}` : because.type,
+      },
     );
   }
 
   /** Tells that a vote comes too late. */
-  #ignored(traceEvent: TraceEvent, { name }: FollowedServer): void {
+  #ignored(traceEvent: TraceEvent, { name }: ServerRole): void {
     const packet = this.#story.packetOf(traceEvent);
     if (packet?.type !== 'Raft' || packet.message.body.type !== 'RequestVoteReply') return;
     const { from, term, body } = packet.message;
@@ -256,18 +259,18 @@ export class Elections {
     this.#story.tell(traceEvent, 'refused', [name], () => ({ text, claims }), { once: 'old vote' });
   }
 
-  #won(traceEvent: TraceEvent, { name, term, votes }: FollowedServer): void {
+  #won(traceEvent: TraceEvent, { name, term, votes }: ServerRole): void {
     const { cluster } = this.#story;
-    this.#hadLeader = true;
+    this.#story.hadLeader = true;
     this.#failures = 0;
     if (this.#election?.term === term) this.#election.isWon = true;
     const gapUs = this.#stoppedUs === null ? null : traceEvent.atUs - this.#stoppedUs;
     this.#stoppedUs = null;
-    const counted = [...votes];
+    const sets = cluster.count(votes, name);
     const old = cluster.servers
       .filter((other) => other.isUp && other.role === 'leader' && other.name !== name)
       .map((other) => other.name);
-    const aside = !cluster.isMajority(counted)
+    const aside = !isMajority(sets)
       ? 'No majority: a rule is off.'
       : old.length > 0
         ? `${list(old)} still ${verb(old, 'believes that it leads', 'believe that they lead')}.`
@@ -275,37 +278,16 @@ export class Elections {
           ? null
           : `Nobody led for ${duration(Math.round(gapUs / 1000) * 1000)}.`;
     this.#story.tell(traceEvent, 'elected', [name], () => ({
-      text: `${name} wins term ${term} with ${cluster.share(counted)} votes.`,
+      text: `${name} wins term ${term} with ${shareOf(sets)} votes.`,
       aside,
       claims: [
         ...hasRole([name], 'leader', term),
-        { type: 'votes', names: [name], count: counted.length },
+        { type: 'votes', names: [name], count: votes.length },
         ...hasRole(old, 'leader'),
-        mentions(...counted),
+        mentions(...votes),
       ],
     }));
   }
 }
 
 const isAboutVotes = ({ type }: Body): boolean => type === 'RequestVote' || type === 'RequestVoteReply';
-
-/** Why one or more servers refuse a vote, in a few words; `null` if that is not worth a step. */
-function whyRefused(
-  because: Refusal,
-  term: number,
-  candidate: string,
-): ((names: readonly string[]) => string) | null {
-  switch (because.type) {
-    case 'AlreadyVoted':
-      return (names) => `${verb(names, 'It has', 'They have')} already voted in term ${term}.`;
-    case 'LogBehind':
-      return (names) => `${candidate}’s log lacks entries that ${verb(names, 'it has', 'they have')}.`;
-    case 'HearsLeader':
-      return (names) =>
-        because.leader === null
-          ? 'There may still be a leader.'
-          : `${verb(names, 'It hears', 'They hear')} from a leader.`;
-    default:
-      return null;
-  }
-}

@@ -1,6 +1,6 @@
 // Tells what happens to the network, what is changed from outside, and how the servers repair their logs afterwards.
 
-import type { Event, Note, TraceEvent, Write } from '../../generated/engine.ts';
+import type { Event, Note, ServerRole, TraceEvent, Write } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement } from '../claims.ts';
 import { entries, list, serverName, verb } from '../format.ts';
 import {
@@ -10,7 +10,8 @@ import {
   interventionText,
   orderNoteText,
 } from '../interventions.ts';
-import { entriesOf, type FollowedServer, type Groups } from './cluster.ts';
+import { appendRefusal } from '../refusals.ts';
+import type { Groups } from './cluster.ts';
 import type { Narration, Say } from './narration.ts';
 import { SettingChanges } from './settings.ts';
 
@@ -108,13 +109,7 @@ export class Incidents {
       this.#describe(traceEvent, event);
       return;
     }
-    // As in the picture, a side counts the running servers that it reaches.
-    const grouped = cluster.groups.flat();
-    const reached = (side: readonly string[]) =>
-      cluster.servers
-        .filter(({ name, isUp }) => isUp && (side.includes(name) || !grouped.includes(name)))
-        .map(({ name }) => name);
-    const deciding = sides.filter((side) => cluster.canDecide(reached(side)));
+    const deciding = sides.filter((side) => side.some((name) => cluster.sideOf(name).canElect));
     const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === 'leader');
     const isInMinority =
       leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side));
@@ -162,7 +157,7 @@ export class Incidents {
     this.#delivery(traceEvent, event, once);
   }
 
-  #note(traceEvent: TraceEvent, server: FollowedServer, note: Note): void {
+  #note(traceEvent: TraceEvent, server: ServerRole, note: Note): void {
     if (this.#story.isRestless) return;
     switch (note.type) {
       case 'Truncated':
@@ -186,7 +181,7 @@ export class Incidents {
   }
 
   /** Tells when a server receives entries that were committed without it. */
-  #caughtUp(traceEvent: TraceEvent, { name, term }: FollowedServer, { append }: Write): void {
+  #caughtUp(traceEvent: TraceEvent, { name, term }: ServerRole, { append }: Write): void {
     if (!append || append.entries.length === 0 || this.#story.isRestless) return;
     const packet = this.#story.packetOf(traceEvent);
     const body = packet?.type === 'Raft' ? packet.message.body : null;
@@ -201,14 +196,13 @@ export class Incidents {
     });
   }
 
-  #truncated(traceEvent: TraceEvent, server: FollowedServer, { from, through }: NoteOf<'Truncated'>): void {
+  #truncated(traceEvent: TraceEvent, server: ServerRole, { from, through }: NoteOf<'Truncated'>): void {
     const { cluster } = this.#story;
-    const removed = entriesOf(server, from, through);
+    const { removed } = cluster;
     const isNamed = through - from < 2 && removed.length > through - from;
     const texts = removed.map(({ text }) => text);
     const what = isNamed ? list(texts) : entries(from, through);
-    const isHarmless =
-      removed.length > 0 && removed.every(({ index, term }) => cluster.wasNeverCommitted(index, term));
+    const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
     const packet = this.#story.packetOf(traceEvent);
     const leader = packet?.type === 'Raft' ? [serverName(packet.message.from)] : [];
     const claim = (names: readonly string[]): Claim => ({ type: 'removed', names, entries: removed });
@@ -221,15 +215,11 @@ export class Incidents {
     this.#tell(traceEvent, [server.name], say, `removed ${from} ${removed.map(({ term }) => term)}`);
   }
 
-  #refused(
-    traceEvent: TraceEvent,
-    { name }: FollowedServer,
-    { leader, because }: NoteOf<'AppendRefused'>,
-  ): void {
+  #refused(traceEvent: TraceEvent, { name }: ServerRole, { leader, because }: NoteOf<'AppendRefused'>): void {
     const sender = this.#story.cluster.server(leader);
     const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
     if (because.type === 'StaleTerm') {
-      const text = `${name} refuses a message from ${sender.name}, because it is from term ${because.theirs}.`;
+      const text = `${name} refuses a message from ${sender.name}, because ${appendRefusal(because)}.`;
       const claims = [mentions(name, sender.name)];
       this.#tell(
         traceEvent,
@@ -241,11 +231,9 @@ export class Incidents {
       return;
     }
     if (because.type !== 'LogTooShort' && because.type !== 'TermMismatch') return;
-    const entry = `entry ${because.prevLogIndex}`;
-    const why = because.type === 'LogTooShort' ? `it lacks ${entry}` : `its ${entry} is different`;
     const index = because.prevLogIndex;
     const say = (): Statement => ({
-      text: `${name} refuses ${sender.name}’s message: ${why}.`,
+      text: `${name} refuses ${sender.name}’s message: ${appendRefusal(because)}.`,
       aside: `${sender.name} continues from an earlier entry.`,
       claims: [
         because.type === 'LogTooShort'
@@ -259,7 +247,7 @@ export class Incidents {
 
   #reconfigured(
     traceEvent: TraceEvent,
-    { name }: FollowedServer,
+    { name }: ServerRole,
     { index, configuration }: NoteOf<'ConfigurationChanged'>,
   ): void {
     const { voters, outgoing, learners } = configuration;

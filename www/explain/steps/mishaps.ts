@@ -1,8 +1,9 @@
 // Tells what befalls servers: they crash, pause, lose their disks, and come back.
 
-import type { Event, TraceEvent } from '../../generated/engine.ts';
+import type { Event, ServerRole, TraceEvent } from '../../generated/engine.ts';
 import { mentions } from '../claims.ts';
 import { capitalized, list, serverName, verb } from '../format.ts';
+import { isMajority, shareOf } from '../quorum.ts';
 import type { Narration, Say } from './narration.ts';
 
 type Words = readonly [afterOneName: string, afterSeveral: string, isThen?: 'up' | 'down' | 'paused'];
@@ -24,6 +25,8 @@ type Mishap = keyof typeof MISHAPS;
 
 export class Mishaps {
   readonly #story: Narration;
+  /** The servers that were leaders when they stopped, as they were then. */
+  readonly #stoppedLeaders = new Map<number, ServerRole>();
 
   constructor(story: Narration) {
     this.#story = story;
@@ -31,14 +34,17 @@ export class Mishaps {
 
   read(traceEvent: TraceEvent): void {
     const { event } = traceEvent;
+    const { previous } = this.#story.cluster;
     switch (event.type) {
       case 'Crashed':
       case 'PoweredOff':
+        if (previous?.role === 'leader') this.#stoppedLeaders.set(event.server, previous);
         // A server that restarts in the same moment is told by what happens to it in between.
         if (![...this.#story.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
         break;
       case 'Restarted':
       case 'Paused': // with a cause, its machine froze
+        this.#stoppedLeaders.delete(event.server);
         if (traceEvent.cause === null) this.#befalls(traceEvent, event);
         break;
       case 'Frozen':
@@ -71,16 +77,19 @@ export class Mishaps {
   #afterLossOf(names: readonly string[], left: readonly string[]): string | null {
     const { cluster, script } = this.#story;
     if (left.length === 0 || !cluster.isRaft) return null;
-    const are = `${cluster.share(left)} ${verb(left, 'is', 'are')} left`;
+    const sets = cluster.count(left);
+    const are = `${shareOf(sets)} ${verb(left, 'is', 'are')} left`;
     // During a change of members, the servers may count differently. Then no single share explains the outcome.
-    const [isMajority, canDecide] = [cluster.isMajority(left), cluster.canDecide(left)];
-    if (!isMajority && !canDecide) return `Only ${are}: no majority.`;
-    const newest = Math.max(...cluster.servers.map(({ role, term }) => (role === 'leader' ? term : 0)));
-    const leader = cluster.servers.find(
-      ({ name, role, term }) => names.includes(name) && role === 'leader' && term === newest,
-    );
+    const [areEnough, canElect] = [isMajority(sets), cluster.canElect(left)];
+    if (!areEnough && !canElect) return `Only ${are}: no majority.`;
+    const leaders = [
+      ...this.#stoppedLeaders.values(),
+      ...cluster.servers.filter(({ role }) => role === 'leader'),
+    ];
+    const newest = Math.max(...leaders.map(({ term }) => term));
+    const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
     const led = leader && `${verb(names, 'It', leader.name)} was the leader.`;
-    const isNews = isMajority && canDecide && script.isOpen && cluster.groups.length === 0;
+    const isNews = areEnough && canElect && script.isOpen && cluster.groups.length === 0;
     return [led, isNews && `${capitalized(are)}: still a majority.`].filter(Boolean).join(' ') || null;
   }
 }

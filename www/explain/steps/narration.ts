@@ -1,6 +1,7 @@
 // Collects the steps of a run. Events of one kind that happen at nearly the same time become one step.
 
 import { type EventLookup, packetOf } from '../../engine/causes.ts';
+import type { Session } from '../../engine/engine.ts';
 import type { Event, Packet, Setting, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement, subjectsOf } from '../claims.ts';
 import { Cluster } from './cluster.ts';
@@ -116,7 +117,7 @@ type Draft = { -readonly [key in keyof StoryStep]: StoryStep[key] } & {
 };
 
 export class Narration {
-  readonly cluster = new Cluster();
+  readonly cluster: Cluster;
   readonly loads: Loads;
   readonly script: Script;
   readonly lookup: EventLookup;
@@ -132,12 +133,15 @@ export class Narration {
   changes = 0;
   /** Whether the story has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
   isRestless = false;
+  /** Whether there has been a leader before. */
+  hadLeader = false;
   readonly #told = new Set<string>();
   /** The messages in flight that a step is about. */
   readonly #inFlight = new Map<number, { sentUs: number; arrivesUs: number }>();
 
-  constructor(lookup: EventLookup, changedSetting: (seq: number) => Setting | null) {
-    this.changedSetting = changedSetting;
+  constructor(lookup: EventLookup, session: Session) {
+    this.cluster = new Cluster(session);
+    this.changedSetting = (seq) => session.changedSetting(seq);
     this.lookup = lookup;
     this.loads = new Loads(lookup.scenario());
     this.script = new Script(lookup.scenario());
@@ -199,6 +203,11 @@ export class Narration {
     const isNew = !this.#told.has(what);
     this.#told.add(what);
     return isNew;
+  }
+
+  /** Whether `isNew` has been asked for this. */
+  hasTold(what: string): boolean {
+    return this.#told.has(what);
   }
 
   /** Records that a step is about this message, so that the reader should see it travel. */

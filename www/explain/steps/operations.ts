@@ -3,10 +3,11 @@
 
 import type { Event, Operation, Outcome, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement } from '../claims.ts';
-import { clientName, list, serverName, verb } from '../format.ts';
+import { committedSentence } from '../commit-reasons.ts';
+import { clientName, inWords, list, serverName, verb } from '../format.ts';
 import { isRead, operationLabel, writtenValue } from '../operation.ts';
+import { isMajority, shareOf } from '../quorum.ts';
 import { type StaleCause, staleCause, staleSentence } from '../stale-answer.ts';
-import { inWords } from './cluster.ts';
 import type { Narration } from './narration.ts';
 
 type Of<T extends Event['type']> = Extract<Event, { type: T }>;
@@ -76,7 +77,7 @@ export class Operations {
     if (event.type === 'Invoked') this.#invoked(traceEvent, event);
     else if (event.type === 'Queued') this.#queued(traceEvent, event);
     else if (event.type === 'Sent') this.#sent(traceEvent, event);
-    else if (event.type === 'Written') this.#appended(traceEvent, event.server);
+    else if (event.type === 'Written') this.#appended(traceEvent, event);
     else if (event.type === 'Synced') this.#synced(traceEvent);
     else if (event.type === 'Committed') this.#committed(traceEvent, event);
     else if (event.type === 'Returned') this.#returned(traceEvent, event);
@@ -218,13 +219,14 @@ export class Operations {
   }
 
   /** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
-  #appended(traceEvent: TraceEvent, id: number): void {
+  #appended(traceEvent: TraceEvent, { server: id, write: { append } }: Of<'Written'>): void {
+    if (append === null) return;
     const leader = this.#story.cluster.server(id);
     const arrived = leader.role === 'leader' ? this.#story.packetOf(traceEvent) : null;
     const packet = arrived?.type === 'Forwarded' ? arrived.packet : arrived;
     const request = packet?.type === 'Request' ? this.#requests.get(packet.op) : undefined;
     if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
-    const index = leader.log.length - 1;
+    const index = append.first + append.entries.length - 1;
     const { atUs } = traceEvent;
     const entry: OpenEntry = { request, leader: id, index, term: leader.term, atUs, isStuck: false };
     this.#open.push(entry);
@@ -240,20 +242,18 @@ export class Operations {
   /** Tells the example when a majority has it on disk. */
   #synced(traceEvent: TraceEvent): void {
     const entry = this.#exampleEntry;
-    if (entry === null || !this.#open.includes(entry)) return;
+    if (entry === null || !this.#open.includes(entry) || this.#story.hasTold('written')) return;
     const { cluster } = this.#story;
-    const { index, term, request } = entry;
+    const { index, request } = entry;
     const leader = serverName(entry.leader);
-    const others = cluster.holders(index, term, false).filter((name) => name !== leader);
-    const isStored = cluster.isMajority(cluster.holders(index, term, true));
+    const { holders, onDisk } = cluster.copies(entry);
+    const others = holders.filter((name) => name !== leader);
+    const isStored = isMajority(cluster.count(onDisk));
     if (others.length === 0 || !isStored || !this.#story.isNew('written')) return;
     this.#story.tell(traceEvent, 'written', others, () => ({
       text: `${list(others)} ${verb(others, 'has', 'have')} ${operationLabel(request.operation)} too.`,
       aside: `${leader} waits until a majority has answered.`,
-      claims: [
-        { type: 'entry', names: cluster.holders(index, term, false), index, is: 'present' },
-        mentions(leader),
-      ],
+      claims: [{ type: 'entry', names: holders, index, is: 'present' }, mentions(leader)],
     }));
   }
 
@@ -261,53 +261,53 @@ export class Operations {
     const { cluster } = this.#story;
     const server = cluster.server(id);
     if (server.role !== 'leader') {
-      this.#learned(traceEvent);
+      this.#learned(traceEvent, id, through);
       return;
     }
-    const done = this.#open.filter(({ index, term }) => index <= through && server.log[index]?.term === term);
+    const done = this.#open.filter(
+      (entry) => entry.index <= through && cluster.whyCommitted(id, entry) !== null,
+    );
     const last = done.at(-1);
     if (last === undefined) return;
     // A request that was sent twice can have two entries. The second one changes nothing.
     const requests = new Set(done.map(({ request }) => request));
     for (const request of requests) request.isCommitted = true;
     this.#open = this.#open.filter(({ request }) => !requests.has(request));
-    const holders = cluster.holders(last.index, last.term, true);
     const names = done.map(({ request }) => operationLabel(request.operation));
     const answers = [...this.#story.rest(traceEvent)].flatMap((event) =>
       event.type === 'Sent' && event.packet.type === 'Response' ? [clientName(event.packet.to)] : [],
     );
     const claims = done.flatMap(({ index, term }): Claim[] => [
       { type: 'entry', names: [server.name], index, is: 'committed' },
-      { type: 'entry', names: cluster.holders(index, term, false), index, is: 'present' },
+      { type: 'entry', names: cluster.copies({ index, term }).holders, index, is: 'present' },
     ]);
     const before = this.#story.steps.at(-1)?.claims ?? [];
-    const words = (all: readonly string[]): Statement =>
-      cluster.isMajority(holders)
-        ? {
-            text: `${list(all)} ${verb(all, 'is', 'are')} committed: a majority has ${verb(all, 'it', 'them')} on disk.`,
-            aside: answers.length > 0 ? `${server.name} answers ${list(answers)}.` : null,
-          }
-        : {
-            text: `${server.name} commits ${list(all)} with ${cluster.share(holders)} copies on disk.`,
-            aside: cluster.failureOfDisk ?? (cluster.knowsAll ? 'A rule is off.' : null),
-          };
+    // One sentence tells all entries, so an unusual reason of any of them comes first.
+    const reason =
+      done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== 'majority') ??
+      'majority';
+    const copies = cluster.count(cluster.copies(last).onDisk, server.name);
+    let aside = answers.length > 0 ? `${server.name} answers ${list(answers)}.` : null;
+    if (reason === 'earlierTermCounted') aside = 'A rule is off.';
+    if (reason === 'tooFewCopies')
+      aside = cluster.failureOfDisk ?? (cluster.knowsAll ? 'A rule is off.' : null);
     const say = (all: readonly string[]): Statement => ({
-      ...words(all),
+      text: committedSentence(reason, server.name, all, copies),
+      aside,
       claims: [...(all.length > names.length ? before : []), ...claims, mentions(...answers)],
     });
-    this.#story.tell(traceEvent, 'committed', names, say, { topic: 'committed' });
+    this.#story.tell(traceEvent, 'committed', names, say, { topic: `committed ${reason}` });
   }
 
   /** Tells when all servers know that the example is committed. */
-  #learned(traceEvent: TraceEvent): void {
+  #learned(traceEvent: TraceEvent, id: number, through: number): void {
     const entry = this.#exampleEntry;
-    if (entry === null || this.#open.includes(entry)) return;
+    if (entry === null || this.#open.includes(entry) || through < entry.index) return;
+    // Later commits of this server add nothing, unless it has restarted.
+    if (!this.#story.isNew(`${id} has learned ${this.#story.changes}`)) return;
     const { servers } = this.#story.cluster;
-    const know = servers.filter(
-      ({ isUp, commitIndex, log }) =>
-        isUp && commitIndex >= entry.index && log[entry.index]?.term === entry.term,
-    );
-    if (know.length < servers.length) return;
+    const { informed } = this.#story.cluster.copies(entry);
+    if (informed.length < servers.length) return;
     this.#story.tell(
       traceEvent,
       'learned',
@@ -315,7 +315,7 @@ export class Operations {
       () => ({
         text: `All ${inWords(servers.length)} servers know that ${operationLabel(entry.request.operation)} is committed.`,
         aside: 'The leader’s next message told the others.',
-        claims: [{ type: 'entry', names: know.map(({ name }) => name), index: entry.index, is: 'committed' }],
+        claims: [{ type: 'entry', names: informed, index: entry.index, is: 'committed' }],
       }),
       { once: 'learned' },
     );
@@ -328,7 +328,8 @@ export class Operations {
     const { name, isUp, role, term } = cluster.server(entry.leader);
     if (!isUp || role !== 'leader' || term !== entry.term) return;
     const { index } = entry;
-    const holders = cluster.holders(index, entry.term, true);
+    const holders = cluster.copies(entry).onDisk;
+    const sets = cluster.count(holders, name);
     const before = this.#story.steps.at(-1)?.claims ?? [];
     this.#story.tell(
       traceEvent,
@@ -336,9 +337,9 @@ export class Operations {
       [operationLabel(entry.request.operation)],
       (names) => ({
         text: `${name} cannot commit ${list(names)}.`,
-        aside: cluster.isMajority(holders)
+        aside: isMajority(sets)
           ? 'It has not heard from a majority.'
-          : `${verb(names, 'It is', 'They are')} on only ${cluster.share(holders)} disks.`,
+          : `${verb(names, 'It is', 'They are')} on only ${shareOf(sets)} disks.`,
         claims: [
           ...(names.length > 1 ? before : []),
           { type: 'entry', names: [name], index, is: 'open' },

@@ -3,8 +3,7 @@
 import { isLink, leaderWait, type SettingName, type Settings } from '../../engine/settings.ts';
 import type { Setting } from '../../generated/engine.ts';
 import type { Statement } from '../claims.ts';
-import { capitalized, duration, list, verb } from '../format.ts';
-import { inWords } from './cluster.ts';
+import { capitalized, duration, inWords, list, verb } from '../format.ts';
 import type { Say } from './narration.ts';
 
 /** More changes than this are not listed. */

@@ -3,11 +3,11 @@
 import type { Name } from '../../diagrams/types.ts';
 import { type Engine, isRefusal } from '../../engine/engine.ts';
 import { list } from '../../explain/format.ts';
+import { CANDIDATE_CLAUSES } from '../../explain/refusals.ts';
 import {
   type Frame,
   type Note,
   ONE_BY_ONE,
-  type Refusal,
   type ServerFrame,
   type TraceEvent,
 } from '../../generated/engine.ts';
@@ -116,21 +116,10 @@ function wordsFor(note: Note, server: number, order: readonly Name[]): [verb: st
     case 'VoteGranted':
       return note.candidate === server ? null : ['vote', `for ${order[note.candidate - 1]}`];
     case 'VoteRefused':
-      return ['refuse', `to vote for ${order[note.candidate - 1]}${REASONS[note.because.type]}`];
+      return ['refuse', `to vote for ${order[note.candidate - 1]}${CANDIDATE_CLAUSES[note.because.type]}`];
     case 'Truncated':
       return ['replace', 'entries that conflict with the leader’s log (§5.3)'];
     default:
       return null;
   }
 }
-
-const REASONS: Readonly<Record<Refusal['type'], string>> = {
-  LogBehind: ', whose log is less up to date (§5.4.1)',
-  AlreadyVoted: ', because a server has one vote in a term (§5.2)',
-  StaleTerm: ', whose term is over (§5.1)',
-  NoVote: ', because only voters vote (§6)',
-  HearsLeader: ', because a leader has just been heard (§6)',
-  // These refuse entries, not votes.
-  LogTooShort: '',
-  TermMismatch: '',
-};

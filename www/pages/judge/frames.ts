@@ -63,6 +63,7 @@ const EMPTY: Frame = {
   lost: [],
   groups: null,
   cuts: [],
+  reach: [],
   plans: [],
   violations: [],
   linearizable: { verdict: 'unknown' },

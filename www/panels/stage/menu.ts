@@ -12,7 +12,6 @@ import { isDeposed } from '../../explain/quorum.ts';
 import { downReason } from '../../explain/server-down.ts';
 import { whyNotCommitted } from '../../explain/why-not.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import type { EntryFate } from '../../generated/outlook.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
@@ -114,7 +113,7 @@ function menuOf(selection: Selection, { frame, entry }: ViewModel): Menu | null 
       return { title: `Message ${from} → ${to}`, text: text || null, items: messageItems(message) };
     }
     case 'entry':
-      return entryMenu(selection, frame, entry?.fate ?? null);
+      return entryMenu(selection, frame, entry);
     case 'event':
       return null;
   }
@@ -142,18 +141,18 @@ function serverMenu(server: ServerFrame, frame: Frame): Menu {
 function entryMenu(
   { server, index }: { server: Name; index: number },
   frame: Frame,
-  fate: EntryFate | null,
+  entry: ViewModel['entry'],
 ): Menu | null {
   const owner = frame.servers.find(({ id }) => id === server);
   const cell = owner?.log.find((one) => one.index === index);
   if (!owner || !cell) return null;
   return {
     title: `${cell.text} on ${server}`,
-    fate: whatBecomesOf(cell, fate, frame),
+    fate: whatBecomesOf(cell, entry?.fate ?? null, frame),
     text:
       index <= owner.commitIndex
         ? `${server} knows that this entry is committed.`
-        : whyNotCommitted(frame, owner, cell),
+        : whyNotCommitted(entry?.uncommitted ?? null, entry?.frame ?? frame, owner, cell),
     items: [],
   };
 }

@@ -135,7 +135,11 @@ export const RAFT_KINDS: Kinds = {
   'The cluster would have no voters.': always,
   'The cluster already has these members.': always,
   'That learner does not have all committed entries yet (thesis 4.2.1).': areOn('promote-caught-up'),
-  'Its own log is more up to date (§5.4.1).': areOn('up-to-date-vote', 'term-before-index'),
+  'Its own log is more up to date: it ends in a later term (§5.4.1).': areOn(
+    'up-to-date-vote',
+    'term-before-index',
+  ),
+  'Its own log is more up to date: it is longer (§5.4.1).': areOn('up-to-date-vote', 'term-before-index'),
   'It is not a voter in the configuration that it uses (thesis 4.2.1).': always,
   'It heard from a leader recently, or may have done so just before it restarted.': always,
   'No election is needed (thesis 4.2.3, 9.6).': always,

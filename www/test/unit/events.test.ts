@@ -1,8 +1,10 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { EventLookup } from '../../engine/causes.ts';
 import { parseScenario } from '../../engine/engine.ts';
-import { refusal } from '../../explain/event-details.ts';
 import { describeEvent } from '../../explain/events.ts';
+import { refusal } from '../../explain/refusals.ts';
+import { offText } from '../../explain/rule-sentences.ts';
+import { ALL_ON } from '../../explain/rules-off.ts';
 import type { Event, Note, Operation, Packet, Refusal, TraceEvent } from '../../generated/engine.ts';
 import { startEngine } from '../engine.ts';
 
@@ -162,8 +164,10 @@ test.each<Refusal>([
   { type: 'LogTooShort', prevLogIndex: 5, lastIndex: 2 },
   { type: 'TermMismatch', prevLogIndex: 5, theirs: 3, ours: 2 },
 ])('a refusal ($type) has a reason with a section of the paper', (because) => {
-  expect(refusal(because)).toMatch(/§5\.\d/);
-  expect(describeNote({ type: 'VoteRefused', candidate: 1, because }).why).toBe(refusal(because));
+  expect(refusal(because, ALL_ON, offText)).toMatch(/§5\.\d/);
+  expect(describeNote({ type: 'VoteRefused', candidate: 1, because }).why).toBe(
+    refusal(because, ALL_ON, offText),
+  );
 });
 
 test('a message whose sending is not known is described by its number', () => {

@@ -6,11 +6,10 @@ import { censusOf } from '../../diagrams/cluster/islands.ts';
 import { isBlocked } from '../../diagrams/cluster/partition-sides.ts';
 import { editScenario, parseScenario, type Session } from '../../engine/engine.ts';
 import { isSameValue, type SettingName, settingValue } from '../../engine/settings.ts';
-import { duration, list } from '../../explain/format.ts';
+import { duration, inWords, list } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
 import { canDecide, leaderOf } from '../../explain/quorum.ts';
 import { ALL_ON, rulesOffIn } from '../../explain/rules-off.ts';
-import { inWords } from '../../explain/steps/cluster.ts';
 import { type StoryStep, StoryTeller, wordCount } from '../../explain/steps.ts';
 import { summary } from '../../explain/summary.ts';
 import { withSpaces } from '../../explain/violations.ts';
@@ -239,7 +238,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     each((one, entries) => names(entries).every((entry) => isPending(one, entry))),
   ],
   [
-    /^(.+) (?:is|are) committed: a majority has/,
+    /^(.+) (?:is|are) committed: (?:a majority has|an entry of the leader’s own term)/,
     (frame, entries) =>
       names(entries).every((entry) => {
         const holders = frame.servers.filter((one) => isOnDisk(one, entry)).map(({ id }) => id);
@@ -383,7 +382,7 @@ const sidesWithMajority = (frame: Frame): number => majoritySides(frame).length;
 
 /** Reasons and consequences that leave no trace in the state. */
 const PASSING_ASIDES =
-  /lacks entries|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so alike|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
+  /lacks entries|in a later term|more up to date|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so alike|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [

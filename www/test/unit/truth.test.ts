@@ -8,6 +8,7 @@ import { sendingOf } from '../../engine/causes.ts';
 import type { Session } from '../../engine/engine.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { describeEvent } from '../../explain/events.ts';
+import { serverNumber } from '../../explain/format.ts';
 import { summary } from '../../explain/summary.ts';
 import { whyNotCommitted, whyNotDone, whyRefused } from '../../explain/why-not.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
@@ -113,7 +114,8 @@ class Run {
     for (const server of frame.protocol === 'raft' ? frame.servers : [])
       for (const cell of server.log.slice(-ENTRIES)) {
         Object.assign(subject, cell);
-        this.#check(ofEntries, whyNotCommitted(frame, server, cell), null);
+        const why = this.#session.whyUncommitted(serverNumber(server.id), cell.index);
+        this.#check(ofEntries, whyNotCommitted(why, frame, server, cell), null);
       }
   }
 

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { TraceReader } from '../../engine/trace-reader.ts';
+import { serverNumber } from '../../explain/format.ts';
 import { whyNotCommitted, whyNotDone, whyRefused } from '../../explain/why-not.ts';
-import type { Frame } from '../../generated/engine.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
 import { scenarioTexts } from '../scenarios.ts';
 
@@ -16,22 +16,23 @@ const open = (text: string): Session => Session.open(text);
 const preset = (title: RegExp): Session =>
   open(scenarioTexts().find((one) => title.test(one.title))?.text ?? `no ${title}`);
 
-const answerAt = (frame: Frame, server: string, index: number): string | null => {
+const answerAt = (session: Session, server: string, index: number): string | null => {
+  const frame = session.frame(1, 40);
   const owner = frame.servers.find(({ id }) => id === server);
   const cell = owner?.log.find((entry) => entry.index === index);
   if (!owner || !cell) throw new Error(`no entry ${index} of ${server}`);
-  return whyNotCommitted(frame, owner, cell);
+  return whyNotCommitted(session.whyUncommitted(serverNumber(server), index), frame, owner, cell);
 };
 
 test('an entry on a minority names the unreachable servers, and later its replacement', () => {
   const session = preset(/only the majority commits/);
   session.playTo(870_000, 1e6);
-  expect(answerAt(session.frame(1, 20), 'S1', 3)).toBe(
+  expect(answerAt(session, 'S1', 3)).toBe(
     'It is on 2 of 5 servers; 3 are needed (§5.3). S1 cannot reach S3, S4 and S5.',
   );
-  expect(answerAt(session.frame(1, 20), 'S1', 2)).toBeNull();
+  expect(answerAt(session, 'S1', 2)).toBeNull();
   session.playTo(940_000, 1e6);
-  expect(answerAt(session.frame(1, 20), 'S1', 3)).toContain(
+  expect(answerAt(session, 'S1', 3)).toContain(
     'has another entry at 3, of term 2. When S1 receives that entry, it replaces this one',
   );
 });
@@ -43,7 +44,8 @@ test('an entry of an earlier term is not committed by counting copies', () => {
     const frame = session.frame(1, 20);
     for (const server of frame.servers)
       for (const cell of server.log) {
-        const answer = whyNotCommitted(frame, server, cell);
+        const why = session.whyUncommitted(serverNumber(server.id), cell.index);
+        const answer = whyNotCommitted(why, frame, server, cell);
         if (answer) answers.add(answer);
       }
   }
@@ -57,7 +59,7 @@ test('an entry of an earlier term is not committed by counting copies', () => {
 const reasonFor = (script: string, ms: number, server: string, index: number): string | null => {
   const session = open(`raft 1\n${script.replace('@', 'set latency 10ms\n@0ms timeout S1\n@')}@20s end\n`);
   session.playTo(ms * 1000, 1e6);
-  return answerAt(session.frame(1, 40), server, index);
+  return answerAt(session, server, index);
 };
 
 test('only voters count: spare servers and learners do not', () => {

@@ -5,6 +5,7 @@ mod branches;
 mod captions;
 mod checkpoints;
 mod commands;
+mod cursor;
 mod history;
 mod initial_settings;
 mod simulation;
@@ -17,6 +18,7 @@ pub use tried_read::{ReadMessage, TriedRead};
 
 use branch::{Branch, BranchHistory};
 use commands::UserCommand;
+use cursor::FactsCursor;
 use history::History;
 use raft_core::{Duration, Role};
 use raft_scenario::{ParseError, Scenario};
@@ -48,6 +50,8 @@ pub struct Session {
     /// The user's commands that were not undone, in order.
     user_commands: Vec<UserCommand>,
     stopped_at_violation: bool,
+    /// Where the facts were asked for last.
+    cursor: FactsCursor,
 }
 
 impl Session {
@@ -85,6 +89,7 @@ impl Session {
             state,
             user_commands: Vec::new(),
             stopped_at_violation: false,
+            cursor: FactsCursor::default(),
         }
     }
 

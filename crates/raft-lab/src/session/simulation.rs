@@ -37,7 +37,7 @@ impl Simulation {
 }
 
 /// The cluster at one position of a trace. It follows from the events before that position.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ClusterAt {
     /// The position: the `seq` of the next event.
     pub(crate) seq: Seq,

@@ -3,8 +3,9 @@
 use super::Session;
 use crate::expected::is_true;
 use crate::view::View;
-use crate::view::frame::{Frame, Lanes, ViolationContext};
-use raft_core::{Index, NodeId};
+use crate::view::facts::Facts;
+use crate::view::frame::{Frame, LaneMark, Lanes, ViolationContext};
+use raft_core::{Index, NodeId, Term};
 use raft_outlook::{DiskLogs, EntryFate};
 use raft_scenario::Setting;
 use raft_trace::{OpId, Operation, Seq, WorldTime};
@@ -81,6 +82,12 @@ impl Session {
         self.view().lanes(from, to)
     }
 
+    /// Of those lanes, only the marks of violations.
+    #[must_use]
+    pub fn violation_marks(&self, from: WorldTime, to: WorldTime) -> Vec<LaneMark> {
+        self.view().violation_marks(from, to)
+    }
+
     /// The roles of the servers, and the marks, in the whole known history of the current branch. A narrow overview shows no more.
     #[must_use]
     pub fn outline(&self) -> Lanes {
@@ -92,6 +99,20 @@ impl Session {
     pub fn holds(&self, expectation: &str) -> bool {
         let expected = self.scenario().parse_expected(expectation);
         expected.is_ok_and(|it| is_true(&it, self.view().moment(), self.violations(), self.linearizable()))
+    }
+
+    /// The facts at the playhead, by the rules that are on there.
+    #[must_use]
+    pub fn facts(&self) -> Facts<'_> {
+        self.view().facts()
+    }
+
+    /// Whether any server had committed the entry of this term at this index before an event.
+    #[must_use]
+    pub fn was_committed(&self, index: Index, term: Term, before: Seq) -> bool {
+        let (timeline, mut servers) = (self.history.timeline(), self.state().servers.iter());
+        self.history.monitor().committed_term(index) == Some(term)
+            && servers.any(|server| timeline.committed(server.id, index, before).is_some())
     }
 
     /// The logs that the disks have at the playhead.

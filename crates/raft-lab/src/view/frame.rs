@@ -12,6 +12,7 @@ pub use server::{
 pub use timer::TimerFrame;
 pub use two_phase::{BallotFrame, PreparedFrame, TwoPhaseFrame};
 
+use super::facts::Reach;
 use super::scenario::SettingFrame;
 use raft_core::{Index, Role, Term};
 use raft_trace::{MessageId, OpId, Operation, PacketKind, Property, Protocol, Seq};
@@ -58,6 +59,8 @@ pub struct Frame {
     pub groups: Option<Vec<Vec<String>>>,
     /// The links that are cut in one direction.
     pub cuts: Vec<CutFrame>,
+    /// What each server and client reaches.
+    pub reach: Vec<Reach>,
     /// The scenario's plans for messages that are yet to be sent, as commands: `drop AppendEntries S1->S2`.
     pub plans: Vec<String>,
     /// The properties violated up to the playhead.

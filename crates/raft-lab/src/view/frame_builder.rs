@@ -1,6 +1,7 @@
 //! Computes the [`Frame`] of a moment.
 
 use super::arrows::{Arrow, Fate};
+use super::facts::Facts;
 use super::frame::{
     ClientFrame, ConfigurationFrame, CutFrame, EntryKind, Frame, LinearizableFrame, LogCell, LogDifference,
     LostFrame, MessageFrame, OpFrame, OpOutcome, PairFrame, ParseErrorFrame, ProgressFrame, ServerFrame,
@@ -61,6 +62,7 @@ impl<'a> View<'a> {
             lost: self.lost(),
             groups: (!groups.is_empty()).then_some(groups),
             cuts: cuts.collect(),
+            reach: self.facts().reach(),
             plans: cluster
                 .plans
                 .iter()
@@ -72,6 +74,14 @@ impl<'a> View<'a> {
             said_holds: self.caption_holds(),
             branch: self.branch,
             version: self.trace.len(),
+        }
+    }
+
+    /// The facts at the playhead, by the rules that are on there.
+    pub(crate) fn facts(&self) -> Facts<'a> {
+        Facts {
+            cluster: self.cluster,
+            rules: self.rules(),
         }
     }
 
@@ -97,19 +107,25 @@ impl<'a> View<'a> {
     fn servers(&self, log_from: Index, log_count: u32) -> Vec<ServerFrame> {
         let mut last: Option<(&Configuration, Arc<ConfigurationFrame>)> = None;
         let (mut state, mut log) = (Arc::default(), Arc::default());
+        let mut previous: Option<&ServerState> = None;
         let frame = |s: &'a ServerState| {
             let mut frame = ServerFrame {
                 clock_ahead_us: self.clock_ahead(s.id),
                 committed_at_stop: self.committed_at_stop(s),
                 lease_left: self.lease_left(s),
-                ..server(s, log_from, log_count)
+                ..server(s)
             };
             let members = last.take().filter(|(known, _)| **known == s.configuration);
             let members =
                 members.unwrap_or_else(|| (&s.configuration, Arc::new(configuration(&s.configuration))));
             frame.configuration = last.insert(members).1.clone();
             share(&mut frame.state, &mut state);
-            share(&mut frame.log, &mut log);
+            // Decoding entries costs far more than comparing them.
+            let shown = |server| entries(server, log_from, log_count);
+            if previous.replace(s).is_none_or(|other| shown(other).ne(shown(s))) {
+                log = Arc::new(cells(s, log_from, log_count));
+            }
+            frame.log.clone_from(&log);
             frame
         };
         let mut servers: Vec<ServerFrame> = self.cluster.servers.iter().map(frame).collect();
@@ -179,10 +195,17 @@ impl<'a> View<'a> {
     }
 }
 
-fn server(server: &ServerState, log_from: Index, log_count: u32) -> ServerFrame {
+pub(super) fn cells(server: &ServerState, log_from: Index, log_count: u32) -> Vec<LogCell> {
+    entries(server, log_from, log_count).map(cell).collect()
+}
+
+fn entries(server: &ServerState, log_from: Index, log_count: u32) -> impl Iterator<Item = (Index, &Entry)> {
     let first = log_from.max(server.log.base().0.next());
     let end = log_from.0.saturating_add(log_count.into());
-    let cells = (first.0..end).map(Index).zip(server.log.iter_from(first));
+    (first.0..end).map(Index).zip(server.log.iter_from(first))
+}
+
+fn server(server: &ServerState) -> ServerFrame {
     ServerFrame {
         id: server.id.to_string(),
         up: server.up,
@@ -215,7 +238,7 @@ fn server(server: &ServerState, log_from: Index, log_count: u32) -> ServerFrame 
         unsynced: server.pending.len() as u32,
         clock_ahead_us: 0,
         state: Arc::new(server.machine.iter().map(pair).collect()),
-        log: Arc::new(cells.map(cell).collect()),
+        log: Arc::default(),
         two_phase: two_phase(server),
     }
 }
@@ -260,7 +283,7 @@ fn pair((key, value): (&str, &str)) -> PairFrame {
     }
 }
 
-pub(super) fn cell((index, entry): (Index, &Entry)) -> LogCell {
+fn cell((index, entry): (Index, &Entry)) -> LogCell {
     let (operation, record) = contents::command(entry);
     LogCell {
         index,
@@ -361,7 +384,7 @@ pub(crate) fn log_difference(here: &ServerState, there: &ServerState) -> Option<
     }
 }
 
-fn names<T: ToString>(names: impl IntoIterator<Item = T>) -> Vec<String> {
+pub(super) fn names<T: ToString>(names: impl IntoIterator<Item = T>) -> Vec<String> {
     names.into_iter().map(|name| name.to_string()).collect()
 }
 

@@ -5,6 +5,7 @@
 
 mod arrows;
 mod contents;
+pub mod facts;
 pub mod frame;
 mod frame_builder;
 mod labels;

@@ -3,7 +3,7 @@
 use super::ONE_BY_ONE;
 use super::scenario::SettingFrame;
 use super::source::View;
-use raft_core::NodeId;
+use raft_core::{NodeId, Rules};
 use raft_scenario::{Scope, Setting, links_between};
 use raft_sim::SettingChange;
 use raft_trace::{Seq, WorldTime};
@@ -28,6 +28,22 @@ impl View<'_> {
             }
         };
         in_force.iter().map(frame).collect()
+    }
+
+    /// The rules that are on at the playhead.
+    pub(super) fn rules(&self) -> Rules {
+        let changes = self.changes().iter().map(|change| &change.setting);
+        let mut rules = Rules::ALL;
+        for setting in self.scenario.settings.iter().chain(changes) {
+            if let Setting::Rule(rule, is_on) = *setting {
+                rules = if is_on {
+                    rules.with(rule)
+                } else {
+                    rules.without(rule)
+                };
+            }
+        }
+        rules
     }
 
     /// Adds a setting in the place of those that it replaces. In a small cluster, the latency between two regions is that of their links.

@@ -120,6 +120,17 @@ impl View<'_> {
         let marks = self.timeline.marks_in(window.from, window.to);
         let (marks, thinned) = thin(marks, MAX_OTHERS, window, group, |mark| mark.at);
         let mut marks: Vec<LaneMark> = marks.iter().map(|mark| self.lane_mark(mark)).collect();
+        self.add_violation_marks(window, &mut marks);
+        (marks, thinned)
+    }
+
+    pub(crate) fn violation_marks(&self, from: WorldTime, to: WorldTime) -> Vec<LaneMark> {
+        let mut marks = Vec::new();
+        self.add_violation_marks(Window { from, to }, &mut marks);
+        marks
+    }
+
+    fn add_violation_marks(&self, window: Window, marks: &mut Vec<LaneMark>) {
         let not_linearizable = match self.linearizable {
             Verdict::No { since, .. } if window.contains(since.at) => Some(*since),
             _ => None,
@@ -133,7 +144,6 @@ impl View<'_> {
         for mark in violations.chain(not_linearizable) {
             marks.insert(marks.partition_point(|other| other.seq <= mark.seq), mark);
         }
-        (marks, thinned)
     }
 
     fn commits_in(&self, window: Window) -> (Vec<[u64; 2]>, bool) {

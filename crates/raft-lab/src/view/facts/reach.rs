@@ -1,0 +1,105 @@
+//! Who reaches whom, and whether that is enough for a majority.
+
+use super::{Facts, ServerSet, contains, only};
+use raft_core::{NodeId, Rule};
+use raft_trace::Endpoint;
+use serde::Serialize;
+#[cfg(test)]
+use ts_rs::TS;
+
+/// What some servers and clients reach. If the network is whole, there is one for all of them.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS))]
+pub struct Reach {
+    /// The servers and clients that this is about. Empty in the first of a list, which is about all that no other one names.
+    pub from: Vec<String>,
+    /// The servers that they cannot talk to, because these do not run or the network is in the way.
+    pub unreachable: Vec<String>,
+    /// Whether the other servers are enough to elect a leader.
+    pub can_elect: bool,
+    /// Whether they are enough to commit an entry.
+    pub can_commit: bool,
+}
+
+impl Facts<'_> {
+    /// What each server and client reaches in both directions. A running server reaches itself, and nobody reaches a paused one.
+    #[must_use]
+    pub fn reach(&self) -> Vec<Reach> {
+        let running = self.servers_where(&|server| server.up && !server.paused);
+        self.group_by(&|endpoint| {
+            let mut reached = running & self.side_of(endpoint);
+            for &(from, to) in self.cluster.cuts.keys() {
+                if from == endpoint || to == endpoint {
+                    reached &= !as_set(if from == endpoint { to } else { from });
+                }
+            }
+            reached
+        })
+    }
+
+    /// The same by the sides of the partition alone, as the picture shows them: cut links and pauses do not count.
+    #[must_use]
+    pub fn sides(&self) -> Vec<Reach> {
+        let up = self.servers_where(&|server| server.up);
+        self.group_by(&|endpoint| up & self.side_of(endpoint))
+    }
+
+    /// Whether the network lets messages pass in this direction.
+    pub(super) fn passes(&self, from: NodeId, to: NodeId) -> bool {
+        let link = (Endpoint::Server(from), Endpoint::Server(to));
+        contains(self.side_of(link.0), to) && !self.cluster.cuts.contains(&link)
+    }
+
+    /// The servers that no partition separates from this endpoint. Whoever is in no group reaches all groups.
+    fn side_of(&self, endpoint: Endpoint) -> ServerSet {
+        let (mut is_grouped, mut apart) = (false, 0);
+        for group in &*self.cluster.groups {
+            if group.contains(&endpoint) {
+                is_grouped = true;
+            } else {
+                apart = group.iter().fold(apart, |set, other| set | as_set(*other));
+            }
+        }
+        if is_grouped { !apart } else { ServerSet::MAX }
+    }
+
+    fn group_by(&self, reached_by: &dyn Fn(Endpoint) -> ServerSet) -> Vec<Reach> {
+        let servers = self
+            .cluster
+            .servers
+            .iter()
+            .map(|server| Endpoint::Server(server.id));
+        let clients = self
+            .cluster
+            .clients
+            .iter()
+            .map(|client| Endpoint::Client(client.id));
+        let (mut sets, mut all) = (Vec::new(), Vec::new());
+        for endpoint in servers.chain(clients) {
+            let reached = reached_by(endpoint);
+            let place = sets.iter().position(|set| *set == reached).unwrap_or(sets.len());
+            if place == sets.len() {
+                sets.push(reached);
+                all.push(Reach {
+                    from: Vec::new(),
+                    unreachable: self.names(!reached),
+                    can_elect: self.can_decide(reached, Rule::ElectionMajority),
+                    can_commit: self.can_decide(reached, Rule::CommitMajority),
+                });
+            }
+            // Every frame has this list, so the usual case carries no names.
+            if place > 0 {
+                all[place].from.push(endpoint.to_string());
+            }
+        }
+        all
+    }
+}
+
+fn as_set(endpoint: Endpoint) -> ServerSet {
+    match endpoint {
+        Endpoint::Server(id) => only(id),
+        Endpoint::Client(_) => 0,
+    }
+}

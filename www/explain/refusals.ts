@@ -1,0 +1,120 @@
+// The words for the engine's reasons to refuse a vote or entries: in full for the workbench, and briefly for the stage.
+
+import type { Refusal } from '../generated/engine.ts';
+import { undescribed } from './explanation.ts';
+import { serverName } from './format.ts';
+import type { RuleName, RulesOff } from './rules-off.ts';
+
+type Of<T extends Refusal['type']> = Extract<Refusal, { type: T }>;
+
+/** Whether the last terms decided between two logs, and not their lengths. An empty log has no last term. */
+const hasLaterTerm = (
+  { ourTerm, theirTerm, ourIndex, theirIndex }: Of<'LogBehind'>,
+  off: RulesOff,
+): boolean =>
+  off.has('term-before-index') ? ourIndex === theirIndex : ourTerm !== theirTerm && theirIndex > 0;
+
+/** Why a server refused a vote, a pre-vote or an AppendEntries. The caller supplies `ruleOff`, so that a first visit need not load all rules. */
+export function refusal(because: Refusal, off: RulesOff, ruleOff: (rule: RuleName) => string): string {
+  switch (because.type) {
+    case 'StaleTerm':
+      return `The request is from term ${because.theirs}, but this server is already in term ${because.ours} (§5.1).`;
+    case 'AlreadyVoted':
+      return `It already voted for ${serverName(because.candidate)} in this term, and a server votes only once per term (§5.2).`;
+    case 'LogBehind':
+      return `${off.has('term-before-index') ? ruleOff('term-before-index') : `Its own log is more up to date: it ${hasLaterTerm(because, off) ? 'ends in a later term' : 'is longer'} (§5.4.1).`} When the request arrived, it ended at entry ${because.ourIndex} of term ${because.ourTerm}, the candidate’s log at entry ${because.theirIndex} of term ${because.theirTerm}.`;
+    case 'NoVote':
+      return 'It is not a voter in the configuration that it uses (thesis 4.2.1).';
+    case 'HearsLeader':
+      return because.leader === null
+        ? 'It heard from a leader recently, or may have done so just before it restarted. No election is needed (thesis 4.2.3, 9.6).'
+        : `As far as it knows, ${serverName(because.leader)} is still the leader. No election is needed (thesis 4.2.3, 9.6).`;
+    case 'LogTooShort':
+      return `It has no entry ${because.prevLogIndex}: its log ends at entry ${because.lastIndex}. The leader will continue from an earlier entry (§5.3).`;
+    case 'TermMismatch':
+      return `Its entry ${because.prevLogIndex} has term ${because.ours}, but the leader’s has term ${because.theirs}. The leader will continue from an earlier entry (§5.3).`;
+    default:
+      return undescribed(because);
+  }
+}
+
+/** A reason in a few words. Servers with the same kind of reason can share a sentence. */
+export interface BriefRefusal {
+  readonly kind: 'voted' | 'laterTerm' | 'longer' | 'mayHear' | 'hears';
+  readonly ofOne: string;
+  readonly ofSeveral: string;
+}
+
+const brief = (kind: BriefRefusal['kind'], ofOne: string, ofSeveral = ofOne): BriefRefusal => ({
+  kind,
+  ofOne,
+  ofSeveral,
+});
+
+/** Why servers in this term refuse to vote for a candidate; `null` if that is not worth a step of a story. */
+export function briefRefusal(
+  because: Refusal,
+  off: RulesOff,
+  candidate: string,
+  term: number,
+): BriefRefusal | null {
+  switch (because.type) {
+    case 'AlreadyVoted':
+      return brief(
+        'voted',
+        `It has already voted in term ${term}.`,
+        `They have already voted in term ${term}.`,
+      );
+    case 'LogBehind':
+      return hasLaterTerm(because, off)
+        ? brief('laterTerm', 'Its own log ends in a later term.', 'Their logs end in a later term.')
+        : brief(
+            'longer',
+            `${candidate}’s log lacks entries that it has.`,
+            `${candidate}’s log lacks entries that they have.`,
+          );
+    case 'HearsLeader':
+      return because.leader === null
+        ? brief('mayHear', 'There may still be a leader.')
+        : brief('hears', 'It hears from a leader.', 'They hear from a leader.');
+    case 'StaleTerm':
+    case 'NoVote':
+    case 'LogTooShort':
+    case 'TermMismatch':
+      return null;
+  }
+}
+
+/** One sentence that is true of all these refusals; `null` if their reasons have nothing in common. */
+export function sharedRefusal(reasons: readonly BriefRefusal[]): string | null {
+  const [first] = reasons;
+  if (first && reasons.every(({ kind }) => kind === first.kind))
+    return reasons.length === 1 ? first.ofOne : first.ofSeveral;
+  return reasons.every(({ kind }) => kind === 'laterTerm' || kind === 'longer')
+    ? 'Their logs are more up to date.'
+    : null;
+}
+
+/** Why a server refuses a leader's message, as a clause. */
+export function appendRefusal(because: Of<'StaleTerm' | 'LogTooShort' | 'TermMismatch'>): string {
+  switch (because.type) {
+    case 'StaleTerm':
+      return `it is from term ${because.theirs}`;
+    case 'LogTooShort':
+      return `it lacks entry ${because.prevLogIndex}`;
+    case 'TermMismatch':
+      return `its entry ${because.prevLogIndex} is different`;
+  }
+}
+
+/** What follows "refuses to vote for S1". */
+export const CANDIDATE_CLAUSES: Readonly<Record<Refusal['type'], string>> = {
+  LogBehind: ', whose log is less up to date (§5.4.1)',
+  AlreadyVoted: ', because a server has one vote in a term (§5.2)',
+  StaleTerm: ', whose term is over (§5.1)',
+  NoVote: ', because only voters vote (§6)',
+  HearsLeader: ', because a leader has just been heard (§6)',
+  // These refuse entries, not votes.
+  LogTooShort: '',
+  TermMismatch: '',
+};
