@@ -8,9 +8,8 @@ import { belongsToFocus } from '../pages/play/shortcuts.ts';
 import { WORKBENCH } from '../panels/page.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../scenario/catalog.ts';
 import { LinkMaker } from '../scenario/links.ts';
-import { FIELDS } from '../scene/fields.ts';
 import type { Scene } from '../scene/scene.ts';
-import { ALL_FIELDS, readScene, withDefaults } from '../scene/scene.ts';
+import { readScene, withDefaults } from '../scene/scene.ts';
 import { joinUrl, urlOf } from '../scene/url.ts';
 import { noticeOf } from '../state/problems.ts';
 import type { State } from '../state/state.ts';
@@ -21,11 +20,6 @@ import articleStyle from './in-article.css?inline';
 import type { RaftCommandResult } from './raft-playground.d.ts';
 import unseenStyle from './unseen.css?inline';
 
-/** The fields that change in place, by the names of their attributes. Any other field opens the run again. */
-const LIVE_FIELDS = new Map(
-  Object.entries(FIELDS.common).map(([key, { name }]) => [name, key as keyof Scene]),
-);
-LIVE_FIELDS.delete('at');
 /** Keys that are typed into the element's fields send these events too. */
 const TYPING = ['keypress', 'keyup'];
 
@@ -44,11 +38,8 @@ const inArticle = sheetOf(articleStyle);
 const unseen = sheetOf(unseenStyle);
 
 export class EmbeddedPlayground extends RaftPlayground {
-  static readonly observedAttributes: readonly string[] = [
-    ...ALL_FIELDS.map(({ name }) => name),
-    'scenario',
-    'src',
-    'link',
+  static override readonly observedAttributes: readonly string[] = [
+    ...RaftPlayground.observedAttributes,
     'caption',
     'home',
     'poster',
@@ -112,33 +103,17 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.renderNow();
   };
 
-  attributeChangedCallback(name: string, before: string | null, value: string | null): void {
+  override attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (name === 'caption') this.#caption.textContent = value;
     else if (name === 'home') void this.#setLinks();
     else if (name === 'poster') {
       this.#poster.src = value ?? '';
       this.#poster.hidden = value === null || this.#reported.text !== '';
-    } else if (before !== value) {
+    } else {
       if (name === 'scenario') this.#content.textContent = value; // on paper, if the element has no content
       this.#chooseLook();
-      const key = LIVE_FIELDS.get(name);
-      if (key === undefined) this.reopen();
-      else if (this.state.phase === 'ready') void this.#change(key);
+      super.attributeChangedCallback(name, before, value);
     }
-  }
-
-  async #change(key: keyof Scene): Promise<void> {
-    await this.ready();
-    const scene = withDefaults(readScene(sceneAttributes(this)).stated);
-    if (key === 'playing') return scene.playing ? this.play() : this.pause();
-    const { view, editing, tab, sheet } = scene;
-    const changes = {
-      [key]: scene[key],
-      ...((key === 'view' || key === 'editing' || key === 'pictures') && { view, editing }),
-      ...(key === 'selection' && { tab, sheet }),
-      controls: this.chosenControls(),
-    };
-    this.act({ type: 'sceneChanged', changes });
   }
 
   /** A stage for which the page has asked for nothing more is part of an article. Other views have neither its one button nor its footer, but their controls for time. */

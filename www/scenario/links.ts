@@ -67,7 +67,7 @@ export async function openLink(
 const byteLength = (text: string): number => new TextEncoder().encode(text).length;
 
 /** A `/` ends a line of a link, so the name of a scenario has `.s` instead. */
-export const nameInLink = (name: string): string => name.replace('/', '.s');
+const nameInLink = (name: string): string => name.replace('/', '.s');
 
 const builtInText = (name: string): Promise<string | null> =>
   scenarioText(name.replace('.s', '/')).catch(() => {
@@ -138,8 +138,8 @@ export class LinkMaker {
   }
 
   /** A link of any length, for a caller that cannot wait. */
-  uncompressed({ text, builtIn }: LinkedRun, notes: LinkNotes = {}): string {
-    return this.#engine.linkOf(text) + written({ ...(builtIn && { from: nameInLink(builtIn) }), ...notes });
+  uncompressed({ text, builtIn }: LinkedRun): string {
+    return this.#engine.linkOf(text) + written(builtIn ? { from: nameInLink(builtIn) } : {});
   }
 
   async #encode(text: string): Promise<Encoded> {

@@ -16,12 +16,12 @@ export const wasReloaded = (): boolean =>
 export function keepAcrossReload<View>(
   script: string,
   current: () => View | null,
-  signal: AbortSignal,
+  signal?: AbortSignal,
 ): View | null {
   const owner = () => `${script} ${location.href}`;
   const before = stored.readJson() as { owner: string; view: View } | null;
   stored.write(null);
   const save = () => stored.write(JSON.stringify({ owner: owner(), view: current() }));
-  window.addEventListener('pagehide', save, { signal });
+  window.addEventListener('pagehide', save, signal && { signal });
   return wasReloaded() && before?.owner === owner() ? before.view : null;
 }

@@ -18,8 +18,9 @@ import {
   WORKBENCH,
 } from '../../panels/page.ts';
 import { hasReads } from '../../scenario/read-modes.ts';
+import { FIELDS } from '../../scene/fields.ts';
 import type { Scene } from '../../scene/scene.ts';
-import { readScene } from '../../scene/scene.ts';
+import { ALL_FIELDS, readScene, withDefaults } from '../../scene/scene.ts';
 import { speedAt } from '../../scene/speed.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { Player } from '../../shell/playback.ts';
@@ -50,7 +51,20 @@ const SCENARIO_EVENTS = ['dragover', 'drop', 'paste'];
  */
 const RENDER_BEFORE = ['keydown', 'pointerdown', 'click', 'blur', 'submit'];
 
+/** The fields that change in place, by the names of their attributes. Any other attribute opens the run again. */
+const LIVE_FIELDS = new Map(
+  Object.entries(FIELDS.common).map(([key, { name }]) => [name, key as keyof Scene]),
+);
+LIVE_FIELDS.delete('at');
+
 export class RaftPlayground extends HTMLElement {
+  static readonly observedAttributes: readonly string[] = [
+    ...ALL_FIELDS.map(({ name }) => name),
+    'scenario',
+    'src',
+    'link',
+  ];
+
   /** Whether the element is part of another page, which has its own title and landmarks. */
   protected readonly guest: boolean = false;
   readonly #root = document.createElement('div');
@@ -128,6 +142,27 @@ export class RaftPlayground extends HTMLElement {
     this.#render();
   }
 
+  attributeChangedCallback(name: string, before: string | null, value: string | null): void {
+    if (this.#effects === null) return; // loading reads all attributes
+    const key = LIVE_FIELDS.get(name);
+    if (key !== undefined) void this.#changeField(key);
+    else if (before !== value) this.#reopen();
+  }
+
+  async #changeField(key: keyof Scene): Promise<void> {
+    await this.ready();
+    const scene = withDefaults(readScene(sceneAttributes(this)).stated);
+    const { view, editing, tab, sheet } = scene;
+    const changes = {
+      [key]: scene[key],
+      ...((key === 'view' || key === 'editing' || key === 'pictures') && { view, editing }),
+      ...(key === 'selection' && { tab, sheet }),
+      controls: this.chosenControls(),
+    };
+    if (key !== 'playing') this.act({ type: 'sceneChanged', changes });
+    else if (scene.playing !== this.state.scene.playing) this.act({ type: 'playToggled' });
+  }
+
   disconnectedCallback(): void {
     this.#sizes.disconnect();
     this.#sight.disconnect();
@@ -163,7 +198,7 @@ export class RaftPlayground extends HTMLElement {
       host: { isQuestionSet: this.guest && this.hasAttribute('logs') },
     });
     this.#store.apply({ type: 'sceneChanged', changes: { controls: this.chosenControls() } });
-    await this.#effects?.opener.open({ ...openingOf(this), kept });
+    await this.#effects?.opener.open({ ...openingOf(this, this.#places?.beforeReload), kept });
   }
 
   protected chosenControls(): Scene['controls'] {
@@ -209,8 +244,8 @@ export class RaftPlayground extends HTMLElement {
   }
 
   /** Opens what the attributes name, after they have changed. */
-  protected reopen(): void {
-    if (this.#effects === null || this.#isReopening) return;
+  #reopen(): void {
+    if (this.#isReopening) return;
     this.#isReopening = true;
     // A script often changes several attributes in a row.
     this.#loading = Promise.resolve().then(() => {

@@ -2,11 +2,11 @@
 
 import { DEFAULT_SCENARIO, OPENING } from '../../scenario/catalog.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
+import type { UrlParts } from '../../scene/url.ts';
 import { splitUrl } from '../../scene/url.ts';
 import { ownText } from './element-content.ts';
 import type { Opening } from './link-opener.ts';
 import { prefersWorkbench } from './memory.ts';
-import { pageUrl } from './places.ts';
 
 export function sceneAttributes(element: Element): Map<string, string> {
   const attributes = new Map<string, string>();
@@ -17,9 +17,9 @@ export function sceneAttributes(element: Element): Map<string, string> {
   return attributes;
 }
 
-export function openingOf(element: Element): Opening {
+export function openingOf(element: Element, beforeReload?: UrlParts | null): Opening {
   const isPage = element.hasAttribute('linked');
-  const url = isPage ? pageUrl() : splitUrl(element.getAttribute('link') ?? '');
+  const url = beforeReload ?? splitUrl(isPage ? location.href : (element.getAttribute('link') ?? ''));
   const attributes = sceneAttributes(element);
   const query = new URLSearchParams(url.query);
   const namesRun =

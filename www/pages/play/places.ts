@@ -6,23 +6,13 @@ import { ALL_FIELDS, type ModeName, writeScene } from '../../scene/scene.ts';
 import { joinUrl, queryOf, type SceneLink, splitUrl, type UrlParts, urlOf } from '../../scene/url.ts';
 import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
-import { Stored } from '../../shell/storage.ts';
+import { keepAcrossReload } from '../../shell/reload.ts';
 import type { Action, Report } from '../../state/actions.ts';
 import type { Store } from '../run/store.ts';
 import type { Effects } from './effects.ts';
 
 /** The shortest time between two updates of an entry. */
 const PAUSE_MS = 1000;
-
-/** The URL lags behind the page, and a very long run has none. So a page that unloads leaves its link here. */
-const lastLink = new Stored('raft-playground.last-link', 'tab');
-
-/** The URL to open. After a reload, it is the link to what the page showed last. */
-export function pageUrl(): UrlParts {
-  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  const [href, link] = lastLink.read()?.split('\n') ?? [];
-  return splitUrl(navigation?.type === 'reload' && href === location.href && link ? link : location.href);
-}
 
 /** What an entry of the history stands for. */
 interface Place {
@@ -42,6 +32,8 @@ interface Snapshot {
 const isSame = (a: Place | null, b: Place): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 export class Places {
+  /** What the page showed before a reload. Its URL lags behind, and a very long run has none. */
+  readonly beforeReload: UrlParts | null;
   readonly #store: Store;
   readonly #effects: Effects;
   readonly #links: LinkMaker;
@@ -65,7 +57,7 @@ export class Places {
     this.#run = this.#history.state?.run ?? Math.random(); // a reload keeps it
     this.#history.listen(() => this.#arrive());
     store.subscribe((change) => this.#changed(change));
-    window.addEventListener('pagehide', () => this.#keepForReload());
+    this.beforeReload = keepAcrossReload(import.meta.url, () => this.#immediateUrl());
   }
 
   /** Starts to update the URL. */
@@ -155,14 +147,13 @@ export class Places {
     this.#writing = this.#writing.then(write).catch(console.warn); // a failure must not end later updates
   }
 
-  #keepForReload(): void {
+  #immediateUrl(): UrlParts | null {
     const link = this.#follows && this.#history.isCurrent ? this.#snapshot()?.link() : undefined;
-    if (link === undefined) {
-      lastLink.write(null);
-      return;
-    }
-    const fragment = link.run ? this.#links.uncompressed(link.run) : '';
-    lastLink.write(`${location.href}\n?${queryOf(writeScene(link.scene))}#${fragment}`);
+    if (link === undefined) return null;
+    return {
+      query: queryOf(writeScene(link.scene)),
+      fragment: link.run ? this.#links.uncompressed(link.run) : '',
+    };
   }
 
   /** Shows what the current entry stands for. */

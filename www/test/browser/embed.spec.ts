@@ -100,8 +100,6 @@ freshTest('an embedded element sends events to its page and links to the playgro
   const open = there.getByRole('link', { name: 'Open in the playground' });
   expect(decodeURIComponent((await open.getAttribute('href')) ?? '')).toContain('title+An+election');
   const remix = there.getByRole('link', { name: 'Remix' });
-  await expect(remix).toHaveAttribute('href', /\?edit#raft%201/);
-  await remix.focus(); // the link is shortened as soon as it has the focus
   await expect(remix).toHaveAttribute('href', /\?edit#raft\+1\/title\+An\+election[\w+/.=-]*$/);
   await expect(open).toHaveAttribute('href', /\/#raft\+1\/title\+An\+election/);
   close();
