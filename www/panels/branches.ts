@@ -129,7 +129,10 @@ function branchRow(
 function renameForm(id: number, name: string, dispatch: Dispatch): TemplateResult {
   const key = (event: KeyboardEvent) => {
     event.stopPropagation(); // keys typed here are not shortcuts
-    if (event.key === 'Escape') dispatch({ type: 'branchPrompted', prompt: null });
+    if (event.key === 'Escape') {
+      event.preventDefault(); // the dialog stays open
+      dispatch({ type: 'branchPrompted', prompt: null });
+    }
     if (event.key === 'Enter') give((event.currentTarget as HTMLElement).closest('li'));
   };
   const give = (row: Element | null | undefined) => {

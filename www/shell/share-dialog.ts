@@ -1,7 +1,7 @@
 // The dialog *Share or embed* of the pages beside the playground: a link to what the page shows, and a frame with its run.
 
 import { html, nothing, render, type TemplateResult } from 'lit-html';
-import { sheet } from '../panels/overlays.ts';
+import { dialog } from '../panels/dialog.ts';
 import { SHARE_TITLE, shareForm } from '../panels/share/form.ts';
 import { splitUrl } from '../scene/url.ts';
 import '../style/later-sheets.ts';
@@ -37,5 +37,5 @@ export function showShareDialog({ link, about, run, embedding }: Shared, root: H
     place.remove();
   };
   root.after(place);
-  render(sheet(SHARE_TITLE, html`${form}`, close, 'share'), place);
+  render(dialog(SHARE_TITLE, html`${form}`, close, 'share'), place);
 }
