@@ -27,6 +27,9 @@ export function textWidth(text: string, size = 11, isBold = false): number {
   return width * size * (isBold ? BOLD : 1);
 }
 
+/** The letters of common monospace fonts are at most 0.61 em wide. */
+export const monospaceWidth = (text: string, size: number): number => text.length * size * 0.61;
+
 /** The box of a centred line of text, with a little space around it. `y` is its baseline. */
 export const lineBox = ({ x, y }: Point, width: number): Box => ({
   x: x - width / 2 - 2,

@@ -9,13 +9,14 @@ import { type Box, overlap, type Point, pointOnPath, round, xOf } from '../../di
 import type { Arrow } from '../../diagrams/message-rows.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { arrowEnds, visibleArrows } from '../../diagrams/space-time/arrows.ts';
+import { monospaceWidth, textWidth } from '../../diagrams/text-size.ts';
 import { type Labels, termClass } from '../../diagrams/types.ts';
 import { shortened } from '../../explain/operation-result.ts';
 import { causesOf } from './explain.ts';
 import type { Replay } from './replay.ts';
 import type { JudgeState } from './state.ts';
 
-const [LETTER_WIDTH, HEIGHT, LONGEST] = [6.1, 13, 24];
+const [FONT_SIZE, HEIGHT, LONGEST] = [10, 13, 24];
 /** So many messages around the playhead may get a label in the space-time diagram. */
 const MOST_TRIED = 60;
 /** The marks of a server have their text in so many pixels above its lane. */
@@ -89,7 +90,7 @@ export function labelsOf(replay: Replay, state: JudgeState): Labels {
       });
       const taken = marks.flatMap(({ server, atUs, text }) => {
         const y = lanes[frame.servers.findIndex(({ id }) => id === server)];
-        const reach = text.length * LETTER_WIDTH + 8;
+        const reach = textWidth(text) + 8;
         return y ? { x: xOf(scale, atUs) - reach, y: y - MARK_HEIGHT, width: 2 * reach, height: HEIGHT } : [];
       });
       taken.push({ x: xOf(scale, atUs) - 1, y: 0, width: 2, height: layout.bottom });
@@ -103,7 +104,7 @@ function draw(labels: readonly Label[], room: Room, hasDots: boolean): TemplateR
   const { left, right, taken, distance, margin } = room;
   const sorted = labels.toSorted((a, b) => Number(b.isInFocus) - Number(a.isInFocus));
   const drawn = sorted.flatMap(({ text, term, isInFocus, points }) => {
-    const width = text.length * LETTER_WIDTH;
+    const width = monospaceWidth(text, FONT_SIZE);
     const offsets: [number, number][] = [
       [-distance - width, 0],
       [distance, 0],

@@ -5,7 +5,7 @@ import { layoutOf } from '../../diagrams/cluster/cluster.ts';
 import { type ClusterLayout, centredIn, centreOf } from '../../diagrams/cluster/layout.ts';
 import { pathOf } from '../../diagrams/cluster/message-paths.ts';
 import { progressOf } from '../../diagrams/cluster/message-places.ts';
-import { clamp, type Point, pointOnPath } from '../../diagrams/geometry.ts';
+import { type Box, type Point, pointOnPath } from '../../diagrams/geometry.ts';
 import type { Name, Selection, Size, Ui } from '../../diagrams/types.ts';
 import { whatBecomesOf } from '../../explain/entry-fate.ts';
 import { isDeposed } from '../../explain/quorum.ts';
@@ -26,6 +26,7 @@ import {
   operationItems,
   serverActions,
 } from '../selection-actions.ts';
+import { anchored } from './anchored.ts';
 
 interface Menu {
   readonly title: string;
@@ -35,10 +36,6 @@ interface Menu {
   readonly fate?: string | null;
   readonly items: readonly Item[];
 }
-
-const MENU_WIDTH = 280;
-const ITEM_HEIGHT = 32;
-const LINE = { letters: 26, height: 22 };
 
 /** The menu of the selection. `ui` is what the diagram is drawn with, before it is enlarged. The menu of a server ends with `forServers`. */
 export function stageMenu(
@@ -52,10 +49,8 @@ export function stageMenu(
   const menu = selection && menuOf(selection, viewModel);
   if (!menu) return nothing;
   const last = selection.type === 'server' ? forServers : nothing;
-  const needed = heightOf(menu) + (last === nothing ? 0 : 1.5 * ITEM_HEIGHT);
-  const { left, top } = placeMenu(needed, selection, frame, ui, viewModel.ui.size.cluster);
-  // The position is set as a property, because the embedding page may forbid style attributes.
-  return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" .style=${`--left:${left}px;--top:${top}px`}>
+  const anchor = anchorOf(selection, frame, ui, viewModel.ui.size.cluster);
+  return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" ${anchored({ anchor, isEmbedded: state.isEmbedded })}>
     <div class="titled"><h2>${menu.title}</h2>
       <button type="button" class="tool small" aria-label="Close the menu" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
     ${[menu.fate, menu.text].map((text) => (text ? html`<p>${text}</p>` : nothing))}
@@ -67,31 +62,15 @@ export function stageMenu(
   </div>`;
 }
 
-/** About how high a menu is. */
-function heightOf({ title, fate, text, items }: Menu): number {
-  const lines = (words: string) => Math.ceil(words.length / LINE.letters);
-  const wrapped = items.reduce(
-    (sum, { label }) => sum + lines(label) - 1,
-    lines(title) + lines(fate ?? '') + lines(text ?? ''),
-  );
-  return 38 + items.length * ITEM_HEIGHT + wrapped * LINE.height;
-}
-
-/** Places a menu of this height beside the selection. If there is no room, it is below or above. */
-function placeMenu(needed: number, selection: Selection, frame: Frame, ui: Ui, area: Size) {
+/** The box around the selection, in the pixels of the diagram's area. */
+function anchorOf(selection: Selection, frame: Frame, ui: Ui, area: Size): Box {
   const layout = layoutOf(frame, ui);
   const at = placeOf(selection, frame, layout);
   const { zoom, ...corner } = centredIn(area, layout.size);
   const [x, y] = [corner.left + at.x * zoom, corner.top + at.y * zoom];
-  const { width, height } = area;
   const gap = (layout.r + 14) * zoom;
   const side = gap + (selection.type === 'client' ? layout.r * zoom : 0);
-  const beside = [x + side, x - side - MENU_WIDTH].find((left) => left >= 0 && left + MENU_WIDTH <= width);
-  const below = y + gap + needed <= height ? y + gap : y - gap - needed;
-  return {
-    left: Math.round(clamp(beside ?? x - MENU_WIDTH / 2, 4, width - MENU_WIDTH - 4)),
-    top: Math.round(clamp(beside === undefined ? below : y - needed / 2, 4, height - needed)),
-  };
+  return { x: x - side, y: y - gap, width: 2 * side, height: 2 * gap };
 }
 
 function menuOf(selection: Selection, { frame, entry }: ViewModel): Menu | null {

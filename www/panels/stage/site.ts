@@ -16,6 +16,7 @@ import { UNSENT_SETTING } from '../../state/state.ts';
 import { toggleName } from '../../state/update.ts';
 import type { PageProps, SitePlace } from '../card.ts';
 import { icons } from '../icons.ts';
+import { popup } from '../popup.ts';
 
 /** The field with the distance, until it is applied. */
 const FIELD = `${UNSENT_SETTING}distance`;
@@ -63,7 +64,8 @@ export function siteMenu(props: PageProps, place: SitePlace): TemplateResult {
   const isDivided = [sides.inside, sides.outside].every((side) => side.some(isServer));
   const title = isDivided ? `${sides.inside.join(' ')} ↔ ${sides.outside.join(' ')}` : 'Choose servers';
   const close = () => dispatch({ type: 'selectionCleared' });
-  return html`<div class="stage-menu site ${place === 'corner' ? cornerFor(site, props) : place}" role="group" aria-label=${title} tabindex="-1">
+  return html`<div class="stage-menu site ${place === 'corner' ? cornerFor(site, props) : place}" role="group" aria-label=${title} tabindex="-1"
+    ${popup({ isEmbedded: state.isEmbedded, field: 'input' })}>
     <div class="titled"><h2>${title}</h2>
       <button type="button" class="tool small" aria-label="Close the menu" title="Close (Esc)" @click=${close}>${icons.close}</button></div>
     <div class="chips" role="group" aria-label="Servers of the group">${frame.servers.map(

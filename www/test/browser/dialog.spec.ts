@@ -1,0 +1,110 @@
+// The focus in dialogs and menus, on the website and within another page.
+
+import type { Locator, Page } from '@playwright/test';
+import { hosts } from './hosts.ts';
+import { expect, test } from './page.ts';
+
+test.use({ isFirstVisit: true });
+
+const hasFocus = (popup: Locator) => popup.evaluate((element) => element.matches(':focus-within'));
+
+/** Goes once around the dialog in each direction. */
+async function expectTrap(page: Page): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  const close = dialog.getByRole('button', { name: 'Close', exact: true });
+  await expect.poll(() => hasFocus(dialog)).toBe(true);
+  await close.focus();
+  for (const key of ['Tab', 'Shift+Tab']) {
+    let stops = 0;
+    do {
+      await page.keyboard.press(key);
+      expect(await hasFocus(dialog)).toBe(true);
+      stops += 1;
+    } while (!(await hasFocus(close)));
+    expect(stops).toBeGreaterThan(1);
+  }
+}
+
+for (const url of ['./', '?break', '?logs=112/11/13'])
+  test(`the dialog of ${url} traps the focus and restores it`, async ({ page }) => {
+    await page.goto(url);
+    const [share, dialog] = [page.locator('.site-share'), page.getByRole('dialog')];
+    for (const close of [() => page.keyboard.press('Escape'), () => page.mouse.click(5, 400)]) {
+      await share.click();
+      await expectTrap(page);
+      await dialog.click({ position: { x: 4, y: 60 } }); // its padding
+      await expect(page.locator('dialog:modal')).toBeVisible();
+      await close();
+      await expect(dialog).toHaveCount(0);
+      await expect(share).toBeFocused();
+    }
+  });
+
+test('the focus returns through a dialog that replaced another, and through a menu', async ({ page }) => {
+  await page.goto('./');
+  const server = page.getByRole('button', { name: /^S1, / });
+  const menu = page.getByRole('group', { name: /^S1, / });
+  await server.press('Enter');
+  await expect(menu).toBeFocused();
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog', { name: 'Help' })).toBeFocused();
+  await page.keyboard.press('x');
+  await expect(page.getByRole('dialog', { name: 'Pictures and data' })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(menu).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(server).toBeFocused();
+});
+
+test('a menu stays within the picture when its text grows', async ({ page }) => {
+  await page.goto('./');
+  await page.getByRole('button', { name: /^S3, / }).click();
+  const menu = page.locator('.stage-menu');
+  await menu.evaluate((element) => element.style.setProperty('font-size', '28px'));
+  const isInside = (element: Element) => {
+    const inner = element.getBoundingClientRect();
+    const outer = (element.parentElement as Element).getBoundingClientRect();
+    return inner.top >= outer.top && inner.bottom <= outer.bottom && inner.right <= outer.right;
+  };
+  await expect.poll(() => menu.evaluate(isInside)).toBe(true);
+});
+
+test.describe('within another page', () => {
+  let host: Awaited<ReturnType<typeof hosts>>;
+  test.beforeAll(async () => {
+    host = await hosts();
+  });
+  test.afterAll(() => host.close());
+
+  async function embed(page: Page, attributes: string): Promise<void> {
+    await page.goto(host.empty);
+    await page.evaluate((attributes) => {
+      document.body.innerHTML = `<input id="before"><raft-playground ${attributes}></raft-playground><input id="after">`;
+      document.querySelector('input')?.focus();
+    }, attributes);
+  }
+
+  test('a dialog that opens by itself neither takes nor traps the focus', async ({ page }) => {
+    await embed(page, 'lesson=""');
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await expect(page.locator('#before')).toBeFocused();
+    await page.keyboard.press('Tab');
+    await expect(page.getByRole('button', { name: 'Close', exact: true })).toBeFocused();
+    await page.keyboard.press('Shift+Tab');
+    await expect(page.locator('#before')).toBeFocused();
+  });
+
+  test('a dialog that the reader opens traps the focus, but covers only the element', async ({ page }) => {
+    await embed(page, 'view="stage" controls="all"');
+    await page.getByRole('button', { name: /^S1, / }).click();
+    const menu = page.getByRole('group', { name: /^S1, / });
+    await expect(menu).toBeFocused();
+    await page.keyboard.press('?');
+    await expectTrap(page);
+    await page.locator('#after').click();
+    await expect(page.locator('#after')).toBeFocused();
+    await page.locator('.veil').click({ position: { x: 20, y: 200 } });
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expect(menu).toBeFocused();
+  });
+});
