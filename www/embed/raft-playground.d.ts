@@ -80,7 +80,7 @@ export interface RaftPlaygroundAttributes {
   /** The view that a narrow workbench shows. */
   pane?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario';
   /** The panel beside a single view. */
-  dock?: 'controls' | 'inspector';
+  dock?: 'none' | 'controls' | 'inspector';
   /** The open group of controls. */
   group?: 'faults' | 'clients' | 'network' | 'timing' | 'log' | 'reads' | 'disk' | 'clocks' | 'members' | 'rules' | 'start';
   /** How much the list of events shows. */

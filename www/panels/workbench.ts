@@ -85,7 +85,7 @@ function singleView(parts: PageProps): TemplateResult {
   const { view: chosen, activeView } = state.scene;
   const hasTabs = chosen === 'workbench' || chosen === 'stage';
   const view = hasTabs ? activeView : chosen;
-  const docked = state.scene.sheet === null ? nothing : dock(parts, view);
+  const docked = dock(parts, view);
   const content =
     view === 'cluster'
       ? clusterContent(parts, state.layout === 'narrow' ? 'below' : 'corner')

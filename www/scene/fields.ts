@@ -93,7 +93,7 @@ export const FIELDS = {
     /** The view that a narrow workbench shows. */
     activeView: field('pane', oneOf(PANES), 'cluster', WORKBENCH),
     /** The panel beside a single view. */
-    sheet: optional('dock', oneOf(['controls', 'inspector']), WORKBENCH),
+    sheet: field('dock', oneOf(['none', 'controls', 'inspector']), 'none', WORKBENCH),
     /** The open group of controls. */
     group: field('group', oneOf(Object.keys(GROUPS) as Group[]), 'faults', WORKBENCH),
     /** How much the list of events shows. */

@@ -26,7 +26,7 @@ export interface StatedScene extends Partial<Scene> {
 export type View = Scene['view'];
 export type Pane = (typeof PANES)[number];
 export type Tab = Scene['tab'];
-export type Sheet = NonNullable<Scene['sheet']>;
+export type Sheet = Scene['sheet'];
 export type Overlay = NonNullable<Scene['overlay']>;
 export type StagePanel = NonNullable<ModeOf<'play'>['panel']>;
 

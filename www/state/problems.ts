@@ -8,6 +8,8 @@ export type Problem =
       readonly type: 'commandRefused' | 'programStopped' | 'fileUnreadable' | 'linkUnreadable';
       readonly reason: string;
     }
+  /** A value from a form does not fit its command. The reader wrote no line, so there is no position to name. */
+  | { readonly type: 'valueRefused'; readonly found: string; readonly expected: string }
   | { readonly type: 'unknownScenario'; readonly name: string }
   | { readonly type: 'fieldsDamaged'; readonly fields: readonly Field<unknown>[] }
   /** The link's fingerprint differs. `originalRun` is the URL of the release that made the link, if this site keeps it. */
@@ -39,6 +41,8 @@ export function noticeOf(problem: Problem): string {
     case 'fileUnreadable':
     case 'linkUnreadable':
       return problem.reason;
+    case 'valueRefused':
+      return `Expected ${problem.expected}${problem.found && `, not “${problem.found}”`}.`;
     case 'unknownScenario':
       return `There is no scenario named “${problem.name.slice(0, 40)}”. This is the default one.`;
     case 'fieldsDamaged': {

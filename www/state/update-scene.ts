@@ -21,7 +21,7 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
       // The rest follows when the run has reached its moment.
       return { ...action.scene, atUs: scene.atUs, playing: false, selection: null, overlay: null };
     case 'replayStarted':
-      return { ...unselected(state), ...inPlay(scene, { panel: null }), overlay: null, playing: true };
+      return { ...unselected(state), ...inPlay(scene, { panel: null }), playing: true };
 
     case 'serverSelected':
     case 'clientSelected':
@@ -108,7 +108,7 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     case 'activeViewChosen':
       return { activeView: action.view, editing: false };
     case 'sheetToggled':
-      return { sheet: scene.sheet === action.sheet ? null : action.sheet };
+      return { sheet: scene.sheet === action.sheet ? 'none' : action.sheet };
     case 'tabChosen':
       return { tab: action.tab };
     case 'groupChosen':
@@ -178,7 +178,7 @@ function unselected({ scene: { tab, sheet }, layout }: State): Changes {
   return {
     selection: null,
     tab: tab === 'inspector' ? usualTab : tab,
-    sheet: sheet === 'inspector' ? null : sheet,
+    sheet: sheet === 'inspector' ? 'none' : sheet,
   };
 }
 

@@ -48,7 +48,10 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
       await vi.dynamicImportSettled();
       const { scene, asking, phase, failure } = app.state();
       if (phase === 'broken') throw new Error(`The engine stopped: ${failure}`);
-      const isWaiting = app.effects.link() === null || (scene.mode.type === 'logs' && !asking?.origin);
+      const isWaiting =
+        app.effects.link() === null ||
+        app.state().lessonProgress?.isSearching ||
+        (scene.mode.type === 'logs' && !asking?.origin);
       if (before === app.state() && !isWaiting) break;
     }
     render(page(view(), app.state(), app.dispatch), root);

@@ -354,7 +354,7 @@ export class LessonController implements Controller {
     // A question about a replay shows the moment at which the replay will begin.
     const asks = !isJustDone && screen === this.#lastScreenOf(step);
     const atUs = (asks ? lesson.steps[step]?.goal?.buttons[0]?.replayFromUs : null) ?? start.atUs;
-    if (Math.abs(session.atUs() - atUs) > 1) session.seek(atUs);
+    if (session.atUs() !== atUs) session.seek(atUs);
     const captionAtStart = session.frame(1, 0).said;
     this.#update({
       step,

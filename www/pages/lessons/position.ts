@@ -57,7 +57,7 @@ export function impliedBy({ lesson, step, verdict, atUs }: LessonProgress, scene
     scene.view !== 'stage' ||
     lesson?.steps[step]?.screens.some(({ pictures }) => pictures.includes('space-time'));
   return {
-    atUs: Math.abs(scene.atUs - toldUs) <= 1 ? scene.atUs : toldUs,
+    atUs: toldUs,
     window: drawsTime
       ? followPlayhead(windowBefore(INITIAL_SCENE.window, toldUs), scene.atUs, false)
       : scene.window,

@@ -1,7 +1,14 @@
 // Carries out the effects of actions, which is all that they do beyond the page's state. The run gets each action first, and then the
 // controller of the current mode.
 
-import { type Engine, editScenario, parseScenario, type ScenarioChanges } from '../../engine/engine.ts';
+import {
+  type Engine,
+  editScenario,
+  isParseError,
+  isRefusal,
+  parseScenario,
+  type ScenarioChanges,
+} from '../../engine/engine.ts';
 import { prepare } from '../../engine/prepare.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
@@ -80,7 +87,9 @@ export class Effects {
       if (isLoading) this.#handleWhenLoaded(action).catch(this.run.failed);
       else this.#modes.controllerFor(action)?.handle(action);
     } catch (thrown) {
-      this.run.failed(thrown);
+      if (action.type !== 'commandsWritten' && isRefusal(thrown) && isParseError(thrown))
+        this.#store.apply(problem({ type: 'valueRefused', found: thrown.found, expected: thrown.expected }));
+      else this.run.failed(thrown);
     }
   }
 

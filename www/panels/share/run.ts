@@ -3,7 +3,6 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { engine } from '../../engine/engine.ts';
-import { time } from '../../explain/format.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
 import { PANES } from '../../scene/fields.ts';
@@ -57,7 +56,7 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Opti
   const lesson = state.scene.mode.type === 'lesson' ? state.lessonProgress?.lesson : null;
   const title = lesson?.title ?? (titleOf(viewModel, state) || 'Raft Playground');
   return {
-    about: 'For chats, emails and bookmarks. Everything is in the link: nothing is uploaded.',
+    about: 'For chats, emails and bookmarks. Nothing is uploaded.',
     ifTooLong: 'This scenario is too long for a link. Save it as a file, or use the tag.',
     async snippet(chosen, withFingerprint) {
       const options = withDefaultOptions(chosen, props);
@@ -129,12 +128,12 @@ function linkWith(options: Options, shown: SceneLink, props: PageProps): SceneLi
 type Choose = (change: Partial<Options>) => void;
 
 function starts(options: Options, choose: Choose, props: PageProps): TemplateResult {
-  const { mode, atUs } = props.state.scene;
+  const { mode } = props.state.scene;
   const storyUs = storyUsOf(props);
   const radio = (start: Options['start'], label: string) =>
     html`<label class="share-check"><input type="radio" name="start" .checked=${options.start === start} @change=${() => choose({ start })} /> ${label}</label>`;
   return html`<div class="share-choices" role="radiogroup" aria-label="Where it opens">
-    ${radio('moment', mode.type === 'lesson' ? 'This step' : `This moment, ${time(atUs)}`)}
+    ${radio('moment', mode.type === 'lesson' ? 'This step' : 'This moment')}
     ${storyUs > 0 ? radio('story', 'From your first command') : nothing}
     ${radio('start', 'From the start')}
   </div>`;

@@ -93,9 +93,11 @@ export function promptsIn(ask: string): Prompt[] {
   return (named.length > 0 ? named : THREE_QUESTIONS).map((about) => ({ about }));
 }
 
-export function addressOf({ source, asked, puzzle, exercise }: Asking): LogsAddress {
+export function addressOf({ source, asked, gap, puzzle, exercise }: Asking): LogsAddress {
   if (source === 'puzzle') return { logs: joinDown(`puzzle-${puzzle + 1}`, asked.down), ask: null };
-  const logs = source === 'own' ? logsInAddress(asked) : source === 'run' ? '' : source;
+  // The address of a run without entries would open Figure 7.
+  const isEmpty = gap === null && asked.logs.every(({ length }) => length === 0);
+  const logs = source === 'own' || isEmpty ? logsInAddress(asked) : source === 'run' ? '' : source;
   return {
     logs: joinDown(logs, asked.down),
     ask: exercise?.prompts.map(({ about }) => about).join('-') ?? null,

@@ -171,7 +171,7 @@ test('a wrong scenario and a wrong command do not change the run', () => {
   expect(state().errors).toMatchObject([{ line: 1 }]);
   expect(session()).toBe(before);
   dispatch(given('crash S77'));
-  expect(state().problem).toMatchObject({ reason: expect.stringContaining('S77') });
+  expect(state().problem).toMatchObject({ found: 'S77' });
   expect(session()).toBe(before);
 });
 
@@ -327,7 +327,10 @@ test('choosing a read mode opens the same run with that mode at its first stale 
   dispatch({ type: 'readModeChosen', mode: 'stale', stale });
   expect(session().text()).toContain('set reads stale');
   expect(frame().atUs).toBe(stale?.atUs);
-  expect(state()).toMatchObject({ preset: null, scene: { selection: { type: 'event', seq: stale?.invoked } } });
+  expect(state()).toMatchObject({
+    preset: null,
+    scene: { selection: { type: 'event', seq: stale?.invoked } },
+  });
   expect(session().events(stale?.invoked ?? 0, 1)[0]?.event).toMatchObject({
     type: 'Invoked',
     op: stale?.op,

@@ -294,7 +294,7 @@ test('reaches every step at the same simulated time on a very slow machine', asy
   advanceClockOnRead(100); // a slice has used all its time at its first look at the clock
   act({ type: 'next' });
   expectStep(1);
-  expect(frame().atUs).toBe(205_500);
+  expect(frame().atUs).toBe(205_499);
 });
 
 test('does nothing after the reader has left, and goes on at the same step', async () => {

@@ -114,6 +114,7 @@ describe.each(sample(LESSONS, 8))('$name', ({ name, steps }) => {
       act(offered ? { type: 'press', offered } : { type: 'next' });
       vi.runAllTimers();
       expect(state().problem).toBeNull();
+      if (state().scene.mode.type === 'logs') page.dispatch({ type: 'modeLeft' }); // some lessons end there
     }
     expect(phase(), stateOf(page)).toBe('end');
     expect(progress().step).toBe(steps - 1);

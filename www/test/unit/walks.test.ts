@@ -5,12 +5,14 @@
 import { beforeAll, expect, test } from 'vitest';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { SCENARIOS } from '../../scenario/catalog-titles.ts';
+import { isLessonOnStage } from '../../state/lesson.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
+import { inTurn } from '../sample.ts';
 
 beforeAll(loadPage);
 
 const SEEDS = Number(process.env.SWEEP ?? 1);
-const FIRST = Number(process.env.FIRST ?? 0);
+const FIRST = Number(process.env.FIRST_SEED ?? 0);
 const LINKS_PER_WALK = 4;
 const MOVES_PER_LINK = 6;
 const WINDOWS = [
@@ -53,6 +55,8 @@ const WALKS: Record<string, readonly [start: (pick: Pick) => string, mostly: str
 /** These leave the page, or are not random by the seed. */
 const SKIPPED = /^(Share|Save|Pictures|Choose a scenario|.*[Ss]eed)/;
 
+const TYPED = 'typed into ';
+
 const nameOf = (control: Element) =>
   (control.getAttribute('title') ?? control.getAttribute('aria-label') ?? control.textContent).trim();
 
@@ -71,7 +75,7 @@ async function move(page: DrawnPage, pick: Pick, mostly: string): Promise<string
     return `key ${key}`;
   }
   const control = pick(controls);
-  const name = nameOf(control);
+  const name = plain(nameOf(control)).slice(0, 30);
   let events = ['input', 'change'];
   if (control instanceof HTMLSelectElement)
     control.selectedIndex = pick([...control.options].map((_, at) => at));
@@ -79,10 +83,11 @@ async function move(page: DrawnPage, pick: Pick, mostly: string): Promise<string
     control.value = pick([control.min, '2', '5']);
   else if (control instanceof HTMLInputElement && control.type === 'text')
     control.value = pick(['', '0', '3', '40', 'x', 'a; #b "ü"']);
-  else events = ['click'];
+  else if (!(control instanceof HTMLInputElement)) events = ['click'];
+  else control.checked = !control.checked;
   for (const type of events) control.dispatchEvent(new MouseEvent(type, { bubbles: true, cancelable: true }));
   await page.settle();
-  return name;
+  return control.matches('input:not([type]), [type=text], [type=number]') ? `${TYPED}${name}` : name;
 }
 
 /** Ends what a link is not meant to keep: a notice, and input that is not complete. */
@@ -103,6 +108,9 @@ const plain = (text: string) =>
     .replace(/\s+/g, ' ')
     .trim();
 
+/** These depend on what the viewer has tried before. */
+const HINTS = /You can also click a server\.|Choose (one|an answer).*?\./;
+
 /** Every diagram, shape by shape, and every text about the run. */
 function drawn({ root }: DrawnPage) {
   const all = (selector: string) => [...root.querySelectorAll(selector)];
@@ -110,7 +118,7 @@ function drawn({ root }: DrawnPage) {
     all(selector).map((part) => {
       const copy = part.cloneNode(true) as Element;
       for (const offer of copy.querySelectorAll('.link')) offer.remove();
-      return plain(copy.textContent.replace('You can also click a server.', ''));
+      return plain(copy.textContent.replace(HINTS, ''));
     });
   return {
     title: words('.title, .ask-title'),
@@ -122,6 +130,23 @@ function drawn({ root }: DrawnPage) {
       plain(outerHTML).split(/(?=<[a-z])/),
     ),
   };
+}
+
+async function expectSame(sender: DrawnPage, url: string, path: readonly string[]) {
+  const reader = await drawnPage(url, sender.state().page);
+  const how = `${path.join(' › ')}\n${url}\n`;
+  if (isLessonOnStage(sender.state())) {
+    // The style sheet hides the future there, so the link does not say how much of it is known.
+    const knownUs = Math.max(sender.frame().endUs, reader.frame().endUs);
+    for (const { session, settle } of [sender, reader]) {
+      session().lookAhead(knownUs, Infinity);
+      await settle();
+    }
+  }
+  expect(reader.refusals, how).toEqual([]);
+  expect(reader.scene().playing, how).toBe(false);
+  expect(drawn(reader), how).toEqual(drawn(sender));
+  reader.session().free();
 }
 
 const cases = Object.entries(WALKS).flatMap(([name, walk], at) =>
@@ -141,6 +166,11 @@ test.each(cases)(
         path.push(await move(sender, pick, mostly));
         expect(sender.state().errors, path.join(' › ')).toEqual([]);
         expect(sender.notice() ?? '', path.join(' › ')).not.toMatch(/\bline \d+\b/i);
+        const hasTyped = path.some((step) => step.startsWith(TYPED));
+        if (!hasTyped)
+          expect(sender.state().problem?.type, `${path.join(' › ')}: ${sender.notice()}`).not.toBe(
+            'valueRefused',
+          );
         const atUs = sender.scene().atUs + pick([700, 12_000, 90_000, 400_000]);
         while (sender.scene().playing && sender.scene().atUs < atUs)
           sender.dispatch({ type: 'ticked', atUs });
@@ -149,11 +179,28 @@ test.each(cases)(
       await finishInput(sender);
       // Share's link and the address bar take turns.
       const url = link % 2 === 0 ? await sender.share() : await sender.url();
-      const reader = await drawnPage(url, window);
-      const how = `${path.join(' › ')}\n${url}\n`;
-      expect(reader.refusals, how).toEqual([]);
-      expect(reader.scene().playing, how).toBe(false);
-      expect(drawn(reader), how).toEqual(drawn(sender));
+      await expectSame(sender, url, path);
+    }
+  },
+  240_000,
+);
+
+// A random walk seldom gets as far as a lesson's tasks.
+test.each(inTurn(LESSONS, 2))(
+  'a link draws each screen of the lesson $name',
+  async ({ name }) => {
+    const sender = await drawnPage(`?lesson=${name}`);
+    sender.store.apply({ type: 'hostChanged', host: { prefersStill: true } });
+    const pick = picker(1);
+    for (let screens = 0; !sender.root.querySelector('.lesson-end, .ask'); screens += 1) {
+      expect(screens).toBeLessThan(150);
+      const options = [
+        ...sender.root.querySelectorAll<HTMLElement>('.lesson-question .lesson-options input'),
+      ];
+      if (options.length > 0) pick(options).dispatchEvent(new Event('change'));
+      sender.root.querySelector<HTMLElement>('.primary')?.click();
+      await sender.settle();
+      await expectSame(sender, await sender.url(), []);
     }
   },
   240_000,
