@@ -293,7 +293,10 @@ fn cell((index, entry): (Index, &Entry)) -> LogCell {
             Payload::Noop => EntryKind::Noop,
             Payload::Configuration(_) => EntryKind::Configuration,
         },
-        text: labels::entry(entry),
+        text: match (&operation, record) {
+            (Some(operation), None) => labels::operation(operation), // saves decoding it again
+            _ => labels::entry(entry),
+        },
         operation,
         configuration: contents::members(entry).map(configuration),
         record,

@@ -43,7 +43,7 @@ fn members(configuration: &Configuration) -> String {
     text
 }
 
-fn operation(operation: &Operation) -> String {
+pub(super) fn operation(operation: &Operation) -> String {
     match operation {
         Operation::Put { key, value } => format!("{key}={value}"),
         other => other.to_string(),

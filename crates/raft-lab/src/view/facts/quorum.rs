@@ -72,11 +72,18 @@ impl<'a> Facts<'a> {
 
     /// Configurations differ during a membership change, so it is enough that one of these servers has a majority by its own.
     pub(super) fn can_decide(&self, set: ServerSet, rule: Rule) -> bool {
-        self.cluster.servers.iter().any(|server| {
-            contains(set, server.id)
-                && !server.configuration.voters.is_empty()
-                && self.lacking(Some(server), set, rule) == 0
-        })
+        let mut last = None;
+        for server in &self.cluster.servers {
+            let configuration = &server.configuration;
+            if !contains(set, server.id) || configuration.voters.is_empty() || last == Some(configuration) {
+                continue;
+            }
+            if self.lacking(Some(server), set, rule) == 0 {
+                return true;
+            }
+            last = Some(configuration); // most servers have the same one
+        }
+        false
     }
 
     /// The voters, and the outgoing voters if they must agree too.

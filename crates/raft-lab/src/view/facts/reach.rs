@@ -28,7 +28,7 @@ impl Facts<'_> {
     pub fn reach(&self) -> Vec<Reach> {
         let running = self.servers_where(&|server| server.up && !server.paused);
         self.group_by(&|endpoint| {
-            let mut reached = running & self.side_of(endpoint);
+            let mut reached = running;
             for &(from, to) in self.cluster.cuts.keys() {
                 if from == endpoint || to == endpoint {
                     reached &= !as_set(if from == endpoint { to } else { from });
@@ -42,28 +42,30 @@ impl Facts<'_> {
     #[must_use]
     pub fn sides(&self) -> Vec<Reach> {
         let up = self.servers_where(&|server| server.up);
-        self.group_by(&|endpoint| up & self.side_of(endpoint))
+        self.group_by(&|_| up)
     }
 
     /// Whether the network lets messages pass in this direction.
     pub(super) fn passes(&self, from: NodeId, to: NodeId) -> bool {
         let link = (Endpoint::Server(from), Endpoint::Server(to));
-        contains(self.side_of(link.0), to) && !self.cluster.cuts.contains(&link)
+        contains(self.side_of(link.0).0, to) && !self.cluster.cuts.contains(&link)
     }
 
-    /// The servers that no partition separates from this endpoint. Whoever is in no group reaches all groups.
-    fn side_of(&self, endpoint: Endpoint) -> ServerSet {
-        let (mut is_grouped, mut apart) = (false, 0);
+    /// The servers that no partition separates from this endpoint, and those of its own group. Whoever is in no group reaches all groups.
+    fn side_of(&self, endpoint: Endpoint) -> (ServerSet, ServerSet) {
+        let (mut own, mut apart) = (None, 0);
         for group in &*self.cluster.groups {
+            let members = group.iter().fold(0, |set, member| set | as_set(*member));
             if group.contains(&endpoint) {
-                is_grouped = true;
+                own = Some(members);
             } else {
-                apart = group.iter().fold(apart, |set, other| set | as_set(*other));
+                apart |= members;
             }
         }
-        if is_grouped { !apart } else { ServerSet::MAX }
+        own.map_or((ServerSet::MAX, 0), |own| (!apart, own))
     }
 
+    /// Groups the endpoints by what they reach: the servers of their side that `reached_by` has.
     fn group_by(&self, reached_by: &dyn Fn(Endpoint) -> ServerSet) -> Vec<Reach> {
         let servers = self
             .cluster
@@ -76,8 +78,13 @@ impl Facts<'_> {
             .iter()
             .map(|client| Endpoint::Client(client.id));
         let (mut sets, mut all) = (Vec::new(), Vec::new());
+        let (mut side, mut mates) = (0, 0);
         for endpoint in servers.chain(clients) {
-            let reached = reached_by(endpoint);
+            // Neighbours are mostly in the same group, and a large cluster would look for its side a hundred times in each frame.
+            if as_set(endpoint) & mates == 0 {
+                (side, mates) = self.side_of(endpoint);
+            }
+            let reached = reached_by(endpoint) & side;
             let place = sets.iter().position(|set| *set == reached).unwrap_or(sets.len());
             if place == sets.len() {
                 sets.push(reached);
