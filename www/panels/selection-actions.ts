@@ -21,6 +21,8 @@ import { findCommand, linesOf } from './controls/panel.ts';
 /** Something that the reader can do now. */
 export interface Item {
   readonly label: string;
+  /** The label in two parts, if a small page shows only the first. */
+  readonly parts?: readonly [verb: string, detail: string];
   readonly key?: string;
   readonly kind?: 'danger' | 'cut' | 'question' | 'primary';
   /** Whether it has an effect now. If this is missing, it has. */
@@ -48,17 +50,18 @@ export function mainActions(frame: Frame) {
   const down = frame.servers.filter(({ up }) => !up).map(({ id }) => id);
   const [write, main] = [writeCommand(frame), mainServer(frame)?.id];
   const shows = (commands: readonly Command[]): Action => ({ type: 'commandGiven', commands, plays: true });
-  const restart = `Restart ${down.length === 1 ? down[0] : 'all'}`;
+  const labelled = (verb: string, detail?: string): Pick<Item, 'label' | 'parts'> =>
+    detail ? { label: `${verb} ${detail}`, parts: [verb, detail] } : { label: verb };
   return {
-    write: { label: `Write ${write.what}`, key: 'A', does: shows(write.commands) },
+    write: { ...labelled('Write', write.what), key: 'A', does: shows(write.commands) },
     crash: {
-      label: `Crash ${main ?? ''}`.trim(),
+      ...labelled('Crash', main),
       key: 'C',
       can: main !== undefined,
       does: shows([fault('crash', [main ?? 'leader'])]),
     },
     restart: {
-      label: restart,
+      ...labelled('Restart', down.length === 1 ? down[0] : 'all'),
       key: 'U',
       kind: 'cut',
       can: down.length > 0,

@@ -50,7 +50,7 @@ export function footerWith(story: TemplateResult, { viewModel, state, dispatch }
     };
     const isOpen = action.type === 'stagePanelToggled' ? stagePanelOf(state) === action.panel : nothing;
     return html`<button type="button" class="control ${item.kind ?? ''}" data-control=${name} aria-label=${item.label} title="${item.label} (${item.key})"
-      aria-expanded=${isOpen} aria-disabled=${isPossible(item) ? nothing : 'true'} @click=${press}>${ICONS[name as MainAction]}${label(name, item.label)}</button>`;
+      aria-expanded=${isOpen} aria-disabled=${isPossible(item) ? nothing : 'true'} @click=${press}>${ICONS[name as MainAction]}${label(name, item)}</button>`;
   };
   return html`<div class="stage-footer">${story}
     <div class="main-controls" role="group" aria-label="Main controls">${Object.entries(mainActions(viewModel.frame)).map(control)}</div>
@@ -58,10 +58,10 @@ export function footerWith(story: TemplateResult, { viewModel, state, dispatch }
 }
 
 /** A label with the parts for which a small page has no room. */
-function label(name: string, text: string): TemplateResult {
+function label(name: string, { label: text, parts }: Item): TemplateResult {
   if (name === 'reads') return html`<span class="long">${text}</span><span class="short">Reads</span>`;
-  const [verb, ...detail] = text.split(' ');
-  return html`<span>${verb}${detail.length > 0 ? html`<span class="detail"> ${detail.join(' ')}</span>` : nothing}</span>`;
+  const [verb, detail] = parts ?? [text];
+  return html`<span>${verb}${detail ? html`<span class="detail"> ${detail}</span>` : nothing}</span>`;
 }
 
 function storyControls(props: PageProps, story: StoryView): TemplateResult {
