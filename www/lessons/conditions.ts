@@ -3,7 +3,6 @@
 
 import { commandText, type Session } from '../engine/engine.ts';
 import { settingValue } from '../engine/settings.ts';
-import { leaderOf, leadersOf } from '../explain/quorum.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { EXPECTATIONS } from '../generated/language.ts';
 import { hasContent } from './lines.ts';
@@ -55,6 +54,9 @@ const countOf = (of: (frame: Frame) => readonly ServerFrame[]) => (words: Words)
   return (frame: Frame) => fits(of(frame).length);
 };
 
+const leadersOf = ({ servers }: Frame): ServerFrame[] =>
+  servers.filter(({ up, role }) => up && role === 'leader').sort((a, b) => b.term - a.term);
+
 const latestTerm = ({ servers }: Frame): number => Math.max(...servers.map(({ term }) => term));
 
 const hasPair = (server: ServerFrame, pair: string | null | undefined): boolean =>
@@ -67,7 +69,7 @@ const SERVER_CONDITIONS: Readonly<Record<string, (words: Words) => ServerConditi
   entries: numberOf((server) => server.lastIndex),
   synced: numberOf((server) => server.syncedIndex),
   snapshot: numberOf((server) => server.snapshot?.lastIndex ?? 0),
-  next: numberOf((one, frame) => leaderOf(frame)?.progress.find((to) => to.server === one.id)?.nextIndex),
+  next: numberOf((one, frame) => leadersOf(frame)[0]?.progress.find((to) => to.server === one.id)?.nextIndex),
   entry: (words) => (server) => server.log.some((entry) => hasContent(entry, words.join(' '))),
   voters: (words) => (server) => server.configuration.voters.join(' ') === words.join(' '),
   down: () => (server) => !server.up,
@@ -82,7 +84,6 @@ const GLOBAL_CONDITIONS: Readonly<Record<string, (words: Words) => FrameConditio
   // A deposed leader cannot commit, a new one soon will.
   uncommitted: () => (frame) =>
     leadersOf(frame)
-      .sort((a, b) => b.term - a.term)
       .slice(-1)
       .some((one) => one.lastIndex > one.commitIndex),
   split: () => (frame) => frame.groups !== null,
@@ -178,7 +179,7 @@ const CONDITIONS_SINCE: Readonly<Record<string, (words: Words) => Condition>> = 
   'new-voter':
     () =>
     ({ frame, start, since }) => {
-      const before = leaderOf(start)?.configuration.voters ?? [];
+      const before = leadersOf(start)[0]?.configuration.voters ?? [];
       return leadersOf(frame).some(
         ({ configuration: { voters, outgoing }, commitIndex }) =>
           outgoing.length === 0 &&
