@@ -22,17 +22,26 @@ export class PageHistory<State = null> {
 
   /** Adds an entry, so that *Back* returns to the current one. */
   push(address: string, state: State | null = null): void {
-    history.pushState(state, '', address);
+    write('pushState', address, state);
   }
 
   /** Changes the current entry, unless the reader has gone to another page meanwhile. */
   replace(address: string, state: State | null = null): void {
-    if (this.isCurrent) history.replaceState(state, '', address);
+    if (this.isCurrent) write('replaceState', address, state);
   }
 
   /** Calls `arrived` when *Back*, *Forward* or a changed address leads to an entry of this page. */
   listen(arrived: () => void, signal?: AbortSignal): void {
     window.addEventListener('popstate', () => this.isCurrent && arrived(), signal && { signal });
+  }
+}
+
+/** Browsers throw if a page writes too often, or if a URL is too long. The page goes on, and its next write corrects the URL. */
+function write(method: 'pushState' | 'replaceState', address: string, state: unknown): void {
+  try {
+    history[method](state, '', address);
+  } catch (thrown) {
+    console.warn(thrown);
   }
 }
 
