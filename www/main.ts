@@ -5,24 +5,27 @@
 // shell/address.ts has the parameters of the other pages.
 
 import { modules } from './engine/compiled.ts';
+import { Lazy } from './engine/lazy.ts';
 import { PlayPage } from './pages/play/play-page.ts';
 import { helpers } from './pages/run/helpers.ts';
 import { isTrace } from './scenario/trace-or-scenario.ts';
 import { addressedPage, isFrame, type PageName, query } from './shell/address.ts';
 import { placeBar } from './shell/bar.ts';
 import { PageHistory } from './shell/history.ts';
+import { loadFailure } from './shell/load-failure.ts';
 import { reloadAfterFailedImport } from './shell/new-release.ts';
 
 const playground = document.querySelector('body > raft-playground') as HTMLElement;
 
-/** Loads each page. The playground is there already, and keeps its run while another page is shown. */
-const PAGES: Readonly<Record<PageName, () => Promise<{ create(): HTMLElement }> | null>> = {
-  play: () => null,
-  break: () => import('./pages/break/break-page.ts'),
-  experiments: () => import('./pages/experiments/experiments-page.ts'),
-  write: () => import('./pages/write/write-page.ts'),
-  judge: () => import('./pages/judge/judge-page.ts'),
+/** The other pages. The playground is there already, and keeps its run while one of them is shown. */
+const PAGES = {
+  break: new Lazy(() => import('./pages/break/break-page.ts')),
+  experiments: new Lazy(() => import('./pages/experiments/experiments-page.ts')),
+  write: new Lazy(() => import('./pages/write/write-page.ts')),
+  judge: new Lazy(() => import('./pages/judge/judge-page.ts')),
 };
+const FRAME = new Lazy(() => import('./embed/frame.ts'));
+const DIAGNOSIS = new Lazy(() => import('./pages/play/diagnosis.ts'));
 
 let shown: { readonly name: PageName | null; readonly element: HTMLElement } = {
   name: null,
@@ -38,19 +41,18 @@ async function followAddress(): Promise<void> {
   const name = addressedPage();
   if (name === shown.name) return;
   placeBar();
-  const loading = PAGES[name]();
-  if (loading === null) {
+  if (name === 'play') {
     show(name, playground);
     if (!customElements.get('raft-playground')) customElements.define('raft-playground', PlayPage);
     return;
   }
-  const { create } = await loading;
-  if (name === addressedPage()) show(name, create());
+  const page = await PAGES[name].load().catch(() => null);
+  if (name === addressedPage()) show(name, page?.create() ?? loadFailure());
 }
 
 async function openTrace(given: File | string, leave: () => Promise<void>): Promise<boolean> {
   if (!(await isTrace(given))) return false;
-  const page = await import('./pages/judge/judge-page.ts').catch(() => null); // offline
+  const page = await PAGES.judge.load().catch(() => null); // offline
   if (page === null) return false;
   await leave();
   if (shown.name !== 'play') return true; // the reader has pasted twice
@@ -60,14 +62,17 @@ async function openTrace(given: File | string, leave: () => Promise<void>): Prom
   return true;
 }
 
-helpers.diagnose = async (text, atUs) => (await import('./pages/play/diagnosis.ts')).diagnose(text, atUs);
+helpers.diagnose = async (text, atUs) => (await DIAGNOSIS.load()).diagnose(text, atUs);
 
 if (import.meta.env.MODE === 'draft')
   modules.fetch = async (address) => (await import('./shell/draft.ts')).fetchWhenBuilt(address);
 
 if (isFrame()) {
   placeBar();
-  void import('./embed/frame.ts').then(({ embed }) => embed(playground, query()));
+  FRAME.load().then(
+    ({ embed }) => embed(playground, query()),
+    () => playground.replaceWith(loadFailure()),
+  );
 } else {
   helpers.openTrace = openTrace;
   window.addEventListener('popstate', followAddress);

@@ -1,18 +1,17 @@
 // Loads WebAssembly modules. Those that load on demand are fetched and compiled once, and all workers share them.
 
+import { Lazy } from './lazy.ts';
+
 /** Fetches a module. The draft of the page replaces this function, because its modules may not be built yet. */
 export const modules = { fetch: (address: string): Promise<Response> => fetch(address) };
 
-const compiling = new Map<string, Promise<WebAssembly.Module>>();
+const compiling = new Map<string, Lazy<WebAssembly.Module>>();
 
 /** The compiled module at this address. */
 export function compiled(address: string): Promise<WebAssembly.Module> {
-  const known = compiling.get(address);
-  if (known) return known;
-  const module = compile(address);
+  const module = compiling.get(address) ?? new Lazy(() => compile(address));
   compiling.set(address, module);
-  module.catch(() => compiling.delete(address)); // without a network, the next call tries again
-  return module;
+  return module.load();
 }
 
 async function compile(address: string): Promise<WebAssembly.Module> {

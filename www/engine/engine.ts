@@ -19,6 +19,7 @@ import init, {
 } from '../pkg/raft_wasm.js';
 import wasm from '../pkg/raft_wasm_bg.wasm?url';
 import { unpacked } from './compiled.ts';
+import { Lazy } from './lazy.ts';
 
 export type { Field, ScenarioChanges } from '../pkg/raft_wasm.js';
 export type { ReadModes, Session };
@@ -45,18 +46,13 @@ export type Engine = Readonly<typeof FUNCTIONS>;
 /** What the engine throws when it refuses a request. Anything else that it throws is a failure of the engine itself. */
 export type Refused = ParseErrorFrame | { readonly message: string };
 
-let loading: Promise<Engine> | null = null;
-
-/** Returns the engine. The first call loads and compiles it. */
-export function engine(): Promise<Engine> {
-  loading ??= load();
-  return loading;
-}
-
-async function load(): Promise<Engine> {
+export const ENGINE = new Lazy<Engine>(async () => {
   await init({ module_or_path: wasm.startsWith('data:') ? unpacked(wasm) : wasm });
   return FUNCTIONS;
-}
+});
+
+/** Returns the engine. The first call loads and compiles it. */
+export const engine = (): Promise<Engine> => ENGINE.load();
 
 /** Whether the engine refused a request, as opposed to a failure of the engine itself. */
 export function isRefusal(thrown: unknown): thrown is Refused {

@@ -3,6 +3,8 @@
 /** Sends `settled` whenever something has loaded or failed, so that pages can render again. */
 export const lateLoads = new EventTarget();
 
+const NOT_LOADED = 'A file could not be loaded. Are you offline?';
+
 export class Lazy<Value> {
   /** `null` until it has loaded. */
   value: Value | null = null;
@@ -26,7 +28,8 @@ export class Lazy<Value> {
         (thrown) => {
           this.#loading = null;
           this.failures += 1;
-          throw thrown;
+          // `fetch` and `import` report a network failure as a TypeError, in words that differ between browsers.
+          throw thrown instanceof TypeError ? new TypeError(NOT_LOADED, { cause: thrown }) : thrown;
         },
       )
       .finally(() => lateLoads.dispatchEvent(new Event('settled')));

@@ -4,6 +4,7 @@ import type { LogsQuestion, Origin } from '../generated/outlook.ts';
 import init, { entry, OriginSearch, outlook, show } from '../pkg/raft_outlook_wasm.js';
 import address from '../pkg/raft_outlook_wasm_bg.wasm?url';
 import { compiled } from './compiled.ts';
+import { Lazy } from './lazy.ts';
 
 /** How long the search may keep the page's thread at a time. */
 const SLICE_MS = 5;
@@ -30,20 +31,10 @@ const ANSWERS = { outlook, entry, show, origin };
 
 export type Answers = Readonly<typeof ANSWERS>;
 
-let loading: Promise<Answers> | null = null;
+const MODULE = new Lazy<Answers>(async () => {
+  await init({ module_or_path: await compiled(address) });
+  return ANSWERS;
+});
 
-/** Returns the answers. The first call loads their module. If that fails, the next call tries again. */
-export function answers(): Promise<Answers> {
-  loading ??= load();
-  return loading;
-}
-
-async function load(): Promise<Answers> {
-  try {
-    await init({ module_or_path: await compiled(address) });
-    return ANSWERS;
-  } catch (thrown) {
-    loading = null;
-    throw thrown;
-  }
-}
+/** Returns the answers. The first call loads their module. */
+export const answers = (): Promise<Answers> => MODULE.load();

@@ -1,22 +1,22 @@
 // What the page loads before the engine opens a scenario.
 
 import { programOf, type Session } from './engine.ts';
+import { Lazy } from './lazy.ts';
 
-let programs: typeof import('./programs.ts') | null = null;
+const PROGRAMS = new Lazy(async () => {
+  const programs = await import('./programs.ts');
+  await programs.runnable();
+  return programs;
+});
 
 /** Loads what runs programs if this scenario has one. `null`: the engine can open the scenario now. */
-export function prepare(text: string): Promise<void> | null {
-  return programs !== null || programOf(text) === null ? null : load();
-}
-
-async function load(): Promise<void> {
-  const loaded = await import('./programs.ts');
-  await loaded.runnable();
-  programs = loaded;
+export function prepare(text: string): Promise<unknown> | null {
+  return PROGRAMS.value !== null || programOf(text) === null ? null : PROGRAMS.load();
 }
 
 /** Calls `refused` with the reason if the program of this run takes too long, or has already. Returns a function that ends this. */
 export function watchProgram(session: Session, refused: (sentence: string) => void): () => void {
+  const programs = PROGRAMS.value;
   if (programs === null || session.scenario().program === null) return () => {};
   let isWatching = true;
   const check = () =>

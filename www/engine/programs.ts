@@ -4,6 +4,7 @@ import quickjs from '../pkg/quickjs/quickjs.wasm?url';
 import { runProgramsWith } from '../pkg/raft_wasm.js';
 import { compiled } from './compiled.ts';
 import { engine } from './engine.ts';
+import { Lazy } from './lazy.ts';
 import { Machines } from './quickjs.ts';
 
 /** QuickJS, compiled once for the page and its workers. Builds that are one file leave it out, because it would double their size. */
@@ -12,21 +13,13 @@ export async function quickjsModule(): Promise<WebAssembly.Module> {
   return compiled(quickjs);
 }
 
-let loading: Promise<void> | null = null;
-
-/** Loads QuickJS. Afterwards the engine opens scenarios with a program. */
-export function runnable(): Promise<void> {
-  loading ??= load().catch((thrown: unknown) => {
-    loading = null; // without a network, the next call tries again
-    throw thrown;
-  });
-  return loading;
-}
-
-async function load(): Promise<void> {
+const MACHINES = new Lazy(async () => {
   const [module] = await Promise.all([quickjsModule(), engine()]);
   runProgramsWith(new Machines(module, { onRefusal }));
-}
+});
+
+/** Loads QuickJS. Afterwards the engine opens scenarios with a program. */
+export const runnable = (): Promise<void> => MACHINES.load();
 
 const listeners = new Set<(sentence: string) => void>();
 

@@ -1,6 +1,7 @@
 // The page: the stage or the workbench, and what is shown while loading and after errors.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { ENGINE } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
 import type { Dispatch } from '../state/actions.ts';
 import { isLessonOnStage } from '../state/lesson.ts';
@@ -45,11 +46,12 @@ export const unreadableScenario = ({ errors, draft }: State): TemplateResult =>
 
 /** Shown if the engine has failed or did not load. */
 export function engineFailure(state: State, dispatch: Dispatch): TemplateResult {
+  const isMissing = ENGINE.value === null && ENGINE.failures > 0;
   return html`<div class="page centred"><div class="card trouble" role="alert">
-    <h2>The engine stopped</h2>
-    <p>This is an error in the playground, not in your scenario. Your scenario is kept. The browser’s console has the details.</p>
+    <h2>${isMissing ? 'The simulation could not be loaded' : 'The engine stopped'}</h2>
+    <p>${isMissing ? 'Check your connection.' : 'This is an error in the playground, not in your scenario. Your scenario is kept.'} The browser’s console has the details.</p>
     <pre class="mono">${state.failure}</pre>
-    <button type="button" class="button primary" @click=${() => dispatch({ type: 'restartRequested' })}>Restart the scenario</button>
+    <button type="button" class="button primary" @click=${() => dispatch({ type: 'restartRequested' })}>${isMissing ? 'Try again' : 'Restart the scenario'}</button>
   </div></div>`;
 }
 

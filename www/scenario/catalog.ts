@@ -3,6 +3,7 @@
 
 import first from '../../scenarios/first-value.raft?raw';
 import opening from '../../scenarios/five-servers.raft?raw';
+import { Lazy } from '../engine/lazy.ts';
 
 /** The scenario that the stage of the playground's own page opens with. explain/opening.ts tells it. */
 export const OPENING = 'five-servers';
@@ -13,7 +14,7 @@ const loaded = new Map([
   [DEFAULT_SCENARIO, first],
   [OPENING, opening],
 ]);
-let files: typeof import('./catalog-files.ts') | undefined;
+const FILES = new Lazy(() => import('./catalog-files.ts'));
 
 /** The text of a scenario if it is already loaded. */
 export function loadedText(name: string): string | null {
@@ -22,9 +23,7 @@ export function loadedText(name: string): string | null {
 
 /** The text of a scenario; `null` if there is none of this name. Rejects if the text cannot be loaded. */
 export async function scenarioText(name: string): Promise<string | null> {
-  const known = loaded.get(name);
-  if (known === undefined) files ??= await import('./catalog-files.ts');
-  const text = known ?? files?.TEXTS[`../../scenarios/${name}.raft`];
+  const text = loaded.get(name) ?? (await FILES.load()).TEXTS[`../../scenarios/${name}.raft`];
   if (text) loaded.set(name, text);
   return text ?? null;
 }

@@ -1,9 +1,14 @@
 // What the elements of all pages beside the playground share: a shadow root with styles, one rendering a frame, and the bar's offer to share.
 
 import { render } from 'lit-html';
+import { Lazy } from '../engine/lazy.ts';
 import { offerShare } from './bar.ts';
+import { messageOf } from './errors.ts';
+import { showNotice } from './notice.ts';
 import { oncePerFrame } from './once-per-frame.ts';
 import type { Shared } from './share-dialog.ts';
+
+const SHARE_DIALOG = new Lazy(() => import('./share-dialog.ts'));
 
 export abstract class Page extends HTMLElement {
   protected readonly root = document.createElement('div');
@@ -30,8 +35,13 @@ export abstract class Page extends HTMLElement {
 
   /** Opens the dialog *Share or embed*. */
   protected readonly share = async (): Promise<void> => {
-    const [{ showShareDialog }, shared] = await Promise.all([import('./share-dialog.ts'), this.shared?.()]);
-    if (shared) showShareDialog(shared, this.root);
+    try {
+      const [{ showShareDialog }, shared] = await Promise.all([SHARE_DIALOG.load(), this.shared?.()]);
+      if (shared) showShareDialog(shared, this.root);
+    } catch (thrown) {
+      const notice = showNotice(`Sharing failed. ${messageOf(thrown)}`);
+      window.addEventListener('pointerdown', () => notice.remove(), { once: true });
+    }
   };
 
   connectedCallback(): void {

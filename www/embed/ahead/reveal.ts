@@ -4,12 +4,16 @@ import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
 import { prefersWorkbench } from '../../pages/play/memory.ts';
 import { isLow, isStacked } from '../../panels/stage/shapes.ts';
 import { placeBar } from '../../shell/bar.ts';
+import { loadFailure } from '../../shell/load-failure.ts';
 import { layoutFor } from '../../state/layout.ts';
 
 /** Other websites add these parameters to their links. Any other one may choose what the page shows. */
 const TRACKING = /^(utm_\w+|ref|\w+clid)$/;
 
 placeBar();
+document
+  .querySelector('script[type=module]')
+  ?.addEventListener('error', () => document.querySelector('raft-playground')?.replaceWith(loadFailure()));
 const picture = document.querySelector(FIRST_PICTURE);
 const isPlain =
   location.hash === '' &&

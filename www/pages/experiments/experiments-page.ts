@@ -3,6 +3,7 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { type Engine, engine, isParseError, isRefusal } from '../../engine/engine.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { prepareWorkers } from '../../engine/worker-module.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
 import { LinkMaker, openLink } from '../../scenario/links.ts';
@@ -27,6 +28,8 @@ import { whole } from './quantities.ts';
 import { Results } from './results.ts';
 import { lineCount } from './text.ts';
 import { type ExperimentsActions, type ExperimentsView, experimentsPage } from './view.ts';
+
+const FILES = new Lazy(() => import('./files.ts'));
 
 /** The shortest time between two pictures of a running experiment. */
 const REDRAW_MS = 120;
@@ -255,7 +258,7 @@ class ExperimentsPage extends Page {
   };
 
   async #save(format: Format): Promise<void> {
-    const { save } = await import('./files.ts');
+    const { save } = await FILES.load();
     const outcome = this.#outcome?.build(this.#draft.text, this.#width, this.#form, null);
     if (this.#results === null || outcome === undefined) return;
     const stem = this.#chosen?.name ?? 'experiment';

@@ -1,5 +1,6 @@
 // Runs experiments: in one worker for each core of the machine, or on the page's thread where workers are not allowed.
 
+import { Lazy } from '../../engine/lazy.ts';
 import { workerModule } from '../../engine/worker-module.ts';
 import { TaskRunner, type TaskSource } from '../../shell/worker.ts';
 import type { ExperimentInput, Part, Plan } from './experiment-task.ts';
@@ -8,12 +9,14 @@ import { type Batch, EMPTY } from './samples.ts';
 
 export type { Part, Plan } from './experiment-task.ts';
 
+const TASK = new Lazy(() => import('./experiment-task.ts'));
+
 /** How long a worker works until it reports, and how long the page's thread works until it does something else. */
 const [WORKER_MS, SLICE_MS] = [60, 8];
 
 const RUNS: TaskSource<ExperimentInput, Batch> = {
   worker: () => new Worker(new URL('./experiment-worker.ts', import.meta.url), { type: 'module' }),
-  load: async () => (await import('./experiment-task.ts')).experimentTask,
+  load: async () => (await TASK.load()).experimentTask,
   name: 'A run of the experiment',
   deadlineMs: 300_000, // one run can simulate hours
 };
@@ -40,7 +43,7 @@ export interface Experiment {
 
 /** Prepares an experiment. Rejects if the text is none. */
 export async function openExperiment(text: string): Promise<Experiment> {
-  const [module, { ExperimentRun }] = await Promise.all([workerModule(), import('./experiment-task.ts')]);
+  const [module, { ExperimentRun }] = await Promise.all([workerModule(), TASK.load()]);
   const own = new ExperimentRun(module, text);
   return {
     plan: own.plan,
