@@ -28,7 +28,9 @@ export const usingBuild = ({ profile }, work) => sharingOutput(digest(PAGE, prof
  * @param {Build} build
  */
 export const isComplete = ({ folder }) =>
-  ['.', 'embed', 'start'].every((part) => existsSync(`${folder}/${part}/.stamp`));
+  ['.stamp', 'embed/.stamp', 'start/.stamp', '.stamp-offline'].every((stamp) =>
+    existsSync(`${folder}/${stamp}`),
+  );
 
 /**
  * Builds the page, the files for other websites, the front page and the documentation.
@@ -99,9 +101,9 @@ export async function buildPage({ folder, mode }) {
  */
 export async function buildAroundPage(build) {
   const { folder } = build;
-  await buildStep('packages', `${folder}/.stamp-offline`, digest(PAGE), () => writeServiceWorker(folder));
   await buildEmbeds(build);
   await buildSite(build);
+  await buildStep('packages', `${folder}/.stamp-offline`, digest(SITE), () => writeServiceWorker(folder));
 }
 
 /**

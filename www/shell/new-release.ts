@@ -8,7 +8,7 @@ import { Stored } from './storage.ts';
  */
 export function reloadAfterFailedImport(): void {
   window.addEventListener('vite:preloadError', async () => {
-    const release = await newerRelease();
+    const release = await newerRelease().catch(() => null); // offline
     // A cache between server and page may still answer with the old page: never reload twice for the same release.
     if (release === null || reloadedFor.read() === release) return;
     if (reloadedFor.write(release) === null) location.reload();
@@ -18,15 +18,14 @@ export function reloadAfterFailedImport(): void {
 /** The release for which this tab was reloaded. */
 const reloadedFor = new Stored('reloaded for release', 'tab');
 
-/** The main script's address on the server if it differs from this page's, or `null`. Its name has a hash of all that it imports. */
+/**
+ * The main script's address on the server if it differs from this page's, or `null`. Its name has a hash of all that it imports. Rejects if the
+ * server does not answer.
+ */
 export async function newerRelease(): Promise<string | null> {
   const scriptOf = (page: Document) => page.querySelector('script[type=module]')?.getAttribute('src') ?? null;
-  try {
-    const answer = await fetch('./', { cache: 'no-store' });
-    if (!answer.ok) return null;
-    const script = scriptOf(new DOMParser().parseFromString(await answer.text(), 'text/html'));
-    return script === scriptOf(document) ? null : script;
-  } catch {
-    return null; // offline
-  }
+  const answer = await fetch('./', { cache: 'no-store' });
+  if (!answer.ok) throw new Error(`The server answered with status ${answer.status}.`);
+  const script = scriptOf(new DOMParser().parseFromString(await answer.text(), 'text/html'));
+  return script === scriptOf(document) ? null : script;
 }

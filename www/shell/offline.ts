@@ -1,13 +1,9 @@
-// Makes the page work offline, and moves an open page to a new release. The build writes the service worker `sw.js`
-// (scripts/lib/service-worker.mjs). It stores what the reader is likely to open next, all from one release. The service worker of a newer
-// release waits until a page activates it.
+// Makes the page work offline, and moves an open page to a new release.
 
 import { Workbox } from 'workbox-window';
+import { ENGINE } from '../engine/engine.ts';
 import { newerRelease } from './new-release.ts';
 import { showNotice } from './notice.ts';
-
-/** The files that the service worker stored when the reader opened them. */
-const OPENED = 'opened-raft-playground';
 
 /**
  * Registers the service worker when the page is idle. Without one (an old browser, a private window, a reader who saves data) the page
@@ -15,22 +11,26 @@ const OPENED = 'opened-raft-playground';
  */
 export async function keepForOffline(): Promise<void> {
   if (!('serviceWorker' in navigator) || savesData()) return;
+  if (ENGINE.failures === 0) await ENGINE.load().catch(() => {}); // the page needs the network for this first
   await idle();
   const worker = new Workbox('./sw.js');
-  const takeOver = () => worker.messageSkipWaiting();
+  const reload = async () => {
+    // Another tab may have activated the new service worker already.
+    const registration = await navigator.serviceWorker.getRegistration();
+    if (!registration?.waiting) return location.reload();
+    worker.addEventListener('controlling', () => location.reload());
+    worker.messageSkipWaiting();
+  };
   worker.addEventListener('waiting', async () => {
-    // If the page itself is already new, only its service worker is old, and the new one can replace it at once.
-    if ((await newerRelease()) === null) takeOver();
-    else
-      offerReload(() => {
-        worker.addEventListener('controlling', () => location.reload());
-        takeOver();
-      });
+    // If the page itself is already new, the new service worker can take over at once. Offline, the page is old and needs the old files.
+    const isNew = await newerRelease().then(
+      (release) => release === null,
+      () => false,
+    );
+    if (isNew) worker.messageSkipWaiting();
+    else offerReload(reload);
   });
-  worker.addEventListener('activated', async ({ isUpdate }) => {
-    if (isUpdate) await caches.delete(OPENED);
-    await deleteOldCaches();
-  });
+  worker.addEventListener('activated', deleteOldCaches);
   // Browsers look for a new service worker when a page opens. This one may stay open for days.
   document.addEventListener('visibilitychange', () => {
     if (!document.hidden) worker.update().catch(() => {}); // offline
@@ -59,11 +59,13 @@ function offerReload(reload: () => void): void {
   showNotice('A new version of this page is available.', button);
 }
 
-/** Deletes the caches of the service worker before Workbox, once Workbox has filled its own. */
+/** Deletes the caches of earlier service workers, once Workbox has filled its own. */
 async function deleteOldCaches(): Promise<void> {
   const names = await caches.keys();
   if (!names.some((name) => name.startsWith('workbox-precache'))) return;
   await Promise.all(
-    names.filter((name) => name.startsWith('raft-playground-')).map((name) => caches.delete(name)),
+    names
+      .filter((name) => /^raft-playground-|^opened-raft-playground$/.test(name))
+      .map((name) => caches.delete(name)),
   );
 }

@@ -29,6 +29,7 @@ test.afterEach(() => {
 function publish(release: number): void {
   for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true });
   mkdirSync(join(folder, 'assets'));
+  for (const name of ['start', 'docs']) cpSync(join(SITE, name), join(folder, name), { recursive: true });
   const renamed = (text: string) => text.replace(/-([\w-]{8})\.js\b/g, `-$1.${release}.js`);
   for (const name of [
     'index.html',
@@ -38,7 +39,7 @@ function publish(release: number): void {
     let content = readFileSync(join(SITE, name));
     if (/\.(js|html)$/.test(name)) content = Buffer.from(renamed(content.toString()));
     if (name === 'sw.js')
-      content = Buffer.from(content.toString().replace(/revision:"\w+"/g, `revision:"${release}"`));
+      content = Buffer.from(content.toString().replace(/revision:["`]\w+["`]/g, `revision:"${release}"`));
     if (name.endsWith('.js'))
       content = Buffer.from(`${content};(globalThis.releases??=new Set).add(${release});`);
     writeFileSync(join(folder, renamed(name)), content);
@@ -107,7 +108,7 @@ test('a returning visitor gets the whole new release, also offline', async ({ pa
   await expect(offer(back)).toHaveCount(0);
   await expect.poll(() => keptReleases(back)).toEqual(['2']);
   await reloadOffline(back);
-  await openEditor(back);
+  await expect(back.getByRole('textbox', { name: 'Scenario' })).toBeVisible(); // a reload keeps it open
   expect(await releases(back)).toEqual([2]);
 });
 
@@ -118,21 +119,32 @@ test('the first release works offline @main', async ({ page }) => {
   expect(await releases(page)).toEqual([1]);
 });
 
-test('a visit stores what a reader is likely to open next, and the rest once it is opened', async ({
+test('Reload works in a second tab, after the first has activated the new release', async ({
   page,
+  context,
 }) => {
-  const stored = () =>
-    page.evaluate(async () => {
-      const all = await Promise.all(
-        (await caches.keys()).map(async (name) => (await caches.open(name)).keys()),
-      );
-      return all.flat().map(({ url }) => url);
-    });
   await visit(page);
-  expect(await stored()).toEqual(expect.arrayContaining([expect.stringMatching(/assets\/editor-/)]));
-  expect((await stored()).filter((url) => /experiments-|worker|quickjs|raft_import/.test(url))).toEqual([]);
-  await page.goto(`${server.address}?experiments`);
-  await expect.poll(stored).toEqual(expect.arrayContaining([expect.stringMatching(/assets\/experiments-/)]));
+  const second = await context.newPage();
+  await second.goto(server.address, { waitUntil: 'networkidle' });
+  publish(2);
+  await lookForRelease(page);
+  await expect(offer(second)).toBeVisible();
+  for (const tab of [page, second]) {
+    await offer(tab).getByRole('button', { name: 'Reload' }).click();
+    await expect.poll(() => releases(tab).catch(() => null)).toEqual([2]);
+  }
+});
+
+test('an old page that opens offline keeps its files while a new release waits', async ({ page }) => {
+  await visit(page);
+  publish(2);
+  await lookForRelease(page);
+  await expect(offer(page)).toBeVisible();
+  await reloadOffline(page);
+  await expect(offer(page)).toBeVisible();
+  await openEditor(page);
+  expect(await releases(page)).toEqual([1]);
+  expectProblems(page); // the browser reports that the server is gone
 });
 
 test('a reader who saves data gets no file unasked', async ({ page }) => {

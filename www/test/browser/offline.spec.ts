@@ -1,0 +1,109 @@
+// No page is blank when the network or the browser fails: it works, or says why not.
+
+import { createServer, type RequestListener } from 'node:http';
+import type { Page } from '@playwright/test';
+import { SITE } from '../../../scripts/lib/builds.mjs';
+import { serve } from '../../../scripts/lib/server.mjs';
+import { expect, expectProblems, freshTest as test } from './page.ts';
+import { strict } from './policy.mjs';
+
+const SIDE_PAGES = ['?break', '?experiments', '?own', '?run'];
+
+const cluster = (page: Page) => page.getByRole('button', { name: /^S1, / });
+
+test.describe('after one visit', () => {
+  test.use({ serviceWorkers: 'allow' });
+
+  /** Visits a server of its own, stops it, and returns its URL. */
+  async function visitOnce(page: Page): Promise<string> {
+    const server = await serve(SITE, '0', strict);
+    try {
+      await page.goto(server.address);
+      await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+      return server.address;
+    } finally {
+      server.close();
+    }
+  }
+
+  test('all pages work offline', async ({ page }) => {
+    const site = await visitOnce(page);
+    for (const [path, content] of [
+      ['?break', 'h1'],
+      ['?experiments', 'h1'],
+      ['?own', '.cm-editor'],
+      ['?run', 'h1'],
+      ['?logs=112/11/13', '.ask-table svg'],
+      ['?embed&scenario=figure-8', '[data-picture] svg'],
+      ['index.html?scenario=figure-8', '[data-picture] svg'],
+      ['docs/cli.html', 'table'],
+    ] as const) {
+      await page.goto(site + path);
+      await expect(page.locator(content).first(), path).toBeVisible();
+    }
+  });
+
+  test('the front page shows a picture offline, and a page that is not stored says so', async ({ page }) => {
+    const site = await visitOnce(page);
+    await page.goto(`${site}start/`);
+    await expect(page.getByRole('img', { name: /^Five servers/ })).not.toHaveJSProperty('naturalWidth', 0);
+    await page.goto(`${site}start/scenarios/figure-8.html`);
+    await expect(page.getByRole('heading')).toHaveText('This page is not available offline');
+    expectProblems(page);
+  });
+
+  test('the stored page opens if the server hangs or fails', async ({ page }) => {
+    const site = await visitOnce(page);
+    const faults: RequestListener[] = [
+      () => {},
+      (_, response) => response.writeHead(200, { 'Content-Type': 'text/html' }).write('<!doctype html>'),
+      (_, response) => response.writeHead(502).end(),
+    ];
+    for (const fault of faults) {
+      const server = createServer(fault).listen(Number(new URL(site).port), '127.0.0.1');
+      try {
+        await page.goto(site);
+        await expect(cluster(page)).toBeVisible();
+      } finally {
+        server.close();
+        server.closeAllConnections();
+      }
+    }
+    expectProblems(page);
+  });
+});
+
+for (const [what, files, paths] of [
+  ['main script', /assets\/index-.*js/, ['./', '?break', '?embed']],
+  ['own script', /assets\/(\w+-page|frame)-/, [...SIDE_PAGES, '?embed']],
+  ['WebAssembly', /\.wasm$/, ['./', '?break', '?experiments', '?own', '?embed']],
+] as const)
+  test(`a page whose ${what} cannot be loaded says so`, async ({ page }) => {
+    await page.route(files, (route) => route.abort());
+    for (const path of paths) {
+      await page.goto(path);
+      await expect(page.getByText('could not be loaded').first(), path).toBeVisible();
+    }
+    expectProblems(page);
+  });
+
+test('the engine loads at the second attempt', async ({ page }) => {
+  await page.route(/\.wasm$/, (route) => route.fulfill({ status: 503 }));
+  await page.goto('./');
+  await expect(page.getByRole('alert')).toContainText('The simulation could not be loaded');
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(cluster(page)).toBeVisible();
+  expectProblems(page);
+});
+
+test('a page that gets no script at all says that it is still loading', async ({ page }) => {
+  await page.route(/\.js$/, (route) => route.abort());
+  await page.goto('./');
+  const shown = (element: Element) => {
+    const { content, opacity } = getComputedStyle(element, '::after');
+    return opacity === '1' ? content : '';
+  };
+  await expect.poll(() => page.locator('raft-playground').evaluate(shown)).toContain('Still loading');
+  expectProblems(page);
+});
