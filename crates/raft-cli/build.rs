@@ -10,13 +10,7 @@ fn main() {
     if let Some(home) = homepage(&repository) {
         println!("cargo::rustc-env=RAFT_PLAYGROUND={home}");
     }
-    write_list("scenarios");
-    write_list("lessons");
-}
-
-/// Writes the names and texts of the scenarios below a folder of the repository, as Rust code.
-fn write_list(folder: &str) {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(folder);
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
     println!("cargo::rerun-if-changed={}", root.display());
     let mut list = String::from("&[\n");
     for path in scenarios_in(&root) {
@@ -30,7 +24,7 @@ fn write_list(folder: &str) {
     }
     list.push(']');
     let out = std::env::var_os("OUT_DIR").expect("set by Cargo");
-    std::fs::write(Path::new(&out).join(format!("{folder}.rs")), list).expect("a writable folder");
+    std::fs::write(Path::new(&out).join("scenarios.rs"), list).expect("a writable folder");
 }
 
 /// All `.raft` files in a folder and its subfolders, in alphabetical order.

@@ -13,9 +13,6 @@ const MAX_BYTES: u64 = 1 << 20;
 /// The scenarios of the playground: their names, such as `broken/one-vote`, and their texts.
 const BUILT_IN: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
-/// The scenarios of the lessons, with names such as `02-elections/scenario`.
-const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
-
 /// The arguments that name scenarios.
 #[derive(clap::Args)]
 pub(crate) struct Files {
@@ -144,20 +141,16 @@ impl Source {
     }
 }
 
-/// The lines of a link. A short link has none, and names a lesson or a scenario of the playground instead.
+/// The scenario of a link. A short link names a built-in one.
 fn linked_text(link: &Permalink) -> Result<&str, String> {
-    if link.text.trim_end() != "raft 1" {
+    let Some(name) = link.note("scenario") else {
         return Ok(&link.text);
-    }
-    let (kind, name, list, key) = match (link.note("lesson"), link.note("scenario")) {
-        (Some(name), _) => ("lesson", name, LESSONS, format!("{name}/scenario")),
-        (None, Some(name)) => ("scenario", name, BUILT_IN, name.replace(".s", "/")),
-        (None, None) => return Ok(&link.text),
     };
-    match list.iter().find(|(known, _)| *known == key) {
+    let name = name.replace(".s", "/");
+    match BUILT_IN.iter().find(|(known, _)| *known == name) {
         Some((_, text)) => Ok(text),
         None => Err(format!(
-            "this link names the {kind} {name:?}, which this release does not have"
+            "this link names the scenario {name:?}, which this release does not have"
         )),
     }
 }

@@ -66,7 +66,7 @@ fn a_link_with_another_fingerprint_gives_a_warning() {
 }
 
 #[test]
-fn a_short_link_runs_the_scenario_or_lesson_that_it_names() {
+fn a_short_link_runs_the_scenario_that_it_names() {
     let fingerprint = |argument: &str, input: &str| {
         let told = stdout(&raft(&["run", argument], input));
         assert!(!told.contains("differs"), "{told}");
@@ -81,11 +81,6 @@ fn a_short_link_runs_the_scenario_or_lesson_that_it_names() {
             "scenario=broken.sone-vote",
             include_str!("../../../scenarios/broken/one-vote.raft"),
         ),
-        (
-            "lesson=02-elections/step=2",
-            include_str!("../../../lessons/02-elections/scenario.raft"),
-        ),
-        ("servers+3/lesson=02-elections", "raft 1;servers 3"),
     ] {
         let is = fingerprint("-", text);
         assert_eq!(
@@ -93,9 +88,7 @@ fn a_short_link_runs_the_scenario_or_lesson_that_it_names() {
             is
         );
     }
-    for link in ["raft+1/scenario=unknown", "raft+1/lesson=unknown"] {
-        let refused = raft(&["run", link], "");
-        assert_eq!(refused.status.code(), Some(2));
-        assert!(stderr(&refused).contains("\"unknown\", which this release does not have"));
-    }
+    let refused = raft(&["run", "raft+1/scenario=unknown"], "");
+    assert_eq!(refused.status.code(), Some(2));
+    assert!(stderr(&refused).contains("\"unknown\", which this release does not have"));
 }

@@ -32,18 +32,12 @@ const SIGNS: &[(char, u8)] = &[
     ('+', b'n'),
 ];
 
-/// The parameters whose values never need a percent escape. If they have one, a browser or mail program has added it.
-const PLAIN_NOTES: &[&str] = &[
-    "ask", "at", "by", "deflate", "from", "is", "length", "lesson", "panel", "play", "scenario", "speed",
-    "view",
-];
-
 /// The content of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Permalink {
     /// The text of the scenario, not parsed yet.
     pub text: String,
-    /// Additional parameters, as name and value. A value keeps its percent escapes, so a damaged one affects nothing else.
+    /// Additional parameters, as name and value. A value with a damaged percent escape stays as written.
     pub notes: Vec<(String, String)>,
 }
 
@@ -308,7 +302,7 @@ fn is_address(line: &str) -> bool {
     })
 }
 
-/// Escapes the percent signs in additional parameters, so that [`decode`] returns their values as written.
+/// Escapes the percent signs in damaged parameters, so that [`decode`] does not refuse the whole link.
 fn protect_notes(fragment: &str) -> String {
     let mut lines = fragment.split('/');
     let mut protected = String::from(lines.next().unwrap_or_default());
@@ -316,7 +310,7 @@ fn protect_notes(fragment: &str) -> String {
     for line in lines {
         protected.push('/');
         match note(line) {
-            Some((name, value)) if has_notes && (!PLAIN_NOTES.contains(&name) || decode(value).is_err()) => {
+            Some((_, value)) if has_notes && decode(value).is_err() => {
                 protected.push_str(&line.replace('%', "%25"));
             }
             _ => protected.push_str(line),
@@ -510,16 +504,7 @@ mod tests {
 
     #[test]
     fn a_parameter_arrives_as_written_even_if_it_is_damaged() {
-        for value in [
-            "a._-~b",
-            "a%20b%2Fc%3Fd%3De%22",
-            "%25",
-            "%FF",
-            "%C3",
-            "%z",
-            "%",
-            "",
-        ] {
+        for value in ["a._-~b", "%FF", "%C3", "%z", "%", ""] {
             for (lines, text) in [("", "raft 1"), ("/length=16/servers+3", "raft 1\nservers 3")] {
                 let link = Permalink::read(&format!("#raft+1/at=%FF{lines}/select={value}"))
                     .unwrap()
