@@ -1,5 +1,6 @@
 // Runs a lesson: plays the run until the condition of the current step holds, pauses there, and can go back to earlier steps. The
 // engine decides when a step is complete; a lesson never shows anything that the engine did not do.
+// This file is long because it is one state machine: its transitions all change the same steps, quizzes and runs.
 
 import type { Session } from '../../engine/engine.ts';
 import { fetchLesson, type Goal, LESSONS, type LessonStep } from '../../lessons/lesson.ts';

@@ -165,7 +165,7 @@ function preview({ url, scene, theme }: Snippet, { format }: Options): TemplateR
   const controls = hasPanel ? 'explore' : isEmbedding(format) && isArticle(scene) ? 'play' : 'none';
   return html`<h3>Preview</h3>${keyed(
     `${link} ${theme} ${controls}`,
-    html`<raft-playground class="share-preview" controls=${controls} inert link=${link} theme=${theme || nothing} ?playing=${scene.playing}></raft-playground>`,
+    html`<raft-playground class="share-preview ${hasPanel || scene.mode?.type === 'lesson' ? 'tall' : ''}" controls=${controls} inert link=${link} theme=${theme || nothing} ?playing=${scene.playing}></raft-playground>`,
   )}`;
 }
 

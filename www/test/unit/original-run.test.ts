@@ -12,7 +12,7 @@ function hostWith(...releases: string[]): void {
   }));
 }
 
-const original = (release: string) => originalRun(release, 'raft+1/at=5ms', 'raft 1', '01234567');
+const original = (release: string) => originalRun(release, '#raft+1/at=5ms', 'raft 1', '01234567');
 
 // These builds have no engine that could tell their fingerprints. test/browser/link.spec.ts has some that do.
 test('a link opens in the newest build of its release, if the host keeps that release', async () => {
