@@ -86,7 +86,9 @@ test('a shortcut works right after a dialog closes', async ({ page }) => {
   await page.getByRole('button', { name: 'Share' }).click();
   await toCopy(page).evaluate((field) => {
     for (const key of ['Escape', 'x'])
-      field.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, composed: true }));
+      field.dispatchEvent(
+        new KeyboardEvent('keydown', { key, bubbles: true, composed: true, cancelable: true }),
+      );
   });
   await expect(page.getByRole('dialog', { name: 'Pictures and data' })).toBeVisible();
 });
