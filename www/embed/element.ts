@@ -183,7 +183,8 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#caption.hidden = false;
     const isOtherText = previous.text !== text || previous.branch !== branch;
     this.#reported = { run, text, branch, playing, atUs, seq };
-    if (isOtherText || !playing) void this.#setLinks();
+    if (isOtherText || state.scene.mode !== this.#linked?.mode || (this.#isArticle && !playing))
+      void this.#setLinks();
     if (isOtherText || previous.playing !== playing || (!playing && previous.atUs !== atUs))
       this.#send('raft-change', { scenario: text, atUs, playing, branch });
     // A change of the text can cause new events at once. A new scenario starts a new run. A command in the past starts
@@ -209,12 +210,12 @@ export class EmbeddedPlayground extends RaftPlayground {
       shadowRoot.adoptedStyleSheets = shadowRoot.adoptedStyleSheets.filter((other) => other !== sheet);
   }
 
-  /** Points the links at what the element shows. While it plays, that happens only when the reader is about to use one. */
+  /** Points the links at what the element shows. Most changes wait until the reader is about to use one. */
   readonly #setLinks = async (): Promise<void> => {
     const { scene } = this.state;
     const home = this.getAttribute('home') ?? EmbeddedPlayground.home;
     const link = home === '' ? null : this.currentLink();
-    this.#linked = scene;
+    this.#linked = link && scene;
     if (home === '') this.#open.hidden = this.#remix.hidden = true;
     if (link === null) return;
     this.#links ??= new LinkMaker(await engine());

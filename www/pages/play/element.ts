@@ -430,7 +430,9 @@ export class RaftPlayground extends HTMLElement {
   /** The element hears its own keys first, so that those of a guest do not reach the page around it. */
   readonly #keyPressed = (event: KeyboardEvent): void => {
     // If nothing has the focus, keys are shortcuts only for a playground that fills the page, not for one within an article.
-    const wholePage = event.target === document.body && this.clientHeight >= window.innerHeight * 0.8;
+    // A closed dialog returns the focus to the bar's Share button.
+    const isOutside = event.target instanceof Element && event.target.matches('body, .site-share');
+    const wholePage = isOutside && this.clientHeight >= window.innerHeight * 0.8;
     if (event.currentTarget !== this && !wholePage) return;
     if (this.state.scene.controls === 'play' && event.key !== ' ') return; // the other keys belong to the article
     this.#readerActed();

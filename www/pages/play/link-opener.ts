@@ -29,6 +29,7 @@ import { existsIn, restoreHistory } from './restore.ts';
 const LONGEST_LINK = 4 * LONGEST_TEXT;
 /** How long the page may simulate to reach the time in a link. */
 const PATIENCE_MS = 10_000;
+const DEFAULT_TEXT = loadedText(DEFAULT_SCENARIO) ?? '';
 
 /** The scenario that runs if the URL names none. */
 export type ScenarioSource = { readonly text: string } | { readonly src: string } | { readonly name: string };
@@ -79,9 +80,12 @@ export class LinkOpener {
       const { text, notes = {} } = found;
       const fields = fieldsIn(query, notes);
       const stated = statedBy(fields, opening, this.#store.state.scene.controls);
-      const keepsPage = text === undefined && found.problem && this.#run.session;
+      const isLink = url.fragment !== '';
+      const isLost = text === undefined && found.problem !== undefined;
+      // An unreadable link must not cost the reader their run.
+      const keepsRun = isLost && isLink && found.notes === undefined && this.#run.session !== null;
       const isLesson = stated.mode?.type === 'lesson'; // it opens its run itself
-      const opens = !keepsPage && this.#openRun(isLesson ? undefined : text, url.fragment !== '');
+      const opens = !keepsRun && this.#openRun(isLesson ? undefined : isLost ? DEFAULT_TEXT : text, isLink);
       const missing = opens ? await this.#restore(stated, text, isCurrent) : [];
       if (!isCurrent()) return;
       const damaged = [...readScene(fields).damaged, ...missing.filter((field) => fields.has(field.name))];
@@ -124,7 +128,7 @@ export class LinkOpener {
   #openRun(text: string | undefined, isLink: boolean): boolean {
     const run = this.#run;
     const needsDefault = text === undefined || (isLink && !isScenario(text));
-    if (needsDefault && run.session === null) run.open(loadedText(DEFAULT_SCENARIO) ?? '');
+    if (needsDefault && run.session === null) run.open(DEFAULT_TEXT);
     if (text === undefined) return true;
     if (!isLink || !this.#isPrevious(text)) return run.open(text);
     run.resumePrevious('keep');
