@@ -125,10 +125,6 @@ export const within = (size: Pick<Box, 'width' | 'height'>, { x, y }: Point, mar
 export const isInBox = ({ x, y }: Point, box: Box): boolean =>
   x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 
-/** The first text that has at most this many letters, or else the last one. */
-export const firstFitting = (texts: readonly string[], letters: number): string =>
-  texts.find(({ length }) => length <= letters) ?? texts.at(-1) ?? '';
-
 /** Whether a point lies inside a closed polygon. */
 export const isWithin = ({ x, y }: Point, loop: readonly Point[]): boolean =>
   loop.reduce((inside, a, i) => {

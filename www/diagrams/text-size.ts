@@ -2,15 +2,23 @@
 
 import type { Box, Point } from './geometry.ts';
 
-/** The widths of letters, as shares of the font size. */
+/** The widths of letters, in em. All others, such as Chinese characters, take 1 em. */
 const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
-  [/[ijlI.,:;'!|/· ]/, 0.32],
+  [/[\p{Mn}\p{Cf}]/u, 0],
+  [/[ijlI.,:;'’!|/· \u00a0\u202f]/, 0.32],
   [/[frt()-]/, 0.4],
-  [/[cksvxyz?]/, 0.56],
-  [/[a-ln-v\d]/, 0.64],
+  [/[csz?]/, 0.55],
+  [/[kvxy]/, 0.59],
+  [/[a-ln-u\d_µ–]/, 0.64],
+  [/[DGOQ]/, 0.79],
   [/[A-LN-VX-Z]/, 0.74],
   [/[w=+−→×≤✓✗]/, 0.84],
+  [/[ЖШЩЮЉЊŒœ]/, 1.16],
+  [/(?![mæжмфшщыюљњω])\p{Ll}/u, 0.7],
+  [/\p{Emoji_Presentation}/u, 1.35],
 ];
+/** The width of a letter in a monospace font, and the scripts and symbols that such a font has. */
+const MONO = { width: 0.605, letters: /[ -\u052f\u2000-\u22ff✓✗]/ };
 const BOLD = 1.14;
 
 const known = new Map<string, number>();
@@ -30,6 +38,12 @@ export function textWidth(text: string, size = 11, isBold = false): number {
 /** The letters of common monospace fonts are at most 0.61 em wide. */
 export const monospaceWidth = (text: string, size: number): number => text.length * size * 0.61;
 
+export function monoWidth(text: string, size = 11): number {
+  let width = 0;
+  for (const letter of text) width += MONO.letters.test(letter) ? MONO.width : letterWidth(letter);
+  return width * size;
+}
+
 /** The box of a centred line of text, with a little space around it. `y` is its baseline. */
 export const lineBox = ({ x, y }: Point, width: number): Box => ({
   x: x - width / 2 - 2,
@@ -38,12 +52,37 @@ export const lineBox = ({ x, y }: Point, width: number): Box => ({
   height: 15,
 });
 
+type TextMeasure = (text: string) => number;
+
+/** The longest prefix that fits, and at least one letter. */
+function fittingPrefix(text: string, room: number, measure: TextMeasure): string {
+  let [prefix, width] = ['', 0];
+  for (const letter of text) {
+    width += measure(letter);
+    if (width > room && prefix !== '') break;
+    prefix += letter;
+  }
+  return prefix;
+}
+
 /** The first text that is at most this wide, or else the last one with an ellipsis for what does not fit. */
-export function fitted(texts: readonly string[], room: number, size = 11, isBold = false): string {
-  const fits = (text: string) => textWidth(text, size, isBold) <= room;
-  const letters = [...(texts.at(-1) ?? '')];
-  const whole = texts.find(fits);
-  if (whole !== undefined) return whole;
-  while (letters.length > 1 && !fits(`${letters.join('')}…`)) letters.pop();
-  return `${letters.join('')}…`;
+export const fittedBy = (measure: TextMeasure, texts: readonly string[], room: number): string =>
+  texts.find((text) => measure(text) <= room) ??
+  `${fittingPrefix(texts.at(-1) ?? '', room - measure('…'), measure)}…`;
+
+export const fitted = (texts: readonly string[], room: number, size = 11, isBold = false): string =>
+  fittedBy((text) => textWidth(text, size, isBold), texts, room);
+
+/** Breaks a text into lines at spaces, or between letters where a line has no space, as in Chinese. */
+export function wrapped(text: string, room: number, size: number): string[] {
+  const lines: string[] = [];
+  let rest = text.trim().replace(/[ \t\r\n]+/g, ' ');
+  while (rest !== '') {
+    const { length } = fittingPrefix(rest, room, (letter) => textWidth(letter, size));
+    const space = rest.lastIndexOf(' ', length);
+    const end = length < rest.length && space > 0 ? space : length;
+    lines.push(rest.slice(0, end));
+    rest = rest.slice(end).trimStart();
+  }
+  return lines;
 }

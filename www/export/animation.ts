@@ -9,6 +9,7 @@ import { placedHalfWay, progressOf } from '../diagrams/cluster/message-places.ts
 import { clamp, type Path, pointOnPath, round } from '../diagrams/geometry.ts';
 import { GLIDE_MS } from '../diagrams/glide.ts';
 import { summarizeBySide } from '../diagrams/large-clusters.ts';
+import { wrapped } from '../diagrams/text-size.ts';
 import type { Name, Size, Ui } from '../diagrams/types.ts';
 import type { Frame, LostFrame, MessageFrame, ServerFrame } from '../generated/engine.ts';
 import { captionOf } from '../scenario/captions.ts';
@@ -37,7 +38,7 @@ const SAMPLES_PER_S = 16;
 /** How long the cross of a lost message is visible, in µs of simulated time, as on the page. */
 const FADE_US = 30_000;
 /** The caption below the cluster: distance between lines, most lines, approximate width of a letter, margin. */
-const CAPTION = { pitch: 19, lines: 3, letter: 7.2, edge: 14 } as const;
+const CAPTION = { pitch: 19, lines: 3, fontSize: 14, edge: 14 } as const;
 
 /** The simulated times to sample, evenly spaced. */
 export function sampleTimes({ fromUs, toUs, seconds }: AnimationScript): number[] {
@@ -415,14 +416,7 @@ const isHeartbeat = ({ kind, success }: MessageFrame): boolean =>
 
 /** Breaks the caption of the scenario into lines that fit. */
 export function captionLines(caption: string | null, { width }: Size): string[] {
-  const lines: string[] = [];
-  const maxLetters = Math.floor((width - 2 * CAPTION.edge) / CAPTION.letter);
-  for (const word of (caption ?? '').split(/\s+/).filter(Boolean)) {
-    const line = lines.at(-1);
-    if (line !== undefined && line.length + word.length < maxLetters)
-      lines[lines.length - 1] = `${line} ${word}`;
-    else lines.push(word.slice(0, maxLetters));
-  }
+  const lines = wrapped(caption ?? '', width - 2 * CAPTION.edge, CAPTION.fontSize);
   return lines.length <= CAPTION.lines
     ? lines
     : [...lines.slice(0, CAPTION.lines - 1), `${lines[CAPTION.lines - 1]} …`];

@@ -3,7 +3,7 @@
 import { svg } from 'lit-html';
 import { label } from '../diagrams/log-table/shapes.ts';
 import { tableContent, tableLayout } from '../diagrams/log-table/table.ts';
-import { textWidth } from '../diagrams/text-size.ts';
+import { wrapped } from '../diagrams/text-size.ts';
 import { scopeOf } from '../explain/logs/answers.ts';
 import { aboutOrigin, aboutReign } from '../explain/logs/origin.ts';
 import { promptWords } from '../explain/logs/prompts.ts';
@@ -72,14 +72,4 @@ function answersOf(answered: Answered): Words[] {
     return { text: '', aside: `Term ${reign.term}: ${text} ${aside}` };
   });
   return [{ text: summary.text, aside: scopeOf(asked) }, aboutOrigin(origin, asked), ...story];
-}
-
-function wrapped(text: string, width: number, size: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(' ').filter(Boolean)) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
-    else lines.push(word);
-  }
-  return lines;
 }

@@ -22,7 +22,7 @@ export function caption(
   const bottom = { x: round(size.width / 2), y: round(size.height - 8) };
   if (hint === null)
     return hasCaption && !isOnStage && !isRecorded ? legend(frame, flights, bottom.x, bottom.y) : undefined;
-  const width = hint.length * 6.6 + 24;
+  const width = textWidth(hint, 11, true) + 20;
   const pointer = hasCaption ? undefined : gesture?.type === 'line' ? gesture.at : undefined;
   const x = pointer ? round(clamp(pointer.x, width / 2, size.width - width / 2)) : bottom.x;
   const y = pointer ? round(clamp(pointer.y - r - 16, 16, bottom.y)) : bottom.y;

@@ -2,27 +2,28 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import { isRead, writtenValue } from '../../explain/operation.ts';
-import { operationResult, shortened } from '../../explain/operation-result.ts';
+import { operationResult } from '../../explain/operation-result.ts';
 import type { ClientFrame, OpFrame } from '../../generated/engine.ts';
-import { type Box, clamp, firstFitting, type Point, round } from '../geometry.ts';
+import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { emphasisOf, spokenEmphasis } from '../spotlight.ts';
+import { fitted, textWidth } from '../text-size.ts';
 import type { Dispatch, Ui } from '../types.ts';
 import { NARROWEST_CLIENT } from './message-paths.ts';
 
-const LETTER = 6.3;
 const PADDING = 14;
 const ONE_LINE = 24;
-/** The letters that the name takes, with the space after it. */
-const NAME = 3.4;
 
-/** What the operation is about, and its state as a word and as a sign. */
+/** The width of the name, with the space after it. */
+const nameWidth = ({ id }: ClientFrame): number => textWidth(id, 11, true) + 3;
+
+/** What the operation is about, its state as a word and as a sign, and a shorter subject if there is one. */
 function partsOf({
   operation,
   outcome,
   value,
   stale,
-}: OpFrame): [subject: string, word: string, sign: string] {
+}: OpFrame): [subject: string, word: string, sign: string, brief?: string] {
   const [{ key }, written] = [operation, writtenValue(operation)];
   const subject = isRead(operation) ? `${key}?` : written === null ? `del ${key}` : `${key}=${written}`;
   if (outcome === 'waiting') return [subject, 'waits', '…'];
@@ -30,7 +31,8 @@ function partsOf({
   if (outcome === 'unknown') return [subject, 'unknown', '?'];
   if (!isRead(operation)) return [subject, written === null ? 'done' : 'written', '✓'];
   const answer = value === null ? `no ${key}` : `${key} is ${value}`;
-  return stale ? [answer, 'stale', '✗'] : [answer, 'read', '✓'];
+  const brief = value === null ? answer : `${key}→${value}`;
+  return stale ? [answer, 'stale', '✗', brief] : [answer, 'read', '✓', brief];
 }
 
 /** The current operation, or else the last one. A stale answer stays in sight while the operation that was queued behind it runs. */
@@ -41,31 +43,34 @@ const shownOp = ({ current, last }: ClientFrame): OpFrame | null =>
 export function clientLines(client: ClientFrame, room: Box): string[] {
   const op = shownOp(client);
   if (!op) return ['idle'];
-  const [subject, word, sign] = partsOf(op);
-  const letters = (room.width - PADDING) / LETTER;
+  const [subject, word, sign, brief = subject] = partsOf(op);
+  const whole = room.width - PADDING;
+  const besideName = whole - nameWidth(client);
+  const fits = (text: string) => textWidth(text) <= besideName;
   const words =
     client.waiting > 0
       ? [`${word}, ${client.waiting} more to do`, `${word}, ${client.waiting} more`, word]
       : [word];
   if (room.height > 30)
-    return subject.length <= letters - NAME
-      ? [subject, firstFitting(words, letters)]
-      : [firstFitting([word, sign], letters - NAME), shortened(subject, Math.floor(letters))];
-  const brief = subject.replace(' is ', '→');
+    return fits(subject)
+      ? [subject, fitted(words, whole)]
+      : [fits(word) ? word : sign, fitted([subject], whole)];
   const ways = [...words.map((one) => `${subject} · ${one}`), `${subject} ${sign}`, `${brief} ${sign}`];
-  return [
-    firstFitting([...ways, `${shortened(brief, Math.floor(letters - NAME - 1))}${sign}`], letters - NAME),
-  ];
+  return [ways.find(fits) ?? `${fitted([brief], besideName - textWidth(sign))}${sign}`];
 }
 
-const widthOf = ([first = '', second = '']: readonly string[], room: Box): number =>
+const widthOf = (client: ClientFrame, [first = '', second = '']: readonly string[], room: Box): number =>
   Math.floor(
-    clamp(Math.max(first.length + NAME, second.length) * LETTER + PADDING + 4, NARROWEST_CLIENT, room.width),
+    clamp(
+      Math.max(nameWidth(client) + textWidth(first), textWidth(second)) + PADDING + 6,
+      NARROWEST_CLIENT,
+      room.width,
+    ),
   );
 
 /** The part of its room that a client covers. */
 export function clientBounds(client: ClientFrame, room: Box): Box {
-  const width = widthOf(clientLines(client, room), room);
+  const width = widthOf(client, clientLines(client, room), room);
   return { ...room, x: room.x + (room.width - width) / 2, width };
 }
 
@@ -88,7 +93,7 @@ export function client({ client: c, room, at, isInMinority, ui, dispatch }: Clie
     : 'idle';
   const lines = clientLines(c, room);
   const [first, second] = lines;
-  const [width, height] = [widthOf(lines, room), second ? room.height : Math.min(ONE_LINE, room.height)];
+  const [width, height] = [widthOf(c, lines, room), second ? room.height : Math.min(ONE_LINE, room.height)];
   const [x, y, radius] = [-width / 2, -height / 2, Math.min(ONE_LINE, height) / 2];
   const selected = isSelected(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
   const select = dispatching(dispatch, { type: 'clientSelected', id: c.id });
@@ -97,8 +102,8 @@ export function client({ client: c, room, at, isInMinority, ui, dispatch }: Clie
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />
     <rect class="body" x=${x} y=${y} width=${width} height=${height} rx=${radius} />
-    <text class="name" x=${round(x + 16)} y=${second ? -3 : 4}>${c.id}</text>
-    <text class="operation" x="10" y=${second ? -3 : 4}>${first}</text>
+    <text class="name" x=${round(x + 6 + nameWidth(c) / 2)} y=${second ? -3 : 4}>${c.id}</text>
+    <text class="operation" x=${round(nameWidth(c) / 2)} y=${second ? -3 : 4}>${first}</text>
     ${second && svg`<text class="operation" y="11">${second}</text>`}
   </g>`;
 }

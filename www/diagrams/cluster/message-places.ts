@@ -1,10 +1,10 @@
 // Decides where each message stands and what it says, so that it covers no text and no other message covers its own.
 
-import { shortened } from '../../explain/operation-result.ts';
+import { isRead, operationLabel, writtenValue } from '../../explain/operation.ts';
 import type { ClientFrame, MessageFrame } from '../../generated/engine.ts';
 import { type Box, clamp, type Path, pointOnPath } from '../geometry.ts';
 import { boxAround, freeLength, freePlace, type Place } from '../keep-clear.ts';
-import { textWidth } from '../text-size.ts';
+import { fitted, textWidth } from '../text-size.ts';
 import type { Size, Ui } from '../types.ts';
 import type { Scene } from './gestures.ts';
 import { pathOf } from './message-paths.ts';
@@ -91,10 +91,15 @@ function sizeOf({ kind, heldUs, copy }: MessageFrame, words: string): Size {
   return { width: side, height: side };
 }
 
-const LONGEST_CONTENT = 16;
+/** A wider message would not find a free place between two servers. */
+const WIDEST_CONTENT = 125;
+const shortened = (text: string): string => fitted([text], WIDEST_CONTENT, 11, true);
 
 /** Small messages such as heartbeats have no words. */
-function contentOf({ kind, success, text, to }: MessageFrame, clients: readonly ClientFrame[]): string {
+function contentOf(
+  { kind, success, text, to, configuration, operation, value }: MessageFrame,
+  clients: readonly ClientFrame[],
+): string {
   switch (kind) {
     case 'RequestVote':
     case 'PreVote':
@@ -103,16 +108,17 @@ function contentOf({ kind, success, text, to }: MessageFrame, clients: readonly 
     case 'PreVoteReply':
       return success ? 'yes' : 'no';
     case 'AppendEntries':
-      if (/^S\d+( |$)/.test(text)) return text.includes('→') ? 'joint' : 'members';
-      return shortened(text, LONGEST_CONTENT);
+      if (configuration) return configuration.outgoing.length > 0 ? 'joint' : 'members';
+      return shortened(text);
     case 'Request':
     case 'Query':
-      return shortened(text.replace(/^put /, '').replace(/^(get \S+) .*/, '$1'), LONGEST_CONTENT);
+      return shortened(operation ? operationLabel(operation) : text);
     case 'Response': {
-      const [verb, key] = clients.find(({ id }) => id === to)?.current?.text.split(' ') ?? [];
       if (!success) return 'no';
-      if (verb === 'put') return 'ok';
-      return verb === 'get' && text !== 'done' ? shortened(`${key} is ${text}`, LONGEST_CONTENT) : '';
+      const asked = clients.find(({ id }) => id === to)?.current?.operation;
+      if (!asked) return '';
+      if (writtenValue(asked) !== null) return 'ok';
+      return isRead(asked) && value !== undefined ? shortened(`${asked.key} is ${value}`) : '';
     }
     default:
       return success === false ? 'no' : '';

@@ -1,7 +1,7 @@
 // The lines below a server's circle: its role, the most important detail, and what the spotlight asks for.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { countText, isDeposed, majorities, membership } from '../../explain/quorum.ts';
+import { isDeposed, majorities, membership } from '../../explain/quorum.ts';
 import { downReason } from '../../explain/server-down.ts';
 import { clockError, worstFault } from '../../explain/server-health.ts';
 import { twoPhaseState } from '../../explain/two-phase-names.ts';
@@ -43,13 +43,16 @@ export const noteCount = ({ key, hasLeases }: Spotlight = {}): number =>
 
 export function labelsOf(subject: Subject): ServerLabels {
   const { server: s, layout, ui } = subject;
-  const words = alikeOf(s).length > 1 ? [inPlural(roleOf(subject))] : textBelow(subject);
+  const role = roleOf(subject);
+  const isPile = alikeOf(s).length > 1;
+  const [title, ...details]: TextBelow = isPile ? [role.plural ?? role.name] : textBelow(subject);
+  const words = [title ?? role.name, ...details];
+  const skipped = title === undefined && role.isImplied ? 1 : 0;
   const top = layout.r + (layout.lines < 2 ? 19 : 21);
   const lines = words
-    .filter((text) => text !== 'follower')
-    .slice(0, layout.lines)
-    .map((text, i) => wordLine(text, text === words[0], top + 13 * i, layout));
-  const spoken = [...(s.twoPhase && s.up ? [] : [roleOf(subject)]), ...words];
+    .slice(skipped, skipped + layout.lines)
+    .map((text, i) => wordLine(text, skipped + i === 0, top + 13 * i, layout));
+  const spoken = [...(s.twoPhase && s.up ? [] : [role.name]), ...words];
   const add = (note: (subject: Subject, y: number) => Note) => {
     const last = lines.at(-1);
     const { said, ...line } = note(subject, last ? last.y + NOTE_HEIGHT : top);
@@ -104,16 +107,17 @@ function valueNote({ server: s, frame, layout, ui }: Subject, y: number): Note {
 export const showsVotes = ({ id, up, role }: ServerFrame, { spotlight }: Ui): boolean =>
   up && role === 'leader' && (spotlight?.votesOf?.includes(id) ?? false);
 
-/** The text below the circle: the role, and the most important detail. */
-const textBelow = (props: Subject): string[] => {
+/** The text below the circle: a title if it is not the role, and the most important detail. */
+type TextBelow = [title?: string | undefined, ...details: string[]];
+
+const textBelow = (props: Subject): TextBelow => {
   const { server: s, frame, ui, layout } = props;
   if (s.up && s.twoPhase) return twoPhaseState(s.twoPhase, frame);
-  const role = roleOf(props);
-  if (ui.isRecorded && s.role !== 'follower' && s.votes.length === 0) return [role]; // the trace shows no votes
+  if (ui.isRecorded && s.role !== 'follower' && s.votes.length === 0) return []; // the trace shows no votes
   const { gesture } = ui;
   if (gesture?.type === 'timer' && gesture.server === s.id) {
     const hint = gesture.left < FIRES_BELOW ? 'times out now' : 'drag to the top';
-    return layout.lines === 1 ? [hint] : [role, hint];
+    return layout.lines === 1 ? [hint] : [undefined, hint];
   }
   const progress = (ui.isOnStage ? undefined : selectedLeader(frame, ui))?.progress.find(
     ({ server }) => server === s.id,
@@ -121,25 +125,33 @@ const textBelow = (props: Subject): string[] => {
   if (progress && s.up && layout.lines === 1) return [`m ${progress.matchIndex}  n ${progress.nextIndex}`];
   const fault = worstFault(s, frame);
   if (fault !== null && layout.lines === 1 && s.role === 'follower' && s.up) return [fault];
-  if (showsVotes(s, ui)) return [role, votesText(s, frame)];
+  if (showsVotes(s, ui)) return [undefined, votesText(s)];
   const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(s, frame);
-  return detail === null ? [role] : [role, detail];
+  return detail === null ? [] : [undefined, detail];
 };
 
-const inPlural = (role: string): string =>
-  /^(follower|learner|candidate|pre-candidate)$/.test(role) ? `${role}s` : role;
+interface RoleLabel {
+  readonly name: string;
+  readonly plural?: string;
+  /** Whether a circle without a label means this role. */
+  readonly isImplied?: boolean;
+}
 
-const roleOf = ({ server: s, frame }: Subject): string => {
-  if (!s.up) return downReason(s);
-  if (s.role === 'leader') return isDeposed(s, frame) ? 'stale leader' : 'leader';
-  if (s.role === 'follower') return membership(s, asKnownTo(s.id, frame)) ?? s.role;
-  return s.role === 'preCandidate' ? 'pre-candidate' : s.role;
+const roleOf = ({ server: s, frame }: Subject): RoleLabel => {
+  if (!s.up) return { name: downReason(s) };
+  if (s.role === 'leader') return { name: isDeposed(s, frame) ? 'stale leader' : 'leader' };
+  if (s.role === 'candidate') return { name: 'candidate', plural: 'candidates' };
+  if (s.role === 'preCandidate') return { name: 'pre-candidate', plural: 'pre-candidates' };
+  if (s.role !== 'follower') return { name: s.role };
+  const place = membership(s, asKnownTo(s.id, frame));
+  if (place === null) return { name: 'follower', plural: 'followers', isImplied: true };
+  return place === 'learner' ? { name: 'learner', plural: 'learners' } : { name: place };
 };
 
 const detailOf = (s: ServerFrame, frame: Frame): string | null => {
   const fault = worstFault(s, frame);
   if (fault !== null || !s.up) return fault;
-  if (s.role === 'candidate' || s.role === 'preCandidate') return votesText(s, frame);
+  if (s.role === 'candidate' || s.role === 'preCandidate') return votesText(s);
   const error = clockError(s, frame)?.[0];
   if (error) return `clock ${error}`;
   if (s.transfer) return `transfers to ${s.transfer}`;
@@ -147,9 +159,8 @@ const detailOf = (s: ServerFrame, frame: Frame): string | null => {
 };
 
 /** The votes received and needed, according to the candidate's own configuration. */
-const votesText = (s: ServerFrame, frame: Frame): string => {
+const votesText = (s: ServerFrame): string => {
   const sets = majorities(s.configuration, s.votes);
-  return sets.length > 1
-    ? sets.map(({ counted, voters }) => `${counted.length} of ${voters.length}`).join(', ')
-    : `${countText(sets, frame).split(' ').slice(0, 3).join(' ')} votes`;
+  const counts = sets.map(({ counted, voters }) => `${counted.length} of ${voters.length}`);
+  return counts.length > 1 ? counts.join(', ') : `${counts[0] ?? 'no'} votes`;
 };

@@ -70,7 +70,7 @@ const nameAndTerm = ({ server: s, ui }: ServerProps, r: number): TemplateResult 
     const out = round(Math.max(r * 0.86, 10.8)); // clear of the name
     const name = svg`<text class="name" font-size=${size} y=${round(size * 0.36)}>${shownName(s)}</text>`;
     if (s.twoPhase || !hasTerm) return name;
-    const width = 6 + 7 * String(s.term).length;
+    const width = Math.ceil(6 + textWidth(String(s.term), 9, true));
     return svg`${name}<rect class="term-dot" x=${round(out - width / 2)} y=${round(out - 6.5)} width=${width} height="13" rx="6.5" /><text class="term-number" x=${out} y=${round(out + 3.2)}>${s.term}</text>`;
   }
   const [name, small] = [round(clamp(r * 0.5, 12, 19)), round(clamp(r * 0.33, smallest, 13))];

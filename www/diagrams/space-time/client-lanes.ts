@@ -2,16 +2,17 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
-import { operationResult, shortened } from '../../explain/operation-result.ts';
+import { operationResult } from '../../explain/operation-result.ts';
 import type { Highlight } from '../../explain/violations.ts';
 import type { OpFrame } from '../../generated/engine.ts';
 import { round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { classes, dispatching, sortedByLook } from '../selectable.ts';
+import { fittedBy, monoWidth } from '../text-size.ts';
 import type { Dispatch, SpaceTimeData, Ui } from '../types.ts';
 
 /** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
 const MIN_BAR_WIDTH = 7;
-const LETTER_WIDTH = 6.4;
+const labelWidth = (text: string): number => monoWidth(text, 10.5);
 /** How far bars extend beyond the visible window, in pixels. */
 const OVERHANG = 12;
 
@@ -98,17 +99,17 @@ const drawBar = (
 ): TemplateResult => {
   const { scale } = layout;
   const start = Math.max(scale.left, from);
-  const maxLetters = Math.floor((Math.min(scale.right, to) - start - 10) / LETTER_WIDTH);
+  const room = Math.min(scale.right, to) - start - 10;
   const isStale = op.stale || ui.highlight.stale === op.op;
   const result = isStale
     ? `${operationResult({ ...op, text: `get ${op.operation.key}` })} ✗ stale`
     : operationResult(op);
-  const fits = result.length <= maxLetters && height >= MIN_TEXT_HEIGHT;
+  const fits = labelWidth(result) <= room && height >= MIN_TEXT_HEIGHT;
   const shownText =
     fits || inViolation
       ? result
-      : maxLetters > 4 && height >= MIN_TEXT_HEIGHT
-        ? shortened(result, maxLetters)
+      : room >= labelWidth('put …') && height >= MIN_TEXT_HEIGHT
+        ? fittedBy(labelWidth, [result], room)
         : '';
   const x = round(fits || !inViolation ? start + 6 : Math.min(scale.right, to) + 6); // a violation's text is always shown, beside the bar if necessary
   const isSelected = ui.selection?.type === 'event' && ui.selection.seq === op.seq;

@@ -5,13 +5,13 @@ import type { Outage } from '../../generated/engine.ts';
 import { isPartitioned } from '../cluster/partition-sides.ts';
 import { round, type SpaceTimeLayout } from '../geometry.ts';
 import { openSpans } from '../open-spans.ts';
+import { textWidth } from '../text-size.ts';
 import type { SpaceTimeData } from '../types.ts';
 import { xWithinWindow } from './disk-writes.ts';
 import { outageLabel } from './markers.ts';
 
 /** Half the height of a band, so that neighbouring bands never touch. */
 const halfBandHeight = ({ pitch }: SpaceTimeLayout): number => Math.min(7, pitch / 2 - 1);
-const LETTER_WIDTH = 5.9;
 /** The least distance between lanes that leaves room for text below them. */
 const MIN_TEXT_PITCH = 44;
 
@@ -42,7 +42,7 @@ export const drawOutageLabels = (
   if (layout.pitch < MIN_TEXT_PITCH) return [];
   return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
     const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? '' : outageLabel(outage)];
-    if (outage === null || xWithinWindow(layout, toUs) - from < text.length * LETTER_WIDTH + 8) return [];
+    if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 10.5) + 8) return [];
     const y =
       (layout.lanes[frame.servers.findIndex(({ id }) => id === server)] as number) +
       halfBandHeight(layout) +

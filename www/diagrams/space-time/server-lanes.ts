@@ -32,8 +32,9 @@ export const drawLanes = ({ lanes, frame }: SpaceTimeData, layout: SpaceTimeLayo
     <path class="commits" clip-path="url(#space-time-window)" d=${commits.join('')} />`;
 };
 
-/** The approximate width of a letter. */
-const LETTER_WIDTH = 5.9;
+/** The marks whose labels are bold in space-time.css. */
+const BOLD_MARKS: readonly LaneMark['kind'][] = ['elected', 'crashed', 'poweredOff', 'violation'];
+const labelWidth = ({ kind, text }: LaneMark): number => textWidth(text, 11, BOLD_MARKS.includes(kind));
 
 /** A mark, its position, and whether its text fits beside it. */
 interface PlacedMark {
@@ -84,7 +85,7 @@ const placeMarks = (
   const covered = new Map<number, number>(); // how far each lane is covered, from left to right
   return signs.map((sign, i) => {
     const { mark, lane, x } = sign;
-    const width = (isOnStage ? groundWidth(mark) : mark.text.length * LETTER_WIDTH) + 14;
+    const width = (isOnStage ? groundWidth(mark) : labelWidth(mark)) + 14;
     const from = covered.get(lane) ?? scale.left;
     const right = x >= from - 8 && x + width <= (ends[i] as number);
     const left = x - width >= from;
@@ -141,7 +142,7 @@ export const drawMarks = (
     const isSelected = ui.selection?.type === 'event' && ui.selection.seq === mark.seq;
     const select = dispatching(dispatch, { type: 'eventSelected', seq: mark.seq });
     const y = lane < 0 ? layout.notesY : (layout.lanes[lane] as number);
-    const width = textSide === 'right' ? mark.text.length * LETTER_WIDTH + 20 : 16;
+    const width = textSide === 'right' ? labelWidth(mark) + 20 : 16;
     return svg`<g class=${classes('mark', mark.kind, colourOf(mark, data), isSelected && 'selected')} role="button" tabindex=${textSide === 'none' ? -1 : 0}
         aria-label="${mark.server ?? 'Cluster'}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
       ${lane < 0 ? svg`<path class="across" d="M${-offset} -14V${round((layout.lanes[0] as number) - layout.notesY - 12)}" />` : nothing}

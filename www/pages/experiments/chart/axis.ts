@@ -1,6 +1,7 @@
 // Axes: d3 computes positions and round numbers. This file chooses which of the numbers have room for a label.
 
 import { scaleLinear, scaleLog } from 'd3-scale';
+import { textWidth } from '../../../diagrams/text-size.ts';
 import { quantity, type Unit } from '../quantities.ts';
 
 export interface Tick {
@@ -26,16 +27,16 @@ const LOG_FROM = 12;
 const CLOSEST = 0.0125;
 /** How many labels an axis with equal steps should have. */
 const NICE = 6;
-/** The width of a character of a label in px. The digits of the page's font are all equally wide. */
-const CHARACTER = 6.8;
+/** As in chart.css. */
+const FONT_SIZE = 12.5;
 const BETWEEN_LABELS = 14;
 const ROW = 22;
 
 /** The width of a text in a chart, in px. It is an estimate, because charts are drawn without measuring. */
-export const textWidth = (text: string): number => text.length * CHARACTER;
+export const labelWidth = (text: string): number => textWidth(text, FONT_SIZE);
 
 /** The width of a bold text. */
-export const boldWidth = (text: string): number => 1.12 * textWidth(text);
+export const boldWidth = (text: string): number => textWidth(text, FONT_SIZE, true);
 
 /** An axis for measured values. */
 export function valueAxis([low, high]: Span, unit: Unit, span: Span, logFrom = LOG_FROM): Axis {
@@ -69,7 +70,7 @@ function powers(digits: readonly number[], from: number, to: number): number[] {
 }
 
 function haveRoom(ticks: readonly Tick[], [from, to]: Span): boolean {
-  const room = ({ text }: Tick) => (to < from ? ROW : textWidth(text) + BETWEEN_LABELS);
+  const room = ({ text }: Tick) => (to < from ? ROW : labelWidth(text) + BETWEEN_LABELS);
   return ticks.every((tick, n) => {
     const next = ticks[n + 1];
     return next === undefined || Math.abs(next.at - tick.at) >= (room(tick) + room(next)) / 2;

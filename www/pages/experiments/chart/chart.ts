@@ -4,7 +4,7 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { type Box, clamp, type Point, round } from '../../../diagrams/geometry.ts';
 import type { Size } from '../../../diagrams/types.ts';
 import { countEnded, quantile } from '../distribution.ts';
-import { type Axis, boldWidth, type Span, textWidth, valueAxis } from './axis.ts';
+import { type Axis, boldWidth, labelWidth, type Span, valueAxis } from './axis.ts';
 import { curvesPlot } from './curves.ts';
 import { rangesHeight, rangesPlot } from './ranges.ts';
 import { LINE_NAMES, trendPlot } from './trend.ts';
@@ -81,7 +81,7 @@ function extentOf({ form, panels, published }: ChartData): Span {
 /** The width of the labels on the left of a trend. */
 const labelRoom = (data: ChartData, extent: Span, height: number): number =>
   Math.max(
-    ...axisOf(data, extent, { x: 0, y: 0, width: 0, height }).ticks.map(({ text }) => textWidth(text)),
+    ...axisOf(data, extent, { x: 0, y: 0, width: 0, height }).ticks.map(({ text }) => labelWidth(text)),
   ) + 14;
 
 /** The axis of the measured values. A straight line is easy to read, so a trend has a logarithmic one only if it must. */

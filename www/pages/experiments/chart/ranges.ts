@@ -4,7 +4,7 @@ import { svg, type TemplateResult } from 'lit-html';
 import { type Box, type Point, round } from '../../../diagrams/geometry.ts';
 import { quantile } from '../distribution.ts';
 import { quantity, type Unit } from '../quantities.ts';
-import { type Axis, textWidth } from './axis.ts';
+import { type Axis, labelWidth } from './axis.ts';
 import { HIGH, LOW, lookOf, type Mark, MEDIAN, type Panel, type Plot, type Series } from './types.ts';
 
 /** Half the height of a bar. */
@@ -63,7 +63,7 @@ function row(
   area: Box,
 ): TemplateResult {
   const text = quantity(quantile(data, MEDIAN), unit);
-  const isLeft = high + 8 + textWidth(text) > area.x + area.width;
+  const isLeft = high + 8 + labelWidth(text) > area.x + area.width;
   const width = Math.max(2, round(high - low));
   return svg`<g class="row ${lookOf(look)} ${mark?.index === index ? 'strong' : ''}">
     <path class="grid" d="M${area.x} ${y}h${area.width}" />
