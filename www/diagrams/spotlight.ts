@@ -12,7 +12,7 @@ export interface RemovedEntry extends Pick<LogCell, 'index' | 'term' | 'text'> {
 export interface Spotlight {
   /** These servers and clients stand out. If there are any, the others fade. */
   readonly names?: readonly string[];
-  /** These entries stand out, and the others fade. The logs scroll to them. */
+  /** These entries are outlined. The logs scroll to them. */
   readonly entries?: Mark;
   /** These entries are struck out where they stood. The logs scroll to them. */
   readonly removed?: readonly RemovedEntry[];

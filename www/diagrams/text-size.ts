@@ -35,10 +35,7 @@ export function textWidth(text: string, size = 11, isBold = false): number {
   return width * size * (isBold ? BOLD : 1);
 }
 
-/** The letters of common monospace fonts are at most 0.61 em wide. */
-export const monospaceWidth = (text: string, size: number): number => text.length * size * 0.61;
-
-export function monoWidth(text: string, size = 11): number {
+export function monospaceWidth(text: string, size = 11): number {
   let width = 0;
   for (const letter of text) width += MONO.letters.test(letter) ? MONO.width : letterWidth(letter);
   return width * size;

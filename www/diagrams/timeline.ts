@@ -7,6 +7,7 @@ import type { LaneMark, LaneSpan, Lanes } from '../generated/engine.ts';
 import { clamp, round, type TimeScale, usAt, xOf } from './geometry.ts';
 import { openSpans } from './open-spans.ts';
 import { classes } from './selectable.ts';
+import { fitted } from './text-size.ts';
 import { type Dispatch, type TimelineDiagram, termClass, type Ui } from './types.ts';
 
 const STRIP = { y: 4, height: 14 } as const;
@@ -91,7 +92,7 @@ export const bandsOf = (spans: readonly LaneSpan[]): Band[] => {
 
 const drawBand = (band: Band, x: (us: number) => number): TemplateResult => {
   const [from, to] = [x(band.fromUs), x(band.toUs)];
-  const label = to - from > 52 ? `term ${band.term}` : to - from > 14 ? `${band.term}` : '';
+  const label = fitted([`term ${band.term}`, `${band.term}`, ''], Math.max(0, to - from - 7), 10, true);
   return svg`<g class=${classes('band', termClass(band.term), band.hasLeader && 'led')}>
     <rect x=${from} y=${STRIP.y} width=${round(Math.max(1, to - from))} height=${STRIP.height} />
     ${label && band.term > 0 ? svg`<text x=${round((from + to) / 2)} y=${STRIP.y + 10.5}>${label}</text>` : nothing}

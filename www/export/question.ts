@@ -1,8 +1,8 @@
 // A question about logs as a picture: the table, and below it the answers or the questions.
 
 import { svg } from 'lit-html';
-import { label } from '../diagrams/log-table/shapes.ts';
 import { tableContent, tableLayout } from '../diagrams/log-table/table.ts';
+import { label } from '../diagrams/logs/grid.ts';
 import { wrapped } from '../diagrams/text-size.ts';
 import { scopeOf } from '../explain/logs/answers.ts';
 import { aboutOrigin, aboutReign } from '../explain/logs/origin.ts';
@@ -50,7 +50,7 @@ export async function questionFile(
       }),
     );
   });
-  const picture = svg`<svg class="picture log-table" viewBox="0 0 ${width + 2 * MARGIN} ${Math.ceil(y + 2 * MARGIN)}">
+  const picture = svg`<svg class="picture logs log-table" viewBox="0 0 ${width + 2 * MARGIN} ${Math.ceil(y + 2 * MARGIN)}">
     <g transform="translate(${MARGIN} ${MARGIN})">${tableContent(table, layout, () => {})}${lines}</g></svg>`;
   const description = `${logsAsLines(shown.asked).replaceAll('\n', '; ')}. ${words.map(({ text }) => text).join(' ')} Made with Raft Playground.`;
   const renderer = new OffscreenRenderer(format === 'png' ? 'light' : 'both');

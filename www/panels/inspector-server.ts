@@ -1,7 +1,7 @@
 // The inspector for a server: its state, and buttons for faults and client operations.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { PROGRESS_SHAPES } from '../diagrams/logs/entries.ts';
+import { PROGRESS_SHAPES } from '../diagrams/logs/logs.ts';
 import { termClass } from '../diagrams/types.ts';
 import { capitalized, duration, list } from '../explain/format.ts';
 import { currentConfiguration, majorities, membership, neededText } from '../explain/quorum.ts';

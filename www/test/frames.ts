@@ -115,7 +115,8 @@ export const aLog = (words: string): LogCell[] =>
     .map((word, i) => {
       const [term, text] = word.split(':') as [string, string];
       const kind = text === 'no-op' ? 'noop' : /^S\d(_|$)/.test(text) ? 'configuration' : 'command';
-      return { index: i + 1, term: Number(term), kind, text: text.replaceAll('_', ' ') };
+      const cell = { index: i + 1, term: Number(term), kind, text: text.replaceAll('_', ' ') } as const;
+      return text.includes('=') ? { ...cell, operation: operationOf(`put ${text}`) } : cell;
     });
 
 /** A frame at 1 s. */

@@ -1,6 +1,7 @@
 // The sizes of a table of logs. The cells shrink until the table fits its area, but not below what a finger can hit: then the area scrolls.
 
-import { clamp } from '../geometry.ts';
+import { clamp, round } from '../geometry.ts';
+import type { LogGrid } from '../logs/grid.ts';
 import { textWidth } from '../text-size.ts';
 import type { Size } from '../types.ts';
 
@@ -10,28 +11,23 @@ export type VerdictPlace = 'beside' | 'stacked' | 'below' | 'none';
 export interface TableShape {
   readonly rows: number;
   readonly columns: number;
-  /** The length of the highest term. */
-  readonly digits: number;
+  readonly highestTerm: number;
+  readonly highestIndex: number;
   /** What follows each log. */
   readonly side: 'verdicts' | 'boxes' | 'none';
   /** Whether a line below the logs has the legend, or adds a server. */
   readonly hasFoot: boolean;
 }
 
-export interface TableLayout extends Size {
+export interface TableLayout extends Size, LogGrid {
   /** How much larger than its own units the table is drawn. */
   readonly zoom: number;
-  readonly cell: Size;
-  /** The height of a row, which may hold a verdict below its cells. */
-  readonly row: number;
-  /** Where the first cell is. */
-  readonly left: number;
+  /** The distance between rows, which may hold a verdict below their cells. */
+  readonly pitch: number;
   readonly top: number;
   /** Where the verdicts begin. */
   readonly right: number;
   readonly verdicts: VerdictPlace;
-  /** The size of words. */
-  readonly type: number;
   /** The distance from one dot of a vote to the next. */
   readonly dot: number;
 }
@@ -56,8 +52,8 @@ export function layOutTable(shape: TableShape, area: Size): TableLayout {
       : [shape.side === 'boxes' ? 'stacked' : 'none'];
   const layouts = places.map((place) => layOut(shape, area, place, isSmall));
   // A later place must be clearly better, because it reads less well. Scrolling sideways hides the verdicts.
-  const worth = ({ width, height, cell, verdicts }: TableLayout) =>
-    Math.min(cell.width, cell.height, 48) *
+  const worth = ({ width, height, column, row, verdicts }: TableLayout) =>
+    Math.min(column, row, 48) *
     Math.min(1, area.width / width) ** 4 *
     Math.min(1, area.height / height) *
     0.88 ** places.indexOf(verdicts);
@@ -69,7 +65,7 @@ export function layOutTable(shape: TableShape, area: Size): TableLayout {
 }
 
 function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: boolean): TableLayout {
-  const { rows, columns, digits } = shape;
+  const { rows, columns, highestTerm, highestIndex } = shape;
   const type = isSmall ? 13 : 17;
   const dot = verdicts === 'beside' ? type + 6 : isSmall ? 13 : 16;
   const [left, top, foot] = [2.3 * type, 1.7 * type, shape.hasFoot ? 2.4 * type : 2];
@@ -84,7 +80,11 @@ function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: 
   const gap = side > 0 ? (isSmall ? 6 : 18) : 0;
   const below = verdicts === 'below' ? Math.round(1.7 * type) : 0;
   const least = {
-    width: Math.max(SMALLEST.width, 12 + 7.5 * digits),
+    width: Math.max(
+      SMALLEST.width,
+      11 + textWidth(String(highestTerm), 11, true),
+      6 + textWidth(String(highestIndex)),
+    ),
     height:
       verdicts === 'stacked' && shape.side === 'verdicts' ? Math.max(TWO_LINES, 2.4 * type) : SMALLEST.height,
   };
@@ -99,17 +99,18 @@ function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: 
     width: Math.floor(Math.max(right + side + 2, legend, below > 0 ? left + words + type + votes : 0)),
     height: Math.floor(top + rows * (height + below) + foot),
     zoom: 1,
-    cell: { width, height },
-    row: height + below,
-    left,
+    ...termGrid(left, columns, { width, height }, type),
+    pitch: height + below,
     top,
     right,
     verdicts,
-    type,
     dot,
   };
 }
 
-/** The size of a term in its cell. */
-export const termType = ({ width, height }: Size, text: string): number =>
-  Math.floor(clamp(Math.min(0.46 * height, (0.5 * width) / text.length ** 0.75), 11, 20));
+/** A grid that begins at index 1, and has a place of this size for each term. */
+export function termGrid(left: number, count: number, { width, height }: Size, fontSize: number): LogGrid {
+  const gap = Math.max(3, Math.min(width, height) / 5);
+  const cell = { width: round(width - gap), height: round(height - gap) };
+  return { left, from: 1, count, column: width, row: height, cell, fontSize };
+}

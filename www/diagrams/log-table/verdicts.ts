@@ -4,10 +4,10 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { type AskedLogs, isDown, servers } from '../../explain/logs/table.ts';
 import type { Candidacy } from '../../generated/outlook.ts';
 import { round } from '../geometry.ts';
+import { cellShapes, label, translate } from '../logs/grid.ts';
 import { classes } from '../selectable.ts';
 import { textWidth } from '../text-size.ts';
 import { LONGEST_VERDICT, type TableLayout } from './layout.ts';
-import { box, label } from './shapes.ts';
 
 /** A smaller dot has no room for the number of its server. */
 const NUMBERED_DOT = 19;
@@ -21,18 +21,17 @@ const wordsOf = ({ wins }: Candidacy): string => (wins ? 'can win' : LONGEST_VER
 export const spokenVerdict = (candidacy: Candidacy, asked: AskedLogs): string =>
   absenceOf(asked, candidacy.server) ?? `${wordsOf(candidacy)}, votes: ${servers(candidacy.votes)}`;
 
-/** The words, and a dot for each server that is filled if it would vote for this one. `top` is that of the row. */
+/** The words, and a dot for each server that is filled if it would vote for this one. */
 export function verdict(
   candidacy: Candidacy,
   asked: AskedLogs,
-  top: number,
-  { verdicts, cell, row, left, right, width, type, dot }: TableLayout,
+  { verdicts, row, pitch, left, right, width, fontSize: type, dot }: TableLayout,
 ): TemplateResult {
   const { logs, learners } = asked;
   const isBelow = verdicts === 'below';
   const area = isBelow
-    ? { x: left + 2, y: top + cell.height, width: width - left - 2, height: row - cell.height }
-    : { x: right, y: top, width: width - right, height: row };
+    ? { x: left + 2, y: row, width: width - left - 2, height: pitch - row }
+    : { x: right, y: 0, width: width - right, height: row };
   const middle = area.y + area.height / (isBelow ? 3 : 2); // nearer to its own log than to the next
   const words = { x: area.x, y: verdicts === 'stacked' ? middle - 0.5 * type : middle };
   const first = {
@@ -53,23 +52,22 @@ export function verdict(
       ? nothing
       : svg`<g class=${look}><circle cx=${round(centre.x)} cy=${round(centre.y)} r=${dot / 2 - 1.5} />${votes && dot >= NUMBERED_DOT ? label(String(at + 1), centre, dot / 2, '') : nothing}</g>`;
   });
-  return svg`${box(area, 0, 'hit')}${label(absence ?? wordsOf(candidacy), words, type, candidacy.wins ? 'start strong' : 'start soft')}${dots}`;
+  return svg`<rect class="hit" transform=${translate(area)} width=${round(area.width)} height=${area.height} />${label(absence ?? wordsOf(candidacy), words, type, candidacy.wins ? 'start strong' : 'start soft')}${dots}`;
 }
 
 export function choiceBox(
   server: number,
   isChosen: boolean,
-  top: number,
-  { right, width, cell, type }: TableLayout,
+  layout: TableLayout,
   choose: () => void,
 ): TemplateResult {
-  const place = { x: right, y: top, width: width - right, height: cell.height };
-  const centre = { x: right + place.width / 2, y: top + cell.height / 2 };
+  const cell = { width: round(layout.width - layout.right - 4), height: layout.row - 4 };
+  const centre = { x: cell.width / 2, y: cell.height / 2 };
   const pressed = (event: KeyboardEvent) => {
     if (event.key !== ' ' && event.key !== 'Enter') return;
     event.preventDefault();
     choose();
   };
   return svg`<g role="gridcell"><g class=${classes('guess', isChosen && 'chosen')} role="checkbox" tabindex="0" aria-checked=${isChosen} aria-label="S${server} can win"
-    @click=${choose} @keydown=${pressed}>${box(place, 0.5, 'hit')}${box(place, Math.max(2, cell.height / 12), 'frame')}${label(`${isChosen ? '✓ ' : ''}S${server} can win`, centre, type, '')}</g></g>`;
+    @click=${choose} @keydown=${pressed} transform=${translate({ x: layout.right, y: 2 })}>${cellShapes({}, { ...layout, cell })}${label(`${isChosen ? '✓ ' : ''}S${server} can win`, centre, layout.fontSize, '')}</g></g>`;
 }

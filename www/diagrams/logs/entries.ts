@@ -1,283 +1,130 @@
-// Draws the entries of a log and the marks between them: commit index, last applied entry and the leader's progress.
+// The layer that every view of a run has: entries, snapshots and empty places.
 
-import { nothing, svg, type TemplateResult } from 'lit-html';
+import { noChange, nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { shortened } from '../../explain/operation-result.ts';
+import { repeat } from 'lit-html/directives/repeat.js';
 import { recordText } from '../../explain/two-phase-names.ts';
-import type { LogCell, ProgressFrame, ServerFrame } from '../../generated/engine.ts';
-import { clamp, round } from '../geometry.ts';
-import { classes, dispatching } from '../selectable.ts';
-import { type Emphasis, emphasisOfEntry, isNamed, spokenEmphasis } from '../spotlight.ts';
-import { fitted } from '../text-size.ts';
-import { type Dispatch, serverColour, termClass, type Ui } from '../types.ts';
+import type { LogCell, ServerFrame } from '../../generated/engine.ts';
+import { round } from '../geometry.ts';
+import { classes, dispatching, isSelected } from '../selectable.ts';
+import { emphasisOfEntry, isNamed, spokenEmphasis } from '../spotlight.ts';
+import { serverColour, termClass, type Ui } from '../types.ts';
+import { cellAt, cellShapes, columns, isInView, type LogGrid, translate } from './grid.ts';
+import { sample } from './legend.ts';
+import { GAP, type LogLayer, type LogsView } from './rows.ts';
 
-/** Positions and sizes in the diagram. */
-export interface LogsLayout {
-  readonly left: number;
-  /** The first index shown. It has a fraction if its column is partly out of sight. */
-  readonly from: number;
-  readonly count: number;
-  readonly column: number;
-  readonly row: number;
-  readonly cell: number;
-  /** Whether the logs are on a stage, where the number of a term is as large as other text. */
-  readonly isStaged?: boolean;
-  /** Whether an entry does not show where it is stored. */
-  readonly isPlain?: boolean;
-  /** Whether the columns are so narrow that an entry shows only its term. */
-  readonly isNarrow?: boolean;
+export const ENTRIES: LogLayer = {
+  draw(s, view) {
+    const { grid, ui } = view;
+    const shown = s.log.filter(({ index }) => isInView(index, grid));
+    // Each entry keeps its element while it scrolls. During playback elements are bound to columns instead, and a column
+    // without an entry keeps its hidden content, because creating elements is the most expensive step.
+    const isByColumn = grid.scrolls && ui.flights !== null && !isSelectedRow(s, ui);
+    const cells = isByColumn ? columns(grid).map((_, i) => shown[i]) : shown;
+    const keyOf = (cell: LogCell | undefined, i: number): number =>
+      ui.flights || !cell ? i : cell.index % (grid.count + 1);
+    return svg`<path class="empty" d=${emptyPlaces(s, shown, grid)} />${snapshotBlock(s, view)}${repeat(
+      cells,
+      keyOf,
+      (cell) =>
+        svg`<g aria-hidden=${cell ? nothing : true} transform=${translate(cell ? cellAt(cell.index, grid) : { x: -999, y: 0 })}>${cell ? entry(cell, s, view) : noChange}</g>`,
+    )}`;
+  },
+  legend: ({ protocol }) => [
+    { mark: sample('committed'), texts: [protocol === 'raft' ? 'committed' : 'on disk'] },
+    {
+      mark: sample('open'),
+      texts: protocol === 'raft' ? ['not known to be committed', 'not known to be'] : ['not on disk'],
+    },
+  ],
+};
+
+export const isSelectedRow = ({ id }: ServerFrame, { selection }: Ui): boolean =>
+  isSelected(selection, id) || (selection?.type === 'entry' && selection.server === id);
+
+const STORAGE_NAMES = {
+  'on-disk': 'on disk',
+  claimed: 'relied on, but not on disk',
+  'in-cache': 'only in the page cache',
+  'in-memory': 'only in memory',
+};
+export type EntryStorage = keyof typeof STORAGE_NAMES;
+
+export function storageOf(index: number, s: ServerFrame): EntryStorage {
+  if (index <= s.syncedIndex) return 'on-disk';
+  if (index <= (s.claimedIndex ?? 0)) return 'claimed';
+  return index <= s.writtenIndex ? 'in-cache' : 'in-memory';
 }
 
-export const GAP = 4;
-/** The width of a letter in an entry. */
-export const LETTER = 6.7;
-/** From this height on, an entry has its term above its content. A lower one has it on the right. */
-const TWO_LEVELS = 25;
-
-/** The width of an entry that its content cannot use. */
-export function paddingOf(term: number, { cell, isStaged }: Pick<LogsLayout, 'cell' | 'isStaged'>): number {
-  const digits = String(term).length;
-  return MARGIN + (cell >= TWO_LEVELS ? 0 : isStaged ? 7 * digits + 5 : 5.7 * digits + 1);
-}
-const MARGIN = 6;
-
-export const CROWN = 'M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z';
-/** An entry in a legend. */
-export const sample = (look: 'committed' | 'open'): TemplateResult =>
-  svg`<rect class="sample ${look}" x="2" y="-9" width="13" height="10" rx="2" />`;
-
-/** The x coordinate of a log index's column, relative to the first cell. */
-export const columnAt = (index: number, { from, column }: LogsLayout): number =>
-  round((index - from) * column);
-
-interface EntryLook {
-  readonly committed: boolean;
-  readonly applied: boolean;
-  readonly disk: 'on disk' | 'relied on, but not on disk' | 'only in the page cache' | 'only in memory';
-  readonly selected: boolean;
-  readonly reachable: boolean;
-  /** Whether the entry is involved in a violation. */
-  readonly inViolation: boolean;
-  readonly isDown: boolean;
-  readonly emphasis: Emphasis;
-  readonly hasTerm: boolean;
-  /** A trace does not say where an entry is stored. */
-  readonly showsDisk: boolean;
+/** The text for which a column should have room. Of a configuration, that is the number of voters. */
+export function entryText(cell: LogCell): string {
+  if (!cell.configuration) return cell.record ? recordText(cell) : cell.text;
+  const { voters, outgoing } = cell.configuration;
+  if (outgoing.length > 0) return 'joint';
+  return voters.length === 1 ? '1 voter' : `${voters.length} voters`;
 }
 
-export const entry = (
-  cell: LogCell,
-  s: ServerFrame,
-  layout: LogsLayout,
-  reachable: boolean,
-  ui: Ui,
-  dispatch: Dispatch,
-): TemplateResult => {
-  const { index } = cell;
-  const disk =
-    index <= s.syncedIndex
-      ? 'on disk'
-      : index <= (s.claimedIndex ?? 0)
-        ? 'relied on, but not on disk'
-        : index <= s.writtenIndex
-          ? 'only in the page cache'
-          : 'only in memory';
+function entryTexts(cell: LogCell): string[] {
+  if (!cell.configuration) return [entryText(cell)];
+  const { voters, outgoing } = cell.configuration;
+  return [cell.text, entryText(cell), ...(outgoing.length > 0 ? [] : [`${voters.length}×S`])];
+}
+
+function entry(cell: LogCell, s: ServerFrame, { grid, hasOnlyTerms, ui, dispatch }: LogsView): unknown {
+  const { index, term, text } = cell;
+  const storage = storageOf(index, s);
   // A two-phase commit record is final once it is on disk.
-  const committed = s.twoPhase ? disk === 'on disk' : index <= (s.committedAtStop ?? s.commitIndex);
-  const applied = index <= s.lastApplied;
-  const selected =
-    ui.selection?.type === 'entry' && ui.selection.server === s.id && ui.selection.index === index;
-  const inViolation = ui.highlight.entries.has(`${s.id} ${index}`);
-  const isDown = !s.up && !s.twoPhase;
-  const showsDisk = !ui.isRecorded;
-  const emphasis = layout.isStaged ? emphasisOfEntry(s.id, cell, ui.spotlight) : undefined;
-  const hasTerm = !s.twoPhase && isNamed('terms', ui.spotlight);
-  const look = {
-    committed,
-    applied,
-    disk,
-    selected,
-    reachable,
-    inViolation,
-    isDown,
-    emphasis,
-    hasTerm,
-    showsDisk,
-  } as const;
-  const { text, term } = cell;
-  const drawn = [
-    index,
-    text,
-    term,
-    ...Object.values(look),
-    layout.column,
-    layout.cell,
-    layout.isPlain,
-    layout.isNarrow,
-    s.id,
-  ].join();
-  return svg`${guard([drawn], () => drawEntry(cell, s, layout, look, dispatch))}`;
-};
-
-const drawEntry = (
-  cell: LogCell,
-  s: ServerFrame,
-  layout: LogsLayout,
-  {
-    committed,
-    applied,
-    disk,
-    selected,
-    reachable,
-    inViolation,
-    isDown,
-    emphasis,
-    hasTerm,
-    showsDisk,
-  }: EntryLook,
-  dispatch: Dispatch,
-): TemplateResult => {
-  const [width, height] = [round(layout.column - GAP), layout.cell];
-  const select = dispatching(dispatch, { type: 'entrySelected', server: s.id, index: cell.index });
-  const isConfiguration = cell.kind === 'configuration';
-  const text = isConfiguration ? `voters ${cell.text}` : cell.text;
-  const knowledge = !committed
-    ? 'not known to be committed'
-    : applied || isDown
-      ? 'committed'
-      : 'committed, not applied yet';
-  const state = s.twoPhase ? '' : `, term ${cell.term}, ${knowledge}`;
-  const description = `${cell.index}: ${text}${state}${showsDisk ? `, ${disk}` : ''}`;
+  const isCommitted = s.twoPhase ? storage === 'on-disk' : index <= (s.committedAtStop ?? s.commitIndex);
+  const isApplied = index <= s.lastApplied || !s.up;
   // Only one row's cells are in the tab order: all of them would be too many stops.
-  return svg`<g class=${classes('entry', isConfiguration && 'config', s.twoPhase ? serverColour(s) : termClass(cell.term), committed ? 'committed' : 'open', selected && 'selected')} role="button" tabindex=${reachable ? 0 : -1}
-      aria-label=${`${s.id} entry ${description}${inViolation ? ', involved in the violation' : ''}${spokenEmphasis(emphasis)}`}
-      @click=${select} @keydown=${select}>
-    <rect class="body" width=${width} height=${height} rx=${isConfiguration ? Math.min(9, height / 2) : 4} />
-    ${layout.isNarrow ? termAlone(cell, layout) : inscription(cell, s, layout, hasTerm)}
-    ${showsDisk && !layout.isPlain ? durabilityMark(disk, width, height + 3) : nothing}
-    ${inViolation ? svg`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM-4.5 -4.5l6 6m0 -6l-6 6" />` : nothing}
-    <rect class="focus" x="-1.5" y="-1.5" width=${width + 3} height=${height + 3} rx="5" />
-    <title>${description}</title>
-  </g>`;
-};
-
-const termAlone = ({ term }: Pick<LogCell, 'term'>, { column, cell }: LogsLayout): TemplateResult =>
-  svg`<text class="of-term alone" x=${round((column - GAP) / 2)} y=${round(cell / 2 + 4)}>${term}</text>`;
-
-/** The content of an entry, and the number of its term. The content stands in the same place without the number. */
-function inscription(cell: LogCell, s: ServerFrame, layout: LogsLayout, hasTerm: boolean): TemplateResult {
-  const [width, height] = [round(layout.column - GAP), layout.cell];
-  const room = width - (s.twoPhase ? MARGIN : paddingOf(cell.term, layout));
-  const text =
-    cell.kind === 'configuration'
-      ? votersText(cell.text, room)
-      : shortened(s.twoPhase ? recordText(cell) : cell.text, Math.floor(room / LETTER + 0.05));
-  const isAbove = height >= TWO_LEVELS && !s.twoPhase;
-  const y = round(isAbove ? Math.max(21, height / 2 + 5.5) : height / 2 + 4);
-  const termY = isAbove ? (layout.isStaged ? 11 : 10) : layout.isStaged ? y : Math.min(9, y);
-  const hasDivider = hasTerm && layout.isStaged && !isAbove; // without it, x=1 of term 2 would read as x=12
-  return svg`<text class="content" x=${round((room + MARGIN) / 2)} y=${y}>${text}</text>
-    ${hasDivider ? svg`<path class="before-term" d="M${round(room + MARGIN - 0.5)} 1v${round(height - 2)}" />` : nothing}
-    ${hasTerm ? svg`<text class="of-term" x=${width - (isAbove ? 4 : 3)} y=${termY}>${cell.term}</text>` : nothing}`;
+  const isTabStop = isSelectedRow(s, ui);
+  const isChosen = isTabStop && ui.selection?.type === 'entry' && ui.selection.index === index;
+  const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
+  const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
+  const hasTerm = hasOnlyTerms || (!s.twoPhase && isNamed('terms', ui.spotlight));
+  const state = [storage, isCommitted, isApplied, isTabStop, isChosen, isWrong, emphasis, hasTerm];
+  return guard([s.id, index, term, text, grid.cell.width, grid.cell.height, hasOnlyTerms, ...state], () => {
+    const isRound = cell.kind === 'configuration';
+    const facts = [`${index}: ${isRound ? 'voters ' : ''}${text}`];
+    if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? 'committed' : 'not known to be committed');
+    if (!s.twoPhase && isCommitted && !isApplied) facts.push('not applied yet');
+    if (!ui.isRecorded) facts.push(STORAGE_NAMES[storage]);
+    const description = facts.join(', ');
+    const select = dispatching(dispatch, { type: 'entrySelected', server: s.id, index });
+    return svg`<g class=${classes('entry', s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? 'committed' : 'open', emphasis, isChosen && 'selected')}
+        role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
+        aria-label=${`${s.id} entry ${description}${isWrong ? ', involved in the violation' : ''}${spokenEmphasis(emphasis)}`}>
+      ${cellShapes({ term: hasTerm ? term : undefined, texts: hasOnlyTerms ? undefined : entryTexts(cell), isRound, isWrong }, grid)}
+      <title>${description}</title>
+    </g>`;
+  });
 }
-
-/**
- * The line under an entry shows where it is stored: solid on disk, dotted in the page cache, wavy if a lying disk
- * claims it. An entry in memory has none.
- */
-const DISK_LINES: Record<EntryLook['disk'], string> = {
-  'on disk': 'on-disk',
-  'only in the page cache': 'in-cache',
-  'relied on, but not on disk': 'claimed',
-  'only in memory': 'in-memory',
-};
-
-/** A single element for all states, so that an entry that reaches the disk keeps its element. */
-export const durabilityMark = (disk: EntryLook['disk'], width: number, y: number): TemplateResult => {
-  const line = DISK_LINES[disk];
-  const wave = 'q2 -3.5 4 0t4 0'.repeat(Math.max(1, Math.floor((width - 4) / 8)));
-  return svg`<path class=${line} d="M2 ${y}${line === 'claimed' ? wave : `H${width - 2}`}" />`;
-};
-
-/** The voters, in full if they fit, otherwise their number. */
-const votersText = (text: string, room: number): string => {
-  const n = text.split(' (')[0]?.split(' ').length ?? 0;
-  const ways = text.includes('→') ? ['joint'] : [n === 1 ? '1 voter' : `${n} voters`, `${n}×S`];
-  return fitted([text, ...ways], room + 2, 11, true);
-};
 
 /** The places without an entry, as one path. */
-export const emptyPlaces = (
-  cells: readonly Pick<LogCell, 'index'>[],
-  snapshot: number,
-  layout: LogsLayout,
-): string => {
-  const taken = new Set(cells.map(({ index }) => index));
-  const [width, r] = [round(layout.column - GAP - 8), 4];
-  const [top, side] = [round((layout.row - layout.cell) / 2), round(layout.cell - 2 * r)];
+function emptyPlaces({ snapshot }: ServerFrame, cells: readonly LogCell[], grid: LogGrid): string {
+  const r = 4;
+  const [width, side] = [round(grid.cell.width - 2 * r), round(grid.cell.height - 2 * r)];
   const corner = (x: number, y: number): string => `a${r} ${r} 0 0 1 ${x} ${y}`;
   const box = `h${width}${corner(r, r)}v${side}${corner(-r, r)}h${-width}${corner(-r, -r)}v${-side}${corner(r, -r)}z`;
-  return columns(layout)
-    .filter((index) => !taken.has(index) && index > snapshot)
-    .map((index) => `M${round(columnAt(index, layout) + GAP / 2 + r)} ${top}${box}`)
+  return columns(grid)
+    .filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index))
+    .map((index) => cellAt(index, grid))
+    .map(({ x, y }) => `M${round(x + r)} ${y}${box}`)
     .join('');
-};
+}
 
-/** The visible indices. */
-export const columns = ({ from, count }: LogsLayout): number[] => {
-  const first = Math.floor(from);
-  return Array.from({ length: count + (first === from ? 0 : 1) }, (_, i) => first + i);
-};
+/** The width of the visible part of a snapshot. */
+export const snapshotWidth = ({ snapshot }: ServerFrame, { from, count, column }: LogGrid): number =>
+  round(Math.min(count, (snapshot?.lastIndex ?? 0) + 1 - from) * column - GAP);
 
-/** A bar behind the last committed entry, and a thin one behind the last applied entry if it is an earlier one. */
-export const commitBars = (s: ServerFrame, layout: LogsLayout): TemplateResult => {
-  const inset = (layout.row - layout.cell) / 2 - 3;
-  const bar = (index: number, name: string) => {
-    const x = columnAt(index + 1, layout);
-    if (index === 0 || x < 0 || index + 1 > layout.from + layout.count) return nothing;
-    return svg`<line class=${name} x1=${x} x2=${x} y1=${round(inset)} y2=${round(layout.row - inset)} />`;
-  };
-  return svg`${bar(s.commitIndex, 'commit-bar')}${s.lastApplied < s.commitIndex ? bar(s.lastApplied, 'applied-bar') : nothing}`;
-};
-
-export const NEXT_SHAPE = 'M-5.5 -4.5H5.5L0 4Z';
-export const MATCH_SHAPE = 'M-5.5 4.5H5.5L0 -4Z';
-
-/** Marks what the leader knows about a follower: its match index and next index. */
-export const progressMarks = (
-  progress: ProgressFrame,
-  leader: ServerFrame,
-  isLarge: boolean,
-  layout: LogsLayout,
-): TemplateResult => {
-  const top = (layout.row - layout.cell) / 2 - (layout.isStaged ? 2.5 : 0);
-  const size = isLarge ? '' : ' scale(0.72)';
-  const mark = (index: number, name: string, d: string, y: number, description: string) => {
-    const x = round(columnAt(index, layout) + layout.column / 2);
-    if (x < 0 || index >= layout.from + layout.count) return nothing;
-    return svg`<path class=${name} d=${d} transform="translate(${x} ${round(y)})${size}"><title>${description}</title></path>`;
-  };
-  const { nextIndex, matchIndex, server } = progress;
-  return svg`<g class=${classes('progress', termClass(leader.term))}>
-    ${mark(nextIndex, 'next', NEXT_SHAPE, top, `Next index: ${leader.id} sends entry ${nextIndex} to ${server} next`)}
-    ${mark(matchIndex, 'match', MATCH_SHAPE, layout.row - top, `Match index: ${leader.id} knows that the log of ${server} matches its own up to entry ${matchIndex}`)}
+/** One wide cell in place of all entries that a snapshot covers. */
+function snapshotBlock(s: ServerFrame, { grid, dispatch }: LogsView): TemplateResult | typeof nothing {
+  const width = snapshotWidth(s, grid);
+  if (s.snapshot === null || width < GAP) return nothing;
+  const { lastIndex, lastTerm } = s.snapshot;
+  return svg`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, { type: 'serverSelected', id: s.id })}>
+    ${cellShapes({ texts: [`snapshot ≤ ${lastIndex}`, `≤ ${lastIndex}`, ''] }, { ...grid, cell: { ...grid.cell, width } })}
+    <path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />
+    <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
   </g>`;
-};
-
-/** How a leader sends to a follower, by the state of its progress. */
-export const PROGRESS_SHAPES: Record<
-  ProgressFrame['state'],
-  { readonly path: string; readonly text: string }
-> = {
-  probe: {
-    path: 'm-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4',
-    text: 'probes where their logs match, one message at a time',
-  },
-  replicate: {
-    path: 'm-4 -3.5l3.5 3.5l-3.5 3.5m4.5 -7l3.5 3.5l-3.5 3.5',
-    text: 'knows where their logs match and sends new entries',
-  },
-  snapshot: { path: 'm-3.5 -3.5h7v7h-7zm1.5 -2.2h4', text: 'sends a snapshot first' },
-};
-
-export const cellHeight = (row: number): number => clamp(row - (row > 30 ? 14 : 8), 8, 46);
+}

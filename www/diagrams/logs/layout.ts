@@ -8,11 +8,13 @@ export const MIN_ROW_HEIGHT = 20;
 /** The most columns that the stage shows: those of Figure 7 in the paper. */
 export const STAGE_COLUMNS = 12;
 
-/** The x coordinate of the first column, right of the servers' names. */
-export const namesWidth = (width: number): number => (width < 420 ? 55 : 62);
+/** The least width of a row head with a note below the name. */
+export const HEAD_WIDTH = 58;
+/** A column has room for a term and seven letters. */
+const MIN_COLUMN_WIDTH = 68;
 
 export const logColumns: LogColumns = (width) =>
-  Math.max(3, Math.floor((width - namesWidth(width) - 6) / 58));
+  Math.max(3, Math.floor((width - HEAD_WIDTH - 6) / MIN_COLUMN_WIDTH));
 
 /** The last index of the longest log. */
 export const lastIndexOf = ({ servers }: Frame): number => Math.max(0, ...servers.map((s) => s.lastIndex));

@@ -1,13 +1,16 @@
 // Chooses the columns of the logs on a stage: the end of the logs, unless the spotlight is on earlier entries.
 
-import { recordText } from '../../explain/two-phase-names.ts';
-import type { Frame, LogCell } from '../../generated/engine.ts';
+import { isInitialEntry } from '../../explain/operation.ts';
+import type { Frame } from '../../generated/engine.ts';
 import { clamp } from '../geometry.ts';
-import { shownName } from '../large-clusters.ts';
-import { GAP, LETTER, type LogsLayout, paddingOf } from './entries.ts';
+import { textWidth } from '../text-size.ts';
+import { entryText } from './entries.ts';
+import { cellWidth, type LogGrid } from './grid.ts';
 import { lastIndexOf, STAGE_COLUMNS } from './layout.ts';
+import { FONT_SIZE, GAP, headWidth } from './rows.ts';
 
-export interface Columns extends Pick<LogsLayout, 'left' | 'from' | 'count' | 'column' | 'isNarrow'> {
+export interface Columns extends Pick<LogGrid, 'left' | 'from' | 'count' | 'column'> {
+  readonly isNarrow?: boolean;
   /** The width on the right for the number of later entries. */
   readonly after: number;
   /** The width that they need. If there is less, the diagram is scaled down. */
@@ -16,16 +19,14 @@ export interface Columns extends Pick<LogsLayout, 'left' | 'from' | 'count' | 'c
 
 export interface Demands {
   readonly width: number;
-  /** The height of an entry. */
-  readonly cell: number;
   readonly isPlain: boolean;
   readonly hasOnlyTerms: boolean;
   /** The indexes that must be in view. */
   readonly subjects: readonly number[];
 }
 
-/** An entry has room for `no-op`, and for longer contents if there are any. */
-const FEWEST_LETTERS = 5;
+/** Columns have room for this from the start, so that the first writes do not move them. */
+const USUAL_TEXT = 'x=10';
 /** The widths of a column that shows only terms. */
 const TERM_COLUMN = { least: 19, most: 48 };
 /** Entries rather show only their terms than get smaller than this. */
@@ -37,35 +38,23 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
   const last = Math.max(lastIndexOf(frame), ...subjects);
   const span =
     subjects.length > 0 ? Math.min(STAGE_COLUMNS, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
-  const usual = arrange(frame, demands, contentWidth(frame, demands), span);
-  const saysNothing = usual.count < last && cells.every(hasNoContent);
+  const widths = cells.map((cell) =>
+    cellWidth(cell.record ? undefined : cell.term, entryText(cell), FONT_SIZE),
+  );
+  const usual = arrange(frame, demands, Math.max(cellWidth(1, USUAL_TEXT, FONT_SIZE), ...widths) + GAP, span);
+  const saysNothing =
+    (usual.count < last || cells.some(isInitialEntry)) &&
+    cells.every((cell) => cell.kind === 'noop' || isInitialEntry(cell));
   const needsTerms = frame.protocol === 'raft' && (saysNothing || usual.needed * LEAST_SCALE > width);
   if (!hasOnlyTerms && !needsTerms) return usual;
-  const digits = String(Math.max(last, ...cells.map(({ term }) => term))).length;
+  const highest = String(Math.max(last, ...cells.map(({ term }) => term)));
   const narrow = arrange(
     frame,
     demands,
-    Math.max(TERM_COLUMN.least, 7.5 * digits + GAP),
+    Math.max(TERM_COLUMN.least, textWidth(highest, FONT_SIZE, true) + GAP),
     hasOnlyTerms ? STAGE_COLUMNS : Math.min(last, STAGE_COLUMNS),
   );
   return { ...narrow, column: Math.min(narrow.column, TERM_COLUMN.most), isNarrow: true };
-}
-
-/** The entries with which a scenario begins a log only repeat their index and term: `k8=6`. */
-const hasNoContent = ({ kind, text, index, term }: LogCell): boolean =>
-  kind === 'noop' || text === `k${index}=${term}`;
-
-/** The width of a column that has room for the longest entry. */
-function contentWidth({ servers }: Frame, { cell }: Demands): number {
-  const layout = { cell, isStaged: true };
-  const widths = servers.flatMap(({ log, twoPhase }) =>
-    log.map((entry) => {
-      const { kind, text, term } = entry;
-      const { length } = kind === 'configuration' ? '3 voters' : twoPhase ? recordText(entry) : text;
-      return length * LETTER + paddingOf(term, layout);
-    }),
-  );
-  return Math.max(FEWEST_LETTERS * LETTER + paddingOf(1, layout), ...widths) + GAP;
 }
 
 /** As many columns of at least this width as fit, and `fewest` in any case. */
@@ -76,8 +65,8 @@ function arrange(
   fewest: number,
 ): Columns {
   const last = Math.max(lastIndexOf(frame), ...subjects);
-  const names = isPlain ? 8 + 9 * Math.max(...frame.servers.map((s) => shownName(s).length)) : 54;
-  const counter = 9.5 + 7 * String(last).length + GAP;
+  const names = headWidth(frame, !isPlain);
+  const counter = textWidth(`+${last}`, FONT_SIZE) + GAP;
   const between = (left: number, after: number): Columns => {
     const room = width - left - after - 2;
     const count = clamp(Math.floor(room / least), Math.max(2, fewest), STAGE_COLUMNS);

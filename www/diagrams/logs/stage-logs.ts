@@ -2,37 +2,39 @@
 // the entries in the spotlight, and how many entries are left out.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { shortened } from '../../explain/operation-result.ts';
 import { leaderOf } from '../../explain/quorum.ts';
-import type { Frame, LogCell, ProgressFrame, ServerFrame } from '../../generated/engine.ts';
+import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { arrangementOf } from '../cluster/layout.ts';
 import { zonesOf } from '../cluster/zones.ts';
 import { clamp, round } from '../geometry.ts';
 import { glide } from '../glide.ts';
 import { shownName, spokenName, summarizeBySide } from '../large-clusters.ts';
-import { classes, dispatching, isSelected } from '../selectable.ts';
-import { emphasisOfEntry, isNamed, type RemovedEntry, spokenEmphasis } from '../spotlight.ts';
-import { type Dispatch, serverColour, termClass, type Ui } from '../types.ts';
+import { classes } from '../selectable.ts';
+import { emphasisOfEntry, isNamed, type RemovedEntry } from '../spotlight.ts';
+import { fittedBy, monospaceWidth } from '../text-size.ts';
+import type { Dispatch, Ui } from '../types.ts';
+import { ENTRIES } from './entries.ts';
 import {
-  CROWN,
-  columnAt,
-  columns,
-  commitBars,
-  emptyPlaces,
-  entry,
-  GAP,
-  type LogsLayout,
-  progressMarks,
-} from './entries.ts';
+  cellAt,
+  cellShapes,
+  indexHeader,
+  isInView,
+  type LogGrid,
+  label,
+  rowHead,
+  translate,
+} from './grid.ts';
 import { lastIndexOf } from './layout.ts';
-import { snapshotBlock } from './snapshot.ts';
+import { LEGEND_LINE, type LegendItem, logLegend } from './legend.ts';
+import { progressLayer } from './progress.ts';
+import { FONT_SIZE, GAP, type LogLayer, type LogsView, legendItems, logRow, serverHead } from './rows.ts';
 import { columnsFor } from './stage-columns.ts';
-import { drawLegend, LEGEND_LINE, legendItems, legendWidth, placeLegend } from './stage-legend.ts';
-import { areReplaced, LABEL_LINE, nextIndexLabel, REMOVED_LINE, removedEntry } from './stage-marks.ts';
 
 export interface LogsLook {
-  /** Whether an entry shows only its content and term, and a server only its name. */
+  /** Whether the rows are compact, and a server shows only its name. */
   readonly isPlain?: boolean;
+  /** What is drawn on top of the entries. */
+  readonly layers?: readonly LogLayer[];
   /** Whether an entry shows only its term, as in the paper's figures. Then twice as many fit. */
   readonly hasOnlyTerms?: boolean;
   /** Whether the leader's nextIndex and matchIndex are drawn. */
@@ -54,6 +56,8 @@ const EASY_ROW = 24;
 const GROUP_GAP = 0.4;
 /** The space between two entries that the triangles of nextIndex and matchIndex need. */
 const TRIANGLES = 8;
+/** The height of the line above a log for the label of its nextIndex, and of the line below it for replaced entries. */
+const ADDED_LINE = 18;
 const VALUES_WIDTH = 46;
 const VALUE_LINE = 14;
 
@@ -65,9 +69,8 @@ interface Row {
   readonly server: ServerFrame;
   /** How many rows it is below the first. */
   readonly place: number;
-  readonly removed: readonly RemovedEntry[];
-  /** What the leader knows about the server, if that is drawn. */
-  readonly progress: ProgressFrame | undefined;
+  /** The leader's nextIndex for the server, if it has a label. */
+  readonly nextIndex: number | undefined;
   /** The heights of the added lines. */
   readonly above: number;
   readonly below: number;
@@ -76,27 +79,42 @@ interface Row {
 export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispatch): TemplateResult {
   const frame = summarizeBySide(whole, ui);
   const rows = rowsOf(frame, ui, look);
-  const { layout, width, height, x, y, right, legend, legendTop } = planFor(frame, rows, ui, look);
+  const { hasIndexes = false, layers = [] } = look;
+  const labelled = rows.filter(({ above }) => above > 0).map(({ server }) => server.id);
+  const hasProgress = hasIndexes || labelled.length > 0;
+  const progress = hasProgress
+    ? [progressLayer(leaderOf(frame), (id) => hasIndexes || labelled.includes(id))]
+    : [];
+  const items = legendItems([...progress, ENTRIES, ...layers], frame, ui);
+  if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
+  const plan = planFor(frame, rows, items, ui, { ...look, hasIndexes: hasProgress });
+  const { grid, isNarrow, width, height, right } = plan;
+  const view = {
+    grid,
+    layers: [ENTRIES, REMOVED, ...layers, ...progress],
+    hasOnlyTerms: isNarrow,
+    ui,
+    dispatch,
+  };
   const given = ui.size.logs;
   const isShown = isNamed('logs', ui.spotlight);
-  const context = { frame, layout, look, ui, dispatch };
   const topOf = (row: Row) =>
     HEADER_HEIGHT +
-    row.place * layout.row +
+    row.place * grid.row +
     row.above +
     addedHeight(rows.filter(({ place }) => place < row.place));
   const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ''} ${rows.map(({ above, below }) => above + below)}`;
-  const content = () => svg`<g transform="translate(${round(x)} ${round(y)})">
-      ${columns(layout).map((index) => svg`<text class="log-index" aria-hidden="true" x=${round(layout.left + columnAt(index, layout) + layout.column / 2)} y="11">${index}</text>`)}
-      ${look.hasValues ? svg`<text class="log-index" aria-hidden="true" x=${round(right + VALUES_WIDTH / 2)} y="11">stores</text>` : nothing}
-      ${rows.map((row) => logRow(row, topOf(row), right, context))}
-      ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? drawLegend(legend, legendTop) : nothing}
+  const content = () => svg`<g transform=${translate(plan)}>
+      ${indexHeader(grid, 7)}
+      ${look.hasValues ? label('stores', { x: right + VALUES_WIDTH / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
+      ${rows.map((row) => stageRow(row.server, topOf(row), right, look, view))}
+      ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: 0, y: plan.legendTop })) : nothing}
     </g>`;
-  return svg`<svg class=${classes('picture logs staged', look.isPlain && 'plain', !isShown && 'unnamed')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
+  return svg`<svg class=${classes('picture logs', !isShown && 'unnamed')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
       role="group" aria-label="Logs" .glides=${glide(ui.glides ? arrangement : null)}>${isShown ? content() : nothing}</svg>`;
 }
 
-function rowsOf(frame: Frame, { spotlight }: Ui, { isGrouped, hasIndexes }: LogsLook): Row[] {
+function rowsOf(frame: Frame, ui: Ui, { isGrouped }: LogsLook): Row[] {
   const groups = isGrouped
     ? zonesOf(frame).map(({ servers }) => servers)
     : [frame.servers.map(({ id }) => id)];
@@ -106,14 +124,11 @@ function rowsOf(frame: Frame, { spotlight }: Ui, { isGrouped, hasIndexes }: Logs
   const places = new Map(inOrder.map(({ id, gaps }, i) => [id, i + gaps * GROUP_GAP]));
   const known = leaderOf(frame)?.progress ?? [];
   return frame.servers.map((server) => {
-    const removed = spotlight?.removed?.filter((one) => one.server === server.id) ?? [];
-    const isLabelled = spotlight?.nextIndexOf?.includes(server.id);
-    const progress = hasIndexes || isLabelled ? known.find((one) => one.server === server.id) : undefined;
-    const [above, below] = [
-      isLabelled && progress ? LABEL_LINE : 0,
-      areReplaced(removed, server) ? REMOVED_LINE : 0,
-    ];
-    return { server, place: places.get(server.id) ?? 0, removed, progress, above, below };
+    const isLabelled = ui.spotlight?.nextIndexOf?.includes(server.id);
+    const nextIndex = isLabelled ? known.find((one) => one.server === server.id)?.nextIndex : undefined;
+    const above = nextIndex === undefined ? 0 : ADDED_LINE;
+    const below = hasReplaced(server, ui) ? ADDED_LINE : 0;
+    return { server, place: places.get(server.id) ?? 0, nextIndex, above, below };
   });
 }
 
@@ -121,131 +136,103 @@ const addedHeight = (rows: readonly Row[]): number =>
   rows.reduce((sum, { above, below }) => sum + above + below, 0);
 
 /** The indexes that the spotlight is on, as far as the frame has their entries. */
-function subjectsOf(rows: readonly Row[], { spotlight }: Ui): number[] {
+function subjectsOf(rows: readonly Row[], ui: Ui): number[] {
   const first = Math.min(
     ...rows.map(({ server }) => (server.snapshot ? Infinity : (server.log[0]?.index ?? Infinity))),
   );
-  const indexes = rows.flatMap(({ server, removed, progress, above }) => [
+  const indexes = rows.flatMap(({ server, nextIndex }) => [
     ...server.log
-      .filter((cell) => emphasisOfEntry(server.id, cell, spotlight) === 'marked')
+      .filter((cell) => emphasisOfEntry(server.id, cell, ui.spotlight) === 'marked')
       .map(({ index }) => index),
-    ...removed.map(({ index }) => index),
-    ...(progress && above > 0 ? [progress.nextIndex] : []),
+    ...removedFrom(server, ui).map(({ index }) => index),
+    ...(nextIndex === undefined ? [] : [nextIndex]),
   ]);
   return Number.isFinite(first) ? indexes.filter((index) => index >= first) : indexes;
 }
 
 /** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
-function planFor(frame: Frame, rows: readonly Row[], ui: Ui, look: LogsLook) {
-  const { isPlain = false, hasOnlyTerms = false, hasValues } = look;
+function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[], ui: Ui, look: LogsLook) {
+  const { isPlain = false, hasOnlyTerms = false, hasValues, hasIndexes } = look;
   const given = ui.size.logs;
   const count = Math.max(...rows.map(({ place }) => place)) + 1;
   const [added, valuesWidth] = [addedHeight(rows), hasValues ? VALUES_WIDTH : 0];
-  const hasIndexes = rows.some(({ progress }) => progress) || (look.hasIndexes ?? false);
   const triangles = hasIndexes ? TRIANGLES : 0;
   const hasTwoValues = hasValues && frame.servers.some(({ state }) => state.length > 1);
   const lowestRow = hasTwoValues ? 2 * VALUE_LINE : LOWEST_ROW + Math.max(0, triangles - 3);
-  const items = legendItems(frame, { isPlain, hasOnlyTerms, hasIndexes }, ui.spotlight);
   const subjects = subjectsOf(rows, ui);
   const at = (scale: number) => {
     const [width, height] = [given.width * scale, given.height * scale];
     const free = height - HEADER_HEIGHT - added;
     const easyRow = Math.max(lowestRow, isPlain || hasIndexes ? EASY_ROW : LOWEST_ROW + 4);
     const lines = Math.floor((free - count * easyRow - 3) / LEGEND_LINE);
-    const legend = placeLegend(items, width, lines);
-    const legendHeight = legend.length > 0 ? ((legend.at(-1)?.line ?? 0) + 1) * LEGEND_LINE + 3 : 0;
+    const legend = logLegend(items, width, lines);
+    const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
     const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
-    const cell = round(Math.max(13, Math.min(row * (isPlain ? 0.84 : 0.74), row - triangles)));
-    const { after, needed, ...chosen } = columnsFor(frame, {
-      width: width - valuesWidth,
-      cell,
-      isPlain,
-      hasOnlyTerms,
-      subjects,
-    });
-    const layout: LogsLayout = { ...chosen, row, cell, isPlain, isStaged: true };
-    const right = layout.left + layout.count * layout.column + after;
-    const legendTop = HEADER_HEIGHT + count * row + added + 2;
+    const cellHeight = round(Math.max(13, Math.min(row * (isPlain ? 0.84 : 0.74), row - triangles)));
+    const demands = { width: width - valuesWidth, isPlain, hasOnlyTerms, subjects };
+    const { after, needed, isNarrow = false, ...chosen } = columnsFor(frame, demands);
+    const cell = { width: round(chosen.column - GAP), height: cellHeight };
+    const grid: LogGrid = { ...chosen, row, cell, fontSize: FONT_SIZE };
+    const right = grid.left + grid.count * grid.column + after;
+    const legendTop = HEADER_HEIGHT + count * row + added + 3.5;
     const spare = free - count * row - legendHeight;
     // The added lines push the later rows down, and leave the earlier ones where they are.
     const y = clamp((spare + added) / 2, 0, spare);
-    const x = (width - Math.max(right + valuesWidth, legendWidth(legend))) / 2;
-    return { layout, width, height, x, y, right, legend, legendTop, needed: needed + valuesWidth };
+    const x = (width - Math.max(right + valuesWidth, legend.width)) / 2;
+    return { grid, isNarrow, width, height, x, y, right, legend, legendTop, needed: needed + valuesWidth };
   };
   const plan = at(Math.max(1, (HEADER_HEIGHT + added + count * lowestRow) / given.height));
   return plan.needed > plan.width ? at(plan.needed / given.width) : plan;
 }
 
-interface RowContext {
-  readonly frame: Frame;
-  readonly layout: LogsLayout;
-  readonly look: LogsLook;
-  readonly ui: Ui;
-  readonly dispatch: Dispatch;
-}
-
-function logRow(
-  { server: s, removed, progress, above, below }: Row,
-  y: number,
-  right: number,
-  context: RowContext,
-): TemplateResult {
-  const { frame, layout, look, dispatch } = context;
-  const { from, count, row, left } = layout;
-  const isInView = ({ index }: { index: number }) => index >= from && index < from + count;
-  const shown = s.log.filter(isInView);
+/** A row, with the numbers of the entries that are left out on both sides. */
+function stageRow(s: ServerFrame, y: number, right: number, look: LogsLook, view: LogsView): TemplateResult {
+  const { from, count, row, left } = view.grid;
   const [before, after] = [Math.min(s.lastIndex, from - 1), s.lastIndex + 1 - from - count];
-  const leader = progress && leaderOf(frame);
-  const counter = (name: string, n: number, x: number) =>
-    n > 0 ? svg`<text class=${name} x=${round(x)} y=${round(row / 2 + 4)}>+${n}</text>` : nothing;
-  return svg`<g class=${classes('log-row', s.up ? s.role : 'crashed', serverColour(s))} role="group"
-      aria-label="Log of ${spokenName(s)}${before > 0 ? `, ${before} earlier entries not shown` : ''}${after > 0 ? `, ${after} later entries not shown` : ''}" transform="translate(0 ${round(y)})">
-    ${serverLabel(s, layout)}
-    ${counter('before', before, left - 2)}${counter('after', after, right)}
-    <g transform="translate(${round(left)} 0)">
-      <path class="empty" d=${emptyPlaces([...shown, ...removed], s.snapshot?.lastIndex ?? 0, layout)} />
-      ${s.snapshot === null ? nothing : snapshotBlock(s.snapshot, s, layout, dispatch)}
-      ${shown.map((cell) => placedEntry(cell, s, context))}
-      ${removed.filter(isInView).map((one) => removedEntry(one, below > 0, layout))}
-      ${s.twoPhase || look.hasOnlyTerms || look.isPlain ? nothing : commitBars(s, layout)}
-      ${look.hasValues ? values(s, round(right - left + 8), row) : nothing}
-      ${leader ? progressMarks(progress, leader, layout.cell > 20, layout) : nothing}
-      ${leader && above > 0 ? nextIndexLabel(progress, leader, layout) : nothing}
-    </g>
-  </g>`;
-}
-
-function placedEntry(
-  cell: LogCell,
-  s: ServerFrame,
-  { layout, look, ui, dispatch }: RowContext,
-): TemplateResult {
-  const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
-  const width = round(layout.column - GAP);
-  const termBox =
-    () => svg`<g class="entry only-term ${termClass(cell.term)}" role="img" aria-label="Entry ${cell.index}, term ${cell.term}${spokenEmphasis(emphasis)}"
-      @click=${dispatching(dispatch, { type: 'entrySelected', server: s.id, index: cell.index })}>
-    <rect class="body" width=${width} height=${layout.cell} rx="4" />
-    <text class="content" x=${round(width / 2)} y=${round(layout.cell / 2 + 4.5)}>${cell.term}</text></g>`;
-  return svg`<g class=${emphasis ?? ''} transform="translate(${round(columnAt(cell.index, layout) + GAP / 2)} ${round((layout.row - layout.cell) / 2)})">
-    ${look.hasOnlyTerms ? termBox() : entry(cell, s, layout, isSelected(ui.selection, s.id), ui, dispatch)}</g>`;
-}
-
-function serverLabel(s: ServerFrame, { row, isPlain }: LogsLayout): TemplateResult {
-  const state = s.up ? (s.twoPhase ? '' : `term ${s.term}`) : 'down';
-  const hasState = row >= 30 && state !== '' && !isPlain;
-  const y = round(row / 2 + (hasState ? -1 : 4.5));
-  return svg`<text class="name" x="2" y=${y}>${shownName(s)}</text>
-    ${s.up && s.role === 'leader' && !isPlain ? svg`<path class="crown" d=${CROWN} transform="translate(31 ${y - 4.5})" />` : nothing}
-    ${hasState ? svg`<text class="in-term" x="2" y=${y + 13}>${state}</text>` : nothing}`;
+  const counter = (side: string, n: number, x: number) =>
+    n > 0 ? label(`+${n}`, { x, y: row / 2 }, FONT_SIZE, `${side} soft end`) : nothing;
+  const name = `Log of ${spokenName(s)}${before > 0 ? `, ${before} earlier entries not shown` : ''}${after > 0 ? `, ${after} later entries not shown` : ''}`;
+  const head = svg`${look.isPlain ? rowHead(shownName(s), view.grid) : serverHead(s, view.grid)}
+    ${counter('before', before, left - 2)}${counter('after', after, right)}${look.hasValues ? values(s, right + 8, row) : nothing}`;
+  return logRow(s, y, head, name, view);
 }
 
 /** The values of a server, in at most two lines. */
 function values({ state, up }: ServerFrame, x: number, row: number): TemplateResult[] {
-  const pairs = up ? state.map(({ key, value }) => shortened(`${key}=${value}`, 5)) : [];
-  const lines = pairs.length > 2 ? [pairs[0], '…'] : pairs;
-  return lines.map(
-    (line, i) =>
-      svg`<text class="value" x=${x} y=${round(row / 2 + 11 + VALUE_LINE * (i - lines.length / 2))}>${line}</text>`,
-  );
+  const pairs = up ? state.map(({ key, value }) => `${key}=${value}`) : [];
+  const lines = pairs.length > 2 ? [...pairs.slice(0, 1), '…'] : pairs;
+  return lines.map((line, i) => {
+    const text = fittedBy((one) => monospaceWidth(one, 12), [line], VALUES_WIDTH - 8);
+    return label(text, { x, y: row / 2 + VALUE_LINE * (i + 0.5 - lines.length / 2) }, 12, 'value start');
+  });
 }
+
+function termItem({ servers }: Frame, { spotlight }: Ui, { isPlain }: LogsLook): LegendItem {
+  // The mark has room for one digit.
+  const shortTerms = servers.map(({ log }) => log.findLast(({ term }) => term < 10)?.term ?? 1);
+  return {
+    mark: label(String(Math.max(...shortTerms)), { x: 0, y: 0 }, FONT_SIZE, 'term-sample soft strong'),
+    texts: isPlain ? ['term of the entry', 'term'] : ['term'],
+    isShown: isNamed('terms', spotlight),
+  };
+}
+
+const removedFrom = ({ id }: ServerFrame, { spotlight }: Ui): RemovedEntry[] =>
+  spotlight?.removed?.filter(({ server }) => server === id) ?? [];
+
+const hasReplaced = (s: ServerFrame, ui: Ui): boolean =>
+  removedFrom(s, ui).some(({ index }) => index <= s.lastIndex);
+
+/** Removed entries are struck out in their empty places, or below the entries that replaced them. */
+const REMOVED: LogLayer = {
+  draw(s, { grid, hasOnlyTerms, ui }) {
+    const isBelow = hasReplaced(s, ui);
+    const cell = isBelow ? { ...grid.cell, height: ADDED_LINE - 3 } : grid.cell;
+    const shown = removedFrom(s, ui).filter(({ index }) => isInView(index, grid));
+    return shown.map(({ index, term, text }) => {
+      const { x, y } = cellAt(index, grid);
+      return svg`<g class="removed" role="img" aria-label="${s.id} has removed entry ${index}: ${text}, term ${term}"
+        transform=${translate({ x, y: isBelow ? grid.row + 1.5 : y })}>${cellShapes(hasOnlyTerms ? { term } : { texts: [text] }, { ...grid, cell })}</g>`;
+    });
+  },
+};

@@ -7,12 +7,12 @@ import type { Highlight } from '../../explain/violations.ts';
 import type { OpFrame } from '../../generated/engine.ts';
 import { round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { classes, dispatching, sortedByLook } from '../selectable.ts';
-import { fittedBy, monoWidth } from '../text-size.ts';
+import { fittedBy, monospaceWidth } from '../text-size.ts';
 import type { Dispatch, SpaceTimeData, Ui } from '../types.ts';
 
 /** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
 const MIN_BAR_WIDTH = 7;
-const labelWidth = (text: string): number => monoWidth(text, 10.5);
+const labelWidth = (text: string): number => monospaceWidth(text, 10.5);
 /** How far bars extend beyond the visible window, in pixels. */
 const OVERHANG = 12;
 

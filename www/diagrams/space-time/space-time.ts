@@ -9,7 +9,7 @@ import type { Frame } from '../../generated/engine.ts';
 import { clamp, pixelsPerUs, round, type SpaceTimeLayout, xOf, zoomWindow } from '../geometry.ts';
 import { shownName, spokenName, summarizeWindow } from '../large-clusters.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
-import { monoWidth } from '../text-size.ts';
+import { monospaceWidth } from '../text-size.ts';
 import type { Dispatch, SpaceTimeDiagram, Ui } from '../types.ts';
 import { drawArrows } from './arrows.ts';
 import { drawOperations } from './client-lanes.ts';
@@ -152,7 +152,7 @@ const playhead = (
 ): TemplateResult => {
   const { scale, top, bottom } = layout;
   const x = round(xOf(scale, atUs));
-  const halfWidth = round(monoWidth(label, 10.5) / 2 + 9);
+  const halfWidth = round(monospaceWidth(label, 10.5) / 2 + 9);
   // The playhead moves as one group. Only near the edges its label is offset, to stay in sight.
   const labelOffset = round(clamp(x, scale.left + halfWidth, scale.right - halfWidth) - x);
   const isVisible = x >= scale.left - 0.5 && x <= scale.right + 0.5;

@@ -1,6 +1,7 @@
 // The pictures of a run that breaks a rule: at most four, with the events that they show.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { DETAILS } from '../../diagrams/logs/details.ts';
 import { lastIndexOf } from '../../diagrams/logs/layout.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size } from '../../diagrams/types.ts';
@@ -17,7 +18,7 @@ const MOST_PICTURES = 4;
 const PICTURE: Size = { width: 480, height: 270 };
 const LEGEND_HEIGHT = 22;
 /** The room for one log entry. The names take one more column, and indexes and legend one more row. */
-const CELL: Size = { width: 60, height: 40 };
+const CELL: Size = { width: 68, height: 40 };
 const FEWEST_COLUMNS = 4;
 /** An event has at most this many causes between it and the call that led to it: messages wait for the disk. */
 const MOST_CAUSES = 8;
@@ -94,7 +95,7 @@ function logColumns(panels: readonly Panel[]): number | null {
 
 function logsPicture(panel: Panel, columns: number): TemplateResult {
   const size = { width: (columns + 1) * CELL.width, height: (panel.frame.servers.length + 1) * CELL.height };
-  const logs = stageLogs(panel.frame, stillUi(panel, size), {}, () => {});
+  const logs = stageLogs(panel.frame, stillUi(panel, size), { layers: DETAILS }, () => {});
   return html`<svg class="visible" viewBox="0 0 ${size.width} ${size.height}">${logs}</svg>`;
 }
 

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
+import { DETAILS } from '../../diagrams/logs/details.ts';
 import { stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { isSelected } from '../../diagrams/selectable.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
@@ -106,6 +107,7 @@ function otherPicture(
   if (!pictures.includes('logs') && !pictures.includes('terms')) return null;
   const look = {
     hasOnlyTerms: pictures.includes('terms'),
+    layers: pictures.includes('terms') ? [] : DETAILS,
     hasIndexes: pictures.includes('indexes'),
     isGrouped: pictures.includes('cluster'),
     hasValues: pictures.includes('values'),

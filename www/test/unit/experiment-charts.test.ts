@@ -1,7 +1,7 @@
 // The charts of the experiments, drawn from made-up results.
 
 import { describe, expect, test } from 'vitest';
-import { boldWidth, numberAxis, textWidth, valueAxis } from '../../pages/experiments/chart/axis.ts';
+import { boldWidth, labelWidth, numberAxis, valueAxis } from '../../pages/experiments/chart/axis.ts';
 import { chart } from '../../pages/experiments/chart/chart.ts';
 import { placeLabels, spread } from '../../pages/experiments/chart/labels.ts';
 import type { ChartData, Series } from '../../pages/experiments/chart/types.ts';
@@ -55,7 +55,7 @@ describe('the axis of values', () => {
         expect(ticks.length).toBeGreaterThan(1);
         for (const [n, tick] of ticks.slice(1).entries()) {
           const before = ticks[n];
-          const room = (textWidth(tick.text) + textWidth(before?.text ?? '')) / 2;
+          const room = (labelWidth(tick.text) + labelWidth(before?.text ?? '')) / 2;
           expect(tick.at - (before?.at ?? 0), `${extent} on ${width} px`).toBeGreaterThan(room);
         }
         expect(at(extent[1])).toBeCloseTo(width);

@@ -216,9 +216,9 @@ test('the logs scroll with any wheel, and follow the latest entry again once it 
     drawLogs({ logFrom: 2, ...ui }).dispatchEvent(
       new WheelEvent('wheel', { deltaX, deltaY, bubbles: true, cancelable: true }),
     );
-  wheel(37);
+  wheel(42);
   wheel(-1000);
-  wheel(0, 37);
+  wheel(0, 42);
   wheel(1000);
   wheel(-50, 0, { logFrom: 1 });
   expect(actions).toEqual([
@@ -236,7 +236,7 @@ test('dragging scrolls the logs and selects nothing', () => {
   pointer(cell, 'pointerdown', 200, 100, { isPrimary: true });
   pointer(cell, 'pointermove', 198);
   expect(actions).toEqual([]);
-  pointer(cell, 'pointermove', 163);
+  pointer(cell, 'pointermove', 158);
   click(cell);
   expect(actions).toEqual([{ type: 'logScrolled', from: 2.5 }]);
 });

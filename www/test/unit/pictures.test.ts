@@ -97,7 +97,7 @@ test('the items in the legend of the logs keep their positions during a run', ()
     }
   }
   expect([...positions.keys()]).toEqual(
-    expect.arrayContaining(['committed', 'page cache', 'next index', 'probes']),
+    expect.arrayContaining(['committed', 'not on disk yet', 'nextIndex', 'probes']),
   );
   for (const [label, found] of positions) expect([...found], label).toHaveLength(1);
 });

@@ -131,8 +131,8 @@ describe('the logs', () => {
     const frame = led(withLog(WRITES));
     const marked = logs(frame, { entries: (_, { text }) => text === 'x=2' });
     expect(marked.texts('.marked .content')).toEqual(['x=2']);
-    expect(marked.texts('.faded .content')).toEqual(['x=3', 'x=4', 'x=5']);
-    expect(marked.texts('.after')).toEqual(['+5']);
+    expect(marked.texts('.faded .content')).toEqual(['x=3', 'x=4']);
+    expect(marked.texts('.after')).toEqual(['+6']);
     const removed = logs(frame, { removed: [{ server: 'S1', index: 3, term: 1, text: 'y=11' }] });
     expect(removed.texts('.removed')).toEqual(['y=11']);
     expect(removed.texts('.log-index')[0]).toBe('3');
@@ -152,6 +152,31 @@ describe('the logs', () => {
     );
     expect(figure7.texts('.log-index')).toEqual(all(12));
     expect(figure7.texts('.of-term').join('')).toBe('111445566677');
+  });
+
+  test('show initial entries as terms, also if there is room for their contents', () => {
+    const drawn = logs(led(withLog('1:k1=1 3:k2=3 4:no-op')));
+    expect(drawn.texts('.entry text')).toEqual(['1', '3', '4']);
+  });
+
+  test('put the term before a divider, and the content after it', () => {
+    const drawn = logs(led(withLog('12:x=10')));
+    const divider = Number.parseFloat(drawn.values('.divider', 'd')[0]?.slice(1) ?? '');
+    expect(drawn.texts('.entry text')).toEqual(['12', 'x=10']);
+    expect(Number(drawn.values('.of-term', 'x')[0])).toBeLessThan(divider);
+    expect(Number(drawn.values('.content', 'x')[0])).toBeGreaterThan(divider);
+  });
+
+  test('count the voters of a configuration, whatever its label says', () => {
+    const configuration = { voters: ['S1', 'S2', 'S3'], outgoing: [], learners: [] };
+    const cell = {
+      index: 1,
+      term: 1,
+      kind: 'configuration',
+      text: '北京→上海、广州、深圳',
+      configuration,
+    } as const;
+    expect(logs(led({ log: [cell], lastIndex: 1 })).texts('.content')).toEqual(['3 voters']);
   });
 
   test('label one nextIndex, and explain its triangle', () => {

@@ -1,0 +1,146 @@
+// The grid on which all logs are drawn: one row per server, one column per index. Each sign has one meaning in all views:
+//
+//   colour, and the number before the divider   the term
+//   filled (class `committed`)                  the server knows that the entry is committed
+//   dashed (`open`)                             it does not know that
+//   solid border                                the picture says nothing about commitment
+//   outline around it (`marked`, `selected`)    the text is about this entry, or the user has selected it
+//   red outline with a cross                    something is wrong with it
+
+import { nothing, svg, type TemplateResult } from 'lit-html';
+import { clamp, type Point, round } from '../geometry.ts';
+import { fittedBy, monospaceWidth, textWidth } from '../text-size.ts';
+import type { Size } from '../types.ts';
+
+export interface LogGrid {
+  /** The x coordinate of the first column, right of the row heads. */
+  readonly left: number;
+  /** The first index shown. It has a fraction if its column is partly out of sight. */
+  readonly from: number;
+  readonly count: number;
+  /** The width of a column and the height of a row. A cell is centred in both. */
+  readonly column: number;
+  readonly row: number;
+  readonly cell: Size;
+  readonly fontSize: number;
+  /** Whether columns can be partly out of sight, and so must be clipped. */
+  readonly scrolls?: boolean;
+}
+
+export const columnAt = (index: number, { left, from, column }: LogGrid): number =>
+  round(left + (index - from) * column);
+
+/** The corner of a cell within its row. */
+export const cellAt = (index: number, grid: LogGrid): Point => ({
+  x: round(columnAt(index, grid) + (grid.column - grid.cell.width) / 2),
+  y: round((grid.row - grid.cell.height) / 2),
+});
+
+export const isInView = (index: number, { from, count }: LogGrid): boolean =>
+  index > from - 1 && index < from + count;
+
+/** The visible indexes. */
+export function columns({ from, count }: LogGrid): number[] {
+  const first = Math.floor(from);
+  return Array.from({ length: count + (first === from ? 0 : 1) }, (_, i) => first + i);
+}
+
+export const translate = ({ x, y }: Point): string => `translate(${round(x)} ${round(y)})`;
+
+/** A text whose middle is at the height of the point. */
+export const label = (text: string, { x, y }: Point, size: number, look: string): TemplateResult =>
+  svg`<text class=${look} x=${round(x)} y=${round(y + 0.36 * size)} font-size=${size}>${text}</text>`;
+
+/** How far marks may extend beyond the columns. */
+const OVERHANG = 3;
+
+export function clipped(
+  content: unknown,
+  height: number,
+  { scrolls, left, count, column }: LogGrid,
+): unknown {
+  if (!scrolls) return content;
+  return svg`<svg x=${left - OVERHANG} width=${round(count * column + 2 * OVERHANG)} height=${round(height)}><g transform="translate(${OVERHANG - left} 0)">${content}</g></svg>`;
+}
+
+/** The indexes above the columns. A table that skips entries numbers its columns with `numberOf`. */
+export function indexHeader(grid: LogGrid, y: number, numberOf = (index: number) => index): TemplateResult {
+  const indexes = columns(grid);
+  const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
+  const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
+  const labels = indexes.map((index) =>
+    label(String(numberOf(index)), { x: columnAt(index, grid) + grid.column / 2, y }, size, 'log-index'),
+  );
+  return svg`<g aria-hidden="true">${clipped(labels, y + size, grid)}</g>`;
+}
+
+const NAME_INSET = 5;
+/** A lower row has no room for a note below its name. */
+const TWO_LINES = 30;
+const nameSize = (fontSize: number): number => Math.max(12, fontSize);
+
+/** The x coordinate at which a name ends. */
+export const nameEnd = (name: string, fontSize: number): number =>
+  Math.ceil(NAME_INSET + textWidth(name, nameSize(fontSize), true));
+
+/** The name of a row, a note below it, and a badge of about 16 px beside it. */
+export function rowHead(
+  name: string,
+  { row, fontSize }: LogGrid,
+  note = '',
+  badge?: TemplateResult,
+): TemplateResult {
+  const hasNote = note !== '' && row >= TWO_LINES;
+  const y = row / 2 - (hasNote ? 5.5 : 0);
+  return svg`${label(name, { x: NAME_INSET, y }, nameSize(fontSize), 'name start')}
+    ${badge ? svg`<g transform=${translate({ x: nameEnd(name, fontSize) + 8, y })}>${badge}</g>` : nothing}
+    ${hasNote ? label(note, { x: NAME_INSET, y: y + 13.5 }, fontSize, 'in-term start') : nothing}`;
+}
+
+/** A cell with both a term and a text is divided. */
+export interface CellContent {
+  readonly term?: number | undefined;
+  /** The ways to write the text, the longest first. */
+  readonly texts?: readonly string[] | undefined;
+  readonly isRound?: boolean;
+  readonly isWrong?: boolean;
+}
+
+const TEXT_PADDING = 4;
+const dividerAt = (term: number | undefined, fontSize: number): number =>
+  term === undefined ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
+
+/** The width that a cell needs for a term and a text. */
+export const cellWidth = (term: number | undefined, text: string, fontSize: number): number =>
+  Math.ceil(dividerAt(term, fontSize) + monospaceWidth(text, fontSize) + TEXT_PADDING);
+
+/** The font size of a term that has the cell to itself. */
+export const termSize = (term: number, { cell, fontSize }: LogGrid): number =>
+  Math.floor(
+    clamp(
+      Math.min(0.58 * cell.height, (0.6 * cell.width) / textWidth(String(term), 1, true)),
+      11,
+      fontSize + 3,
+    ),
+  );
+
+/** The shapes of a cell, with its corner at the origin. The classes of the group around them choose the signs. */
+export function cellShapes({ term, texts, isRound, isWrong }: CellContent, grid: LogGrid): TemplateResult {
+  const {
+    cell: { width, height },
+    fontSize,
+  } = grid;
+  const y = height / 2;
+  const radius = round(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
+  const margin = round(clamp((grid.column - width) / 2, 2, 3.5));
+  const outer = { width: round(width + 2 * margin), height: round(height + 2 * margin) };
+  const divider = texts ? dividerAt(term, fontSize) : width;
+  const text =
+    texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
+  return svg`<rect class="body" width=${width} height=${height} rx=${radius} />
+    ${term === undefined ? nothing : label(String(term), { x: divider / 2, y }, texts ? fontSize : termSize(term, grid), 'of-term')}
+    ${texts && divider > 0 ? svg`<path class="divider" d="M${divider} ${round(0.15 * height)}V${round(0.85 * height)}" />` : nothing}
+    ${text ? label(text, { x: (divider + width) / 2, y }, fontSize, 'content') : nothing}
+    <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round(radius + margin)} />
+    ${isWrong ? svg`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : nothing}`;
+}

@@ -1,0 +1,47 @@
+// The layer for what a leader knows about its followers: nextIndex above a log, and matchIndex below it.
+
+import { nothing, svg, type TemplateResult } from 'lit-html';
+import type { ServerFrame } from '../../generated/engine.ts';
+import { clamp } from '../geometry.ts';
+import { textWidth } from '../text-size.ts';
+import { termClass } from '../types.ts';
+import { cellAt, columnAt, isInView, type LogGrid, label, translate } from './grid.ts';
+import type { LogLayer } from './rows.ts';
+
+const TRIANGLES = { next: 'M-5.5 -4.5H5.5L0 4Z', match: 'M-5.5 4.5H5.5L0 -4Z' };
+
+/** `isShown` chooses the followers. Those in the spotlight also get a label. */
+export const progressLayer = (
+  leader: ServerFrame | undefined,
+  isShown: (server: string) => boolean,
+): LogLayer => ({
+  draw({ id }, { grid, ui }) {
+    const progress = leader?.progress.find(({ server }) => server === id);
+    if (!leader || !progress || !isShown(id)) return nothing;
+    const { nextIndex, matchIndex } = progress;
+    const top = cellAt(1, grid).y - (grid.scrolls ? 1 : 2.5); // a clipped row has less room
+    const mark = (index: number, look: keyof typeof TRIANGLES, y: number, description: string) => {
+      if (!isInView(index, grid)) return nothing;
+      const x = columnAt(index, grid) + grid.column / 2;
+      return svg`<path class=${look} d=${TRIANGLES[look]} transform="${translate({ x, y })}${grid.cell.height > 20 ? '' : ' scale(0.72)'}"><title>${description}</title></path>`;
+    };
+    return svg`<g class="progress ${termClass(leader.term)}">
+      ${mark(nextIndex, 'next', top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}
+      ${mark(matchIndex, 'match', grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
+      ${ui.spotlight?.nextIndexOf?.includes(id) ? svg`<g role="img" aria-label="The nextIndex of ${leader.id} for ${id} is ${nextIndex}">${nextIndexLabel(nextIndex, top, grid)}</g>` : nothing}
+    </g>`;
+  },
+  legend: () => [
+    { mark: svg`<path class="next" d=${TRIANGLES.next} />`, texts: ['nextIndex'] },
+    { mark: svg`<path class="match" d=${TRIANGLES.match} />`, texts: ['matchIndex'] },
+  ],
+});
+
+/** The label stands above the triangle, as far as the edges allow. */
+function nextIndexLabel(index: number, top: number, grid: LogGrid): TemplateResult {
+  const { left, count, column, fontSize } = grid;
+  const text = `nextIndex ${index}`;
+  const half = textWidth(text, fontSize, true) / 2;
+  const x = clamp(columnAt(index, grid) + column / 2, left + half, left + count * column - half);
+  return label(text, { x, y: top - 10.5 }, fontSize, 'next-index');
+}

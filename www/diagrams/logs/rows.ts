@@ -1,0 +1,58 @@
+// Puts the servers of a frame on the grid. A view chooses the geometry and the layers.
+
+import { svg, type TemplateResult } from 'lit-html';
+import { downReason } from '../../explain/server-down.ts';
+import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { round } from '../geometry.ts';
+import { shownName } from '../large-clusters.ts';
+import { classes } from '../selectable.ts';
+import { type Dispatch, serverColour, type Ui } from '../types.ts';
+import { clipped, type LogGrid, nameEnd, rowHead } from './grid.ts';
+import { HEAD_WIDTH } from './layout.ts';
+import type { LegendItem } from './legend.ts';
+
+/** The space between the cells of a row. */
+export const GAP = 4;
+export const FONT_SIZE = 11;
+
+export interface LogsView {
+  readonly grid: LogGrid;
+  readonly layers: readonly LogLayer[];
+  readonly hasOnlyTerms?: boolean;
+  readonly ui: Ui;
+  readonly dispatch: Dispatch;
+}
+
+/** One kind of sign: how it is drawn in a server's row, and how the legend explains it. */
+export interface LogLayer {
+  draw(server: ServerFrame, view: LogsView): unknown;
+  legend?(frame: Frame, ui: Ui): LegendItem[];
+}
+
+export const legendItems = (layers: readonly LogLayer[], frame: Frame, ui: Ui): LegendItem[] =>
+  layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
+
+export function logRow(
+  s: ServerFrame,
+  y: number,
+  head: TemplateResult,
+  name: string,
+  view: LogsView,
+): TemplateResult {
+  const drawn = view.layers.map((layer) => layer.draw(s, view));
+  return svg`<g class=${classes('log-row', s.up ? s.role : 'crashed', serverColour(s))} role="group" aria-label=${name}
+    transform="translate(0 ${round(y)})">${head}${clipped(drawn, view.grid.row, view.grid)}</g>`;
+}
+
+const CROWN = svg`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;
+const noteOf = (s: ServerFrame): string => (!s.up ? downReason(s) : s.twoPhase ? '' : `term ${s.term}`);
+
+/** The name and term of a server. A leader has a crown in place of the badge. */
+export const serverHead = (s: ServerFrame, grid: LogGrid, badge?: TemplateResult): TemplateResult =>
+  rowHead(shownName(s), grid, noteOf(s), s.up && s.role === 'leader' ? CROWN : badge);
+
+/** The width of the row heads. A detailed one has room for a badge, and for the longest note. */
+export function headWidth({ servers }: Frame, isDetailed: boolean): number {
+  const names = Math.max(...servers.map((s) => nameEnd(shownName(s), FONT_SIZE)));
+  return isDetailed ? Math.max(names + 16, HEAD_WIDTH) : names + 2;
+}
