@@ -212,10 +212,10 @@ var pictures = (function(exports) {
 		return `${inGroups((us / 1e6).toFixed(2))} s`;
 	}
 	/** A duration for the reader, without trailing zeros: `50 ms`, `213.4 ms`, `2 s`. */
-	function duration(us) {
-		if (us < 1e3) return `${us} µs`;
-		if (us < 1e6) return `${withoutZeros(us / 1e3)} ms`;
-		return `${withoutZeros(us / 1e6)} s`;
+	var duration = (us) => durationParts(us).join(" ");
+	function durationParts(us) {
+		if (us < 1e3) return [String(us), "µs"];
+		return us < 1e6 ? [withoutZeros(us / 1e3), "ms"] : [withoutZeros(us / 1e6), "s"];
 	}
 	/** Parts per million as a percentage for the reader: `2.5 %`. */
 	var percent = (ppm) => `${withoutZeros(ppm / 1e4, 2)} %`;
@@ -536,9 +536,9 @@ var pictures = (function(exports) {
 			writes: drawn(lanes.writes)
 		};
 	};
-	/** The x coordinate of the first column, right of the servers' names. */
-	var namesWidth = (width) => width < 420 ? 55 : 62;
-	var logColumns = (width) => Math.max(3, Math.floor((width - namesWidth(width) - 6) / 58));
+	/** A column has room for a term and seven letters. */
+	var MIN_COLUMN_WIDTH = 68;
+	var logColumns = (width) => Math.max(3, Math.floor((width - 58 - 6) / MIN_COLUMN_WIDTH));
 	/** The last index of the longest log. */
 	var lastIndexOf = ({ servers }) => Math.max(0, ...servers.map((s) => s.lastIndex));
 	/** The first index to show so that the end of the logs is visible, followed by one empty column. */
@@ -644,8 +644,6 @@ var pictures = (function(exports) {
 		y: clamp(y, margin, size.height - margin)
 	});
 	var isInBox = ({ x, y }, box) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
-	/** The first text that has at most this many letters, or else the last one. */
-	var firstFitting = (texts, letters) => texts.find(({ length }) => length <= letters) ?? texts.at(-1) ?? "";
 	/** Whether a point lies inside a closed polygon. */
 	var isWithin = ({ x, y }, loop) => loop.reduce((inside, a, i) => {
 		const b = loop[(i + 1) % loop.length];
@@ -770,6 +768,52 @@ var pictures = (function(exports) {
 	/** What an operation writes: a value, or `null` if it deletes or reads. */
 	var writtenValue = (op) => "value" in op ? op.value : null;
 	var isRead = ({ type }) => type === "Get" || type === "Read";
+	/** An operation in as few characters as possible: `x=1`, `del x`, `get x`. */
+	function operationLabel(op) {
+		if (isRead(op)) return `get ${op.key}`;
+		const value = writtenValue(op);
+		return value === null ? `del ${op.key}` : `${op.key}=${value}`;
+	}
+	// www/explain/rules-off.ts
+	var ALL_ON = /* @__PURE__ */ new Set();
+	// www/explain/quorum.ts
+	/** The running servers that consider themselves the leader. */
+	var leadersOf = ({ servers }) => servers.filter(({ up, role }) => up && role === "leader");
+	/** The running leader with the highest term. A leader of an earlier term may not know yet that it has been replaced. */
+	var leaderOf = (cluster) => leadersOf(cluster).sort((a, b) => b.term - a.term)[0];
+	/** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */
+	var isDeposed = ({ role, term, configuration }, frame) => role === "leader" && isMajority(majorities(configuration, frame.servers.filter((other) => other.term > term).map(({ id }) => id)));
+	/** The leader's configuration. Without a leader, that of the running server with the longest log; if none runs, all servers are voters. */
+	function currentConfiguration(frame) {
+		const longestLog = frame.servers.filter(({ up }) => up).sort((a, b) => b.lastIndex - a.lastIndex)[0];
+		const known = (leaderOf(frame) ?? longestLog)?.configuration;
+		return known?.voters.length ? known : {
+			voters: frame.servers.map(({ id }) => id),
+			outgoing: [],
+			learners: []
+		};
+	}
+	/**
+	* For each set of voters that must agree: which of its voters are in `ids`. There are two sets during joint consensus, else one. If the
+	* rule about the decision is off, one server less is enough.
+	*/
+	function majorities({ voters, outgoing }, ids, off = ALL_ON, decision = "commit-majority") {
+		return (off.has("both-majorities") ? [voters] : [voters, outgoing]).filter((set) => set.length > 0).map((set) => ({
+			voters: set,
+			counted: set.filter((id) => ids.includes(id)),
+			needed: Math.floor(set.length / 2) + (off.has(decision) ? 0 : 1)
+		}));
+	}
+	/** Whether every set of voters has a majority. */
+	var isMajority = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
+	/** A server's place in the cluster, unless it is an ordinary voter. */
+	function membership({ id }, frame) {
+		if (frame.protocol !== "raft") return null;
+		const { voters, outgoing, learners } = currentConfiguration(frame);
+		if (voters.includes(id)) return outgoing.length > 0 && !outgoing.includes(id) ? "joins" : null;
+		if (outgoing.includes(id)) return "leaves";
+		return learners.includes(id) ? "learner" : "not a member";
+	}
 	// www/explain/violations.ts
 	var NO_HIGHLIGHT = {
 		names: /* @__PURE__ */ new Set(),
@@ -781,29 +825,28 @@ var pictures = (function(exports) {
 	};
 	/** The violation by the event `seq`, as known at the playhead. Without `seq`, the latest violation. `null` if there is none. */
 	function violationAt({ violations, linearizable }, seq) {
-		const all = violations.map(({ property, text, ...when }) => {
-			return {
-				...when,
-				name: withSpaces(property),
-				text: text.slice(text.indexOf(": ") + 2)
-			};
-		});
+		const all = violations.map(({ property, evidence, seq, atUs }) => ({
+			property,
+			seq,
+			atUs,
+			text: evidence
+		}));
 		if (linearizable.verdict === "no") {
 			const { seq, atUs, text } = linearizable;
-			if (!all.some((other) => other.seq === seq && other.name === "Linearizability")) all.push({
+			if (!all.some((other) => other.seq === seq && other.property === "Linearizability")) all.push({
 				seq,
 				atUs,
 				text,
-				name: "Linearizability"
+				property: "Linearizability"
 			});
 		}
 		const wanted = seq ?? Math.max(...all.map((violation) => violation.seq));
 		const [first, ...others] = all.filter((violation) => violation.seq === wanted);
 		if (!first) return null;
-		const { name, ...violation } = first;
+		const { property, ...violation } = first;
 		return {
 			...violation,
-			names: [name, ...others.map((other) => other.name)]
+			names: [property, ...others.map((other) => other.property)].map(withSpaces)
 		};
 	}
 	/** `ElectionSafety` as `Election Safety`. */
@@ -1317,15 +1360,26 @@ var pictures = (function(exports) {
 	/** What the description of a part for screen readers ends with. */
 	var spokenEmphasis = (emphasis) => emphasis === "marked" ? ", in the spotlight" : "";
 	// www/diagrams/text-size.ts
-	/** The widths of letters, as shares of the font size. */
+	/** The widths of letters, in em. All others, such as Chinese characters, take 1 em. */
 	var WIDTHS = [
-		[/[ijlI.,:;'!|/· ]/, .32],
+		[/[\p{Mn}\p{Cf}]/u, 0],
+		[/[ijlI.,:;'’!|/· \u00a0\u202f]/, .32],
 		[/[frt()-]/, .4],
-		[/[cksvxyz?]/, .56],
-		[/[a-ln-v\d]/, .64],
+		[/[csz?]/, .55],
+		[/[kvxy]/, .59],
+		[/[a-ln-u\d_µ–]/, .64],
+		[/[DGOQ]/, .79],
 		[/[A-LN-VX-Z]/, .74],
-		[/[w=+−→×≤✓✗]/, .84]
+		[/[w=+−→×≤✓✗]/, .84],
+		[/[ЖШЩЮЉЊŒœ]/, 1.16],
+		[/(?![mæжмфшщыюљњω])\p{Ll}/u, .7],
+		[/\p{Emoji_Presentation}/u, 1.35]
 	];
+	/** The width of a letter in a monospace font, and the scripts and symbols that such a font has. */
+	var MONO = {
+		width: .605,
+		letters: /[ -\u052f\u2000-\u22ff✓✗]/
+	};
 	var BOLD = 1.14;
 	var known$1 = /* @__PURE__ */ new Map();
 	function letterWidth(letter) {
@@ -1338,6 +1392,11 @@ var pictures = (function(exports) {
 		for (const letter of text) width += letterWidth(letter);
 		return width * size * (isBold ? BOLD : 1);
 	}
+	function monospaceWidth(text, size = 11) {
+		let width = 0;
+		for (const letter of text) width += MONO.letters.test(letter) ? MONO.width : letterWidth(letter);
+		return width * size;
+	}
 	/** The box of a centred line of text, with a little space around it. `y` is its baseline. */
 	var lineBox = ({ x, y }, width) => ({
 		x: x - width / 2 - 2,
@@ -1345,15 +1404,19 @@ var pictures = (function(exports) {
 		width: width + 4,
 		height: 15
 	});
-	/** The first text that is at most this wide, or else the last one with an ellipsis for what does not fit. */
-	function fitted(texts, room, size = 11, isBold = false) {
-		const fits = (text) => textWidth(text, size, isBold) <= room;
-		const letters = [...texts.at(-1) ?? ""];
-		const whole = texts.find(fits);
-		if (whole !== void 0) return whole;
-		while (letters.length > 1 && !fits(`${letters.join("")}…`)) letters.pop();
-		return `${letters.join("")}…`;
+	/** The longest prefix that fits, and at least one letter. */
+	function fittingPrefix(text, room, measure) {
+		let [prefix, width] = ["", 0];
+		for (const letter of text) {
+			width += measure(letter);
+			if (width > room && prefix !== "") break;
+			prefix += letter;
+		}
+		return prefix;
 	}
+	/** The first text that is at most this wide, or else the last one with an ellipsis for what does not fit. */
+	var fittedBy = (measure, texts, room) => texts.find((text) => measure(text) <= room) ?? `${fittingPrefix(texts.at(-1) ?? "", room - measure("…"), measure)}…`;
+	var fitted = (texts, room, size = 11, isBold = false) => fittedBy((text) => textWidth(text, size, isBold), texts, room);
 	/** The class that sets a term's colours. Term 0 is grey, because nothing happens in it. */
 	var termClass = (n) => n === 0 ? "term-none" : `term-${(n - 1) % 8}`;
 	/** The newest term in the cluster. It sets the colour of legends. */
@@ -1830,8 +1893,8 @@ var pictures = (function(exports) {
 			x: round(size.width / 2),
 			y: round(size.height - 8)
 		};
-		if (hint === null) return hasCaption && !isOnStage && !isRecorded ? legend$1(frame, flights, bottom.x, bottom.y) : void 0;
-		const width = hint.length * 6.6 + 24;
+		if (hint === null) return hasCaption && !isOnStage && !isRecorded ? legend(frame, flights, bottom.x, bottom.y) : void 0;
+		const width = textWidth(hint, 11, true) + 20;
 		const pointer = hasCaption ? void 0 : gesture?.type === "line" ? gesture.at : void 0;
 		const x = pointer ? round(clamp(pointer.x, width / 2, size.width - width / 2)) : bottom.x;
 		const y = pointer ? round(clamp(pointer.y - r - 16, 16, bottom.y)) : bottom.y;
@@ -1840,7 +1903,7 @@ var pictures = (function(exports) {
 	}
 	/** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */
 	var activeMarks = ({ messages, settings }, flights) => [messages.some(({ heldUs }) => heldUs !== null) || (flights?.some((value, i) => i % 10 === 8 && value >= 0) ?? false), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") > 0];
-	var legend$1 = (frame, flights, x, y) => {
+	var legend = (frame, flights, x, y) => {
 		const newest = newestTerm(frame);
 		const all = legendOf(frame.protocol, ...activeMarks(frame, flights));
 		const halfWidth = (shape) => shape.heldUs === null ? 9 : 14;
@@ -1865,7 +1928,7 @@ var pictures = (function(exports) {
 		return isRead(op.operation) ? `${op.text} → ${op.value ?? "none"}` : `${op.text} ✓`;
 	};
 	/** Shortens a text to a number of characters. The last one is then an ellipsis. */
-	var shortened = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
+	var shortened$1 = (text, length) => text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
 	// www/diagrams/cluster/server-room.ts
 	var sizes = (largest, smallest, lines) => Array.from({ length: largest - smallest + 1 }, (_, i) => ({
 		r: largest - i,
@@ -2062,7 +2125,7 @@ var pictures = (function(exports) {
 	var isLand = ({ kind }) => kind === "island" || kind === "site";
 	// www/diagrams/cluster/seats.ts
 	var PADDING$1 = 5;
-	var GAP$1 = 4;
+	var GAP = 4;
 	/** The least sizes of a heading: one line, two lines, or a few signs. */
 	var HEADINGS = {
 		line: {
@@ -2163,25 +2226,25 @@ var pictures = (function(exports) {
 	}
 	/** The ways to place clients of at least this size, each with the rest of the box: in rows at the bottom, and in columns on the left. */
 	function clientsIn(count, box, { width, height }) {
-		const [across, down] = [width + GAP$1, height + GAP$1];
-		const [perRow, perColumn] = [Math.floor((box.width + GAP$1) / across), Math.floor((box.height + GAP$1) / down)];
+		const [across, down] = [width + GAP, height + GAP];
+		const [perRow, perColumn] = [Math.floor((box.width + GAP) / across), Math.floor((box.height + GAP) / down)];
 		if (perRow < 1 || perColumn < 1) return [];
 		const grid = (columns, pitch, middle, top) => Array.from({ length: count }, (_, i) => {
 			const row = Math.floor(i / columns);
 			return {
-				x: middle + pitch * (i % columns - Math.min(columns, count - row * columns) / 2) + GAP$1 / 2,
+				x: middle + pitch * (i % columns - Math.min(columns, count - row * columns) / 2) + GAP / 2,
 				y: top + row * down,
-				width: pitch - GAP$1,
+				width: pitch - GAP,
 				height
 			};
 		});
 		const rows = Math.ceil(count / perRow);
 		const inRow = Math.ceil(count / rows);
-		const above = box.height - rows * down + GAP$1;
-		const pitch = Math.min((box.width + GAP$1) / inRow, count === 1 ? WIDEST_CLIENT : 1.4 * across);
+		const above = box.height - rows * down + GAP;
+		const pitch = Math.min((box.width + GAP) / inRow, count === 1 ? WIDEST_CLIENT : 1.4 * across);
 		const columns = Math.ceil(count / perColumn);
-		const left = columns * across - GAP$1;
-		const top = box.y + (box.height + GAP$1 - Math.ceil(count / columns) * down) / 2;
+		const left = columns * across - GAP;
+		const top = box.y + (box.height + GAP - Math.ceil(count / columns) * down) / 2;
 		return [{
 			clients: grid(inRow, pitch, box.x + box.width / 2, box.y + above),
 			rest: {
@@ -2203,8 +2266,8 @@ var pictures = (function(exports) {
 		const cell = cellOf(look);
 		const room = height - 10 - (isLand(zone) ? HEADINGS.line.height : 0);
 		const fitting = (free, one) => Math.max(1, Math.floor(free / one));
-		const clientHeight = CLIENTS.lines.height + GAP$1;
-		const clientsWidth = Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + GAP$1);
+		const clientHeight = CLIENTS.lines.height + GAP;
+		const clientsWidth = Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + GAP);
 		const isBeside = clients > 0 && room - clientHeight < cell.height;
 		const rows = fitting(room - (clients > 0 ? clientHeight : 0), cell.height);
 		const serversWidth = Math.max(Math.ceil(servers / rows), Math.min(3, Math.ceil(servers / 2))) * cell.width;
@@ -2214,8 +2277,8 @@ var pictures = (function(exports) {
 	}
 	/** The height of a zone of this width that has only clients. */
 	function stripHeight({ clients }, width) {
-		const perRow = Math.max(1, Math.floor((width - 10 + GAP$1) / (CLIENTS.line.width + GAP$1)));
-		return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP$1) - GAP$1 + 10;
+		const perRow = Math.max(1, Math.floor((width - 10 + GAP) / (CLIENTS.line.width + GAP)));
+		return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP) - GAP + 10;
 	}
 	// www/diagrams/cluster/layout.ts
 	var CAPTION_HEIGHT = 22;
@@ -2407,12 +2470,11 @@ var pictures = (function(exports) {
 		};
 	}
 	// www/diagrams/cluster/client.ts
-	var LETTER$1 = 6.3;
 	var PADDING = 14;
 	var ONE_LINE = 24;
-	/** The letters that the name takes, with the space after it. */
-	var NAME = 3.4;
-	/** What the operation is about, and its state as a word and as a sign. */
+	/** The width of the name, with the space after it. */
+	var nameWidth = ({ id }) => textWidth(id, 11, true) + 3;
+	/** What the operation is about, its state as a word and as a sign, and a shorter subject if there is one. */
 	function partsOf({ operation, outcome, value, stale }) {
 		const [{ key }, written] = [operation, writtenValue(operation)];
 		const subject = isRead(operation) ? `${key}?` : written === null ? `del ${key}` : `${key}=${written}`;
@@ -2437,14 +2499,17 @@ var pictures = (function(exports) {
 			"✓"
 		];
 		const answer = value === null ? `no ${key}` : `${key} is ${value}`;
+		const brief = value === null ? answer : `${key}→${value}`;
 		return stale ? [
 			answer,
 			"stale",
-			"✗"
+			"✗",
+			brief
 		] : [
 			answer,
 			"read",
-			"✓"
+			"✓",
+			brief
 		];
 	}
 	/** The current operation, or else the last one. A stale answer stays in sight while the operation that was queued behind it runs. */
@@ -2453,25 +2518,26 @@ var pictures = (function(exports) {
 	function clientLines(client, room) {
 		const op = shownOp(client);
 		if (!op) return ["idle"];
-		const [subject, word, sign] = partsOf(op);
-		const letters = (room.width - PADDING) / LETTER$1;
+		const [subject, word, sign, brief = subject] = partsOf(op);
+		const whole = room.width - PADDING;
+		const besideName = whole - nameWidth(client);
+		const fits = (text) => textWidth(text) <= besideName;
 		const words = client.waiting > 0 ? [
 			`${word}, ${client.waiting} more to do`,
 			`${word}, ${client.waiting} more`,
 			word
 		] : [word];
-		if (room.height > 30) return subject.length <= letters - NAME ? [subject, firstFitting(words, letters)] : [firstFitting([word, sign], letters - NAME), shortened(subject, Math.floor(letters))];
-		const brief = subject.replace(" is ", "→");
-		return [firstFitting([...[
+		if (room.height > 30) return fits(subject) ? [subject, fitted(words, whole)] : [fits(word) ? word : sign, fitted([subject], whole)];
+		return [[
 			...words.map((one) => `${subject} · ${one}`),
 			`${subject} ${sign}`,
 			`${brief} ${sign}`
-		], `${shortened(brief, Math.floor(letters - NAME - 1))}${sign}`], letters - NAME)];
+		].find(fits) ?? `${fitted([brief], besideName - textWidth(sign))}${sign}`];
 	}
-	var widthOf = ([first = "", second = ""], room) => Math.floor(clamp(Math.max(first.length + NAME, second.length) * LETTER$1 + PADDING + 4, 60, room.width));
+	var widthOf = (client, [first = "", second = ""], room) => Math.floor(clamp(Math.max(nameWidth(client) + textWidth(first), textWidth(second)) + PADDING + 6, 60, room.width));
 	/** The part of its room that a client covers. */
 	function clientBounds(client, room) {
-		const width = widthOf(clientLines(client, room), room);
+		const width = widthOf(client, clientLines(client, room), room);
 		return {
 			...room,
 			x: room.x + (room.width - width) / 2,
@@ -2485,7 +2551,7 @@ var pictures = (function(exports) {
 		const result = op ? `${operationResult(op)}${op.stale ? ", stale" : ""}${c.waiting > 0 ? `, ${c.waiting} more to do` : ""}` : "idle";
 		const lines = clientLines(c, room);
 		const [first, second] = lines;
-		const [width, height] = [widthOf(lines, room), second ? room.height : Math.min(ONE_LINE, room.height)];
+		const [width, height] = [widthOf(c, lines, room), second ? room.height : Math.min(ONE_LINE, room.height)];
 		const [x, y, radius] = [
 			-width / 2,
 			-height / 2,
@@ -2501,8 +2567,8 @@ var pictures = (function(exports) {
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />
     <rect class="body" x=${x} y=${y} width=${width} height=${height} rx=${radius} />
-    <text class="name" x=${round(x + 16)} y=${second ? -3 : 4}>${c.id}</text>
-    <text class="operation" x="10" y=${second ? -3 : 4}>${first}</text>
+    <text class="name" x=${round(x + 6 + nameWidth(c) / 2)} y=${second ? -3 : 4}>${c.id}</text>
+    <text class="operation" x=${round(nameWidth(c) / 2)} y=${second ? -3 : 4}>${first}</text>
     ${second && b`<text class="operation" y="11">${second}</text>`}
   </g>`;
 	}
@@ -2768,52 +2834,6 @@ var pictures = (function(exports) {
 			y: (event.clientY - box.top - top) / zoom
 		};
 	};
-	// www/explain/rules-off.ts
-	var ALL_ON = /* @__PURE__ */ new Set();
-	// www/explain/quorum.ts
-	/** The running leader with the highest term. A leader of an earlier term may not know yet that it has been replaced. */
-	var leaderOf = ({ servers }) => servers.filter(({ up, role }) => up && role === "leader").sort((a, b) => b.term - a.term)[0];
-	/** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */
-	var isDeposed = ({ role, term, configuration }, frame) => role === "leader" && isMajority(majorities(configuration, frame.servers.filter((other) => other.term > term).map(({ id }) => id)));
-	/** The leader's configuration. Without a leader, that of the running server with the longest log; if none runs, all servers are voters. */
-	function currentConfiguration(frame) {
-		const longestLog = frame.servers.filter(({ up }) => up).sort((a, b) => b.lastIndex - a.lastIndex)[0];
-		const known = (leaderOf(frame) ?? longestLog)?.configuration;
-		return known?.voters.length ? known : {
-			voters: frame.servers.map(({ id }) => id),
-			outgoing: [],
-			learners: []
-		};
-	}
-	/**
-	* For each set of voters that must agree: which of its voters are in `ids`. There are two sets during joint consensus, else one. If the
-	* rule about the decision is off, one server less is enough.
-	*/
-	function majorities({ voters, outgoing }, ids, off = ALL_ON, decision = "commit-majority") {
-		return (off.has("both-majorities") ? [voters] : [voters, outgoing]).filter((set) => set.length > 0).map((set) => ({
-			voters: set,
-			counted: set.filter((id) => ids.includes(id)),
-			needed: Math.floor(set.length / 2) + (off.has(decision) ? 0 : 1)
-		}));
-	}
-	/** Whether every set of voters has a majority. */
-	var isMajority = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
-	/** `2 of 5 servers`; `2 of 3 voters` if other servers run too; `2 of 3 new voters and 1 of 3 old voters` during joint consensus. */
-	function countText(sets, { servers }) {
-		const [current, old] = sets;
-		if (!current) return "none";
-		const part = ({ counted, voters }) => `${counted.length} of ${voters.length}`;
-		if (old) return `${part(current)} new voters and ${part(old)} old voters`;
-		return `${part(current)} ${current.voters.length === servers.length ? "servers" : "voters"}`;
-	}
-	/** A server's place in the cluster, unless it is an ordinary voter. */
-	function membership({ id }, frame) {
-		if (frame.protocol !== "raft") return null;
-		const { voters, outgoing, learners } = currentConfiguration(frame);
-		if (voters.includes(id)) return outgoing.length > 0 && !outgoing.includes(id) ? "joins" : null;
-		if (outgoing.includes(id)) return "leaves";
-		return learners.includes(id) ? "learner" : "not a member";
-	}
 	// www/diagrams/cluster/islands.ts
 	/**
 	* The frame with only those servers from which one side of a partition can know the members of the cluster. During a change of members
@@ -3019,11 +3039,14 @@ var pictures = (function(exports) {
 	}
 	var withSign = (n, text) => `${n < 0 ? "−" : "+"}${text}`;
 	/** How a server's clock differs from real time: its drift and its offset, such as `+1 %` and `−500 ms`. `null` if it does not differ. */
-	function clockError(server, frame) {
+	function clockError(server, frame, suffix = {
+		drift: "",
+		offset: ""
+	}) {
 		const [drift, aheadUs] = [driftOf(server, frame), server.clockAheadUs];
 		if (drift === 0 && aheadUs === 0) return null;
 		const offset = Math.round(Math.abs(aheadUs) / 1e3) * 1e3;
-		return [...drift === 0 ? [] : [withSign(drift, percent(Math.abs(drift)))], ...Math.abs(aheadUs) < 1e3 ? [] : [withSign(aheadUs, duration(offset))]];
+		return [...drift === 0 ? [] : [withSign(drift, percent(Math.abs(drift))) + suffix.drift], ...Math.abs(aheadUs) < 1e3 ? [] : [withSign(aheadUs, duration(offset)) + suffix.offset]];
 	}
 	// www/explain/two-phase-names.ts
 	/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
@@ -3038,17 +3061,28 @@ var pictures = (function(exports) {
 		const waited = undecided.sinceUs === null ? "" : ` ${(Math.max(0, atUs - undecided.sinceUs) / 1e6).toFixed(1)} s`;
 		return [undecided.blocked ? `blocked${waited}` : "prepared", `${undecided.key} locked`];
 	}
-	/** Shortens a log record so that it fits into a cell: `prepared x=1` becomes `x=1?`. */
-	var recordText = (text) => text.replace(/^prepared (.*)/, "$1?").replace(/^committed .*/, "commit").replace(/^aborted .*/, "abort").replace(/^ended .*/, "end");
+	var RECORD_LABELS = {
+		committed: "commit",
+		aborted: "abort",
+		ended: "end"
+	};
+	/** A log record, short enough for a cell. A prepared write is `x=1?`. */
+	function recordText({ record, operation, text }) {
+		if (record === "prepared") return operation ? `${operationLabel(operation)}?` : text;
+		return record ? RECORD_LABELS[record] : text;
+	}
 	// www/diagrams/cluster/server-labels.ts
 	/** How many lines the spotlight needs below each server. */
 	var noteCount = ({ key, hasLeases } = {}) => (key === void 0 ? 0 : 1) + (hasLeases ? 1 : 0);
 	function labelsOf$1(subject) {
 		const { server: s, layout, ui } = subject;
-		const words = alikeOf(s).length > 1 ? [inPlural(roleOf(subject))] : textBelow(subject);
+		const role = roleOf(subject);
+		const [title, ...details] = alikeOf(s).length > 1 ? [role.plural ?? role.name] : textBelow(subject);
+		const words = [title ?? role.name, ...details];
+		const skipped = title === void 0 && role.isImplied ? 1 : 0;
 		const top = layout.r + (layout.lines < 2 ? 19 : 21);
-		const lines = words.filter((text) => text !== "follower").slice(0, layout.lines).map((text, i) => wordLine(text, text === words[0], top + 13 * i, layout));
-		const spoken = [...s.twoPhase && s.up ? [] : [roleOf(subject)], ...words];
+		const lines = words.slice(skipped, skipped + layout.lines).map((text, i) => wordLine(text, skipped + i === 0, top + 13 * i, layout));
+		const spoken = [...s.twoPhase && s.up ? [] : [role.name], ...words];
 		const add = (note) => {
 			const last = lines.at(-1);
 			const { said, ...line } = note(subject, last ? last.y + 14 : top);
@@ -3109,45 +3143,59 @@ var pictures = (function(exports) {
 	}
 	/** Whether a leader shows the votes that elected it. */
 	var showsVotes = ({ id, up, role }, { spotlight }) => up && role === "leader" && (spotlight?.votesOf?.includes(id) ?? false);
-	/** The text below the circle: the role, and the most important detail. */
 	var textBelow = (props) => {
 		const { server: s, frame, ui, layout } = props;
 		if (s.up && s.twoPhase) return twoPhaseState(s.twoPhase, frame);
-		const role = roleOf(props);
-		if (ui.isRecorded && s.role !== "follower" && s.votes.length === 0) return [role];
+		if (ui.isRecorded && s.role !== "follower" && s.votes.length === 0) return [];
 		const { gesture } = ui;
 		if (gesture?.type === "timer" && gesture.server === s.id) {
 			const hint = gesture.left < .07 ? "times out now" : "drag to the top";
-			return layout.lines === 1 ? [hint] : [role, hint];
+			return layout.lines === 1 ? [hint] : [void 0, hint];
 		}
 		const progress = (ui.isOnStage ? void 0 : selectedLeader(frame, ui))?.progress.find(({ server }) => server === s.id);
 		if (progress && s.up && layout.lines === 1) return [`m ${progress.matchIndex}  n ${progress.nextIndex}`];
 		const fault = worstFault(s, frame);
 		if (fault !== null && layout.lines === 1 && s.role === "follower" && s.up) return [fault];
-		if (showsVotes(s, ui)) return [role, votesText(s, frame)];
+		if (showsVotes(s, ui)) return [void 0, votesText(s)];
 		const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(s, frame);
-		return detail === null ? [role] : [role, detail];
+		return detail === null ? [] : [void 0, detail];
 	};
-	var inPlural = (role) => /^(follower|learner|candidate|pre-candidate)$/.test(role) ? `${role}s` : role;
 	var roleOf = ({ server: s, frame }) => {
-		if (!s.up) return downReason(s);
-		if (s.role === "leader") return isDeposed(s, frame) ? "stale leader" : "leader";
-		if (s.role === "follower") return membership(s, asKnownTo(s.id, frame)) ?? s.role;
-		return s.role === "preCandidate" ? "pre-candidate" : s.role;
+		if (!s.up) return { name: downReason(s) };
+		if (s.role === "leader") return { name: isDeposed(s, frame) ? "stale leader" : "leader" };
+		if (s.role === "candidate") return {
+			name: "candidate",
+			plural: "candidates"
+		};
+		if (s.role === "preCandidate") return {
+			name: "pre-candidate",
+			plural: "pre-candidates"
+		};
+		if (s.role !== "follower") return { name: s.role };
+		const place = membership(s, asKnownTo(s.id, frame));
+		if (place === null) return {
+			name: "follower",
+			plural: "followers",
+			isImplied: true
+		};
+		return place === "learner" ? {
+			name: "learner",
+			plural: "learners"
+		} : { name: place };
 	};
 	var detailOf = (s, frame) => {
 		const fault = worstFault(s, frame);
 		if (fault !== null || !s.up) return fault;
-		if (s.role === "candidate" || s.role === "preCandidate") return votesText(s, frame);
+		if (s.role === "candidate" || s.role === "preCandidate") return votesText(s);
 		const error = clockError(s, frame)?.[0];
 		if (error) return `clock ${error}`;
 		if (s.transfer) return `transfers to ${s.transfer}`;
 		return s.role === "follower" && s.votedFor && !s.leader ? `voted for ${s.votedFor}` : null;
 	};
 	/** The votes received and needed, according to the candidate's own configuration. */
-	var votesText = (s, frame) => {
-		const sets = majorities(s.configuration, s.votes);
-		return sets.length > 1 ? sets.map(({ counted, voters }) => `${counted.length} of ${voters.length}`).join(", ") : `${countText(sets, frame).split(" ").slice(0, 3).join(" ")} votes`;
+	var votesText = (s) => {
+		const counts = majorities(s.configuration, s.votes).map(({ counted, voters }) => `${counted.length} of ${voters.length}`);
+		return counts.length > 1 ? counts.join(", ") : `${counts[0] ?? "no"} votes`;
 	};
 	// www/diagrams/cluster/lettering.ts
 	function letteringOf({ whole, frame, layout, ui }) {
@@ -3298,24 +3346,27 @@ var pictures = (function(exports) {
 			height: side
 		};
 	}
-	var LONGEST_CONTENT = 16;
+	/** A wider message would not find a free place between two servers. */
+	var WIDEST_CONTENT = 125;
+	var shortened = (text) => fitted([text], WIDEST_CONTENT, 11, true);
 	/** Small messages such as heartbeats have no words. */
-	function contentOf({ kind, success, text, to }, clients) {
+	function contentOf({ kind, success, text, to, configuration, operation, value }, clients) {
 		switch (kind) {
 			case "RequestVote":
 			case "PreVote": return "vote?";
 			case "RequestVoteReply":
 			case "PreVoteReply": return success ? "yes" : "no";
 			case "AppendEntries":
-				if (/^S\d+( |$)/.test(text)) return text.includes("→") ? "joint" : "members";
-				return shortened(text, LONGEST_CONTENT);
+				if (configuration) return configuration.outgoing.length > 0 ? "joint" : "members";
+				return shortened(text);
 			case "Request":
-			case "Query": return shortened(text.replace(/^put /, "").replace(/^(get \S+) .*/, "$1"), LONGEST_CONTENT);
+			case "Query": return shortened(operation ? operationLabel(operation) : text);
 			case "Response": {
-				const [verb, key] = clients.find(({ id }) => id === to)?.current?.text.split(" ") ?? [];
 				if (!success) return "no";
-				if (verb === "put") return "ok";
-				return verb === "get" && text !== "done" ? shortened(`${key} is ${text}`, LONGEST_CONTENT) : "";
+				const asked = clients.find(({ id }) => id === to)?.current?.operation;
+				if (!asked) return "";
+				if (writtenValue(asked) !== null) return "ok";
+				return isRead(asked) && value !== void 0 ? shortened(`${asked.key} is ${value}`) : "";
 			}
 			default: return success === false ? "no" : "";
 		}
@@ -3501,16 +3552,16 @@ var pictures = (function(exports) {
 			const out = round(Math.max(r * .86, 10.8));
 			const name = b`<text class="name" font-size=${size} y=${round(size * .36)}>${shownName(s)}</text>`;
 			if (s.twoPhase || !hasTerm) return name;
-			const width = 6 + 7 * String(s.term).length;
+			const width = Math.ceil(6 + textWidth(String(s.term), 9, true));
 			return b`${name}<rect class="term-dot" x=${round(out - width / 2)} y=${round(out - 6.5)} width=${width} height="13" rx="6.5" /><text class="term-number" x=${out} y=${round(out + 3.2)}>${s.term}</text>`;
 		}
 		const [name, small] = [round(clamp(r * .5, 12, 19)), round(clamp(r * .33, smallest, 13))];
-		const under = s.twoPhase ? lockedKeys(s.twoPhase) : termText$1(s.term, r, small);
+		const under = s.twoPhase ? lockedKeys(s.twoPhase) : termText(s.term, r, small);
 		return b`<text class=${classes("name", !hasTerm && "alone")} font-size=${name} y=${under ? r < 18 ? -2 : -1 : round(name * .36)}>${shownName(s)}</text>
     ${under && hasTerm ? b`<text class="in-term" font-size=${small} y=${round(clamp(r * .42, 11, 17))}>${under}</text>` : A}`;
 	};
 	/** The word is left out if the lower half of the circle has no room for it. */
-	var termText$1 = (term, r, size) => textWidth(`term ${term}`, size) <= 1.72 * r ? `term ${term}` : `t${term}`;
+	var termText = (term, r, size) => textWidth(`term ${term}`, size) <= 1.72 * r ? `term ${term}` : `t${term}`;
 	/** More circles behind the first one, because it stands for many servers. */
 	var pile = (r) => b`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
 	/** A cross in place of the crown. Across the circle, it would run through the name. */
@@ -3706,170 +3757,369 @@ var pictures = (function(exports) {
 		});
 		if (isDragEnd || message) event.stopPropagation();
 	};
-	/** The width of a letter in an entry. */
-	var LETTER = 6.7;
-	/** From this height on, an entry has its term above its content. A lower one has it on the right. */
-	var TWO_LEVELS = 25;
-	/** The width of an entry that its content cannot use. */
-	function paddingOf(term, { cell, isStaged }) {
-		const digits = String(term).length;
-		return MARGIN + (cell >= TWO_LEVELS ? 0 : isStaged ? 7 * digits + 5 : 5.7 * digits + 1);
-	}
-	var MARGIN = 6;
-	var CROWN = "M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z";
-	/** An entry in a legend. */
-	var sample = (look) => b`<rect class="sample ${look}" x="2" y="-9" width="13" height="10" rx="2" />`;
-	/** The x coordinate of a log index's column, relative to the first cell. */
-	var columnAt = (index, { from, column }) => round((index - from) * column);
-	var entry = (cell, s, layout, reachable, ui, dispatch) => {
-		const { index } = cell;
-		const disk = index <= s.syncedIndex ? "on disk" : index <= (s.claimedIndex ?? 0) ? "relied on, but not on disk" : index <= s.writtenIndex ? "only in the page cache" : "only in memory";
-		const committed = s.twoPhase ? disk === "on disk" : index <= (s.committedAtStop ?? s.commitIndex);
-		const applied = index <= s.lastApplied;
-		const selected = ui.selection?.type === "entry" && ui.selection.server === s.id && ui.selection.index === index;
-		const inViolation = ui.highlight.entries.has(`${s.id} ${index}`);
-		const isDown = !s.up && !s.twoPhase;
-		const showsDisk = !ui.isRecorded;
-		const look = {
-			committed,
-			applied,
-			disk,
-			selected,
-			reachable,
-			inViolation,
-			isDown,
-			emphasis: layout.isStaged ? emphasisOfEntry(s.id, cell, ui.spotlight) : void 0,
-			hasTerm: !s.twoPhase && isNamed("terms", ui.spotlight),
-			showsDisk
-		};
-		const { text, term } = cell;
-		return b`${i$2([[
-			index,
-			text,
-			term,
-			...Object.values(look),
-			layout.column,
-			layout.cell,
-			layout.isPlain,
-			layout.isNarrow,
-			s.id
-		].join()], () => drawEntry(cell, s, layout, look, dispatch))}`;
-	};
-	var drawEntry = (cell, s, layout, { committed, applied, disk, selected, reachable, inViolation, isDown, emphasis, hasTerm, showsDisk }, dispatch) => {
-		const [width, height] = [round(layout.column - 4), layout.cell];
-		const select = dispatching(dispatch, {
-			type: "entrySelected",
-			server: s.id,
-			index: cell.index
-		});
-		const isConfiguration = cell.kind === "configuration";
-		const text = isConfiguration ? `voters ${cell.text}` : cell.text;
-		const knowledge = !committed ? "not known to be committed" : applied || isDown ? "committed" : "committed, not applied yet";
-		const state = s.twoPhase ? "" : `, term ${cell.term}, ${knowledge}`;
-		const description = `${cell.index}: ${text}${state}${showsDisk ? `, ${disk}` : ""}`;
-		return b`<g class=${classes("entry", isConfiguration && "config", s.twoPhase ? serverColour(s) : termClass(cell.term), committed ? "committed" : "open", selected && "selected")} role="button" tabindex=${reachable ? 0 : -1}
-      aria-label=${`${s.id} entry ${description}${inViolation ? ", involved in the violation" : ""}${spokenEmphasis(emphasis)}`}
-      @click=${select} @keydown=${select}>
-    <rect class="body" width=${width} height=${height} rx=${isConfiguration ? Math.min(9, height / 2) : 4} />
-    ${layout.isNarrow ? termAlone(cell, layout) : inscription(cell, s, layout, hasTerm)}
-    ${showsDisk && !layout.isPlain ? durabilityMark(disk, width, height + 3) : A}
-    ${inViolation ? b`<path class="violation-mark" d="M-1.5 -1.5h${width + 3}v${height + 3}h${-width - 3}ZM-4.5 -4.5l6 6m0 -6l-6 6" />` : A}
-    <rect class="focus" x="-1.5" y="-1.5" width=${width + 3} height=${height + 3} rx="5" />
-    <title>${description}</title>
-  </g>`;
-	};
-	var termAlone = ({ term }, { column, cell }) => b`<text class="of-term alone" x=${round((column - 4) / 2)} y=${round(cell / 2 + 4)}>${term}</text>`;
-	/** The content of an entry, and the number of its term. The content stands in the same place without the number. */
-	function inscription(cell, s, layout, hasTerm) {
-		const [width, height] = [round(layout.column - 4), layout.cell];
-		const room = width - (s.twoPhase ? MARGIN : paddingOf(cell.term, layout));
-		const text = cell.kind === "configuration" ? votersText(cell.text, room) : shortened(s.twoPhase ? recordText(cell.text) : cell.text, Math.floor(room / LETTER + .05));
-		const isAbove = height >= TWO_LEVELS && !s.twoPhase;
-		const y = round(isAbove ? Math.max(21, height / 2 + 5.5) : height / 2 + 4);
-		const termY = isAbove ? layout.isStaged ? 11 : 10 : layout.isStaged ? y : Math.min(9, y);
-		const hasDivider = hasTerm && layout.isStaged && !isAbove;
-		return b`<text class="content" x=${round((room + MARGIN) / 2)} y=${y}>${text}</text>
-    ${hasDivider ? b`<path class="before-term" d="M${round(room + MARGIN - .5)} 1v${round(height - 2)}" />` : A}
-    ${hasTerm ? b`<text class="of-term" x=${width - (isAbove ? 4 : 3)} y=${termY}>${cell.term}</text>` : A}`;
-	}
-	/**
-	* The line under an entry shows where it is stored: solid on disk, dotted in the page cache, wavy if a lying disk
-	* claims it. An entry in memory has none.
-	*/
-	var DISK_LINES = {
-		"on disk": "on-disk",
-		"only in the page cache": "in-cache",
-		"relied on, but not on disk": "claimed",
-		"only in memory": "in-memory"
-	};
-	/** A single element for all states, so that an entry that reaches the disk keeps its element. */
-	var durabilityMark = (disk, width, y) => {
-		const line = DISK_LINES[disk];
-		const wave = "q2 -3.5 4 0t4 0".repeat(Math.max(1, Math.floor((width - 4) / 8)));
-		return b`<path class=${line} d="M2 ${y}${line === "claimed" ? wave : `H${width - 2}`}" />`;
-	};
-	/** The voters, in full if they fit, otherwise their number. */
-	var votersText = (text, room) => {
-		const n = text.split(" (")[0]?.split(" ").length ?? 0;
-		return fitted([text, ...text.includes("→") ? ["joint"] : [n === 1 ? "1 voter" : `${n} voters`, `${n}×S`]], room + 2, 11, true);
-	};
-	/** The places without an entry, as one path. */
-	var emptyPlaces = (cells, snapshot, layout) => {
-		const taken = new Set(cells.map(({ index }) => index));
-		const [width, r] = [round(layout.column - 4 - 8), 4];
-		const [top, side] = [round((layout.row - layout.cell) / 2), round(layout.cell - 2 * r)];
-		const corner = (x, y) => `a${r} ${r} 0 0 1 ${x} ${y}`;
-		const box = `h${width}${corner(r, r)}v${side}${corner(-r, r)}h${-width}${corner(-r, -r)}v${-side}${corner(r, -r)}z`;
-		return columns(layout).filter((index) => !taken.has(index) && index > snapshot).map((index) => `M${round(columnAt(index, layout) + 2 + r)} ${top}${box}`).join("");
-	};
-	/** The visible indices. */
-	var columns = ({ from, count }) => {
+	// www/diagrams/logs/grid.ts
+	var columnAt = (index, { left, from, column }) => round(left + (index - from) * column);
+	/** The corner of a cell within its row. */
+	var cellAt = (index, grid) => ({
+		x: round(columnAt(index, grid) + (grid.column - grid.cell.width) / 2),
+		y: round((grid.row - grid.cell.height) / 2)
+	});
+	var isInView = (index, { from, count }) => index > from - 1 && index < from + count;
+	/** The visible indexes. */
+	function columns({ from, count }) {
 		const first = Math.floor(from);
 		return Array.from({ length: count + (first === from ? 0 : 1) }, (_, i) => first + i);
-	};
-	/** A bar behind the last committed entry, and a thin one behind the last applied entry if it is an earlier one. */
-	var commitBars = (s, layout) => {
-		const inset = (layout.row - layout.cell) / 2 - 3;
-		const bar = (index, name) => {
-			const x = columnAt(index + 1, layout);
-			if (index === 0 || x < 0 || index + 1 > layout.from + layout.count) return A;
-			return b`<line class=${name} x1=${x} x2=${x} y1=${round(inset)} y2=${round(layout.row - inset)} />`;
+	}
+	var translate = ({ x, y }) => `translate(${round(x)} ${round(y)})`;
+	/** A text whose middle is at the height of the point. */
+	var label$1 = (text, { x, y }, size, look) => b`<text class=${look} x=${round(x)} y=${round(y + .36 * size)} font-size=${size}>${text}</text>`;
+	/** How far marks may extend beyond the columns. */
+	var OVERHANG$1 = 3;
+	function clipped(content, height, { scrolls, left, count, column }) {
+		if (!scrolls) return content;
+		return b`<svg x=${left - OVERHANG$1} width=${round(count * column + 6)} height=${round(height)}><g transform="translate(${OVERHANG$1 - left} 0)">${content}</g></svg>`;
+	}
+	/** The indexes above the columns. A table that skips entries numbers its columns with `numberOf`. */
+	function indexHeader(grid, y, numberOf = (index) => index) {
+		const indexes = columns(grid);
+		const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
+		const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
+		return b`<g aria-hidden="true">${clipped(indexes.map((index) => label$1(String(numberOf(index)), {
+			x: columnAt(index, grid) + grid.column / 2,
+			y
+		}, size, "log-index")), y + size, grid)}</g>`;
+	}
+	var NAME_INSET = 5;
+	/** A lower row has no room for a note below its name. */
+	var TWO_LINES = 30;
+	var nameSize = (fontSize) => Math.max(12, fontSize);
+	/** The x coordinate at which a name ends. */
+	var nameEnd = (name, fontSize) => Math.ceil(NAME_INSET + textWidth(name, nameSize(fontSize), true));
+	/** The name of a row, a note below it, and a badge of about 16 px beside it. */
+	function rowHead(name, { row, fontSize }, note = "", badge) {
+		const hasNote = note !== "" && row >= TWO_LINES;
+		const y = row / 2 - (hasNote ? 5.5 : 0);
+		return b`${label$1(name, {
+			x: NAME_INSET,
+			y
+		}, nameSize(fontSize), "name start")}
+    ${badge ? b`<g transform=${translate({
+			x: nameEnd(name, fontSize) + 8,
+			y
+		})}>${badge}</g>` : A}
+    ${hasNote ? label$1(note, {
+			x: NAME_INSET,
+			y: y + 13.5
+		}, fontSize, "in-term start") : A}`;
+	}
+	var TEXT_PADDING = 4;
+	var dividerAt = (term, fontSize) => term === void 0 ? 0 : Math.round(textWidth(String(term), fontSize, true) + 5);
+	/** The font size of a term that has the cell to itself. */
+	var termSize = (term, { cell, fontSize }) => Math.floor(clamp(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), 11, fontSize + 3));
+	/** The shapes of a cell, with its corner at the origin. The classes of the group around them choose the signs. */
+	function cellShapes({ term, texts, isRound, isWrong }, grid) {
+		const { cell: { width, height }, fontSize } = grid;
+		const y = height / 2;
+		const radius = round(isRound ? Math.min(9, y) : Math.min(fontSize / 2.75, height / 4));
+		const margin = round(clamp((grid.column - width) / 2, 2, 3.5));
+		const outer = {
+			width: round(width + 2 * margin),
+			height: round(height + 2 * margin)
 		};
-		return b`${bar(s.commitIndex, "commit-bar")}${s.lastApplied < s.commitIndex ? bar(s.lastApplied, "applied-bar") : A}`;
-	};
-	var NEXT_SHAPE = "M-5.5 -4.5H5.5L0 4Z";
-	var MATCH_SHAPE = "M-5.5 4.5H5.5L0 -4Z";
-	/** Marks what the leader knows about a follower: its match index and next index. */
-	var progressMarks = (progress, leader, isLarge, layout) => {
-		const top = (layout.row - layout.cell) / 2 - (layout.isStaged ? 2.5 : 0);
-		const size = isLarge ? "" : " scale(0.72)";
-		const mark = (index, name, d, y, description) => {
-			const x = round(columnAt(index, layout) + layout.column / 2);
-			if (x < 0 || index >= layout.from + layout.count) return A;
-			return b`<path class=${name} d=${d} transform="translate(${x} ${round(y)})${size}"><title>${description}</title></path>`;
+		const divider = texts ? dividerAt(term, fontSize) : width;
+		const text = texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
+		return b`<rect class="body" width=${width} height=${height} rx=${radius} />
+    ${term === void 0 ? A : label$1(String(term), {
+			x: divider / 2,
+			y
+		}, texts ? fontSize : termSize(term, grid), "of-term")}
+    ${texts && divider > 0 ? b`<path class="divider" d="M${divider} ${round(.15 * height)}V${round(.85 * height)}" />` : A}
+    ${text ? label$1(text, {
+			x: (divider + width) / 2,
+			y
+		}, fontSize, "content") : A}
+    <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round(radius + margin)} />
+    ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : A}`;
+	}
+	/** The width of a mark, with the space after it. */
+	var MARK = 19;
+	/** A small cell with the signs of this class. */
+	var sample = (look) => b`<g class=${look}><rect class="body" x="-6.5" y="-5" width="13" height="10" rx="2" /></g>`;
+	/** Places the items in at most this many lines. If they need more, they get shorter texts, and the last ones are left out. */
+	function logLegend(items, width, lines) {
+		const flow = (way) => {
+			let [x, line] = [0, 0];
+			return items.map((item) => {
+				const text = item.texts.at(way) ?? "";
+				const length = MARK + textWidth(text, 11);
+				if (x > 0 && x + length > width) [x, line] = [0, line + 1];
+				const place = {
+					item,
+					text,
+					x,
+					end: x + length,
+					line
+				};
+				x += length + 8;
+				return place;
+			}).filter(({ end, line }) => line < lines && end <= width);
 		};
-		const { nextIndex, matchIndex, server } = progress;
-		return b`<g class=${classes("progress", termClass(leader.term))}>
-    ${mark(nextIndex, "next", NEXT_SHAPE, top, `Next index: ${leader.id} sends entry ${nextIndex} to ${server} next`)}
-    ${mark(matchIndex, "match", MATCH_SHAPE, layout.row - top, `Match index: ${leader.id} knows that the log of ${server} matches its own up to entry ${matchIndex}`)}
+		const [long, short] = [flow(0), flow(-1)];
+		const best = long[1]?.item === short[1]?.item ? long : short;
+		const kept = best.length < 2 ? [] : best;
+		return {
+			width: Math.max(0, ...kept.map(({ end }) => end)),
+			height: ((kept.at(-1)?.line ?? -1) + 1) * 17,
+			draw: (transform) => b`<g class="log-legend term-none" aria-hidden="true" transform=${transform}>${kept.map(({ item, text, x, line }) => item.isShown === false ? A : b`<g transform=${translate({
+				x: x + 8,
+				y: (line + .5) * 17
+			})}>${item.mark}${label$1(text, {
+				x: 11,
+				y: 0
+			}, 11, "soft start")}</g>`)}</g>`
+		};
+	}
+	var legendItems = (layers, frame, ui) => layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
+	function logRow(s, y, head, name, view) {
+		const drawn = view.layers.map((layer) => layer.draw(s, view));
+		return b`<g class=${classes("log-row", s.up ? s.role : "crashed", serverColour(s))} role="group" aria-label=${name}
+    transform="translate(0 ${round(y)})">${head}${clipped(drawn, view.grid.row, view.grid)}</g>`;
+	}
+	var CROWN = b`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;
+	var noteOf = (s) => !s.up ? downReason(s) : s.twoPhase ? "" : `term ${s.term}`;
+	/** The name and term of a server. A leader has a crown in place of the badge. */
+	var serverHead = (s, grid, badge) => rowHead(shownName(s), grid, noteOf(s), s.up && s.role === "leader" ? CROWN : badge);
+	/** The width of the row heads. A detailed one has room for a badge, and for the longest note. */
+	function headWidth({ servers }, isDetailed) {
+		const names = Math.max(...servers.map((s) => nameEnd(shownName(s), 11)));
+		return isDetailed ? Math.max(names + 16, 58) : names + 2;
+	}
+	// www/diagrams/logs/entries.ts
+	var ENTRIES = {
+		draw(s, view) {
+			const { grid, ui } = view;
+			const shown = s.log.filter(({ index }) => isInView(index, grid));
+			const cells = grid.scrolls && ui.flights !== null && !isSelectedRow(s, ui) ? columns(grid).map((_, i) => shown[i]) : shown;
+			const keyOf = (cell, i) => ui.flights || !cell ? i : cell.index % (grid.count + 1);
+			return b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />${snapshotBlock(s, view)}${c(cells, keyOf, (cell) => b`<g aria-hidden=${cell ? A : true} transform=${translate(cell ? cellAt(cell.index, grid) : {
+				x: -999,
+				y: 0
+			})}>${cell ? entry(cell, s, view) : E}</g>`)}`;
+		},
+		legend: ({ protocol }) => [{
+			mark: sample("committed"),
+			texts: [protocol === "raft" ? "committed" : "on disk"]
+		}, {
+			mark: sample("open"),
+			texts: protocol === "raft" ? ["not known to be committed", "not known to be"] : ["not on disk"]
+		}]
+	};
+	var isSelectedRow = ({ id }, { selection }) => isSelected(selection, id) || selection?.type === "entry" && selection.server === id;
+	var STORAGE_NAMES = {
+		"on-disk": "on disk",
+		claimed: "relied on, but not on disk",
+		"in-cache": "only in the page cache",
+		"in-memory": "only in memory"
+	};
+	function storageOf(index, s) {
+		if (index <= s.syncedIndex) return "on-disk";
+		if (index <= (s.claimedIndex ?? 0)) return "claimed";
+		return index <= s.writtenIndex ? "in-cache" : "in-memory";
+	}
+	/** The text for which a column should have room. Of a configuration, that is the number of voters. */
+	function entryText(cell) {
+		if (!cell.configuration) return cell.record ? recordText(cell) : cell.text;
+		const { voters, outgoing } = cell.configuration;
+		if (outgoing.length > 0) return "joint";
+		return voters.length === 1 ? "1 voter" : `${voters.length} voters`;
+	}
+	function entryTexts(cell) {
+		if (!cell.configuration) return [entryText(cell)];
+		const { voters, outgoing } = cell.configuration;
+		return [
+			cell.text,
+			entryText(cell),
+			...outgoing.length > 0 ? [] : [`${voters.length}×S`]
+		];
+	}
+	function entry(cell, s, { grid, hasOnlyTerms, ui, dispatch }) {
+		const { index, term, text } = cell;
+		const storage = storageOf(index, s);
+		const isCommitted = s.twoPhase ? storage === "on-disk" : index <= (s.committedAtStop ?? s.commitIndex);
+		const isApplied = index <= s.lastApplied || !s.up;
+		const isTabStop = isSelectedRow(s, ui);
+		const isChosen = isTabStop && ui.selection?.type === "entry" && ui.selection.index === index;
+		const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
+		const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
+		const hasTerm = hasOnlyTerms || !s.twoPhase && isNamed("terms", ui.spotlight);
+		const state = [
+			storage,
+			isCommitted,
+			isApplied,
+			isTabStop,
+			isChosen,
+			isWrong,
+			emphasis,
+			hasTerm
+		];
+		return i$2([
+			s.id,
+			index,
+			term,
+			text,
+			grid.cell.width,
+			grid.cell.height,
+			hasOnlyTerms,
+			...state
+		], () => {
+			const isRound = cell.kind === "configuration";
+			const facts = [`${index}: ${isRound ? "voters " : ""}${text}`];
+			if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? "committed" : "not known to be committed");
+			if (!s.twoPhase && isCommitted && !isApplied) facts.push("not applied yet");
+			if (!ui.isRecorded) facts.push(STORAGE_NAMES[storage]);
+			const description = facts.join(", ");
+			const select = dispatching(dispatch, {
+				type: "entrySelected",
+				server: s.id,
+				index
+			});
+			return b`<g class=${classes("entry", s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? "committed" : "open", emphasis, isChosen && "selected")}
+        role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
+        aria-label=${`${s.id} entry ${description}${isWrong ? ", involved in the violation" : ""}${spokenEmphasis(emphasis)}`}>
+      ${cellShapes({
+				term: hasTerm ? term : void 0,
+				texts: hasOnlyTerms ? void 0 : entryTexts(cell),
+				isRound,
+				isWrong
+			}, grid)}
+      <title>${description}</title>
+    </g>`;
+		});
+	}
+	/** The places without an entry, as one path. */
+	function emptyPlaces({ snapshot }, cells, grid) {
+		const r = 4;
+		const [width, side] = [round(grid.cell.width - 8), round(grid.cell.height - 8)];
+		const corner = (x, y) => `a${r} ${r} 0 0 1 ${x} ${y}`;
+		const box = `h${width}${corner(r, r)}v${side}${corner(-4, r)}h${-width}${corner(-4, -4)}v${-side}${corner(r, -4)}z`;
+		return columns(grid).filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index)).map((index) => cellAt(index, grid)).map(({ x, y }) => `M${round(x + r)} ${y}${box}`).join("");
+	}
+	/** The width of the visible part of a snapshot. */
+	var snapshotWidth = ({ snapshot }, { from, count, column }) => round(Math.min(count, (snapshot?.lastIndex ?? 0) + 1 - from) * column - 4);
+	/** One wide cell in place of all entries that a snapshot covers. */
+	function snapshotBlock(s, { grid, dispatch }) {
+		const width = snapshotWidth(s, grid);
+		if (s.snapshot === null || width < 4) return A;
+		const { lastIndex, lastTerm } = s.snapshot;
+		return b`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, {
+			type: "serverSelected",
+			id: s.id
+		})}>
+    ${cellShapes({ texts: [
+			`snapshot ≤ ${lastIndex}`,
+			`≤ ${lastIndex}`,
+			""
+		] }, {
+			...grid,
+			cell: {
+				...grid.cell,
+				width
+			}
+		})}
+    <path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />
+    <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
   </g>`;
-	};
-	/** How a leader sends to a follower, by the state of its progress. */
-	var PROGRESS_SHAPES = {
-		probe: {
-			path: "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4",
-			text: "probes where their logs match, one message at a time"
+	}
+	// www/diagrams/logs/details.ts
+	var underline = (storage, x, y, width) => `M${round(x + 2)} ${round(y)}${storage === "claimed" ? "q2 -3.5 4 0t4 0".repeat(Math.max(1, (width - 4) / 8)) : `h${round(width - 4)}`}`;
+	var storageItem = (storage, texts, isShown = true) => ({
+		mark: b`<path class=${storage} d=${underline(storage, -8.5, 1, 17)} />`,
+		texts,
+		isShown
+	});
+	/** The line under an entry is solid on disk, dotted in the page cache, and wavy if a lying disk claims it. In memory it has none. */
+	var STORAGE = {
+		draw(s, { grid }) {
+			const first = cellAt(grid.from, grid);
+			const y = first.y + grid.cell.height + clamp(first.y - 1, 3, 5);
+			const paths = {
+				"on-disk": "",
+				claimed: "",
+				"in-cache": ""
+			};
+			const snapshot = snapshotWidth(s, grid);
+			if (snapshot > 0) paths["on-disk"] = underline("on-disk", first.x, y, snapshot);
+			for (const { index } of s.log) {
+				const storage = storageOf(index, s);
+				if (storage !== "in-memory" && isInView(index, grid)) paths[storage] += underline(storage, cellAt(index, grid).x, y, grid.cell.width);
+			}
+			return Object.entries(paths).map(([storage, d]) => b`<path class=${storage} d=${d} />`);
 		},
-		replicate: {
-			path: "m-4 -3.5l3.5 3.5l-3.5 3.5m4.5 -7l3.5 3.5l-3.5 3.5",
-			text: "knows where their logs match and sends new entries"
-		},
-		snapshot: {
-			path: "m-3.5 -3.5h7v7h-7zm1.5 -2.2h4",
-			text: "sends a snapshot first"
+		legend({ protocol, servers }, { isOnStage }) {
+			const cached = storageItem("in-cache", ["not on disk yet", "not yet"], !isOnStage || servers.some((s) => s.writtenIndex > s.syncedIndex));
+			return protocol === "raft" ? [storageItem("on-disk", ["on disk"]), cached] : [cached];
 		}
 	};
-	var cellHeight = (row) => clamp(row - (row > 30 ? 14 : 8), 8, 46);
+	var barItem = (look, text, isShown = true) => ({
+		mark: b`<path class=${look} d="M2 -5V5" />`,
+		texts: [text],
+		isShown
+	});
+	/** A bar behind the last committed entry, and a thin one behind the last applied entry if it is an earlier one. */
+	var COMMIT_INDEX = {
+		draw(s, { grid }) {
+			const bar = (index, look) => {
+				if (s.twoPhase || index === 0 || index + 1 < grid.from || index + 1 > grid.from + grid.count) return A;
+				return b`<path class=${look} d="M${columnAt(index + 1, grid)} ${round(cellAt(index, grid).y - 3)}v${round(grid.cell.height + 6)}" />`;
+			};
+			return [bar(s.commitIndex, "commit-bar"), s.lastApplied < s.commitIndex ? bar(s.lastApplied, "applied-bar") : A];
+		},
+		legend: ({ protocol }) => protocol === "raft" ? [barItem("commit-bar", "commit index")] : []
+	};
+	// www/diagrams/logs/progress.ts
+	var TRIANGLES = {
+		next: "M-5.5 -4.5H5.5L0 4Z",
+		match: "M-5.5 4.5H5.5L0 -4Z"
+	};
+	/** `isShown` chooses the followers. Those in the spotlight also get a label. */
+	var progressLayer = (leader, isShown) => ({
+		draw({ id }, { grid, ui }) {
+			const progress = leader?.progress.find(({ server }) => server === id);
+			if (!leader || !progress || !isShown(id)) return A;
+			const { nextIndex, matchIndex } = progress;
+			const top = cellAt(1, grid).y - (grid.scrolls ? 1 : 2.5);
+			const mark = (index, look, y, description) => {
+				if (!isInView(index, grid)) return A;
+				const x = columnAt(index, grid) + grid.column / 2;
+				return b`<path class=${look} d=${TRIANGLES[look]} transform="${translate({
+					x,
+					y
+				})}${grid.cell.height > 20 ? "" : " scale(0.72)"}"><title>${description}</title></path>`;
+			};
+			return b`<g class="progress ${termClass(leader.term)}">
+      ${mark(nextIndex, "next", top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}
+      ${mark(matchIndex, "match", grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
+      ${ui.spotlight?.nextIndexOf?.includes(id) ? b`<g role="img" aria-label="The nextIndex of ${leader.id} for ${id} is ${nextIndex}">${nextIndexLabel(nextIndex, top, grid)}</g>` : A}
+    </g>`;
+		},
+		legend: () => [{
+			mark: b`<path class="next" d=${TRIANGLES.next} />`,
+			texts: ["nextIndex"]
+		}, {
+			mark: b`<path class="match" d=${TRIANGLES.match} />`,
+			texts: ["matchIndex"]
+		}]
+	});
+	/** The label stands above the triangle, as far as the edges allow. */
+	function nextIndexLabel(index, top, grid) {
+		const { left, count, column, fontSize } = grid;
+		const text = `nextIndex ${index}`;
+		const half = textWidth(text, fontSize, true) / 2;
+		return label$1(text, {
+			x: clamp(columnAt(index, grid) + column / 2, left + half, left + count * column - half),
+			y: top - 10.5
+		}, fontSize, "next-index");
+	}
 	// www/diagrams/logs/scroll.ts
 	var scrollTo = (from, { maxFrom }, dispatch) => dispatch({
 		type: "logScrolled",
@@ -4015,61 +4265,58 @@ var pictures = (function(exports) {
     <text x=${width / 2} y="10">follow</text><title>${ui.logFollows ? "The view follows the end of the logs" : "Go to the end of the logs and follow it"}</title>
   </g>`;
 	};
-	// www/diagrams/logs/snapshot.ts
-	/** The beginning of a log that a snapshot replaced. */
-	var snapshotBlock = ({ lastIndex, lastTerm }, s, layout, dispatch) => {
-		const left = Math.max(0, columnAt(1, layout));
-		const right = Math.min(layout.count * layout.column, columnAt(lastIndex + 1, layout)) - 4;
-		if (right - left < 3) return A;
-		const width = round(right - left);
-		const [long, short] = [`snapshot ≤ ${lastIndex}`, `≤ ${lastIndex}`];
-		const fits = (text) => text.length * 6.4 + 8 <= width;
-		const select = dispatching(dispatch, {
-			type: "serverSelected",
-			id: s.id
-		});
-		const top = (layout.row - layout.cell) / 2;
-		return b`<g class="snapshot ${termClass(lastTerm)}" transform="translate(${round(left + 2)} ${top})" @click=${select}>
-    <rect class="body" width=${width} height=${layout.cell} rx="4" />
-    <path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />
-    <text class="content" x=${round(width / 2)} y=${layout.cell / 2 + 4.5}>${fits(long) ? long : fits(short) ? short : ""}</text>
-    ${layout.isPlain ? A : durabilityMark("on disk", width, layout.cell + 3)}
-    <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
-  </g>`;
-	};
 	// www/diagrams/logs/logs.ts
 	var LEGEND_HEIGHT = 24;
-	var MAX_COLUMN_WIDTH = 74;
+	var MAX_COLUMN_WIDTH = 84;
 	var logsDiagram = (whole, ui, dispatch) => {
 		const frame = summarize(whole, ui);
 		const { width, height } = ui.size.logs;
-		const left = namesWidth(width);
-		const count = ui.logCount;
+		const { logFrom: from, logCount: count, selection } = ui;
+		const left = headWidth(frame, true);
 		const column = Math.min(MAX_COLUMN_WIDTH, (width - left - 6) / Math.max(1, count));
 		const hasLegend = height >= minLogsHeight(frame.servers.length) + LEGEND_HEIGHT;
 		const row = clamp((height - 34 - (hasLegend ? LEGEND_HEIGHT : 2)) / Math.max(1, frame.servers.length), 20, 76);
-		const layout = {
+		const grid = {
 			left,
-			from: ui.logFrom,
+			from,
 			count,
 			column,
 			row,
-			cell: cellHeight(row)
+			cell: {
+				width: round(column - 4),
+				height: round(Math.min(row - (row > 30 ? 14 : 8), 46))
+			},
+			fontSize: 11,
+			scrolls: true
 		};
 		const range = {
-			from: ui.logFrom,
+			from,
 			maxFrom: firstIndexAtEnd(frame, count),
 			count,
 			columnWidth: column
 		};
-		const context = {
-			frame,
-			ui,
-			dispatch,
-			layout,
-			leader: selectedLeader(frame, ui) ?? leaderOf(frame)
-		};
 		const listeners = scrollListeners(range, dispatch);
+		const selected = selectedLeader(frame, ui);
+		const leader = selected ?? leaderOf(frame);
+		const state = ui.isRecorded ? [ENTRIES, COMMIT_INDEX] : [
+			ENTRIES,
+			COMMIT_INDEX,
+			STORAGE
+		];
+		const progress = frame.protocol === "raft" && !ui.isRecorded ? [progressLayer(leader, () => true)] : [];
+		const view = {
+			grid,
+			layers: [...state, ...progress],
+			ui,
+			dispatch
+		};
+		const items = legendItems(selected ? [...progress, ...state] : view.layers, frame, ui);
+		if (!ui.isRecorded) items.push(...rareItems(frame, leader));
+		const shownItems = items.map(({ texts, isShown = true }) => isShown && texts[0]).join();
+		const legend = () => logLegend(items, width - 8, 1).draw(translate({
+			x: 4,
+			y: height - LEGEND_HEIGHT + 3
+		}));
 		return b`<svg class="picture logs" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group" aria-label="Logs"
       @click=${{
 			handleEvent: listeners.click,
@@ -4078,129 +4325,79 @@ var pictures = (function(exports) {
       @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up}>
     <rect class="hit" width=${width} height=${height} @click=${dispatching(dispatch, { type: "selectionCleared" })} />
     ${followSwitch(ui, range, left - 10, dispatch)}${overview(frame, range, left, width - left - 8, dispatch)}
-    <svg class="indices" x=${left} width=${round(count * column)} height=${round(34 + frame.servers.length * row)}>
-    ${ui.selection?.type === "entry" ? b`<rect class="column-ground" x=${columnAt(ui.selection.index, layout)} y=${18} width=${round(column)} height=${round(16 + frame.servers.length * row)} rx="6" />` : A}
-    ${columns(layout).map((index) => b`<text class="log-index" x=${round(columnAt(index, layout) + column / 2)} y="30">${index}</text>`)}</svg>
-    ${frame.servers.map((server, i) => logRow(server, 34 + i * row, context))}
-    ${hasLegend ? legend(context) : A}
+    ${selection?.type === "entry" ? clipped(b`<rect class="band" x=${columnAt(selection.index, grid)} y=${18} width=${round(column)} height=${round(16 + frame.servers.length * row)} rx="6" />`, height, grid) : A}
+    ${indexHeader(grid, 26)}
+    ${frame.servers.map((s, i) => logRow(s, 34 + i * row, headButton(s, leader, view), spokenName(s), view))}
+    ${hasLegend ? i$2([
+			shownItems,
+			width,
+			height
+		], legend) : A}
   </svg>`;
 	};
-	/** How far marks may extend to the left of the first column. */
-	var OVERHANG$1 = 3;
-	var logRow = (s, y, context) => {
-		const { ui, layout, dispatch } = context;
-		const isSelectedRow = isSelected(ui.selection, s.id) || ui.selection?.type === "entry" && ui.selection.server === s.id;
-		const top = (layout.row - layout.cell) / 2;
-		const shown = s.log.filter(({ index }) => index > ui.logFrom - 1 && index < ui.logFrom + ui.logCount);
-		const cells = ui.flights !== null && !isSelectedRow ? columns(layout).map((_, i) => shown[i]) : shown;
-		const keyOf = (cell, i) => ui.flights || !cell ? i : cell.index % (ui.logCount + 1);
-		const progress = context.leader?.progress.find(({ server }) => server === s.id);
-		return b`<g class=${classes("log-row", s.up ? s.role : "crashed", serverColour(s), isSelectedRow && "selected")} transform="translate(0 ${round(y)})">
-    <rect class="row-ground" x="2" y="1" width=${ui.size.logs.width - 4} height=${round(layout.row - 2)} rx="6" />
-    ${serverLabel(s, progress, context)}
-    <svg x=${layout.left - OVERHANG$1} width=${round(layout.count * layout.column + OVERHANG$1 + 2)} height=${round(layout.row)}><g transform="translate(${OVERHANG$1} 0)">
-      <path class="empty" d=${emptyPlaces(shown, s.snapshot?.lastIndex ?? 0, layout)} />
-      ${s.snapshot === null ? A : snapshotBlock(s.snapshot, s, layout, dispatch)}
-      ${c(cells, keyOf, (cell) => {
-			const x = cell ? round(columnAt(cell.index, layout) + 2) : -999;
-			return b`<g aria-hidden=${cell ? A : true} transform="translate(${x} ${top})">${cell ? entry(cell, s, layout, isSelectedRow, ui, dispatch) : E}</g>`;
-		})}
-      ${s.twoPhase ? A : commitBars(s, layout)}
-      ${progress && context.leader ? progressMarks(progress, context.leader, isSelected(ui.selection, context.leader.id) || isSelectedRow, layout) : A}
-    </g></svg>
-  </g>`;
-	};
-	/**
-	* The name and term of a server. A leader has a crown. A follower shows how the leader sends to it and how many of
-	* these messages are in flight.
-	*/
-	var serverLabel = (s, progress, { layout, dispatch, leader }) => {
+	/** A row head that selects its server. A follower's badge shows how the leader sends to it, and how many messages are in flight. */
+	function headButton(s, leader, { grid, ui, dispatch }) {
+		const progress = leader?.progress.find(({ server }) => server === s.id);
+		let sending = "";
+		let badge;
+		if (leader && progress) {
+			const { state, flying } = progress;
+			const hasCount = flying > 0 && nameEnd(shownName(s), 11) + 15 + textWidth(String(flying), 9.5) < grid.left;
+			sending = `${leader.id} ${PROGRESS_SHAPES[state].text}, ${flying === 1 ? "1 message" : `${flying} messages`} in flight`;
+			badge = b`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label$1(String(flying), {
+				x: 7,
+				y: 0
+			}, 9.5, "in-flight start") : A}</g>`;
+		}
+		const name = [
+			`Log of ${spokenName(s)}`,
+			!s.up && downReason(s),
+			sending
+		].filter(Boolean).join(", ");
 		const select = dispatching(dispatch, {
 			type: "serverSelected",
 			id: s.id
 		});
-		const isTall = layout.row >= 30;
-		const middle = round(layout.row / 2);
-		const inFlight = progress?.flying ?? 0;
-		const sending = progress && leader ? `${leader.id} ${PROGRESS_SHAPES[progress.state].text}, ${inFlight === 1 ? "1 message" : `${inFlight} messages`} in flight` : "";
-		const label = [
-			`Log of ${spokenName(s)}`,
-			...s.up ? [] : [downReason(s)],
-			...sending ? [sending] : []
-		].join(", ");
-		const side = round(middle - (isTall ? 5.5 : 0));
-		const longer = 10 * (shownName(s).length - 2);
-		return b`<g class="row-name" role="button" tabindex="0" aria-label=${label} @click=${select} @keydown=${select}>
-      <rect class="focus" x="3" y="2" width=${layout.left - 8} height=${round(layout.row - 4)} rx="5" />
-      <rect class="hit" x="2" y="1" width=${layout.left - 6} height=${round(layout.row - 2)} />
-      <text class="name" x="8" y=${middle + (isTall ? -1 : 4.5)}>${shownName(s)}</text>
-      ${s.up && s.role === "leader" ? b`<path class="crown" d=${CROWN} transform="translate(${36 + longer} ${side})" />` : A}
-      ${progress && leader && s.role !== "leader" ? b`<g class="sending ${termClass(leader.term)}" transform="translate(${33 + longer} ${side})"><path d="M0 0${PROGRESS_SHAPES[progress.state].path}" />
-            ${inFlight > 0 && layout.left > 50 && longer === 0 ? b`<text x="7" y="3.5">${inFlight}</text>` : A}</g>` : A}
-      ${isTall ? b`<text class="in-term" x="8" y=${middle + 12}>${s.up ? termText(s) : downReason(s)}</text>` : A}
-      ${sending ? b`<title>${sending}</title>` : A}
+		const height = round(grid.row - 2);
+		return b`${isSelectedRow(s, ui) ? b`<rect class="band" y="1" width=${ui.size.logs.width - 2} height=${height} rx="6" />` : A}
+    <g class="row-name" role="button" tabindex="0" aria-label=${name} @click=${select} @keydown=${select}>
+      <rect class="focus" x="1" y="1" width=${grid.left - 3} height=${height} rx="5" />
+      <rect class="hit" y="1" width=${grid.left - 2} height=${height} />
+      ${serverHead(s, grid, badge)}${sending ? b`<title>${sending}</title>` : A}
     </g>`;
-	};
-	var termText = (s) => s.twoPhase ? "" : `term ${s.term}`;
-	/** The legend. Each mark has a fixed place, so that rare marks can appear and disappear without moving the others. */
-	var legend = ({ frame, ui, leader }) => {
-		const { servers } = frame;
-		const isRaft = frame.protocol === "raft";
-		const leaderColour = leader ? termClass(leader.term) : "";
-		const lowered = (mark) => b`<g transform="translate(0 -1)">${mark}</g>`;
-		const progressItem = (state, text) => [
-			b`<g class="sending ${leaderColour}"><path d="M9 -4${PROGRESS_SHAPES[state].path}" /></g>`,
-			text,
-			leader?.progress.some((progress) => progress.state === state) ?? false
+	}
+	/** The signs that the legend explains only while they are drawn. */
+	function rareItems({ servers }, leader) {
+		const sending = (state, text) => ({
+			mark: sendingMark(state),
+			texts: [text],
+			isShown: leader?.progress.some((progress) => progress.state === state) ?? false
+		});
+		const isApplying = servers.some((s) => s.lastApplied < s.commitIndex);
+		const hasLyingDisk = servers.some((s) => s.claimedIndex !== null);
+		return [
+			sending("replicate", "replicates"),
+			sending("probe", "probes"),
+			barItem("applied-bar", "last applied", isApplying),
+			storageItem("claimed", ["not on disk, but relied on"], hasLyingDisk),
+			sending("snapshot", "sends a snapshot")
 		];
-		const mark = (name, d) => b`<path class="${name} ${leaderColour}" d=${d} transform="translate(9 -4)" />`;
-		const progress = isRaft ? [[mark("next", NEXT_SHAPE), "next index"], [mark("match", MATCH_SHAPE), "match index"]] : [];
-		const bar = (name) => b`<line class=${name} x1="10" x2="10" y1="-10" y2="2" />`;
-		const onDisk = [lowered(durabilityMark("on disk", 17, 0)), "on disk"];
-		const state = [
-			[sample("committed"), isRaft ? "committed" : "on disk"],
-			[sample("open"), isRaft ? "not known to be committed" : "not on disk"],
-			...isRaft ? [onDisk] : [],
-			...isRaft ? [[bar("commit-bar"), "commit index"]] : [],
-			[lowered(durabilityMark("only in the page cache", 17, 0)), "page cache"]
-		];
-		const rare = [
-			progressItem("replicate", "replicates"),
-			progressItem("probe", "probes"),
-			[
-				bar("applied-bar"),
-				"last applied",
-				servers.some((s) => s.lastApplied < s.commitIndex)
-			],
-			[
-				lowered(durabilityMark("relied on, but not on disk", 17, 0)),
-				"not on disk, but relied on",
-				servers.some(({ claimedIndex }) => claimedIndex !== null)
-			],
-			progressItem("snapshot", "sends a snapshot")
-		];
-		const { width, height } = ui.size.logs;
-		const usual = [...selectedLeader(frame, ui) ? [...progress, ...state] : [...state, ...progress], ...rare];
-		const all = ui.isRecorded ? state.filter(([, text]) => text.includes("commit")) : usual;
-		const written = Math.max(0, ...frame.servers.map(({ log }) => log.at(-1)?.term ?? 0));
-		const termColour = termClass(frame.protocol === "raft" && written || newestTerm(frame));
-		const draw = () => {
-			let x = 8;
-			const items = all.map(([mark, text, isVisible = true]) => {
-				const from = x;
-				x += text.length * 5.7 + text.split("m").length * 4 + 25;
-				if (!isVisible || x > width) return A;
-				return b`<g transform="translate(${round(from)} ${height - 9})">${mark}<text class="caption start" x="20" y="0">${text}</text></g>`;
-			});
-			return b`<g class="log-legend ${termColour}" aria-hidden="true">${items}</g>`;
-		};
-		return b`${i$2([
-			all.map(([, text, isVisible = true]) => isVisible && text).join(),
-			width,
-			height,
-			termColour,
-			leaderColour
-		], draw)}`;
+	}
+	var sendingMark = (state) => b`<path class="sending" d="M0 0${PROGRESS_SHAPES[state].path}" />`;
+	/** How a leader sends to a follower, by the state of its progress. */
+	var PROGRESS_SHAPES = {
+		probe: {
+			path: "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4",
+			text: "probes where their logs match, one message at a time"
+		},
+		replicate: {
+			path: "m-4 -3.5l3.5 3.5l-3.5 3.5m4.5 -7l3.5 3.5l-3.5 3.5",
+			text: "knows where their logs match and sends new entries"
+		},
+		snapshot: {
+			path: "m-3.5 -3.5h7v7h-7zm1.5 -2.2h4",
+			text: "sends a snapshot first"
+		}
 	};
 	// www/explain/ways-to-read.ts
 	var WAYS_TO_READ = {
@@ -4474,7 +4671,7 @@ var pictures = (function(exports) {
 	// www/diagrams/space-time/client-lanes.ts
 	/** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
 	var MIN_BAR_WIDTH = 7;
-	var LETTER_WIDTH$3 = 6.4;
+	var labelWidth$1 = (text) => monospaceWidth(text, 10.5);
 	/** How far bars extend beyond the visible window, in pixels. */
 	var OVERHANG = 12;
 	var drawOperations = (data, layout, ui, dispatch) => {
@@ -4528,14 +4725,14 @@ var pictures = (function(exports) {
 	var drawBar = ({ op, inViolation, from, to, y, height }, layout, ui, dispatch) => {
 		const { scale } = layout;
 		const start = Math.max(scale.left, from);
-		const maxLetters = Math.floor((Math.min(scale.right, to) - start - 10) / LETTER_WIDTH$3);
+		const room = Math.min(scale.right, to) - start - 10;
 		const isStale = op.stale || ui.highlight.stale === op.op;
 		const result = isStale ? `${operationResult({
 			...op,
 			text: `get ${op.operation.key}`
 		})} ✗ stale` : operationResult(op);
-		const fits = result.length <= maxLetters && height >= MIN_TEXT_HEIGHT;
-		const shownText = fits || inViolation ? result : maxLetters > 4 && height >= MIN_TEXT_HEIGHT ? shortened(result, maxLetters) : "";
+		const fits = labelWidth$1(result) <= room && height >= MIN_TEXT_HEIGHT;
+		const shownText = fits || inViolation ? result : room >= labelWidth$1("put …") && height >= MIN_TEXT_HEIGHT ? fittedBy(labelWidth$1, [result], room) : "";
 		const x = round(fits || !inViolation ? start + 6 : Math.min(scale.right, to) + 6);
 		const isSelected = ui.selection?.type === "event" && ui.selection.seq === op.seq;
 		const select = dispatching(dispatch, {
@@ -4868,7 +5065,6 @@ var pictures = (function(exports) {
 	// www/diagrams/space-time/outages.ts
 	/** Half the height of a band, so that neighbouring bands never touch. */
 	var halfBandHeight = ({ pitch }) => Math.min(7, pitch / 2 - 1);
-	var LETTER_WIDTH$2 = 5.9;
 	/** The least distance between lanes that leaves room for text below them. */
 	var MIN_TEXT_PITCH = 44;
 	/** A hatching for each kind of outage. */
@@ -4893,7 +5089,7 @@ var pictures = (function(exports) {
 		if (layout.pitch < MIN_TEXT_PITCH) return [];
 		return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
 			const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? "" : outageLabel(outage)];
-			if (outage === null || xWithinWindow(layout, toUs) - from < text.length * LETTER_WIDTH$2 + 8) return [];
+			if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 10.5) + 8) return [];
 			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)] + halfBandHeight(layout) + 11;
 			return b`<text class="outage-label ${outage}" x=${from + 5} y=${y}>${text}</text>`;
 		});
@@ -4969,8 +5165,14 @@ var pictures = (function(exports) {
 		return b`${sortedByLook(byLook).map(([look, d]) => b`<path class="lane ${look}" d=${d} />`)}
     <path class="commits" clip-path="url(#space-time-window)" d=${commits.join("")} />`;
 	};
-	/** The approximate width of a letter. */
-	var LETTER_WIDTH$1 = 5.9;
+	/** The marks whose labels are bold in space-time.css. */
+	var BOLD_MARKS = [
+		"elected",
+		"crashed",
+		"poweredOff",
+		"violation"
+	];
+	var labelWidth = ({ kind, text }) => textWidth(text, 11, BOLD_MARKS.includes(kind));
 	/** The least distance between signs that do not touch. */
 	var MIN_SIGN_DISTANCE = 15;
 	/**
@@ -5004,7 +5206,7 @@ var pictures = (function(exports) {
 		const covered = /* @__PURE__ */ new Map();
 		return signs.map((sign, i) => {
 			const { mark, lane, x } = sign;
-			const width = (isOnStage ? groundWidth(mark) : mark.text.length * LETTER_WIDTH$1) + 14;
+			const width = (isOnStage ? groundWidth(mark) : labelWidth(mark)) + 14;
 			const from = covered.get(lane) ?? scale.left;
 			const right = x >= from - 8 && x + width <= ends[i];
 			const left = x - width >= from;
@@ -5039,7 +5241,7 @@ var pictures = (function(exports) {
 				seq: mark.seq
 			});
 			const y = lane < 0 ? layout.notesY : layout.lanes[lane];
-			const width = textSide === "right" ? mark.text.length * LETTER_WIDTH$1 + 20 : 16;
+			const width = textSide === "right" ? labelWidth(mark) + 20 : 16;
 			return b`<g class=${classes("mark", mark.kind, colourOf(mark, data), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
         aria-label="${mark.server ?? "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
       ${lane < 0 ? b`<path class="across" d="M${-offset} -14V${round(layout.lanes[0] - layout.notesY - 12)}" />` : A}
@@ -5188,7 +5390,7 @@ var pictures = (function(exports) {
 	var playhead = (atUs, endUs, label, layout, listeners) => {
 		const { scale, top, bottom } = layout;
 		const x = round(xOf(scale, atUs));
-		const halfWidth = label.length * 3.2 + 9;
+		const halfWidth = round(monospaceWidth(label, 10.5) / 2 + 9);
 		const labelOffset = round(clamp(x, scale.left + halfWidth, scale.right - halfWidth) - x);
 		const isVisible = x >= scale.left - .5 && x <= scale.right + .5;
 		return b`<rect class="axis-hit" x=${scale.left} y="0" width=${scale.right - scale.left} height=${top} @pointerdown=${listeners.scrub}
@@ -5293,7 +5495,11 @@ var pictures = (function(exports) {
 	};
 	var drawBand = (band, x) => {
 		const [from, to] = [x(band.fromUs), x(band.toUs)];
-		const label = to - from > 52 ? `term ${band.term}` : to - from > 14 ? `${band.term}` : "";
+		const label = fitted([
+			`term ${band.term}`,
+			`${band.term}`,
+			""
+		], Math.max(0, to - from - 7), 10, true);
 		return b`<g class=${classes("band", termClass(band.term), band.hasLeader && "led")}>
     <rect x=${from} y=${STRIP.y} width=${round(Math.max(1, to - from))} height=${STRIP.height} />
     ${label && band.term > 0 ? b`<text x=${round((from + to) / 2)} y=${STRIP.y + 10.5}>${label}</text>` : A}
@@ -5727,7 +5933,7 @@ ${lines.join("\n")}
 	// www/style/cluster.css?inline
 	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server .in-term {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .name.alone {\n  translate: 0 .43em;\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 10.5px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  opacity: 0;\n  pointer-events: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  opacity: 1;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 4;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.5px;\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n  stroke-dasharray: 2 4;\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server .value {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client:is(.failed, .stale) {\n  --state: var(--bad);\n}\n\nsvg.cluster .client.unknown, svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .faded > :not(text, .focus, .lease) {\n  opacity: .4;\n}\n\nsvg.cluster .faded > .timer-grip {\n  opacity: 0;\n}\n\nsvg.cluster .server.faded .term-dot, svg.cluster .server.faded:is(.leader, .coordinator):not(.paused) .body {\n  fill: var(--term-soft);\n  stroke-opacity: .4;\n  opacity: 1;\n}\n\nsvg.cluster .server.faded:is(.leader, .coordinator):not(.paused) :is(.name, .in-term), svg.cluster .server.faded :is(.name, .in-term, .term-number, .role, .detail), svg.cluster .client.faded text.name, svg.cluster .client.faded text.operation {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
 	// www/style/logs.css?inline
-	var logs_default = "svg.logs {\n  touch-action: pan-y;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .log-index {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.logs .row-ground {\n  fill: none;\n}\n\nsvg.logs .log-row.selected .row-ground, svg.logs .column-ground {\n  fill: var(--quiet);\n}\n\nsvg.logs .log-row .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.logs .log-row .in-term {\n  fill: var(--term-text);\n  font-size: 10.5px;\n}\n\nsvg.logs .log-row .crown {\n  fill: var(--term);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs .log-row.crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs :is(.before, .after) {\n  fill: var(--ink-faint);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.logs.plain .log-row.leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs.plain .log-row .name {\n  font-size: 12px;\n}\n\nsvg.logs .entry .body {\n  fill: var(--term);\n}\n\nsvg.logs .entry:hover:not(.selected, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .entry.open .body, svg.logs .sample.open {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .entry .content {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--on-term);\n  font-size: 11px;\n}\n\nsvg.logs .entry .of-term {\n  text-anchor: end;\n  fill: var(--on-term);\n  font-size: 9px;\n}\n\nsvg.logs .entry .of-term.alone {\n  text-anchor: middle;\n}\n\nsvg.logs .entry .before-term {\n  stroke: var(--on-term);\n  opacity: .5;\n}\n\nsvg.logs .entry.open :is(.content, .of-term) {\n  fill: var(--term-text);\n}\n\nsvg.logs .entry.open .before-term, svg.logs .faded .entry .before-term {\n  stroke: var(--term);\n}\n\nsvg.logs .entry.config .body {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .entry.config .content {\n  font-family: var(--font);\n  font-size: 10.5px;\n  font-weight: 600;\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n  stroke: var(--term);\n}\n\nsvg.logs .snapshot .pile {\n  fill: none;\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .snapshot .content {\n  text-anchor: middle;\n  fill: var(--ink);\n  font-size: 11px;\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .faded .entry.committed .body, svg.logs .faded .entry.only-term .body, svg.logs .faded .entry .on-disk {\n  opacity: .22;\n}\n\nsvg.logs .faded .entry.open .body {\n  opacity: .5;\n}\n\nsvg.logs .faded .entry :is(.content, .of-term) {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.logs .removed rect {\n  fill: var(--card);\n  stroke: var(--bad);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs .removed text {\n  font: 11px var(--mono);\n  fill: var(--bad);\n  text-anchor: middle;\n  text-decoration: line-through;\n}\n\nsvg.logs .next-index {\n  fill: var(--term-text);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 700;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .marked .in-cache {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending path {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .sending text {\n  fill: var(--term-text);\n  font-size: 9.5px;\n}\n\nsvg.logs .sample {\n  fill: var(--term);\n}\n\nsvg.logs.staged .log-legend {\n  --term: var(--ink-faint);\n}\n\nsvg.logs.staged .log-row .in-term, svg.logs.staged .entry .of-term, svg.logs.staged .entry.config .content {\n  font-size: 11px;\n}\n\nsvg.logs .term-sample {\n  font-weight: 700;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  fill: var(--card);\n  stroke: var(--line-strong);\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  text-anchor: middle;\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
+	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .divider {\n  stroke: var(--term);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .removed .body {\n  stroke: var(--bad);\n}\n\nsvg.logs .removed text {\n  fill: var(--bad);\n  text-decoration: line-through;\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
 	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n";
 	// www/style/reads.css?inline
@@ -5955,7 +6161,7 @@ ${lines.join("\n")}
 		};
 	}
 	// www/style/arrangement.css?inline
-	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > :is(.tool, .badge) {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
+	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.root:focus-visible {\n  outline: none;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > :is(.tool, .badge) {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
 	// www/style/controls.css?inline
 	var controls_default = "button, input, select, textarea {\n  font: inherit;\n  color: inherit;\n}\n\nbutton {\n  cursor: pointer;\n}\n\nbutton:disabled {\n  cursor: default;\n}\n\n.mono {\n  font-family: var(--mono);\n  font-size: .93em;\n}\n\n.soft {\n  color: var(--ink-soft);\n}\n\n.icon {\n  fill: currentColor;\n  width: 16px;\n  height: 16px;\n  display: block;\n}\n\n.icon .stroke {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.8px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.button, .tool {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  color: var(--ink);\n  border: 0;\n  flex: none;\n}\n\n.button:hover:not(:disabled), .tool:hover:not([aria-disabled=\"true\"]) {\n  background: var(--quiet-hover);\n}\n\n.button:disabled, .tool[aria-disabled=\"true\"] {\n  color: var(--ink-faint);\n  opacity: .55;\n}\n\n.button {\n  min-height: 30px;\n  padding: 3px 12px;\n}\n\na.button {\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.button.danger:not(:disabled) {\n  color: var(--warn);\n}\n\n.button.danger:hover:not(:disabled) {\n  background: var(--warn-soft);\n}\n\n.tool {\n  justify-content: center;\n  align-items: center;\n  gap: 5px;\n  min-width: 34px;\n  height: 34px;\n  padding: 0 8px;\n  font-weight: 600;\n  display: inline-flex;\n}\n\n.tool.small {\n  min-width: 28px;\n  height: 28px;\n  color: var(--ink-soft);\n  background: none;\n  padding: 0 5px;\n}\n\n.narrow .tool {\n  min-width: min(40px, 10.4cqw);\n  height: 40px;\n}\n\n.narrow .tool.small {\n  min-width: 34px;\n  height: 34px;\n}\n\n.link {\n  color: var(--accent);\n  text-align: left;\n  text-decoration: underline;\n  -webkit-text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-underline-offset: 2px;\n  background: none;\n  border: 0;\n  padding: 0;\n}\n\n.link:hover {\n  text-decoration-color: currentColor;\n}\n\n.picker, .speed-list, .field {\n  border: 1px solid var(--line-strong);\n  border-radius: var(--radius-small);\n  background: var(--card);\n  min-width: 0;\n  min-height: 30px;\n  padding: 3px 8px;\n}\n\n.picker {\n  background: var(--quiet);\n  text-overflow: ellipsis;\n  border-color: #0000;\n  flex: 0 360px;\n  width: 100%;\n  min-width: 60px;\n  height: 34px;\n}\n\n.narrow .picker {\n  height: 40px;\n}\n\n.speed-list {\n  background: var(--quiet);\n  border-color: #0000;\n  flex: none;\n  height: 34px;\n}\n\n.narrow .speed-list {\n  height: 40px;\n  padding: 3px 4px;\n}\n\n.medium > .bar {\n  gap: 4px;\n}\n\n.medium > .bar > .speed-list {\n  width: 78px;\n  padding: 3px 4px;\n}\n\n.medium > .bar .tool {\n  min-width: 32px;\n  padding: 0 6px;\n}\n\ninput[type=\"range\"] {\n  accent-color: var(--accent);\n  min-width: 0;\n}\n\n@media (forced-colors: active) {\n  .button, .tool, .badge, .switch, .chip {\n    border: 1px solid;\n  }\n\n  button:is([aria-pressed=\"true\"], [aria-selected=\"true\"], [aria-checked=\"true\"], [aria-current]) {\n    forced-color-adjust: none;\n  }\n\n  .switch:before {\n    background: buttontext;\n  }\n}\n\n.button.small {\n  min-height: 26px;\n  font-size: var(--size-small);\n  padding: 2px 9px;\n}\n\n.button.primary {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.button.primary:hover:not(:disabled) {\n  background: color-mix(in srgb, var(--accent) 88%, var(--ink));\n}\n\n.tool[aria-pressed=\"true\"] {\n  background: var(--accent-soft);\n  color: var(--accent);\n}\n\nkbd {\n  border: 1px solid var(--line-strong);\n  min-width: 24px;\n  font: inherit;\n  font-size: var(--size-small);\n  text-align: center;\n  border-bottom-width: 2px;\n  border-radius: 5px;\n  padding: 1px 6px;\n  display: inline-block;\n}\n\n.aside {\n  font-size: var(--size-small);\n}\n\n.titled {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n";
 	// www/style/events.css?inline
@@ -6693,6 +6899,7 @@ ${lines.join("\n")}
 		lost: [],
 		groups: null,
 		cuts: [],
+		reach: [],
 		plans: [],
 		violations: [],
 		linearizable: { verdict: "unknown" },
@@ -6787,8 +6994,8 @@ ${lines.join("\n")}
 		return found.slice(-100);
 	}
 	// www/pages/judge/labels.ts
-	var [LETTER_WIDTH, HEIGHT, LONGEST] = [
-		6.1,
+	var [FONT_SIZE, HEIGHT, LONGEST] = [
+		10,
 		13,
 		24
 	];
@@ -6809,7 +7016,7 @@ ${lines.join("\n")}
 			const { label, term = 0 } = replay.run.messages[id] ?? {};
 			const isInFocus = id === focus;
 			return label ? [{
-				text: shortened(label, LONGEST),
+				text: shortened$1(label, LONGEST),
 				term,
 				isInFocus,
 				points
@@ -6856,7 +7063,7 @@ ${lines.join("\n")}
 				});
 				const taken = marks.flatMap(({ server, atUs, text }) => {
 					const y = lanes[frame.servers.findIndex(({ id }) => id === server)];
-					const reach = text.length * LETTER_WIDTH + 8;
+					const reach = textWidth(text) + 8;
 					return y ? {
 						x: xOf(scale, atUs) - reach,
 						y: y - MARK_HEIGHT,
@@ -6883,7 +7090,7 @@ ${lines.join("\n")}
 	function draw$1(labels, room, hasDots) {
 		const { left, right, taken, distance, margin } = room;
 		return b`<g aria-hidden="true">${labels.toSorted((a, b) => Number(b.isInFocus) - Number(a.isInFocus)).flatMap(({ text, term, isInFocus, points }) => {
-			const width = text.length * LETTER_WIDTH;
+			const width = monospaceWidth(text, FONT_SIZE);
 			const offsets = [[-distance - width, 0], [distance, 0]];
 			if (!hasDots) offsets.push([-width / 2, -distance - 5], [-width / 2, distance + 5]);
 			const places = points.flatMap((at) => offsets.map(([x, y]) => ({
@@ -7842,7 +8049,7 @@ ${lines.join("\n")}
 		const { run, unit } = props.replay;
 		if (props.state.finding) return findingNote(props, props.state.finding);
 		if (run.simulation && run.failedTest) return T`<div class="fall"><p><b>${icons.bad} ${endingOf(props.replay)}:</b>
-      ${shortened(run.failedTest.output[0] ?? "", LONGEST_REASON)} ${findingsToo(props)} ${toChecks(props, "All details")}</p></div>`;
+      ${shortened$1(run.failedTest.output[0] ?? "", LONGEST_REASON)} ${findingsToo(props)} ${toChecks(props, "All details")}</p></div>`;
 		if (verdictIn(props.file, run) !== "holds") return openNote(props);
 		const lacking = run.lacking.length === 0 ? "" : ` ${run.lacking.length} need more than the ${unit}s show.`;
 		const notes = toChecks(props, `${run.notes.length} ${run.notes.length === 1 ? "note" : "notes"}`);
@@ -8079,6 +8286,29 @@ ${lines.join("\n")}
 			this.#shown = opened(firstChoice(this.#choices));
 			this.element.className = "root";
 			window.addEventListener("keydown", this.#keyPressed);
+			this.requestRender();
+		}
+		snapshot() {
+			const { replay, state } = this.#shown;
+			const run = this.#choices.findIndex((choice) => choice.run === replay.run);
+			const finding = state.finding === null ? -1 : replay.run.findings.indexOf(state.finding);
+			return {
+				...state,
+				playing: false,
+				run,
+				finding
+			};
+		}
+		/** Shows a snapshot of the same trace. */
+		restore({ run, finding, ...state }) {
+			const choice = this.#choices[run];
+			if (choice === void 0) return;
+			if (choice.run !== this.#shown.replay.run) this.#shown = opened(choice);
+			this.#shown.state = {
+				...state,
+				finding: choice.run.findings[finding] ?? null
+			};
+			if (state.continues) this.#continue();
 			this.requestRender();
 		}
 		close() {

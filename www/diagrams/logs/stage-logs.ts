@@ -85,8 +85,9 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const progress = hasProgress
     ? [progressLayer(leaderOf(frame), (id) => hasIndexes || labelled.includes(id))]
     : [];
-  const items = legendItems([...progress, ENTRIES, ...layers], frame, ui);
+  const items = legendItems([...progress, ENTRIES], frame, ui);
   if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
+  items.push(...legendItems(layers, frame, ui));
   const plan = planFor(frame, rows, items, ui, { ...look, hasIndexes: hasProgress });
   const { grid, isNarrow, width, height, right } = plan;
   const view = {
