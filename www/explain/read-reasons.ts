@@ -102,11 +102,17 @@ function isLucky({ frame, question: { server, key } }: Trial, value: string | nu
   return !hasMajority(frame, server) && valueOn(newest, key) === value;
 }
 
+/** A client that joins for this read gets its side of the network only in the trial. */
+function reachedByClient({ frame, frameAt, read, question: { client } }: Trial): readonly string[] {
+  const isNew = !frame.clients.some(({ id }) => id === client);
+  return reachedBy(isNew ? frameAt(read.beganUs ?? frame.atUs) : frame, client);
+}
+
 function whyNoAnswer(trial: Trial): Reason {
   const { way, read, question, frame } = trial;
   const { client, server } = question;
   if (read.beganUs === null) return { kind: 'busy', server };
-  const near = reachedBy(frame, client);
+  const near = reachedByClient(trial);
   if (near.length === 0) return { kind: 'no-server', server };
   const silence = silenceOf(trial);
   const named = read.messages.find(({ from, to }) => from === client && near.includes(to))?.to;
@@ -139,7 +145,7 @@ function silenceOf(trial: Trial): Silence {
   if (refusalsOf(trial).some(({ from }) => from === question.server)) return 'refuses';
   if (!asked?.up) return 'down';
   if (asked.paused) return 'paused';
-  return reachedBy(frame, question.client).includes(asked.id) ? 'silent' : 'apart';
+  return reachedByClient(trial).includes(asked.id) ? 'silent' : 'apart';
 }
 
 /** A reason in a few words. */

@@ -103,7 +103,7 @@ function logsAndReads({ viewModel, state, dispatch }: PageProps): TemplateResult
     state.scene.controls === 'all' ? askButton({ state, dispatch }) : nothing,
   );
   if (!comparesReads(viewModel.scenario, state)) return ownLogs;
-  if (!readsFitBelowLogs({ ...state, editing: state.scene.editing })) {
+  if (!readsFitBelowLogs({ ...state, ...state.scene })) {
     const chosen = state.scene.tab === 'reads' ? 'reads' : 'logs';
     const items: { id: Tab; label: string }[] = [
       { id: 'logs', label: 'Logs' },

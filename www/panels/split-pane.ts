@@ -25,7 +25,7 @@ export function splitPane(
   first: TemplateResult,
   second: TemplateResult,
 ): TemplateResult {
-  const size = paneSizeOf(name, { ...state, editing: state.scene.editing });
+  const size = paneSizeOf(name, { ...state, ...state.scene });
   const moveTo = (share: number | null) =>
     dispatch({
       type: 'dividerMoved',

@@ -32,6 +32,9 @@ const TERM_COLUMN = { least: 19, most: 48 };
 /** Entries rather show only their terms than get smaller than this. */
 const LEAST_SCALE = 0.75;
 
+/** Two columns show little of a run, so the logs in an article get slightly smaller to fit a third. */
+const FEW_COLUMNS = { count: 3, scale: 0.85 };
+
 export function columnsFor(frame: Frame, demands: Demands): Columns {
   const { width, subjects, hasOnlyTerms } = demands;
   const cells = frame.servers.flatMap(({ log }) => log);
@@ -41,7 +44,9 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
   const widths = cells.map((cell) =>
     cellWidth(cell.record ? undefined : cell.term, entryText(cell), FONT_SIZE),
   );
-  const usual = arrange(frame, demands, Math.max(cellWidth(1, USUAL_TEXT, FONT_SIZE), ...widths) + GAP, span);
+  const column = Math.max(cellWidth(1, USUAL_TEXT, FONT_SIZE), ...widths) + GAP;
+  const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
+  const usual = roomy.needed * FEW_COLUMNS.scale <= width ? roomy : arrange(frame, demands, column, span);
   const saysNothing =
     (usual.count < last || cells.some(isInitialEntry)) &&
     cells.every((cell) => cell.kind === 'noop' || isInitialEntry(cell));

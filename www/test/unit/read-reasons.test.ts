@@ -212,3 +212,17 @@ test('a forwarded read is attributed to the leader that answered it', () => {
     cause: { kind: 'replaced' },
   });
 });
+
+test.each([
+  ['S1', 'S1 S2 | S3 S4 S5 C1', 'S2'],
+  ['S5', 'S1 S2 S3 C1 | S4 S5', 'S4'],
+])('a new client reaches only the side of %s, which it joins', (server, sides, other) => {
+  const page = unrenderedPage();
+  page.dispatch({ type: 'scenarioApplied', text: `raft 1;@0ms timeout ${server};@200ms partition ${sides}` });
+  page.dispatch({ type: 'scrubbed', atUs: 600_000 });
+  const { rows } = askFiveWays(page.session(), { client: 'C2', server });
+  expect(rows.find(({ way }) => way === 'read-index')?.reason).toMatchObject({
+    kind: 'no-majority',
+    reached: [other],
+  });
+});
