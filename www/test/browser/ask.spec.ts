@@ -65,7 +65,7 @@ test('the reader switches the reading of a table, and marks a server as down', a
   await page.reload();
   await expect(sentence(page)).toContainText('Only S1 can win the next election while S3 is down.');
   await page.getByRole('grid').focus();
-  for (const key of ['ArrowDown', 'd']) await page.keyboard.press(key);
+  for (const key of ['ArrowUp', 'ArrowUp', 'd']) await page.keyboard.press(key);
   await expect(page.getByRole('rowheader', { name: 'S1: down' })).toBeVisible();
   await page.keyboard.press('d');
   await button(page, 'Let S1 win').click();
