@@ -132,6 +132,7 @@ export class LinkOpener {
     if (text === undefined) return true;
     if (!isLink || !this.#isPrevious(text)) return run.open(text);
     run.resumePrevious('keep');
+    run.seek(0); // like any other run, until the link names its moment
     return true;
   }
 

@@ -159,7 +159,10 @@ export class Places {
   /** Shows what the current entry stands for. */
   #arrive(): void {
     const { state, apply } = this.#store;
-    const [place, url] = [this.#history.state, splitUrl(location.search + location.hash)];
+    const place = this.#history.state;
+    // A pasted link changes only the fragment, and leaves the lesson.
+    const isPasted = place === null && location.hash !== '' && query().has('lesson');
+    const url = splitUrl(isPasted ? location.hash : location.search + location.hash);
     if (place === null && url.query === '' && url.fragment === '') return;
     const isSameRun = place?.run === this.#run && place.mode === 'play' && state.scene.mode.type !== 'lesson';
     this.#arrivals += 1;

@@ -212,7 +212,6 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   pageTest('a copied link opens the same run, and diagrams and the trace are saved', async (app) => {
     await app.pressUntil('button', LEADER);
     await app.page.click('.site-share');
-    await app.click('field', /^Start at this moment/);
     await until(app.page, () =>
       /\/is=\w{8}\//.test(
         document.querySelector('raft-playground').shadowRoot.querySelector('textarea')?.value ?? '',
@@ -222,7 +221,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     await app.find('status', /^Copied$/);
     await app.press('Escape');
     const copied = await app.clipboardText();
-    assert.match(copied, /^http\S+#raft\+1\/by=[\d.]+\/is=\w{8}\/\S+\/at=[\d.]+ms$/);
+    assert.match(copied, /^http\S+#raft\+1\/by=[\d.]+\/is=\w{8}\/\S+\/at=[\d.]+ms\/since=0ms/);
     const at = await app.text('.clock');
     await app.page.goto('about:blank');
     await app.page.goto(copied);

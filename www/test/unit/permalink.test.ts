@@ -286,6 +286,17 @@ test('the address names the open lesson, and not its run', async () => {
   expect(historyEntries.at(-1)).toMatch(/^\/#raft\+1/);
 });
 
+test('a link that is pasted into a lesson leaves it', async () => {
+  address.search = '?lesson=02-elections';
+  const page = unrenderedPage();
+  await page.open(address.search);
+  follow(page);
+  address.hash = `#${ENGINE.linkOf(TEXT)}`;
+  onArrival();
+  await settle();
+  expect([page.scene().mode.type, page.frame().seed, address.search]).toEqual(['play', '7', '']);
+});
+
 test('a link is called cut off only if its text is, even where the run stays the same', async () => {
   const link =
     (await vi.waitFor(() => new LinkMaker(ENGINE).make({ text: `${TEXT}expect leader S1\n` }, {}, true))) ??
