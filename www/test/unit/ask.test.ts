@@ -170,7 +170,11 @@ describe('a run', () => {
     expect([view.answered().source, view.logs()]).toEqual(['run', '11/11/11']);
     const own = view.session();
     view.press('Let S1 win');
-    expect(view.scene()).toMatchObject({ mode: { type: 'play', question: view.logs() }, view: 'stage', playing: true });
+    expect(view.scene()).toMatchObject({
+      mode: { type: 'play', question: view.logs() },
+      view: 'stage',
+      playing: true,
+    });
     view.dispatch(given('crash S2'));
     view.dispatch(backToQuestion(view.state()));
     expect(view.session()).toBe(own);

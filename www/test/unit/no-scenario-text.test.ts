@@ -40,16 +40,16 @@ test('the signs of reading text are found', () => {
 test('only the editors read the lines of a scenario', () => {
   // A button of a lesson has placeholders such as LEADER, so the engine can parse it only when the reader presses it.
   // A scene writes its ranges like the language.
-  expect(filesWith(READS_A_LINE)).toEqual(['lessons/lesson.ts', 'panels/lessons/pictures.ts', 'scene/formats.ts']);
+  expect(filesWith(READS_A_LINE)).toEqual([
+    'lessons/lesson.ts',
+    'panels/lessons/pictures.ts',
+    'scene/formats.ts',
+  ]);
 });
 
 test('only the editors know the units of the language', () => {
   // Lessons, the attributes of the element and the notes of a link have formats of their own, with times in them.
-  expect(filesWith(KNOWS_UNITS)).toEqual([
-    'lessons/conditions.ts',
-    'lessons/lesson.ts',
-'scene/formats.ts',
-  ]);
+  expect(filesWith(KNOWS_UNITS)).toEqual(['lessons/conditions.ts', 'lessons/lesson.ts', 'scene/formats.ts']);
 });
 
 test('only lessons and the page around the element give commands as text', () => {
