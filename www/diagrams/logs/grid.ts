@@ -139,7 +139,7 @@ export function cellShapes({ term, texts, isRound, isWrong }: CellContent, grid:
     texts && fittedBy((one) => monospaceWidth(one, fontSize), texts, width - divider - TEXT_PADDING);
   return svg`<rect class="body" width=${width} height=${height} rx=${radius} />
     ${term === undefined ? nothing : label(String(term), { x: divider / 2, y }, texts ? fontSize : termSize(term, grid), 'of-term')}
-    ${texts && divider > 0 ? svg`<path class="divider" d="M${divider} ${round(0.15 * height)}V${round(0.85 * height)}" />` : nothing}
+    ${texts && divider > 0 ? svg`<path class="term-divider" d="M${divider} ${round(0.15 * height)}V${round(0.85 * height)}" />` : nothing}
     ${text ? label(text, { x: (divider + width) / 2, y }, fontSize, 'content') : nothing}
     <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round(radius + margin)} />
     ${isWrong ? svg`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : nothing}`;

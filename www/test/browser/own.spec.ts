@@ -122,9 +122,11 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await expect(page.locator('.own-note')).toHaveCount(0);
 
   await page.getByRole('button', { name: 'Share or embed' }).click();
-  await expect(page.getByRole('textbox', { name: 'The frame' })).toHaveValue(/^<iframe src="http\S+\?embed/);
-  const link = await page.getByRole('textbox', { name: 'The link' }).inputValue();
-  expect(link).toMatch(/\?own&show=built-in(&at=[\d.]+ms)?#raft\+1\//);
+  const toCopy = page.getByRole('textbox', { name: 'Text to copy' });
+  await expect(toCopy).toHaveValue(/\?own&show=built-in(&at=[\d.]+ms)?#raft\+1\//);
+  const link = await toCopy.inputValue();
+  await page.getByRole('button', { name: 'Embed: frame' }).click();
+  await expect(toCopy).toHaveValue(/^<iframe src="http\S+\?embed/);
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.goto('./?own');
   await line(page, 'function ElectionTimeout').click();

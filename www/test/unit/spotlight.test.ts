@@ -161,7 +161,7 @@ describe('the logs', () => {
 
   test('put the term before a divider, and the content after it', () => {
     const drawn = logs(led(withLog('12:x=10')));
-    const divider = Number.parseFloat(drawn.values('.divider', 'd')[0]?.slice(1) ?? '');
+    const divider = Number.parseFloat(drawn.values('.term-divider', 'd')[0]?.slice(1) ?? '');
     expect(drawn.texts('.entry text')).toEqual(['12', 'x=10']);
     expect(Number(drawn.values('.of-term', 'x')[0])).toBeLessThan(divider);
     expect(Number(drawn.values('.content', 'x')[0])).toBeGreaterThan(divider);
