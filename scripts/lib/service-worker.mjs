@@ -29,6 +29,7 @@ export async function writeServiceWorker(folder) {
     maximumFileSizeToCacheInBytes: 10_000_000, // the engine of the draft is larger than the default allows
   });
   if (warnings.length > 0) throw new Stop(warnings.join('\n'));
+  const hadNodeEnv = 'NODE_ENV' in process.env;
   await build({
     configFile: false,
     logLevel: 'warn',
@@ -42,4 +43,6 @@ export async function writeServiceWorker(folder) {
       },
     },
   });
+  // Vite sets it to `production`. The tests that follow would inherit that, and Vitest cannot load the DOM tests with it.
+  if (!hadNodeEnv) delete process.env.NODE_ENV;
 }
