@@ -11,6 +11,7 @@ import picture from './picture.css?inline';
 import stage from './stage.css?inline';
 import stagePicture from './stage-picture.css?inline';
 import terms from './terms.css?inline';
+import timeSlider from './time-slider.css?inline';
 import titleRow from './title-row.css?inline';
 import tokens from './tokens.css?inline';
 
