@@ -12,6 +12,8 @@ export interface RemovedEntry extends Pick<LogCell, 'index' | 'term' | 'text'> {
 export interface Spotlight {
   /** These servers and clients stand out. If there are any, the others fade. */
   readonly names?: readonly string[];
+  /** These links between servers stand out, whatever their direction. */
+  readonly links?: readonly { readonly from: string; readonly to: string }[];
   /** These entries are outlined. The logs scroll to them. */
   readonly entries?: Mark;
   /** These entries are struck out where they stood. The logs scroll to them. */

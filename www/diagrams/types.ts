@@ -18,6 +18,7 @@ import {
   type MessageFrame,
   type ServerFrame,
 } from '../generated/engine.ts';
+import type { Appearance } from './appearance.ts';
 import type { Point, SpaceTimeLayout } from './geometry.ts';
 import type { Spotlight } from './spotlight.ts';
 
@@ -81,6 +82,8 @@ export interface Ui {
   readonly highlight: Highlight;
   /** What the sentence beside the picture is about. */
   readonly spotlight?: Spotlight;
+  /** The names, labels and layers that the author of a figure has chosen. */
+  readonly appearance?: Appearance | undefined;
   /** Whether the cluster is on the stage. Then messages say what they contain. */
   readonly isOnStage: boolean;
   /** Whether servers and clients glide to another side of the network. Otherwise they jump. */

@@ -1,0 +1,38 @@
+// Builds the appearance of a figure's pictures from the fields of its scene.
+
+import type { Appearance, Hideable } from '../appearance.ts';
+import { labelsFor } from './labels.ts';
+
+type Pairs = Readonly<Record<string, string>>;
+
+export interface AppearanceFields {
+  readonly names?: Pairs;
+  readonly lang?: string;
+  readonly labels?: Pairs;
+  readonly hide?: readonly Hideable[];
+  /** The words of `show`. Those that name no layer of the cluster are ignored. */
+  readonly show?: readonly string[];
+  /** The regions of the scenario. */
+  readonly regions?: readonly { readonly name: string; readonly members: readonly string[] }[];
+}
+
+const cache = new Map<string, Appearance>();
+/** More than the figures of a long article. An author who types a name adds one with each key. */
+const MOST_CACHED = 64;
+
+/** Equal fields give the same object, so that the diagrams can tell when to draw again. */
+export function appearanceOf(fields: AppearanceFields): Appearance {
+  const key = JSON.stringify(fields);
+  const appearance = cache.get(key) ?? build(fields);
+  if (cache.size >= MOST_CACHED) cache.clear();
+  cache.set(key, appearance);
+  return appearance;
+}
+
+function build({ names = {}, lang = '', labels = {}, hide = [] }: AppearanceFields): Appearance {
+  return {
+    names: new Map(Object.entries(names)),
+    labels: labelsFor(lang, new Map(Object.entries(labels))),
+    hidden: hide,
+  };
+}

@@ -1,0 +1,188 @@
+// The labels of the pictures and of a figure's player, in English and in simplified Chinese (model-translated). The English text is the
+// key, so a picture in English needs no table. Each `#` stands for a number or a name.
+
+const CHINESE = {
+  // Servers.
+  leader: '领导者',
+  'stale leader': '旧领导者',
+  follower: '跟随者',
+  followers: '跟随者',
+  candidate: '候选者',
+  candidates: '候选者',
+  'pre-candidate': '预候选者',
+  'pre-candidates': '预候选者',
+  learner: '学习者',
+  learners: '学习者',
+  joins: '正在加入',
+  leaves: '正在退出',
+  'not a member': '非成员',
+  term: '任期',
+  'term #': '任期 #',
+  't#': '#',
+  '# of #': '#/#',
+  '# of # votes': '#/# 票',
+  'votes for itself': '投给自己',
+  'voted for #': '已投给 #',
+  voted: '已投票',
+  'transfers to #': '移交给 #',
+  lease: '租约',
+  'no lease': '无租约',
+  '# is #': '# 为 #',
+  'no #': '无 #',
+  '# (old)': '#（旧）',
+  none: '无',
+  'times out now': '立即超时',
+  'drag to the top': '拖到顶端',
+
+  // Faults.
+  crashed: '已宕机',
+  'no power': '已断电',
+  paused: '已暂停',
+  'clock #': '时钟 #',
+  'torn write': '写入不完整',
+  'disk full': '磁盘已满',
+  'disk lies': '虚假落盘',
+  'waits for disk': '等待磁盘',
+  'disk stalls': '磁盘卡顿',
+
+  // Clients.
+  idle: '空闲',
+  waits: '等待中',
+  failed: '失败',
+  unknown: '结果未知',
+  done: '已完成',
+  written: '已写入',
+  read: '已读取',
+  stale: '旧值',
+  '# more to do': '还有 # 个',
+  '# more': '另 # 个',
+  'get #': '读 #',
+  'put #': '写 #',
+  'del #': '删 #',
+
+  // Partitions and sites.
+  'a majority': '多数派',
+  'no majority': '不足多数',
+  'no servers': '无节点',
+  '# up': '# 在线',
+  '# new': '新 #',
+  '# old': '旧 #',
+  'with #': '含 #',
+  '# in between': '# 个中间节点',
+  '# away': '相距 #',
+  'far away': '远距离',
+
+  // Messages.
+  'vote?': '投票？',
+  yes: '同意',
+  no: '拒绝',
+  ok: '成功',
+  heartbeat: '心跳',
+  '# entries': '# 条日志',
+  members: '成员',
+
+  // Logs.
+  'no-op': '空操作',
+  joint: '联合共识',
+  '1 voter': '1 个投票者',
+  '# voters': '# 个投票者',
+  snapshot: '快照',
+  stores: '状态',
+  committed: '已提交',
+  'not known to be committed': '尚未确认提交',
+  'not known to be': '未确认',
+  'term of the entry': '日志的任期',
+  'commit index': '提交索引',
+  'on disk': '已落盘',
+  'not on disk': '未落盘',
+  'not on disk yet': '尚未落盘',
+  'not yet': '未落盘',
+  nextIndex: '下一索引',
+  matchIndex: '匹配索引',
+  '# of # copies': '#/# 个副本',
+
+  // The layers `voters` and `disks`.
+  voters: '投票者',
+  'old voters': '旧投票者',
+  'new voters': '新投票者',
+  memory: '内存',
+  'lost without power': '断电即丢失',
+  disk: '磁盘',
+  survives: '断电不丢失',
+  fsync: '落盘',
+
+  // The space-time diagram.
+  timeout: '超时',
+  'leader of term #': '任期 # 的领导者',
+  'follower, term #': '跟随者，任期 #',
+  'removes entries': '删除日志',
+  crash: '宕机',
+  restart: '重启',
+  pause: '暂停',
+  resume: '继续',
+  clock: '时钟',
+  configuration: '成员变更',
+  cut: '网络中断',
+  healed: '网络恢复',
+  setting: '设置',
+  violation: '违反性质',
+  'zoom in to see messages': '放大以查看消息',
+  'zoom in to see heartbeats': '放大以查看心跳',
+
+  // Two-phase commit.
+  coordinator: '协调者',
+  participant: '参与者',
+  prepared: '已准备',
+  blocked: '阻塞',
+  'in doubt': '未决',
+  '# locked': '# 已锁定',
+  decision: '决定',
+  commit: '提交',
+  abort: '中止',
+  end: '结束',
+  everybody: '全部可达',
+  'needs all': '需要全部节点',
+
+  // The sequence diagram.
+
+  // The player.
+  Play: '播放',
+  Pause: '暂停',
+  'Play again': '重播',
+  Reset: '重置',
+  Time: '时间',
+  'Open in the playground': '在演练场中打开',
+} as const;
+
+export type Label = keyof typeof CHINESE;
+
+export const isLabel = (text: string): text is Label => Object.hasOwn(CHINESE, text);
+
+/** An author who replaces one of these means it in longer labels too: `leader=primary` gives "stale primary". */
+const NOUNS: readonly Label[] = [
+  'leader',
+  'follower',
+  'candidate',
+  'learner',
+  'voters',
+  'term',
+  'lease',
+  'disk',
+  'heartbeat',
+  'snapshot',
+];
+
+/** The labels that differ from the English ones, for a language and the author's replacements. */
+export function labelsFor(lang: string, own: ReadonlyMap<string, string>): Map<string, string> {
+  const isChinese = /^zh(-CN|-Hans(-\w+)?)?$/i.test(lang);
+  const inLanguage = (label: Label): string => (isChinese ? CHINESE[label] : label);
+  const nouns = new Map(NOUNS.map((noun) => [inLanguage(noun), own.get(noun)]));
+  const anyNoun = new RegExp([...nouns.keys()].join('|'), 'g');
+  const labels = new Map<string, string>();
+  if (own.has('term')) labels.set('t#', '#'); // "t" abbreviates nothing then
+  for (const label of Object.keys(CHINESE) as Label[]) {
+    const text = own.get(label) ?? inLanguage(label).replace(anyNoun, (noun) => nouns.get(noun) ?? noun);
+    if (text !== label) labels.set(label, text);
+  }
+  return labels;
+}
