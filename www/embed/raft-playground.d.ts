@@ -49,9 +49,9 @@ export interface RaftPlaygroundAttributes {
   /** The address of the playground to which the element links. */
   home?: string;
   // Generated from the table of the scene.
-  /** The stage, the workbench, or one of its views alone. The default is `stage` for a lesson or `logs`, otherwise `workbench`. */
+  /** The stage, the workbench, or one of its views alone. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
   view?: 'workbench' | 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'stage';
-  /** The pictures on the stage, in the words of a lesson's `show` line, such as `cluster leases` or `logs indexes`. */
+  /** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
   show?: string;
   /** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
   controls?: 'all' | 'explore' | 'time' | 'play' | 'none';
@@ -87,6 +87,30 @@ export interface RaftPlaygroundAttributes {
   detail?: 'story' | 'messages' | 'everything';
   /** The read mode whose stale reads the view `reads` lists. */
   stale?: string;
+  /** Which sentences appear: automatic ones too (the default), only your `say` lines, or none. The last two do not pause at a violation. */
+  narration?: 'auto' | 'own' | 'none';
+  /** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
+  names?: string;
+  /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `clients`, `heartbeats` and `legend`. */
+  hide?: string;
+  /** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
+  clip?: string;
+  /** Starts again at the end. */
+  loop?: boolean | '';
+  /** Limits the sequence diagram to one operation: `C1 2` is the second one of C1. */
+  follow?: string;
+  /** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
+  modes?: string;
+  /** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. */
+  buttons?: string;
+  /** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. */
+  slider?: string;
+  /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
+  lang?: string;
+  /** Replaces single labels, such as `leader=primary, follower=replica`. */
+  labels?: string;
+  /** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
+  chart?: string;
   /** Opens *Timeouts* or *Compare reads* on a stage that has the five controls. */
   panel?: 'timeouts' | 'reads';
   /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */

@@ -1,20 +1,44 @@
 // The pictures that a lesson's `show` line or a scene can choose for the stage.
 
-/** `terms` are logs whose entries show only their term. `indexes` adds the leader's nextIndex and matchIndex to the logs, `values` what each server stores. `leases` adds each leader's lease to the cluster. */
-export type Picture =
-  | 'cluster'
-  | 'logs'
-  | 'terms'
-  | 'space-time'
-  | 'reads'
-  | 'costs'
-  | 'indexes'
-  | 'values'
-  | 'leases';
+/** Each picture, with the layers that can follow it. docs/EMBEDDING.md describes them. */
+export const PICTURE_LAYERS = {
+  cluster: ['leases', 'values', 'links', 'regions', 'voters', 'disks'],
+  logs: ['indexes', 'values', 'voters', 'disks'],
+  terms: ['indexes', 'voters', 'disks'],
+  sequence: [],
+  'space-time': [],
+  compare: [],
+  reads: [],
+  costs: [],
+} as const;
+
+export type PictureName = keyof typeof PICTURE_LAYERS;
+/** A word of `show`: a picture or a layer. */
+export type Picture = PictureName | (typeof PICTURE_LAYERS)[PictureName][number];
+
+export const isPictureName = (word: string): word is PictureName => Object.hasOwn(PICTURE_LAYERS, word);
+
+/** The layers that follow a picture. */
+export function layersAfter(name: PictureName, words: readonly Picture[]): Picture[] {
+  return words.filter(
+    (word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name,
+  );
+}
 
 const COMBINATIONS =
   /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|reads)|costs)$/;
 
-/** Returns `undefined` if the stage cannot draw these words. */
+/** Returns `undefined` if the stage of a lesson cannot draw these words. */
 export const readPictures = (text: string): readonly Picture[] | undefined =>
   COMBINATIONS.test(text) ? (text.split(' ') as Picture[]) : undefined;
+
+/** A figure grows with its content, so it can combine any pictures. Each may appear once. */
+export function readFigurePictures(text: string): readonly Picture[] | undefined {
+  const words = text.trim().split(/[\s,]+/);
+  let layers: readonly string[] = [];
+  for (const [i, word] of words.entries()) {
+    if (isPictureName(word) && words.indexOf(word) === i) layers = PICTURE_LAYERS[word];
+    else if (!layers.includes(word)) return undefined;
+  }
+  return words as Picture[];
+}

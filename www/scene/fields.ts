@@ -6,8 +6,10 @@
 
 import type { Group } from '../scenario/vocabulary.ts';
 import { GROUPS } from '../scenario/vocabulary.ts';
+import { BUTTONS, FOLLOW, LABELS, NAMES, SLIDER, someOf } from './figure-formats.ts';
 import {
   CELL,
+  CLIP,
   COUNT,
   FLAG,
   FORK,
@@ -62,9 +64,9 @@ const WORKBENCH = { only: 'workbench' } as const;
 export const FIELDS = {
   /** In every mode */
   common: {
-    /** The stage, the workbench, or one of its views alone. The default is `stage` for a lesson or `logs`, otherwise `workbench`. */
+    /** The stage, the workbench, or one of its views alone. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
     view: field('view', oneOf(VIEWS), 'workbench'),
-    /** The pictures on the stage, in the words of a lesson's `show` line, such as `cluster leases` or `logs indexes`. */
+    /** The pictures on the stage, each followed by its layers, such as `cluster links`, `logs indexes` or `sequence`. */
     pictures: optional('show', PICTURES),
     /** The controls of an embed. `play` is one button, and `explore` the stage's five controls; other views get `time` for both. The default is `play` on the stage, otherwise `all`. */
     controls: field('controls', oneOf(['all', 'explore', 'time', 'play', 'none']), 'all', { only: 'embed' }),
@@ -100,6 +102,34 @@ export const FIELDS = {
     level: field('detail', oneOf(['story', 'messages', 'everything']), 'story', WORKBENCH),
     /** The read mode whose stale reads the view `reads` lists. */
     staleReadsOf: optional('stale', TEXT),
+  },
+
+  /** In a figure */
+  figure: {
+    /** Which sentences appear: automatic ones too (the default), only your `say` lines, or none. The last two do not pause at a violation. */
+    narration: optional('narration', oneOf(['auto', 'own', 'none'])),
+    /** Names for servers, clients and regions, of at most 16 characters: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario keeps `S1`. */
+    names: optional('names', NAMES),
+    /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `clients`, `heartbeats` and `legend`. */
+    hide: optional('hide', someOf(['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'])),
+    /** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
+    clip: optional('clip', CLIP),
+    /** Starts again at the end. */
+    loop: field('loop', FLAG, false),
+    /** Limits the sequence diagram to one operation: `C1 2` is the second one of C1. */
+    follow: optional('follow', FOLLOW),
+    /** The rows of `show="compare"`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
+    modes: optional('modes', someOf(WAYS)),
+    /** One button on each line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. */
+    buttons: optional('buttons', BUTTONS),
+    /** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. */
+    slider: optional('slider', SLIDER),
+    /** The language of a figure's labels: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, any other English. On its own, it has no effect. */
+    lang: optional('lang', TEXT),
+    /** Replaces single labels, such as `leader=primary, follower=replica`. */
+    labels: optional('labels', LABELS),
+    /** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
+    chart: optional('chart', TEXT),
   },
 
   /** In free play, the default mode */

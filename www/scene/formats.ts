@@ -5,7 +5,7 @@ import type { Selection, Ui } from '../diagrams/types.ts';
 import type { Fork } from '../engine/engine.ts';
 import type { ReadQuestion } from '../explain/read-reasons.ts';
 import type { Cell } from '../generated/outlook.ts';
-import { type Picture, readPictures } from '../lessons/pictures.ts';
+import { type Picture, readFigurePictures } from '../lessons/pictures.ts';
 import { nearestSpeed, SPEEDS } from './speed.ts';
 
 export interface Format<Value> {
@@ -40,10 +40,13 @@ export function listOf<Item>(item: Format<Item>): Format<readonly Item[]> {
 
 export const TEXT: Format<string> = { expected: 'text', read: (text) => text, write: (text) => text };
 
-/** As in HTML, the name alone switches a flag on. */
+/** The name alone switches a flag on. */
 export const FLAG: Format<boolean> = {
   expected: '1 or 0',
-  read: (text) => text !== '0',
+  read(text) {
+    if (/^(1|true|)$/i.test(text)) return true;
+    return /^(0|false)$/i.test(text) ? false : undefined;
+  },
   write: (isOn) => (isOn ? '' : '0'),
 };
 
@@ -72,14 +75,23 @@ export const TIME: Format<number> = {
   write: (us) => `${us / 1000}ms`,
 };
 
-export const TIME_RANGE: Format<Ui['window']> = {
+export const CLIP: Format<Ui['window']> = {
   expected: 'a range such as 100ms..500ms',
   read(text) {
-    const [fromUs, toUs] = text.split('..').map(TIME.read);
-    if (fromUs === undefined || toUs === undefined || toUs <= fromUs) return undefined;
-    return clampWindow(fromUs, toUs);
+    const [fromUs, toUs, ...rest] = text.split('..').map(TIME.read);
+    if (fromUs === undefined || toUs === undefined || toUs <= fromUs || rest.length > 0) return undefined;
+    return { fromUs, toUs };
   },
   write: ({ fromUs, toUs }) => `${TIME.write(fromUs)}..${TIME.write(toUs)}`,
+};
+
+/** A range that the space-time diagram can show. */
+export const TIME_RANGE: Format<Ui['window']> = {
+  ...CLIP,
+  read(text) {
+    const range = CLIP.read(text);
+    return range && clampWindow(range.fromUs, range.toUs);
+  },
 };
 
 /** A position in {@link SPEEDS}. */
@@ -94,8 +106,9 @@ export const SPEED: Format<number> = {
 };
 
 export const PICTURES: Format<readonly Picture[]> = {
-  expected: 'pictures such as “cluster logs”',
-  read: readPictures,
+  expected:
+    'pictures, each followed by its layers: cluster (links, regions, voters, disks, leases, values), logs (indexes, values), terms, sequence, space-time or compare',
+  read: readFigurePictures,
   write: (pictures) => pictures.join(' '),
 };
 

@@ -1,5 +1,6 @@
 // The scene: one value that says what is shown of a run. Its types, its defaults and its text form all follow from the table in fields.ts.
 
+import { readPictures } from '../lessons/pictures.ts';
 import { FIELDS, type Field, type PANES } from './fields.ts';
 
 type Section = keyof typeof FIELDS;
@@ -14,7 +15,7 @@ export type ModeOf<Name extends ModeName> = { readonly type: Name } & Values<Nam
 /** What the user is doing. Each mode has its own fields, and one controller. */
 export type Mode = ModeOf<'play'> | ModeOf<'lesson'> | ModeOf<'logs'>;
 
-export interface Scene extends Values<'common'> {
+export interface Scene extends Values<'common'>, Values<'figure'> {
   readonly mode: Mode;
 }
 
@@ -45,7 +46,30 @@ export function modeOf<Name extends ModeName>(type: Name, values: Partial<Values
   return { ...initial(type), ...values, type };
 }
 
-export const INITIAL_SCENE: Scene = { ...initial('common'), mode: modeOf('play') };
+/** The changes that turn a figure into an ordinary stage. */
+export const NO_FIGURE = { ...initial('figure'), pictures: null };
+
+export const INITIAL_SCENE: Scene = { ...initial('common'), ...NO_FIGURE, mode: modeOf('play') };
+
+/** `lang` is missing, because any HTML element can have it. */
+const FIGURE_ROWS = rowsOf('figure').filter(([key]) => key !== 'lang');
+
+/** Whether an author has set a field of figures. Names, labels and the clip then apply in every view. */
+export function hasFigureFields(scene: Scene): boolean {
+  if (FIGURE_ROWS.some(([key, field]) => scene[key as keyof Scene] !== field.initial)) return true;
+  const { pictures, controls } = scene;
+  // A stage with its own controls can show the pictures of a lesson too.
+  return (
+    pictures !== null && (controls === 'play' || controls === 'none' || !readPictures(pictures.join(' ')))
+  );
+}
+
+/** Whether the stage is a figure: it has only the pictures, sentences and controls that its author chose. */
+export const isFigure = (scene: Scene): boolean =>
+  scene.view === 'stage' &&
+  scene.mode.type === 'play' &&
+  scene.controls !== 'explore' &&
+  hasFigureFields(scene);
 
 /** Completes a stated scene. A few defaults depend on other fields. */
 export function withDefaults({ history: _, ...stated }: StatedScene): Scene {
@@ -53,7 +77,10 @@ export function withDefaults({ history: _, ...stated }: StatedScene): Scene {
   const inspects = stated.selection && stated.selection.type !== 'event';
   const scene: Scene = {
     ...INITIAL_SCENE,
-    ...((isGuided || stated.pictures) && { view: 'stage' }),
+    ...((isGuided || stated.pictures || hasFigureFields({ ...INITIAL_SCENE, ...stated })) && {
+      view: 'stage',
+    }),
+    ...(stated.clip && { atUs: stated.clip.fromUs, window: stated.clip }),
     ...(inspects && { tab: 'inspector', sheet: 'inspector' }),
     ...stated,
   };
@@ -61,22 +88,23 @@ export function withDefaults({ history: _, ...stated }: StatedScene): Scene {
 }
 
 /** Whether a link that does not say so plays. One that names a moment rests there. */
-export const playsByDefault = ({ atUs, mode }: Scene): boolean =>
-  atUs === 0 && mode.type === 'play' && mode.panel !== 'reads';
+export const playsByDefault = ({ atUs, mode, clip }: Scene): boolean =>
+  atUs === (clip?.fromUs ?? 0) && mode.type === 'play' && mode.panel !== 'reads';
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** What a link must state to restore a scene. `implied` are the values that opening the link gives without being told. */
 export function withoutDefaults(scene: Scene, implied: Partial<Scene>): StatedScene {
   const { mode, selection, pictures, view } = scene;
+  const figure = Object.fromEntries(FIGURE_ROWS.map(([key]) => [key, scene[key as keyof Scene]]));
   const defaults: Record<string, unknown> = {
-    ...withDefaults({ mode, selection, pictures }),
+    ...withDefaults({ mode, selection, pictures, ...figure }),
+    ...NO_FIGURE,
     selection: null,
-    pictures: null,
     ...implied,
   };
   const stated: Record<string, unknown> = { ...scene };
-  for (const [key, { only }] of rowsOf('common')) {
+  for (const [key, { only }] of [...rowsOf('common'), ...rowsOf('figure')]) {
     const isUnused = only === 'embed' || (only === 'workbench' && view === 'stage');
     if (isUnused || isSame(stated[key], defaults[key])) delete stated[key];
   }
@@ -101,7 +129,9 @@ export function readScene(text: SceneText): { stated: StatedScene; damaged: Fiel
   if (text.has('logs')) mode = modeOf('logs', read('logs'));
   else if (text.get('lesson')) mode = modeOf('lesson', read('lesson'));
   else mode = modeOf('play', read('play'));
-  const stated: StatedScene = { ...read('common'), mode, history: read('history') };
+  let stated: StatedScene = { ...read('common'), ...read('figure'), mode, history: read('history') };
+  // A figure whose only field is damaged is still a figure.
+  if (FIGURE_ROWS.some(([, field]) => damaged.includes(field))) stated = { narration: 'auto', ...stated };
   return { stated: text.get('lesson') === '' ? { ...stated, overlay: 'lessons' } : stated, damaged };
 }
 
@@ -117,6 +147,7 @@ export function writeScene(stated: StatedScene): Map<string, string> {
   }
   if (stated.mode) write(stated.mode.type, stated.mode);
   write('common', { ...stated });
+  write('figure', { ...stated });
   write('history', { ...stated.history });
   return text;
 }

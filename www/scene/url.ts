@@ -4,6 +4,7 @@
 //   ?lesson=02-elections&step=3               other modes: the scene is the query, and a run follows only if it is needed
 
 import type { LinkedRun, LinkMaker, LinkNotes } from '../scenario/links.ts';
+import { FLAG } from './formats.ts';
 import { ALL_FIELDS, type SceneText, type StatedScene, writeScene } from './scene.ts';
 
 export interface SceneLink {
@@ -49,9 +50,9 @@ export function queryOf(fields: SceneText): string {
 
 function notesOf(fields: SceneText): LinkNotes {
   const notes: Record<string, string> = {};
-  for (const { name, inFragment = name } of ALL_FIELDS) {
+  for (const { name, inFragment = name, format } of ALL_FIELDS) {
     const value = fields.get(name);
-    if (value !== undefined) notes[inFragment] = value || '1'; // a link must not end with `=`
+    if (value !== undefined) notes[inFragment] = value || (format === FLAG ? '1' : ' '); // a link must not end with `=`
   }
   return notes;
 }
@@ -62,7 +63,7 @@ export function fieldsIn(query: URLSearchParams, notes: LinkNotes): Map<string, 
   for (const { name, inFragment = name, only } of ALL_FIELDS) {
     const isTaken = ALL_FIELDS.some((other) => other.inFragment === name);
     const value = (isTaken ? undefined : notes[inFragment]) ?? query.get(name);
-    if (value !== null && only !== 'embed') fields.set(name, value);
+    if (value !== null && only !== 'embed') fields.set(name, value === ' ' ? '' : value);
   }
   return fields;
 }

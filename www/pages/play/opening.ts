@@ -1,6 +1,7 @@
 // What an element opens, by its attributes, its content and the page's URL.
 
 import { DEFAULT_SCENARIO, OPENING } from '../../scenario/catalog.ts';
+import { FLAG } from '../../scene/formats.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
 import type { UrlParts } from '../../scene/url.ts';
 import { splitUrl } from '../../scene/url.ts';
@@ -10,9 +11,10 @@ import { prefersWorkbench } from './memory.ts';
 
 export function sceneAttributes(element: Element): Map<string, string> {
   const attributes = new Map<string, string>();
-  for (const { name } of ALL_FIELDS) {
+  for (const { name, format } of ALL_FIELDS) {
     const value = element.getAttribute(name);
-    if (value !== null) attributes.set(name, value);
+    // As in HTML, a boolean attribute is on whatever its value.
+    if (value !== null) attributes.set(name, format === FLAG ? '' : value);
   }
   return attributes;
 }

@@ -1,0 +1,94 @@
+// How the fields of a figure are written. What only the run can tell, such as whether a command is valid, is checked when the figure opens.
+
+import type { Format } from './formats.ts';
+
+/** The diagrams have room for a name of this many characters. */
+export const LONGEST_NAME = 16;
+/** Some labels are short phrases. */
+const LONGEST_LABEL = 40;
+
+type Texts = Readonly<Record<string, string>>;
+
+export function someOf<const Word extends string>(choices: readonly Word[]): Format<readonly Word[]> {
+  return {
+    expected: `any of ${choices.join(', ')}`,
+    read(text) {
+      const words = text.split(/[\s,]+/).filter(Boolean) as Word[];
+      return words.every((word) => choices.includes(word)) ? words : undefined;
+    },
+    write: (words) => words.join(' '),
+  };
+}
+
+const escaped = (text: string): string => text.replace(/[\\,，=]/g, '\\$&');
+
+/** Reads `key=text, key=text`. A backslash escapes the next character. `keyAt` gives the key of an item that has none. */
+function readTexts(list: string, longest: number, keyAt?: (i: number) => string): Texts | undefined {
+  const texts = new Map<string, string>();
+  for (const item of list.trim().match(/(?:\\.|[^,，])+/g) ?? []) {
+    const [, key = keyAt?.(texts.size), written = ''] = /^(?:([^\\=]*)=)?(.*)$/s.exec(item) ?? [];
+    const text = written.trim().replace(/\\([\\,，=])/g, '$1');
+    if (!key || text === '' || [...text].length > longest || texts.has(key.trim())) return undefined;
+    texts.set(key.trim(), text);
+  }
+  return Object.fromEntries(texts);
+}
+
+export const LABELS: Format<Texts> = {
+  expected: `labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
+  read: (text) => readTexts(text, LONGEST_LABEL),
+  write: (texts) =>
+    Object.entries(texts)
+      .map(([key, text]) => `${key}=${escaped(text)}`)
+      .join(', '),
+};
+
+export const NAMES: Format<Texts> = {
+  expected: `names of at most ${LONGEST_NAME} characters, such as “A, B, C” or “S1=leader, C1=client”`,
+  read: (text) => readTexts(text, LONGEST_NAME, (i) => `S${i + 1}`),
+  write(names) {
+    const isInOrder = Object.keys(names).every((id, i) => id === `S${i + 1}`);
+    return isInOrder ? Object.values(names).map(escaped).join(', ') : LABELS.write(names);
+  },
+};
+
+/** `nth` counts the client's operations from 1. */
+export const FOLLOW: Format<{ readonly client: string; readonly nth: number }> = {
+  expected: 'a client and the number of one of its operations, such as “C1 2”',
+  read(text) {
+    const [, client, nth = 1] = /^(C\d)(?:\s+([1-9]\d{0,5}))?$/.exec(text.trim()) ?? [];
+    return client === undefined ? undefined : { client, nth: Number(nth) };
+  },
+  write: ({ client, nth }) => `${client} ${nth}`,
+};
+
+export interface FigureButton {
+  readonly label: string;
+  /** What follows the label, as in a lesson: `crash LEADER when not crashed 2+`. Or a preset: `preset etcd`. */
+  readonly action: string;
+}
+
+export const BUTTONS: Format<readonly FigureButton[]> = {
+  expected: 'a label and a command on each line, such as “Crash the leader: crash leader”',
+  read(text) {
+    const buttons: FigureButton[] = [];
+    for (const line of text.match(/\S.*/g) ?? []) {
+      // The label ends at the last colon that is not quoted.
+      const [, label, action] = /^(.{1,80})(?:: |：)((?:[^"]|"[^"]*")+)$/.exec(line.trim()) ?? [];
+      if (!label || !action) return undefined;
+      buttons.push({ label, action: action.trim() });
+    }
+    return buttons;
+  },
+  write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join('\n'),
+};
+
+/** The engine parses `from` and `to`, because it knows the unit of each setting. */
+export const SLIDER: Format<{ readonly setting: string; readonly from: string; readonly to: string }> = {
+  expected: 'a numeric setting and a range, such as “election-timeout 20ms..600ms” or “servers 3..9”',
+  read(text) {
+    const [, setting, from, to] = /^([a-z-]+)\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/.exec(text.trim()) ?? [];
+    return setting && from && to ? { setting, from, to } : undefined;
+  },
+  write: ({ setting, from, to }) => `${setting} ${from}..${to}`,
+};
