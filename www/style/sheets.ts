@@ -72,7 +72,7 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.share,
   laterSheets.gallery,
   sheetOf(stage),
-  sheetOf(footer),
+  sheetOf(footer + timeSlider),
   sheetOf(titleRow),
   sheetOf(stagePicture),
   laterSheets.stagePanels,
