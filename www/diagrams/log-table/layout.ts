@@ -5,8 +5,8 @@ import type { LogGrid } from '../logs/grid.ts';
 import { textWidth } from '../text-size.ts';
 import type { Size } from '../types.ts';
 
-/** Where a server's chances stand: beside its log on one line or on two, or below it. */
-export type VerdictPlace = 'beside' | 'stacked' | 'below' | 'none';
+/** Where a server's chances stand: beside its log on one line or on two, or below it. `brief` is only a yes or no beside it. */
+export type VerdictPlace = 'beside' | 'stacked' | 'below' | 'brief' | 'none';
 
 export interface TableShape {
   readonly rows: number;
@@ -57,12 +57,21 @@ export function layOutTable(shape: TableShape, area: Size): TableLayout {
     Math.min(1, area.width / width) ** 4 *
     Math.min(1, area.height / height) *
     0.88 ** places.indexOf(verdicts);
-  const best = layouts.reduce((a, b) => (worth(b) > worth(a) ? b : a));
+  let best = layouts.reduce((a, b) => (worth(b) > worth(a) ? b : a));
+  // Seeing every log matters more than seeing the votes.
+  if (best.verdicts === 'below' && hidesRows(best, shape.rows, area)) {
+    const brief = layOut(shape, area, 'brief', isSmall);
+    if (brief.width <= area.width) best = brief;
+  }
   return {
     ...best,
     zoom: clamp(Math.min(area.width / best.width, area.height / best.height), 1, LARGEST_ZOOM),
   };
 }
+
+/** Whether the last row is cut off until the area is scrolled. */
+export const hidesRows = ({ top, pitch }: TableLayout, rows: number, area: Size): boolean =>
+  top + rows * pitch > area.height;
 
 function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: boolean): TableLayout {
   const { rows, columns, highestTerm, highestIndex } = shape;
@@ -74,6 +83,7 @@ function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: 
   const side = {
     beside: Math.max(words + type + votes, textWidth(VOTES_HEADING, type - 2)),
     stacked: shape.side === 'boxes' ? textWidth('✓ S1 can win', type, true) + type : Math.max(words, votes),
+    brief: textWidth('yes', type, true),
     below: 0,
     none: 0,
   }[verdicts];

@@ -82,8 +82,11 @@ export function tableContent(table: LogTable, layout: TableLayout, act: Drawing[
   const { asked } = table;
   const count = Math.max(...asked.logs.map(({ length }) => length));
   const y = layout.top / 2 - 1;
+  // The longer heading extends over the column that adds entries.
+  const briefHeading = table.isEditable ? 'can win' : 'win?';
+  const heading = layout.verdicts === 'brief' ? briefHeading : layout.verdicts === 'beside' && VOTES_HEADING;
   return svg`${safeGround(drawing)}${indexHeader({ ...layout, count }, y, (index) => shownIndex(asked, index))}
-    ${layout.verdicts === 'beside' ? svg`<g aria-hidden="true">${label(VOTES_HEADING, { x: layout.width - 2, y }, layout.fontSize - 2, 'soft end')}</g>` : nothing}
+    ${heading ? svg`<g aria-hidden="true">${label(heading, { x: layout.width - 2, y }, layout.fontSize - 2, 'soft end')}</g>` : nothing}
     ${asked.logs.map((_, at) => row(at + 1, drawing))}${foot(drawing)}`;
 }
 

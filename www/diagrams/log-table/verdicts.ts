@@ -44,6 +44,9 @@ export function verdict(
     y: verdicts === 'stacked' ? middle + 0.65 * type : middle,
   };
   const absence = absenceOf(asked, candidacy.server);
+  const hit = svg`<rect class="hit" transform=${translate(area)} width=${round(area.width)} height=${area.height} />`;
+  const wordsLook = candidacy.wins ? 'start strong' : 'start soft';
+  if (verdicts === 'brief') return svg`${hit}${label(candidacy.wins ? 'yes' : 'no', words, type, wordsLook)}`;
   const dots = logs.map((_, at) => {
     const centre = { x: first.x + (at + 0.5) * dot, y: first.y };
     const votes = candidacy.votes.includes(at + 1);
@@ -52,7 +55,7 @@ export function verdict(
       ? nothing
       : svg`<g class=${look}><circle cx=${round(centre.x)} cy=${round(centre.y)} r=${dot / 2 - 1.5} />${votes && dot >= NUMBERED_DOT ? label(String(at + 1), centre, dot / 2, '') : nothing}</g>`;
   });
-  return svg`<rect class="hit" transform=${translate(area)} width=${round(area.width)} height=${area.height} />${label(absence ?? wordsOf(candidacy), words, type, candidacy.wins ? 'start strong' : 'start soft')}${dots}`;
+  return svg`${hit}${label(absence ?? wordsOf(candidacy), words, type, wordsLook)}${dots}`;
 }
 
 export function choiceBox(

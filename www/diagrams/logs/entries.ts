@@ -3,6 +3,7 @@
 import { noChange, nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
+import { isInitialEntry } from '../../explain/operation.ts';
 import { recordText } from '../../explain/two-phase-names.ts';
 import type { LogCell, ServerFrame } from '../../generated/engine.ts';
 import { round } from '../geometry.ts';
@@ -70,7 +71,9 @@ function entryTexts(cell: LogCell): string[] {
   return [cell.text, entryText(cell), ...(outgoing.length > 0 ? [] : [`${voters.length}×S`])];
 }
 
-function entry(cell: LogCell, s: ServerFrame, { grid, hasOnlyTerms, ui, dispatch }: LogsView): unknown {
+function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
+  const { grid, ui, dispatch } = view;
+  const hasOnlyTerms = view.hasOnlyTerms || (ui.isOnStage && isInitialEntry(cell));
   const { index, term, text } = cell;
   const storage = storageOf(index, s);
   // A two-phase commit record is final once it is on disk.

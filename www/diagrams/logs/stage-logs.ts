@@ -13,6 +13,7 @@ import { classes } from '../selectable.ts';
 import { emphasisOfEntry, isNamed, type RemovedEntry } from '../spotlight.ts';
 import { fittedBy, monospaceWidth } from '../text-size.ts';
 import type { Dispatch, Ui } from '../types.ts';
+import { COPIES_HEIGHT, confirmedCopies, copyDots } from './copies.ts';
 import { ENTRIES } from './entries.ts';
 import {
   cellAt,
@@ -43,10 +44,12 @@ export interface LogsLook {
   readonly hasValues?: boolean;
   /** Whether the logs are in groups, like the islands of the cluster beside them. */
   readonly isGrouped?: boolean;
+  /** Whether dots count the confirmed copies of the newest entry. Without room for their line, they replace the indexes. */
+  readonly hasCopies?: boolean;
 }
 
 /** The logs that accompany a cluster. */
-export const BESIDE_CLUSTER: LogsLook = { isPlain: true, isGrouped: true };
+export const BESIDE_CLUSTER: LogsLook = { isPlain: true, isGrouped: true, hasCopies: true };
 
 const HEADER_HEIGHT = 16;
 const LOWEST_ROW = 16;
@@ -105,8 +108,10 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     row.above +
     addedHeight(rows.filter(({ place }) => place < row.place));
   const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ''} ${rows.map(({ above, below }) => above + below)}`;
+  const copies = look.hasCopies ? confirmedCopies(whole, ui) : null;
+  const dots = copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight);
   const content = () => svg`<g transform=${translate(plan)}>
-      ${indexHeader(grid, 7)}
+      ${dots && plan.copiesHeight === 0 ? nothing : indexHeader(grid, 7)}${dots || nothing}
       ${look.hasValues ? label('stores', { x: right + VALUES_WIDTH / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
       ${rows.map((row) => stageRow(row.server, topOf(row), right, look, view))}
       ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: 0, y: plan.legendTop })) : nothing}
@@ -161,11 +166,13 @@ function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[
   const hasTwoValues = hasValues && frame.servers.some(({ state }) => state.length > 1);
   const lowestRow = hasTwoValues ? 2 * VALUE_LINE : LOWEST_ROW + Math.max(0, triangles - 3);
   const subjects = subjectsOf(rows, ui);
+  const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
+  const copiesHeight = look.hasCopies && given.height >= leastHeight + COPIES_HEIGHT ? COPIES_HEIGHT : 0;
   const at = (scale: number) => {
     const [width, height] = [given.width * scale, given.height * scale];
-    const free = height - HEADER_HEIGHT - added;
+    const free = height - copiesHeight - HEADER_HEIGHT - added;
     const easyRow = Math.max(lowestRow, isPlain || hasIndexes ? EASY_ROW : LOWEST_ROW + 4);
-    const lines = Math.floor((free - count * easyRow - 3) / LEGEND_LINE);
+    const lines = Math.floor((free + copiesHeight - count * easyRow - 3) / LEGEND_LINE);
     const legend = logLegend(items, width, lines);
     const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
     const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
@@ -178,12 +185,12 @@ function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[
     const legendTop = HEADER_HEIGHT + count * row + added + 3.5;
     const spare = free - count * row - legendHeight;
     // The added lines push the later rows down, and leave the earlier ones where they are.
-    const y = clamp((spare + added) / 2, 0, spare);
+    const y = copiesHeight + clamp((spare + added) / 2, 0, spare);
     const x = (width - Math.max(right + valuesWidth, legend.width)) / 2;
     return { grid, isNarrow, width, height, x, y, right, legend, legendTop, needed: needed + valuesWidth };
   };
-  const plan = at(Math.max(1, (HEADER_HEIGHT + added + count * lowestRow) / given.height));
-  return plan.needed > plan.width ? at(plan.needed / given.width) : plan;
+  const plan = at(Math.max(1, leastHeight / given.height));
+  return { ...(plan.needed > plan.width ? at(plan.needed / given.width) : plan), copiesHeight };
 }
 
 /** A row, with the numbers of the entries that are left out on both sides. */

@@ -2,7 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
-import { logTable } from '../../diagrams/log-table/table.ts';
+import { hidesRows } from '../../diagrams/log-table/layout.ts';
+import { logTable, tableLayout } from '../../diagrams/log-table/table.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import type { Reign } from '../../generated/outlook.ts';
 import type { Answered, AskCommand } from '../../state/ask/asking.ts';
@@ -85,9 +86,13 @@ const storyOf = ({ showsStory, origin }: Answered): Reign[] | null =>
 function picture(props: AskProps): TemplateResult {
   const { answered, viewModel, command } = props;
   const [area, reigns] = [viewModel.ui.size.logs, storyOf(answered)];
-  const draw = () =>
-    reigns ? storyCards(reigns, area, command) : logTable(tableOf(answered), area, command);
-  return html`<div class="ask-table" ?inert=${isOutdated(answered)}>${diagramArea('logs', viewModel.ui, draw)}</div>`;
+  const table = tableOf(answered);
+  const rows = table.asked.logs.length;
+  // Phones show no scrollbar.
+  const isCutOff = !reigns && area.height > 0 && hidesRows(tableLayout(table, area), rows, area);
+  const draw = () => (reigns ? storyCards(reigns, area, command) : logTable(table, area, command));
+  return html`<div class="ask-table" ?inert=${isOutdated(answered)}>${diagramArea('logs', viewModel.ui, draw)}
+    ${isCutOff ? html`<p class="ask-more">↓ Scroll to see all ${rows} logs</p>` : nothing}</div>`;
 }
 
 function footer({ state, dispatch, command }: AskProps, { main, others }: AskWords): TemplateResult {
