@@ -4,6 +4,7 @@ import { canDecide, currentConfiguration, leaderOf } from '../explain/quorum.ts'
 import { suggestWrite } from '../explain/suggested-operations.ts';
 import type { ClientFrame, Command, Frame, ServerFrame } from '../generated/engine.ts';
 import { ask, partition } from './commands.ts';
+import { leftToRight } from './partition.ts';
 
 type Names = readonly string[];
 
@@ -47,7 +48,12 @@ export function splitCommand(frame: Frame): readonly Command[] {
   const split =
     servers.length === 1
       ? partition(side(true), [first, ...others])
-      : partition([...side(true), first], [...side(false), ...others]);
+      : partition(
+          ...leftToRight([
+            [...side(true), first],
+            [...side(false), ...others],
+          ]),
+        );
   return count > clients.length ? [{ type: 'clients', count }, split] : [split];
 }
 
@@ -97,8 +103,11 @@ export function writeCommand(frame: Frame): { what: string; commands: readonly C
     writes.map(({ side }) => side),
     frame,
   );
-  const puts = writes.map(({ via }, i) =>
-    ask(clients[i] ?? '', { type: 'Put', key, value: String(value + i) }, via),
-  );
+  // The values follow the clients' numbers, wherever their islands are drawn.
+  const puts = [...clients]
+    .sort()
+    .map((client, i) =>
+      ask(client, { type: 'Put', key, value: String(value + i) }, writes[clients.indexOf(client)]?.via),
+    );
   return { what: puts.length > 1 ? 'on each side' : `${key}=${value}`, commands: [...setup, ...puts] };
 }

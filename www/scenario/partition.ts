@@ -23,9 +23,27 @@ export function moveCommand(
     .map(inOrder);
   const sides = (all: readonly Names[]) => String(all.map((group) => inOrder(group).join(' ')).sort());
   if (sides(after) === sides(before)) return null;
-  if (after.length > 1) return [partition(...after)];
+  if (after.length > 1) return [partition(...(groups ? after : leftToRight(after)))];
   // `heal` also mends the links that were cut one by one.
   return groups && [HEAL, ...cuts.map((link): Command => ({ type: 'cut', ...link }))];
+}
+
+/** Where a group is on the ring of all servers, which runs clockwise from the top: the sum of its servers' unit vectors. */
+export function ringDirection(group: Names, all: Names): { x: number; y: number } {
+  const ring = inOrder(all.filter((name) => name.startsWith('S')));
+  const sum = { x: 0, y: 0 };
+  for (const [i, name] of ring.entries()) {
+    if (!group.includes(name)) continue;
+    sum.x += Math.sin((2 * Math.PI * i) / ring.length);
+    sum.y -= Math.cos((2 * Math.PI * i) / ring.length);
+  }
+  return sum;
+}
+
+/** Islands are drawn in the order of a partition's groups. In this order, each appears on the side of the ring where its servers are. */
+export function leftToRight(groups: readonly Names[]): Names[] {
+  const place = (group: Names) => Math.round(100 * ringDirection(group, groups.flat()).x);
+  return [...groups].sort((a, b) => place(a) - place(b));
 }
 
 /** Servers before clients, each by number. */

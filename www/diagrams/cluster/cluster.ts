@@ -36,7 +36,7 @@ import { zonesOf } from './zones.ts';
 
 /** Where the diagram has the servers and clients of this frame. */
 export const layoutOf = (whole: Frame, ui: Ui): ClusterLayout =>
-  layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, noteCount(ui.spotlight));
+  layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r));
 
 export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const summary = summarizeBySide(whole, wholeUi);
@@ -60,7 +60,7 @@ export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
     ui.highlight,
     ui.spotlight,
   ];
-  return svg`<svg class=${classes('picture cluster', ui.isEnlarged && 'enlarged', ui.partitionChoice && 'choosing-sides', ui.gesture && 'gesturing')} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
+  return svg`<svg class=${classes('picture cluster', ui.isEnlarged && 'enlarged', ui.partitionChoice && 'choosing-sides', ui.gesture && (ui.gesture.type === 'loop' ? 'gesturing' : 'dragging'))} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
       role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up} @touchmove=${listeners.hold}
       @click=${{ handleEvent: clickListener(listeners.endsDrag, scene), capture: true }} .glides=${glide(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === 'line')} >
     ${guard(inputs, () => belowMessages(scene, lettering(), traffic()))}

@@ -2,6 +2,7 @@
 
 import { type Box, clamp, type Point } from '../geometry.ts';
 import type { Name, Size } from '../types.ts';
+import { asOnRing } from './ring.ts';
 import { type Seats, seatsIn, stripHeight, widthFor } from './seats.ts';
 import { cellOf, SERVER_SIZES, type ServerLayout } from './server-room.ts';
 import { membersOf, type Zone } from './zones.ts';
@@ -41,17 +42,17 @@ export function layOutCluster(
   zones: readonly Zone[],
   size: Size,
   isEnlarged = false,
-  notes = 0,
+  notesAt: (r: number) => number = () => 0,
 ): ClusterLayout {
   const arrangement = arrangementOf(zones);
-  const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${notes}`;
+  const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
   const known = cache.get(key);
   if (known) return known;
   if (cache.size >= MOST_CACHED) cache.clear();
   const hasCaption = !isEnlarged && size.height >= LOWEST_WITH_CAPTION;
   const looks = SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
     ...look,
-    notes,
+    notes: notesAt(look.r),
   }));
   const layout = { ...search(zones, size, hasCaption, looks), arrangement, hasCaption };
   cache.set(key, layout);
@@ -123,12 +124,15 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 function place(zones: readonly Zone[], boxes: readonly Box[], look: ServerLayout) {
   const grounds: Ground[] = [];
   const seats: Seats[] = [];
+  const all = zones.flatMap(({ servers }) => servers);
   for (const [i, zone] of zones.entries()) {
     const box = boxes[i];
     const found = box && seatsIn(zone, box, look);
     if (!found) return undefined;
     grounds.push({ ...zone, box, heading: found.heading });
-    seats.push(found);
+    seats.push(
+      zone.kind === 'island' ? { ...found, servers: asOnRing(zone.servers, found.servers, all) } : found,
+    );
   }
   const byNumber = <Kind extends 'servers' | 'clients'>(kind: Kind) =>
     zones

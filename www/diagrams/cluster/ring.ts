@@ -1,5 +1,6 @@
 // Places servers in a box: on a ring, clockwise from the top, or else in rows.
 
+import { ringDirection } from '../../scenario/partition.ts';
 import { type Box, memoize, type Point } from '../geometry.ts';
 import { cellOf, hasEnoughSpace, isSpacious, type ServerLayout } from './server-room.ts';
 
@@ -31,6 +32,24 @@ export function inRing(count: number, box: Box, look: ServerLayout): Point[] | u
       if (hasEnoughSpace(points, look)) return points;
     }
   return undefined;
+}
+
+/** Gives each server the seat that is most like its place on the ring of `all`, so that servers do not cross on the way to an island. */
+export function asOnRing(
+  servers: readonly string[],
+  seats: readonly Point[],
+  all: readonly string[],
+): Point[] {
+  const homes = servers.map((id) => ringDirection([id], all));
+  const chosen = [...seats];
+  for (let pass = 0; pass < seats.length; pass += 1)
+    for (const [i, home] of homes.entries())
+      for (const [k, other] of homes.slice(0, i).entries()) {
+        const [a, b] = [chosen[i] as Point, chosen[k] as Point];
+        const agreement = (a.x - b.x) * (home.x - other.x) + (a.y - b.y) * (home.y - other.y);
+        if (agreement < -0.01) [chosen[i], chosen[k]] = [b, a]; // rounding errors must not break a tie
+      }
+  return chosen;
 }
 
 const STEPS = 180;

@@ -6,10 +6,10 @@ import { downReason } from '../../explain/server-down.ts';
 import { clockError, worstFault } from '../../explain/server-health.ts';
 import { twoPhaseState } from '../../explain/two-phase-names.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { isHidden, labelOf, type Styled } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { alikeOf } from '../large-clusters.ts';
 import { classes, selectedLeader } from '../selectable.ts';
-import type { Spotlight } from '../spotlight.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import type { Ui } from '../types.ts';
 import { FIRES_BELOW } from './gestures.ts';
@@ -37,9 +37,20 @@ export interface ServerLabels {
   readonly spoken: readonly string[];
 }
 
-/** How many lines the spotlight needs below each server. */
-export const noteCount = ({ key, hasLeases }: Spotlight = {}): number =>
-  (key === undefined ? 0 : 1) + (hasLeases ? 1 : 0);
+/** A smaller circle has no room for a value below its name. */
+const SMALLEST_WITH_VALUE = 17;
+
+/** Whether the value stands in the circle, in place of the term. */
+export const hasValueInside = (ui: Styled, r: number): boolean =>
+  ui.spotlight?.key !== undefined && isHidden(ui, 'term-numbers') && r >= SMALLEST_WITH_VALUE;
+
+/** How many lines the spotlight needs below each server of this radius. */
+export const noteCount = (ui: Styled, r: number): number =>
+  (ui.spotlight?.key === undefined || hasValueInside(ui, r) ? 0 : 1) + (ui.spotlight?.hasLeases ? 1 : 0);
+
+/** The server's value of the key in the spotlight. */
+export const valueAt = ({ state }: ServerFrame, { spotlight }: Styled): string | undefined =>
+  state.find(({ key }) => key === spotlight?.key)?.value;
 
 export function labelsOf(subject: Subject): ServerLabels {
   const { server: s, layout, ui } = subject;
@@ -60,7 +71,10 @@ export function labelsOf(subject: Subject): ServerLabels {
     spoken.push(said);
   };
   if (ui.spotlight?.hasLeases && s.up && s.role === 'leader') add(leaseNote);
-  if (ui.spotlight?.key !== undefined && s.up) add(valueNote);
+  if (ui.spotlight?.key !== undefined && s.up) {
+    if (hasValueInside(ui, layout.r)) spoken.push(valueText(s, ui));
+    else add(valueNote);
+  }
   return { lines, spoken };
 }
 
@@ -88,14 +102,17 @@ function leaseNote({ server: { leaseLeft }, layout }: Subject, y: number): Note 
   return { y, width, drawn, said };
 }
 
+function valueText(s: ServerFrame, ui: Ui): string {
+  const [key = '', value] = [ui.spotlight?.key, valueAt(s, ui)];
+  return value === undefined ? labelOf(ui, 'no #', key) : labelOf(ui, '# is #', key, value);
+}
+
 /** The server's value of the key. It is old if a server that has applied more entries has another one. */
 function valueNote({ server: s, frame, layout, ui }: Subject, y: number): Note {
-  const key = ui.spotlight?.key;
-  const valueAt = ({ state }: ServerFrame) => state.find((pair) => pair.key === key)?.value;
   const newest = frame.servers.reduce((a, b) => (b.lastApplied > a.lastApplied ? b : a), s);
-  const value = valueAt(s);
-  const isOld = value !== valueAt(newest);
-  const said = value === undefined ? `no ${key}` : `${key} is ${value}`;
+  const value = valueAt(s, ui);
+  const isOld = value !== valueAt(newest, ui) && !isHidden(ui, 'term-numbers');
+  const said = valueText(s, ui);
   // Colour alone does not say that a value is old.
   const ways = isOld ? [`${said} (old)`, `${said} ✗`, `${value ?? 'none'} ✗`] : [said, value ?? 'none'];
   const text = fitted(ways, textRoom(layout), 12, true);
@@ -151,6 +168,8 @@ const roleOf = ({ server: s, frame }: Subject): RoleLabel => {
 const detailOf = (s: ServerFrame, frame: Frame): string | null => {
   const fault = worstFault(s, frame);
   if (fault !== null || !s.up) return fault;
+  // Its own vote counts only once it is on disk.
+  if (s.role === 'candidate' && s.votes.length === 0) return 'votes for itself';
   if (s.role === 'candidate' || s.role === 'preCandidate') return votesText(s);
   const error = clockError(s, frame)?.[0];
   if (error) return `clock ${error}`;

@@ -6,15 +6,16 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { membership } from '../../explain/quorum.ts';
 import { allFaults } from '../../explain/server-health.ts';
 import type { TwoPhaseFrame } from '../../generated/engine.ts';
+import { isHidden } from '../appearance.ts';
 import { arc, clamp, type Point, round } from '../geometry.ts';
 import { alikeOf, shownName, spokenName } from '../large-clusters.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { emphasisOf, isNamed, spokenEmphasis } from '../spotlight.ts';
-import { textWidth } from '../text-size.ts';
+import { fitted, textWidth } from '../text-size.ts';
 import { type Dispatch, serverColour } from '../types.ts';
 import { badges } from './badges.ts';
 import { asKnownTo } from './islands.ts';
-import { type ServerLabels, type Subject, showsVotes } from './server-labels.ts';
+import { hasValueInside, type ServerLabels, type Subject, showsVotes, valueAt } from './server-labels.ts';
 import type { ServerLayout } from './server-room.ts';
 
 /** The distance between the circle and the election timer around it. */
@@ -62,10 +63,11 @@ export const server = (props: ServerProps): TemplateResult => {
 /**
  * The name and term inside the circle, as large as it allows. In the smallest circles the term stands beside the name.
  */
-const nameAndTerm = ({ server: s, ui }: ServerProps, r: number): TemplateResult => {
+const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): TemplateResult => {
   const smallest = ui.isEnlarged ? 11 : 10;
-  const hasTerm = isNamed('terms', ui.spotlight);
-  if (r < 15) {
+  const hasTerm = !isHidden(ui, 'term-numbers');
+  const value = s.up && hasValueInside(ui, layout.r) ? valueAt(s, ui) : undefined;
+  if (r < 15 && value === undefined) {
     const size = round(Math.max(smallest, r * 0.85));
     const out = round(Math.max(r * 0.86, 10.8)); // clear of the name
     const name = svg`<text class="name" font-size=${size} y=${round(size * 0.36)}>${shownName(s)}</text>`;
@@ -74,9 +76,11 @@ const nameAndTerm = ({ server: s, ui }: ServerProps, r: number): TemplateResult 
     return svg`${name}<rect class="term-dot" x=${round(out - width / 2)} y=${round(out - 6.5)} width=${width} height="13" rx="6.5" /><text class="term-number" x=${out} y=${round(out + 3.2)}>${s.term}</text>`;
   }
   const [name, small] = [round(clamp(r * 0.5, 12, 19)), round(clamp(r * 0.33, smallest, 13))];
-  const under = s.twoPhase ? lockedKeys(s.twoPhase) : termText(s.term, r, small);
-  return svg`<text class=${classes('name', !hasTerm && 'alone')} font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s)}</text>
-    ${under && hasTerm ? svg`<text class="in-term" font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>` : nothing}`;
+  let under = '';
+  if (value !== undefined) under = fitted([`${ui.spotlight?.key}=${value}`, value], 1.6 * r, small);
+  else if (hasTerm) under = s.twoPhase ? lockedKeys(s.twoPhase) : termText(s.term, r, small);
+  return svg`<text class="name" font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s)}</text>
+    ${under ? svg`<text class=${hasTerm ? 'in-term' : 'stored'} font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>` : nothing}`;
 };
 
 /** The word is left out if the lower half of the circle has no room for it. */

@@ -10,6 +10,7 @@ import { duration } from '../../explain/format.ts';
 import type { Command, Frame, TimeRange } from '../../generated/engine.ts';
 import { HEAL, partition, set } from '../../scenario/commands.ts';
 import { refusalOf } from '../../scenario/entered.ts';
+import { leftToRight } from '../../scenario/partition.ts';
 import { siteReport } from '../../scenario/site-report.ts';
 import { giving } from '../../state/actions.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
@@ -90,7 +91,7 @@ function actions(sides: Sides, props: PageProps): TemplateResult {
     html`<button type="button" class="button ${look}" @click=${() => dispatch({ type: 'commandGiven', commands: [command] })}>${label}</button>`;
   const heal = () => button('Heal', HEAL);
   return html`<div class="buttons">
-      ${isCutOff ? heal() : button('Split off', partition(parts.inside, parts.outside), 'danger')}
+      ${isCutOff ? heal() : button('Split off', partition(...leftToRight([parts.inside, parts.outside])), 'danger')}
       ${isPartitioned(frame) && !isCutOff ? heal() : nothing}
       ${distance === null ? nothing : button('Remove the distance', set('latency', settingValue(frame.settings, 'latency')))}
     </div>

@@ -60,7 +60,7 @@ function shows(page: Element, claim: Claim, name: string): boolean {
     case 'nextIndex':
       return all(log(page, name), '.next-index').length === 1;
     case 'value':
-      return has(one, 'crashed') || all(one, '.value').length === 1;
+      return has(one, 'crashed') || all(one, '.value, .stored').length === 1;
     case 'lease':
       return !has(one, 'leader') || all(one, '.lease').length === 1;
     case 'client':

@@ -19,6 +19,7 @@ import type { Size } from '../../diagrams/types.ts';
 import { DEFAULT_SIZES } from '../../export/picture.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { ARTICLE_SHAPES, STORY_SHAPES } from '../../panels/stage/shapes.ts';
+import { splitCommand } from '../../scenario/instructive.ts';
 import { aClient, aFrame, aLog, anOp, aServer, aUi } from '../frames.ts';
 import { randomOf } from '../truth/interventions.ts';
 
@@ -242,4 +243,21 @@ describe('the logs beside the cluster', () => {
   test('have columns that are wide enough for their values', () => {
     expect(drawn(logs('1:no-op 1:colour=green'), '.content')).toEqual(['no-op', 'colour=green']);
   });
+});
+
+test.each([3, 5, 7])('Split keeps the outermost of %i servers on their sides, whoever leads', (count) => {
+  const whole = cluster(count, 2);
+  const placesIn = (frame: Frame) => layoutOf(frame, aUi(550, 316)).servers.map(({ x }) => x);
+  const before = placesIn(whole);
+  const [left, right] = [before.indexOf(Math.min(...before)), before.indexOf(Math.max(...before))];
+  for (const leader of whole.servers) {
+    const servers = whole.servers.map((s) => ({
+      ...s,
+      role: s === leader ? ('leader' as const) : ('follower' as const),
+    }));
+    const [split] = splitCommand({ ...whole, servers }).filter((command) => command.type === 'partition');
+    const after = placesIn({ ...whole, groups: split?.groups.map((group) => [...group]) ?? null });
+    expect(after).not.toEqual(before);
+    expect(after[left], leader.id).toBeLessThanOrEqual(after[right] as number);
+  }
 });

@@ -136,7 +136,7 @@ test('Split puts the leader into the minority, and Write shows what each side ca
     ]
   `);
   expect(session(), 'the run has not started again').toBe(run);
-  expect(frame().groups?.map(String)).toEqual(['S2,S3,C1', 'S1,S4,S5,C2']);
+  expect(frame().groups?.map(String)).toEqual(['S1,S4,S5,C2', 'S2,S3,C1']);
   expect(labels().slice(0, 3)).toEqual(['Write on each side', `Crash ${leaderOf(frame())?.id}`, 'Heal']);
   expect(press('write')).toMatchInlineSnapshot(`
     [

@@ -56,6 +56,20 @@ describe('the cluster', () => {
     expect(cluster(led({})).texts('.faded, .marked')).toEqual([]);
   });
 
+  test('shows a value in place of an unnamed term, and keeps the servers where they are', () => {
+    const storing = (n: number) => ({ lastApplied: n, state: [{ key: 'x', value: String(n) }] });
+    const frame = led(storing(2), storing(1), 3);
+    const drawn = cluster(frame, { key: 'x', unnamed: ['terms'] });
+    expect(drawn.texts('.stored')).toEqual(['x=2', 'x=1', 'x=1']);
+    expect(drawn.texts('.old, .value, .in-term')).toEqual([]);
+    expect(drawn.values('.server', 'transform')).toEqual(cluster(frame).values('.server', 'transform'));
+  });
+
+  test('counts no votes before the candidate’s own is on disk', () => {
+    expect(cluster(led({ role: 'candidate', votes: [] })).texts('.detail')).toEqual(['votes for itself']);
+    expect(cluster(led({ role: 'candidate', votes: ['S1'] })).texts('.detail')).toEqual(['1 of 5 votes']);
+  });
+
   test('draws a named server of a large cluster by itself', () => {
     expect(cluster(led({}, {}, 50), { names: ['S37'] }).texts('.marked .name')).toEqual(['S37']);
   });
