@@ -5,7 +5,7 @@ import type { Session } from '../engine/engine.ts';
 import { exceptions, settingValue } from '../engine/settings.ts';
 import { openingSteps } from '../explain/opening.ts';
 import { outcome } from '../explain/outcome.ts';
-import { type StoryStep, StoryTeller } from '../explain/steps.ts';
+import { type Flight, type StoryStep, StoryTeller } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Action } from './actions.ts';
 import { type Pace, paceOf } from './pace.ts';
@@ -21,6 +21,10 @@ export interface StoryView {
   readonly restUs: number | null;
   /** Whether the next frame of the page will know more of the story. */
   readonly isReading: boolean;
+  /** The messages that the steps are about. */
+  readonly flights?: readonly Flight[];
+  /** Whether the steps are only the author's, so that nothing else may be said. */
+  readonly isOwn?: boolean;
 }
 
 /**
@@ -75,7 +79,7 @@ export class StoryBuilder {
         : step,
     );
     const restUs = frame.scenarioEndUs === null ? nextRest(steps, teller.commandedUs, frame) : null;
-    return { steps, at, pace: this.#pace, restUs, isReading };
+    return { steps, at, pace: this.#pace, restUs, isReading, flights: teller.flights };
   }
 
   /** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */

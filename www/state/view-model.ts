@@ -26,6 +26,7 @@ import type { EntryFate } from '../generated/outlook.ts';
 import { OPENING } from '../scenario/catalog.ts';
 import type { Scene } from '../scene/scene.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
+import { hasOwnStory, ownStory } from './own-story.ts';
 import { isOwnRun, type State, tellsStory, uiOf } from './state.ts';
 import { StoryBuilder, type StoryView } from './story.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
@@ -152,9 +153,10 @@ export class ViewModelBuilder {
     const parts = this.#scenarioParts(state);
     const spaceTime = this.#spaceTimeData(state, frame, parts.scenario);
     const isOpening = state.preset === OPENING && !isOwnRun(undoable);
-    const story = tellsStory(state)
+    let story = tellsStory(state)
       ? this.#story.build(this.session, frame, parts.text, { playing, isOpening })
       : null;
+    if (story && hasOwnStory(state.scene)) story = ownStory(story, frame, parts.scenario, state.scene);
     return {
       frame: this.#withClaimedEntries(frame, story),
       violation,

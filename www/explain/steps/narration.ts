@@ -80,8 +80,15 @@ const RECENT_US = 150_000;
 /** The reader has five seconds for a step, and reads 200 words a minute. */
 const MOST_WORDS = 16;
 
-/** The number of words that a reader has to read. */
-export const wordCount = (text: string): number => text.split(/\s+/).filter(Boolean).length;
+/** The number of words that a reader has to read. In scripts without spaces, a word has about two characters; in Thai and its neighbours, five. */
+export const wordCount = (text: string): number =>
+  text
+    .replace(
+      /[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}]{1,2}|[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Mymr}]{1,5}/gu,
+      ' $& ',
+    )
+    .split(/\s+/)
+    .filter(Boolean).length;
 
 /** S2 comes before S10. */
 const byName = (a: string, b: string): number => a.length - b.length || (a < b ? -1 : 1);

@@ -1,34 +1,9 @@
-// The sentence of a stage: what happens at the playhead.
+// Draws the sentence of a stage.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Statement } from '../../explain/claims.ts';
-import { outcome } from '../../explain/outcome.ts';
-import { violationSentence } from '../../explain/violations.ts';
-import { spotlightOf } from '../../state/spotlight.ts';
-import { isLatest } from '../../state/story.ts';
-import type { ViewModel } from '../../state/view-model.ts';
+import type { Sentence } from '../../state/sentence.ts';
 
-export interface Sentence extends Statement {
-  readonly isBad?: boolean;
-}
-
-/** Why the run cannot go on, a new violation, or else the current step of the story. */
-export function sentenceOf({ story, violation, frame }: ViewModel): Sentence {
-  if (frame.live && frame.limit !== null) return { text: frame.limit, isBad: true };
-  const step = story?.steps[story.at];
-  const isCaption = step?.kind === 'caption';
-  if (violation !== null && (story === null || isLatest(violation.seq, story)))
-    return { ...violationSentence(violation), ...(isCaption && { aside: step.text }), isBad: true };
-  // A command may have ended the caption, and its condition may not hold here.
-  if (isCaption && (frame.said === '' || frame.saidHolds === false)) return outcome(frame);
-  return step ?? { text: '' };
-}
-
-/** The same view, with a picture that shows what this sentence says. */
-export const showing = (said: Sentence, viewModel: ViewModel): ViewModel => ({
-  ...viewModel,
-  ui: { ...viewModel.ui, spotlight: spotlightOf(said) },
-});
+export { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
 
 /** A text of more characters than this is set in smaller type, so that the picture keeps its room. */
 const LONG = 150;

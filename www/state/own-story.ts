@@ -1,0 +1,94 @@
+// The story of a figure without automatic narration. Its steps are the author's sentences. Time passes evenly, so that timers can be
+// watched, and slows down for important messages and for reading.
+
+import { settingValue } from '../engine/settings.ts';
+import { type Flight, type StoryStep, wordCount } from '../explain/steps.ts';
+import type { Frame, Scenario } from '../generated/engine.ts';
+import type { Scene } from '../scene/scene.ts';
+import type { Pace, Stretch } from './pace.ts';
+import type { StoryView } from './story.ts';
+
+/** How many seconds it takes to watch the longest election timeout, and an important message. */
+const TIMEOUT_S = 4;
+const CROSSING_S = 0.7;
+/** Apart from reading, a clip lasts at least and at most this many seconds. */
+const CLIP_S = { least: 3, most: 40 };
+/** On a very fast network, full slow motion would look like a frozen picture. */
+const MOST_SLOWDOWN = 50;
+
+/** 200 words a minute, and a moment to notice the sentence. */
+export const readingSeconds = (text: string): number => (text === '' ? 0 : 0.6 + 0.3 * wordCount(text));
+
+export const hasOwnStory = ({ narration }: Scene): boolean => narration === 'own' || narration === 'none';
+
+/** Replaces the automatic story. Only its important messages and its claims about the author's sentences are kept. */
+export function ownStory(automatic: StoryView, frame: Frame, scenario: Scenario, scene: Scene): StoryView {
+  const isSilent = scene.narration === 'none';
+  const { fromUs, toUs } = scene.clip ?? { fromUs: 0, toUs: frame.scenarioEndUs ?? Infinity };
+  const sentences = new Map([[0, '']]);
+  for (const { atUs, command } of scenario.script)
+    if (command.type === 'say' && !isSilent) sentences.set(atUs, command.text);
+  const times = [...sentences.keys()];
+  const at = times.findLastIndex((atUs) => atUs <= frame.atUs);
+  // Only the run knows whether the current sentence still holds.
+  const current = isSilent || frame.saidHolds === false ? '' : (frame.said ?? '');
+  const steps = [...sentences].map(([atUs, text], i): StoryStep => {
+    const told =
+      i === at && current !== ''
+        ? automatic.steps.find((one) => one.kind === 'caption' && one.atUs === atUs)
+        : undefined;
+    return {
+      seq: i,
+      kind: 'caption',
+      atUs,
+      untilUs: times[i + 1] ?? toUs,
+      text: i === at ? current : text,
+      aside: null,
+      claims: told?.claims ?? [],
+    };
+  });
+
+  const reading = steps.map(({ atUs, untilUs, text }) => {
+    const shownUs = Math.min(untilUs, toUs) - Math.max(atUs, fromUs);
+    return { fromUs: atUs, speed: shownUs > 0 ? shownUs / 1e6 / readingSeconds(text) : Infinity };
+  });
+  const motion = motionPace(automatic.flights ?? [], scenario, (toUs - fromUs) / 1e6);
+  return { ...automatic, steps, at, pace: slowerOf(motion, reading), restUs: null, isOwn: true };
+}
+
+/** `length` is that of the clip, in simulated seconds. */
+function motionPace(flights: readonly Flight[], { settings }: Scenario, length: number): Pace {
+  // The timeout is that of the start. Otherwise a slider for it would seem to have no effect.
+  const even = Math.min(
+    settingValue(settings, 'election-timeout').maxUs / 1e6 / TIMEOUT_S,
+    length / CLIP_S.least,
+  );
+  const slowest = Math.max(even / MOST_SLOWDOWN, Number.isFinite(length) ? length / CLIP_S.most : 0, 1e-6);
+  const from = (fromUs: number, speed: number) => ({
+    fromUs,
+    speed: Math.max(slowest, Math.min(speed, even)),
+  });
+  const pace = [from(0, even)];
+  let busyUntilUs = 0;
+  for (const { sentUs, arrivesUs } of flights) {
+    if (arrivesUs <= busyUntilUs) continue;
+    pace.push(
+      from(Math.max(sentUs, busyUntilUs), (arrivesUs - sentUs) / 1e6 / CROSSING_S),
+      from(arrivesUs, even),
+    );
+    busyUntilUs = arrivesUs;
+  }
+  return pace;
+}
+
+/** At each moment, the lowest speed of these paces. */
+function slowerOf(...paces: readonly Pace[]): Pace {
+  const changes = paces.flatMap((pace, which) => pace.map((stretch) => ({ ...stretch, which })));
+  const speeds = paces.map(() => Infinity);
+  const slower: Stretch[] = [];
+  for (const { fromUs, speed, which } of changes.sort((a, b) => a.fromUs - b.fromUs)) {
+    speeds[which] = speed;
+    slower.push({ fromUs, speed: Math.min(...speeds) });
+  }
+  return slower;
+}

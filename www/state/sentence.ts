@@ -1,0 +1,42 @@
+// The sentence of a stage or a figure: what happens at the playhead.
+
+import { withNames } from '../diagrams/appearance.ts';
+import type { Statement } from '../explain/claims.ts';
+import { outcome } from '../explain/outcome.ts';
+import { violationSentence } from '../explain/violations.ts';
+import { spotlightOf } from './spotlight.ts';
+import { isLatest } from './story.ts';
+import type { ViewModel } from './view-model.ts';
+
+export interface Sentence extends Statement {
+  readonly isBad?: boolean;
+}
+
+/** The part of a view model from which the sentence and its picture follow. */
+export type ToldMoment = Pick<ViewModel, 'frame' | 'ui' | 'story' | 'violation'>;
+
+/** The sentence at the playhead, with the author's names. */
+export function sentenceOf(moment: ToldMoment): Sentence {
+  const { ui } = moment;
+  const said = chooseSentence(moment);
+  return { ...said, text: withNames(ui, said.text), ...(said.aside && { aside: withNames(ui, said.aside) }) };
+}
+
+/** Why the run cannot go on, a new violation, or else the current step of the story. */
+function chooseSentence({ story, violation, frame }: ToldMoment): Sentence {
+  if (frame.live && frame.limit !== null) return { text: frame.limit, isBad: true };
+  const step = story?.steps[story.at];
+  if (step && story.isOwn) return step;
+  const isCaption = step?.kind === 'caption';
+  if (violation !== null && (story === null || isLatest(violation.seq, story)))
+    return { ...violationSentence(violation), ...(isCaption && { aside: step.text }), isBad: true };
+  // A command may have ended the caption, and its condition may not hold here.
+  if (isCaption && (frame.said === '' || frame.saidHolds === false)) return outcome(frame);
+  return step ?? { text: '' };
+}
+
+/** The same view, with a picture that shows what this sentence says. */
+export const showing = (said: Sentence, viewModel: ViewModel): ViewModel => ({
+  ...viewModel,
+  ui: { ...viewModel.ui, spotlight: spotlightOf(said) },
+});
