@@ -1,10 +1,9 @@
 // Creates the files that the reader can export: diagrams as pictures, the space-time diagram as text, the run as data.
 
+import { TraceExcerpt } from '../diagrams/sequence/trace.ts';
 import type { Session } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { count, time } from '../explain/format.ts';
-import type { TraceEvent } from '../generated/engine.ts';
-import type { Scene } from '../scene/scene.ts';
 import {
   animationRange,
   type ExportRequest,
@@ -42,7 +41,6 @@ export interface ExportedFile {
 const MAX_EVENTS = 400_000;
 /** The number of events that are read at a time, so that the page stays responsive. */
 const BATCH_SIZE = 2_000;
-const MAX_IN_WINDOW = 100_000;
 const SLICE_MS = 12;
 
 /** Creates a file, or returns a sentence that says why this is not possible. */
@@ -124,27 +122,8 @@ function timeSlices(): () => Promise<void> {
 function diagram(fileStem: string, { state, session }: ExportContext): ExportedFile {
   const frame = session.frame(1, 0);
   const reader = new TraceReader(session);
-  const { text, omitted } = mermaid(frame, eventsOf(session, state.scene.window), reader);
+  const { text, omitted } = mermaid(frame, TraceExcerpt.between(session, state.scene.window), reader);
   return { name: `${fileStem}.mmd`, content: new Blob([text], { type: 'text/plain' }), remark: omitted };
-}
-
-/** The events within the window. */
-function eventsOf(session: Session, { fromUs, toUs }: Scene['window']): TraceEvent[] {
-  const all = session.eventCount();
-  const at = (seq: number) => session.events(seq, 1)[0]?.atUs ?? Infinity;
-  let [low, high] = [0, all];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (at(middle) < fromUs) low = middle + 1;
-    else high = middle;
-  }
-  const found: TraceEvent[] = [];
-  for (let seq = low; seq < all && found.length < MAX_IN_WINDOW; seq += BATCH_SIZE) {
-    const batch = session.events(seq, BATCH_SIZE);
-    found.push(...batch.filter(({ atUs }) => atUs <= toUs));
-    if ((batch.at(-1)?.atUs ?? Infinity) > toUs) break;
-  }
-  return found;
 }
 
 async function data(source: Source, fileStem: string, session: Session): Promise<ExportedFile | string> {

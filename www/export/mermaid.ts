@@ -1,13 +1,14 @@
 // Formats the space-time diagram as text for Mermaid, which code hosts and notebooks render: the messages in the order
 // of arrival, with notable events as notes. Mermaid has no time axis, so the notes contain the time.
 
-import { type EventLookup, packetOf } from '../engine/causes.ts';
+import { isHeartbeat, isReply, type TraceExcerpt, type Transmission } from '../diagrams/sequence/trace.ts';
+import type { EventLookup } from '../engine/causes.ts';
 import { levelOf } from '../engine/trace-reader.ts';
 import { describeEvent } from '../explain/events.ts';
 import { clientName, serverName, time } from '../explain/format.ts';
 import { messageParts } from '../explain/message-names.ts';
 import { shortened } from '../explain/operation-result.ts';
-import type { Event, Frame, Packet, TraceEvent } from '../generated/engine.ts';
+import type { Event, Frame, TraceEvent } from '../generated/engine.ts';
 
 /** Larger diagrams are unreadable, and code hosts reject texts of more than 50,000 characters. */
 export const MAX_MESSAGES = 150;
@@ -20,10 +21,14 @@ export interface Diagram {
   readonly omitted: string | null;
 }
 
-export function mermaid(frame: Frame, events: readonly TraceEvent[], lookup: EventLookup): Diagram {
+export function mermaid(frame: Frame, trace: TraceExcerpt, lookup: EventLookup): Diagram {
   const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
   const all = `${names[0]}${names.length > 1 ? `,${names.at(-1)}` : ''}`;
-  const steps = events.flatMap((event) => stepOf(event, names, all, lookup));
+  const endedBy = new Map(trace.messages.map((message) => [message.end?.seq, message]));
+  const steps = trace.events.flatMap((event) => {
+    const message = endedBy.get(event.seq);
+    return message ? arrowLine(message, event, names) : noteLine(event, names, all, lookup);
+  });
   const isMany = steps.filter(({ isRoutine }) => isRoutine !== null).length > MAX_MESSAGES;
   const informative = isMany ? steps.filter(({ isRoutine }) => isRoutine !== true) : steps;
   let [messages, characters] = [0, 0];
@@ -57,28 +62,26 @@ interface SequenceLine {
   readonly isRoutine: boolean | null;
 }
 
-function stepOf(
+function arrowLine(
+  message: Transmission,
+  { atUs, event }: TraceEvent,
+  names: readonly string[],
+): SequenceLine[] {
+  const { from, to, packet } = message;
+  if (!names.includes(from) || !names.includes(to)) return [];
+  const lost = event.type === 'Lost';
+  const arrow = lost ? '-x' : isReply(packet) ? '-->>' : '->>';
+  const line = `${from}${arrow}${to}: ${escapeText(messageParts(packet).noun)}${lost ? ', lost' : ''}`;
+  return [{ line, atUs, isRoutine: isHeartbeat(message) }];
+}
+
+function noteLine(
   event: TraceEvent,
   names: readonly string[],
   all: string,
   lookup: EventLookup,
 ): SequenceLine[] {
-  const { atUs, event: details, cause } = event;
-  if (details.type === 'Delivered' || details.type === 'Lost') {
-    const packet = packetOf(cause, lookup);
-    const [from, to] = packet === null ? [] : endsOf(packet);
-    if (packet === null || !from || !to || !names.includes(from) || !names.includes(to)) return [];
-    const lost = details.type === 'Lost';
-    const arrow = lost ? '-x' : isReply(packet) ? '-->>' : '->>';
-    const { noun } = messageParts(packet);
-    return [
-      {
-        line: `${from}${arrow}${to}: ${escapeText(noun)}${lost ? ', lost' : ''}`,
-        atUs,
-        isRoutine: isHeartbeat(packet),
-      },
-    ];
-  }
+  const { atUs, event: details } = event;
   if (levelOf(details) !== 'story' || SKIPPED_EVENTS.has(details.type)) return [];
   const actor = nameOf(details);
   const over = actor !== null && names.includes(actor) ? actor : all;
@@ -93,33 +96,6 @@ function stepOf(
 
 /** Events that the messages already show, or that do not help here. */
 const SKIPPED_EVENTS: ReadonlySet<Event['type']> = new Set(['Began', 'Invoked', 'Returned']);
-
-/** The sender and the receiver of a packet. */
-const endsOf = (packet: Packet): readonly [from: string, to: string] => {
-  switch (packet.type) {
-    case 'Request':
-    case 'Query':
-      return [clientName(packet.from), serverName(packet.to)];
-    case 'Response':
-      return [serverName(packet.from), clientName(packet.to)];
-    case 'Forwarded':
-      return [serverName(packet.from), serverName(packet.to)];
-    default:
-      return [serverName(packet.message.from), serverName(packet.message.to)];
-  }
-};
-
-const isReply = (packet: Packet): boolean =>
-  packet.type === 'Response' || (packet.type === 'Raft' && packet.message.body.type.endsWith('Reply'));
-
-/** Heartbeats and successful replies: the most frequent messages, and the least informative. */
-const isHeartbeat = (packet: Packet): boolean => {
-  if (packet.type !== 'Raft') return false;
-  const { body } = packet.message;
-  return body.type === 'AppendEntries'
-    ? body.entries.length === 0
-    : body.type === 'AppendEntriesReply' && body.success;
-};
 
 /** The server or client that an event is about, if there is exactly one. */
 const nameOf = (event: Event): string | null =>

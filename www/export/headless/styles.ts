@@ -4,6 +4,7 @@ import cluster from '../../style/cluster.css?inline';
 import logs from '../../style/logs.css?inline';
 import picture from '../../style/picture.css?inline';
 import reads from '../../style/reads.css?inline';
+import sequence from '../../style/sequence.css?inline';
 import spaceTime from '../../style/space-time.css?inline';
 import terms from '../../style/terms.css?inline';
 import timeline from '../../style/timeline.css?inline';
@@ -16,7 +17,19 @@ import { patternOf, specificityOf } from './selectors.ts';
 /** The page's element sets this size for everything inside. */
 const PAGE = ':root{font-size:var(--size)}';
 /** The sheets in the order of `style/sheets.ts`. The build has resolved their nested rules. */
-const SHEETS = [PAGE, tokens, terms, cluster, timeline, logs, spaceTime, picture, reads, exportSheet];
+const SHEETS = [
+  PAGE,
+  tokens,
+  terms,
+  cluster,
+  timeline,
+  logs,
+  spaceTime,
+  picture,
+  sequence,
+  reads,
+  exportSheet,
+];
 
 /** The properties that pictures use, with their initial values. */
 const INITIAL: Readonly<Record<string, string>> = {

@@ -1,0 +1,272 @@
+// Places the lifelines, arrows and notes of a sequence diagram in a given width. The height follows from them.
+
+import { duration } from '../../explain/format.ts';
+import { isHidden, type Styled } from '../appearance.ts';
+import { type Box, clamp, type Point } from '../geometry.ts';
+import { textWidth, wrapped } from '../text-size.ts';
+import type { Name } from '../types.ts';
+import type { Lifeline, Sequence, SequenceArrow } from './model.ts';
+import type { SequenceNote } from './notes.ts';
+import { rowsOf, type SequenceRow } from './order.ts';
+import { isClient, isHeartbeat } from './trace.ts';
+import { arrowText, lifelineName, noteText, spokenText } from './words.ts';
+
+/** Lines of text, centred in a box. */
+export interface TextBlock extends Box {
+  readonly lines: readonly string[];
+}
+
+export interface PlacedArrow {
+  readonly arrow: SequenceArrow;
+  readonly points: Point[];
+  /** `null` if the label of the arrow above it stands for both. */
+  readonly label: TextBlock | null;
+  /** Whether all arrows that the label stands for are surplus. */
+  isFaint: boolean;
+}
+
+/** Below this distance between lifelines, a label such as "append x=1" needs the smaller font. */
+const NARROW_GAP = 110;
+/** Longer arrows only make the eye travel. */
+const MAX_GAP = 220;
+const MARGIN = 4;
+/** The vertical distance between the arrows of one broadcast, and between two arrivals. */
+const FAN = 11;
+/** How far from its receiver an arrow runs down, or ends if it does not arrive. */
+const SHORT_OF = 18;
+export const LINE_HEIGHT = 1.25;
+export const TIME_SIZE = 12;
+
+export class SequenceLayout {
+  readonly heads: { readonly lifeline: Lifeline; readonly x: number; readonly block: TextBlock }[] = [];
+  readonly arrows: PlacedArrow[] = [];
+  readonly notes: { readonly note: SequenceNote; readonly x: number | null; readonly block: TextBlock }[] =
+    [];
+  /** Each ends at `x`. */
+  readonly times: (Point & { readonly text: string; readonly atUs: number })[] = [];
+  readonly fontSize: number;
+  readonly width: number;
+  readonly height: number;
+  /** The whole diagram as text. */
+  readonly description: string;
+  readonly #ui: Styled;
+  readonly #ids: readonly Name[];
+  /** The first lifeline, and the distance to the next. */
+  readonly #left: number;
+  readonly #gap: number;
+  /** What is drawn so far. Nothing else is placed above the bottom of any of these. */
+  readonly #taken: { left: number; right: number; bottom: number }[] = [];
+  /** The last row that touches each lifeline. For `null`, the last note or late arrival, which ends a broadcast. */
+  readonly #lastY = new Map<Name | null, number>();
+  #y = 0;
+
+  constructor(sequence: Sequence, ui: Styled, width: number) {
+    const author = { appearance: ui.appearance };
+    const lifelines = sequence.lifelines.filter(({ id }) => !(isClient(id) && isHidden(author, 'clients')));
+    const ids = lifelines.map(({ id }) => id);
+    const rows = rowsOf(
+      sequence.arrows.filter(
+        ({ from, to, message }) =>
+          ids.includes(from) && ids.includes(to) && !(isHidden(author, 'heartbeats') && isHeartbeat(message)),
+      ),
+      sequence.notes.filter(({ on }) => on === null || ids.includes(on)),
+    );
+    const times = rows.map((row) => timeOf(row, sequence));
+    const gutter = Math.max(0, ...times.map((text) => textWidth(text, TIME_SIZE))) + 12;
+    const count = Math.max(1, ids.length);
+    this.width = width;
+    this.#ui = ui;
+    this.#ids = ids;
+    this.#gap = Math.min(MAX_GAP, width / count, (width - gutter) / (count - 0.5));
+    this.#left = Math.max(gutter, (width - this.#gap * (count - 1)) / 2);
+    this.fontSize = this.#gap < NARROW_GAP ? 12 : 14;
+    this.#placeHeads(lifelines);
+    for (const [i, row] of rows.entries()) {
+      const [text = '', last] = [times[i], this.times.at(-1)];
+      const isNewTime = text !== '' && text !== last?.text;
+      // A time holds for everything at its height.
+      if (isNewTime) this.#y += TIME_SIZE * LINE_HEIGHT;
+      else if (last && row.atUs !== last.atUs) this.#y = Math.max(this.#y, last.y + FAN);
+      let y: number;
+      if (row.type === 'note') y = this.#placeNote(row.note);
+      else if (row.type === 'arrival') y = this.#placeArrival(row.arrow);
+      else y = this.#placeArrow(row.arrow, row.type === 'departure');
+      this.#y = Math.max(this.#y, y);
+      if (isNewTime) this.times.push({ text, atUs: row.atUs, x: this.#left - 10, y });
+    }
+    this.height = Math.ceil(this.#floor(0, width) + 18);
+    this.description = rows
+      .filter(({ type }) => type !== 'departure')
+      .map((row) => `${spokenText(ui, row.type === 'note' ? row.note : row.arrow)}.`)
+      .join(' ');
+  }
+
+  #x(id: Name): number {
+    return Math.round(this.#left + this.#ids.indexOf(id) * this.#gap);
+  }
+
+  #floor(left: number, right: number): number {
+    let floor = 0;
+    for (const taken of this.#taken)
+      if (taken.left < right && taken.right > left) floor = Math.max(floor, taken.bottom);
+    return floor;
+  }
+
+  #after(id: Name | null, distance: number): number {
+    return (this.#lastY.get(id) ?? 0) + distance;
+  }
+
+  #measure(text: string, room: number, size = this.fontSize): Omit<TextBlock, 'x' | 'y'> {
+    const lines = wrapped(text, room, size);
+    const width = Math.max(0, ...lines.map((line) => textWidth(line, size)));
+    return { lines, width, height: lines.length * size * LINE_HEIGHT };
+  }
+
+  /** Names that are too wide for their columns alternate between two tiers, where each has twice the room. */
+  #placeHeads(lifelines: readonly Lifeline[]): void {
+    const names = lifelines.map(({ id }) => lifelineName(this.#ui, id));
+    const words = names.flatMap((name) => name.split(' '));
+    const tiers = words.every((word) => textWidth(word, this.fontSize) <= this.#gap - 12) ? 1 : 2;
+    const reach = (tiers * this.#gap) / 2 - 3;
+    const heads = lifelines.map((lifeline, i) => {
+      const x = this.#x(lifeline.id);
+      const [left, right] = [Math.max(1, x - reach), Math.min(this.width - 1, x + reach)];
+      return { lifeline, x, left, right, text: this.#measure(names[i] ?? '', right - left - 6) };
+    });
+    const height = Math.max(0, ...heads.map(({ text }) => text.height + 12));
+    const widest = Math.max(0.6 * this.#gap, ...heads.map(({ text }) => text.width + 16));
+    for (const [i, { lifeline, x, left, right, text }] of heads.entries()) {
+      const width = Math.min(tiers === 1 ? widest : text.width + 16, right - left);
+      const y = MARGIN + (i % tiers) * (height + MARGIN);
+      this.heads.push({
+        lifeline,
+        x,
+        block: { lines: text.lines, x: clamp(x - width / 2, left, right - width), y, width, height },
+      });
+    }
+    this.#taken.push({ left: 0, right: this.width, bottom: tiers * (height + MARGIN) + 8 });
+  }
+
+  #placeArrow(arrow: SequenceArrow, runsDown: boolean): number {
+    const [from, to] = [this.#x(arrow.from), this.#x(arrow.to)];
+    const direction = Math.sign(to - from);
+    const [left, right] = [Math.min(from, to), Math.max(from, to)];
+    const text = arrowText(this.#ui, arrow);
+    const group = this.#broadcastBefore(arrow);
+    const above = group.findLast(
+      (other) => other.label && Math.sign(this.#x(other.arrow.to) - from) === direction,
+    );
+    const sharesLabel = above !== undefined && arrowText(this.#ui, above.arrow) === text;
+    if (sharesLabel) above.isFaint &&= arrow.isSurplus;
+
+    // A label stands beside its sender, between two lifelines if it fits there.
+    const longestWord = Math.max(...text.split(' ').map((word) => textWidth(word, this.fontSize)));
+    const room = Math.min(
+      Math.max(right - left - 8, longestWord + 1, NARROW_GAP),
+      this.width - this.#left - 2 * MARGIN,
+    );
+    const size = this.#measure(text, room);
+    const middle = from + direction * Math.max(this.#gap / 2, size.width / 2 + MARGIN);
+    const x = clamp(middle - size.width / 2, this.#left + MARGIN, this.width - MARGIN - size.width);
+
+    const step = arrow.isSurplus ? FAN : 2.4 * this.fontSize;
+    let y = group[0]?.points[0]?.y ?? Math.max(this.#y, this.#after(arrow.from, step));
+    y = Math.max(y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN / 2);
+    if (!sharesLabel) y = Math.max(y, this.#floor(x, x + size.width) + size.height + 8);
+    y = Math.round(y);
+    const label = sharesLabel ? null : { ...size, x, y: y - size.height - 3 };
+    if (label) this.#taken.push({ left: x, right: x + size.width, bottom: y });
+    this.#taken.push({ left, right, bottom: y + FAN / 2 });
+
+    const arrives = !runsDown && arrow.message.end?.event.type === 'Delivered';
+    const short = arrives
+      ? 1
+      : Math.min(SHORT_OF + (runsDown ? 6 * this.#runningDownTo(arrow.to) : 0), this.#gap / 2);
+    this.arrows.push({
+      arrow,
+      label,
+      isFaint: arrow.isSurplus,
+      points: [
+        { x: from, y },
+        { x: to - direction * short, y },
+      ],
+    });
+    this.#lastY.set(arrow.from, Math.max(y, this.#after(arrow.from, 0)));
+    if (arrives) this.#lastY.set(arrow.to, y);
+    return y;
+  }
+
+  /** The latest arrows, as far as their sender sent them together with this one. */
+  #broadcastBefore({ from, message }: SequenceArrow): PlacedArrow[] {
+    const last = this.arrows.findLastIndex(
+      ({ arrow }) =>
+        arrow.from !== from ||
+        arrow.message.sent.cause !== message.sent.cause ||
+        arrow.message.sent.atUs !== message.sent.atUs,
+    );
+    return this.arrows.slice(last + 1).filter(({ points }) => (points[0]?.y ?? 0) > this.#after(null, 0));
+  }
+
+  /** How many arrows are still on their way down beside a lifeline. */
+  #runningDownTo(id: Name): number {
+    return this.arrows.filter(
+      ({ arrow, points }) =>
+        arrow.to === id &&
+        arrow.message.end?.event.type === 'Delivered' &&
+        Math.abs((points.at(-1)?.x ?? 0) - this.#x(id)) > 1,
+    ).length;
+  }
+
+  #placeArrival(arrow: SequenceArrow): number {
+    const points = this.arrows.find((placed) => placed.arrow === arrow)?.points ?? [];
+    const [corner, to] = [points.at(-1)?.x ?? 0, this.#x(arrow.to)];
+    const [left, right] = [Math.min(corner, to), Math.max(corner, to)];
+    const y = Math.round(Math.max(this.#y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN));
+    points.push({ x: corner, y }, { x: to - Math.sign(to - corner), y });
+    this.#taken.push({ left, right, bottom: y + FAN / 2 });
+    this.#lastY.set(arrow.to, y).set(null, y);
+    return y;
+  }
+
+  /** A note stands to the right of its lifeline if it fits there. One without a lifeline spans them all. */
+  #placeNote(note: SequenceNote): number {
+    const [text, fontSize, padding, offset] = [noteText(this.#ui, note), this.noteSize, 10, 8];
+    const at = note.on === null ? null : this.#x(note.on);
+    const start = this.#ids.length > 1 ? this.#left - 6 : MARGIN;
+    let [x, room, isOnLeft] = [
+      start,
+      Math.max(this.width - 2 * start, (this.#ids.length - 1) * this.#gap + 12),
+      false,
+    ];
+    if (at !== null) {
+      const [onLeft, onRight] = [at - offset - this.#left, this.width - MARGIN - at - offset];
+      isOnLeft = onLeft > onRight && textWidth(text, fontSize) + padding > onRight;
+      room = isOnLeft ? onLeft : onRight;
+    }
+    const size = this.#measure(text, room - padding, fontSize);
+    const [width, height] = [at === null ? room : size.width + padding, size.height + 10];
+    if (at !== null) x = isOnLeft ? at - offset - width : at + offset;
+    const y = Math.round(
+      Math.max(this.#y, this.#after(note.on, FAN), this.#floor(x, x + width) + 5 + height / 2),
+    );
+    this.notes.push({ note, x: at, block: { lines: size.lines, x, y: y - height / 2, width, height } });
+    this.#taken.push({ left: x, right: x + width, bottom: y + height / 2 });
+    this.#lastY.set(note.on, y).set(null, y);
+    return y;
+  }
+
+  get noteSize(): number {
+    return Math.max(TIME_SIZE, this.fontSize - 1);
+  }
+}
+
+/** The time beside a row, or nothing. An operation shows only the times that its client sees. */
+function timeOf(row: SequenceRow, { isOperation, fromUs, toUs }: Sequence): string {
+  if (row.type === 'note') {
+    if (row.note.kind === 'omitted' || row.seq === 0 || (isOperation && !isClient(row.note.on ?? '')))
+      return '';
+  } else if (!isClient(row.seq === row.arrow.message.sent.seq ? row.arrow.from : row.arrow.to)) return '';
+  const ms = (row.atUs - (isOperation ? fromUs : 0)) / 1000;
+  // Tenths of a millisecond matter only in fast networks.
+  return ms >= 10_000 ? duration(ms * 1000) : `${Number(ms.toFixed(toUs - fromUs < 10_000 ? 1 : 0))} ms`;
+}

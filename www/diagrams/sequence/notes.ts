@@ -1,0 +1,149 @@
+// The notes of a sequence diagram: what happens on a server or in the network between the messages.
+
+import { clientName, serverName, serverNumber } from '../../explain/format.ts';
+import type { Majority, TraceEvent } from '../../generated/engine.ts';
+import type { Name } from '../types.ts';
+import { bodyOf, type TraceExcerpt, type Transmission, termOf } from './trace.ts';
+
+type NoteContent =
+  | {
+      readonly kind:
+        | 'crashes'
+        | 'restarts'
+        | 'pauses'
+        | 'resumes'
+        | 'loses-disk'
+        | 'steps-down'
+        | 'healed'
+        | 'blocked'
+        | 'gives-up'
+        | 'stale'
+        | 'local-read'
+        | 'lease-read'
+        | 'omitted'
+        | 'no-messages';
+    }
+  | { readonly kind: 'starts-election' | 'elected'; readonly term: number }
+  | { readonly kind: 'truncates' | 'learns-commit'; readonly index: number }
+  | { readonly kind: 'commits'; readonly index: number; readonly count: readonly Majority[] }
+  | { readonly kind: 'still-leader'; readonly count: readonly Majority[] }
+  | { readonly kind: 'partition'; readonly groups: readonly (readonly Name[])[] }
+  | { readonly kind: 'link-cut' | 'link-restored'; readonly from: Name; readonly to: Name }
+  | { readonly kind: 'no-operation'; readonly client: Name; readonly nth: number };
+
+export type SequenceNote = NoteContent & {
+  /** Its lifeline; `null` if it spans the diagram. */
+  readonly on: Name | null;
+  /** Its place among the events. A fraction puts it between two of them. */
+  readonly seq: number;
+  readonly atUs: number;
+};
+
+/** A leader's decision, and the replies that it counted for it. */
+export interface QuorumDecision {
+  readonly note: SequenceNote;
+  readonly replies: readonly Transmission[];
+}
+
+/** How many of the leader's voters these servers are. */
+export function countAt(
+  trace: TraceExcerpt,
+  seq: number,
+  leader: Name,
+  servers: readonly Name[],
+): Majority[] {
+  return trace.source
+    .majoritiesAt(seq, [], serverNumber(leader))
+    .map((set) => ({ ...set, counted: set.voters.filter((voter) => servers.includes(voter)) }));
+}
+
+/** Which copies of an entry a server knew of when it committed the entry. `null` if it is not the leader that created it. */
+export function commitOf(trace: TraceExcerpt, committed: TraceEvent, index: number): QuorumDecision | null {
+  if (committed.event.type !== 'Committed') return null;
+  const { seq, atUs } = committed;
+  const { server } = committed.event;
+  const leader = trace.source.roleAt(seq, server);
+  if (leader?.role !== 'leader') return null;
+  const replies = new Map<Name, Transmission>();
+  let synced = 0;
+  for (const earlier of trace.before(committed)) {
+    const { event } = earlier;
+    const reply = event.type === 'Delivered' ? trace.triggerOf(earlier) : null;
+    if (reply?.to === leader.name && termOf(reply) === leader.term) {
+      const body = bodyOf(reply);
+      if (body?.type === 'AppendEntriesReply' && body.success && body.index >= index)
+        replies.set(reply.from, reply);
+    }
+    if (!('server' in event) || event.server !== server) continue;
+    if (event.type === 'Noted' && event.note.type === 'Became' && event.note.role !== 'leader') break;
+    if (event.type === 'Synced' || event.type === 'SyncClaimed' || event.type === 'SyncPostponed')
+      synced = Math.max(synced, event.through);
+    if (event.type === 'Written' && event.write.append && event.write.append.first <= index) {
+      // With a slow disk, the followers can be a majority before the leader's own copy counts.
+      const own = synced >= event.write.id ? [leader.name] : [];
+      const count = countAt(trace, seq, leader.name, [...own, ...replies.keys()]);
+      return quorumDecision({ kind: 'commits', index, count, on: leader.name, seq, atUs }, replies);
+    }
+  }
+  return null;
+}
+
+/** Leaves out the replies of learners, which do not count. */
+export function quorumDecision(
+  note: Extract<SequenceNote, { count: unknown }>,
+  replies: ReadonlyMap<Name, Transmission>,
+): QuorumDecision {
+  const voters = note.count.flatMap(({ counted }) => counted);
+  return { note, replies: [...replies.values()].filter(({ from }) => voters.includes(from)) };
+}
+
+/** The note for an event, if it has one. */
+export function noteOf(trace: TraceExcerpt, traced: TraceEvent): SequenceNote | null {
+  const { seq, atUs, event } = traced;
+  const content = contentOf(trace, traced);
+  if (content === null) return null;
+  if ('server' in event) return { ...content, on: serverName(event.server), seq, atUs };
+  return { ...content, on: 'client' in event ? clientName(event.client) : null, seq, atUs };
+}
+
+function contentOf({ source }: TraceExcerpt, { seq, atUs, event }: TraceEvent): NoteContent | null {
+  switch (event.type) {
+    case 'Crashed':
+    case 'PoweredOff':
+      return { kind: 'crashes' };
+    case 'Restarted':
+      return { kind: 'restarts' };
+    case 'Paused':
+    case 'Frozen':
+      return { kind: 'pauses' };
+    case 'Resumed':
+      return { kind: 'resumes' };
+    case 'Wiped':
+      return { kind: 'loses-disk' };
+    case 'Partitioned':
+      return { kind: 'partition', groups: event.groups };
+    case 'Healed':
+      return { kind: 'healed' };
+    case 'LinkCut':
+      return { kind: 'link-cut', from: event.from, to: event.to };
+    case 'LinkMended':
+      return { kind: 'link-restored', from: event.from, to: event.to };
+    case 'TwoPhaseNoted':
+      return event.note.type === 'Blocked' ? { kind: 'blocked' } : null;
+    case 'Returned':
+      if (event.outcome.type === 'Unknown') return { kind: 'gives-up' };
+      return source.lanes(atUs, atUs).ops.some(({ op, stale }) => op === event.op && stale)
+        ? { kind: 'stale' }
+        : null;
+    case 'Noted': {
+      const { note, server } = event;
+      if (note.type === 'Truncated') return { kind: 'truncates', index: note.from };
+      if (note.type !== 'Became') return null;
+      if (note.role === 'leader') return { kind: 'elected', term: note.term };
+      if (note.role === 'candidate') return { kind: 'starts-election', term: note.term };
+      return source.roleAt(seq, server)?.role === 'leader' ? { kind: 'steps-down' } : null;
+    }
+    default:
+      return null;
+  }
+}

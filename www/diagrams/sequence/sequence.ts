@@ -1,0 +1,135 @@
+// Draws a sequence diagram up to the playhead. Everything has its place from the start, so nothing moves as the diagram fills in.
+
+import { nothing, svg, type TemplateResult } from 'lit-html';
+import { type Appearance, labelOf } from '../appearance.ts';
+import { clamp, type Point, round } from '../geometry.ts';
+import { classes } from '../selectable.ts';
+import { termClass, type Ui } from '../types.ts';
+import { LINE_HEIGHT, type PlacedArrow, SequenceLayout, type TextBlock, TIME_SIZE } from './layout.ts';
+import type { Lifeline, Sequence } from './model.ts';
+import type { SequenceNote } from './notes.ts';
+import { termOf } from './trace.ts';
+
+const layouts = new WeakMap<Sequence, { appearance: Appearance | undefined; layout: SequenceLayout }>();
+
+function layoutOf(sequence: Sequence, { appearance }: Ui, width: number): SequenceLayout {
+  const known = layouts.get(sequence);
+  if (known && known.appearance === appearance && known.layout.width === width) return known.layout;
+  const layout = new SequenceLayout(sequence, { appearance }, width);
+  layouts.set(sequence, { appearance, layout });
+  return layout;
+}
+
+export function sequenceDiagram(
+  sequence: Sequence,
+  ui: Ui,
+  width: number,
+): { height: number; svg: TemplateResult } {
+  const layout = layoutOf(sequence, ui, width);
+  const { height, heads, fontSize, noteSize } = layout;
+  const arrows = layout.arrows.filter(({ arrow }) => arrow.message.sent.atUs <= ui.atUs);
+  const notes = layout.notes.filter(({ note }) => note.atUs <= ui.atUs);
+  const times = layout.times.filter(({ atUs }) => atUs <= ui.atUs);
+  const past = notes.map(({ note }) => note);
+  return {
+    height,
+    svg: svg`<svg class="picture sequence" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
+        aria-label="${labelOf(ui, 'Sequence diagram')}. ${layout.description}">
+      <path class="lifelines" d=${heads.map(({ x, block }) => `M${x} ${round(block.y + block.height)}V${height - 2}`).join('')} />
+      ${heads.map(({ lifeline, block }) => svg`<g class="lifeline-head ${headLook(lifeline, past)}">${boxed(block, fontSize)}</g>`)}
+      ${times.map(({ x, y, text }) => svg`<text class="row-time" x=${round(x)} y=${y + 4} font-size=${TIME_SIZE}>${text}</text>`)}
+      <g>${arrows.map((placed) => arrowLine(placed, ui, sequence.toUs))}</g>
+      <g>${arrows.map((placed) => arrowLabel(placed, fontSize))}</g>
+      <g>${notes.map(
+        ({ note, x, block }) => svg`<g class=${classes('lifeline-note', NOTE_LOOKS[note.kind])}>
+          ${x === null ? nothing : svg`<circle cx=${x} cy=${round(block.y + block.height / 2)} r="3.5" />`}${boxed(block, noteSize)}</g>`,
+      )}</g>
+    </svg>`,
+  };
+}
+
+const NOTE_LOOKS: Partial<Record<SequenceNote['kind'], string>> = {
+  crashes: 'of-fault',
+  pauses: 'of-fault',
+  'loses-disk': 'of-fault',
+  partition: 'of-fault',
+  'link-cut': 'of-fault',
+  truncates: 'of-fault',
+  blocked: 'of-fault',
+  'gives-up': 'of-fault',
+  stale: 'of-error',
+  omitted: 'of-diagram',
+  'no-messages': 'of-diagram',
+  'no-operation': 'of-diagram',
+};
+
+/** As in the cluster, a leader is filled with the colour of its term, and a server that is down is dashed. */
+function headLook({ id, ledTerm, isUp }: Lifeline, past: readonly SequenceNote[]): string {
+  let look = classes(!isUp && 'is-down', ledTerm !== null && `leads ${termClass(ledTerm)}`);
+  for (const note of past.filter(({ on }) => on === id)) {
+    if (note.kind === 'elected') look = `leads ${termClass(note.term)}`;
+    else if (note.kind === 'crashes') look = 'is-down';
+    else if (note.kind === 'steps-down' || note.kind === 'restarts' || note.kind === 'starts-election')
+      look = '';
+  }
+  return look;
+}
+
+function centred({ x, y, width, height, lines }: TextBlock, size: number): TemplateResult[] {
+  const first = y + height / 2 + size * (0.35 - ((lines.length - 1) * LINE_HEIGHT) / 2);
+  return lines.map(
+    (line, i) =>
+      svg`<text x=${round(x + width / 2)} y=${round(first + i * size * LINE_HEIGHT)} font-size=${size}>${line}</text>`,
+  );
+}
+
+const boxed = (block: TextBlock, size: number): TemplateResult =>
+  svg`<rect x=${round(block.x)} y=${round(block.y)} width=${round(block.width)} height=${round(block.height)} rx="7" />${centred(block, size)}`;
+
+const arrowLabel = ({ label, isFaint }: PlacedArrow, size: number): TemplateResult | typeof nothing =>
+  label ? svg`<g class=${classes('arrow-label', isFaint && 'surplus')}>${centred(label, size)}</g>` : nothing;
+
+/** An arrow grows while its message travels. `lastUs` is the end of the diagram. */
+function arrowLine({ arrow, points }: PlacedArrow, ui: Ui, lastUs: number): TemplateResult {
+  const { sent, end, isHeld } = arrow.message;
+  const endUs = end?.atUs ?? Math.min(lastUs, 'arrivesUs' in sent.event ? sent.event.arrivesUs : lastUs);
+  const isLost = end?.event.type === 'Lost' && endUs <= ui.atUs;
+  const term = termOf(arrow.message);
+  const travelled = (atUs: number) =>
+    partOf(points, atUs >= endUs ? 1 : clamp((atUs - sent.atUs) / (endUs - sent.atUs), 0.05, 1));
+  const line = (atUs: number) =>
+    `M${travelled(atUs)
+      .map(({ x, y }) => `${round(x)} ${round(y)}`)
+      .join('L')}`;
+  const tip = (atUs: number) => tipOf(travelled(atUs), isLost);
+  const atPlayhead = (draw: (atUs: number) => string) => (endUs <= ui.atUs ? draw(endUs) : draw(ui.atUs));
+  return svg`<g class=${classes('transmission', term !== null && termClass(term), arrow.isSurplus && 'surplus', isLost && 'is-lost', (isHeld || end === null) && 'is-delayed')}>
+    <path class="shaft" d=${atPlayhead(line)} /><path class="shaft-tip" d=${atPlayhead(tip)} /></g>`;
+}
+
+/** The first part of a line whose segments are horizontal or vertical. */
+function partOf(points: readonly Point[], fraction: number): Point[] {
+  const segments = points.slice(1).map((to, i) => {
+    const from = points[i] ?? to;
+    return { from, to, length: Math.abs(to.x - from.x) + Math.abs(to.y - from.y) };
+  });
+  let rest = fraction * segments.reduce((sum, { length }) => sum + length, 0);
+  const part = points.slice(0, 1);
+  for (const { from, to, length } of segments) {
+    if (rest <= 0) break;
+    const done = Math.min(1, rest / length);
+    part.push({ x: from.x + done * (to.x - from.x), y: from.y + done * (to.y - from.y) });
+    rest -= length;
+  }
+  return part;
+}
+
+/** The arrowhead at the end of a line, or the cross of a lost message. */
+function tipOf(points: readonly Point[], isLost: boolean): string {
+  const [from, to] = points.slice(-2);
+  if (!from || !to) return '';
+  const start = `M${round(to.x)} ${round(to.y)}`;
+  if (isLost) return `${start}m-4 -4l8 8m0 -8l-8 8`;
+  const back = 7 * Math.sign(from.x - to.x);
+  return back === 0 ? `${start}m-4 -7l4 7l4 -7` : `${start}m${back} -4l${-back} 4l${back} 4`;
+}

@@ -1,0 +1,212 @@
+// Reads the part of a trace that a sequence diagram shows, and pairs each message with its arrival and its request.
+// The Mermaid export uses the same messages.
+
+import type { Session } from '../../engine/engine.ts';
+import { clientName, serverName } from '../../explain/format.ts';
+import type { Body, Packet, TraceEvent } from '../../generated/engine.ts';
+import type { Name, Ui } from '../types.ts';
+
+export type SequenceSource = Pick<Session, 'events' | 'eventCount' | 'lanes' | 'roleAt' | 'majoritiesAt'>;
+
+/** One message on its way through the network. */
+export interface Transmission {
+  readonly packet: Packet;
+  readonly from: Name;
+  readonly to: Name;
+  /** `Sent`, or `Duplicated` for a copy that the network made. */
+  readonly sent: TraceEvent;
+  /** `Delivered` or `Lost`; `null` if it is still in flight when the excerpt ends. */
+  end: TraceEvent | null;
+  isHeld: boolean;
+  /** For a reply to AppendEntries or to a client: the message that it answers. */
+  request: Transmission | null;
+}
+
+/** The engine decodes its trace in chunks of this many events. */
+const CHUNK = 512;
+/** Reading this many events takes about half a second, and no diagram could show more. */
+const MAX_EVENTS = 100_000;
+
+/** Consecutive events of a trace, and the messages that are sent or arrive during them. */
+export class TraceExcerpt {
+  readonly source: SequenceSource;
+  readonly events: TraceEvent[] = [];
+  readonly #chunks = new Map<number, TraceEvent[]>();
+  /** By the number of the event that sent them. */
+  readonly #messages = new Map<number, Transmission>();
+  /** The delivered requests that have no reply yet, by link. */
+  readonly #unanswered = new Map<string, Transmission[]>();
+  /** In the order of sending. */
+  readonly messages: readonly Transmission[];
+
+  /** Reads from the event `first` until a time, or until the operation `op` ends. */
+  constructor(source: SequenceSource, first: number, toUs: number, op?: number) {
+    this.source = source;
+    for (let seq = first; !this.isCutShort; seq++) {
+      const next = this.event(seq);
+      if (next === null || next.atUs > toUs) break;
+      this.events.push(next);
+      this.#track(next);
+      if (next.event.type === 'Returned' && next.event.op === op) break;
+    }
+    this.messages = [...this.#messages.values()].sort((a, b) => a.sent.seq - b.sent.seq);
+  }
+
+  static between(source: SequenceSource, { fromUs, toUs }: Ui['window']): TraceExcerpt {
+    let [low, high] = [0, source.eventCount()];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((source.events(middle, 1)[0]?.atUs ?? Infinity) < fromUs) low = middle + 1;
+      else high = middle;
+    }
+    return new TraceExcerpt(source, low, toUs);
+  }
+
+  get isCutShort(): boolean {
+    return this.events.length >= MAX_EVENTS;
+  }
+
+  /** Any event of the trace, also outside the excerpt. */
+  event(seq: number | null): TraceEvent | null {
+    if (seq === null || seq < 0) return null;
+    const first = seq - (seq % CHUNK);
+    const chunk = this.#chunks.get(first) ?? this.source.events(first, CHUNK);
+    this.#chunks.set(first, chunk);
+    return chunk[seq - first] ?? null;
+  }
+
+  /** The events before this one, the latest first. */
+  *before({ seq }: TraceEvent): Generator<TraceEvent> {
+    for (let at = seq - 1; at >= Math.max(0, seq - MAX_EVENTS); at--) yield this.event(at) as TraceEvent;
+  }
+
+  /** The message that this event delivers, or whose delivery led to it with no timer or disk in between. */
+  triggerOf(event: TraceEvent): Transmission | null {
+    for (let at: TraceEvent | null = event; at !== null; at = this.event(at.cause)) {
+      const { type } = at.event;
+      if (type === 'Delivered') return this.#message(at.cause);
+      if (at !== event && type !== 'Applied' && type !== 'Committed' && type !== 'Restored') break;
+    }
+    return null;
+  }
+
+  #message(seq: number | null): Transmission | null {
+    const sent = this.event(seq);
+    if (sent === null) return null;
+    const known = this.#messages.get(sent.seq);
+    if (known) return known;
+    const original = sent.event.type === 'Duplicated' ? this.#message(sent.cause) : null;
+    const packet = sent.event.type === 'Sent' ? sent.event.packet : original?.packet;
+    if (!packet) return null;
+    const [from, to] = endsOf(packet);
+    const next = this.event(sent.seq + 1);
+    const isHeld = next?.event.type === 'Held' && next.cause === sent.seq;
+    const message = { packet, from, to, sent, end: null, isHeld, request: original?.request ?? null };
+    this.#messages.set(sent.seq, message);
+    return message;
+  }
+
+  #track(event: TraceEvent): void {
+    const { type } = event.event;
+    if (type === 'Sent' || type === 'Duplicated') {
+      const message = this.#message(event.seq);
+      if (message && type === 'Sent') message.request = this.#takeRequest(message);
+    } else if (type === 'Held' || type === 'Delivered' || type === 'Lost') {
+      const message = this.#message(event.cause);
+      if (message === null) return;
+      if (type === 'Held') message.isHeld = true;
+      else message.end = event;
+      if (type === 'Delivered' && !isReply(message.packet))
+        this.#waiting(message.from, message.to).push(message);
+    }
+  }
+
+  #waiting(from: Name, to: Name): Transmission[] {
+    const waiting = this.#unanswered.get(from + to) ?? [];
+    this.#unanswered.set(from + to, waiting);
+    return waiting;
+  }
+
+  /** The cause of a reply that waited for the disk is the last write of its batch. So such a reply is matched by content. */
+  #takeRequest(reply: Transmission): Transmission | null {
+    if (!isReply(reply.packet)) return null;
+    const waiting = this.#waiting(reply.to, reply.from);
+    let at = waiting.findIndex(({ end }) => end?.seq === reply.sent.cause);
+    if (at < 0) at = waiting.findIndex((request) => answers(reply, request));
+    return at < 0 ? null : (waiting.splice(at, 1)[0] ?? null);
+  }
+}
+
+function answers(reply: Transmission, request: Transmission): boolean {
+  const [answer, append] = [bodyOf(reply), bodyOf(request)];
+  if (answer?.type !== 'AppendEntriesReply' || append?.type !== 'AppendEntries')
+    return opOf(reply) !== null && opOf(reply) === opOf(request);
+  const index = append.prevLogIndex + (answer.success ? append.entries.length : 0);
+  return answer.round === append.round && answer.index === index;
+}
+
+function endsOf(packet: Packet): readonly [from: Name, to: Name] {
+  switch (packet.type) {
+    case 'Request':
+    case 'Query':
+      return [clientName(packet.from), serverName(packet.to)];
+    case 'Response':
+      return [serverName(packet.from), clientName(packet.to)];
+    case 'Forwarded':
+      return [serverName(packet.from), serverName(packet.to)];
+    default:
+      return [serverName(packet.message.from), serverName(packet.message.to)];
+  }
+}
+
+export const isClient = (name: Name): boolean => name.startsWith('C');
+
+/** A packet without the envelope in which a follower forwards it. */
+export const unwrapped = (packet: Packet): Exclude<Packet, { type: 'Forwarded' }> =>
+  packet.type === 'Forwarded' ? unwrapped(packet.packet) : packet;
+
+export const isReply = (packet: Packet): boolean =>
+  unwrapped(packet).type === 'Response' ||
+  (packet.type === 'Raft' && packet.message.body.type.endsWith('Reply'));
+
+export const bodyOf = ({ packet }: Transmission): Body | null =>
+  packet.type === 'Raft' ? packet.message.body : null;
+
+export const termOf = ({ packet }: Transmission): number | null =>
+  packet.type === 'Raft' ? packet.message.term : null;
+
+/** The operation of a client's request, or of the reply to it. */
+export function opOf({ packet }: Transmission): number | null {
+  const inner = unwrapped(packet);
+  return 'op' in inner ? inner.op : null;
+}
+
+/** The number of the event that delivered a message; infinite if none did. */
+export const arrivalOf = ({ end }: Transmission): number =>
+  end?.event.type === 'Delivered' ? end.seq : Infinity;
+
+/** Heartbeats and the successful replies to them: the most frequent messages, and the least informative. */
+export function isHeartbeat(message: Transmission): boolean {
+  const body = bodyOf(message);
+  if (body?.type === 'AppendEntries') return body.entries.length === 0;
+  return (
+    body?.type === 'AppendEntriesReply' && body.success && (!message.request || isHeartbeat(message.request))
+  );
+}
+
+/** The event that starts a client's operation, counted from 1; `null` if the run has none until this time. */
+export function findInvocation(
+  source: SequenceSource,
+  client: Name,
+  nth: number,
+  toUs: number,
+): number | null {
+  let count = 0;
+  for (let first = 0; first < source.eventCount(); first += CHUNK) {
+    for (const { seq, atUs, event } of source.events(first, CHUNK)) {
+      if (atUs > toUs) return null;
+      if (event.type === 'Invoked' && clientName(event.client) === client && ++count === nth) return seq;
+    }
+  }
+  return null;
+}

@@ -1,0 +1,210 @@
+// The texts of a sequence diagram, with the figure's names and in its language.
+
+import { undescribed } from '../../explain/explanation.ts';
+import { serverName } from '../../explain/format.ts';
+import { plainCommand } from '../../explain/message-names.ts';
+import { shortened } from '../../explain/operation-result.ts';
+import { changeText } from '../../explain/two-phase-names.ts';
+import type { Entry, Majority, Message, Reply, TwoPhaseBody } from '../../generated/engine.ts';
+import { isHidden, labelOf, nameOf, type Styled } from '../appearance.ts';
+import type { Name } from '../types.ts';
+import { OTHERS, type SequenceArrow } from './model.ts';
+import type { SequenceNote } from './notes.ts';
+import { type Transmission, unwrapped } from './trace.ts';
+
+/** A longer key or value would take several lines on a phone. */
+const MAX_VALUE_LENGTH = 20;
+
+export const lifelineName = (ui: Styled, id: Name): string =>
+  id === OTHERS ? labelOf(ui, 'others') : nameOf(ui, id);
+
+export function arrowText(ui: Styled, { message, isOvertaken, isEarlier, count }: SequenceArrow): string {
+  let text = messageText(ui, message);
+  if (message.isHeld) text = labelOf(ui, '# (held)', text);
+  else if (message.sent.event.type === 'Duplicated') text = labelOf(ui, '# (duplicate)', text);
+  else if (isEarlier) text = labelOf(ui, '# (sent earlier)', text);
+  else if (isOvertaken) text = labelOf(ui, '# (overtaken)', text);
+  return count > 1 ? `${text} ×${count}` : text;
+}
+
+function messageText(ui: Styled, message: Transmission): string {
+  const packet = unwrapped(message.packet);
+  switch (packet.type) {
+    case 'Raft':
+      return raftText(ui, packet.message);
+    case 'TwoPhase':
+      return twoPhaseText(ui, packet.message.body);
+    case 'Request':
+      return commandText(ui, packet.command);
+    case 'Query':
+      return labelOf(ui, 'get #', shortened(packet.key, MAX_VALUE_LENGTH));
+    case 'Response':
+      return replyText(ui, packet.reply, keyReadBy(message.request));
+    default:
+      return undescribed(packet);
+  }
+}
+
+/** The trace has commands as the log stores them: `C1.7 put x=1`. */
+function decoded(command: string): { verb: string; argument: string } {
+  const [verb = '', argument = ''] = plainCommand(command).split(' ');
+  return { verb, argument: shortened(argument, MAX_VALUE_LENGTH) };
+}
+
+function commandText(ui: Styled, command: string): string {
+  const { verb, argument } = decoded(command);
+  if (verb === 'put' || verb === 'get' || verb === 'del') return labelOf(ui, `${verb} #`, argument);
+  return shortened(command, MAX_VALUE_LENGTH);
+}
+
+function keyReadBy(request: Transmission | null): string | null {
+  const packet = request && unwrapped(request.packet);
+  if (packet?.type === 'Query') return shortened(packet.key, MAX_VALUE_LENGTH);
+  if (packet?.type !== 'Request') return null;
+  const { verb, argument } = decoded(packet.command);
+  return verb === 'get' ? argument : null;
+}
+
+function replyText(ui: Styled, reply: Reply, key: string | null): string {
+  switch (reply.type) {
+    case 'Done': {
+      const value = reply.value && shortened(reply.value, MAX_VALUE_LENGTH);
+      if (key === null) return value ?? labelOf(ui, 'done');
+      return value === null ? labelOf(ui, 'no #', key) : labelOf(ui, '# is #', key, value);
+    }
+    case 'Accepted':
+      return labelOf(ui, 'accepted');
+    case 'Aborted':
+      return labelOf(ui, 'failed');
+    case 'NotLeader':
+      return reply.leader === null
+        ? labelOf(ui, 'not the leader')
+        : labelOf(ui, 'try #', nameOf(ui, serverName(reply.leader)));
+    case 'NotCoordinator':
+      return labelOf(ui, 'try #', nameOf(ui, serverName(reply.coordinator)));
+  }
+}
+
+function raftText(ui: Styled, { body }: Message): string {
+  switch (body.type) {
+    case 'RequestVote':
+      return labelOf(ui, 'vote?');
+    case 'PreVote':
+      return labelOf(ui, 'pre-vote?');
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return labelOf(ui, body.granted ? 'yes' : 'no');
+    case 'AppendEntries': {
+      const [first] = body.entries;
+      if (first === undefined) return labelOf(ui, 'heartbeat');
+      return labelOf(
+        ui,
+        'append #',
+        body.entries.length > 1 ? labelOf(ui, '# entries', body.entries.length) : entryText(ui, first),
+      );
+    }
+    case 'AppendEntriesReply':
+      return labelOf(ui, body.success ? 'ok' : 'no');
+    case 'InstallSnapshot':
+      return labelOf(ui, 'snapshot');
+    case 'InstallSnapshotReply':
+      return labelOf(ui, body.index > 0 ? 'ok' : 'no');
+    case 'TimeoutNow':
+      return labelOf(ui, 'TimeoutNow');
+    case 'ReadIndex':
+      return labelOf(ui, 'ReadIndex?');
+    case 'ReadIndexReply':
+      return body.index === null ? labelOf(ui, 'not the leader') : labelOf(ui, 'index #', body.index);
+  }
+}
+
+function entryText(ui: Styled, { payload }: Entry): string {
+  if (payload.type !== 'command') return labelOf(ui, payload.type === 'noop' ? 'no-op' : 'configuration');
+  const { verb, argument } = decoded(payload.text);
+  return verb === 'put' ? argument : commandText(ui, payload.text);
+}
+
+function twoPhaseText(ui: Styled, body: TwoPhaseBody): string {
+  switch (body.type) {
+    case 'Prepare':
+      return labelOf(ui, 'prepare #', shortened(changeText(body.change), MAX_VALUE_LENGTH));
+    case 'Vote':
+      return labelOf(ui, body.refused === null ? 'yes' : 'no');
+    case 'Decided':
+      return labelOf(ui, body.decision);
+    case 'Acknowledged':
+      return labelOf(ui, 'ok');
+    case 'Inquiry':
+      return labelOf(ui, 'decision?');
+    case 'Uncertain':
+      return labelOf(ui, 'in doubt');
+  }
+}
+
+/** `2 of 3`, or `2 of 3 new, 2 of 3 old` during joint consensus. */
+function countText(ui: Styled, sets: readonly Majority[]): string {
+  const [current = '', old] = sets.map(({ counted, voters }) =>
+    labelOf(ui, '# of #', counted.length, voters.length),
+  );
+  return old === undefined ? current : `${labelOf(ui, '# new', current)}, ${labelOf(ui, '# old', old)}`;
+}
+
+const PLAIN_NOTES = {
+  crashes: 'crashed',
+  restarts: 'restarted',
+  pauses: 'paused',
+  resumes: 'resumed',
+  'loses-disk': 'disk wiped',
+  'steps-down': 'steps down',
+  healed: 'network healed',
+  blocked: 'blocked',
+  'gives-up': 'gives up',
+  stale: 'stale',
+  'local-read': 'reads its own copy',
+  'lease-read': 'lease read: asks nobody',
+  omitted: 'further messages omitted',
+  'no-messages': 'no messages to show',
+} as const;
+
+export function noteText(ui: Styled, note: SequenceNote): string {
+  const hidesTerms = isHidden({ appearance: ui.appearance }, 'term-numbers');
+  switch (note.kind) {
+    case 'starts-election':
+      return hidesTerms ? labelOf(ui, 'candidate') : labelOf(ui, 'candidate in term #', note.term);
+    case 'elected':
+      return hidesTerms ? labelOf(ui, 'leader') : labelOf(ui, 'leader of term #', note.term);
+    case 'truncates':
+      return labelOf(ui, 'truncates from entry #', note.index);
+    case 'learns-commit':
+      return labelOf(ui, 'commits entry #', note.index);
+    case 'commits':
+      return labelOf(ui, '#: commits entry #', countText(ui, note.count), note.index);
+    case 'still-leader':
+      return labelOf(ui, '#: still the leader', countText(ui, note.count));
+    case 'partition':
+      return labelOf(
+        ui,
+        'partition: #',
+        note.groups.map((group) => group.map((id) => nameOf(ui, id)).join(', ')).join(' | '),
+      );
+    case 'link-cut':
+      return labelOf(ui, 'link # → # cut', nameOf(ui, note.from), nameOf(ui, note.to));
+    case 'link-restored':
+      return labelOf(ui, 'link # → # restored', nameOf(ui, note.from), nameOf(ui, note.to));
+    case 'no-operation':
+      return labelOf(ui, '# has not started operation #', nameOf(ui, note.client), note.nth);
+    default:
+      return labelOf(ui, PLAIN_NOTES[note.kind]);
+  }
+}
+
+/** An arrow or a note for a screen reader, with what the picture shows only by its shape. */
+export function spokenText(ui: Styled, item: SequenceArrow | SequenceNote): string {
+  if ('kind' in item)
+    return item.on === null ? noteText(ui, item) : `${nameOf(ui, item.on)}: ${noteText(ui, item)}`;
+  const { from, to, message, isSurplus } = item;
+  const text = labelOf(ui, '# to #: #', lifelineName(ui, from), lifelineName(ui, to), arrowText(ui, item));
+  if (message.end === null) return labelOf(ui, '# (in flight)', text);
+  if (message.end.event.type === 'Lost') return labelOf(ui, '# (lost)', text);
+  return isSurplus ? labelOf(ui, '# (not needed)', text) : text;
+}
