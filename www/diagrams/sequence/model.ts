@@ -230,7 +230,7 @@ function foldedArrows(
 }
 
 /** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
-const VARYING_FIELDS = new Set(['from', 'to', 'round', 'leaderCommit', 'id']);
+const VARYING_FIELDS = new Set(['from', 'to', 'round', 'leaderCommit']);
 
 function signature(message: Transmission | undefined): string {
   if (message === undefined) return '';
