@@ -1,6 +1,6 @@
 // The worker that carries out runs of an experiment.
 
+import { experimentTask } from '../../engine/experiment-task.ts';
 import { serve } from '../../shell/worker.ts';
-import { experimentTask } from './experiment-task.ts';
 
 serve(experimentTask);

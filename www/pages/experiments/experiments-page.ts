@@ -2,6 +2,9 @@
 // `?experiments#LINK` one of the reader's own.
 
 import { html, type TemplateResult } from 'lit-html';
+import { formsOf } from '../../diagrams/chart/model.ts';
+import { whole } from '../../diagrams/chart/quantities.ts';
+import type { Form, Mark } from '../../diagrams/chart/types.ts';
 import { type Engine, engine, isParseError, isRefusal } from '../../engine/engine.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import { prepareWorkers } from '../../engine/worker-module.ts';
@@ -13,18 +16,15 @@ import { PageHistory } from '../../shell/history.ts';
 import { createPage, Page } from '../../shell/page.ts';
 import { readParameters, writeParameters } from '../../shell/parameters.ts';
 import type { Shared } from '../../shell/share-dialog.ts';
+import chartSheet from '../../style/chart.css?inline';
 import panelSheet from '../../style/panels.css?inline';
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import sidePageSheet from '../../style/side-page.css?inline';
 import { BUILT_IN, type BuiltIn } from './catalog.ts';
-import chartSheet from './chart/chart.css?inline';
-import type { Form, Mark } from './chart/types.ts';
 import { draftOf } from './editor.ts';
 import experimentsSheet from './experiments.css?inline';
 import type { Format } from './files.ts';
-import { formsOf } from './model.ts';
 import { OutcomeBuilder } from './outcome.ts';
-import { whole } from './quantities.ts';
 import { Results } from './results.ts';
 import { lineCount } from './text.ts';
 import { type ExperimentsActions, type ExperimentsView, experimentsPage } from './view.ts';

@@ -1,14 +1,14 @@
 // The files that the reader can save: the chart as a picture, the table for a spreadsheet, and every run as a line.
 
 import { svg } from 'lit-html';
+import type { Chart } from '../../diagrams/chart/chart.ts';
+import { countEnded, type Distribution, mean, NEVER, quantile } from '../../diagrams/chart/distribution.ts';
+import { measureOf } from '../../diagrams/chart/measures.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { download, pngOf, svgBlob } from '../../export/download.ts';
 import { OffscreenRenderer } from '../../export/offscreen.ts';
+import chartSheet from '../../style/chart.css?inline';
 import { sheetOf } from '../../style/sheets.ts';
-import chartSheet from './chart/chart.css?inline';
-import type { Chart } from './chart/chart.ts';
-import { countEnded, type Distribution, mean, NEVER, quantile } from './distribution.ts';
-import { measureOf } from './measures.ts';
 import type { Results } from './results.ts';
 
 export type Format = 'csv' | 'svg' | 'png' | 'jsonl';

@@ -1,12 +1,12 @@
 // Prepares the results of an experiment for the page. Charts and links are kept until there are new results.
 
+import { type Chart, chart } from '../../diagrams/chart/chart.ts';
+import { rankOf } from '../../diagrams/chart/distribution.ts';
+import { meaning, measureOf } from '../../diagrams/chart/measures.ts';
+import { caseName, chartData, formsOf, trendOver } from '../../diagrams/chart/model.ts';
+import { type ChartData, type Form, lookOf, type Mark, type Published } from '../../diagrams/chart/types.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { BUILT_IN } from './catalog.ts';
-import { type Chart, chart } from './chart/chart.ts';
-import { type ChartData, type Form, lookOf, type Mark, type Published } from './chart/types.ts';
-import { rankOf } from './distribution.ts';
-import { meaning, measureOf } from './measures.ts';
-import { caseName, chartData, formsOf, trendOver } from './model.ts';
 import { isSameCluster, PUBLICATIONS, type Publication, publishedFor } from './published.ts';
 import type { Results } from './results.ts';
 import { headings, type Row, rows, warningTexts } from './rows.ts';

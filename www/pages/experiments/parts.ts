@@ -1,7 +1,7 @@
 // Divides the runs of an experiment among workers. The results depend neither on the number of workers nor on their speed.
 
-import type { Part } from './experiment-task.ts';
-import type { Batch } from './samples.ts';
+import type { Part } from '../../engine/experiment-task.ts';
+import type { Batch } from '../../engine/samples.ts';
 
 /** How many runs a worker gets first, before its speed is known. */
 const FIRST = 4;

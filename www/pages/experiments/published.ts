@@ -2,9 +2,9 @@
 
 import figure16 from '../../../scenarios/experiments/figure-16.csv?raw';
 import wideArea from '../../../scenarios/experiments/wide-area.csv?raw';
+import type { Published } from '../../diagrams/chart/types.ts';
 import { editScenario, parseScenario } from '../../engine/engine.ts';
-import type { Published } from './chart/types.ts';
-import type { Plan } from './experiment-task.ts';
+import type { Plan } from '../../engine/experiment-task.ts';
 
 /** A publication about the cluster of a built-in experiment. */
 export interface Publication {

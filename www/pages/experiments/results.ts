@@ -1,9 +1,9 @@
 // Collects the results of an experiment while it runs.
 
+import type { Distribution } from '../../diagrams/chart/distribution.ts';
+import { type Batch, EMPTY, merged, type Samples } from '../../engine/samples.ts';
 import { messageOf } from '../../shell/errors.ts';
-import type { Distribution } from './distribution.ts';
 import { type Experiment, openExperiment, type Part, type Plan } from './runs.ts';
-import { type Batch, EMPTY, merged, type Samples } from './samples.ts';
 
 /** The measured values of each case. New ones wait until somebody merges them, because there can be millions. */
 export class Collected {

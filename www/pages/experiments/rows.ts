@@ -1,11 +1,11 @@
 // The table below a chart: the same data as text.
 
-import type { Mark, Published } from './chart/types.ts';
-import { countEnded, type Distribution, mean, quantile } from './distribution.ts';
-import type { Plan } from './experiment-task.ts';
-import type { Measure } from './measures.ts';
-import { caseName } from './model.ts';
-import { quantity, shownValue, whole, wholePercent } from './quantities.ts';
+import { countEnded, type Distribution, mean, quantile } from '../../diagrams/chart/distribution.ts';
+import type { Measure } from '../../diagrams/chart/measures.ts';
+import { caseName } from '../../diagrams/chart/model.ts';
+import { quantity, shownValue, whole, wholePercent } from '../../diagrams/chart/quantities.ts';
+import type { Mark, Published } from '../../diagrams/chart/types.ts';
+import type { Plan } from '../../engine/experiment-task.ts';
 import type { Collected } from './results.ts';
 
 export interface Row {

@@ -1,15 +1,15 @@
 // Runs experiments: in one worker for each core of the machine, or on the page's thread where workers are not allowed.
 
+import type { ExperimentInput, Part, Plan } from '../../engine/experiment-task.ts';
 import { Lazy } from '../../engine/lazy.ts';
+import { type Batch, EMPTY } from '../../engine/samples.ts';
 import { workerModule } from '../../engine/worker-module.ts';
 import { TaskRunner, type TaskSource } from '../../shell/worker.ts';
-import type { ExperimentInput, Part, Plan } from './experiment-task.ts';
 import { Parts, work } from './parts.ts';
-import { type Batch, EMPTY } from './samples.ts';
 
-export type { Part, Plan } from './experiment-task.ts';
+export type { Part, Plan } from '../../engine/experiment-task.ts';
 
-const TASK = new Lazy(() => import('./experiment-task.ts'));
+const TASK = new Lazy(() => import('../../engine/experiment-task.ts'));
 
 /** How long a worker works until it reports, and how long the page's thread works until it does something else. */
 const [WORKER_MS, SLICE_MS] = [60, 8];

@@ -2,16 +2,16 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
+import type { Chart } from '../../diagrams/chart/chart.ts';
+import { whole } from '../../diagrams/chart/quantities.ts';
+import type { Arrow, Form, Mark } from '../../diagrams/chart/types.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
 import { withCode } from '../../panels/with-code.ts';
 import { opensHere } from '../../shell/history.ts';
 import type { BuiltIn } from './catalog.ts';
-import type { Chart } from './chart/chart.ts';
-import type { Arrow, Form, Mark } from './chart/types.ts';
 import { type Draft, editor } from './editor.ts';
 import type { Format } from './files.ts';
 import type { Publication } from './published.ts';
-import { whole } from './quantities.ts';
 import type { Row } from './rows.ts';
 
 /** What the page shows. */

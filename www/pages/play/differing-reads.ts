@@ -9,7 +9,7 @@ import type { Command, Frame, ServerFrame } from '../../generated/engine.ts';
 import { ask, fault } from '../../scenario/commands.ts';
 import { clientsOn, mainServer, splitCommand } from '../../scenario/instructive.ts';
 import { questionAt, readCommands } from '../../scenario/read-question.ts';
-import { inCopy } from './five-ways.ts';
+import { inCopy } from '../../state/five-ways.ts';
 
 /** For how many election timeouts a copy waits for something, and how often it looks within each. */
 const ELECTIONS = 8;

@@ -12,13 +12,13 @@ import { FIELDS } from '../../scene/fields.ts';
 import type { ModeOf, StatedScene } from '../../scene/scene.ts';
 import type { Action } from '../../state/actions.ts';
 import { problem } from '../../state/actions.ts';
+import { askFiveWays } from '../../state/five-ways.ts';
 import type { FiveReads, PanelResults } from '../../state/stage-panels.ts';
 import { showsControls, stagePanelOf } from '../../state/state.ts';
 import type { Controller, ModeLink } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 import { differenceAt } from './differing-reads.ts';
-import { askFiveWays } from './five-ways.ts';
 import { electionsText, trialText } from './timeouts-report.ts';
 
 /** While time runs, a panel gets new results at most this often. */

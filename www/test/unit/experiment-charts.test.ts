@@ -1,15 +1,15 @@
 // The charts of the experiments, drawn from made-up results.
 
 import { describe, expect, test } from 'vitest';
-import { boldWidth, labelWidth, numberAxis, valueAxis } from '../../pages/experiments/chart/axis.ts';
-import { chart } from '../../pages/experiments/chart/chart.ts';
-import { placeLabels, spread } from '../../pages/experiments/chart/labels.ts';
-import type { ChartData, Series } from '../../pages/experiments/chart/types.ts';
-import { type Distribution, NEVER, quantile } from '../../pages/experiments/distribution.ts';
-import type { Plan } from '../../pages/experiments/experiment-task.ts';
-import { chartData, formsOf } from '../../pages/experiments/model.ts';
-import { numberOf, quantity, shownValue } from '../../pages/experiments/quantities.ts';
-import { sorted } from '../../pages/experiments/samples.ts';
+import { boldWidth, labelWidth, numberAxis, valueAxis } from '../../diagrams/chart/axis.ts';
+import { chart } from '../../diagrams/chart/chart.ts';
+import { type Distribution, NEVER, quantile } from '../../diagrams/chart/distribution.ts';
+import { placeLabels, spread } from '../../diagrams/chart/labels.ts';
+import { chartData, formsOf } from '../../diagrams/chart/model.ts';
+import { numberOf, quantity, shownValue } from '../../diagrams/chart/quantities.ts';
+import type { ChartData, Series } from '../../diagrams/chart/types.ts';
+import type { Plan } from '../../engine/experiment-task.ts';
+import { sorted } from '../../engine/samples.ts';
 import { startEngine } from '../engine.ts';
 
 startEngine();

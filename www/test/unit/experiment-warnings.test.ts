@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ExperimentRun } from '../../pages/experiments/experiment-task.ts';
+import { ExperimentRun } from '../../engine/experiment-task.ts';
 import { jsonLines } from '../../pages/experiments/files.ts';
 import { Collected } from '../../pages/experiments/results.ts';
 import { warningTexts } from '../../pages/experiments/rows.ts';

@@ -2,14 +2,14 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { NEVER, quantile, rankOf } from '../../diagrams/chart/distribution.ts';
+import type { Part, Plan } from '../../engine/experiment-task.ts';
+import { type Samples, sorted } from '../../engine/samples.ts';
 import { BUILT_IN } from '../../pages/experiments/catalog.ts';
-import { NEVER, quantile, rankOf } from '../../pages/experiments/distribution.ts';
 import { draftOf } from '../../pages/experiments/editor.ts';
-import type { Part, Plan } from '../../pages/experiments/experiment-task.ts';
 import { Parts, type Runner, work } from '../../pages/experiments/parts.ts';
 import { isSameCluster, publishedFor } from '../../pages/experiments/published.ts';
 import { Collected } from '../../pages/experiments/results.ts';
-import { type Samples, sorted } from '../../pages/experiments/samples.ts';
 import { fold, introduction, unfold } from '../../pages/experiments/text.ts';
 import { startEngine } from '../engine.ts';
 

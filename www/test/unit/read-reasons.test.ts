@@ -9,9 +9,9 @@ import { type ReadQuestion, type Reason, type Silence, valueOn } from '../../exp
 import type { StaleCause } from '../../explain/stale-answer.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { differenceAt } from '../../pages/play/differing-reads.ts';
-import { askFiveWays } from '../../pages/play/five-ways.ts';
 import { actionOf, mainActions } from '../../panels/selection-actions.ts';
 import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
+import { askFiveWays } from '../../state/five-ways.ts';
 import { startEngine } from '../engine.ts';
 import { randomOf } from '../truth/interventions.ts';
 import { unrenderedPage } from '../unrendered-page.ts';

@@ -1,9 +1,9 @@
 // What an experiment can measure, in words.
 
 import type { MEASURES as NAMES } from '../../generated/language.ts';
-import type { Mark } from './chart/types.ts';
 import { countWithin, type Distribution, quantile } from './distribution.ts';
 import { quantity, type Unit, wholePercent } from './quantities.ts';
+import type { Mark } from './types.ts';
 
 export interface Measure {
   readonly unit: Unit;

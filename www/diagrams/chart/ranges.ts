@@ -1,10 +1,10 @@
 // Cases that have no order, such as the read modes: one row for each, with its median and the range of most runs.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { type Box, type Point, round } from '../../../diagrams/geometry.ts';
-import { quantile } from '../distribution.ts';
-import { quantity, type Unit } from '../quantities.ts';
+import { type Box, type Point, round } from '../geometry.ts';
 import { type Axis, labelWidth } from './axis.ts';
+import { quantile } from './distribution.ts';
+import { quantity, type Unit } from './quantities.ts';
 import { HIGH, LOW, lookOf, type Mark, MEDIAN, type Panel, type Plot, type Series } from './types.ts';
 
 /** Half the height of a bar. */

@@ -1,6 +1,6 @@
 // The runs of an experiment. The page runs this file in workers, or in short slices on its own thread.
 
-import { Experiment, initSync } from '../../pkg/raft_worker_wasm.js';
+import { Experiment, initSync } from '../pkg/raft_worker_wasm.js';
 import { type Batch, sorted } from './samples.ts';
 
 /** What an experiment does: each of its cases runs many times, each time with another seed. */

@@ -1,9 +1,9 @@
 // Distributions as rising curves: the share of runs that stayed within each value.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { type Box, clamp, type Point, round } from '../../../diagrams/geometry.ts';
-import { countEnded, countWithin, NEVER, quantile } from '../distribution.ts';
+import { type Box, clamp, type Point, round } from '../geometry.ts';
 import type { Axis } from './axis.ts';
+import { countEnded, countWithin, NEVER, quantile } from './distribution.ts';
 import { type Label, placeLabels, type Rising } from './labels.ts';
 import { lookOf, type Mark, type Panel, type Plot, type Published, type Series } from './types.ts';
 

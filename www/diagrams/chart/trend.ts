@@ -1,9 +1,9 @@
 // Trends: how the median and the range of most runs change with a varied number.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { type Box, type Point, round } from '../../../diagrams/geometry.ts';
-import { quantile } from '../distribution.ts';
+import { type Box, type Point, round } from '../geometry.ts';
 import { type Axis, numberAxis, type Tick } from './axis.ts';
+import { quantile } from './distribution.ts';
 import { spread } from './labels.ts';
 import { HIGH, LOW, lookOf, type Mark, MEDIAN, type Panel, type Plot, type Series } from './types.ts';
 

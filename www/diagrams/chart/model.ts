@@ -1,10 +1,10 @@
 // Turns the results of an experiment into charts and into rows of a table.
 
-import type { ChartData, Form, Panel, Published, Series } from './chart/types.ts';
+import type { Plan } from '../../engine/experiment-task.ts';
 import type { Distribution } from './distribution.ts';
-import type { Plan } from './experiment-task.ts';
 import { measureOf } from './measures.ts';
 import { numberOf, shownValue } from './quantities.ts';
+import type { ChartData, Form, Panel, Published, Series } from './types.ts';
 
 /** More panels than this are not readable. */
 const MOST_PANELS = 6;

@@ -1,13 +1,13 @@
 // Asks one question in five copies of the present moment, one for each way to read.
 
-import { isRefusal, type Session } from '../../engine/engine.ts';
-import { comparisonOf, hasStale, type ReadRow, whyNoWays } from '../../explain/five-reads.ts';
-import { currentConfiguration } from '../../explain/quorum.ts';
-import { type ReadQuestion, reasonOf } from '../../explain/read-reasons.ts';
-import { WAYS, type Way } from '../../explain/ways-to-read.ts';
-import { type Frame, ONE_BY_ONE } from '../../generated/engine.ts';
-import { askers, keysOf, questionAt, readCommands } from '../../scenario/read-question.ts';
-import type { FiveReads } from '../../state/stage-panels.ts';
+import { isRefusal, type Session } from '../engine/engine.ts';
+import { comparisonOf, hasStale, type ReadRow, whyNoWays } from '../explain/five-reads.ts';
+import { currentConfiguration } from '../explain/quorum.ts';
+import { type ReadQuestion, reasonOf } from '../explain/read-reasons.ts';
+import { WAYS, type Way } from '../explain/ways-to-read.ts';
+import { type Frame, ONE_BY_ONE } from '../generated/engine.ts';
+import { askers, keysOf, questionAt, readCommands } from '../scenario/read-question.ts';
+import type { FiveReads } from './stage-panels.ts';
 
 /** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
 const suitsASplit = (frame: Frame): boolean =>

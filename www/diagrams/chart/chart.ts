@@ -1,11 +1,11 @@
 // A whole chart: its panels with their axes, and the place that the reader points at.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { type Box, clamp, type Point, round } from '../../../diagrams/geometry.ts';
-import type { Size } from '../../../diagrams/types.ts';
-import { countEnded, quantile } from '../distribution.ts';
+import { type Box, clamp, type Point, round } from '../geometry.ts';
+import type { Size } from '../types.ts';
 import { type Axis, boldWidth, labelWidth, type Span, valueAxis } from './axis.ts';
 import { curvesPlot } from './curves.ts';
+import { countEnded, quantile } from './distribution.ts';
 import { rangesHeight, rangesPlot } from './ranges.ts';
 import { LINE_NAMES, trendPlot } from './trend.ts';
 import { type Arrow, type ChartData, HIGH, LOW, type Mark, MEDIAN, type Panel, type Plot } from './types.ts';

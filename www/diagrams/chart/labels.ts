@@ -1,6 +1,6 @@
 // Finds places for the names of curves: next to their curve, and not on top of anything.
 
-import type { Box } from '../../../diagrams/geometry.ts';
+import type { Box } from '../geometry.ts';
 import { boldWidth } from './axis.ts';
 
 /** A curve that never falls from left to right, as the distribution of a case does. */

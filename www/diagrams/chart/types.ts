@@ -1,9 +1,9 @@
 // What the charts of an experiment show, and what each kind of chart can do.
 
 import type { TemplateResult } from 'lit-html';
-import type { Box, Point } from '../../../diagrams/geometry.ts';
-import type { Distribution } from '../distribution.ts';
-import type { Unit } from '../quantities.ts';
+import type { Box, Point } from '../geometry.ts';
+import type { Distribution } from './distribution.ts';
+import type { Unit } from './quantities.ts';
 
 /** The results of one case. */
 export interface Series {

@@ -1,8 +1,8 @@
 // Axes: d3 computes positions and round numbers. This file chooses which of the numbers have room for a label.
 
 import { scaleLinear, scaleLog } from 'd3-scale';
-import { textWidth } from '../../../diagrams/text-size.ts';
-import { quantity, type Unit } from '../quantities.ts';
+import { textWidth } from '../text-size.ts';
+import { quantity, type Unit } from './quantities.ts';
 
 export interface Tick {
   readonly at: number;
