@@ -1,6 +1,12 @@
 // Reads what the author of a figure has chosen for its pictures. The folder appearance/ builds that value, and loads only with a figure.
 
+import { filledIn } from '../explain/format.ts';
+import { isRead, operationLabel, writtenValue } from '../explain/operation.ts';
+import type { Frame, Operation } from '../generated/engine.ts';
 import type { Label } from './appearance/labels.ts';
+import type { ClusterLayout } from './cluster/layout.ts';
+import type { Zone } from './cluster/zones.ts';
+import type { Box, Size } from './geometry.ts';
 import { isNamed, type Spotlight } from './spotlight.ts';
 
 export type Hideable = 'timers' | 'term-numbers' | 'roles' | 'clients' | 'heartbeats' | 'legend';
@@ -11,6 +17,53 @@ export interface Appearance {
   /** The labels that differ from the English ones. */
   readonly labels: ReadonlyMap<string, string>;
   readonly hidden: readonly Hideable[];
+  readonly layers: readonly ClusterLayer[];
+  /** The frame without the messages that the author hides. */
+  visible(frame: Frame): Frame;
+  layOutCluster(frame: Frame, size: Size, ui: ClusterUi): ClusterLayout;
+}
+
+/** Something that is drawn behind the servers and messages. */
+export interface ClusterLayer {
+  /** If a layer has this, the servers stand in rows. */
+  readonly room?: LayerRoom;
+  /** Whether it replaces the usual links and the marks of cuts. */
+  readonly drawsLinks?: boolean;
+  /** Replaces the usual division into zones. */
+  readonly zones?: (frame: Frame) => Zone[];
+  place(view: LayerView): PlacedLayer;
+}
+
+export interface LayerRoom {
+  /** Around each server. */
+  readonly above?: number;
+  readonly below?: number;
+  readonly beside?: number;
+  /** The least width of a server. */
+  readonly width?: number;
+  /** At the left of the picture, and at both its top and bottom. */
+  readonly left?: number;
+  readonly edge?: number;
+}
+
+export interface LayerView {
+  readonly whole: Frame;
+  /** The frame as it is drawn: in a large cluster, one server stands for many. */
+  readonly frame: Frame;
+  readonly layout: ClusterLayout;
+  readonly ui: Styled;
+}
+
+export interface PlacedLayer {
+  /** What lines and messages must not cover. */
+  readonly boxes: readonly Box[];
+  /** `texts` are these boxes of the whole picture. */
+  draw(texts: readonly Box[]): unknown;
+}
+
+export interface ClusterUi extends Styled {
+  readonly isOnStage: boolean;
+  readonly isEnlarged?: boolean;
 }
 
 /** The part of `Ui` that these functions read. */
@@ -31,7 +84,13 @@ export const translated = ({ appearance }: Styled, text: string): string =>
 
 /** A label in the figure's language, with a value in place of each `#`. */
 export const labelOf = (ui: Styled, label: Label, ...values: (string | number)[]): string =>
-  translated(ui, label).replace(/#/g, (sign) => String(values.shift() ?? sign));
+  filledIn(translated(ui, label), ...values);
+
+/** `x=1`, `del x` or `get x`, in the figure's language. */
+export function operationText(ui: Styled, op: Operation): string {
+  if (writtenValue(op) !== null) return operationLabel(op);
+  return labelOf(ui, isRead(op) ? 'get #' : 'del #', op.key);
+}
 
 /** Whether the author hides something, or the story has not introduced it yet. */
 export function isHidden({ appearance, spotlight }: Styled, what: Hideable): boolean {

@@ -5,10 +5,12 @@ export interface Point {
   readonly y: number;
 }
 
-export interface Box extends Point {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
+
+export interface Box extends Point, Size {}
 
 /** Rounds to one decimal. A finer position is invisible and would only make the document longer. */
 export const round = (n: number): number => Math.round(n * 10) / 10;

@@ -2,6 +2,7 @@
 // the same state are drawn as one, and the messages of that one stand for those of all.
 
 import { type Frame, type LaneSpan, type Lanes, ONE_BY_ONE, type ServerFrame } from '../generated/engine.ts';
+import { nameOf, type Styled } from './appearance.ts';
 import { sitesOf } from './cluster/sites.ts';
 import { ROW_LENGTH } from './message-rows.ts';
 import type { Spotlight } from './spotlight.ts';
@@ -22,15 +23,15 @@ export const alikeOf = (server: ServerFrame): readonly Name[] =>
   (server as Partial<Representative>).alike ?? [server.id];
 
 /** What a diagram writes at a server: `S3`, or `+93` for 93 servers that are drawn as one. */
-export const shownName = (server: ServerFrame): string => {
+export const shownName = (server: ServerFrame, ui: Styled = {}): string => {
   const { length } = alikeOf(server);
-  return length > 1 ? `+${length}` : server.id;
+  return length > 1 ? `+${length}` : nameOf(ui, server.id);
 };
 
 /** The name for screen readers. */
-export const spokenName = (server: ServerFrame): string => {
+export const spokenName = (server: ServerFrame, ui: Styled = {}): string => {
   const { length } = alikeOf(server);
-  return length > 1 ? `${length} more servers, such as ${server.id}` : server.id;
+  return length > 1 ? `${length} more servers, such as ${nameOf(ui, server.id)}` : nameOf(ui, server.id);
 };
 
 /** How many servers the diagrams draw. */
@@ -106,10 +107,17 @@ const namesInFocus = (frame: Frame, ui: Ui): Name[] => {
   ];
 };
 
-const subjectsOf = ({ names = [], removed = [], nextIndexOf = [], votesOf = [] }: Spotlight = {}): Name[] => [
+const subjectsOf = ({
+  names = [],
+  links = [],
+  removed = [],
+  nextIndexOf = [],
+  votesOf = [],
+}: Spotlight = {}): Name[] => [
   ...votesOf,
   ...removed.map(({ server }) => server),
   ...nextIndexOf,
+  ...links.flatMap(({ from, to }) => [from, to]),
   ...names,
 ];
 

@@ -12,7 +12,7 @@ export interface RemovedEntry extends Pick<LogCell, 'index' | 'term' | 'text'> {
 export interface Spotlight {
   /** These servers and clients stand out. If there are any, the others fade. */
   readonly names?: readonly string[];
-  /** These links between servers stand out, whatever their direction. */
+  /** These links between servers stand out with both their ends, whatever their direction. */
   readonly links?: readonly { readonly from: string; readonly to: string }[];
   /** These entries are outlined. The logs scroll to them. */
   readonly entries?: Mark;
@@ -36,8 +36,12 @@ export const isNamed = (thing: Thing, spotlight: Spotlight | undefined): boolean
 /** The class of a part that stands out or fades; `undefined` if no part of its kind stands out. */
 export type Emphasis = 'marked' | 'faded' | undefined;
 
-export const emphasisOf = (name: string, { names = [] }: Spotlight = {}): Emphasis =>
-  names.length === 0 ? undefined : names.includes(name) ? 'marked' : 'faded';
+export const emphasisOf = (name: string, { names = [], links = [] }: Spotlight = {}): Emphasis => {
+  if (names.length + links.length === 0) return undefined;
+  return names.includes(name) || links.some(({ from, to }) => from === name || to === name)
+    ? 'marked'
+    : 'faded';
+};
 
 export const emphasisOfEntry = (server: string, cell: LogCell, { entries }: Spotlight = {}): Emphasis =>
   entries && (entries(server, cell) ? 'marked' : 'faded');

@@ -19,7 +19,7 @@ import {
   type ServerFrame,
 } from '../generated/engine.ts';
 import type { Appearance } from './appearance.ts';
-import type { Point, SpaceTimeLayout } from './geometry.ts';
+import type { Point, Size, SpaceTimeLayout } from './geometry.ts';
 import type { Spotlight } from './spotlight.ts';
 
 /** The name of a server, `S1` to `S101`, or of a client, `C1` to `C9`. */
@@ -44,11 +44,7 @@ export type Gesture =
   /** A loop is drawn around servers and clients. */
   | { readonly type: 'loop'; readonly points: readonly Point[] };
 
-/** Width and height in CSS pixels. */
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+export type { Size };
 
 /** The state of the view. It is lost on reload. */
 export interface Ui {

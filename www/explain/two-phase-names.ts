@@ -9,7 +9,7 @@ import type {
   TwoPhaseMessage,
 } from '../generated/engine.ts';
 import { undescribed } from './explanation.ts';
-import { serverName } from './format.ts';
+import { filledIn, serverName } from './format.ts';
 import { operationLabel } from './operation.ts';
 
 /** The name of a transaction: `C1.7`. */
@@ -47,25 +47,36 @@ export function twoPhaseNoun({ from, to, transaction, body }: TwoPhaseMessage): 
   return { from: serverName(from), noun: noun(), to: serverName(to) };
 }
 
+type StateLabel =
+  | 'coordinator'
+  | 'participant'
+  | 'prepared'
+  | 'blocked'
+  | 'commit'
+  | '# of #'
+  | '# of # votes'
+  | '# locked';
+
 /** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
 export function twoPhaseState(
   { coordinates, prepared, ballots }: TwoPhaseFrame,
   { atUs, servers }: Frame,
+  say: (label: StateLabel, ...values: (string | number)[]) => string = filledIn,
 ): [string, ...string[]] {
   if (coordinates) {
     const ballot = ballots[0];
-    if (ballot === undefined) return ['coordinator'];
+    if (ballot === undefined) return [say('coordinator')];
     return ballot.committed
-      ? ['coordinator', `commit: ${ballot.acknowledged.length} of ${servers.length}`]
-      : ['coordinator', `${ballot.votes.length} of ${servers.length} votes`];
+      ? [say('coordinator'), `${say('commit')}: ${say('# of #', ballot.acknowledged.length, servers.length)}`]
+      : [say('coordinator'), say('# of # votes', ballot.votes.length, servers.length)];
   }
   const undecided =
     prepared.find(({ blocked }) => blocked) ?? prepared.find(({ decision }) => decision === null);
-  if (undecided === undefined) return ['participant'];
+  if (undecided === undefined) return [say('participant')];
   // Tenths of a second are precise enough for a label that is redrawn with every frame.
   const waited =
     undecided.sinceUs === null ? '' : ` ${(Math.max(0, atUs - undecided.sinceUs) / 1e6).toFixed(1)} s`;
-  return [undecided.blocked ? `blocked${waited}` : 'prepared', `${undecided.key} locked`];
+  return [undecided.blocked ? say('blocked') + waited : say('prepared'), say('# locked', undecided.key)];
 }
 
 const RECORD_LABELS = { committed: 'commit', aborted: 'abort', ended: 'end' } as const;

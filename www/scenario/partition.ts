@@ -41,8 +41,15 @@ export function ringDirection(group: Names, all: Names): { x: number; y: number 
 }
 
 /** Islands are drawn in the order of a partition's groups. In this order, each appears on the side of the ring where its servers are. */
-export function leftToRight(groups: readonly Names[]): Names[] {
-  const place = (group: Names) => Math.round(100 * ringDirection(group, groups.flat()).x);
+export function leftToRight<Group extends Names>(groups: readonly Group[]): Group[] {
+  const place = (group: Names) =>
+    Math.round(
+      100 *
+        ringDirection(
+          group,
+          groups.flatMap((names: Names) => names),
+        ).x,
+    );
   return [...groups].sort((a, b) => place(a) - place(b));
 }
 

@@ -1,7 +1,13 @@
 // Builds the appearance of a figure's pictures from the fields of its scene.
 
-import type { Appearance, Hideable } from '../appearance.ts';
+import type { Appearance, ClusterLayer, Hideable } from '../appearance.ts';
+import { cachedLayouts } from './cluster-layout.ts';
+import { DISKS } from './disks.ts';
+import { withoutHeartbeats } from './heartbeats.ts';
 import { labelsFor } from './labels.ts';
+import { LINKS } from './links.ts';
+import { type NamedRegion, regionsLayer } from './regions.ts';
+import { VOTERS } from './voters.ts';
 
 type Pairs = Readonly<Record<string, string>>;
 
@@ -13,7 +19,7 @@ export interface AppearanceFields {
   /** The words of `show`. Those that name no layer of the cluster are ignored. */
   readonly show?: readonly string[];
   /** The regions of the scenario. */
-  readonly regions?: readonly { readonly name: string; readonly members: readonly string[] }[];
+  readonly regions?: readonly NamedRegion[];
 }
 
 const cache = new Map<string, Appearance>();
@@ -29,10 +35,23 @@ export function appearanceOf(fields: AppearanceFields): Appearance {
   return appearance;
 }
 
-function build({ names = {}, lang = '', labels = {}, hide = [] }: AppearanceFields): Appearance {
+function build(fields: AppearanceFields): Appearance {
+  const { lang = '', labels = {}, hide = [], show = [], regions = [] } = fields;
+  const names = new Map(Object.entries(fields.names ?? {}));
+  const layers: ClusterLayer[] = [];
+  if (show.includes('regions') && regions.length > 0)
+    layers.push(
+      regionsLayer(regions.map(({ name, members }) => ({ name: names.get(name) ?? name, members }))),
+    );
+  if (show.includes('voters')) layers.push(VOTERS);
+  if (show.includes('links')) layers.push(LINKS);
+  if (show.includes('disks')) layers.push(DISKS);
   return {
-    names: new Map(Object.entries(names)),
+    names,
     labels: labelsFor(lang, new Map(Object.entries(labels))),
     hidden: hide,
+    layers,
+    visible: hide.includes('heartbeats') ? withoutHeartbeats : (frame) => frame,
+    layOutCluster: cachedLayouts(),
   };
 }

@@ -1,9 +1,109 @@
 // Lays out the cluster of a figure, and finds the height that it needs.
 
 import type { Frame } from '../../generated/engine.ts';
-import type { Ui } from '../types.ts';
+import { leftToRight } from '../../scenario/partition.ts';
+import { type ClusterUi, isHidden } from '../appearance.ts';
+import { arrangementOf, CAPTION_HEIGHT, type ClusterLayout, fitZones } from '../cluster/layout.ts';
+import { noteCount } from '../cluster/server-labels.ts';
+import { cellOf } from '../cluster/server-room.ts';
+import { type Zone, zonesOf } from '../cluster/zones.ts';
+import { clamp } from '../geometry.ts';
+import { summarizeBySide } from '../large-clusters.ts';
+import type { Size, Ui } from '../types.ts';
+import { layOutInRows, rowsHeight } from './rows.ts';
+import { serverLook } from './server-looks.ts';
+
+/** The radii that a figure's height allows for, and those to which servers shrink in a partition that nobody foresaw. */
+const RADII = { planned: [29, 27, 25], crowded: [23, 21, 19, 17] };
+/** A higher ring would not fit on a phone's screen together with its sentence. */
+const HIGHEST_RING = 520;
+
+/** In the column of an article, the labels are about as large as its captions. */
+const zoomAt = (width: number, { isOnStage, isEnlarged }: ClusterUi): number =>
+  isOnStage && !isEnlarged ? clamp(width / 500, 1, 1.25) : 1;
+
+const needsRows = ({ appearance }: ClusterUi): boolean =>
+  appearance?.layers.some(({ room }) => room) ?? false;
+
+function zonesFor(whole: Frame, ui: ClusterUi): readonly Zone[] {
+  // Clients that a story has not introduced yet keep their room.
+  const clients = ui.appearance?.hidden.includes('clients') ? [] : whole.clients;
+  const frame = { ...whole, clients, groups: whole.groups && leftToRight(whole.groups) };
+  return (ui.appearance?.layers.find(({ zones }) => zones)?.zones ?? zonesOf)(frame);
+}
+
+/** Returns a function that lays out clusters for one appearance. Playback asks for the same layout in every frame. */
+export function cachedLayouts(): (frame: Frame, size: Size, ui: ClusterUi) => ClusterLayout {
+  const cache = new Map<string, ClusterLayout>();
+  return (frame, given, ui) => {
+    const zones = zonesFor(frame, ui);
+    const zoom = zoomAt(given.width, ui);
+    const size = {
+      width: Math.max(1, Math.round(given.width / zoom)),
+      height: Math.max(1, Math.round(given.height / zoom)),
+    };
+    const hasCaption = !ui.isOnStage && !isHidden(ui, 'legend');
+    const { groups } = frame;
+    const arrangement = arrangementOf(zones);
+    const key = JSON.stringify([arrangement, groups, size, hasCaption, noteCount(ui, Infinity)]);
+    const layout = cache.get(key) ?? {
+      ...layOut(zones, size, hasCaption, ui),
+      arrangement,
+      hasCaption,
+      groups,
+    };
+    if (cache.size > 32) cache.clear(); // resizing a window adds one for each width
+    cache.set(key, layout);
+    return layout;
+  };
+}
+
+function layOut(zones: readonly Zone[], size: Size, hasCaption: boolean, ui: ClusterUi) {
+  const looks = [
+    ...RADII.planned.map((r) => serverLook(r, 2, zones, ui)),
+    ...RADII.crowded.map((r) => serverLook(r, 1, zones, ui)),
+  ];
+  const ring = needsRows(ui) ? undefined : fitZones(zones, size, hasCaption, looks);
+  return ring ?? layOutInRows(zones, size, hasCaption ? CAPTION_HEIGHT : 0, ui);
+}
+
+/** A figure asks for its height whenever it is drawn, always with the same frame. */
+const heights = new WeakMap<Frame, { key: string; appearance: Ui['appearance']; height: number }>();
 
 /** The height at which the cluster fits into `ui.size.cluster.width`, whole and in each of these partitions. */
-export function clusterHeight(frame: Frame, _ui: Ui, _partitions: readonly Frame['groups'][] = []): number {
-  return frame.servers.length > 3 ? 360 : 280;
+export function clusterHeight(frame: Frame, ui: Ui, partitions: readonly Frame['groups'][] = []): number {
+  const { appearance, size, isOnStage } = ui;
+  const key = JSON.stringify([size.cluster.width, isOnStage, noteCount(ui, Infinity), partitions]);
+  const known = heights.get(frame);
+  if (known?.key === key && known.appearance === appearance) return known.height;
+  const height = findHeight(frame, ui, partitions);
+  heights.set(frame, { key, appearance, height });
+  return height;
+}
+
+function findHeight(frame: Frame, ui: Ui, partitions: readonly Frame['groups'][]): number {
+  const zoom = zoomAt(ui.size.cluster.width, ui);
+  const width = Math.max(1, Math.round(ui.size.cluster.width / zoom));
+  let height = 0;
+  for (const groups of [null, ...partitions]) {
+    const zones = zonesFor(summarizeBySide({ ...frame, groups }, ui), ui);
+    const ring = needsRows(ui) ? undefined : ringHeight(zones, width, height, ui);
+    height = Math.max(height, ring ?? rowsHeight(zones, width, ui));
+  }
+  return Math.ceil(height * zoom);
+}
+
+/** The least height from `least` on at which the servers are large, and have room for messages between them. */
+function ringHeight(zones: readonly Zone[], width: number, least: number, ui: ClusterUi): number | undefined {
+  const count = Math.max(...zones.map(({ servers }) => servers.length));
+  // From the highest server to the lowest. On a flatter ring, links would graze the servers beside them.
+  const span = count < 3 || zones.length > 1 ? 0 : Math.min(35 * count, 130 + 12 * count);
+  const clients = zones.some(({ clients }) => clients.length > 0) ? 34 : 0;
+  for (const r of RADII.planned) {
+    const look = serverLook(r, 2, zones, ui);
+    const first = Math.max(least, cellOf(look).height + span + clients + 12);
+    for (let height = first; height <= HIGHEST_RING; height += 12)
+      if (fitZones(zones, { width, height }, false, [look])) return height;
+  }
+  return undefined;
 }

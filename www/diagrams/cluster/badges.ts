@@ -10,12 +10,17 @@ import {
   driftOf,
 } from '../../explain/server-health.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { nameOf } from '../appearance.ts';
 import { classes } from '../selectable.ts';
+import type { Ui } from '../types.ts';
 import { cornerTransform, type DiskMark, diskIcon } from './disk.ts';
 import type { ServerLayout } from './server-room.ts';
 
-export const badges = (s: ServerFrame, frame: Frame, layout: ServerLayout): TemplateResult =>
-  svg`${diskIcon(s, layout, diskMarkOf(s, frame))}${clockBadge(s, frame, layout)}${powerBadge(s, layout)}`;
+export function badges(server: ServerFrame, frame: Frame, layout: ServerLayout, ui: Ui): TemplateResult {
+  const [name, fault] = [nameOf(ui, server.id), diskMarkOf(server, frame)];
+  const hasDisk = fault || !(ui.appearance && ui.isOnStage); // a figure has the layer `disks` for healthy ones
+  return svg`${hasDisk ? diskIcon(server, name, layout, fault) : nothing}${clockBadge(server, name, frame, layout)}${powerBadge(server, name, layout)}`;
+}
 
 const DISK_SIGNS: Record<DiskFault, string> = {
   lies: 'm0 -1.5v4m0 2.6v0.4',
@@ -31,21 +36,26 @@ const diskMarkOf = (s: ServerFrame, frame: Frame): DiskMark | null => {
 };
 
 /** A clock face. Its hand leans right if the clock is fast, left if it is slow. */
-const clockBadge = (s: ServerFrame, frame: Frame, layout: ServerLayout): TemplateResult | typeof nothing => {
+const clockBadge = (
+  s: ServerFrame,
+  name: string,
+  frame: Frame,
+  layout: ServerLayout,
+): TemplateResult | typeof nothing => {
   const errors = clockError(s, frame);
   if (errors === null) return nothing;
   const isFast = (driftOf(s, frame) || s.clockAheadUs) > 0;
   return svg`<g class="wrong-clock" transform=${cornerTransform(-1, -1, layout)}>
     <circle class="face" r="7" /><path class="sign" d="M${isFast ? '3.6 -2.4' : '-3.6 -2.4'}L0 0V-4.6" />
-    <title>${s.id}: its clock is wrong: ${errors.join(', ')}</title></g>`;
+    <title>${name}: its clock is wrong: ${errors.join(', ')}</title></g>`;
 };
 
 /** Two bars for a paused process, a power switch for a machine without power. */
-const powerBadge = (s: ServerFrame, layout: ServerLayout): TemplateResult | typeof nothing => {
+const powerBadge = (s: ServerFrame, name: string, layout: ServerLayout): TemplateResult | typeof nothing => {
   if (!s.paused && !s.unpowered) return nothing;
   const [d, description] = s.paused
     ? ['M-2.6 -3.5V3.5M2.6 -3.5V3.5', 'its process is paused']
     : ['M-3 -2.6a4.3 4.3 0 1 0 6 0M0 -5V-0.5', 'its machine has no power'];
   return svg`<g class=${classes('power', s.paused && 'paused')} transform=${cornerTransform(1, -1, layout)}>
-    <circle class="face" r="8" /><path class="sign" d=${d} /><title>${s.id}: ${description}</title></g>`;
+    <circle class="face" r="8" /><path class="sign" d=${d} /><title>${name}: ${description}</title></g>`;
 };

@@ -3,6 +3,7 @@
 import { svg, type TemplateResult } from 'lit-html';
 import { settingValue } from '../../engine/settings.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { translated } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
 import { FATE_COLUMN, ROW_LENGTH } from '../message-rows.ts';
 import { textWidth } from '../text-size.ts';
@@ -16,12 +17,13 @@ import { HEAL_BUTTON, isPartitioned } from './partition-sides.ts';
 export function caption(
   frame: Frame,
   { size, hasCaption, r }: ClusterLayout,
-  { flights, gesture, isOnStage, isRecorded }: Ui,
+  ui: Ui,
   hint: string | null,
 ): TemplateResult | undefined {
+  const { gesture, isOnStage, isRecorded } = ui;
   const bottom = { x: round(size.width / 2), y: round(size.height - 8) };
   if (hint === null)
-    return hasCaption && !isOnStage && !isRecorded ? legend(frame, flights, bottom.x, bottom.y) : undefined;
+    return hasCaption && !isOnStage && !isRecorded ? legend(frame, ui, bottom.x, bottom.y) : undefined;
   const width = textWidth(hint, 11, true) + 20;
   const pointer = hasCaption ? undefined : gesture?.type === 'line' ? gesture.at : undefined;
   const x = pointer ? round(clamp(pointer.x, width / 2, size.width - width / 2)) : bottom.x;
@@ -37,9 +39,12 @@ const activeMarks = ({ messages, settings }: Frame, flights: Ui['flights']): boo
   messages.some(({ copy }) => copy) || settingValue(settings, 'duplicate') > 0,
 ];
 
-const legend = (frame: Frame, flights: Ui['flights'], x: number, y: number): TemplateResult => {
+const legend = (frame: Frame, ui: Ui, x: number, y: number): TemplateResult => {
   const newest = newestTerm(frame);
-  const all = legendOf(frame.protocol, ...activeMarks(frame, flights));
+  const all = legendOf(frame.protocol, ...activeMarks(frame, ui.flights)).map(({ shape, text }) => ({
+    shape,
+    text: translated(ui, text),
+  }));
   const halfWidth = (shape: DrawnFields): number => (shape.heldUs === null ? 9 : 14);
   const itemWidth = ({ shape, text }: { shape: DrawnFields; text: string }): number =>
     textWidth(text) + 7 + 2 * halfWidth(shape);

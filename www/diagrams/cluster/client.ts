@@ -4,6 +4,8 @@ import { svg, type TemplateResult } from 'lit-html';
 import { isRead, writtenValue } from '../../explain/operation.ts';
 import { operationResult } from '../../explain/operation-result.ts';
 import type { ClientFrame, OpFrame } from '../../generated/engine.ts';
+import type { Label } from '../appearance/labels.ts';
+import { labelOf, nameOf, operationText, type Styled } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { emphasisOf, spokenEmphasis } from '../spotlight.ts';
@@ -15,22 +17,20 @@ const PADDING = 14;
 const ONE_LINE = 24;
 
 /** The width of the name, with the space after it. */
-const nameWidth = ({ id }: ClientFrame): number => textWidth(id, 11, true) + 3;
+const nameWidth = ({ id }: ClientFrame, ui: Styled): number => textWidth(nameOf(ui, id), 11, true) + 3;
 
 /** What the operation is about, its state as a word and as a sign, and a shorter subject if there is one. */
-function partsOf({
-  operation,
-  outcome,
-  value,
-  stale,
-}: OpFrame): [subject: string, word: string, sign: string, brief?: string] {
+function partsOf(
+  { operation, outcome, value, stale }: OpFrame,
+  ui: Styled,
+): [subject: string, word: Label, sign: string, brief?: string] {
   const [{ key }, written] = [operation, writtenValue(operation)];
-  const subject = isRead(operation) ? `${key}?` : written === null ? `del ${key}` : `${key}=${written}`;
+  const subject = isRead(operation) ? `${key}?` : operationText(ui, operation);
   if (outcome === 'waiting') return [subject, 'waits', '…'];
   if (outcome === 'failed') return [subject, 'failed', '✗'];
   if (outcome === 'unknown') return [subject, 'unknown', '?'];
   if (!isRead(operation)) return [subject, written === null ? 'done' : 'written', '✓'];
-  const answer = value === null ? `no ${key}` : `${key} is ${value}`;
+  const answer = value === null ? labelOf(ui, 'no #', key) : labelOf(ui, '# is #', key, value);
   const brief = value === null ? answer : `${key}→${value}`;
   return stale ? [answer, 'stale', '✗', brief] : [answer, 'read', '✓', brief];
 }
@@ -40,16 +40,21 @@ const shownOp = ({ current, last }: ClientFrame): OpFrame | null =>
   last?.stale && current?.invokedUs === last.returnedUs ? last : (current ?? last);
 
 /** The text after the name, and the second line if the room has one. The value is the last thing to be shortened. */
-export function clientLines(client: ClientFrame, room: Box): string[] {
+export function clientLines(client: ClientFrame, room: Box, ui: Styled = {}): string[] {
   const op = shownOp(client);
-  if (!op) return ['idle'];
-  const [subject, word, sign, brief = subject] = partsOf(op);
+  if (!op) return [labelOf(ui, 'idle')];
+  const [subject, state, sign, brief = subject] = partsOf(op, ui);
+  const word = labelOf(ui, state);
   const whole = room.width - PADDING;
-  const besideName = whole - nameWidth(client);
+  const besideName = whole - nameWidth(client, ui);
   const fits = (text: string) => textWidth(text) <= besideName;
   const words =
     client.waiting > 0
-      ? [`${word}, ${client.waiting} more to do`, `${word}, ${client.waiting} more`, word]
+      ? [
+          `${word}, ${labelOf(ui, '# more to do', client.waiting)}`,
+          `${word}, ${labelOf(ui, '# more', client.waiting)}`,
+          word,
+        ]
       : [word];
   if (room.height > 30)
     return fits(subject)
@@ -59,18 +64,23 @@ export function clientLines(client: ClientFrame, room: Box): string[] {
   return [ways.find(fits) ?? `${fitted([brief], besideName - textWidth(sign))}${sign}`];
 }
 
-const widthOf = (client: ClientFrame, [first = '', second = '']: readonly string[], room: Box): number =>
+const widthOf = (
+  client: ClientFrame,
+  [first = '', second = '']: readonly string[],
+  room: Box,
+  ui: Styled,
+): number =>
   Math.floor(
     clamp(
-      Math.max(nameWidth(client) + textWidth(first), textWidth(second)) + PADDING + 6,
+      Math.max(nameWidth(client, ui) + textWidth(first), textWidth(second)) + PADDING + 6,
       NARROWEST_CLIENT,
       room.width,
     ),
   );
 
 /** The part of its room that a client covers. */
-export function clientBounds(client: ClientFrame, room: Box): Box {
-  const width = widthOf(client, clientLines(client, room), room);
+export function clientBounds(client: ClientFrame, room: Box, ui: Styled = {}): Box {
+  const width = widthOf(client, clientLines(client, room, ui), room, ui);
   return { ...room, x: room.x + (room.width - width) / 2, width };
 }
 
@@ -91,19 +101,22 @@ export function client({ client: c, room, at, isInMinority, ui, dispatch }: Clie
   const result = op
     ? `${operationResult(op)}${op.stale ? ', stale' : ''}${c.waiting > 0 ? `, ${c.waiting} more to do` : ''}`
     : 'idle';
-  const lines = clientLines(c, room);
+  const lines = clientLines(c, room, ui);
   const [first, second] = lines;
-  const [width, height] = [widthOf(c, lines, room), second ? room.height : Math.min(ONE_LINE, room.height)];
+  const [width, height] = [
+    widthOf(c, lines, room, ui),
+    second ? room.height : Math.min(ONE_LINE, room.height),
+  ];
   const [x, y, radius] = [-width / 2, -height / 2, Math.min(ONE_LINE, height) / 2];
   const selected = isSelected(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
   const select = dispatching(dispatch, { type: 'clientSelected', id: c.id });
   return svg`<g class=${classes('client', op?.stale ? 'stale' : (op?.outcome ?? 'idle'), isInMinority && 'minority', emphasis, selected && 'selected')}
-      role="button" tabindex="0" aria-label="Client ${c.id}, ${result}${spokenEmphasis(emphasis)}" aria-pressed=${selected}
+      role="button" tabindex="0" aria-label="Client ${nameOf(ui, c.id)}, ${result}${spokenEmphasis(emphasis)}" aria-pressed=${selected}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x=${x - 3} y=${y - 3} width=${width + 6} height=${height + 6} rx=${radius + 3} />
     <rect class="body" x=${x} y=${y} width=${width} height=${height} rx=${radius} />
-    <text class="name" x=${round(x + 6 + nameWidth(c) / 2)} y=${second ? -3 : 4}>${c.id}</text>
-    <text class="operation" x=${round(nameWidth(c) / 2)} y=${second ? -3 : 4}>${first}</text>
+    <text class="name" x=${round(x + 6 + nameWidth(c, ui) / 2)} y=${second ? -3 : 4}>${nameOf(ui, c.id)}</text>
+    <text class="operation" x=${round(nameWidth(c, ui) / 2)} y=${second ? -3 : 4}>${first}</text>
     ${second && svg`<text class="operation" y="11">${second}</text>`}
   </g>`;
 }

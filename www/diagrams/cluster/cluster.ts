@@ -4,11 +4,11 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import type { Frame } from '../../generated/engine.ts';
+import { isHidden, withNames } from '../appearance.ts';
 import { type Box, type Point, within } from '../geometry.ts';
 import { glide } from '../glide.ts';
 import { summarizeBySide, summarizeRows } from '../large-clusters.ts';
 import { classes, dispatching } from '../selectable.ts';
-import { isNamed } from '../spotlight.ts';
 import type { ClusterDiagram, Name, Ui } from '../types.ts';
 import { caption } from './caption.ts';
 import { client } from './client.ts';
@@ -36,13 +36,15 @@ import { zonesOf } from './zones.ts';
 
 /** Where the diagram has the servers and clients of this frame. */
 export const layoutOf = (whole: Frame, ui: Ui): ClusterLayout =>
+  ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ??
   layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r));
 
 export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const summary = summarizeBySide(whole, wholeUi);
   const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, summary);
   const ui = { ...wholeUi, flights };
-  const frame = isNamed('clients', ui.spotlight) ? summary : withoutClients(summary);
+  const visible = ui.appearance?.visible(summary) ?? summary;
+  const frame = isHidden(ui, 'clients') ? withoutClients(visible) : visible;
   const layout = layoutOf(whole, ui);
   const scene = { whole, frame, layout, ui, dispatch };
   const lettering = once(() => letteringOf(scene));
@@ -95,7 +97,7 @@ function withoutClients(frame: Frame): Frame {
 
 function belowMessages(
   scene: Scene,
-  { labels, lands, boxes }: Lettering,
+  { labels, lands, layers, boxes }: Lettering,
   { texts }: Traffic,
 ): TemplateResult {
   const { whole, frame, layout, ui, dispatch } = scene;
@@ -110,9 +112,9 @@ function belowMessages(
     lands.get(groundOf(name, layout) as Ground)?.isMinority ?? false;
   return svg`<rect class="ground" width=${layout.size.width} height=${layout.size.height} @click=${dispatching(dispatch, { type: 'selectionCleared' })} />
     ${frame.clients.length > 0 ? bridges(layout, boxes) : nothing}
-    ${islands(lands, effect?.island)}
+    ${islands(lands, effect?.island, ui)}${layers.map((layer) => layer.draw(boxes))}
     ${ui.isRecorded ? nothing : links(scene, boxes)}
-    ${cutMarks(frame, layout, boxes)}
+    ${cutMarks(frame, layout, ui, boxes)}
     ${drawGesture(gesture, effect !== null, layout)}
     ${frame.servers.map((s, i) => server({ server: s, at: placeOf(s.id), labels: labels[i] as ServerLabels, layout, frame: whole, ui, dispatch }))}
     ${frame.clients.map((c, i) => client({ client: c, at: placeOf(c.id), isInMinority: isInMinority(c.id), room: layout.clients[i] as Box, ui, dispatch }))}
@@ -125,9 +127,10 @@ function belowMessages(
 
 function aboveMessages(scene: Scene, { messages }: Traffic): TemplateResult {
   const { frame, layout, ui, dispatch } = scene;
+  const hint = ui.gesture && effectOf(ui.gesture, scene)?.hint;
   return svg`${violationMarks(frame, layout, ui, messages)}
-    ${caption(frame, layout, ui, (ui.gesture && effectOf(ui.gesture, scene)?.hint) ?? null)}
-    ${ui.isRecorded ? ui.labels?.cluster(scene.whole, ui) : ui.isEnlarged ? nothing : healButton(frame, layout, dispatch)}`;
+    ${caption(frame, layout, ui, hint ? withNames(ui, hint) : null)}
+    ${ui.isRecorded ? ui.labels?.cluster(scene.whole, ui) : ui.isEnlarged ? nothing : healButton(frame, layout, ui, dispatch)}`;
 }
 
 const mapIfPresent = <T, R>(value: T | null, draw: (value: T) => R): R | undefined =>

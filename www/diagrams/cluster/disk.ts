@@ -31,6 +31,7 @@ const LID = 'M-7 -4.5c0 3.2 14 3.2 14 0';
 
 export const diskIcon = (
   s: ServerFrame,
+  name: string,
   layout: ServerLayout,
   fault: DiskMark | null = null,
 ): TemplateResult | typeof nothing => {
@@ -51,5 +52,5 @@ export const diskIcon = (
     ${fault && digits ? svg`<rect class="tag" x="6" y="-5" width=${unsynced > 9 ? 16 : 13} height="13" rx="3" />` : nothing}
     <path class="drum" d=${DRUM} /><path class="lid" d=${LID} />
     ${fault ? svg`<path class="sign" d="M0 0.5${fault.sign}" />` : nothing}${digits && svg`<path class="sign count" d=${digits} />`}
-    <title>${s.id}: ${description}</title></g>`;
+    <title>${name}: ${description}</title></g>`;
 };

@@ -4,6 +4,7 @@
 import { svg, type TemplateResult } from 'lit-html';
 import { currentConfiguration, isMajority, majorities } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';
 import { classes } from '../selectable.ts';
@@ -37,10 +38,11 @@ export function asKnownTo(name: Name, frame: Frame): Frame {
 }
 
 /** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `3 of 5, with S3`. */
-export function censusOf(group: readonly Name[], frame: Frame): Census {
+export function censusOf(group: readonly Name[], frame: Frame, ui: Styled = {}): Census {
   const isBetween = (id: Name) => frame.groups?.every((one) => !one.includes(id)) ?? false;
   const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
-  if (reached.length === 0) return { counts: ['no servers', '0'], verdicts: [''], isMinority: true };
+  if (reached.length === 0)
+    return { counts: [labelOf(ui, 'no servers'), '0'], verdicts: [''], isMinority: true };
   const running = reached.filter(({ up }) => up);
   const isRaft = frame.protocol === 'raft';
   const configuration = isRaft
@@ -48,45 +50,53 @@ export function censusOf(group: readonly Name[], frame: Frame): Census {
     : { voters: frame.servers.map(({ id }) => id), outgoing: [], learners: [] };
   const ids = running.map(({ id }) => id);
   const sets = majorities(configuration, ids);
-  const count = (of: string, words: readonly string[]) =>
-    sets
-      .map(({ counted, voters }, i) => `${counted.length}${of}${voters.length}${words[i] ?? ''}`)
-      .join(', ');
   const shared = ids.filter((id) => isBetween(id) && sets.some(({ counted }) => counted.includes(id)));
-  const withShared = `, with ${shared.length > 2 ? `${shared.length} in between` : shared.join(' and ')}`;
-  const noun = configuration.voters.length < frame.servers.length ? ' voters' : '';
-  const up = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id))) ? ' up' : '';
-  const [long, short] =
-    sets.length > 1
-      ? [
-          [' new', ` old${up}`],
-          [' new', ' old'],
-        ]
-      : [[noun + up], [up]];
+  const sharedNames = shared
+    .map((id) => nameOf(ui, id))
+    .reduce((all, name) => (all ? labelOf(ui, '# and #', all, name) : name), '');
+  const withShared = labelOf(
+    ui,
+    'with #',
+    shared.length > 2 ? labelOf(ui, '# in between', shared.length) : sharedNames,
+  );
+  const isAnyDown = reached.some(({ id, up }) => !up && sets.some(({ voters }) => voters.includes(id)));
+  const up = (text: string) => (isAnyDown ? labelOf(ui, '# up', text) : text);
+  const joint = (counts: string[]) =>
+    counts.map((count, i) => labelOf(ui, i === 0 ? '# new' : '# old', count)).join(', ');
+  const words = sets.map(({ counted, voters }) => labelOf(ui, '# of #', counted.length, voters.length));
+  const fractions = sets.map(({ counted, voters }) => `${counted.length}/${voters.length}`);
+  const [count = ''] = words;
+  const ofVoters =
+    configuration.voters.length < frame.servers.length ? labelOf(ui, '# voters', count) : count;
+  const [long, short] = sets.length > 1 ? [up(joint(words)), joint(fractions)] : [up(ofVoters), up(count)];
   const isEnough = isRaft ? isMajority(sets) : running.length === frame.servers.length;
-  const [yes, no] = isRaft ? ['a majority', 'no majority'] : ['everybody', 'needs all'];
+  const [yes, no] = isRaft ? (['a majority', 'no majority'] as const) : (['everybody', 'needs all'] as const);
   return {
-    counts: [
-      ...(shared.length > 0 ? [count(' of ', long) + withShared] : []),
-      count(' of ', long),
-      count(sets.length > 1 ? '/' : ' of ', short),
-      count('/', []),
-    ],
-    verdicts: isEnough ? [yes, '✓'] : [no, '✗'],
+    counts: [...(shared.length > 0 ? [`${long}, ${withShared}`] : []), long, short, fractions.join(', ')],
+    verdicts: isEnough ? [labelOf(ui, yes), '✓'] : [labelOf(ui, no), '✗'],
     isMinority: !isEnough,
   };
 }
 
 /** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
-export function censuses({ grounds }: ClusterLayout, whole: Frame): ReadonlyMap<Ground, Census> {
-  const sites = whole.groups ? null : sitesOf(whole);
+export function censuses({ grounds }: ClusterLayout, whole: Frame, ui: Styled): ReadonlyMap<Ground, Census> {
+  const sites = whole.groups ? null : sitesOf(whole, ` ${labelOf(ui, 'to')} `);
   const groups = whole.groups ?? sites?.groups ?? [];
   return new Map(
     grounds.filter(isLand).map((ground) => {
+      if (ground.title && ground.kind === 'site')
+        return [ground, { counts: [''], verdicts: [''], isMinority: false }];
       const [name = ''] = membersOf(ground);
-      const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole);
+      const census = censusOf(groups.find((group) => group.includes(name)) ?? [], whole, ui);
       if (!sites) return [ground, census];
-      return [ground, { ...census, verdicts: [`${sites.latency} away`, 'far away', ''], isMinority: false }];
+      return [
+        ground,
+        {
+          ...census,
+          verdicts: [labelOf(ui, '# away', sites.latency), labelOf(ui, 'far away'), ''],
+          isMinority: false,
+        },
+      ];
     }),
   );
 }
@@ -98,6 +108,7 @@ const LINE = 13;
 function headingLines({ counts, verdicts }: Census, { width, height }: Ground['heading']): string[] {
   const fitting = (texts: readonly string[]) => fitted(texts, width + 4, 11, true); // the island has a margin
   if (height >= 2 * LINE) return [fitting(counts), fitting(verdicts)];
+  if (counts[0] === '') return [];
   const joined = verdicts.flatMap((verdict) =>
     counts.map((count) => `${count}${verdict.length > 1 ? ' · ' : ' '}${verdict}`.trim()),
   );
@@ -115,12 +126,19 @@ export const headingBoxes = (all: ReadonlyMap<Ground, Census>): Box[] =>
   );
 
 /** The islands. `target` is the one on which a dragged server or client would land. */
-export const islands = (all: ReadonlyMap<Ground, Census>, target: Ground | undefined): TemplateResult[] =>
+export const islands = (
+  all: ReadonlyMap<Ground, Census>,
+  target: Ground | undefined,
+  ui: Styled,
+): TemplateResult[] =>
   [...all].map(([ground, census]) => {
-    const { box, heading, kind } = ground;
-    const said = [census.counts[0], census.verdicts[0]].filter(Boolean).join(', ');
-    return svg`<g class=${classes('island', kind === 'site' && 'distant', census.isMinority && 'minority', ground === target && 'target')}
-        role="img" aria-label="${kind === 'site' ? 'Site' : 'Side'} of ${membersOf(ground).join(' ')}: ${said}">
+    const { box, heading, kind, title } = ground;
+    const members = membersOf(ground)
+      .map((id) => nameOf(ui, id))
+      .join(' ');
+    const said = [title, census.counts[0], census.verdicts[0]].filter(Boolean).join(', ');
+    return svg`<g class=${classes('island', title ? 'region' : kind === 'site' && 'distant', census.isMinority && 'minority', ground === target && 'target')}
+        role="img" aria-label="${kind === 'site' ? 'Site' : 'Side'} of ${members}: ${said}">
       <rect class="land" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx=${round(Math.min(14, box.width / 6))} />
       ${headingLines(census, heading).map((line, i) => svg`<text x=${lineAt(heading, i).x} y=${lineAt(heading, i).y}>${line}</text>`)}
     </g>`;

@@ -1,7 +1,6 @@
 // Computes the positions of zones, servers and clients in the cluster diagram. All lengths are CSS pixels.
 
-import { type Box, clamp, type Point } from '../geometry.ts';
-import type { Name, Size } from '../types.ts';
+import { type Box, clamp, type Path, type Point, type Size } from '../geometry.ts';
 import { asOnRing } from './ring.ts';
 import { type Seats, seatsIn, stripHeight, widthFor } from './seats.ts';
 import { cellOf, SERVER_SIZES, type ServerLayout } from './server-room.ts';
@@ -20,15 +19,19 @@ export interface ClusterLayout extends ServerLayout {
   readonly arrangement: string;
   readonly grounds: readonly Ground[];
   /** The servers and then the clients, each by number. */
-  readonly names: readonly Name[];
+  readonly names: readonly string[];
   readonly servers: readonly Point[];
   /** The room for each client. */
   readonly clients: readonly Box[];
   /** Whether there is a line for text at the bottom. */
   readonly hasCaption: boolean;
+  /** The groups of the partition, if one of them can have several islands. */
+  readonly groups?: readonly (readonly string[])[] | null;
+  /** The way between two servers, if it is not straight. */
+  readonly arch?: (from: Point, to: Point) => Path | undefined;
 }
 
-const CAPTION_HEIGHT = 22;
+export const CAPTION_HEIGHT = 22;
 /** A lower diagram has no room for a caption. */
 const LOWEST_WITH_CAPTION = 180;
 /** In an enlarged diagram, larger circles than these would leave no way for the messages. */
@@ -66,18 +69,30 @@ function search(zones: readonly Zone[], given: Size, hasCaption: boolean, looks:
   for (let scale = 1; ; scale *= 1.15) {
     const enlarged = (length: number) => Math.round(Math.max(1, length) * scale);
     const size = { width: enlarged(given.width), height: enlarged(given.height) };
-    const area = {
-      x: 1,
-      y: 1,
-      width: size.width - 2,
-      height: size.height - 2 - (hasCaption ? CAPTION_HEIGHT : 0),
-    };
-    for (const look of looks)
-      for (let rows = 1; rows <= zones.length; rows += 1) {
-        const placed = place(zones, boxesFor(zones, rows, area, look), look);
-        if (placed) return { ...look, ...placed, size };
-      }
+    const placed = fitZones(zones, size, hasCaption, looks);
+    if (placed) return placed;
   }
+}
+
+/** Places the zones with the first look that fits; `undefined` if none does. */
+export function fitZones(
+  zones: readonly Zone[],
+  size: Size,
+  hasCaption: boolean,
+  looks: readonly ServerLayout[],
+) {
+  const area = {
+    x: 1,
+    y: 1,
+    width: size.width - 2,
+    height: size.height - 2 - (hasCaption ? CAPTION_HEIGHT : 0),
+  };
+  for (const look of looks)
+    for (let rows = 1; rows <= zones.length; rows += 1) {
+      const placed = place(zones, boxesFor(zones, rows, area, look), look);
+      if (placed) return { ...look, ...placed, size };
+    }
+  return undefined;
 }
 
 /** Whether a zone has only clients that reach all islands. It gets no more room than they need. */
@@ -93,7 +108,7 @@ function boxesFor(zones: readonly Zone[], count: number, area: Box, look: Server
     row.length > 1 && row.some((zone, i) => isPassage(zone) && i % (row.length - 1) === 0);
   if (rows.some(isAside)) return [];
   const strip = rows.find((row) => row.every(isPassage))?.[0];
-  const stripsHeight = strip ? stripHeight(strip, area.width) : 0;
+  const stripsHeight = strip ? stripHeight(strip, area.width, look) : 0;
   const rowGap = Math.min(water, 16);
   const landHeight = (area.height - (count - 1) * rowGap - stripsHeight) / (count - (strip ? 1 : 0));
   if (landHeight < cellOf(look).height) return [];
@@ -134,15 +149,19 @@ function place(zones: readonly Zone[], boxes: readonly Box[], look: ServerLayout
       zone.kind === 'island' ? { ...found, servers: asOnRing(zone.servers, found.servers, all) } : found,
     );
   }
-  const byNumber = <Kind extends 'servers' | 'clients'>(kind: Kind) =>
+  return { grounds, ...byNumber(zones, seats) };
+}
+
+/** The names and places of all servers and clients, from the seats of each zone. */
+export function byNumber(zones: readonly Zone[], seats: readonly Seats[]) {
+  const sorted = <Kind extends 'servers' | 'clients'>(kind: Kind) =>
     zones
       .flatMap((zone, i) =>
         zone[kind].map((name, k) => ({ name, at: seats[i]?.[kind][k] as Seats[Kind][number] })),
       )
       .sort((a, b) => Number(a.name.slice(1)) - Number(b.name.slice(1)));
-  const [servers, clients] = [byNumber('servers'), byNumber('clients')];
+  const [servers, clients] = [sorted('servers'), sorted('clients')];
   return {
-    grounds,
     names: [...servers, ...clients].map(({ name }) => name),
     servers: servers.map(({ at }) => at),
     clients: clients.map(({ at }) => at),
@@ -150,17 +169,19 @@ function place(zones: readonly Zone[], boxes: readonly Box[], look: ServerLayout
 }
 
 /** The centre of a server or client; of the whole diagram if it has nobody of this name. */
-export function centreOf(name: Name, { names, servers, clients, size }: ClusterLayout): Point {
+export function centreOf(name: string, { names, servers, clients, size }: ClusterLayout): Point {
   const lane = names.indexOf(name);
   const { x, y, width, height } = clients[lane - servers.length] ?? { x: 0, y: 0, ...size };
   return servers[lane] ?? { x: x + width / 2, y: y + height / 2 };
 }
 
-export const groundOf = (name: Name, { grounds }: ClusterLayout): Ground | undefined =>
+export const groundOf = (name: string, { grounds }: ClusterLayout): Ground | undefined =>
   grounds.find(({ servers, clients }) => servers.includes(name) || clients.includes(name));
 
 /** Whether two servers or clients stand on different islands. */
-export function areApart(a: Name, b: Name, layout: ClusterLayout): boolean {
+export function areApart(a: string, b: string, layout: ClusterLayout): boolean {
+  if (layout.groups)
+    return layout.groups.filter((group) => group.includes(a) !== group.includes(b)).length > 1;
   const [one, other] = [groundOf(a, layout), groundOf(b, layout)];
   return one !== other && one?.kind === 'island' && other?.kind === 'island';
 }

@@ -1,6 +1,7 @@
 // Finds the texts of the cluster diagram and their boxes. Everything else is drawn around them.
 
 import type { ServerFrame } from '../../generated/engine.ts';
+import type { PlacedLayer } from '../appearance.ts';
 import type { Box, Point } from '../geometry.ts';
 import { boxAround } from '../keep-clear.ts';
 import { lineBox } from '../text-size.ts';
@@ -16,13 +17,16 @@ export interface Lettering {
   /** The labels of each server. */
   readonly labels: readonly ServerLabels[];
   readonly lands: ReadonlyMap<Ground, Census>;
+  readonly layers: readonly PlacedLayer[];
   /** The servers with their labels, the clients, the headings of the islands, and the button. */
   readonly boxes: readonly Box[];
 }
 
-export function letteringOf({ whole, frame, layout, ui }: Scene): Lettering {
+export function letteringOf(scene: Scene): Lettering {
+  const { whole, frame, layout, ui } = scene;
+  const layers = ui.appearance?.layers.map((layer) => layer.place(scene)) ?? [];
   const labels = frame.servers.map((server) => labelsOf({ server, layout, frame: whole, ui }));
-  const lands = censuses(layout, whole);
+  const lands = censuses(layout, whole, ui);
   // A small circle has its term outside.
   const side = layout.r < 15 ? 2 * layout.r + 14 : 2 * layout.r + 4;
   const ofServer = (at: Point, i: number): Box[] => [
@@ -32,11 +36,12 @@ export function letteringOf({ whole, frame, layout, ui }: Scene): Lettering {
   ];
   const boxes = [
     ...layout.servers.flatMap(ofServer),
-    ...frame.clients.map((client, i) => clientBounds(client, layout.clients[i] as Box)),
+    ...frame.clients.map((client, i) => clientBounds(client, layout.clients[i] as Box, ui)),
     ...headingBoxes(lands),
-    ...[healBox(frame, layout) ?? []].flat(),
+    ...[healBox(frame, layout, ui) ?? []].flat(),
+    ...layers.flatMap((layer) => layer.boxes),
   ];
-  return { labels, lands, boxes };
+  return { labels, lands, layers, boxes };
 }
 
 /** The crown or the votes of a server. They are no text, but a message would hide what they say. */

@@ -1,13 +1,15 @@
 // Draws the links between servers.
 
-import { svg, type TemplateResult } from 'lit-html';
+import { nothing, svg, type TemplateResult } from 'lit-html';
 import type { ServerFrame } from '../../generated/engine.ts';
-import { type Box, type Point, shorten } from '../geometry.ts';
+import { nameOf, type Styled } from '../appearance.ts';
+import { type Box, type Path, pathAround, pointOnPath, shorten } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';
 import { classes, dispatching } from '../selectable.ts';
+import { type Emphasis, spokenEmphasis } from '../spotlight.ts';
 import { type Name, serverColour } from '../types.ts';
 import type { Scene } from './gestures.ts';
-import { areApart } from './layout.ts';
+import { areApart, type ClusterLayout, centreOf } from './layout.ts';
 import { SERVER_CLEARANCE } from './message-paths.ts';
 import { isBlocked } from './partition-sides.ts';
 
@@ -17,37 +19,67 @@ const CUT_TEXTS = ['', ', cut in this direction', ', cut in the other direction'
 const joins = ({ from, to }: { from: Name; to: Name }, a: Name, b: Name): boolean =>
   (from === a && to === b) || (from === b && to === a);
 
-const leads = (leader: ServerFrame, other: ServerFrame): boolean =>
+export const leads = (leader: ServerFrame, other: ServerFrame): boolean =>
   leader.up &&
   other.up &&
   leader.role === 'leader' &&
   other.leader === leader.id &&
   other.term === leader.term;
 
+/** Whether a layer draws the links and their cuts. */
+export const hasLinkLayer = ({ appearance }: Styled): boolean =>
+  appearance?.layers.some(({ drawsLinks }) => drawsLinks) ?? false;
+
+export function linkEmphasis(a: Name, b: Name, { spotlight }: Styled): Emphasis {
+  if (!spotlight?.links?.length) return undefined;
+  return spotlight.links.some((link) => joins(link, a, b)) ? 'marked' : 'faded';
+}
+
+/** In rows, a straight link could run through a third server. */
+export function linkPath(from: Name, to: Name, layout: ClusterLayout): Path {
+  const [a, b] = [centreOf(from, layout), centreOf(to, layout)];
+  const clearance = layout.r + SERVER_CLEARANCE;
+  return (
+    layout.arch?.(a, b) ??
+    pathAround(...shorten(a, b, clearance, clearance), layout.arch ? layout.servers : [], clearance)
+  );
+}
+
+/** The path data of a link, with a gap at each text. */
+export function wireOf(path: Path, texts: readonly Box[]): string {
+  const { start, control, end } = path;
+  const isStraight = Math.hypot(start.x + end.x - 2 * control.x, start.y + end.y - 2 * control.y) < 1;
+  return lineWithGaps(
+    isStraight ? [start, end] : Array.from({ length: 17 }, (_, i) => pointOnPath(path, i / 16)),
+    texts,
+  );
+}
+
 /**
  * Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
  * the selected server are in the tab order. On the stage, an idle link shows only when the reader points at it.
  */
-export const links = (
-  { frame, layout, ui: { selection, isOnStage }, dispatch }: Scene,
-  texts: readonly Box[],
-): TemplateResult[] =>
+export const links = ({ frame, layout, ui, dispatch }: Scene, texts: readonly Box[]): TemplateResult[] =>
   frame.servers.flatMap((one, i) =>
-    frame.servers.slice(i + 1).flatMap((other, j) => {
-      if (areApart(one.id, other.id, layout)) return [];
-      const [a, b] = [layout.servers[i] as Point, layout.servers[i + 1 + j] as Point];
-      const [start, end] = shorten(a, b, layout.r + SERVER_CLEARANCE, layout.r + SERVER_CLEARANCE);
+    frame.servers.slice(i + 1).flatMap((other) => {
+      const { selection, isOnStage } = ui;
+      const emphasis = linkEmphasis(one.id, other.id, ui);
+      const isMarked = emphasis === 'marked';
+      if (areApart(one.id, other.id, layout) && !isMarked) return [];
+      const path = linkPath(one.id, other.id, layout);
       const isNear = selection?.type === 'server' && (selection.id === one.id || selection.id === other.id);
       const [from, to] = isNear && selection.id === other.id ? [other.id, one.id] : [one.id, other.id];
       const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
       const isChosen = selection?.type === 'link' && joins(selection, from, to);
       const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
-      const isIdle = isOnStage && cutState === 0 && !frame.messages.some((m) => joins(m, from, to));
+      const isIdle =
+        hasLinkLayer(ui) ||
+        (isOnStage && cutState === 0 && !isMarked && !frame.messages.some((m) => joins(m, from, to)));
       const select = dispatching(dispatch, { type: 'linkSelected', from, to });
       return svg`<g class=${classes('link', isIdle && 'idle', cutState === 3 && 'cut', !(one.up && other.up) && 'down', isLed && `led ${serverColour(one)}`, isChosen && 'selected')} role="button"
-          tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${from} to ${to}${CUT_TEXTS[cutState]}" @click=${select} @keydown=${select}>
-        <line class="hit" x1=${start.x} y1=${start.y} x2=${end.x} y2=${end.y} />
-        <path class="wire" d=${lineWithGaps([start, end], texts)} />
+          tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${nameOf(ui, from)} to ${nameOf(ui, to)}${CUT_TEXTS[cutState]}${spokenEmphasis(emphasis)}" @click=${select} @keydown=${select}>
+        <path class="hit" d=${wireOf(path, [])} />${isMarked ? svg`<path class="glow" d=${wireOf(path, texts)} />` : nothing}
+        <path class="wire" d=${wireOf(path, texts)} />
       </g>`;
     }),
   );

@@ -6,14 +6,17 @@ import { HEAL } from '../../scenario/commands.ts';
 import { type Box, overlap, pointOnPath, round, shorten } from '../geometry.ts';
 import { freePlace, lineWithGaps } from '../keep-clear.ts';
 import { classes, dispatching } from '../selectable.ts';
-import type { Dispatch, Gesture } from '../types.ts';
+import type { Dispatch, Gesture, Ui } from '../types.ts';
 import { type ClusterLayout, centreOf } from './layout.ts';
+import { hasLinkLayer } from './links.ts';
 import { type MessagePath, pathOf } from './message-paths.ts';
 import { HEAL_BUTTON, isPartitioned } from './partition-sides.ts';
 import { boxesOf } from './server-room.ts';
 
-export const cutMarks = ({ cuts }: Frame, layout: ClusterLayout, texts: readonly Box[]) =>
-  cuts.map((cut) => cutMark(pathOf(layout, cut), layout, texts));
+export const cutMarks = ({ cuts }: Frame, layout: ClusterLayout, ui: Ui, texts: readonly Box[]) =>
+  cuts
+    .filter(({ from, to }) => !hasLinkLayer(ui) || from.startsWith('C') || to.startsWith('C'))
+    .map((cut) => cutMark(pathOf(layout, cut), layout, texts));
 
 /** The room for the head of the arrow and the cross, in any direction. */
 const CUT_SIGN = { width: 22, height: 22 };
@@ -45,17 +48,17 @@ export const drawGesture = (
   return svg`<path class=${classes('gesture', isEffective && 'effective')} d=${path} />`;
 };
 
-/** The place of the button that ends partitions and cuts: the corner, if no server or client is there. */
-export function healBox(frame: Frame, layout: ClusterLayout): Box | undefined {
-  if (!isPartitioned(frame)) return undefined;
+/** The place of the button that ends partitions and cuts: the corner, if no server or client is there. A figure has none. */
+export function healBox(frame: Frame, layout: ClusterLayout, ui: Ui): Box | undefined {
+  if (!isPartitioned(frame) || (ui.appearance && ui.isOnStage)) return undefined;
   const { width, height } = layout.size;
   const box = { x: width - HEAL_BUTTON.width, y: height - HEAL_BUTTON.height, ...HEAL_BUTTON };
   const occupied = [...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))];
   return occupied.some((one) => overlap(one, box)) ? undefined : box;
 }
 
-export const healButton = (frame: Frame, layout: ClusterLayout, dispatch: Dispatch) => {
-  const box = healBox(frame, layout);
+export const healButton = (frame: Frame, layout: ClusterLayout, ui: Ui, dispatch: Dispatch) => {
+  const box = healBox(frame, layout, ui);
   if (!box) return undefined;
   const activate = dispatching(dispatch, { type: 'gestureDone', commands: [HEAL] });
   return svg`<g class="heal" role="button" tabindex="0" aria-label="Heal the network" transform="translate(${round(box.x)} ${round(box.y)})" @click=${activate} @keydown=${activate}>

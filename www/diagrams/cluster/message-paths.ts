@@ -35,6 +35,8 @@ export const pathOf = (layout: ClusterLayout, { from, to }: { from: Name; to: Na
 function findPath(layout: ClusterLayout, from: Name, to: Name): MessagePath {
   const [a, b] = [linkEnd(layout, from, to), linkEnd(layout, to, from)];
   const island = areApart(from, to, layout) ? groundOf(from, layout) : undefined;
+  const arch = island ? undefined : layout.arch?.(a.at, b.at);
+  if (arch) return { ...arch, endsAtShore: false };
   const [start, end] = island
     ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0)
     : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);

@@ -1,7 +1,8 @@
 // Decides where each message stands and what it says, so that it covers no text and no other message covers its own.
 
-import { isRead, operationLabel, writtenValue } from '../../explain/operation.ts';
+import { isRead, writtenValue } from '../../explain/operation.ts';
 import type { ClientFrame, MessageFrame } from '../../generated/engine.ts';
+import { labelOf, operationText, translated } from '../appearance.ts';
 import { type Box, clamp, type Path, pointOnPath } from '../geometry.ts';
 import { boxAround, freeLength, freePlace, type Place } from '../keep-clear.ts';
 import { fitted, textWidth } from '../text-size.ts';
@@ -48,10 +49,10 @@ export function placeMessages({ frame, layout, ui }: Scene, lettering: readonly 
   });
   const worded = new Map<MessageFrame, { at: Place; words: string; box: Box }>();
   const speaking = ui.isOnStage
-    ? flying.filter(({ message }) => contentOf(message, frame.clients) !== '')
+    ? flying.filter(({ message }) => contentOf(message, frame.clients, ui) !== '')
     : [];
   for (const { message, path, progress } of speaking.slice(0, MOST_WORDED)) {
-    const words = contentOf(message, frame.clients);
+    const words = contentOf(message, frame.clients, ui);
     const { width, height } = sizeOf(message, words);
     const room = { width: width + 2, height: height + 2 };
     const at = freePlace(path, progress, room, texts, layout.size);
@@ -77,8 +78,8 @@ export function placeMessages({ frame, layout, ui }: Scene, lettering: readonly 
 }
 
 /** A message in the middle of its path, with nothing in its way. */
-export function placedHalfWay(message: MessageFrame, path: Path, { isOnStage }: Ui): PlacedMessage {
-  const [at, words] = [pointOnPath(path, 0.5), isOnStage ? contentOf(message, []) : ''];
+export function placedHalfWay(message: MessageFrame, path: Path, ui: Ui): PlacedMessage {
+  const [at, words] = [pointOnPath(path, 0.5), ui.isOnStage ? contentOf(message, [], ui) : ''];
   return { message, at, words, size: sizeOf(message, words), tailLength: longestTail(message, path, at) };
 }
 
@@ -97,30 +98,31 @@ const shortened = (text: string): string => fitted([text], WIDEST_CONTENT, 11, t
 
 /** Small messages such as heartbeats have no words. */
 function contentOf(
-  { kind, success, text, to, configuration, operation, value }: MessageFrame,
+  { kind, success, text, entries, to, configuration, operation, value }: MessageFrame,
   clients: readonly ClientFrame[],
+  ui: Ui,
 ): string {
   switch (kind) {
     case 'RequestVote':
     case 'PreVote':
-      return 'vote?';
+      return labelOf(ui, 'vote?');
     case 'RequestVoteReply':
     case 'PreVoteReply':
-      return success ? 'yes' : 'no';
+      return labelOf(ui, success ? 'yes' : 'no');
     case 'AppendEntries':
-      if (configuration) return configuration.outgoing.length > 0 ? 'joint' : 'members';
-      return shortened(text);
+      if (configuration) return labelOf(ui, configuration.outgoing.length > 0 ? 'joint' : 'members');
+      return shortened(entries > 1 ? labelOf(ui, '# entries', entries) : translated(ui, text));
     case 'Request':
     case 'Query':
-      return shortened(operation ? operationLabel(operation) : text);
+      return shortened(operation ? operationText(ui, operation) : text);
     case 'Response': {
-      if (!success) return 'no';
+      if (!success) return labelOf(ui, 'no');
       const asked = clients.find(({ id }) => id === to)?.current?.operation;
       if (!asked) return '';
-      if (writtenValue(asked) !== null) return 'ok';
-      return isRead(asked) && value !== undefined ? shortened(`${asked.key} is ${value}`) : '';
+      if (writtenValue(asked) !== null) return labelOf(ui, 'ok');
+      return isRead(asked) && value !== undefined ? shortened(labelOf(ui, '# is #', asked.key, value)) : '';
     }
     default:
-      return success === false ? 'no' : '';
+      return success === false ? labelOf(ui, 'no') : '';
   }
 }

@@ -3,6 +3,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { type LostFrame, MESSAGES, type MessageFrame } from '../../generated/engine.ts';
+import { nameOf, withNames } from '../appearance.ts';
 import { type Box, clamp, pointOnPath, round } from '../geometry.ts';
 import { freeLength, freePlace, lineWithGaps } from '../keep-clear.ts';
 import { classes, dispatching } from '../selectable.ts';
@@ -19,7 +20,7 @@ export const message = (placed: PlacedMessage, ui: Ui, dispatch: Dispatch): Temp
   const { message: m, at, words, tailLength } = placed;
   const isSelected = ui.selection?.type === 'message' && ui.selection.id === m.id;
   const select = dispatching(dispatch, { type: 'messageSelected', id: m.id, seq: m.seq });
-  const description = describe(m, ui);
+  const description = withNames(ui, describe(m, ui));
   return svg`<g class=${classes('message', messageColour(m), m.heldUs !== null && 'held', isSelected && 'selected')} role="button" tabindex="0"
       aria-label=${description} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <path class="tail" d=${tail(tailLength, m.kind === 'Heartbeat' ? 2 : 3.2)} transform="rotate(${round(at.turn)})" />
@@ -60,7 +61,7 @@ export const lostMessage = (
   const select = dispatching(dispatch, { type: 'messageSelected', id: m.id, seq: m.seq });
   const isSelected = ui.selection?.type === 'message' && ui.selection.id === m.id;
   return svg`<g class=${classes('message lost', messageColour(m), isSelected && 'selected')} role="button" tabindex="-1"
-      aria-label="${m.from} to ${m.to}, lost" opacity=${round(opacity)}
+      aria-label="${nameOf(ui, m.from)} to ${nameOf(ui, m.to)}, lost" opacity=${round(opacity)}
       transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     ${path.endsAtShore ? svg`<path class="trail" d=${trail()} transform="translate(${round(-at.x)} ${round(-at.y)})" />` : svg`<path class="tail" d=${tail(freeLength(at, at.turn + 180, 20, texts), 2.5)} transform="rotate(${round(at.turn)})" />`}
     <circle class="hit" r=${HIT_RADIUS} />

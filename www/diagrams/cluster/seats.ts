@@ -1,7 +1,6 @@
 // Places the servers and clients of one zone in its box: a heading at the top, the clients at the bottom or on the left.
 
-import type { Box, Point } from '../geometry.ts';
-import type { Size } from '../types.ts';
+import type { Box, Point, Size } from '../geometry.ts';
 import { inRing, inRows } from './ring.ts';
 import { cellOf, isSpacious, type ServerLayout } from './server-room.ts';
 import { isLand, type Zone } from './zones.ts';
@@ -53,7 +52,7 @@ function waysToSeat(count: number, box: Box, look: ServerLayout): { clients: Box
   const sizes = [CLIENTS.line, CLIENTS.lines, ...(isSpacious(look) ? [] : [CLIENTS.signs])];
   const isHigh = isSpacious(look) && box.height > 2 * cellOf(look).height;
   return sizes.flatMap((size) => {
-    const ways = clientsIn(count, box, size);
+    const ways = clientsIn(count, box, { ...size, width: size.width + (look.clientExtra ?? 0) });
     return isHigh
       ? ways.slice(0, 1)
       : box.width > 2 * box.height && box.height > cellOf(look).height
@@ -98,7 +97,10 @@ function clientsIn(count: number, box: Box, { width, height }: Size): { clients:
   const rows = Math.ceil(count / perRow);
   const inRow = Math.ceil(count / rows);
   const above = box.height - rows * down + GAP;
-  const pitch = Math.min((box.width + GAP) / inRow, count === 1 ? WIDEST_CLIENT : 1.4 * across);
+  const pitch = Math.min(
+    (box.width + GAP) / inRow,
+    count === 1 ? Math.max(WIDEST_CLIENT, across) : 1.4 * across,
+  );
   const columns = Math.ceil(count / perColumn);
   const left = columns * across - GAP;
   const top = box.y + (box.height + GAP - Math.ceil(count / columns) * down) / 2;
@@ -119,7 +121,8 @@ export function widthFor(zone: Zone, height: number, look: ServerLayout): number
   const fitting = (free: number, one: number) => Math.max(1, Math.floor(free / one));
   const clientHeight = CLIENTS.lines.height + GAP;
   const clientsWidth =
-    Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + GAP);
+    Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) *
+    (CLIENTS.lines.width + (look.clientExtra ?? 0) + GAP);
   const isBeside = clients > 0 && room - clientHeight < cell.height;
   const rows = fitting(room - (clients > 0 ? clientHeight : 0), cell.height);
   const serversWidth = Math.max(Math.ceil(servers / rows), Math.min(3, Math.ceil(servers / 2))) * cell.width;
@@ -129,7 +132,10 @@ export function widthFor(zone: Zone, height: number, look: ServerLayout): number
 }
 
 /** The height of a zone of this width that has only clients. */
-export function stripHeight({ clients }: Zone, width: number): number {
-  const perRow = Math.max(1, Math.floor((width - 2 * PADDING + GAP) / (CLIENTS.line.width + GAP)));
+export function stripHeight({ clients }: Zone, width: number, { clientExtra = 0 }: ServerLayout): number {
+  const perRow = Math.max(
+    1,
+    Math.floor((width - 2 * PADDING + GAP) / (CLIENTS.line.width + clientExtra + GAP)),
+  );
   return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP) - GAP + 2 * PADDING;
 }

@@ -6,7 +6,7 @@ import { downReason } from '../../explain/server-down.ts';
 import { clockError, worstFault } from '../../explain/server-health.ts';
 import { twoPhaseState } from '../../explain/two-phase-names.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import { isHidden, labelOf, type Styled } from '../appearance.ts';
+import { isHidden, labelOf, nameOf, type Styled, translated } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { alikeOf } from '../large-clusters.ts';
 import { classes, selectedLeader } from '../selectable.ts';
@@ -56,14 +56,19 @@ export function labelsOf(subject: Subject): ServerLabels {
   const { server: s, layout, ui } = subject;
   const role = roleOf(subject);
   const isPile = alikeOf(s).length > 1;
-  const [title, ...details]: TextBelow = isPile ? [role.plural ?? role.name] : textBelow(subject);
-  const words = [title ?? role.name, ...details];
+  const roleName = translated(ui, role.name);
+  const [title, ...details]: TextBelow = isPile
+    ? [translated(ui, role.plural ?? role.name)]
+    : textBelow(subject);
+  const words = [title ?? roleName, ...details];
   const skipped = title === undefined && role.isImplied ? 1 : 0;
   const top = layout.r + (layout.lines < 2 ? 19 : 21);
-  const lines = words
-    .slice(skipped, skipped + layout.lines)
-    .map((text, i) => wordLine(text, skipped + i === 0, top + 13 * i, layout));
-  const spoken = [...(s.twoPhase && s.up ? [] : [role.name]), ...words];
+  const name = (hasNameBelow(s, layout) && layout.namesBelow?.get(s.id)) || [];
+  const lines = name.map((text, i) => nameLine(text, top + NOTE_HEIGHT * i));
+  const shown = isHidden(ui, 'roles') ? [] : words.slice(skipped, skipped + layout.lines);
+  for (const [i, text] of shown.entries())
+    lines.push(wordLine(text, skipped + i === 0, top + NOTE_HEIGHT * name.length + 13 * i, layout));
+  const spoken = [...(s.twoPhase && s.up ? [] : [roleName]), ...words];
   const add = (note: (subject: Subject, y: number) => Note) => {
     const last = lines.at(-1);
     const { said, ...line } = note(subject, last ? last.y + NOTE_HEIGHT : top);
@@ -78,9 +83,20 @@ export function labelsOf(subject: Subject): ServerLabels {
   return { lines, spoken };
 }
 
-function wordLine(text: string, isRole: boolean, y: number, { lines }: ServerLayout): Line {
-  const isLarge = isRole && lines === 2;
-  const width = textWidth(text, isLarge ? 12 : 11, isRole);
+export const hasNameBelow = (s: ServerFrame, { namesBelow }: ServerLayout): boolean =>
+  alikeOf(s).length === 1 && (namesBelow?.has(s.id) ?? false);
+
+const nameLine = (text: string, y: number): Line => ({
+  y,
+  width: textWidth(text, 12, true),
+  drawn: svg`<text class="long-name" y=${y}>${text}</text>`,
+});
+
+function wordLine(whole: string, isRole: boolean, y: number, { lines, margins }: ServerLayout): Line {
+  const size = isRole && lines === 2 ? 12 : 11;
+  // An author's label can have any length. The estimate is generous, and the English labels rely on that.
+  const text = margins ? fitted([whole], margins.text + 8, size, isRole && lines === 2) : whole;
+  const width = textWidth(text, size, isRole);
   return { y, width, drawn: svg`<text class=${isRole ? 'role' : 'detail'} y=${y}>${text}</text>` };
 }
 
@@ -89,8 +105,8 @@ interface Note extends Line {
 }
 
 /** The word, and beside it a bar that runs out. */
-function leaseNote({ server: { leaseLeft }, layout }: Subject, y: number): Note {
-  const word = leaseLeft ? 'lease' : 'no lease';
+function leaseNote({ server: { leaseLeft }, layout, ui }: Subject, y: number): Note {
+  const word = fitted([labelOf(ui, leaseLeft ? 'lease' : 'no lease')], 60);
   const wordWidth = textWidth(word);
   const width = Math.min(textRoom(layout) - 2, 86);
   const [x, length] = [round(wordWidth + 3 - width / 2), round(width - wordWidth - 3)];
@@ -114,7 +130,9 @@ function valueNote({ server: s, frame, layout, ui }: Subject, y: number): Note {
   const isOld = value !== valueAt(newest, ui) && !isHidden(ui, 'term-numbers');
   const said = valueText(s, ui);
   // Colour alone does not say that a value is old.
-  const ways = isOld ? [`${said} (old)`, `${said} ✗`, `${value ?? 'none'} ✗`] : [said, value ?? 'none'];
+  const ways = isOld
+    ? [labelOf(ui, '# (old)', said), `${said} ✗`, `${value ?? labelOf(ui, 'none')} ✗`]
+    : [said, value ?? labelOf(ui, 'none')];
   const text = fitted(ways, textRoom(layout), 12, true);
   const drawn = svg`<text class=${classes('value', isOld && 'old')} y=${y}>${text}</text>`;
   return { y, width: textWidth(text, 12, true), drawn, said: isOld ? `${said}, an old value` : said };
@@ -129,11 +147,12 @@ type TextBelow = [title?: string | undefined, ...details: string[]];
 
 const textBelow = (props: Subject): TextBelow => {
   const { server: s, frame, ui, layout } = props;
-  if (s.up && s.twoPhase) return twoPhaseState(s.twoPhase, frame);
+  if (s.up && s.twoPhase)
+    return twoPhaseState(s.twoPhase, frame, (label, ...values) => labelOf(ui, label, ...values));
   if (ui.isRecorded && s.role !== 'follower' && s.votes.length === 0) return []; // the trace shows no votes
   const { gesture } = ui;
   if (gesture?.type === 'timer' && gesture.server === s.id) {
-    const hint = gesture.left < FIRES_BELOW ? 'times out now' : 'drag to the top';
+    const hint = labelOf(ui, gesture.left < FIRES_BELOW ? 'times out now' : 'drag to the top');
     return layout.lines === 1 ? [hint] : [undefined, hint];
   }
   const progress = (ui.isOnStage ? undefined : selectedLeader(frame, ui))?.progress.find(
@@ -141,9 +160,9 @@ const textBelow = (props: Subject): TextBelow => {
   );
   if (progress && s.up && layout.lines === 1) return [`m ${progress.matchIndex}  n ${progress.nextIndex}`];
   const fault = worstFault(s, frame);
-  if (fault !== null && layout.lines === 1 && s.role === 'follower' && s.up) return [fault];
-  if (showsVotes(s, ui)) return [undefined, votesText(s)];
-  const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(s, frame);
+  if (fault !== null && layout.lines === 1 && s.role === 'follower' && s.up) return [translated(ui, fault)];
+  if (showsVotes(s, ui)) return [undefined, votesText(s, ui)];
+  const detail = progress ? `match ${progress.matchIndex}, next ${progress.nextIndex}` : detailOf(props);
   return detail === null ? [] : [undefined, detail];
 };
 
@@ -165,21 +184,25 @@ const roleOf = ({ server: s, frame }: Subject): RoleLabel => {
   return place === 'learner' ? { name: 'learner', plural: 'learners' } : { name: place };
 };
 
-const detailOf = (s: ServerFrame, frame: Frame): string | null => {
+const detailOf = ({ server: s, frame, layout, ui }: Subject): string | null => {
   const fault = worstFault(s, frame);
-  if (fault !== null || !s.up) return fault;
+  if (fault !== null || !s.up) return fault && translated(ui, fault);
   // Its own vote counts only once it is on disk.
-  if (s.role === 'candidate' && s.votes.length === 0) return 'votes for itself';
-  if (s.role === 'candidate' || s.role === 'preCandidate') return votesText(s);
+  if (s.role === 'candidate' && s.votes.length === 0) return labelOf(ui, 'votes for itself');
+  if (s.role === 'candidate' || s.role === 'preCandidate') return votesText(s, ui);
   const error = clockError(s, frame)?.[0];
-  if (error) return `clock ${error}`;
-  if (s.transfer) return `transfers to ${s.transfer}`;
-  return s.role === 'follower' && s.votedFor && !s.leader ? `voted for ${s.votedFor}` : null;
+  if (error) return labelOf(ui, 'clock #', error);
+  if (s.transfer) return labelOf(ui, 'transfers to #', nameOf(ui, s.transfer));
+  if (s.role !== 'follower' || !s.votedFor || s.leader) return null;
+  return fitted(
+    [labelOf(ui, 'voted for #', nameOf(ui, s.votedFor)), labelOf(ui, 'voted')],
+    layout.margins?.text || Infinity,
+  );
 };
 
 /** The votes received and needed, according to the candidate's own configuration. */
-const votesText = (s: ServerFrame): string => {
+const votesText = (s: ServerFrame, ui: Ui): string => {
   const sets = majorities(s.configuration, s.votes);
-  const counts = sets.map(({ counted, voters }) => `${counted.length} of ${voters.length}`);
-  return counts.length > 1 ? counts.join(', ') : `${counts[0] ?? 'no'} votes`;
+  const label = sets.length > 1 ? '# of #' : '# of # votes';
+  return sets.map(({ counted, voters }) => labelOf(ui, label, counted.length, voters.length)).join(', ');
 };

@@ -1,7 +1,6 @@
 // The sizes of servers in the cluster diagram, and the room that they need.
 
-import { type Box, overlap, type Point } from '../geometry.ts';
-import type { Size } from '../types.ts';
+import { type Box, overlap, type Point, type Size } from '../geometry.ts';
 
 /** How servers are drawn: their radius, and the number of text lines below them. */
 export interface ServerLayout {
@@ -9,7 +8,19 @@ export interface ServerLayout {
   readonly lines: 0 | 1 | 2;
   /** How many further lines the spotlight needs, for a lease and a value. They are never dropped. */
   readonly notes?: number;
+  /** In a figure: the margins for its names and labels. */
+  readonly margins?: ServerMargins;
+  /** The largest font size at which all names fit into their circles, and the lines of each name if that is too small. */
+  readonly nameSize?: number;
+  readonly namesBelow?: ReadonlyMap<string, readonly string[]>;
+  /** How much wider the clients are because of their names. */
+  readonly clientExtra?: number;
 }
+
+type ServerMargins = Record<'above' | 'below' | 'beside' | 'text', number>;
+
+/** The width of a name inside a circle, in radii. */
+export const NAME_ROOM = 1.75;
 
 const sizes = (largest: number, smallest: number, lines: ServerLayout['lines']): ServerLayout[] =>
   Array.from({ length: largest - smallest + 1 }, (_, i) => ({ r: largest - i, lines }));
@@ -33,8 +44,7 @@ const MARGINS = [
 
 export const NOTE_HEIGHT = 14;
 
-function marginsOf({ lines, notes = 0 }: ServerLayout): Record<keyof (typeof MARGINS)[0], number> {
-  const margins = MARGINS[lines];
+function marginsOf({ lines, notes = 0, margins = MARGINS[lines] }: ServerLayout): ServerMargins {
   if (notes === 0) return margins;
   const below = Math.max(margins.below, 9) + notes * NOTE_HEIGHT;
   return { ...margins, below, text: Math.max(margins.text, MARGINS[1].text) };

@@ -6,16 +6,23 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { membership } from '../../explain/quorum.ts';
 import { allFaults } from '../../explain/server-health.ts';
 import type { TwoPhaseFrame } from '../../generated/engine.ts';
-import { isHidden } from '../appearance.ts';
+import { isHidden, labelOf, type Styled } from '../appearance.ts';
 import { arc, clamp, type Point, round } from '../geometry.ts';
 import { alikeOf, shownName, spokenName } from '../large-clusters.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
-import { emphasisOf, isNamed, spokenEmphasis } from '../spotlight.ts';
+import { emphasisOf, spokenEmphasis } from '../spotlight.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import { type Dispatch, serverColour } from '../types.ts';
 import { badges } from './badges.ts';
 import { asKnownTo } from './islands.ts';
-import { hasValueInside, type ServerLabels, type Subject, showsVotes, valueAt } from './server-labels.ts';
+import {
+  hasNameBelow,
+  hasValueInside,
+  type ServerLabels,
+  type Subject,
+  showsVotes,
+  valueAt,
+} from './server-labels.ts';
 import type { ServerLayout } from './server-room.ts';
 
 /** The distance between the circle and the election timer around it. */
@@ -39,8 +46,8 @@ export const server = (props: ServerProps): TemplateResult => {
   const r = isNonVoter ? round(layout.r * 0.8) : layout.r;
   const role = !s.up ? 'crashed' : s.twoPhase?.prepared.some(({ blocked }) => blocked) ? 'blocked' : s.role;
   const details = new Set([
-    spokenName(s),
-    ...(s.twoPhase ? [] : [`term ${s.term}`]),
+    spokenName(s, ui),
+    ...(s.twoPhase ? [] : [labelOf(ui, 'term #', s.term)]),
     ...labels.spoken,
     ...allFaults(s, frame),
     ...(s.lastIndex > s.syncedIndex ? [`${s.lastIndex - s.syncedIndex} not on disk`] : []),
@@ -55,7 +62,7 @@ export const server = (props: ServerProps): TemplateResult => {
     <circle class="body" r=${r} />
     ${s.up ? marksAround(props) : s.unpowered ? nothing : cross(layout)}
     ${nameAndTerm(props, r)}
-    ${ui.isRecorded ? nothing : badges(s, frame, layout)}
+    ${ui.isRecorded ? nothing : badges(s, frame, layout, ui)}
     ${labels.lines.map(({ drawn }) => drawn)}
   </g>`;
 };
@@ -67,25 +74,28 @@ const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): Templat
   const smallest = ui.isEnlarged ? 11 : 10;
   const hasTerm = !isHidden(ui, 'term-numbers');
   const value = s.up && hasValueInside(ui, layout.r) ? valueAt(s, ui) : undefined;
-  if (r < 15 && value === undefined) {
+  if (r < 15 && value === undefined && !ui.appearance) {
     const size = round(Math.max(smallest, r * 0.85));
     const out = round(Math.max(r * 0.86, 10.8)); // clear of the name
-    const name = svg`<text class="name" font-size=${size} y=${round(size * 0.36)}>${shownName(s)}</text>`;
+    const name = svg`<text class="name" font-size=${size} y=${round(size * 0.36)}>${shownName(s, ui)}</text>`;
     if (s.twoPhase || !hasTerm) return name;
     const width = Math.ceil(6 + textWidth(String(s.term), 9, true));
     return svg`${name}<rect class="term-dot" x=${round(out - width / 2)} y=${round(out - 6.5)} width=${width} height="13" rx="6.5" /><text class="term-number" x=${out} y=${round(out + 3.2)}>${s.term}</text>`;
   }
-  const [name, small] = [round(clamp(r * 0.5, 12, 19)), round(clamp(r * 0.33, smallest, 13))];
+  const name = round(Math.min(clamp(r * 0.5, 12, 19), ((layout.nameSize ?? Infinity) * r) / layout.r));
+  const small = round(clamp(r * 0.33, smallest, 13));
   let under = '';
   if (value !== undefined) under = fitted([`${ui.spotlight?.key}=${value}`, value], 1.6 * r, small);
-  else if (hasTerm) under = s.twoPhase ? lockedKeys(s.twoPhase) : termText(s.term, r, small);
-  return svg`<text class="name" font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s)}</text>
-    ${under ? svg`<text class=${hasTerm ? 'in-term' : 'stored'} font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>` : nothing}`;
+  else if (hasTerm) under = s.twoPhase ? lockedKeys(s.twoPhase) : termText(s.term, r, small, ui);
+  const look = hasTerm ? 'in-term' : 'stored';
+  if (hasNameBelow(s, layout)) return svg`<text class=${look} font-size=${small} y="4">${under}</text>`;
+  return svg`<text class="name" font-size=${name} y=${under ? (r < 18 ? -2 : -1) : round(name * 0.36)}>${shownName(s, ui)}</text>
+    ${under ? svg`<text class=${look} font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>` : nothing}`;
 };
 
 /** The word is left out if the lower half of the circle has no room for it. */
-const termText = (term: number, r: number, size: number): string =>
-  textWidth(`term ${term}`, size) <= 1.72 * r ? `term ${term}` : `t${term}`;
+const termText = (term: number, r: number, size: number, ui: Styled): string =>
+  labelOf(ui, textWidth(labelOf(ui, 'term #', term), size) <= 1.72 * r ? 'term #' : 't#', term);
 
 /** More circles behind the first one, because it stands for many servers. */
 const pile = (r: number): TemplateResult =>
@@ -105,7 +115,7 @@ const marksAround = (props: ServerProps): TemplateResult => {
   // Servers that are drawn as one have different timers.
   const timer =
     alikeOf(s).length === 1 &&
-    isNamed('timers', ui.spotlight) &&
+    !isHidden(ui, 'timers') &&
     s.electionTimer &&
     timerArc(s.electionTimer, layout.r, frame.atUs, dragged);
   return svg`${timer || nothing}${s.role === 'follower' ? nothing : voteDots(props)}`;

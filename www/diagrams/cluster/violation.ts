@@ -2,6 +2,7 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
+import { nameOf } from '../appearance.ts';
 import { type Box, type Point, round } from '../geometry.ts';
 import type { Ui } from '../types.ts';
 import { clientBounds } from './client.ts';
@@ -17,7 +18,7 @@ export const violationMarks = (
   const { names, events } = ui.highlight;
   if (events.size === 0) return [];
   const mark = (name: string, outline: TemplateResult, x: number, y: number) =>
-    svg`<g class="in-violation inert" role="img" aria-label="${name}: involved in the violation">${outline}<g transform="translate(${round(x)} ${round(y)})"><circle class="badge" r="7" /><path class="sign" d="M-3 -3L3 3M3 -3L-3 3" /></g></g>`;
+    svg`<g class="in-violation inert" role="img" aria-label="${nameOf(ui, name)}: involved in the violation">${outline}<g transform="translate(${round(x)} ${round(y)})"><circle class="badge" r="7" /><path class="sign" d="M-3 -3L3 3M3 -3L-3 3" /></g></g>`;
   const r = layout.r + 9;
   // Two arcs leave room for a crown or votes at the top, and for the labels or the term of a small circle at the bottom.
   const [top, bottom] = [round(-r * 0.866), layout.r < 15 ? 2 : layout.r + 5];
@@ -37,7 +38,7 @@ export const violationMarks = (
     }),
     ...frame.clients.map((client, i) => {
       const { id } = client;
-      const { x, y, width, height } = clientBounds(client, layout.clients[i] as Box);
+      const { x, y, width, height } = clientBounds(client, layout.clients[i] as Box, ui);
       const box = svg`<rect class="outline" x=${round(x - 1)} y=${round(y - 1)} width=${round(width + 2)} height=${height + 2} rx="13" />`;
       return names.has(id) ? mark(id, box, x + width, y + 3) : null;
     }),

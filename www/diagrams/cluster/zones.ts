@@ -1,7 +1,6 @@
 // Divides servers and clients into the zones of the cluster diagram.
 
 import type { Frame } from '../../generated/engine.ts';
-import type { Name } from '../types.ts';
 import { sitesOf } from './sites.ts';
 
 export interface Zone {
@@ -10,8 +9,10 @@ export interface Zone {
    * those who belong to no island or site, and reach all of them.
    */
   readonly kind: 'whole' | 'island' | 'site' | 'between';
-  readonly servers: readonly Name[];
-  readonly clients: readonly Name[];
+  /** The name of the region, if the zone is one or a part of one. */
+  readonly title?: string;
+  readonly servers: readonly string[];
+  readonly clients: readonly string[];
 }
 
 const cache = new WeakMap<Frame, readonly Zone[]>();
@@ -24,7 +25,7 @@ export function zonesOf(frame: Frame): readonly Zone[] {
 }
 
 function divide(frame: Frame): readonly Zone[] {
-  const zone = (kind: Zone['kind'], has: (name: Name) => boolean): Zone => ({
+  const zone = (kind: Zone['kind'], has: (name: string) => boolean): Zone => ({
     kind,
     servers: frame.servers.map(({ id }) => id).filter(has),
     clients: frame.clients.map(({ id }) => id).filter(has),
@@ -41,7 +42,7 @@ function divide(frame: Frame): readonly Zone[] {
   return zones;
 }
 
-export const membersOf = ({ servers, clients }: Zone): Name[] => [...servers, ...clients];
+export const membersOf = ({ servers, clients }: Zone): string[] => [...servers, ...clients];
 
 /** Whether a zone is drawn as a piece of land. */
 export const isLand = ({ kind }: Zone): boolean => kind === 'island' || kind === 'site';

@@ -24,7 +24,7 @@ export interface ConfirmedCopies {
 }
 
 /** The copies of a leader's last entry in the spotlight, or else of its newest entry while that is uncommitted. */
-export function confirmedCopies(frame: Frame, { spotlight }: Ui): ConfirmedCopies | null {
+export function confirmedCopies(frame: Frame, { spotlight }: Pick<Ui, 'spotlight'>): ConfirmedCopies | null {
   const leaders = leadersOf(frame).sort((a, b) => b.term - a.term);
   const marked = ({ id, log }: ServerFrame) => log.findLast((cell) => spotlight?.entries?.(id, cell));
   const uncommitted = ({ log, lastIndex, commitIndex }: ServerFrame) =>

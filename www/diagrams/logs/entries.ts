@@ -5,10 +5,24 @@ import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { isInitialEntry } from '../../explain/operation.ts';
 import { recordText } from '../../explain/two-phase-names.ts';
-import type { LogCell, ServerFrame } from '../../generated/engine.ts';
+import {
+  type ConfigurationFrame,
+  type LogCell,
+  ONE_BY_ONE,
+  type ServerFrame,
+} from '../../generated/engine.ts';
+import {
+  isHidden,
+  labelOf,
+  nameOf,
+  operationText,
+  type Styled,
+  translated,
+  withNames,
+} from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
-import { emphasisOfEntry, isNamed, spokenEmphasis } from '../spotlight.ts';
+import { emphasisOfEntry, spokenEmphasis } from '../spotlight.ts';
 import { serverColour, termClass, type Ui } from '../types.ts';
 import { cellAt, cellShapes, columns, isInView, type LogGrid, translate } from './grid.ts';
 import { sample } from './legend.ts';
@@ -57,18 +71,30 @@ export function storageOf(index: number, s: ServerFrame): EntryStorage {
   return index <= s.writtenIndex ? 'in-cache' : 'in-memory';
 }
 
-/** The text for which a column should have room. Of a configuration, that is the number of voters. */
-export function entryText(cell: LogCell): string {
-  if (!cell.configuration) return cell.record ? recordText(cell) : cell.text;
+/** The text for which a column should have room. Of a configuration, that is the number of voters, and in a figure its members. */
+export function entryText(cell: LogCell, ui: Styled): string {
+  if (cell.record) return translated(ui, recordText(cell));
+  if (!cell.configuration)
+    return cell.operation && ui.appearance ? operationText(ui, cell.operation) : translated(ui, cell.text);
   const { voters, outgoing } = cell.configuration;
-  if (outgoing.length > 0) return 'joint';
-  return voters.length === 1 ? '1 voter' : `${voters.length} voters`;
+  if (ui.appearance && voters.length <= ONE_BY_ONE) return membersText(cell.configuration, ui);
+  if (outgoing.length > 0) return labelOf(ui, 'joint');
+  return labelOf(ui, voters.length === 1 ? '1 voter' : '# voters', voters.length);
 }
 
-function entryTexts(cell: LogCell): string[] {
-  if (!cell.configuration) return [entryText(cell)];
+/** `1,2,3→1,2,4` for a joint configuration, and `1,2,3+4` with a learner. A name of one letter replaces its number. */
+function membersText({ voters, outgoing, learners }: ConfigurationFrame, ui: Styled): string {
+  const list = (ids: readonly string[]) =>
+    ids.map((id) => (nameOf(ui, id).length === 1 ? nameOf(ui, id) : id.slice(1))).join();
+  return `${outgoing.length > 0 ? `${list(outgoing)}→` : ''}${list(voters)}${learners.length > 0 ? `+${list(learners)}` : ''}`;
+}
+
+export function entryTexts(cell: LogCell, ui: Styled): string[] {
+  const text = entryText(cell, ui);
+  if (!cell.configuration) return [text];
+  if (ui.appearance) return [text, text.replaceAll(',', '')];
   const { voters, outgoing } = cell.configuration;
-  return [cell.text, entryText(cell), ...(outgoing.length > 0 ? [] : [`${voters.length}×S`])];
+  return [cell.text, text, ...(outgoing.length > 0 ? [] : [`${voters.length}×S`])];
 }
 
 function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
@@ -84,20 +110,30 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const isChosen = isTabStop && ui.selection?.type === 'entry' && ui.selection.index === index;
   const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
   const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
-  const hasTerm = hasOnlyTerms || (!s.twoPhase && isNamed('terms', ui.spotlight));
-  const state = [storage, isCommitted, isApplied, isTabStop, isChosen, isWrong, emphasis, hasTerm];
+  const hasTerm = hasOnlyTerms || (!s.twoPhase && !isHidden(ui, 'term-numbers'));
+  const state = [
+    storage,
+    isCommitted,
+    isApplied,
+    isTabStop,
+    isChosen,
+    isWrong,
+    emphasis,
+    hasTerm,
+    ui.appearance,
+  ];
   return guard([s.id, index, term, text, grid.cell.width, grid.cell.height, hasOnlyTerms, ...state], () => {
     const isRound = cell.kind === 'configuration';
     const facts = [`${index}: ${isRound ? 'voters ' : ''}${text}`];
     if (!s.twoPhase) facts.push(`term ${term}`, isCommitted ? 'committed' : 'not known to be committed');
     if (!s.twoPhase && isCommitted && !isApplied) facts.push('not applied yet');
     if (!ui.isRecorded) facts.push(STORAGE_NAMES[storage]);
-    const description = facts.join(', ');
+    const description = withNames(ui, facts.join(', '));
     const select = dispatching(dispatch, { type: 'entrySelected', server: s.id, index });
     return svg`<g class=${classes('entry', s.twoPhase ? serverColour(s) : termClass(term), isCommitted ? 'committed' : 'open', emphasis, isChosen && 'selected')}
         role="button" tabindex=${isTabStop ? 0 : -1} @click=${select} @keydown=${select}
-        aria-label=${`${s.id} entry ${description}${isWrong ? ', involved in the violation' : ''}${spokenEmphasis(emphasis)}`}>
-      ${cellShapes({ term: hasTerm ? term : undefined, texts: hasOnlyTerms ? undefined : entryTexts(cell), isRound, isWrong }, grid)}
+        aria-label=${`${nameOf(ui, s.id)} entry ${description}${isWrong ? ', involved in the violation' : ''}${spokenEmphasis(emphasis)}`}>
+      ${cellShapes({ term: hasTerm ? term : undefined, texts: hasOnlyTerms ? undefined : entryTexts(cell, ui), isRound, isWrong }, grid)}
       <title>${description}</title>
     </g>`;
   });
@@ -121,12 +157,12 @@ export const snapshotWidth = ({ snapshot }: ServerFrame, { from, count, column }
   round(Math.min(count, (snapshot?.lastIndex ?? 0) + 1 - from) * column - GAP);
 
 /** One wide cell in place of all entries that a snapshot covers. */
-function snapshotBlock(s: ServerFrame, { grid, dispatch }: LogsView): TemplateResult | typeof nothing {
+function snapshotBlock(s: ServerFrame, { grid, ui, dispatch }: LogsView): TemplateResult | typeof nothing {
   const width = snapshotWidth(s, grid);
   if (s.snapshot === null || width < GAP) return nothing;
   const { lastIndex, lastTerm } = s.snapshot;
   return svg`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, { type: 'serverSelected', id: s.id })}>
-    ${cellShapes({ texts: [`snapshot ≤ ${lastIndex}`, `≤ ${lastIndex}`, ''] }, { ...grid, cell: { ...grid.cell, width } })}
+    ${cellShapes({ texts: [`${labelOf(ui, 'snapshot')} ≤ ${lastIndex}`, `≤ ${lastIndex}`, ''] }, { ...grid, cell: { ...grid.cell, width } })}
     <path class="pile" d="M3 -3H${round(width - 3)}M6 -5.5H${round(width - 6)}" />
     <title>This snapshot replaces all entries up to ${lastIndex}, the last one of term ${lastTerm}</title>
   </g>`;

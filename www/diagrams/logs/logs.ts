@@ -5,6 +5,7 @@ import { guard } from 'lit-html/directives/guard.js';
 import { leaderOf } from '../../explain/quorum.ts';
 import { downReason } from '../../explain/server-down.ts';
 import type { Frame, ProgressFrame, ServerFrame } from '../../generated/engine.ts';
+import { nameOf } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
 import { shownName, spokenName, summarize } from '../large-clusters.ts';
 import { dispatching, selectedLeader } from '../selectable.ts';
@@ -16,7 +17,16 @@ import { clipped, columnAt, indexHeader, type LogGrid, label, nameEnd, translate
 import { firstIndexAtEnd, HEADER_HEIGHT, MIN_ROW_HEIGHT, minLogsHeight } from './layout.ts';
 import { type LegendItem, logLegend } from './legend.ts';
 import { progressLayer } from './progress.ts';
-import { FONT_SIZE, GAP, headWidth, type LogsView, legendItems, logRow, serverHead } from './rows.ts';
+import {
+  FONT_SIZE,
+  GAP,
+  headWidth,
+  type LogsView,
+  legendItems,
+  logRow,
+  serverHead,
+  styledLegend,
+} from './rows.ts';
 import { followSwitch, overview, scrollListeners } from './scroll.ts';
 
 const LEGEND_HEIGHT = 24;
@@ -26,7 +36,7 @@ export const logsDiagram: LogsDiagram = (whole, ui, dispatch) => {
   const frame = summarize(whole, ui);
   const { width, height } = ui.size.logs;
   const { logFrom: from, logCount: count, selection } = ui;
-  const left = headWidth(frame, true);
+  const left = headWidth(frame, true, ui);
   const column = Math.min(MAX_COLUMN_WIDTH, (width - left - 6) / Math.max(1, count));
   // If space is short, readable rows matter more than the legend.
   const hasLegend = height >= minLogsHeight(frame.servers.length) + LEGEND_HEIGHT;
@@ -47,7 +57,7 @@ export const logsDiagram: LogsDiagram = (whole, ui, dispatch) => {
   if (!ui.isRecorded) items.push(...rareItems(frame, leader));
   const shownItems = items.map(({ texts, isShown = true }) => isShown && texts[0]).join();
   const legend = () =>
-    logLegend(items, width - 8, 1).draw(translate({ x: 4, y: height - LEGEND_HEIGHT + 3 }));
+    logLegend(styledLegend(items, ui), width - 8, 1).draw(translate({ x: 4, y: height - LEGEND_HEIGHT + 3 }));
 
   return svg`<svg class="picture logs" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group" aria-label="Logs"
       @click=${{ handleEvent: listeners.click, capture: true }} @wheel=${listeners.wheel}
@@ -56,8 +66,8 @@ export const logsDiagram: LogsDiagram = (whole, ui, dispatch) => {
     ${followSwitch(ui, range, left - 10, dispatch)}${overview(frame, range, left, width - left - 8, dispatch)}
     ${selection?.type === 'entry' ? clipped(svg`<rect class="band" x=${columnAt(selection.index, grid)} y=${HEADER_HEIGHT - 16} width=${round(column)} height=${round(16 + frame.servers.length * row)} rx="6" />`, height, grid) : nothing}
     ${indexHeader(grid, HEADER_HEIGHT - 8)}
-    ${frame.servers.map((s, i) => logRow(s, HEADER_HEIGHT + i * row, headButton(s, leader, view), spokenName(s), view))}
-    ${hasLegend ? guard([shownItems, width, height], legend) : nothing}
+    ${frame.servers.map((s, i) => logRow(s, HEADER_HEIGHT + i * row, headButton(s, leader, view), spokenName(s, ui), view))}
+    ${hasLegend ? guard([shownItems, ui.appearance, width, height], legend) : nothing}
   </svg>`;
 };
 
@@ -73,18 +83,18 @@ function headButton(
   if (leader && progress) {
     const { state, flying } = progress;
     const hasCount =
-      flying > 0 && nameEnd(shownName(s), FONT_SIZE) + 15 + textWidth(String(flying), 9.5) < grid.left;
-    sending = `${leader.id} ${PROGRESS_SHAPES[state].text}, ${flying === 1 ? '1 message' : `${flying} messages`} in flight`;
+      flying > 0 && nameEnd(shownName(s, ui), FONT_SIZE) + 15 + textWidth(String(flying), 9.5) < grid.left;
+    sending = `${nameOf(ui, leader.id)} ${PROGRESS_SHAPES[state].text}, ${flying === 1 ? '1 message' : `${flying} messages`} in flight`;
     badge = svg`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label(String(flying), { x: 7, y: 0 }, 9.5, 'in-flight start') : nothing}</g>`;
   }
-  const name = [`Log of ${spokenName(s)}`, !s.up && downReason(s), sending].filter(Boolean).join(', ');
+  const name = [`Log of ${spokenName(s, ui)}`, !s.up && downReason(s), sending].filter(Boolean).join(', ');
   const select = dispatching(dispatch, { type: 'serverSelected', id: s.id });
   const height = round(grid.row - 2);
   return svg`${isSelectedRow(s, ui) ? svg`<rect class="band" y="1" width=${ui.size.logs.width - 2} height=${height} rx="6" />` : nothing}
     <g class="row-name" role="button" tabindex="0" aria-label=${name} @click=${select} @keydown=${select}>
       <rect class="focus" x="1" y="1" width=${grid.left - 3} height=${height} rx="5" />
       <rect class="hit" y="1" width=${grid.left - 2} height=${height} />
-      ${serverHead(s, grid, badge)}${sending ? svg`<title>${sending}</title>` : nothing}
+      ${serverHead(s, grid, ui, badge)}${sending ? svg`<title>${sending}</title>` : nothing}
     </g>`;
 }
 

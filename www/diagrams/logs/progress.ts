@@ -2,6 +2,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import type { ServerFrame } from '../../generated/engine.ts';
+import { labelOf, nameOf, withNames } from '../appearance.ts';
 import { clamp } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
@@ -23,12 +24,12 @@ export const progressLayer = (
     const mark = (index: number, look: keyof typeof TRIANGLES, y: number, description: string) => {
       if (!isInView(index, grid)) return nothing;
       const x = columnAt(index, grid) + grid.column / 2;
-      return svg`<path class=${look} d=${TRIANGLES[look]} transform="${translate({ x, y })}${grid.cell.height > 20 ? '' : ' scale(0.72)'}"><title>${description}</title></path>`;
+      return svg`<path class=${look} d=${TRIANGLES[look]} transform="${translate({ x, y })}${grid.cell.height > 20 ? '' : ' scale(0.72)'}"><title>${withNames(ui, description)}</title></path>`;
     };
     return svg`<g class="progress ${termClass(leader.term)}">
       ${mark(nextIndex, 'next', top, `Next index: ${leader.id} sends entry ${nextIndex} to ${id} next`)}
       ${mark(matchIndex, 'match', grid.row - top, `Match index: ${leader.id} knows that the log of ${id} matches its own up to entry ${matchIndex}`)}
-      ${ui.spotlight?.nextIndexOf?.includes(id) ? svg`<g role="img" aria-label="The nextIndex of ${leader.id} for ${id} is ${nextIndex}">${nextIndexLabel(nextIndex, top, grid)}</g>` : nothing}
+      ${ui.spotlight?.nextIndexOf?.includes(id) ? svg`<g role="img" aria-label="The nextIndex of ${nameOf(ui, leader.id)} for ${nameOf(ui, id)} is ${nextIndex}">${nextIndexLabel(labelOf(ui, 'nextIndex'), nextIndex, top, grid)}</g>` : nothing}
     </g>`;
   },
   legend: () => [
@@ -38,9 +39,9 @@ export const progressLayer = (
 });
 
 /** The label stands above the triangle, as far as the edges allow. */
-function nextIndexLabel(index: number, top: number, grid: LogGrid): TemplateResult {
+function nextIndexLabel(word: string, index: number, top: number, grid: LogGrid): TemplateResult {
   const { left, count, column, fontSize } = grid;
-  const text = `nextIndex ${index}`;
+  const text = `${word} ${index}`;
   const half = textWidth(text, fontSize, true) / 2;
   const x = clamp(columnAt(index, grid) + column / 2, left + half, left + count * column - half);
   return label(text, { x, y: top - 10.5 }, fontSize, 'next-index');

@@ -3,9 +3,11 @@
 import { svg, type TemplateResult } from 'lit-html';
 import { downReason } from '../../explain/server-down.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { isHidden, labelOf, translated } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { shownName } from '../large-clusters.ts';
 import { classes } from '../selectable.ts';
+import { textWidth } from '../text-size.ts';
 import { type Dispatch, serverColour, type Ui } from '../types.ts';
 import { clipped, type LogGrid, nameEnd, rowHead } from './grid.ts';
 import { HEAD_WIDTH } from './layout.ts';
@@ -32,6 +34,12 @@ export interface LogLayer {
 export const legendItems = (layers: readonly LogLayer[], frame: Frame, ui: Ui): LegendItem[] =>
   layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
 
+/** The items in the language of a figure; none if it hides the legend. */
+export const styledLegend = (items: readonly LegendItem[], ui: Ui): LegendItem[] =>
+  isHidden(ui, 'legend')
+    ? []
+    : items.map((item) => ({ ...item, texts: item.texts.map((text) => translated(ui, text)) }));
+
 export function logRow(
   s: ServerFrame,
   y: number,
@@ -45,14 +53,18 @@ export function logRow(
 }
 
 const CROWN = svg`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;
-const noteOf = (s: ServerFrame): string => (!s.up ? downReason(s) : s.twoPhase ? '' : `term ${s.term}`);
+function noteOf(s: ServerFrame, ui: Ui): string {
+  if (!s.up) return translated(ui, downReason(s));
+  return s.twoPhase || isHidden(ui, 'term-numbers') ? '' : labelOf(ui, 'term #', s.term);
+}
 
 /** The name and term of a server. A leader has a crown in place of the badge. */
-export const serverHead = (s: ServerFrame, grid: LogGrid, badge?: TemplateResult): TemplateResult =>
-  rowHead(shownName(s), grid, noteOf(s), s.up && s.role === 'leader' ? CROWN : badge);
+export const serverHead = (s: ServerFrame, grid: LogGrid, ui: Ui, badge?: TemplateResult): TemplateResult =>
+  rowHead(shownName(s, ui), grid, noteOf(s, ui), s.up && s.role === 'leader' ? CROWN : badge);
 
 /** The width of the row heads. A detailed one has room for a badge, and for the longest note. */
-export function headWidth({ servers }: Frame, isDetailed: boolean): number {
-  const names = Math.max(...servers.map((s) => nameEnd(shownName(s), FONT_SIZE)));
-  return isDetailed ? Math.max(names + 16, HEAD_WIDTH) : names + 2;
+export function headWidth({ servers }: Frame, isDetailed: boolean, ui: Ui): number {
+  const names = Math.max(...servers.map((s) => nameEnd(shownName(s, ui), FONT_SIZE)));
+  const notes = ui.appearance ? servers.map((s) => textWidth(noteOf(s, ui)) + 6) : [];
+  return isDetailed ? Math.max(names + 16, HEAD_WIDTH, ...notes) : names + 2;
 }

@@ -4,6 +4,7 @@ import { isInitialEntry } from '../../explain/operation.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { clamp } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
+import type { Ui } from '../types.ts';
 import { entryText } from './entries.ts';
 import { cellWidth, type LogGrid } from './grid.ts';
 import { lastIndexOf, STAGE_COLUMNS } from './layout.ts';
@@ -18,6 +19,7 @@ export interface Columns extends Pick<LogGrid, 'left' | 'from' | 'count' | 'colu
 }
 
 export interface Demands {
+  readonly ui: Ui;
   readonly width: number;
   readonly isPlain: boolean;
   readonly hasOnlyTerms: boolean;
@@ -42,7 +44,7 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
   const span =
     subjects.length > 0 ? Math.min(STAGE_COLUMNS, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
   const widths = cells.map((cell) =>
-    cellWidth(cell.record ? undefined : cell.term, entryText(cell), FONT_SIZE),
+    cellWidth(cell.record ? undefined : cell.term, entryText(cell, demands.ui), FONT_SIZE),
   );
   const column = Math.max(cellWidth(1, USUAL_TEXT, FONT_SIZE), ...widths) + GAP;
   const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count));
@@ -65,12 +67,12 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
 /** As many columns of at least this width as fit, and `fewest` in any case. */
 function arrange(
   frame: Frame,
-  { width, isPlain, subjects }: Demands,
+  { width, isPlain, subjects, ui }: Demands,
   least: number,
   fewest: number,
 ): Columns {
   const last = Math.max(lastIndexOf(frame), ...subjects);
-  const names = headWidth(frame, !isPlain);
+  const names = headWidth(frame, !isPlain, ui);
   const counter = textWidth(`+${last}`, FONT_SIZE) + GAP;
   const between = (left: number, after: number): Columns => {
     const room = width - left - after - 2;

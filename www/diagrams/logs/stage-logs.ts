@@ -4,6 +4,7 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { leaderOf } from '../../explain/quorum.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { isHidden, labelOf, nameOf, translated, withNames } from '../appearance.ts';
 import { arrangementOf } from '../cluster/layout.ts';
 import { zonesOf } from '../cluster/zones.ts';
 import { clamp, round } from '../geometry.ts';
@@ -28,7 +29,16 @@ import {
 import { lastIndexOf } from './layout.ts';
 import { LEGEND_LINE, type LegendItem, logLegend } from './legend.ts';
 import { progressLayer } from './progress.ts';
-import { FONT_SIZE, GAP, type LogLayer, type LogsView, legendItems, logRow, serverHead } from './rows.ts';
+import {
+  FONT_SIZE,
+  GAP,
+  type LogLayer,
+  type LogsView,
+  legendItems,
+  logRow,
+  serverHead,
+  styledLegend,
+} from './rows.ts';
 import { columnsFor } from './stage-columns.ts';
 
 export interface LogsLook {
@@ -91,7 +101,7 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const items = legendItems([...progress, ENTRIES], frame, ui);
   if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(frame, ui, look));
   items.push(...legendItems(layers, frame, ui));
-  const plan = planFor(frame, rows, items, ui, { ...look, hasIndexes: hasProgress });
+  const plan = planFor(frame, rows, styledLegend(items, ui), ui, { ...look, hasIndexes: hasProgress });
   const { grid, isNarrow, width, height, right } = plan;
   const view = {
     grid,
@@ -112,7 +122,7 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const dots = copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight);
   const content = () => svg`<g transform=${translate(plan)}>
       ${dots && plan.copiesHeight === 0 ? nothing : indexHeader(grid, 7)}${dots || nothing}
-      ${look.hasValues ? label('stores', { x: right + VALUES_WIDTH / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
+      ${look.hasValues ? label(labelOf(ui, 'stores'), { x: right + VALUES_WIDTH / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
       ${rows.map((row) => stageRow(row.server, topOf(row), right, look, view))}
       ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: 0, y: plan.legendTop })) : nothing}
     </g>`;
@@ -177,7 +187,7 @@ function planFor(frame: Frame, rows: readonly Row[], items: readonly LegendItem[
     const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
     const row = Math.min((free - legendHeight) / count, isPlain ? 36 : 50);
     const cellHeight = round(Math.max(13, Math.min(row * (isPlain ? 0.84 : 0.74), row - triangles)));
-    const demands = { width: width - valuesWidth, isPlain, hasOnlyTerms, subjects };
+    const demands = { width: width - valuesWidth, isPlain, hasOnlyTerms, subjects, ui };
     const { after, needed, isNarrow = false, ...chosen } = columnsFor(frame, demands);
     const cell = { width: round(chosen.column - GAP), height: cellHeight };
     const grid: LogGrid = { ...chosen, row, cell, fontSize: FONT_SIZE };
@@ -199,8 +209,8 @@ function stageRow(s: ServerFrame, y: number, right: number, look: LogsLook, view
   const [before, after] = [Math.min(s.lastIndex, from - 1), s.lastIndex + 1 - from - count];
   const counter = (side: string, n: number, x: number) =>
     n > 0 ? label(`+${n}`, { x, y: row / 2 }, FONT_SIZE, `${side} soft end`) : nothing;
-  const name = `Log of ${spokenName(s)}${before > 0 ? `, ${before} earlier entries not shown` : ''}${after > 0 ? `, ${after} later entries not shown` : ''}`;
-  const head = svg`${look.isPlain ? rowHead(shownName(s), view.grid) : serverHead(s, view.grid)}
+  const name = `Log of ${spokenName(s, view.ui)}${before > 0 ? `, ${before} earlier entries not shown` : ''}${after > 0 ? `, ${after} later entries not shown` : ''}`;
+  const head = svg`${look.isPlain ? rowHead(shownName(s, view.ui), view.grid) : serverHead(s, view.grid, view.ui)}
     ${counter('before', before, left - 2)}${counter('after', after, right)}${look.hasValues ? values(s, right + 8, row) : nothing}`;
   return logRow(s, y, head, name, view);
 }
@@ -215,13 +225,13 @@ function values({ state, up }: ServerFrame, x: number, row: number): TemplateRes
   });
 }
 
-function termItem({ servers }: Frame, { spotlight }: Ui, { isPlain }: LogsLook): LegendItem {
+function termItem({ servers }: Frame, ui: Ui, { isPlain }: LogsLook): LegendItem {
   // The mark has room for one digit.
   const shortTerms = servers.map(({ log }) => log.findLast(({ term }) => term < 10)?.term ?? 1);
   return {
     mark: label(String(Math.max(...shortTerms)), { x: 0, y: 0 }, FONT_SIZE, 'term-sample soft strong'),
     texts: isPlain ? ['term of the entry', 'term'] : ['term'],
-    isShown: isNamed('terms', spotlight),
+    isShown: !isHidden(ui, 'term-numbers'),
   };
 }
 
@@ -239,8 +249,8 @@ const REMOVED: LogLayer = {
     const shown = removedFrom(s, ui).filter(({ index }) => isInView(index, grid));
     return shown.map(({ index, term, text }) => {
       const { x, y } = cellAt(index, grid);
-      return svg`<g class="removed" role="img" aria-label="${s.id} has removed entry ${index}: ${text}, term ${term}"
-        transform=${translate({ x, y: isBelow ? grid.row + 1.5 : y })}>${cellShapes(hasOnlyTerms ? { term } : { texts: [text] }, { ...grid, cell })}</g>`;
+      return svg`<g class="removed" role="img" aria-label="${nameOf(ui, s.id)} has removed entry ${index}: ${withNames(ui, text)}, term ${term}"
+        transform=${translate({ x, y: isBelow ? grid.row + 1.5 : y })}>${cellShapes(hasOnlyTerms ? { term } : { texts: [withNames(ui, translated(ui, text))] }, { ...grid, cell })}</g>`;
     });
   },
 };

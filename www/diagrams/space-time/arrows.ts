@@ -3,6 +3,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { KINDS, MESSAGES, type PacketKind } from '../../generated/engine.ts';
+import { type Styled, translated } from '../appearance.ts';
 import { clamp, memoize, pixelsPerUs, round, type SpaceTimeLayout } from '../geometry.ts';
 import {
   type Arrow,
@@ -73,6 +74,7 @@ interface Strokes {
 export const drawArrows = (
   { arrows: rows, frame, lacksLatency }: SpaceTimeData,
   layout: SpaceTimeLayout,
+  ui: Styled = {},
 ): TemplateResult => {
   const shown = visibleArrows(rows, layout);
   const { left, right } = layout.scale;
@@ -101,7 +103,7 @@ export const drawArrows = (
       ${sortedByLook(looks).map(([classNames, { lines, heads }]) => svg`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
       <path class="lost-mark" d=${crosses} />${bars === '' ? nothing : svg`<path class="held-mark" d=${bars} />`}
     </g>
-    ${hint === null ? nothing : svg`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${hint}</text>`}`;
+    ${hint === null ? nothing : svg`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${translated(ui, hint)}</text>`}`;
 };
 
 const isLost = ({ fate }: Arrow): boolean => fate === LOST || fate === LOST_ON_ARRIVAL;

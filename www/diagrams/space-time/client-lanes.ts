@@ -5,6 +5,7 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { operationResult } from '../../explain/operation-result.ts';
 import type { Highlight } from '../../explain/violations.ts';
 import type { OpFrame } from '../../generated/engine.ts';
+import { labelOf, nameOf } from '../appearance.ts';
 import { round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { classes, dispatching, sortedByLook } from '../selectable.ts';
 import { fittedBy, monospaceWidth } from '../text-size.ts';
@@ -102,8 +103,8 @@ const drawBar = (
   const room = Math.min(scale.right, to) - start - 10;
   const isStale = op.stale || ui.highlight.stale === op.op;
   const result = isStale
-    ? `${operationResult({ ...op, text: `get ${op.operation.key}` })} ✗ stale`
-    : operationResult(op);
+    ? `${operationResult({ ...op, text: labelOf(ui, 'get #', op.operation.key) }, labelOf(ui, 'none'))} ✗ ${labelOf(ui, 'stale')}`
+    : operationResult(op, labelOf(ui, 'none'));
   const fits = labelWidth(result) <= room && height >= MIN_TEXT_HEIGHT;
   const shownText =
     fits || inViolation
@@ -114,7 +115,7 @@ const drawBar = (
   const x = round(fits || !inViolation ? start + 6 : Math.min(scale.right, to) + 6); // a violation's text is always shown, beside the bar if necessary
   const isSelected = ui.selection?.type === 'event' && ui.selection.seq === op.seq;
   const select = dispatching(dispatch, { type: 'eventSelected', seq: op.seq });
-  return svg`<g class=${classes('op', op.outcome, inViolation && 'in-violation', isStale && 'stale', isSelected && 'selected')} role="button" tabindex=${shownText ? 0 : -1} aria-label=${`${op.client}: ${result}${inViolation ? ', involved in the violation' : ''}`}
+  return svg`<g class=${classes('op', op.outcome, inViolation && 'in-violation', isStale && 'stale', isSelected && 'selected')} role="button" tabindex=${shownText ? 0 : -1} aria-label=${`${nameOf(ui, op.client)}: ${result}${inViolation ? ', involved in the violation' : ''}`}
       transform="translate(${round(from)} ${round(y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x="-2.5" y="-2.5" width=${round(to - from + 5)} height=${round(height + 5)} rx="6" />
     <rect class="body" width=${round(to - from)} height=${round(height)} rx="4" />

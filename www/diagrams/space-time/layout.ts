@@ -39,8 +39,10 @@ export const layOutSpaceTime = (
   size: Size,
   fromUs: number,
   toUs: number,
+  nameWidth = 0,
 ): SpaceTimeLayout => {
-  const left = size.width < 500 ? 38 : 56;
+  // Long names shrink before they take half of the picture.
+  const left = Math.max(size.width < 500 ? 38 : 56, Math.ceil(Math.min(nameWidth + 14, 0.45 * size.width)));
   const available = size.height - FIRST_LANE - NOTES_HEIGHT - FOOTER_HEIGHT;
   const rowHeight = clamp((available - servers * 24) / Math.max(1, clients), MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
   const pitch = clamp((available - clients * rowHeight) / Math.max(1, servers - 1), 8, MAX_PITCH);

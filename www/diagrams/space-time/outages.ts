@@ -2,6 +2,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import type { Outage } from '../../generated/engine.ts';
+import { type Styled, translated } from '../appearance.ts';
 import { isPartitioned } from '../cluster/partition-sides.ts';
 import { round, type SpaceTimeLayout } from '../geometry.ts';
 import { openSpans } from '../open-spans.ts';
@@ -38,10 +39,14 @@ export const drawOutages = ({ lanes, frame }: SpaceTimeData, layout: SpaceTimeLa
 export const drawOutageLabels = (
   { lanes, frame }: SpaceTimeData,
   layout: SpaceTimeLayout,
+  ui: Styled,
 ): TemplateResult[] => {
   if (layout.pitch < MIN_TEXT_PITCH) return [];
   return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
-    const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? '' : outageLabel(outage)];
+    const [from, text] = [
+      xWithinWindow(layout, fromUs),
+      outage === null ? '' : translated(ui, outageLabel(outage)),
+    ];
     if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 10.5) + 8) return [];
     const y =
       (layout.lanes[frame.servers.findIndex(({ id }) => id === server)] as number) +

@@ -3,6 +3,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
+import { nameOf } from '../appearance.ts';
 import { round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { type Arrow, arrowAt, arrowCount, ROW_LENGTH } from '../message-rows.ts';
 import { classes, dispatching } from '../selectable.ts';
@@ -43,7 +44,7 @@ const pauseBetween = (previous: Arrow, next: Arrow, { scale, lanes }: SpaceTimeL
 export const drawViolationEvents = (
   { servers, clients }: Frame,
   { scale, lanes, notesY }: SpaceTimeLayout,
-  { highlight, selection }: Ui,
+  { highlight, selection, appearance }: Ui,
   dispatch: Dispatch,
 ): TemplateResult[] => {
   const names = [...servers, ...clients].map(({ id }) => id);
@@ -52,7 +53,7 @@ export const drawViolationEvents = (
     const select = dispatching(dispatch, { type: 'eventSelected', seq });
     const isSelected = selection?.type === 'event' && selection.seq === seq;
     const y = name === null ? notesY : (lanes[names.indexOf(name)] ?? notesY);
-    return svg`<g class=${classes('violation-event', isSelected && 'selected')} role="button" tabindex="0" aria-label="${name ?? 'Cluster'}: involved in the violation" transform="translate(${round(xOf(scale, atUs))} ${y})"
+    return svg`<g class=${classes('violation-event', isSelected && 'selected')} role="button" tabindex="0" aria-label="${name ? nameOf({ appearance }, name) : 'Cluster'}: involved in the violation" transform="translate(${round(xOf(scale, atUs))} ${y})"
         @click=${select} @keydown=${select}><circle class="outline" r="9" /><circle class="focus" r="12" /><title>Evidence of the violation</title></g>`;
   });
 };

@@ -4,6 +4,7 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { withSpaces } from '../../explain/violations.ts';
 import type { LaneMark } from '../../generated/engine.ts';
+import { nameOf } from '../appearance.ts';
 import { round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { openSpans } from '../open-spans.ts';
 import { classes, dispatching, sortedByLook } from '../selectable.ts';
@@ -144,7 +145,7 @@ export const drawMarks = (
     const y = lane < 0 ? layout.notesY : (layout.lanes[lane] as number);
     const width = textSide === 'right' ? labelWidth(mark) + 20 : 16;
     return svg`<g class=${classes('mark', mark.kind, colourOf(mark, data), isSelected && 'selected')} role="button" tabindex=${textSide === 'none' ? -1 : 0}
-        aria-label="${mark.server ?? 'Cluster'}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
+        aria-label="${mark.server ? nameOf(ui, mark.server) : 'Cluster'}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
       ${lane < 0 ? svg`<path class="across" d="M${-offset} -14V${round((layout.lanes[0] as number) - layout.notesY - 12)}" />` : nothing}
       <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round(width)} height="24" />
       <circle class="focus" r="8" />

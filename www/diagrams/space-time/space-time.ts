@@ -6,10 +6,11 @@ import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { time } from '../../explain/format.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { nameOf } from '../appearance.ts';
 import { clamp, pixelsPerUs, round, type SpaceTimeLayout, xOf, zoomWindow } from '../geometry.ts';
 import { shownName, spokenName, summarizeWindow } from '../large-clusters.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
-import { monospaceWidth } from '../text-size.ts';
+import { monospaceWidth, textWidth } from '../text-size.ts';
 import type { Dispatch, SpaceTimeDiagram, Ui } from '../types.ts';
 import { drawArrows } from './arrows.ts';
 import { drawOperations } from './client-lanes.ts';
@@ -19,9 +20,11 @@ import { layOutSpaceTime, ticks } from './layout.ts';
 import { drawOutageLabels, drawOutages, drawWalls, hatchings } from './outages.ts';
 import { drawViolationEvents, selectedArrows } from './selection.ts';
 import { drawLanes, drawMarks, drawStagedLabels } from './server-lanes.ts';
+import { styledWindow } from './styled.ts';
 
 export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
-  const data = summarizeWindow(whole, ui);
+  const summary = summarizeWindow(whole, ui);
+  const data = styledWindow(summary, ui);
   const { frame } = data;
   const atUs = data.atUs ?? ui.atUs;
   // During playback the playhead may be ahead of the frame.
@@ -33,11 +36,21 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     ui.size['space-time'],
     ui.window.fromUs,
     ui.window.toUs,
+    Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui))),
   );
   const { left, right } = layout.scale;
   const listeners = gestureListeners(layout, data, ui, dispatch);
   // What does not move with the playhead is drawn again only when it changes.
-  const inputs = [data.arrows, data.lanes, ui.window.fromUs, ui.window.toUs, width, height, frame.endUs];
+  const inputs = [
+    summary.arrows,
+    summary.lanes,
+    ui.appearance,
+    ui.window.fromUs,
+    ui.window.toUs,
+    width,
+    height,
+    frame.endUs,
+  ];
   return svg`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
       aria-label="Space-time diagram" @wheel=${listeners.wheel}>
     <defs>
@@ -48,14 +61,14 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
     ${unknownFuture(endUs, layout)}
-    <g class="inert">${guard(inputs, () => svg`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout)}${drawOutageLabels(data, layout)}`)}</g>
+    <g class="inert">${guard(inputs, () => svg`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout, ui)}${drawOutageLabels(data, layout, ui)}`)}</g>
     ${guard([...inputs, ui.selection, ui.highlight], () => {
       return svg`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
         <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
     })}
     ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
     ${knownFuture(atUs, endUs, layout)}
-    ${guard([frame.servers.map(shownName).join(), frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
+    ${guard([frame.servers.map((s) => shownName(s)).join(), ui.appearance, frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
     ${guard(inputs, () => zoomButtons(layout, ui, dispatch))}
     ${playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : nothing}
   </svg>`;
@@ -95,19 +108,30 @@ const tickLabel = (us: number, stepUs: number, toUs: number): string => {
   return `${whole.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)}${rest ? `.${rest}` : ''} ${name}`;
 };
 
+const ownNameWidth = (id: string, { appearance }: Ui): number =>
+  textWidth(appearance?.names.get(id) ?? '', 13, true);
+
 /** Draws the names at the left. Clicking one selects its server or client. */
 const laneNames = (frame: Frame, layout: SpaceTimeLayout, ui: Ui, dispatch: Dispatch): TemplateResult => {
-  const name = (id: string, i: number, type: 'serverSelected' | 'clientSelected', text = id, spoken = id) => {
+  const name = (
+    id: string,
+    i: number,
+    type: 'serverSelected' | 'clientSelected',
+    text = nameOf(ui, id),
+    spoken = text,
+  ) => {
     const select = dispatching(dispatch, { type, id });
     const y = layout.lanes[i] as number;
+    const end = layout.scale.left - 12;
+    const zoom = Math.min(1, end / ownNameWidth(id, ui));
     return svg`<g class=${classes('lane-name', isSelected(ui.selection, id) && 'selected')} role="button" tabindex="0" aria-label="Lane of ${spoken}"
         transform="translate(0 ${y})" @click=${select} @keydown=${select}>
       <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />
       <rect class="focus" x="4" y="-10" width=${layout.scale.left - 10} height="20" rx="5" />
-      <text class=${type === 'serverSelected' ? 'name' : 'name client'} x=${layout.scale.left - 12} y="4.5">${text}</text>
+      <text class=${type === 'serverSelected' ? 'name' : 'name client'} x=${round(end / zoom)} y="4.5" transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : nothing}>${text}</text>
     </g>`;
   };
-  return svg`${frame.servers.map((s, i) => name(s.id, i, 'serverSelected', shownName(s), spokenName(s)))}
+  return svg`${frame.servers.map((s, i) => name(s.id, i, 'serverSelected', shownName(s, ui), spokenName(s, ui)))}
     ${frame.clients.map((c, i) => name(c.id, frame.servers.length + i, 'clientSelected'))}`;
 };
 

@@ -20,7 +20,7 @@ const cluster = (
     Array.from({ length: count }, (_, i) => aServer(i + 1, given(i + 1))),
     frame,
   );
-const drawn = (frame: Frame, view = ui) => summarize(frame, view).servers.map(shownName);
+const drawn = (frame: Frame, view = ui) => summarize(frame, view).servers.map((s) => shownName(s));
 
 test('up to nine servers are drawn one by one', () => {
   const frame = cluster(9);

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { labelsFor } from '../../diagrams/appearance/labels.ts';
+import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import type { Styled } from '../../diagrams/appearance.ts';
 import { SequenceLayout } from '../../diagrams/sequence/layout.ts';
 import { MAX_ROWS, OTHERS, type Sequence, sequenceOf } from '../../diagrams/sequence/model.ts';
@@ -37,11 +37,7 @@ const spoken = (sequence: Sequence, ui: Styled = {}) => new SequenceLayout(seque
 function named(name: (n: number) => string, lang = ''): Styled {
   const ids = ['S', 'C'].flatMap((letter) => Array.from({ length: 9 }, (_, i) => `${letter}${i + 1}`));
   return {
-    appearance: {
-      names: new Map(ids.map((id, i) => [id, name(i % 9)])),
-      labels: labelsFor(lang, new Map()),
-      hidden: [],
-    },
+    appearance: appearanceOf({ names: Object.fromEntries(ids.map((id, i) => [id, name(i % 9)])), lang }),
   };
 }
 const CHINESE = named((n) => `北京机房节点${n}`, 'zh');

@@ -1,0 +1,114 @@
+// The layer `disks`: below each server, what it has in memory and what is on its disk.
+
+import { nothing, svg, type TemplateResult } from 'lit-html';
+import type { ServerFrame } from '../../generated/engine.ts';
+import { type ClusterLayer, isHidden, type LayerView, labelOf, nameOf, type Styled } from '../appearance.ts';
+import type { Box } from '../geometry.ts';
+import { entryTexts } from '../logs/entries.ts';
+import { cellShapes, type LogGrid, label, translate } from '../logs/grid.ts';
+import { classes } from '../selectable.ts';
+import { fitted, wrapped } from '../text-size.ts';
+import { termClass } from '../types.ts';
+
+const STORE = { width: 96, height: 50 };
+/** The distance from the top of the memory to the top of the disk. */
+const DISK_TOP = STORE.height + 17;
+const HEIGHT = DISK_TOP + STORE.height;
+const LEGEND_WIDTH = 70;
+const CELL = { width: 62, height: 23 };
+const GRID: LogGrid = {
+  left: 0,
+  from: 1,
+  count: 1,
+  column: CELL.width,
+  row: CELL.height,
+  cell: CELL,
+  fontSize: 11,
+};
+
+export const DISKS: ClusterLayer = {
+  room: { below: HEIGHT + 6, width: STORE.width + 4, left: LEGEND_WIDTH },
+  place({ frame, layout, ui }: LayerView) {
+    const below = layout.r + (layout.margins?.below ?? 0) + 2;
+    const boxes = layout.servers.map(({ x, y }) => ({
+      x: x - STORE.width / 2,
+      y: y + below,
+      width: STORE.width,
+      height: HEIGHT,
+    }));
+    const legends = [...new Set(boxes.map(({ y }) => y))].map((y) => ({
+      x: 2,
+      y,
+      width: LEGEND_WIDTH,
+      height: HEIGHT,
+    }));
+    return {
+      boxes: [...boxes, ...legends],
+      draw: () => [
+        ...legends.map((box) => legend(box, ui)),
+        ...frame.servers.map((s, i) => stores(s, boxes[i] as Box, ui)),
+      ],
+    };
+  },
+};
+
+function legend(box: Box, ui: Styled): TemplateResult {
+  const item = (title: string, note: string, top: number) => {
+    const lines = wrapped(note, LEGEND_WIDTH - 2, 10.5).slice(0, 3);
+    const y = top + STORE.height / 2 - 6.5 * lines.length;
+    return [
+      label(fitted([title], LEGEND_WIDTH - 2, 12, true), { x: 0, y }, 12, 'heading'),
+      lines.map((line, i) => label(line, { x: 0, y: y + 14 + 12 * i }, 10.5, 'note')),
+    ];
+  };
+  return svg`<g class="stores-legend" aria-hidden="true" transform=${translate(box)}>
+    ${item(labelOf(ui, 'memory'), labelOf(ui, 'lost without power'), 0)}${item(labelOf(ui, 'disk'), labelOf(ui, 'survives'), DISK_TOP)}</g>`;
+}
+
+function stores(s: ServerFrame, box: Box, ui: Styled): TemplateResult {
+  const isSyncing = s.lastIndex > s.syncedIndex || s.unsynced > 0;
+  // The page cache outlives a crashed process, but not a power failure.
+  const hasMemory = s.up || (!s.unpowered && isSyncing);
+  const inMemory = hasMemory ? s.lastIndex : 0;
+  const store = (kind: string, y: number, content: unknown) =>
+    svg`<g transform="translate(0 ${y})"><rect class=${kind} width=${STORE.width} height=${STORE.height} rx="7" />${content}</g>`;
+  return svg`<g class="stores" role="img" transform=${translate(box)}
+      aria-label="Entries of ${nameOf(ui, s.id)}: ${inMemory} in memory, ${s.syncedIndex} on disk">
+    ${store(classes('volatile', !hasMemory && 'wiped'), 0, hasMemory ? contents(s, inMemory, s, ui) : nothing)}
+    ${label(fitted([`↓ ${labelOf(ui, 'fsync')}`], STORE.width, 10.5, true), { x: STORE.width / 2, y: DISK_TOP - 9 }, 10.5, isSyncing && s.up ? 'syncing' : 'note')}
+    ${store('durable', DISK_TOP, contents(s, s.syncedIndex, s, ui))}</g>`;
+}
+
+/** The last entry, the number of earlier ones, and the vote. Without term numbers, a vote would say nothing. */
+function contents(
+  s: ServerFrame,
+  last: number,
+  { term, votedFor }: Pick<ServerFrame, 'term' | 'votedFor'>,
+  ui: Styled,
+): TemplateResult {
+  const hasTerm = !s.twoPhase && !isHidden(ui, 'term-numbers');
+  const vote = votedFor ? `, ${labelOf(ui, 'vote')} ${nameOf(ui, votedFor)}` : '';
+  const state = fitted(
+    [
+      labelOf(ui, 'term #', term) + vote,
+      labelOf(ui, 't#', term) + vote,
+      `${labelOf(ui, 't#', term)}${votedFor ? `, ${labelOf(ui, 'voted')}` : ''}`,
+    ],
+    STORE.width - 6,
+    10.5,
+  );
+  const y = hasTerm ? 7 : (STORE.height - CELL.height) / 2;
+  const cell = s.log.find(({ index }) => index === last);
+  const earlier = cell ? last - 1 : last;
+  const x = earlier > 0 ? STORE.width - CELL.width - 6 : (STORE.width - CELL.width) / 2;
+  const count = cell ? fitted([`+${earlier}`, '…'], x - 2, 10.5) : labelOf(ui, '# entries', earlier);
+  const isCommitted = last <= (s.twoPhase ? s.syncedIndex : (s.committedAtStop ?? s.commitIndex));
+  return svg`${earlier > 0 ? label(count, { x: (cell ? x : STORE.width) / 2, y: y + CELL.height / 2 }, 10.5, 'note') : nothing}
+    ${
+      cell
+        ? svg`<g class=${classes('last-entry', termClass(cell.term), isCommitted ? 'committed' : 'open')} transform=${translate({ x, y })}>
+          ${cellShapes({ term: hasTerm ? cell.term : undefined, texts: entryTexts(cell, ui) }, GRID)}</g>`
+        : nothing
+    }
+    ${hasTerm ? label(state, { x: STORE.width / 2, y: STORE.height - 10 }, 10.5, 'note') : nothing}`;
+}

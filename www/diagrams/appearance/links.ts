@@ -1,0 +1,51 @@
+// The layer `links`: who can reach whom. A link that works is a line, and a broken one is faint. One that works in only one direction
+// has an arrowhead.
+
+import { nothing, svg, type TemplateResult } from 'lit-html';
+import type { ServerFrame } from '../../generated/engine.ts';
+import type { ClusterLayer, LayerView } from '../appearance.ts';
+import { areApart } from '../cluster/layout.ts';
+import { leads, linkEmphasis, linkPath, wireOf } from '../cluster/links.ts';
+import { isBlocked } from '../cluster/partition-sides.ts';
+import { type Box, round } from '../geometry.ts';
+import { freePlace } from '../keep-clear.ts';
+import { classes } from '../selectable.ts';
+import { serverColour } from '../types.ts';
+
+export const LINKS: ClusterLayer = {
+  drawsLinks: true,
+  place: (view) => ({
+    boxes: [],
+    draw: (texts) =>
+      view.frame.servers.flatMap((one, i, all) =>
+        all.slice(i + 1).map((other) => connection(one, other, texts, view)),
+      ),
+  }),
+};
+
+const CROSS = 'M-4.5 -4.5l9 9m0 -9l-9 9';
+const ARROWHEAD = 'M-4 -5L4 0L-4 5';
+
+function connection(
+  a: ServerFrame,
+  b: ServerFrame,
+  texts: readonly Box[],
+  { frame, layout, ui }: LayerView,
+): TemplateResult | undefined {
+  if (areApart(a.id, b.id, layout)) return undefined; // the islands show that
+  const [there, back] = [!isBlocked(a.id, b.id, frame), !isBlocked(b.id, a.id, frame)];
+  const path = there ? linkPath(a.id, b.id, layout) : linkPath(b.id, a.id, layout);
+  let state = there && back ? 'works' : there || back ? 'one-way' : 'broken';
+  if (!a.up || !b.up) state = 'down';
+  const isLed = state === 'works' && (leads(a, b) || leads(b, a));
+  // On a ring with an even number of servers, links cross in their middles.
+  const middle = frame.servers.length % 2 === 0 && frame.servers.length > 2 ? 0.38 : 0.5;
+  const hasSign = state === 'broken' || state === 'one-way';
+  const at =
+    hasSign &&
+    freePlace(path, state === 'broken' ? middle : 0.9, { width: 13, height: 13 }, texts, layout.size);
+  return svg`<g class=${classes('connection', state, isLed && `led ${serverColour(a)}`, linkEmphasis(a.id, b.id, ui))}>
+    <path class="wire" d=${wireOf(path, texts)} />
+    ${at ? svg`<path class="sign" d=${state === 'broken' ? CROSS : ARROWHEAD} transform="translate(${round(at.x)} ${round(at.y)}) rotate(${state === 'broken' ? 0 : round(at.turn)})" />` : nothing}
+  </g>`;
+}

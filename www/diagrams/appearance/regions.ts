@@ -1,0 +1,72 @@
+// The layer `regions`: a box with a name for each region of the scenario.
+
+import { svg } from 'lit-html';
+import type { Frame } from '../../generated/engine.ts';
+import type { ClusterLayer } from '../appearance.ts';
+import { areApart, type ClusterLayout } from '../cluster/layout.ts';
+import { sideOf } from '../cluster/partition-sides.ts';
+import { membersOf, type Zone } from '../cluster/zones.ts';
+import { round } from '../geometry.ts';
+import { lineBox, textWidth } from '../text-size.ts';
+import { TITLE, ZONE_GAP } from './rows.ts';
+
+export interface NamedRegion {
+  readonly name: string;
+  readonly members: readonly string[];
+}
+
+export const regionsLayer = (regions: readonly NamedRegion[]): ClusterLayer => ({
+  room: {},
+  zones: (frame) => regionZones(regions, frame),
+  place({ layout }) {
+    const titles = layout.grounds.flatMap(({ title, box }) =>
+      title ? { title, x: round(box.x + box.width / 2), y: round(box.y + TITLE.height) } : [],
+    );
+    return {
+      boxes: titles.map((at) => lineBox(at, textWidth(at.title, TITLE.size, true))),
+      draw: () => svg`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
+        ${titles.map(({ title, x, y }) => svg`<text x=${x} y=${y} font-size=${TITLE.size}>${title}</text>`)}</g>`,
+    };
+  },
+});
+
+/** A partition that runs through a region gives it a box on each side. The boxes of one side stand together. */
+function regionZones(regions: readonly NamedRegion[], frame: Frame): Zone[] {
+  const ids = [...frame.servers, ...frame.clients].map(({ id }) => id);
+  const others = {
+    name: '',
+    members: ids.filter((id) => !regions.some(({ members }) => members.includes(id))),
+  };
+  const bySide = new Map<number, Zone[]>();
+  for (const { name: title, members } of [...regions, others]) {
+    const present = ids.filter((id) => members.includes(id));
+    // A client that reaches all sides needs no box of its own.
+    const placeOf = (id: string) =>
+      sideOf(id.startsWith('C') && sideOf(id, frame) < 0 ? (present[0] ?? id) : id, frame);
+    for (const side of new Set(present.map(placeOf))) {
+      const here = (letter: string) => present.filter((id) => id.startsWith(letter) && placeOf(id) === side);
+      const kind = side >= 0 ? 'island' : title ? 'site' : 'whole';
+      bySide.set(side, [
+        ...(bySide.get(side) ?? []),
+        { kind, title, servers: here('S'), clients: here('C') },
+      ]);
+    }
+  }
+  return [...bySide.values()].flat();
+}
+
+/** Regions stand apart anyway, so a line shows where a partition separates two neighbours. */
+function divides(layout: ClusterLayout): string {
+  let path = '';
+  for (const [i, one] of layout.grounds.entries())
+    for (const other of layout.grounds.slice(i + 1)) {
+      if (!areApart(membersOf(one)[0] ?? '', membersOf(other)[0] ?? '', layout)) continue;
+      const [a, b] = [one.box, other.box];
+      const [left, right] = [Math.max(a.x, b.x), Math.min(a.x + a.width, b.x + b.width)];
+      if (a.y === b.y && left - right < ZONE_GAP + 1)
+        path += `M${round(b.x - ZONE_GAP / 2)} ${round(a.y)}v${round(a.height)}`;
+      else if (left < right && b.y - a.y - a.height < ZONE_GAP + 1)
+        path += `M${round(left)} ${round(b.y - ZONE_GAP / 2)}H${round(right)}`;
+    }
+  return path;
+}

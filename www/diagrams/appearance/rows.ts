@@ -1,0 +1,193 @@
+// Lays out a cluster in rows instead of on a ring: for the layers that group servers or draw below them, and for many long names.
+// The zones flow from left to right like words, and each line of them is a band.
+
+import type { LayerRoom, Styled } from '../appearance.ts';
+import { byNumber, type Ground } from '../cluster/layout.ts';
+import type { Seats } from '../cluster/seats.ts';
+import { cellOf, type ServerLayout } from '../cluster/server-room.ts';
+import { isLand, type Zone } from '../cluster/zones.ts';
+import type { Box, Path, Point, Size } from '../geometry.ts';
+import { textWidth } from '../text-size.ts';
+import { serverLook } from './server-looks.ts';
+
+const PADDING = 5;
+export const ZONE_GAP = 14;
+export const TITLE = { size: 13, height: 20 };
+const HEADING_HEIGHT = 16;
+/** A client with the space around it, and the way that its messages have to the servers. */
+const CLIENT = { width: 126, height: 28, distance: 14 };
+/** The room above a row for the messages that pass over servers. */
+const HEADROOM = 18;
+const WIDEST_PITCH = 150;
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** The room that all layers need on one side. */
+export const roomFor = ({ appearance }: Styled, side: keyof LayerRoom): number =>
+  sum(appearance?.layers.map(({ room }) => room?.[side] ?? 0) ?? []);
+
+/** The size of a server with its labels and layers, and how far below its top the centre of the circle is. */
+export function cellWithLayers(look: ServerLayout, ui: Styled): Size & { readonly top: number } {
+  const { width, height, top } = cellOf(look);
+  return {
+    width: Math.max(width, roomFor(ui, 'width')) + 2 * roomFor(ui, 'beside'),
+    height: height + roomFor(ui, 'above') + roomFor(ui, 'below'),
+    top: top + roomFor(ui, 'above'),
+  };
+}
+
+/** The least size of a zone that has at most `most` servers or clients in a row. */
+function blockOf(zone: Zone, most: number, head: number, look: ServerLayout, ui: Styled) {
+  const cell = cellWithLayers(look, ui);
+  const rows = Math.ceil(zone.servers.length / most);
+  const columns = Math.ceil(zone.servers.length / Math.max(1, rows));
+  const clientWidth = zone.clients.length > 0 ? CLIENT.width + (look.clientExtra ?? 0) : 0;
+  const width = Math.max(columns * cell.width, clientWidth, textWidth(zone.title ?? '', TITLE.size, true));
+  const clientColumns = Math.max(1, Math.floor(width / Math.max(1, clientWidth)));
+  const clientsHeight = Math.ceil(zone.clients.length / clientColumns) * CLIENT.height;
+  const distance = rows > 0 && clientsHeight > 0 ? CLIENT.distance : 0;
+  const height = (rows > 0 || isLand(zone) ? head : 0) + rows * cell.height + distance + clientsHeight;
+  return {
+    zone,
+    cell,
+    head,
+    columns,
+    clientColumns,
+    clientsHeight,
+    width: width + 2 * PADDING,
+    height: height + 2 * PADDING,
+  };
+}
+type Block = ReturnType<typeof blockOf>;
+
+const bandWidth = (band: readonly Block[]): number =>
+  sum(band.map(({ width }) => width + ZONE_GAP)) - ZONE_GAP;
+const bandHeight = (band: readonly Block[]): number => Math.max(...band.map(({ height }) => height));
+
+/** A drawing may be this much wider than its picture, and so scaled down, if that saves a row. */
+const OVERFLOW = 1.18;
+
+function planOf(zones: readonly Zone[], most: number, look: ServerLayout, width: number, ui: Styled) {
+  let head = HEADROOM;
+  if (zones.some(isLand)) head = HEADING_HEIGHT + (zones.some(({ title }) => title) ? TITLE.height : 4);
+  const margins = roomFor(ui, 'left') + 2;
+  const bands: Block[][] = [];
+  for (const zone of zones) {
+    const [block, band] = [blockOf(zone, most, head, look, ui), bands.at(-1)];
+    // Clients that belong to no region stand below all regions.
+    if (band && zone.kind !== 'whole' && margins + bandWidth([...band, block]) <= width * OVERFLOW)
+      band.push(block);
+    else bands.push([block]);
+  }
+  const scale = Math.max(1, (margins + Math.max(...bands.map(bandWidth))) / width);
+  const height = sum(bands.map(bandHeight)) + (bands.length - 1) * ZONE_GAP + 2 * roomFor(ui, 'edge') + 2;
+  return { look, bands, scale, height };
+}
+
+/** In a longer row, most messages and links would have to pass over other servers. */
+const LONG_ROW = 4;
+
+/** The lowest plan. Small servers must save about a row to be chosen. */
+function bestPlan(zones: readonly Zone[], width: number, ui: Styled) {
+  const longest = Math.max(1, ...zones.map(({ servers }) => servers.length));
+  const plans = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)].flatMap((look) =>
+    Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)),
+  );
+  const cost = ({ look, bands, scale, height }: (typeof plans)[number]) => {
+    if (scale > OVERFLOW) return 1e6 * scale;
+    // What a layer draws below the servers is easier to compare in one row, however long.
+    const isCrowded =
+      roomFor(ui, 'below') === 0 && bands.some((band) => sum(band.map(({ columns }) => columns)) > LONG_ROW);
+    return height * (look.lines === 1 ? 1.35 : 1) * (isCrowded ? 1.8 : 1);
+  };
+  return plans.reduce((best, plan) => (cost(plan) < cost(best) ? plan : best));
+}
+
+export function rowsHeight(zones: readonly Zone[], width: number, ui: Styled): number {
+  const { height, scale } = bestPlan(zones, width, ui);
+  return Math.ceil(height / scale);
+}
+
+/** `footer` is the height that stays empty at the bottom. */
+export function layOutInRows(zones: readonly Zone[], given: Size, footer: number, ui: Styled) {
+  let reduction = 1;
+  while (rowsHeight(zones, given.width * reduction, ui) + footer > given.height * reduction)
+    reduction *= 1.08;
+  const { look, bands, scale, height } = bestPlan(zones, given.width * reduction, ui);
+  const size = {
+    width: Math.ceil(given.width * reduction * scale),
+    height: Math.ceil(given.height * reduction * scale),
+  };
+  const spare = (size.height - footer - height) / bands.length;
+  const grounds: Ground[] = [];
+  const seats: Seats[] = [];
+  let y = 1 + roomFor(ui, 'edge');
+  for (const band of bands) {
+    let x = 1 + roomFor(ui, 'left');
+    const gaps = (band.length - 1) * ZONE_GAP;
+    const stretch = (size.width - 1 - x - gaps) / (bandWidth(band) - gaps);
+    for (const block of band) {
+      const box = { x, y, width: block.width * stretch, height: bandHeight(band) + spare };
+      const found = seatsOf(block, box, spare / 2);
+      grounds.push({ ...block.zone, box, heading: found.heading });
+      seats.push(found);
+      x += box.width + ZONE_GAP;
+    }
+    y += bandHeight(band) + spare + ZONE_GAP;
+  }
+  const places = byNumber(zones, seats);
+  return {
+    ...look,
+    ...places,
+    grounds,
+    size,
+    arch: (a: Point, b: Point) => arch(a, b, places.servers, look.r),
+  };
+}
+
+function seatsOf(
+  { zone, cell, head, columns, clientColumns, clientsHeight }: Block,
+  box: Box,
+  spare: number,
+): Seats {
+  const width = box.width - 2 * PADDING;
+  const centres = (count: number, perRow: number, pitch: Size, top: number): Point[] =>
+    Array.from({ length: count }, (_, i) => {
+      const row = Math.floor(i / perRow);
+      const column = (i % perRow) - (Math.min(perRow, count - row * perRow) - 1) / 2;
+      return { x: box.x + box.width / 2 + column * pitch.width, y: top + row * pitch.height };
+    });
+  const top = box.y + PADDING;
+  const server = { ...cell, width: Math.min(width / columns, Math.max(WIDEST_PITCH, cell.width)) };
+  const client = { ...CLIENT, width: width / Math.min(clientColumns, zone.clients.length) };
+  const clients = centres(
+    zone.clients.length,
+    clientColumns,
+    client,
+    box.y + box.height - PADDING - clientsHeight,
+  );
+  return {
+    heading: { x: box.x + PADDING, y: top + (zone.title ? TITLE.height : 0), width, height: HEADING_HEIGHT },
+    servers: centres(zone.servers.length, columns, server, top + spare + head + cell.top),
+    clients: clients.map(({ x, y }) => ({
+      x: x - client.width / 2 + 2,
+      y: y + 2,
+      width: client.width - 4,
+      height: client.height - 4,
+    })),
+  };
+}
+
+/** The way between two servers of a row, if others stand between them or a message would not fit there. */
+function arch(a: Point, b: Point, all: readonly Point[], r: number): Path | undefined {
+  const between = all.filter(({ x, y }) => y === a.y && (x - a.x) * (x - b.x) < 0).length;
+  if (a.y !== b.y || (between === 0 && Math.abs(b.x - a.x) > 2 * r + 44)) return undefined;
+  const out = 0.71 * (r + 9);
+  const aside = Math.sign(b.x - a.x) * out;
+  const apex = r + (between === 0 ? 4 : Math.min(32, 20 + 4 * between));
+  return {
+    start: { x: a.x + aside, y: a.y - out },
+    control: { x: (a.x + b.x) / 2, y: a.y + out - 2 * apex },
+    end: { x: b.x - aside, y: b.y - out },
+  };
+}

@@ -1,0 +1,50 @@
+// Finds the room that a server needs with the author's names and labels.
+
+import { isHidden, labelOf, nameOf, type Styled } from '../appearance.ts';
+import { noteCount } from '../cluster/server-labels.ts';
+import { NAME_ROOM, NOTE_HEIGHT, type ServerLayout } from '../cluster/server-room.ts';
+import type { Zone } from '../cluster/zones.ts';
+import { clamp } from '../geometry.ts';
+import { textWidth, wrapped } from '../text-size.ts';
+
+/** Names that would be smaller than this stand below their circles. */
+const SMALLEST_NAME = 10.5;
+/** Two servers with texts this wide fit side by side on a phone. Most Latin names of 16 letters need no second line then. */
+const WIDEST_TEXT = 136;
+
+const boldWidth = (text: string): number => textWidth(text, 12, true);
+
+function nameLines(name: string): string[] {
+  if (boldWidth(name) <= WIDEST_TEXT) return [name];
+  // One letter more than half, so that the second line is the shorter one.
+  return wrapped(name, textWidth(name, 12) / 2 + 11, 12);
+}
+
+/** All names have one size, and all stand inside their circles or all below them. */
+export function serverLook(r: number, lines: 1 | 2, zones: readonly Zone[], ui: Styled) {
+  const ids = zones.flatMap(({ servers }) => servers);
+  const nameSize = (NAME_ROOM * r) / Math.max(...ids.map((id) => textWidth(nameOf(ui, id), 1, true)));
+  const namesBelow = new Map(
+    nameSize < SMALLEST_NAME ? ids.map((id) => [id, nameLines(nameOf(ui, id))]) : [],
+  );
+  const names = [...namesBelow.values()];
+  const roleLines = isHidden(ui, 'roles') ? 0 : lines;
+  const count = Math.max(0, ...names.map(({ length }) => length)) + roleLines + noteCount(ui, r);
+  const roles = roleLines > 0 ? (['leader', 'stale leader', 'candidate'] as const) : [];
+  const widest = Math.max(
+    ...names.flat().map((line) => boldWidth(line) + 4),
+    ...roles.map((role) => textWidth(labelOf(ui, role), lines === 2 ? 12 : 11, lines === 2)),
+  );
+  const text = count === 0 ? 0 : clamp(widest, lines === 2 ? 96 : 72, WIDEST_TEXT + 4);
+  const extras = zones.flatMap(({ clients }) =>
+    clients.map((id) => textWidth(nameOf(ui, id), 11, true) - textWidth(id, 11, true)),
+  );
+  return {
+    r,
+    lines,
+    nameSize,
+    namesBelow,
+    clientExtra: Math.max(0, ...extras),
+    margins: { above: 19, below: 10 + count * NOTE_HEIGHT, beside: 11, text },
+  } satisfies ServerLayout;
+}

@@ -1,0 +1,111 @@
+// The layer `voters`: an outline around each set of voters that must agree, and a count of how many of them do.
+
+import { svg } from 'lit-html';
+import { currentConfiguration, leaderOf, majorities, reachedBy } from '../../explain/quorum.ts';
+import { rulesOffIn } from '../../explain/rules-off.ts';
+import { type Majority, ONE_BY_ONE } from '../../generated/engine.ts';
+import { type ClusterLayer, type LayerView, labelOf, nameOf } from '../appearance.ts';
+import { isLand } from '../cluster/zones.ts';
+import { interpolate, type Point, round } from '../geometry.ts';
+import { confirmedCopies } from '../logs/copies.ts';
+import { classes } from '../selectable.ts';
+import { fitted, textWidth } from '../text-size.ts';
+import type { Label } from './labels.ts';
+import { cellWithLayers } from './rows.ts';
+
+const DOT_PITCH = 11;
+
+export const VOTERS: ClusterLayer = {
+  room: { above: 11, below: 11, beside: 3, edge: 20 },
+  place(view) {
+    const { sets, label } = tally(view);
+    const titles: Label[] = sets.length > 1 ? ['old voters', 'new voters'] : ['voters'];
+    const placed = [...sets].reverse().map((set, i) => voterSet(set, titles[i] as Label, label, i > 0, view));
+    return { boxes: placed.map(({ box }) => box), draw: () => placed.map(({ drawn }) => drawn) };
+  },
+};
+
+/** Counts what the cluster waits for: votes in an election, or confirmed copies of the leader's last entry. Otherwise, who is available. */
+function tally({ whole: frame, ui }: LayerView): { sets: readonly Majority[]; label: Label } {
+  const running = frame.servers.filter(({ up }) => up);
+  const off = rulesOffIn(frame);
+  const count = (ids: readonly string[]) => majorities(currentConfiguration(frame), ids, off);
+  const leader = leaderOf(frame);
+  if (leader) {
+    const copies = confirmedCopies(frame, ui);
+    if (copies?.leader === leader.id) return { sets: copies.sets, label: '# of # copies' };
+    return { sets: count(reachedBy(frame, leader.id)), label: '# of # reachable' };
+  }
+  const [candidate] = running
+    .filter(({ role, votes }) => role === 'candidate' && votes.length > 0)
+    .sort((a, b) => b.term - a.term || b.votes.length - a.votes.length);
+  if (!candidate) return { sets: count(running.map(({ id }) => id)), label: '# of # up' };
+  return {
+    sets: majorities(candidate.configuration, candidate.votes, off, 'election-majority'),
+    label: '# of # votes',
+  };
+}
+
+/** The count of the new voters stands at the bottom right, the other one at the top left. */
+function voterSet(
+  { voters, counted, needed }: Majority,
+  title: Label,
+  label: Label,
+  isNew: boolean,
+  view: LayerView,
+) {
+  const { layout, ui } = view;
+  const dots = voters.length > ONE_BY_ONE ? [] : voters;
+  const dotsWidth = dots.length * DOT_PITCH + 4;
+  const count = `${labelOf(ui, label, counted.length, voters.length)}${counted.length >= needed ? ' ✓' : ''}`;
+  const text = fitted([`${labelOf(ui, title)}: ${count}`], layout.size.width - dotsWidth - 28, 11.5, true);
+  const width = dotsWidth + textWidth(text, 11.5, true);
+  const [start, direction] = isNew ? [layout.size.width - 14, -1] : [14, 1];
+  const y = isNew ? round(Math.max(...layout.grounds.map(({ box }) => box.y + box.height)) + 15) : 14;
+  const drawn = svg`<g class=${classes('voters', isNew && 'incoming')} role="img" aria-label="${labelOf(ui, title)} ${voters.map((id) => nameOf(ui, id)).join(', ')}: ${count}">
+    <path class=${classes('set', layout.grounds.some(isLand) && 'on-land')} d=${outline(voters, isNew, view)} />
+    ${dots.map((_, i) => svg`<circle class=${classes('dot', i < counted.length && 'counted')} r="3.6" cx=${start + (isNew ? 8 - dotsWidth : 4) + i * DOT_PITCH} cy=${y - 4} />`)}
+    <text x=${start + direction * dotsWidth} y=${y}>${text}</text></g>`;
+  return { drawn, box: { x: isNew ? start - width : start, y: y - 12, width, height: 16 } };
+}
+
+/** One shape for the members in each row. It passes the servers between them as a narrow band: the new set below, the old one above. */
+function outline(members: readonly string[], isNew: boolean, { layout, ui }: LayerView): string {
+  const cell = cellWithLayers(layout, ui);
+  // The two sets differ by a few pixels on each side, so that their outlines never coincide.
+  const half = cell.width / 2 + (isNew ? -2 : 2);
+  const seats = layout.servers.map((at, i) => ({ ...at, isMember: members.includes(layout.names[i] ?? '') }));
+  let path = '';
+  for (const y of new Set(seats.map((seat) => seat.y))) {
+    const [top, bottom] = [y - cell.top, y - cell.top + cell.height];
+    const [base, band, far] = isNew ? [bottom - 1, bottom - 4, top + 8] : [top + 1, top + 4, bottom - 8];
+    const row = seats.filter((seat) => seat.y === y).sort((a, b) => a.x - b.x);
+    const corners: Point[] = [];
+    for (const [i, { x, isMember }] of row.entries()) {
+      if (isMember && !row[i - 1]?.isMember) corners.push({ x: x - half, y: band }, { x: x - half, y: far });
+      if (isMember && !row[i + 1]?.isMember) corners.push({ x: x + half, y: far }, { x: x + half, y: band });
+    }
+    if (corners.length > 0)
+      path += rounded(
+        corners.map((at, i) => (i === 0 || i === corners.length - 1 ? { ...at, y: base } : at)),
+      );
+  }
+  return path;
+}
+
+/** A rounder corner would cut the last line of a server's labels. */
+const CORNER = 22;
+
+function rounded(corners: readonly Point[]): string {
+  const written = ({ x, y }: Point) => `${round(x)} ${round(y)}`;
+  const curves = corners.map((at, i) => {
+    const towards = (step: number) => {
+      const other = corners.at((i + step) % corners.length) as Point;
+      return written(
+        interpolate(at, other, Math.min(0.5, CORNER / Math.hypot(other.x - at.x, other.y - at.y))),
+      );
+    };
+    return `${towards(-1)}Q${written(at)} ${towards(1)}`;
+  });
+  return `M${curves.join('L')}Z`;
+}

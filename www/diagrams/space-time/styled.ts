@@ -1,0 +1,50 @@
+// Applies the names, labels and hidden parts of a figure to the data of the space-time diagram.
+
+import { writtenValue } from '../../explain/operation.ts';
+import type { LaneMark, Lanes, OpFrame } from '../../generated/engine.ts';
+import { arrowsWithoutHeartbeats } from '../appearance/heartbeats.ts';
+import { isHidden, labelOf, operationText, withNames } from '../appearance.ts';
+import { arrowAt, arrowCount, ROW_LENGTH } from '../message-rows.ts';
+import type { SpaceTimeData, Ui } from '../types.ts';
+import { SIGNS } from './markers.ts';
+
+export function styledWindow(data: SpaceTimeData, ui: Ui): SpaceTimeData {
+  if (!ui.appearance) return data;
+  const { frame, lanes } = data;
+  const clients = isHidden(ui, 'clients') ? [] : frame.clients;
+  const rows = isHidden(ui, 'heartbeats') ? arrowsWithoutHeartbeats(data.arrows) : data.arrows;
+  const hasLanes = Array.from({ length: arrowCount(rows) }, (_, i) => {
+    const { from, to } = arrowAt(rows, i);
+    return Math.max(from, to) < frame.servers.length + clients.length;
+  });
+  const marks = lanes.marks.filter(({ kind }) => kind !== 'timeout' || !isHidden(ui, 'timers'));
+  return {
+    ...data,
+    frame: { ...frame, clients },
+    arrows: hasLanes.includes(false) ? rows.filter((_, i) => hasLanes[Math.floor(i / ROW_LENGTH)]) : rows,
+    lanes: {
+      ...lanes,
+      marks: marks.map((mark) => ({ ...mark, text: markText(mark, lanes, ui) })),
+      ops: clients.length > 0 ? lanes.ops.map((op) => ({ ...op, text: opText(op, ui) })) : [],
+    },
+  };
+}
+
+/** The engine's texts are English. In another language, a mark says only of which kind it is. */
+function markText({ kind, text, server, atUs }: LaneMark, { spans }: Lanes, ui: Ui): string {
+  if (kind === 'said') return text;
+  if (kind === 'timeout') return labelOf(ui, 'timeout');
+  if (kind !== 'elected' && kind !== 'steppedDown')
+    return ui.appearance?.labels.get(SIGNS[kind].text) ?? withNames(ui, text);
+  const term = spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term;
+  if (term === undefined || isHidden(ui, 'term-numbers'))
+    return labelOf(ui, kind === 'elected' ? 'leader' : 'follower');
+  if (isHidden(ui, 'roles')) return labelOf(ui, 'term #', term);
+  return labelOf(ui, kind === 'elected' ? 'leader of term #' : 'follower, term #', term);
+}
+
+function opText({ operation, text }: OpFrame, ui: Ui): string {
+  if (!['get #', 'put #', 'del #'].some((label) => ui.appearance?.labels.has(label))) return text;
+  const short = operationText(ui, operation);
+  return writtenValue(operation) === null ? short : labelOf(ui, 'put #', short);
+}
