@@ -42,7 +42,7 @@ export function textMateGrammar(): object {
       { name: 'keyword.control.raft', match: `^\\s*${oneOf(words.LINES)}` },
       {
         name: 'keyword.other.raft',
-        match: `(?<![\\w-])${oneOf([...words.COMMANDS, ...Object.keys(words.ALIASES), ...words.OPERATIONS, ...words.EXPECTATIONS])}`,
+        match: `(?<![\\w-])${oneOf([...words.COMMANDS, ...Object.keys(words.ALIASES), ...words.OPERATIONS, ...words.EXPECTATIONS, 'about', 'while'])}`,
       },
       ...value,
     ],

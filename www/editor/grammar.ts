@@ -74,7 +74,8 @@ const GRAMMAR: Readonly<Record<string, string>> = {
     | (add|learner|remove|${Object.keys(ALIASES).join('|')}) SERVER [via SERVER]
     | voters SERVER+ [via SERVER] | partition <group> (BAR <group>)+ | heal
     | (drop|hold|deliver|duplicate) (MESSAGE | <kind> LINK+) | clients NUMBER | load CLIENT+ (stop | <load>) | CLIENT <operation> <how>
-    | set <setting> | (off|on) <rule> | say QUOTED [while <expected>] | end`,
+    | set <setting> | (off|on) <rule> | say QUOTED [about <subject>+] [while <expected>] | end`,
+  subject: 'SERVER | CLIENT | LINK | ENTRY | entry NUMBER',
   group: '(SERVER|CLIENT)+',
   kind: [...KINDS, 'message'].join('|'),
   operation: '(put PAIR | del KEY) [acknowledged-by leader] | get KEY [<mode>]',
@@ -112,6 +113,7 @@ const VARIABLES: Record<string, readonly [RegExp, string]> = {
     /^(([SC]\d+|leader)->([SC]\d+|leader)|[\w-]+<->[\w-]+)$/,
     'A link between two servers, or a server and a client: -> is one direction, <-> both. Latency: also two regions, as in europe<->us.',
   ],
+  ENTRY: [/^S\d+:\d+$/, 'A server and an index in its log: S2:4.'],
   MESSAGE: [/^m\d+$/, 'The number of a message that is travelling.'],
   TIME: [new RegExp(`^${TIME}$`), 'A number with us, ms, s, m or h.'],
   JUMP: [new RegExp(`^[+-]${TIME}$`), 'The size of the jump: + or - and a number with us, ms, s, m or h.'],

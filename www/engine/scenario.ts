@@ -11,6 +11,7 @@ export const NO_SCENARIO: Scenario = {
   voters: null,
   clients: 0,
   seed: '',
+  regions: [],
   settings: [],
   script: [],
   expectedViolation: null,

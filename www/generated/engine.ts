@@ -143,11 +143,23 @@ isUndo: boolean,
 /** Whether it is the current branch. */
 current: boolean, };
 
+/** What a caption is about. */
+export type CaptionSubjects = {
+/** Servers and clients. */
+names: Array<string>,
+/** Links, whether they are cut or not. */
+links: Array<CutFrame>,
+/** Positions in logs. They may be empty. */
+entries: Array<EntryFrame>, };
+
 /** A membership change. */
 export type Change = { "type": "addVoter", "servers": NodeId } | { "type": "addLearner", "servers": NodeId } | { "type": "remove", "servers": NodeId } | { "type": "voters", "servers": Array<NodeId> };
 
 /** Why a membership change was refused. */
 export type ChangeRefusal = "notLeader" | "handingOver" | "changeUnderWay" | "nothingCommitted" | "noVoters" | "nothingToChange" | "notCaughtUp";
+
+/** What a server checks. `theirs` is a value from the message, and `ours` is the receiver's value before the message. */
+export type CheckQuestion = { "type": "member" } | { "type": "noLeader", leader: string | null, heardUs: number | null, timeoutUs: number, } | { "type": "term", theirs: Term, ours: Term, adopts: boolean, } | { "type": "voteFree", term: Term, votedFor: string | null, } | { "type": "voter" } | { "type": "upToDate", theirTerm: Term, theirIndex: Index, ourTerm: Term, ourIndex: Index, } | { "type": "role", role: Role, needed: Role, } | { "type": "previousEntry", index: Index, theirs: Term, ours: Term | null, lastIndex: Index, } | { "type": "noConflict", first: Index, count: number, appended: number, removedFrom: Index | null, removed: number, } | { "type": "leaderCommit", leaderCommit: Index, lastNew: Index, before: Index, after: Index, } | { "type": "snapshotNeeded", index: Index, theirs: Term, ours: Term | null, commitIndex: Index, installs: boolean, } | { "type": "granted" } | { "type": "newVote" } | { "type": "votes", majorities: Array<Majority>, } | { "type": "progress", success: boolean, matchBefore: Index, matchAfter: Index, nextBefore: Index, nextAfter: Index, } | { "type": "leaderHas", index: Index, term: Term, } | { "type": "copies", index: Index, majorities: Array<Majority>, } | { "type": "ownTerm", index: Index, term: Term, currentTerm: Term, } | { "type": "laterEntry", index: Index | null, majorities: Array<Majority>, };
 
 /** One client at one moment. */
 export type ClientFrame = {
@@ -170,7 +182,9 @@ change: 'add' | 'learner' | 'remove' | 'voters', servers: readonly string[], via
 /** `null` for a message of any kind. */
 kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "clients", count: number, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null, } | { "type": "load", client: string, load: Load, } | { "type": "stopLoad", client: string, } | { "type": "set", setting: Setting, } | { "type": "say", text: string,
 /** What must hold for the caption to be true. Only the engine reads it. */
-condition?: string | null, } | { "type": "end" } | { "type": "wait",
+condition?: string | null,
+/** What the caption is about, as in a scenario: `S2 S1->S3`. */
+about?: string, } | { "type": "end" } | { "type": "wait",
 /** The commands after this one happen so much later, rounded up to milliseconds. The page can give one `wait` between other
  * commands. A script has none. */
 us: number, };
@@ -252,6 +266,21 @@ export type EntryFrame = {
 server: string,
 /** The index of the entry. */
 index: Index, };
+
+/** An entry at the playhead. */
+export type EntryInspection = {
+/** The entry. */
+entry: LogCell,
+/** Who has it. */
+copies: EntryCopies,
+/** The leader that committed it, or else the current leader. */
+leader: string | null,
+/** The copies that are confirmed to the current leader, including its own. */
+confirmed: Array<string>,
+/** When it was committed. */
+committedUs: number | null,
+/** The commit rule, with the values at the commit, or else the current ones. Only a leader of the built-in Raft has checks. */
+checks: Array<RaftCheck>, };
 
 /** The kinds of log entries. */
 export type EntryKind = "command" | "noop" | "configuration";
@@ -508,6 +537,8 @@ linearizable: LinearizableFrame,
 said: string | null,
 /** Whether the condition of this caption holds: `say "…" while leader S1`. `null` if it has none. */
 saidHolds: boolean | null,
+/** What this caption is about, if it says so: `say "…" about S2`. */
+saidAbout?: CaptionSubjects,
 /** The id of the current branch. */
 branch: number,
 /** The number of known events of this branch. A diagram of the known history stays valid while this and `branch` are the same. */
@@ -681,6 +712,9 @@ term: Term,
 /** The content of the message. */
 body: Body, };
 
+/** What becomes of a message. */
+export type MessageDelivery = "handled" | "lost" | "held" | "waiting" | "discarded";
+
 /** A message in flight. */
 export type MessageFrame = {
 /** The id of the message. */
@@ -718,6 +752,35 @@ value?: string, };
 
 /** A message on the network, numbered from 0 in the order of sending. A duplicate has its own id. */
 export type MessageId = number;
+
+/** A message, and what its receiver does with it in this run. */
+export type MessageInspection = {
+/** The id of the message. */
+id: MessageId,
+/** The event that sent or duplicated it. */
+seq: Seq,
+/** The time of that event. */
+sentUs: number,
+/** Its fields. */
+packet: Packet,
+/** The first entries that it carries. */
+entries: Array<LogCell>,
+/** What becomes of it. */
+delivery: MessageDelivery,
+/** Why it is lost, if it is. */
+lostBecause: LostBecause | null,
+/** When it arrives if nothing interferes. */
+dueUs: number,
+/** When it is handled or lost. */
+atUs: number | null,
+/** When to switch a rule off to replay its arrival without that rule. */
+replayUs: number,
+/** The receiver's checks, in order. Only the built-in Raft has any. */
+checks: Array<RaftCheck>,
+/** The reply of the built-in Raft, which may have to wait for the disk. */
+reply: Packet | null,
+/** The first events of the moment in which it is handled. */
+effects: Array<TraceEvent>, };
 
 /** A voter whose copy the leader cannot count yet. */
 export type MissingCopy = {
@@ -968,6 +1031,21 @@ export type Property = "ElectionSafety" | "LeaderAppendOnly" | "LogMatching" | "
 /** The protocol that the servers run. */
 export type Protocol = "raft" | "twoPhaseCommit";
 
+/** One check that a server makes on a message or an entry. */
+export type RaftCheck = {
+/** What is checked, and the values. */
+question: CheckQuestion,
+/** The answer, even if the server disregards it because the rule is off. */
+passed: boolean,
+/** Whether the server refuses or ignores the message here. */
+stops: boolean,
+/** The rule that requires the check, if it can be switched off. */
+rule: Rule | null,
+/** Whether that rule is off. */
+isOff: boolean,
+/** The log entries that the check is about. */
+entries: Array<EntryFrame>, };
+
 /** The figures that only Raft has. */
 export type RaftFigures = {
 /** How often a server became a candidate. */
@@ -1063,6 +1141,9 @@ theirs: Term,
 /** The term of this server's entry. */
 ours: Term, };
 
+/** A region with its servers and clients. */
+export type RegionFrame = { name: string, members: Array<string>, };
+
 /** A setting or an action that helps. */
 export type RemedyFrame = {
 /** Commands as in a scenario, without a time. */
@@ -1094,7 +1175,10 @@ export type Role = "follower" | "preCandidate" | "candidate" | "leader";
 /** The number of a round of heartbeats. The first round of a term is 1. */
 export type Round = number;
 
-/** A scenario, without its regions, its experiment and the disks at its start. */
+/** One rule of the protocol. */
+export type Rule = "up-to-date-vote" | "term-before-index" | "one-vote" | "election-majority" | "count-voters-once" | "votes-of-this-term" | "timer-only-when-heard" | "timer-on-vote" | "pre-vote" | "pre-vote-answered" | "pre-vote-stickiness" | "leader-stickiness" | "check-quorum" | "durable-vote" | "synced-vote" | "synced-ack" | "synced-own-copy" | "synced-as-stands" | "log-check" | "truncate-on-conflict" | "ack-what-was-sent" | "stale-append" | "stale-ack" | "ask-for-all" | "keep-what-follows" | "drop-what-conflicts" | "effective-when-appended" | "one-change-at-a-time" | "own-term-change" | "both-majorities" | "roll-back-configuration" | "configuration-from-disk" | "removed-does-not-count" | "leave-joint" | "learners-vote" | "promote-caught-up" | "serve-strangers" | "own-term-commit" | "commit-majority" | "commit-what-was-sent" | "commit-after-check" | "own-term-read" | "read-round" | "read-majority" | "read-round-after" | "fresh-rounds" | "lease-drift" | "lease-from-sending" | "lease-after-restart" | "lease-lost-by-transfer" | "transfer-caught-up" | "transfer-refuses-proposals" | "transfer-aborts" | "client-session";
+
+/** A scenario, without its experiment and the disks at its start. */
 export type Scenario = { title: string, protocol: Protocol,
 /** The program that the servers run instead of the built-in Raft. */
 program: string | null, servers: number,
@@ -1103,7 +1187,7 @@ voters: number | null,
 /** The number of clients at the start. */
 clients: number,
 /** As text, because it may exceed the range of exact JavaScript numbers. */
-seed: string,
+seed: string, regions: Array<RegionFrame>,
 /** The settings at the start. */
 settings: readonly Setting[],
 /** The commands, in the order of time. */
@@ -1140,6 +1224,8 @@ role: Role,
 term: Term,
 /** `votedFor` in this term. */
 votedFor: string | null,
+/** The durable term and vote, only while they differ from those in memory. */
+onDisk?: VoteFrame,
 /** The servers whose votes it has counted in this term, including its own. */
 votes: Array<string>,
 /** The leader of its term, as far as the server knows. */
@@ -1443,6 +1529,13 @@ seq: Seq,
 text: string,
 /** What happened, without the name of the property. */
 evidence: string, };
+
+/** A term, and the vote in it. */
+export type VoteFrame = {
+/** `currentTerm`. */
+term: Term,
+/** `votedFor`. */
+votedFor: string | null, };
 
 /** A period in which the network is partitioned or links are cut. */
 export type WallSpan = {

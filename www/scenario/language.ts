@@ -213,7 +213,8 @@ export const COMMANDS: readonly CommandWord[] = [
     group: 'start',
     protocol: '',
     label: 'Say',
-    description: 'Shows a caption to the reader.',
+    description:
+      'Shows a caption to the reader. With “about S2 S4” after the text, the picture highlights these.',
   },
   {
     name: 'end',

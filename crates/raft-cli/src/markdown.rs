@@ -155,7 +155,7 @@ fn describe(scenario: &Scenario, look: &Look, at: WorldTime) -> String {
     let captions = scenario.script.iter().filter(|timed| timed.at <= at);
     let mut captions: Vec<&str> = captions
         .filter_map(|timed| match &timed.command {
-            Command::Say(text, _) if !text.is_empty() => Some(&**text),
+            Command::Say(text, ..) if !text.is_empty() => Some(&**text),
             _ => None,
         })
         .collect();

@@ -146,7 +146,7 @@ fn notable_moment(session: &Session, scenario: &Scenario) -> Option<WorldTime> {
     let mut captions = scenario
         .script
         .iter()
-        .filter(|timed| matches!(&timed.command, Command::Say(text, _) if !text.is_empty()));
+        .filter(|timed| matches!(&timed.command, Command::Say(text, ..) if !text.is_empty()));
     match violation {
         Some(seq) => session.events(seq, 1).first().map(|event| event.at),
         None => captions.next_back().map(|timed| timed.at),

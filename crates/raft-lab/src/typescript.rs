@@ -2,7 +2,7 @@
 
 use crate::diagnosis::DiagnosisFrame;
 use crate::experiments::{Figures, ReadTable};
-use crate::session::TriedRead;
+use crate::session::{EntryInspection, MessageInspection, TriedRead};
 use crate::view::ONE_BY_ONE;
 use crate::view::facts::{CommitReason, EntryCopies, ServerRole, Uncommitted};
 use crate::view::frame::{
@@ -23,6 +23,8 @@ fn the_committed_types_are_up_to_date() {
     types.visit::<EntryCopies>();
     types.visit::<CommitReason>();
     types.visit::<Uncommitted>();
+    types.visit::<MessageInspection>();
+    types.visit::<EntryInspection>();
     types.visit::<Lanes>();
     types.visit::<ViolationContext>();
     types.visit::<BranchFrame>();

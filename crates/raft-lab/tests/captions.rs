@@ -66,3 +66,17 @@ fn a_new_initial_setting_ends_all_captions_without_a_condition() {
     assert_eq!(session.undo(), Ok(true));
     assert_eq!(session.scenario(), run_to(CAPTIONS, ms(0)).scenario());
 }
+
+#[test]
+fn the_subjects_of_a_caption_are_in_the_frame_and_not_in_the_trace() {
+    let text = CAPTIONS.replace("log.\"", "log.\" about leader C1 leader->S3 S2:4 entry 1");
+    let mut session = run_to(&text, ms(300));
+    let about = session.frame(Index(1), 0).said_about.expect("subjects");
+    assert_eq!(about.names, ["S1", "C1"]);
+    assert_eq!((&*about.links[0].from, &*about.links[0].to), ("S1", "S3"));
+    let entries: Vec<_> = about.entries.iter().map(|it| (&*it.server, it.index.0)).collect();
+    assert_eq!(entries, [("S2", 4), ("S1", 1), ("S2", 1), ("S3", 1)]);
+    assert_eq!(session.fingerprint(), run_to(CAPTIONS, ms(300)).fingerprint());
+    session.play_to(ms(400));
+    assert_eq!(session.frame(Index(1), 0).said_about, None);
+}

@@ -383,6 +383,12 @@ impl Raft {
         &self.votes
     }
 
+    /// When this server last heard from a leader, or assumes so after a restart. `None` once its election timer has fired.
+    #[must_use]
+    pub fn last_leader_contact(&self) -> Option<Instant> {
+        self.last_leader_contact
+    }
+
     /// The server to which this leader is transferring its leadership.
     #[must_use]
     pub fn transfer(&self) -> Option<NodeId> {

@@ -1,7 +1,7 @@
 //! What a scenario or a person can do to the cluster, and when.
 
 use crate::{Expected, Fault, Link, Ppm, Setting};
-use raft_core::{Change, Duration, NodeId};
+use raft_core::{Change, Duration, Index, NodeId};
 use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, Plan, Text, WorldTime};
 
 /// Stands for a message of any kind.
@@ -108,9 +108,21 @@ pub enum Command {
     Set(Setting),
     /// `say "…"`: shows a comment of the author, at most 280 characters without control characters. An empty text ends the comment.
     /// `say "…" while leader S1`: the comment is true only while this holds.
-    Say(Text, Option<Expected>),
+    /// `say "…" about S2 S4`: the picture highlights these.
+    Say(Text, Option<Expected>, Vec<CaptionSubject>),
     /// `end`: ends the scenario.
     End,
+}
+
+/// Something that a caption is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum CaptionSubject {
+    /// `S2`, `C1` or `leader`.
+    Endpoint(Endpoint),
+    /// `S1->S3`.
+    Link(Link),
+    /// `S2:4` in one log, or `entry 4` in all.
+    Entry(Option<NodeId>, Index),
 }
 
 /// A continuous series of operations by one client.

@@ -1,6 +1,6 @@
 //! Keeps a scenario valid after a change of its header, such as fewer servers.
 
-use crate::{Command, LEADER, Load, Scenario, limits};
+use crate::{CaptionSubject, Command, LEADER, Load, Scenario, limits};
 use raft_core::NodeId;
 use raft_trace::{Endpoint, WorldTime};
 
@@ -71,6 +71,14 @@ impl Scenario {
                 } => {
                     via.take_if(|id| !exists(*id, servers));
                 }
+                Command::Say(_, _, subjects) => {
+                    let has = |endpoint| has_endpoint(endpoint, servers, all_clients);
+                    subjects.retain(|subject| match *subject {
+                        CaptionSubject::Endpoint(endpoint) => has(endpoint),
+                        CaptionSubject::Link(link) => has(link.from) && has(link.to),
+                        CaptionSubject::Entry(server, _) => server.is_none_or(|id| exists(id, servers)),
+                    });
+                }
                 _ => {}
             }
         }
@@ -86,8 +94,12 @@ fn keep_servers(ids: &mut Vec<NodeId>, servers: u32) {
 }
 
 fn keep_endpoints(endpoints: &mut Vec<Endpoint>, servers: u32, clients: u32) {
-    endpoints.retain(|endpoint| match endpoint {
-        Endpoint::Server(id) => exists(*id, servers),
+    endpoints.retain(|endpoint| has_endpoint(*endpoint, servers, clients));
+}
+
+fn has_endpoint(endpoint: Endpoint, servers: u32, clients: u32) -> bool {
+    match endpoint {
+        Endpoint::Server(id) => exists(id, servers),
         Endpoint::Client(id) => id.0 <= clients,
-    });
+    }
 }

@@ -46,7 +46,7 @@ extern crate self as raft_scenario;
 mod tests;
 
 pub use begin::Begin;
-pub use command::{Command, Keys, Load, LoadKind, Pace, Timed};
+pub use command::{CaptionSubject, Command, Keys, Load, LoadKind, Pace, Timed};
 pub use decode::decode;
 pub use error::ParseError;
 pub use expect::{Ending, Expect, Expected, ExpectedOfLogs, Fact};

@@ -4,8 +4,8 @@ use crate::command::ANY_MESSAGE;
 use crate::protocol::{OWN, PROGRAM};
 use crate::text::spelling::{Name, Range, Time};
 use crate::{
-    Command, Ending, Expect, Expected, ExpectedOfLogs, Fact, Keys, Link, Load, LoadKind, Pace, Scenario,
-    Setting, Timed,
+    CaptionSubject, Command, Ending, Expect, Expected, ExpectedOfLogs, Fact, Keys, Link, Load, LoadKind,
+    Pace, Scenario, Setting, Timed,
 };
 use raft_core::{Change, Duration, NodeId, Role, Span};
 use raft_trace::{Endpoint, MessageId, PacketKind, Protocol};
@@ -123,13 +123,28 @@ impl Display for Command {
             Command::LoadStop(client) => write!(f, "load {client} stop"),
             Command::Set(rule @ Setting::Rule(..)) => rule.fmt(f),
             Command::Set(setting) => write!(f, "set {setting}"),
-            Command::Say(text, condition) => {
+            Command::Say(text, condition, subjects) => {
                 write!(f, "say \"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))?;
+                for (i, subject) in subjects.iter().enumerate() {
+                    f.write_str(if i == 0 { " about " } else { " " })?;
+                    subject.fmt(f)?;
+                }
                 condition
                     .as_ref()
                     .map_or(Ok(()), |condition| write!(f, " while {condition}"))
             }
             Command::End => f.write_str("end"),
+        }
+    }
+}
+
+impl Display for CaptionSubject {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match *self {
+            CaptionSubject::Endpoint(endpoint) => Name(endpoint).fmt(f),
+            CaptionSubject::Link(link) => link.fmt(f),
+            CaptionSubject::Entry(Some(server), index) => write!(f, "{server}:{}", index.0),
+            CaptionSubject::Entry(None, index) => write!(f, "entry {}", index.0),
         }
     }
 }

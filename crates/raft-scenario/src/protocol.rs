@@ -21,7 +21,7 @@ impl Scenario {
         self.settings.retain(|setting| fits(setting.protocol()));
         self.script.retain(|timed| match &timed.command {
             Command::Plan(_) | Command::Handle(..) => false,
-            Command::Say(_, Some(condition)) => fits(condition.protocol()),
+            Command::Say(_, Some(condition), _) => fits(condition.protocol()),
             command => fits(command.protocol()),
         });
     }

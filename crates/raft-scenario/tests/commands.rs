@@ -157,3 +157,33 @@ fn a_write_names_who_acknowledges_it_before_the_server_that_gets_it() {
         assert!(error.ends_with("this exists only in protocol raft"), "{error}");
     }
 }
+
+#[test]
+fn a_caption_can_be_about_servers_clients_links_and_entries() {
+    assert_eq!(
+        printed("say \"x\" about s1..s2, S2 C1 leader S1<->S3 leader->C1 S2:4 entry 5 while leader S1"),
+        "say \"x\" about S1 S2 C1 leader S1->S3 S3->S1 leader->C1 S2:4 entry 5 while leader S1"
+    );
+    for (about, expected) in [
+        ("", "a server, client, link or entry"),
+        ("B", "a server, client, link or entry"),
+        ("while leader S1", "a server, client, link or entry"),
+        ("S4", "S1 to S3"),
+        ("C1:2", "S1 to S3"),
+        ("S1:0", "from 1 to"),
+        ("entry", "from 1 to"),
+    ] {
+        let error = refusal(&format!("@0ms say \"x\" about {about}"));
+        assert!(error.contains(expected), "{error}");
+    }
+}
+
+#[test]
+fn a_caption_stays_when_its_subjects_leave_the_cluster() {
+    let mut scenario = Scenario::parse("raft 1;@0ms say \"x\" about S1 S5 S1->S4 S4:1").unwrap();
+    scenario.servers = 3;
+    assert_eq!(
+        scenario.fit_to_header().unwrap().script[0].command.to_string(),
+        "say \"x\" about S1"
+    );
+}

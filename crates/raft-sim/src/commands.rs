@@ -95,7 +95,7 @@ impl World {
             }
             Command::Clients(count) => self.add_clients(*count),
             Command::Set(setting) => self.set(setting),
-            Command::Say(text, _) => {
+            Command::Say(text, ..) => {
                 self.env.said = Some(text.clone());
                 self.env.record(None, Event::Said { text: text.clone() });
             }

@@ -20,8 +20,8 @@ pub(crate) struct Disk {
     synced: WriteId,
     /// Writes in the page cache that are not durable yet, oldest first, each with the event that recorded it.
     pending: Vec<(Write, Seq)>,
-    /// Messages that wait until a write is durable, oldest first.
-    waiting: VecDeque<(WriteId, Packet)>,
+    /// Messages that wait until a write is durable, oldest first, each with the event that led to it.
+    waiting: VecDeque<(WriteId, Packet, Seq)>,
     /// The last write of the current batch.
     syncing: Option<WriteId>,
     /// Whether the current batch only goes to the page cache.
@@ -91,9 +91,9 @@ impl Disk {
         self.pending.iter().map(|(write, _)| write)
     }
 
-    /// Messages that wait until a write is durable, oldest first.
-    pub(crate) fn waiting(&self) -> impl Iterator<Item = &Packet> {
-        self.waiting.iter().map(|(_, message)| message)
+    /// Messages that wait until a write is durable, oldest first, each with the event that led to it.
+    pub(crate) fn waiting(&self) -> impl Iterator<Item = (&Packet, Seq)> {
+        self.waiting.iter().map(|(_, message, cause)| (message, *cause))
     }
 
     /// The number of the next write to a stopped server's disk.
@@ -108,11 +108,11 @@ impl Disk {
 
     /// Holds a message until all writes so far are durable. Returns it if they already are. A paused process may not have learned of the last
     /// sync yet. Then the message waits behind earlier ones, so that the server tells its terms in order.
-    pub(crate) fn hold(&mut self, message: Packet) -> Option<Packet> {
+    pub(crate) fn hold(&mut self, message: Packet, cause: Seq) -> Option<Packet> {
         let written = self.pending.last().map(|(last, _)| last.id);
-        match written.or(self.waiting.back().map(|(needs, _)| *needs)) {
+        match written.or(self.waiting.back().map(|(needs, ..)| *needs)) {
             Some(needs) => {
-                self.waiting.push_back((needs, message));
+                self.waiting.push_back((needs, message, cause));
                 None
             }
             None => Some(message),
@@ -212,8 +212,8 @@ impl Disk {
 
     /// Removes the next message for which all writes are durable.
     pub(crate) fn release(&mut self, safe: WriteId) -> Option<Packet> {
-        self.waiting.front().filter(|(needs, _)| *needs <= safe)?;
-        self.waiting.pop_front().map(|(_, message)| message)
+        self.waiting.front().filter(|(needs, ..)| *needs <= safe)?;
+        self.waiting.pop_front().map(|(_, message, _)| message)
     }
 
     /// The process died. Messages that waited for a write are lost.
@@ -370,12 +370,16 @@ mod tests {
     #[test]
     fn a_message_waits_for_every_write_issued_before_it_and_for_no_other() {
         let mut disk = Disk::default();
-        assert_eq!(disk.hold(message(0)), Some(message(0)), "nothing to wait for");
+        assert_eq!(
+            disk.hold(message(0), Seq(0)),
+            Some(message(0)),
+            "nothing to wait for"
+        );
         disk.issue(write(1), Seq(1));
         begin(&mut disk);
-        assert_eq!(disk.hold(message(1)), None);
+        assert_eq!(disk.hold(message(1), Seq(0)), None);
         disk.issue(write(2), Seq(2));
-        assert_eq!(disk.hold(message(2)), None);
+        assert_eq!(disk.hold(message(2), Seq(0)), None);
         let safe = finish(&mut disk).unwrap();
         assert_eq!(disk.release(safe), Some(message(1)));
         assert_eq!(disk.release(safe), None);
@@ -391,7 +395,7 @@ mod tests {
         begin(&mut disk);
         finish(&mut disk);
         disk.issue(write(2), Seq(2));
-        disk.hold(message(2));
+        disk.hold(message(2), Seq(0));
         begin(&mut disk);
         disk.crash();
         disk.power_off(None);
@@ -408,7 +412,7 @@ mod tests {
         disk.issue(write(1), Seq(1));
         begin(&mut disk);
         disk.issue(write(2), Seq(2));
-        disk.hold(message(2));
+        disk.hold(message(2), Seq(0));
         disk.crash();
         assert_eq!(
             (disk.durable().hard_state.term, disk.written().hard_state.term),

@@ -4,7 +4,7 @@ use crate::network::Network;
 use crate::recorder::{Buffer, EventRecorder};
 use crate::seeded_rng::SeededRng;
 use crate::wakeups::{Armed, Wakeup, Wakeups};
-use raft_core::{Duration, Index, Output};
+use raft_core::{Duration, Index, Input, Instant, NodeId, Output, Raft};
 use raft_scenario::{Setting, Settings};
 use raft_trace::{Event, Handling, Letter, MessageId, OpId, Packet, Protocol, Seq, Step, Text, WorldTime};
 use std::sync::Arc;
@@ -42,6 +42,24 @@ pub(crate) struct Environment {
     pub(crate) arrived: Option<Arc<Letter>>,
     /// The steps of servers that nobody has taken yet. `None` if the world does not record them.
     pub(crate) steps: Option<Vec<Step>>,
+    /// The server whose steps go to `watched_steps`.
+    pub(crate) watched: Option<NodeId>,
+    pub(crate) watched_steps: Buffer<RaftStep>,
+}
+
+/// One call of [`Raft::step`], with all that is needed to repeat it.
+#[derive(Debug)]
+pub struct RaftStep {
+    /// The position of the step's first event.
+    pub seq: Seq,
+    /// The event that led to the step.
+    pub cause: Seq,
+    /// The server before the step.
+    pub before: Raft,
+    /// The time on the server's clock.
+    pub now: Instant,
+    /// What the server handled.
+    pub input: Input,
 }
 
 /// A command that has changed a setting. It names the server that led in the place of `leader`.
@@ -59,6 +77,18 @@ impl Environment {
     /// Records an event that `cause` led to.
     pub(crate) fn record(&mut self, cause: impl Into<Option<Seq>>, event: Event) -> Seq {
         self.recorder.record(cause, event)
+    }
+
+    /// Keeps the step that the watched server is about to make.
+    #[cold]
+    pub(crate) fn keep_step(&mut self, raft: &Raft, now: Instant, input: &Input, cause: Seq) {
+        self.watched_steps.0.push(RaftStep {
+            seq: self.recorder.next,
+            cause,
+            before: raft.clone(),
+            now,
+            input: input.clone(),
+        });
     }
 
     /// Sends a packet. Returns whether the network also sent a duplicate.

@@ -24,10 +24,11 @@ mod seeded_rng;
 mod server;
 mod view;
 mod wakeups;
+mod watch;
 mod world;
 
 pub use drawn_times::draw_times;
-pub use environment::SettingChange;
+pub use environment::{RaftStep, SettingChange};
 pub use histories::{random_history, random_history_of};
 pub use library::{Library, Reaction, Stimulus};
 pub use packet_size::{HEADER, bytes_of};

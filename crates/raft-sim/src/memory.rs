@@ -42,7 +42,7 @@ impl World {
         let servers = self.servers.iter().map(|server| {
             let disk = &server.disk;
             let writes: u64 = disk.pending().map(write).sum();
-            let waiting: u64 = disk.waiting().map(packet).sum();
+            let waiting: u64 = disk.waiting().map(|(waiting, _)| packet(waiting)).sum();
             let logs = log(&disk.durable().log) + server.log().map_or(0, log);
             writes + waiting + logs + server.keys() * KEY
         });

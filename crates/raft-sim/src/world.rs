@@ -94,6 +94,8 @@ impl World {
                 uses_letters: program.is_some(),
                 arrived: None,
                 steps: None,
+                watched: None,
+                watched_steps: Buffer(Vec::new()),
             },
             script: with_end(&scenario.script, SeededRng::new(scenario.seed)),
             done: 0,

@@ -201,7 +201,10 @@ fn a_late_live_command_is_carried_out_immediately() {
     run(&mut world, WorldTime(5_000_000));
     let (now, before) = (
         world.now(),
-        Timed::new(WorldTime(4_000_000), Command::Say("late".into(), None)),
+        Timed::new(
+            WorldTime(4_000_000),
+            Command::Say("late".into(), None, Vec::new()),
+        ),
     );
     let done = scenario.script.partition_point(|timed| timed.at <= now);
     scenario.script.insert(done, before);

@@ -246,7 +246,7 @@ fn command(servers: u32, clients: u32) -> impl Strategy<Value = Command> {
         (client(clients), load(servers)).prop_map(|(client, load)| Command::Load { client, load }),
         client(clients).prop_map(Command::LoadStop),
         setting(servers, clients).prop_map(Command::Set),
-        "\\PC{0,40}".prop_map(|text| Command::Say(text.into(), None)),
+        "\\PC{0,40}".prop_map(|text| Command::Say(text.into(), None, Vec::new())),
     ]
 }
 

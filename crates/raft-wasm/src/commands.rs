@@ -6,8 +6,8 @@
 use crate::javascript::{Object, plain_error};
 use raft_core::{Change, Duration, NodeId, ReadMode, Rule, Span};
 use raft_scenario::{
-    Command, Delay, Fault, Keys, LEADER, Link, Load, LoadKind, Pace, Ppm, RegionName, Scenario, Scope,
-    Setting, Timed, Value,
+    CaptionSubject, Command, Delay, Fault, Keys, LEADER, Link, Load, LoadKind, Pace, Ppm, RegionName,
+    Scenario, Scope, Setting, Timed, Value, limits,
 };
 use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, PacketKind, Plan, Text, WorldTime};
 use wasm_bindgen::JsValue;
@@ -93,11 +93,28 @@ pub(crate) fn command(it: &Object, scenario: &Scenario) -> Option<Command> {
                 Some(condition) => Some(scenario.parse_expected(&condition).ok()?),
                 None => None,
             };
-            Command::Say(word(it, "text")?, condition)
+            let subjects = match it.text("about") {
+                Some(about) => subjects(&about)?,
+                None => Vec::new(),
+            };
+            Command::Say(word(it, "text")?, condition, subjects)
         }
         "end" => Command::End,
         _ => return None,
     })
+}
+
+/// Accepts the names of any cluster, like the other fields.
+fn subjects(about: &str) -> Option<Vec<CaptionSubject>> {
+    let largest = Scenario {
+        servers: limits::SERVERS,
+        clients: limits::CLIENTS,
+        ..Scenario::default()
+    };
+    match largest.parse_command(&format!("say \"-\" about {about}")).ok()? {
+        Command::Say(_, _, subjects) => Some(subjects),
+        _ => None,
+    }
 }
 
 fn change(it: &Object) -> Option<Change> {

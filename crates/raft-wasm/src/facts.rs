@@ -2,14 +2,16 @@
 //! event, wherever the playhead is.
 
 use crate::Session;
-use crate::javascript::to_object;
-use raft_core::{Index, NodeId, Term};
+use crate::commands::malformed;
+use crate::javascript::{time, to_object};
+use crate::session::refusal;
+use raft_core::{Index, NodeId, Rule, Term};
 use raft_trace::Seq;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = "import type { CommitReason, EntryCopies, LogCell, Majority, Reach, ServerRole, Uncommitted } from '../generated/engine.ts';";
+const TYPES: &str = "import type { CommitReason, EntryCopies, EntryInspection, LogCell, Majority, MessageInspection, Reach, Rule, ServerRole, Uncommitted, ViolationFrame } from '../generated/engine.ts';";
 
 #[wasm_bindgen]
 impl Session {
@@ -90,5 +92,52 @@ impl Session {
                 .facts()
                 .why_uncommitted(NodeId(server), Index(index.into())),
         )
+    }
+
+    /// The message that this event sent or duplicated, and what becomes of it in this run.
+    #[wasm_bindgen(js_name = inspectMessage, unchecked_return_type = "MessageInspection | null")]
+    pub fn inspect_message(&self, seq: u32) -> JsValue {
+        to_object(&self.0.inspect_message(Seq(seq)))
+    }
+
+    /// The same for the request that this message answers. `null` if it is no reply.
+    #[wasm_bindgen(js_name = inspectRequest, unchecked_return_type = "MessageInspection | null")]
+    pub fn inspect_request(&self, seq: u32) -> JsValue {
+        to_object(&self.0.inspect_request(Seq(seq)))
+    }
+
+    /// The entry that a server has at the playhead, and the checks of the commit rule.
+    #[wasm_bindgen(js_name = inspectEntry, unchecked_return_type = "EntryInspection | null")]
+    pub fn inspect_entry(&self, server: u32, index: u32) -> JsValue {
+        to_object(&self.0.inspect_entry(NodeId(server), Index(index.into())))
+    }
+
+    /// When to switch a rule off to replay these checks without it.
+    #[wasm_bindgen(js_name = entryReplayUs)]
+    pub fn entry_replay_us(&mut self, server: u32, index: u32) -> f64 {
+        let from = self.0.entry_replay_time(NodeId(server), Index(index.into()));
+        from.unwrap_or(self.0.at()).0 as f64
+    }
+
+    /// The first violation after `replayWithout` of a property that holds with the rule. The session does not change.
+    #[wasm_bindgen(js_name = tryWithout, unchecked_return_type = "ViolationFrame | null")]
+    pub fn try_without(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "Rule")] rule: &str,
+        from_us: f64,
+    ) -> JsValue {
+        to_object(&Rule::named(rule).and_then(|rule| self.0.try_without(rule, time(from_us))))
+    }
+
+    /// Starts a branch that keeps the script, but has the rule off from this time on, and moves the playhead there. `undo` returns. Throws
+    /// as `give` does.
+    #[wasm_bindgen(js_name = replayWithout)]
+    pub fn replay_without(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "Rule")] rule: &str,
+        from_us: f64,
+    ) -> Result<(), JsValue> {
+        let rule = Rule::named(rule).ok_or_else(malformed)?;
+        self.0.replay_without(rule, time(from_us)).map_err(refusal)
     }
 }

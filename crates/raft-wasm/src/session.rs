@@ -56,6 +56,13 @@ impl Session {
         self.0.known_until().0 as f64
     }
 
+    /// If the scenario has ended at the playhead, continues as if it had no `end`, until the playhead moves back to that time. The
+    /// scenario does not change. Returns whether the run continues.
+    #[wasm_bindgen(js_name = runPastEnd)]
+    pub fn run_past_end(&mut self) -> bool {
+        self.0.run_past_end()
+    }
+
     /// Whether the last call of `playTo` stopped at a violation.
     #[wasm_bindgen(js_name = stoppedAtViolation)]
     pub fn stopped_at_violation(&self) -> bool {
@@ -368,7 +375,7 @@ fn fork(it: &Object) -> Option<Fork> {
 }
 
 /// Why a command was not carried out, as a `ParseErrorFrame` or an `Error`.
-fn refusal(error: CommandError) -> JsValue {
+pub(crate) fn refusal(error: CommandError) -> JsValue {
     match error {
         CommandError::Parse(error) => parse_error(&error),
         CommandError::Refused(sentence) => plain_error(sentence),

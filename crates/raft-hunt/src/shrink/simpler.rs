@@ -122,8 +122,8 @@ fn refers_to(scenario: &Scenario, endpoint: Endpoint) -> bool {
             .settings
             .iter()
             .any(|setting| Command::Set(*setting).names(endpoint))
-        || scenario
-            .script
-            .iter()
-            .any(|timed| matches!(timed.command, Command::Say(_, Some(_))) || timed.command.names(endpoint))
+        || scenario.script.iter().any(|timed| match &timed.command {
+            Command::Say(_, condition, subjects) => condition.is_some() || !subjects.is_empty(),
+            command => command.names(endpoint),
+        })
 }

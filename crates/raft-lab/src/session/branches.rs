@@ -92,6 +92,7 @@ impl Session {
         if let Some(index) = self.index_of(branch) {
             self.make_current(index);
             self.state = self.history.checkpoint_before(Seq(0)).view();
+            self.restore_end(self.at);
             self.seek_known(self.at);
         }
     }

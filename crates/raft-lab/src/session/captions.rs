@@ -18,7 +18,7 @@ impl Session {
             None => script.iter().any(|timed| is_unconditional(&timed.command)),
             Some(current) => {
                 let is_current = |timed: &&Timed| {
-                    timed.at <= self.at && matches!(&timed.command, Command::Say(text, _) if text == current)
+                    timed.at <= self.at && matches!(&timed.command, Command::Say(text, ..) if text == current)
                 };
                 let mut own = self.user_commands.iter().flat_map(|given| &given.commands);
                 let last = script.iter().rev().find(is_current);
@@ -65,11 +65,11 @@ pub(super) fn restore_captions(script: &mut Vec<Timed>, removed: &[Timed]) {
 }
 
 fn end() -> Command {
-    Command::Say("".into(), None)
+    Command::Say("".into(), None, Vec::new())
 }
 
 fn is_end(command: &Command) -> bool {
-    matches!(command, Command::Say(text, None) if text.is_empty())
+    matches!(command, Command::Say(text, None, _) if text.is_empty())
 }
 
 fn is_caption(command: &Command) -> bool {
@@ -77,5 +77,5 @@ fn is_caption(command: &Command) -> bool {
 }
 
 fn is_unconditional(command: &Command) -> bool {
-    matches!(command, Command::Say(_, None))
+    matches!(command, Command::Say(_, None, _))
 }

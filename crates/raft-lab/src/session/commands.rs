@@ -111,13 +111,7 @@ impl Session {
         let (mut commands, delay, later) = parse(&present, lines)?;
         let end_of_caption = self.end_of_caption(&commands);
         let count = commands.len() + usize::from(end_of_caption.is_some());
-        // The result must be a valid scenario: the page stores it in links.
-        if scenario.script.len() + count > limits::COMMANDS
-            || scenario.to_string().len() + lines.len() + 30 * count > limits::TEXT
-        {
-            let sentence = "The scenario has reached its maximum size and cannot take another command.";
-            return Err(CommandError::Refused(sentence.into()));
-        }
+        self.check_room(count, lines)?;
         // At equal times, the simulation carries out commands before everything else. So what has happened must be earlier.
         let at_end =
             !is_branch && self.state.seq == self.history.end() && self.history.last_moment_at() <= self.at;
@@ -172,6 +166,18 @@ impl Session {
         Ok(())
     }
 
+    /// Checks that the scenario stays valid with this many more commands, because the page stores it in links.
+    pub(super) fn check_room(&self, count: usize, lines: &str) -> Result<(), CommandError> {
+        let scenario = self.scenario();
+        if scenario.script.len() + count > limits::COMMANDS
+            || scenario.to_string().len() + lines.len() + 30 * count > limits::TEXT
+        {
+            let sentence = "The scenario has reached its maximum size and cannot take another command.";
+            return Err(CommandError::Refused(sentence.into()));
+        }
+        Ok(())
+    }
+
     /// The time of the playhead, or the next one if the last moment was at that time.
     fn time_after(&self, last: WorldTime) -> WorldTime {
         self.at.max(last + Duration::micros(1))
@@ -196,7 +202,7 @@ impl Session {
     /// # Errors
     /// When the session has the maximum number of branches.
     pub fn undo(&mut self) -> Result<bool, CommandError> {
-        let Some(given) = self.user_commands.last().cloned() else {
+        let Some(mut given) = self.user_commands.last().cloned() else {
             return Ok(false);
         };
         if given.extended_branch && self.branches.len() >= MAX_BRANCHES {
@@ -205,6 +211,14 @@ impl Session {
         self.user_commands.pop();
         self.make_current(self.index_of(given.given_on).unwrap_or_default());
         self.state = self.history.checkpoint_before(Seq(0)).view();
+        if given.at > self.known_until() {
+            // The command was given past an end that has come back since.
+            self.to_end();
+            if self.run_past_end() {
+                self.play_to(given.at);
+                given.given_on = self.current_id();
+            }
+        }
         self.go_to(given.position);
         self.at = given.at;
         if given.extended_branch {
@@ -286,10 +300,10 @@ impl Session {
         let mut scenario = self.scenario().clone();
         draw_times(&mut scenario);
         scenario.expects.clear(); // they belong to the run without the commands
+        scenario
+            .script
+            .pop_if(|timed| matches!(timed.command, Command::End));
         if self.state.cluster.ended {
-            scenario
-                .script
-                .retain(|timed| !matches!(timed.command, Command::End));
             let before_end = self
                 .trace()
                 .moment_before(self.state.seq)
@@ -334,7 +348,7 @@ impl Session {
     }
 
     /// Starts a branch at the playhead and makes it the current one. `history` is the one up to the playhead.
-    fn start_branch(&mut self, scenario: Scenario, origin: Origin, mut history: History) {
+    pub(super) fn start_branch(&mut self, scenario: Scenario, origin: Origin, mut history: History) {
         history.replan(&scenario.script);
         let id = self.new_id();
         self.branches.push(Branch {
@@ -381,7 +395,7 @@ fn delayed(lines: &str) -> Option<(&str, Duration, &str)> {
 /// The commands that the user asked for: all but the end of a caption.
 fn asked(commands: &[Timed]) -> impl Iterator<Item = &Command> {
     let commands = commands.iter().map(|timed| &timed.command);
-    commands.filter(|command| !matches!(command, Command::Say(text, _) if text.is_empty()))
+    commands.filter(|command| !matches!(command, Command::Say(text, ..) if text.is_empty()))
 }
 
 /// These commands as in a scenario, but on one line.

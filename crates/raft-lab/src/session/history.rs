@@ -3,8 +3,8 @@
 use super::checkpoints::Checkpoints;
 use super::simulation::Simulation;
 use crate::view::Timeline;
-use raft_scenario::{Scenario, Timed};
-use raft_sim::SettingChange;
+use raft_scenario::{Command, Scenario, Timed};
+use raft_sim::{SettingChange, World};
 use raft_trace::linearizability::Verdict;
 use raft_trace::{Fingerprint, Monitor, Seq, Trace, TraceEvent, Violation, WorldTime};
 use std::cell::Cell;
@@ -31,6 +31,8 @@ pub(crate) struct History {
     known_until: WorldTime,
     /// The furthest position that the playhead has reached. Later events were only simulated ahead.
     pub(super) seen: Seq,
+    /// The position and time of the script's `end`, if this history runs past it.
+    pub(super) skipped_end: Option<(Seq, WorldTime)>,
     /// The fingerprint that was computed last, and its position.
     last_fingerprint: Cell<(Seq, Fingerprint)>,
 }
@@ -44,6 +46,7 @@ impl History {
             live: Simulation::with_observer(scenario, Timeline::default()),
             known_until: WorldTime(0),
             seen: Seq(0),
+            skipped_end: None,
             last_fingerprint: Cell::default(),
         };
         history.simulate_moment();
@@ -109,15 +112,41 @@ impl History {
     pub(crate) fn fork(&self, script: &[Timed], position: Seq) -> History {
         let trace = self.trace.fork_at(position);
         let mut live = self.checkpoints.before(position).clone();
-        live.advance(script, position);
+        live.advance(self.effective(script), position);
         let last_fingerprint = Some(self.last_fingerprint.get()).filter(|last| last.0 <= position);
         History {
             known_until: trace.last_at(),
             seen: position,
+            skipped_end: self.skipped_end.filter(|(end, _)| *end <= position),
             checkpoints: self.checkpoints.until(position),
             trace,
             live,
             last_fingerprint: Cell::new(last_fingerprint.unwrap_or_default()),
+        }
+    }
+
+    /// A copy of the world at `position`, between two moments, that does not stop at the script's `end`.
+    pub(crate) fn world_at(&self, script: &[Timed], position: Seq) -> World {
+        let last = self.end().0 - u32::from(self.live.world().ended());
+        let position = position.min(Seq(last));
+        let nearest = if position == self.end() {
+            &self.live
+        } else {
+            self.checkpoints.before(position)
+        };
+        let (mut world, mut events) = (nearest.world().clone(), Vec::new());
+        world.replan(without_end(script));
+        while world.seq() < position && world.step(&mut events) {
+            events.clear();
+        }
+        world
+    }
+
+    /// The script without a skipped `end`.
+    fn effective<'a>(&self, script: &'a [Timed]) -> &'a [Timed] {
+        match (self.skipped_end, script.last()) {
+            (Some((_, at)), Some(last)) if last.at == at => without_end(script),
+            _ => script,
         }
     }
 
@@ -128,7 +157,7 @@ impl History {
 
     /// Continues with another script. Both scripts must contain the same commands up to the end of this history.
     pub(crate) fn replan(&mut self, script: &[Timed]) {
-        self.live.replan(script);
+        self.live.replan(self.effective(script));
         self.known_until = self.trace.last_at(); // with the new script, something may happen right after the last event
     }
 
@@ -223,5 +252,12 @@ impl History {
     /// The memory that this history takes, in bytes. The part of the checkpoints is an estimate.
     pub(crate) fn heap_bytes(&self) -> u64 {
         self.trace.heap_bytes() + self.live.observer().heap_bytes() + self.checkpoints.estimated_bytes()
+    }
+}
+
+fn without_end(script: &[Timed]) -> &[Timed] {
+    match script {
+        [rest @ .., last] if matches!(last.command, Command::End) => rest,
+        _ => script,
     }
 }

@@ -8,12 +8,18 @@ mod commands;
 mod cursor;
 mod history;
 mod initial_settings;
+mod inspect_entry;
+mod inspect_message;
+mod past_end;
 mod simulation;
 mod tried_read;
 mod views;
+mod without_rule;
 
 pub use branches::Fork;
 pub use commands::CommandError;
+pub use inspect_entry::EntryInspection;
+pub use inspect_message::{MessageDelivery, MessageInspection};
 pub use tried_read::{ReadMessage, TriedRead};
 
 use branch::{Branch, BranchHistory};
@@ -166,6 +172,7 @@ impl Session {
 
     /// Moves the playhead to any time, after all events at that time. Beyond the known history, this [plays](Session::play_to).
     pub fn seek(&mut self, at: WorldTime) {
+        self.restore_end(at);
         self.seek_known(at);
         self.play_to(at);
     }
@@ -182,6 +189,7 @@ impl Session {
 
     /// Moves the playhead to the start, when the servers have just started.
     pub fn to_start(&mut self) {
+        self.restore_end(WorldTime(0));
         self.go_to(self.first_position());
         self.at = WorldTime(0);
     }
@@ -203,6 +211,7 @@ impl Session {
             Some(position) if position >= self.first_position() => {
                 self.go_to(position);
                 self.at = self.last_event_at();
+                self.restore_end(self.at);
                 true
             }
             _ => false,

@@ -110,9 +110,8 @@ impl Session {
     /// Whether any server had committed the entry of this term at this index before an event.
     #[must_use]
     pub fn was_committed(&self, index: Index, term: Term, before: Seq) -> bool {
-        let (timeline, mut servers) = (self.history.timeline(), self.state().servers.iter());
         self.history.monitor().committed_term(index) == Some(term)
-            && servers.any(|server| timeline.committed(server.id, index, before).is_some())
+            && self.history.timeline().commits_of(index, before).next().is_some()
     }
 
     /// The logs that the disks have at the playhead.

@@ -196,7 +196,7 @@ impl Arrows {
     }
 
     /// For a copy, the event that sent the original.
-    fn original_of(&self, copy: MessageId) -> Option<Seq> {
+    pub(crate) fn original_of(&self, copy: MessageId) -> Option<Seq> {
         find(&self.copies, copy, |(id, _)| *id).map(|(_, original)| *original)
     }
 
@@ -231,6 +231,13 @@ impl Arrows {
         }
         found.retain(|arrow| arrow.sent_at <= to && arrow.end_at >= from);
         (found, sampled)
+    }
+
+    /// For the message that this event sent: when it arrived or was lost, if it has, and whether it is held.
+    pub(crate) fn end_of(&self, trace: &Trace, sent: &TraceEvent) -> Option<(Option<WorldTime>, bool)> {
+        let Arrow { fate, end_at, .. } = self.arrow(trace, sent, &[])?;
+        let has_ended = fate == Fate::Delivered || fate.is_lost();
+        Some((has_ended.then_some(end_at), fate == Fate::Held))
     }
 
     /// Whether more than `limit` messages are in flight in this window. The answer is exact unless their number is far from the limit.

@@ -7,7 +7,7 @@ mod timer;
 mod two_phase;
 
 pub use server::{
-    ConfigurationFrame, EntryKind, LogCell, PairFrame, ProgressFrame, ServerFrame, SnapshotFrame,
+    ConfigurationFrame, EntryKind, LogCell, PairFrame, ProgressFrame, ServerFrame, SnapshotFrame, VoteFrame,
 };
 pub use timer::TimerFrame;
 pub use two_phase::{BallotFrame, PreparedFrame, TwoPhaseFrame};
@@ -71,10 +71,26 @@ pub struct Frame {
     pub said: Option<String>,
     /// Whether the condition of this caption holds: `say "…" while leader S1`. `null` if it has none.
     pub said_holds: Option<bool>,
+    /// What this caption is about, if it says so: `say "…" about S2`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub said_about: Option<CaptionSubjects>,
     /// The id of the current branch.
     pub branch: u32,
     /// The number of known events of this branch. A diagram of the known history stays valid while this and `branch` are the same.
     pub version: u32,
+}
+
+/// What a caption is about.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct CaptionSubjects {
+    /// Servers and clients.
+    pub names: Vec<String>,
+    /// Links, whether they are cut or not.
+    pub links: Vec<CutFrame>,
+    /// Positions in logs. They may be empty.
+    pub entries: Vec<EntryFrame>,
 }
 
 /// One client at one moment.

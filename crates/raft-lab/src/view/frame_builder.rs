@@ -5,11 +5,10 @@ use super::facts::Facts;
 use super::frame::{
     ClientFrame, ConfigurationFrame, CutFrame, EntryKind, Frame, LinearizableFrame, LogCell, LogDifference,
     LostFrame, MessageFrame, OpFrame, OpOutcome, PairFrame, ParseErrorFrame, ProgressFrame, ServerFrame,
-    SnapshotFrame, TimerFrame, TwoPhaseFrame, ViolationFrame,
+    SnapshotFrame, TimerFrame, TwoPhaseFrame, ViolationFrame, VoteFrame,
 };
 use super::source::View;
 use super::{contents, labels};
-use crate::expected::is_true;
 use raft_core::{Configuration, Duration, Entry, Index, NodeId, Payload, Role, Term};
 use raft_scenario::{Command, ParseError, Scenario};
 use raft_trace::linearizability::Verdict;
@@ -72,6 +71,7 @@ impl<'a> View<'a> {
             linearizable: linearizable(self.linearizable_so_far),
             said: cluster.said.as_ref().map(ToString::to_string),
             said_holds: self.caption_holds(),
+            said_about: self.caption_subjects(),
             branch: self.branch,
             version: self.trace.len(),
         }
@@ -83,25 +83,6 @@ impl<'a> View<'a> {
             cluster: self.cluster,
             rules: self.rules(),
         }
-    }
-
-    /// Whether the condition of the current caption holds. `None` without a condition.
-    fn caption_holds(&self) -> Option<bool> {
-        let current = self.cluster.said.as_ref()?;
-        let mut commands = self.scenario.script.iter().rev();
-        let condition = commands.find_map(|timed| match &timed.command {
-            Command::Say(text, condition) if text == current && timed.at <= self.at => {
-                Some(condition.as_ref())
-            }
-            _ => None,
-        })??;
-        let violations = self.violations_so_far;
-        Some(is_true(
-            condition,
-            self.moment(),
-            violations,
-            self.linearizable_so_far,
-        ))
     }
 
     fn servers(&self, log_from: Index, log_count: u32) -> Vec<ServerFrame> {
@@ -206,6 +187,8 @@ fn entries(server: &ServerState, log_from: Index, log_count: u32) -> impl Iterat
 }
 
 fn server(server: &ServerState) -> ServerFrame {
+    let durable = server.durable.hard_state;
+    let is_durable = (durable.term, durable.voted_for) == (server.term, server.voted_for);
     ServerFrame {
         id: server.id.to_string(),
         up: server.up,
@@ -216,6 +199,10 @@ fn server(server: &ServerState) -> ServerFrame {
         role: server.role,
         term: server.term,
         voted_for: server.voted_for.map(|id| id.to_string()),
+        on_disk: (!is_durable).then(|| VoteFrame {
+            term: durable.term,
+            voted_for: durable.voted_for.map(|id| id.to_string()),
+        }),
         votes: names(server.votes.keys()),
         leader: server.leader.map(|id| id.to_string()),
         commit_index: server.commit_index,
@@ -283,7 +270,7 @@ fn pair((key, value): (&str, &str)) -> PairFrame {
     }
 }
 
-fn cell((index, entry): (Index, &Entry)) -> LogCell {
+pub(crate) fn cell((index, entry): (Index, &Entry)) -> LogCell {
     let (operation, record) = contents::command(entry);
     LogCell {
         index,
@@ -355,7 +342,7 @@ fn linearizable(verdict: &Verdict) -> LinearizableFrame {
     }
 }
 
-fn violation(violation: &Violation) -> ViolationFrame {
+pub(crate) fn violation(violation: &Violation) -> ViolationFrame {
     ViolationFrame {
         property: violation.property(),
         at_us: violation.at.0,
@@ -387,7 +374,7 @@ pub(crate) fn log_difference(here: &ServerState, there: &ServerState) -> Option<
     }
 }
 
-pub(super) fn names<T: ToString>(names: impl IntoIterator<Item = T>) -> Vec<String> {
+pub(crate) fn names<T: ToString>(names: impl IntoIterator<Item = T>) -> Vec<String> {
     names.into_iter().map(|name| name.to_string()).collect()
 }
 

@@ -4,6 +4,7 @@
 //! computes the plain data in [`frame`]. [`TextDiagram`] draws a trace for the terminal.
 
 mod arrows;
+mod caption;
 mod contents;
 pub mod facts;
 pub mod frame;
@@ -30,7 +31,7 @@ pub use window::ARROW_FIELDS;
 /// The servers of larger clusters are not shown one by one, but those of the same state together.
 pub const ONE_BY_ONE: usize = 9;
 
-pub(crate) use frame_builder::log_difference;
+pub(crate) use frame_builder::{cell, log_difference, names, violation};
 pub(crate) use operations::Op;
 pub(crate) use source::View;
 pub(crate) use timeline::Timeline;

@@ -11,7 +11,7 @@ use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// A scenario, without its regions, its experiment and the disks at its start.
+/// A scenario, without its experiment and the disks at its start.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(TS), ts(rename = "Scenario"))]
@@ -27,6 +27,7 @@ pub struct ScenarioFrame {
     clients: u32,
     /// As text, because it may exceed the range of exact JavaScript numbers.
     seed: String,
+    regions: Vec<RegionFrame>,
     /// The settings at the start.
     #[cfg_attr(test, ts(type = "readonly Setting[]"))]
     settings: Vec<SettingFrame>,
@@ -52,6 +53,14 @@ impl From<&Scenario> for ScenarioFrame {
             voters: scenario.voters,
             clients: scenario.clients,
             seed: scenario.seed.to_string(),
+            regions: scenario
+                .regions
+                .iter()
+                .map(|region| RegionFrame {
+                    name: region.name.to_string(),
+                    members: super::names(&region.members),
+                })
+                .collect(),
             settings: scenario.settings.iter().map(SettingFrame::from).collect(),
             script: scenario.script.iter().map(TimedCommand::from).collect(),
             expected_violation: scenario.expects.iter().find_map(|expect| match expect.what {
@@ -61,6 +70,14 @@ impl From<&Scenario> for ScenarioFrame {
             end_us: scenario.ends_at().0,
         }
     }
+}
+
+/// A region with its servers and clients.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct RegionFrame {
+    name: String,
+    members: Vec<String>,
 }
 
 /// The protocol that the page calls by this name.
@@ -187,6 +204,10 @@ pub enum CommandFrame {
         /// What must hold for the caption to be true. Only the engine reads it.
         #[cfg_attr(test, ts(optional = nullable))]
         condition: Option<String>,
+        /// What the caption is about, as in a scenario: `S2 S1->S3`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        about: Option<String>,
     },
     End,
     Wait {
@@ -264,9 +285,10 @@ impl From<&Command> for CommandFrame {
             Command::Set(setting) => Self::Set {
                 setting: setting.into(),
             },
-            Command::Say(text, condition) => Self::Say {
+            Command::Say(text, condition, subjects) => Self::Say {
                 text: String::from(&**text),
                 condition: condition.as_ref().map(ToString::to_string),
+                about: (!subjects.is_empty()).then(|| super::names(subjects).join(" ")),
             },
             Command::End => Self::End,
         }

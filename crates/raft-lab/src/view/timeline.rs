@@ -63,9 +63,11 @@ pub(crate) struct Mark {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Commit {
     pub(crate) at: WorldTime,
-    seq: Seq,
+    pub(crate) seq: Seq,
     pub(crate) lane: u8,
-    through: Index,
+    through: u32,
+    /// The highest commit index of any server so far. It never falls, so it allows a binary search.
+    highest: u32,
 }
 
 /// The history of one server, and the term on its disk, with which it restarts after a crash.
@@ -100,12 +102,17 @@ impl Timeline {
             }
             Event::Returned { .. } => self.ops.push(event),
             Event::ClockJumped { server, by } => self.clock_jumps.push((seq, *server, *by)),
-            Event::Committed { server, through } => self.commits.push(Commit {
-                at,
-                seq,
-                lane: (server.0 - 1) as u8,
-                through: *through,
-            }),
+            Event::Committed { server, through } => {
+                let through = u32::try_from(through.0).unwrap_or(u32::MAX); // a history has fewer events
+                let highest = self.commits.last().map_or(0, |last| last.highest).max(through);
+                self.commits.push(Commit {
+                    at,
+                    seq,
+                    lane: (server.0 - 1) as u8,
+                    through,
+                    highest,
+                });
+            }
             other => self.update_lane(at, other),
         }
         if let Some((kind, server)) = self.mark_kind(&event.event) {
@@ -317,9 +324,26 @@ impl Timeline {
     /// The event with which a server learned that an entry is committed, if that was before a position.
     pub(crate) fn committed(&self, server: NodeId, index: Index, before: Seq) -> Option<Seq> {
         let lane = server.0.wrapping_sub(1) as u8;
-        let mut commits = self.commits.iter().take_while(|commit| commit.seq < before);
-        let first = commits.find(|commit| commit.lane == lane && commit.through >= index);
+        let first = self.commits_of(index, before).find(|commit| commit.lane == lane);
         first.map(|commit| commit.seq)
+    }
+
+    /// The commits before a position that cover this index, in order.
+    pub(crate) fn commits_of(&self, index: Index, before: Seq) -> impl Iterator<Item = &Commit> {
+        let first = self
+            .commits
+            .partition_point(|commit| u64::from(commit.highest) < index.0);
+        let commits = self
+            .commits
+            .iter_from(first)
+            .take_while(move |commit| commit.seq < before);
+        commits.filter(move |commit| u64::from(commit.through) >= index.0)
+    }
+
+    /// The term that a server leads at this time, even if it steps down then.
+    pub(crate) fn term_led_at(&self, server: NodeId, at: WorldTime) -> Option<Term> {
+        let (spans, _) = self.spans_in(server.0 as usize - 1, WorldTime(at.0.saturating_sub(1)), at);
+        Some(spans.iter().rfind(|span| span.role == Role::Leader)?.term)
     }
 
     /// The memory that the index takes, in bytes.

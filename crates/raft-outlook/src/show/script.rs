@@ -341,7 +341,7 @@ pub(super) fn with_crashed(mut scenario: Scenario, down: &[NodeId]) -> Scenario 
 /// Puts a sentence before the caption with which a scenario begins.
 pub(super) fn open_with(scenario: &mut Scenario, sentence: &str) {
     for timed in &mut scenario.script {
-        if let Command::Say(caption, _) = &timed.command {
+        if let Command::Say(caption, ..) = &timed.command {
             timed.command = say(&format!("{sentence} {caption}"));
             return;
         }
@@ -351,7 +351,7 @@ pub(super) fn open_with(scenario: &mut Scenario, sentence: &str) {
 
 fn say(caption: &str) -> Command {
     let short: String = caption.chars().take(limits::SAY).collect();
-    Command::Say(short.into(), None)
+    Command::Say(short.into(), None, Vec::new())
 }
 
 /// The length of the leader's log at the end of its term.

@@ -7,8 +7,8 @@ use crate::nearest::synonym;
 use crate::setting::READS;
 use crate::text::choice::OPERATION;
 use crate::text::values::{self, Participants, is_client, starts_with_endpoint};
-use crate::{Command, Fault, Keys, Link, Load, LoadKind, Pace, ParseError, Setting, limits};
-use raft_core::{Change, Duration, NodeId};
+use crate::{CaptionSubject, Command, Fault, Keys, Link, Load, LoadKind, Pace, ParseError, Setting, limits};
+use raft_core::{Change, Duration, Index, NodeId};
 use raft_trace::{Endpoint, Handling, Operation, PacketKind, Plan};
 
 /// Why some commands cannot name the leader.
@@ -306,14 +306,53 @@ impl Parser<'_> {
     pub(crate) fn say(&mut self) -> Result<Command, ParseError> {
         let (text, token) = self.cursor.quoted()?;
         if text.is_empty() {
-            return Ok(Command::Say(text.into(), None)); // ends the comment
+            return Ok(Command::Say(text.into(), None, Vec::new())); // ends the comment
         }
         let text = limited(token, &text, limits::SAY)?.into();
+        let mut subjects = Vec::new();
+        if self.cursor.keyword("about") {
+            while subjects.is_empty() || !self.cursor.comes(&["while"]) {
+                self.add_subjects(&mut subjects)?;
+            }
+        }
         let condition = match self.cursor.keyword("while") {
             true => Some(self.condition()?),
             false => None,
         };
-        Ok(Command::Say(text, condition))
+        Ok(Command::Say(text, condition, subjects))
+    }
+
+    /// Parses one item after `about`. A range or a link in both directions is several subjects.
+    fn add_subjects(&mut self, subjects: &mut Vec<CaptionSubject>) -> Result<(), ParseError> {
+        let mut add = |subject| {
+            if !subjects.contains(&subject) {
+                subjects.push(subject);
+            }
+        };
+        let index = |token| values::number(token, 1..=u32::MAX.into()).map(Index);
+        let (participants, is_entry) = (self.participants(), self.cursor.keyword("entry"));
+        let token = self.token();
+        if is_entry {
+            add(CaptionSubject::Entry(None, index(token)?));
+        } else if !starts_with_endpoint(token) {
+            return Err(
+                token.unexpected("a server, client, link or entry, such as S2, C1, S1->S3, S2:4 or entry 4")
+            );
+        } else if let Some((server, number)) = token.split_once(":") {
+            add(CaptionSubject::Entry(
+                Some(participants.server(server)?),
+                index(number)?,
+            ));
+        } else if token.split_once(">").is_some() {
+            for link in participants.links(token)? {
+                add(CaptionSubject::Link(link));
+            }
+        } else {
+            for endpoint in participants.endpoints(token)? {
+                add(CaptionSubject::Endpoint(endpoint));
+            }
+        }
+        Ok(())
     }
 
     pub(crate) fn groups(&mut self) -> Result<Vec<Vec<Endpoint>>, ParseError> {

@@ -12,6 +12,10 @@ use std::mem;
 use std::sync::Arc;
 
 impl Server {
+    pub(crate) fn raft(&self) -> Option<&Raft> {
+        self.process.raft()
+    }
+
     pub(super) fn start_raft(&mut self, cause: Seq, env: &mut Environment) {
         let mut outputs = mem::take(&mut env.outputs.0);
         let now = self.clock.read(env.recorder.at);
@@ -88,7 +92,11 @@ impl Server {
             .steps
             .is_some()
             .then(|| got(&input, Server::letter_of(&input, env)));
-        raft.step(self.clock.read(env.recorder.at), input, &mut outputs);
+        let now = self.clock.read(env.recorder.at);
+        if env.watched == Some(self.id) {
+            env.keep_step(raft, now, &input, cause);
+        }
+        raft.step(now, input, &mut outputs);
         if let Some(got) = recorded {
             if let Got::Letter(letter) = &got {
                 self.enclose(&outputs, Some(letter), Vec::new());

@@ -109,7 +109,7 @@ impl Server {
     /// Sends a message, unless it must wait for this server's own disk.
     pub(super) fn send(&mut self, message: Message, cause: Seq, env: &mut Environment) {
         let now = match env.settings.storage {
-            Storage::WriteFirst => self.hold_new_entries(message),
+            Storage::WriteFirst => self.hold_new_entries(message, cause),
             Storage::Parallel | Storage::Blocking => Some(Packet::Raft { message }),
         };
         if let Some(packet) = now {
@@ -119,14 +119,14 @@ impl Server {
 
     /// Sends a packet when all writes so far are durable.
     pub(super) fn send_when_durable(&mut self, packet: Packet, cause: Seq, env: &mut Environment) {
-        if let Some(packet) = self.disk.hold(packet) {
+        if let Some(packet) = self.disk.hold(packet, cause) {
             self.post(packet, cause, env);
         }
     }
 
     /// Holds a message until the entries in it are on this server's disk. Heartbeats do not wait: they name only entries
     /// that are there. A message that repeats waiting entries goes without them, as a heartbeat.
-    fn hold_new_entries(&mut self, mut message: Message) -> Option<Packet> {
+    fn hold_new_entries(&mut self, mut message: Message, cause: Seq) -> Option<Packet> {
         let (Some(through), Some(raft)) = (last_index(&message), self.process.raft()) else {
             return Some(Packet::Raft { message });
         };
@@ -135,7 +135,7 @@ impl Server {
         if through <= on_disk {
             return Some(Packet::Raft { message });
         }
-        let waits = |earlier: &Packet| match earlier {
+        let waits = |(earlier, _): (&Packet, Seq)| match earlier {
             Packet::Raft { message: earlier } => {
                 earlier.to == message.to && last_index(earlier) >= Some(through)
             }
@@ -143,7 +143,7 @@ impl Server {
         };
         let is_heartbeat = matches!(&message.body, Body::AppendEntries { entries, .. } if entries.is_empty());
         if !is_heartbeat && !self.disk.waiting().any(waits) {
-            return self.disk.hold(Packet::Raft { message });
+            return self.disk.hold(Packet::Raft { message }, cause);
         }
         if let Body::AppendEntries {
             prev_log_index,

@@ -1,10 +1,19 @@
 //! Facts and reasons about the cluster after any event: majorities, who reaches whom, and why an entry is committed or not. The page only
 //! puts them into words.
 
+mod check;
+mod commit_checks;
 mod commitment;
+mod message_checks;
 mod quorum;
 mod reach;
+mod replayed;
 
+pub(crate) use commit_checks::ConfirmedCopies;
+pub(crate) use message_checks::{LISTED_ENTRIES, message_checks};
+pub(crate) use replayed::ReplayedStep;
+
+pub use check::{CheckQuestion, RaftCheck};
 pub use commitment::{CommitReason, EntryCopies, MissingCopy, Obstacle, Uncommitted, UncommittedReason};
 pub use quorum::Majority;
 pub use reach::Reach;
@@ -76,7 +85,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The leader with the highest term. One of an earlier term may not know yet that it has been replaced.
-    fn leader(&self) -> Option<&'a ServerState> {
+    pub(crate) fn leader(&self) -> Option<&'a ServerState> {
         let leaders = self
             .cluster
             .servers

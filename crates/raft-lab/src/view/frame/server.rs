@@ -33,6 +33,10 @@ pub struct ServerFrame {
     pub term: Term,
     /// `votedFor` in this term.
     pub voted_for: Option<String>,
+    /// The durable term and vote, only while they differ from those in memory.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub on_disk: Option<VoteFrame>,
     /// The servers whose votes it has counted in this term, including its own.
     pub votes: Vec<String>,
     /// The leader of its term, as far as the server knows.
@@ -80,6 +84,17 @@ pub struct ServerFrame {
     pub log: Arc<Vec<LogCell>>,
     /// The state of two-phase commit; `null` in Raft.
     pub two_phase: Option<TwoPhaseFrame>,
+}
+
+/// A term, and the vote in it.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS))]
+pub struct VoteFrame {
+    /// `currentTerm`.
+    pub term: Term,
+    /// `votedFor`.
+    pub voted_for: Option<String>,
 }
 
 /// What a leader knows about one follower.

@@ -1,0 +1,29 @@
+//! Shows what the trace leaves out: the exact state in which a server made a decision. Watching does not change a run.
+
+use crate::World;
+use crate::environment::RaftStep;
+use raft_core::{NodeId, Raft};
+use raft_trace::{Packet, Seq};
+
+impl World {
+    /// Records the steps of this server from now on, if it runs the built-in Raft.
+    pub fn watch(&mut self, server: NodeId) {
+        self.env.watched = Some(server);
+    }
+
+    /// Takes the steps that the watched server has made since the last call.
+    pub fn take_watched_steps(&mut self) -> Vec<RaftStep> {
+        std::mem::take(&mut self.env.watched_steps.0)
+    }
+
+    /// The built-in Raft of a server that is up.
+    #[must_use]
+    pub fn raft(&self, server: NodeId) -> Option<&Raft> {
+        self.servers[server.0 as usize - 1].raft()
+    }
+
+    /// The messages that wait for a server's disk, oldest first, each with the event that the server responded to.
+    pub fn waiting_for_disk(&self, server: NodeId) -> impl Iterator<Item = (&Packet, Seq)> {
+        self.servers[server.0 as usize - 1].disk.waiting()
+    }
+}
