@@ -1,4 +1,5 @@
-// The story of the first visit. It begins with the problem, and brings in one thing at a time. Its times are those of scenarios/five-servers.raft.
+// The hand-written stories of the two introductory scenarios. Each brings in one thing at a time. The times are those of the scenario's
+// events: shown.test.ts checks the claims in every frame.
 
 import { type Claim, hasRole, mentions, type Statement, type Thing } from './claims.ts';
 import type { StoryStep } from './steps/narration.ts';
@@ -10,16 +11,117 @@ interface Moment extends Statement {
 }
 
 const ALL = ['S1', 'S2', 'S3', 'S4', 'S5'];
+const [CRASHED, REST] = [
+  ['S3', 'S5'],
+  ['S1', 'S2', 'S4'],
+];
 const LEADER = ['S3'];
 const FOLLOWERS = ['S1', 'S2', 'S4', 'S5'];
-const value = (names: readonly string[], is: 'present' | 'open' | 'committed'): Claim => ({
+const entry = (index: number, names: readonly string[], is: 'present' | 'open' | 'committed'): Claim => ({
   type: 'entry',
   names,
-  index: 2,
+  index,
   is,
 });
+const VALUES: Claim = { type: 'value', names: ALL, key: 'x' };
+const TWO_DOWN: Claim = { type: 'process', names: CRASHED, is: 'down' };
 
-const MOMENTS: readonly Moment[] = [
+/** A first visit starts here: all servers have x=1, and x=2 is halfway to the followers. */
+export const FIRST_PICTURE_US = 201_500;
+
+const TWO_MAY_CRASH: readonly Moment[] = [
+  { atUs: 0, text: 'Five servers start, and store a first value.', claims: [VALUES] },
+  {
+    atUs: FIRST_PICTURE_US,
+    text: 'Five servers keep the same data.',
+    aside: 'Each change goes to all of them.',
+    claims: [VALUES],
+  },
+  { atUs: 250_000, text: 'Two crash, and nothing is lost.', claims: [VALUES, TWO_DOWN] },
+  { atUs: 301_000, text: 'The other three keep working, and store x=3.', claims: [VALUES, TWO_DOWN] },
+  { atUs: 345_000, text: 'That is Raft. Now see how it works.', claims: [VALUES, TWO_DOWN] },
+  {
+    atUs: 360_000,
+    names: 'logs',
+    text: 'Each server keeps a log of changes.',
+    aside: 'A no-op changes nothing.',
+    claims: [VALUES],
+  },
+  {
+    atUs: 385_000,
+    names: 'clients',
+    text: 'A client asks the leader to store x=4.',
+    claims: [VALUES, { type: 'sends', names: ['C1'] }, ...hasRole(['S1'], 'leader')],
+  },
+  {
+    atUs: 397_665,
+    text: 'S1 sends x=4 to the others.',
+    aside: 'One copy is not safe yet.',
+    claims: [
+      VALUES,
+      entry(5, ['S1'], 'open'),
+      { type: 'lacks', names: ALL.slice(1), index: 5 },
+      { type: 'sends', names: ['S1'] },
+    ],
+  },
+  {
+    atUs: 407_667,
+    text: 'They add it to their logs, and reply.',
+    claims: [VALUES, entry(5, ['S1', 'S2'], 'open')],
+  },
+  {
+    atUs: 419_556,
+    text: 'S2 has confirmed it. S1 needs three copies.',
+    claims: [VALUES, entry(5, REST, 'open')],
+  },
+  {
+    atUs: 426_351,
+    names: 'commits',
+    text: 'Three of five are a majority, so x=4 is committed.',
+    claims: [VALUES, entry(5, ['S1'], 'committed'), entry(5, REST, 'present'), mentions('C1')],
+  },
+  {
+    atUs: 460_000,
+    text: 'S3 and S5 restart, and get what they missed.',
+    claims: [VALUES, { type: 'process', names: CRASHED, is: 'up' }],
+  },
+  {
+    atUs: 560_000,
+    names: 'timers',
+    text: 'Each ring is a timer, which the leader’s heartbeats reset.',
+    claims: [VALUES, ...hasRole(['S1'], 'leader')],
+  },
+  {
+    atUs: 650_000,
+    text: 'The leader crashes, so the timers run down.',
+    claims: [VALUES, { type: 'process', names: ['S1'], is: 'down' }],
+  },
+  {
+    atUs: 800_868,
+    names: 'terms',
+    text: 'S3 times out first, and asks for votes.',
+    aside: 'It is a candidate for term 2.',
+    claims: [...hasRole(LEADER, 'candidate', 2), mentions(...ALL)],
+  },
+  {
+    atUs: 827_604,
+    text: 'S3 wins with three votes.',
+    aside: 'A term has at most one leader.',
+    claims: [...hasRole(LEADER, 'leader', 2), { type: 'votes', names: LEADER, count: 3 }, mentions(...ALL)],
+  },
+  {
+    atUs: 920_000,
+    text: 'S1 restarts as a follower.',
+    claims: [...hasRole(['S1'], 'follower'), mentions(...ALL)],
+  },
+  {
+    atUs: 966_000,
+    text: 'All five logs agree. Now it is your turn.',
+    claims: [{ type: 'sameLogs', names: ALL }, mentions('C1')],
+  },
+];
+
+const FIVE_SERVERS: readonly Moment[] = [
   {
     atUs: 0,
     text: 'Five servers keep the same data, so that two may crash and nothing is lost.',
@@ -39,9 +141,9 @@ const MOMENTS: readonly Moment[] = [
     aside: 'Each ring is a timer, set at random.',
   },
   {
-    atUs: 215_000,
+    atUs: 206_283,
     text: 'S3’s timer ran out first. It is a candidate now, and asks for votes.',
-    claims: [...hasRole(LEADER, 'candidate'), { type: 'sends', names: LEADER }],
+    claims: hasRole(LEADER, 'candidate'),
   },
   {
     atUs: 226_000,
@@ -54,7 +156,7 @@ const MOMENTS: readonly Moment[] = [
     ],
   },
   {
-    atUs: 243_000,
+    atUs: 236_165,
     text: 'S3 has a majority of the votes, so it leads term 1.',
     aside: 'Its first log entry, no-op, changes nothing.',
     claims: [
@@ -67,7 +169,7 @@ const MOMENTS: readonly Moment[] = [
   {
     atUs: 341_000,
     text: 'The leader sends heartbeats, which reset the timers.',
-    claims: [...hasRole(LEADER, 'leader'), { type: 'sends', names: LEADER }, mentions(...FOLLOWERS)],
+    claims: [...hasRole(LEADER, 'leader'), mentions(...FOLLOWERS)],
   },
   {
     atUs: 604_000,
@@ -75,33 +177,43 @@ const MOMENTS: readonly Moment[] = [
     claims: [{ type: 'client', names: ['C1'], is: 'waiting' }, ...hasRole(LEADER, 'leader')],
   },
   {
-    atUs: 614_000,
+    atUs: 610_534,
     text: 'S3 adds x=10 to its log, and sends it on.',
     aside: 'One copy is not safe yet.',
-    claims: [value(LEADER, 'open'), { type: 'sends', names: LEADER }],
+    claims: [entry(2, LEADER, 'open'), { type: 'lacks', names: FOLLOWERS, index: 2 }],
   },
   {
-    atUs: 639_000,
+    atUs: 622_774,
+    text: 'The others add it too, and reply.',
+    claims: [entry(2, LEADER, 'open'), mentions(...FOLLOWERS)],
+  },
+  {
+    atUs: 636_709,
     names: 'commits',
     text: 'A majority has x=10, so it is committed: safe for good.',
     aside: 'If two servers crash, a third still has it.',
-    claims: [value(LEADER, 'committed'), value(FOLLOWERS, 'present')],
+    claims: [entry(2, LEADER, 'committed'), entry(2, FOLLOWERS, 'present')],
   },
   {
     atUs: 705_000,
     text: 'All five logs agree. Now crash the leader.',
     claims: [
       { type: 'sameLogs', names: ALL },
-      value(ALL, 'committed'),
+      entry(2, ALL, 'committed'),
       { type: 'client', names: ['C1'], is: 'ok' },
     ],
   },
 ];
 
-/** The steps of the opening. It ends at this time. */
-export const openingSteps = (endUs: number): StoryStep[] =>
-  MOMENTS.map(({ atUs, text, aside = null, claims = [] }, i) => {
-    const untilUs = MOMENTS[i + 1]?.atUs ?? endUs;
-    const unnamed = MOMENTS.slice(i + 1).flatMap(({ names }) => names ?? []);
+const STORIES = new Map([
+  ['two-may-crash', TWO_MAY_CRASH],
+  ['five-servers', FIVE_SERVERS],
+]);
+
+/** The steps of a built-in scenario that ends at this time, if they are written by hand. */
+export const openingSteps = (scenario: string, endUs: number): StoryStep[] | undefined =>
+  STORIES.get(scenario)?.map(({ atUs, text, aside = null, claims = [] }, i, moments) => {
+    const untilUs = moments[i + 1]?.atUs ?? endUs;
+    const unnamed = moments.slice(i + 1).flatMap(({ names }) => names ?? []);
     return { seq: i, atUs, untilUs, kind: 'opening', text, aside, claims, unnamed };
   });

@@ -21,13 +21,15 @@ import { badTiming } from './timing.ts';
 
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
 
-export function outcome(frame: Frame): Required<Omit<Statement, 'unnamed'>> {
+/** While the cluster is not settled, this leaves out what would come and go with each write. */
+export function outcome(frame: Frame, isSettled = true): Required<Omit<Statement, 'unnamed'>> {
   const { protocol, servers, clients, cuts } = frame;
   // Who reaches whom is not a matter of sides then.
   if (protocol !== 'raft' || cuts.length > 0 || servers.some(({ up, paused }) => up && paused))
     return { text: summary(frame), aside: null, claims: [] };
-  const { claims = [], ...words } = stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) ?? led(frame);
-  // Nothing fades while the stage stands still.
+  const { claims = [], ...words } =
+    stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) ?? led(frame, isSettled);
+  // Nothing fades once the story is told.
   return { aside: null, ...words, claims: [...claims, mentions(...idsOf([...servers, ...clients]))] };
 }
 
@@ -99,7 +101,7 @@ function noLeader(frame: Frame): Statement | null {
   };
 }
 
-function led(frame: Frame): Statement {
+function led(frame: Frame, isSettled: boolean): Statement {
   const { servers } = frame;
   const leader = ableLeader(frame) as ServerFrame; // otherwise `noLeader` has spoken
   const text = `${leader.id} is the leader in term ${leader.term}.`;
@@ -111,7 +113,7 @@ function led(frame: Frame): Statement {
       aside: `${list(old)} still ${verb(old, 'believes that it leads', 'believe that they lead')}.`,
       claims: [...leads, ...hasRole(old, 'leader')],
     };
-  if (servers.length > 1 && haveSameLog(servers))
+  if (isSettled && servers.length > 1 && haveSameLog(servers))
     return {
       text,
       aside: `All ${inWords(servers.length)} servers have the same log.`,

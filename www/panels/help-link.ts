@@ -9,8 +9,14 @@ import type { State } from '../state/state.ts';
 /** A client that has waited so long notices it. */
 const LONG_WAIT_US = 500_000;
 
-export const helpLink = (frame: Frame, state: State, dispatch: Dispatch): TemplateResult | typeof nothing =>
-  state.home !== '' && !state.scene.playing && hasTrouble(frame)
+/** It waits for a calm moment, so that it does not come and go during a story. */
+export const helpLink = (
+  frame: Frame,
+  state: State,
+  dispatch: Dispatch,
+  isCalm = !state.scene.playing,
+): TemplateResult | typeof nothing =>
+  state.home !== '' && isCalm && hasTrouble(frame)
     ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>Why, and what helps</button>`
     : nothing;
 

@@ -9,8 +9,8 @@ import type { ViewModel } from '../state/view-model.ts';
 /** Each row has the label of a key, its effect, and the `KeyboardEvent.key` values that have this effect. */
 export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...keys: string[]])[] = [
   ['Space', 'Play or pause', ' ', 'k'],
-  ['→', 'Step forward. On the stage: continue', 'ArrowRight', '.'],
-  ['←', 'Step back', 'ArrowLeft', ','],
+  ['→', 'Step forward. On the stage: continue, also with Page Down', 'ArrowRight', '.'],
+  ['←', 'Step back. On the stage, also with Page Up', 'ArrowLeft', ','],
   ['N', 'Go to the next notable event', 'n'],
   ['P', 'Go to the previous notable event', 'p'],
   ['Home', 'Go to the start', 'Home'],
@@ -46,7 +46,7 @@ export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...ke
   ['V', 'Show the next view alone. After the last one, show all', 'v'],
   ['B', 'Branches: name, compare, delete', 'b'],
   ['X', 'Save pictures and data', 'x'],
-  ['Esc', 'Clear the selection', 'Escape'],
+  ['Esc', 'Clear the selection, or close the panel', 'Escape'],
   ['?', 'Show this help', '?'],
 ];
 

@@ -12,7 +12,7 @@ import { uncommittedEntry } from '../explain/uncommitted-entry.ts';
 import type { Command, Frame, Handling, MessageFrame, Operation, ServerFrame } from '../generated/engine.ts';
 import type { FaultName } from '../generated/faults.ts';
 import { ask, fault, HEAL } from '../scenario/commands.ts';
-import { clientsOn, isElecting, mainServer, splitCommand, writeCommand } from '../scenario/instructive.ts';
+import { clientsOn, mainServer, splitCommand, writeCommand } from '../scenario/instructive.ts';
 import { type Destination, moveCommand } from '../scenario/partition.ts';
 import { FAULTS } from '../scenario/vocabulary.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
@@ -72,7 +72,7 @@ export function mainActions(frame: Frame) {
       : {
           label: 'Split',
           key: 'I',
-          does: isElecting(frame) ? { type: 'splitAfterElection' } : shows(splitCommand(frame)),
+          does: shows(splitCommand(frame)),
         },
     timeouts: { label: 'Timeouts', key: 'T', does: { type: 'stagePanelToggled', panel: 'timeouts' } },
     reads: { label: 'Compare reads', key: 'M', does: { type: 'stagePanelToggled', panel: 'reads' } },

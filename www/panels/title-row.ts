@@ -29,7 +29,7 @@ export const titleButton = (
   overlay: Overlay,
   hint: string,
 ): TemplateResult =>
-  html`<button type="button" title=${hint} aria-haspopup="dialog"
+  html`<button type="button" data-control=${overlay} title=${hint} aria-haspopup="dialog"
     @click=${() => dispatch({ type: 'overlayToggled', overlay })}><span>${title}</span>${icons.down}</button>`;
 
 /** The title of the scenario. It opens the gallery. */

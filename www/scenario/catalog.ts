@@ -2,11 +2,11 @@
 // needs no further download.
 
 import first from '../../scenarios/first-value.raft?raw';
-import opening from '../../scenarios/five-servers.raft?raw';
+import opening from '../../scenarios/two-may-crash.raft?raw';
 import { Lazy } from '../engine/lazy.ts';
 
 /** The scenario that the stage of the playground's own page opens with. explain/opening.ts tells it. */
-export const OPENING = 'five-servers';
+export const OPENING = 'two-may-crash';
 /** The scenario that embeds and the workbench open with. */
 export const DEFAULT_SCENARIO = 'first-value';
 

@@ -1,6 +1,6 @@
 // Chooses the write, the crash and the split from which a reader learns most at this moment.
 
-import { canDecide, currentConfiguration, leaderOf } from '../explain/quorum.ts';
+import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
 import type { ClientFrame, Command, Frame, ServerFrame } from '../generated/engine.ts';
 import { ask, partition } from './commands.ts';
@@ -12,25 +12,18 @@ export const MOST_CLIENTS = 9;
 
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
 
-/** The running server that matters most: the leader or coordinator, else a candidate, else the one that times out next. */
+/** The running server that matters most: the leader or coordinator, else a candidate, else the first. The next one to time out would give the election away. */
 export function mainServer(
   frame: Frame,
   among: readonly ServerFrame[] = frame.servers,
 ): ServerFrame | undefined {
   const running = among.filter(({ up }) => up);
-  const deadline = ({ electionTimer }: ServerFrame) => electionTimer?.deadlineUs ?? Number.MAX_VALUE;
   return (
     leaderOf({ ...frame, servers: running }) ??
     running.find(({ role, twoPhase }) => role === 'candidate' || twoPhase?.coordinates) ??
-    running.sort((a, b) => deadline(a) - deadline(b))[0]
+    running[0]
   );
 }
-
-/** Whether nobody leads, although enough servers run to elect somebody. */
-export const isElecting = (frame: Frame): boolean =>
-  frame.protocol === 'raft' &&
-  leaderOf(frame) === undefined &&
-  canDecide(frame, idsOf(frame.servers.filter(({ up }) => up)), 'election-majority');
 
 /** Puts the main server into the largest minority, and a client on each side. A single server is split from its clients. */
 export function splitCommand(frame: Frame): readonly Command[] {

@@ -182,6 +182,8 @@ export const FIELDS = {
     seq: optional('event', COUNT),
     /** How far the run was simulated beyond the playhead. */
     knownUs: optional('known', TIME),
+    /** The run has continued past the scenario's `end`. */
+    isPastEnd: optional('pastend', FLAG),
     /** The event of the violation whose evidence is selected. */
     evidenceOf: optional('evidence', COUNT),
     /** The name of the current branch. */

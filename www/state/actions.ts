@@ -45,8 +45,8 @@ export type Action =
     }
   /** Gives commands that somebody has written, one a line: in a lesson, or in the page around the element. */
   | { readonly type: 'commandsWritten'; readonly lines: string }
-  /** Moves to the end of the election that is under way, and splits the network there. */
-  | { readonly type: 'splitAfterElection' }
+  /** Starts a fresh cluster of this size. */
+  | { readonly type: 'clusterStarted'; readonly servers: number }
   | { readonly type: 'undoRequested' }
   | { readonly type: 'problemDismissed' }
   | { readonly type: 'pauseAtViolationToggled' }

@@ -24,6 +24,8 @@ const SHORTEST_CROSSING_S = 0.7;
 const REPETITION_S = [0.3, 1.5] as const;
 /** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
 const SLOW = 1 / 80;
+/** An interlude of this length is skipped. At the default latency, a message moves a quarter of its way meanwhile. */
+const SKIPPED_US = 3_000;
 /** Repetition begins and ends gently: it is played in this many pieces of equal duration. */
 const PIECES = 12;
 
@@ -49,9 +51,20 @@ export function paceOf({ steps, flights }: Story, lastSpeed = SLOW): Pace {
       open.push(next);
       passed += 1;
     }
-    return stretchesOf(step, partsOf(step, open));
+    const { untilUs, expiresUs = untilUs } = step;
+    if (expiresUs >= untilUs) return stretchesOf(step, partsOf(step, open));
+    return [
+      ...stretchesOf(step, partsOf({ ...step, untilUs: expiresUs }, open)),
+      ...interlude({ ...step, atUs: expiresUs }, open),
+    ];
   });
   return [...pace, { fromUs: steps.at(-1)?.untilUs ?? 0, speed: lastSpeed }];
+}
+
+/** The rest of a step whose sentence has expired. The sentence that replaces it must be readable too, or not appear at all. */
+function interlude(rest: StoryStep, flights: readonly Flight[]): readonly Stretch[] {
+  if (rest.untilUs - rest.atUs <= SKIPPED_US) return [{ fromUs: rest.atUs, speed: Infinity }];
+  return stretchesOf({ ...rest, text: '', aside: null }, partsOf(rest, flights));
 }
 
 /** Divides a step wherever an important message leaves or arrives. */

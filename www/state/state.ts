@@ -86,6 +86,8 @@ export interface State extends Host {
   readonly moves: number;
   /** The value of `moves` when playback last reached the end of the run. While both are equal, the playhead is still there. */
   readonly stoppedAtMove: number;
+  /** Why playback is paused: by the pause button, or while a card or dialog is open. `null` for any other reason. */
+  readonly pausedBy: 'user' | 'inspection' | null;
 
   readonly layout: Layout;
   /** The size of the whole element. */
@@ -163,6 +165,7 @@ export const INITIAL_STATE: State = {
   pausesAtViolation: true,
   moves: 0,
   stoppedAtMove: -1,
+  pausedBy: null,
   layout: 'wide',
   page: NO_SIZE,
   paneSizes: {},

@@ -1,14 +1,16 @@
-// Keeps the story of the run up to date for the stage: its steps, the one at the playhead, the pace at which they are shown, and where the
-// stage stands still.
+// Keeps the story of the run up to date for the stage: its steps, the one at the playhead, the pace at which they are shown, and where an
+// embedded stage stops.
 
 import type { Session } from '../engine/engine.ts';
 import { exceptions, settingValue } from '../engine/settings.ts';
+import { mentions } from '../explain/claims.ts';
 import { openingSteps } from '../explain/opening.ts';
 import { outcome } from '../explain/outcome.ts';
 import { type Flight, type StoryStep, StoryTeller } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Action } from './actions.ts';
 import { type Pace, paceOf } from './pace.ts';
+import { runsOn } from './running.ts';
 import type { State } from './state.ts';
 
 /** What the stage needs to know about the run around the playhead. */
@@ -17,8 +19,10 @@ export interface StoryView {
   /** The index of the step at the playhead. */
   readonly at: number;
   readonly pace: Pace;
-  /** When the stage stands still next. `null` if the scenario has an end, and while it is not known. */
+  /** Where a stage that does not run on stops next. `null` before the end of a scenario, and while it is not known. */
   readonly restUs: number | null;
+  /** The end of the time slider. */
+  readonly horizonUs: number;
   /** Whether the next frame of the page will know more of the story. */
   readonly isReading: boolean;
   /** The messages that the steps are about. */
@@ -47,6 +51,19 @@ const SETTLING_US = [1_000, 1_000_000] as const;
 const MOST_STEPS = 12;
 /** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
 const HEARTBEATS = 4;
+/** A stage that runs on shows a heartbeat this often. A message then takes most of a second, so it can be clicked. */
+const HEARTBEAT_S = 3;
+/** Such a stage reads ahead, and extends its time slider, by this many heartbeats at once. */
+const STRIDE = 10;
+/** An endless story starts afresh after this many events, so that its cost does not grow. */
+const LONGEST_EVENTS = 20_000;
+
+interface StoryOptions {
+  readonly playing?: boolean;
+  /** The name of the built-in scenario, as long as the user has not changed it. */
+  readonly builtIn?: string | null;
+  readonly runsOn?: boolean;
+}
 
 export class StoryBuilder {
   #branch = -1;
@@ -55,17 +72,15 @@ export class StoryBuilder {
   /** The steps that have been read, and the outcome if nothing follows them. */
   #steps: readonly StoryStep[] = [];
   #pace: Pace = [];
-  #isOpening = false;
+  #options: StoryOptions = {};
+  #horizonUs = 0;
 
   /** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
-  build(
-    session: Session,
-    frame: Frame,
-    text: string,
-    { playing = false, isOpening = false } = {},
-  ): StoryView {
-    if (isOpening !== this.#isOpening) this.#teller = null;
-    this.#isOpening = isOpening;
+  build(session: Session, frame: Frame, text: string, options: StoryOptions = {}): StoryView {
+    const { playing, builtIn, runsOn } = options;
+    if (builtIn !== this.#options.builtIn || runsOn !== this.#options.runsOn) this.#teller = null;
+    if (text !== this.#text) this.#horizonUs = 0;
+    this.#options = options;
     const teller = this.#tellerFor(session, frame, text);
     const knownUs = teller.knownUs;
     const mode = !playing ? 'paused' : this.#steps.length === 0 ? 'answering' : 'playing';
@@ -73,20 +88,21 @@ export class StoryBuilder {
     if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
     const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
     const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
-    const steps = this.#steps.map((step, i) =>
-      i === at && (step.kind === 'outcome' || isOvertaken(step, frame))
-        ? { ...step, ...outcome(frame) }
-        : step,
-    );
-    const restUs = frame.scenarioEndUs === null ? nextRest(steps, teller.commandedUs, frame) : null;
-    return { steps, at, pace: this.#pace, restUs, isReading, flights: teller.flights };
+    const steps = this.#steps.map((step, i) => (i === at ? asOfNow(step, frame, teller) : step));
+    const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
+    // It does not shrink while the user drags the slider back.
+    const lastUs = Math.max(frame.atUs, teller.commandedUs);
+    this.#horizonUs = Math.max(this.#horizonUs, isEndless(frame) ? nextStride(lastUs, frame) : lastUs);
+    return { steps, at, pace: this.#pace, restUs, horizonUs: this.#horizonUs, isReading, flights: teller.flights };
   }
 
   /** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
-  #tellerFor(session: Session, { branch, seq, atUs }: Frame, text: string): StoryTeller {
+  #tellerFor(session: Session, frame: Frame, text: string): StoryTeller {
+    const { branch, seq, atUs } = frame;
     const teller = this.#teller;
     const isNear = teller && (teller.steps[0]?.atUs ?? 0) <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
-    if (isNear && branch === this.#branch && text === this.#text) return teller;
+    const isLong = teller && isEndless(frame) && seq > (teller.steps[0]?.seq ?? 0) + LONGEST_EVENTS;
+    if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
     this.#branch = branch;
     this.#text = text;
     this.#teller = new StoryTeller(session, earlierFrame(session));
@@ -98,9 +114,16 @@ export class StoryBuilder {
   #arrange(teller: StoryTeller, frame: Frame): void {
     const { steps, flights, changedUs, commandedUs, knownUs } = teller;
     const last = steps.at(-1);
-    if (!last || frame.scenarioEndUs !== null) {
-      this.#steps = this.#isOpening ? openingSteps(frame.scenarioEndUs ?? 0) : [...steps];
-      this.#pace = paceOf({ steps: this.#steps, flights });
+    const endUs = frame.scenarioEndUs ?? -1;
+    const idleSpeed = longest(frame, 'heartbeat') / 1e6 / (this.#options.runsOn ? HEARTBEAT_S : 1);
+    const written = openingSteps(this.#options.builtIn ?? '', endUs);
+    // Past its end, a story keeps its last sentence as long as nothing changes.
+    if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
+      this.#steps = written ?? steps.map((step) => ({ ...step, untilUs: Math.min(step.untilUs, endUs) }));
+      this.#pace = paceOf(
+        { steps: this.#steps, flights: written ? [] : flights },
+        knownUs >= endUs ? idleSpeed : undefined,
+      );
       return;
     }
     // Until it is known what follows, the last step does not hurry on.
@@ -119,24 +142,43 @@ export class StoryBuilder {
       claims: [],
     };
     this.#steps = isCalm ? [...told, end] : told;
-    this.#pace = paceOf({ steps: told, flights }, isCalm ? longest(frame, 'heartbeat') / 1e6 : undefined);
+    this.#pace = paceOf({ steps: told, flights }, isCalm ? idleSpeed : undefined);
   }
 }
 
-/** Whether the picture has left the term that a step names, because the story does not tell every election. */
-const isOvertaken = ({ claims }: StoryStep, { servers }: Frame): boolean =>
-  claims.some(
-    (claim) =>
-      claim.type === 'term' && servers.some(({ id, term }) => claim.names.includes(id) && term > claim.term),
-  );
+/** The step at the playhead, with a sentence that is true there. */
+function asOfNow(step: StoryStep, frame: Frame, { changedUs }: StoryTeller): StoryStep {
+  const hasExpired = frame.atUs >= (step.expiresUs ?? Infinity);
+  if (step.kind === 'outcome' || hasExpired) return { ...step, ...outcome(frame, changedUs <= frame.atUs) };
+  if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
+  // Nothing fades under the last sentence of a story.
+  return {
+    ...step,
+    claims: [...step.claims, mentions(...[...frame.servers, ...frame.clients].map(({ id }) => id))],
+  };
+}
+
+/** Whether the playhead is at the scenario's end, or past it. */
+export const hasEnded = ({ atUs, scenarioEndUs }: Frame): boolean => atUs >= (scenarioEndUs ?? Infinity);
+
+/** Whether the scenario has no end, or the run has gone past it. */
+const isEndless = (frame: Frame): boolean =>
+  frame.scenarioEndUs === null || (hasEnded(frame) && !frame.ended);
+
+function nextStride(atUs: number, frame: Frame): number {
+  const strideUs = STRIDE * longest(frame, 'heartbeat');
+  return Math.ceil(Math.max(atUs, 1) / strideUs) * strideUs;
+}
 
 /** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
 function readAhead(teller: StoryTeller, session: Session, frame: Frame, events: number): boolean {
-  const { atUs, seq, scenarioEndUs } = frame;
+  const { atUs, seq } = frame;
+  const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
   const lastSeq = teller.seq + events;
   for (;;) {
     // Each new step may have further consequences.
-    const wantedUs = scenarioEndUs ?? Math.max(calmUs(teller, frame), atUs + 1);
+    const wantedUs =
+      scenarioEndUs ?? Math.max(calmUs(teller, frame), nextStride(atUs + longest(frame, 'heartbeat'), frame));
     const knowsEnough =
       scenarioEndUs === null
         ? (teller.steps.at(-MOST_STEPS)?.atUs ?? 0) > atUs
@@ -207,19 +249,39 @@ export const isLatest = (seq: number, { steps, at }: StoryView): boolean =>
     .every((step) => step.seq <= seq || step.kind === 'caption' || step.kind === 'outcome');
 
 /** Goes on: plays if the run is paused, else skips to the next step. Readers who prefer reduced motion go from step to step. */
-export function continueStory(
-  { prefersStill, scene: { playing } }: State,
-  { steps, at, restUs }: StoryView,
-): Action {
-  const atUs = steps[at + 1]?.atUs ?? restUs;
+export function continueStory(state: State, { steps, at, restUs }: StoryView): Action {
+  const {
+    prefersStill,
+    scene: { playing },
+  } = state;
+  const nextUs = steps[at + 1]?.atUs;
+  if (playing && runsOn(state))
+    return {
+      type: 'stepChosen',
+      atUs: nextUs ?? Math.max(state.scene.atUs, steps[at]?.untilUs ?? 0),
+      playing,
+    };
+  const atUs = nextUs ?? restUs;
   if (atUs !== null && (playing || prefersStill))
     return { type: 'stepChosen', atUs, playing: playing && atUs !== restUs };
   return { type: prefersStill ? 'jumpedToEnd' : 'playToggled' };
 }
 
+/** Skips to the next step, also while the run is paused. */
+export function nextStep(state: State, story: StoryView): Action {
+  const next = story.steps[story.at + 1];
+  return next && !state.scene.playing
+    ? { type: 'stepChosen', atUs: next.atUs, playing: false }
+    : continueStory(state, story);
+}
+
 /** Goes back to the beginning of the step, or to the previous one if the playhead has just reached this one. */
 export function rewindStory({ scene: { playing, atUs } }: State, { steps, at }: StoryView): Action {
   const [step, before] = [steps[at], steps[at - 1]];
-  const isNew = !step || atUs - step.atUs <= (step.untilUs - step.atUs) / 4;
+  const isNew =
+    !step ||
+    step.kind === 'outcome' ||
+    atUs >= step.untilUs ||
+    atUs - step.atUs <= (step.untilUs - step.atUs) / 4;
   return { type: 'stepChosen', atUs: (isNew ? before : step)?.atUs ?? 0, playing };
 }

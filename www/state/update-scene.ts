@@ -6,6 +6,7 @@ import type { LessonCommand } from '../lessons/progress.ts';
 import { INITIAL_SCENE, type ModeOf, modeOf, type Scene } from '../scene/scene.ts';
 import { SPEEDS } from '../scene/speed.ts';
 import type { Action, Report } from './actions.ts';
+import { isLive, playsAfterCommand, runsOn } from './running.ts';
 import { type State, stagePanelOf, tellsStory } from './state.ts';
 
 type Changes = Partial<Scene>;
@@ -83,17 +84,19 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
       return {
         // On the stage, the menu of the selection would cover what follows from the command.
         ...(scene.view === 'stage' && unselected(state)),
-        playing: playsOn(state) || (action.plays === true && !state.prefersStill),
+        playing: playsAfterCommand(state, action.plays),
       };
     case 'commandsWritten':
     case 'gestureDone':
     case 'partitionConfirmed':
-      return { playing: playsOn(state) };
-    case 'splitAfterElection':
-      return { playing: !state.prefersStill };
+      return { playing: playsAfterCommand(state) };
     case 'undoRequested':
-      // The stage shows the moment before the command, until the reader goes on.
+      if (runsOn(state)) return { playing: playsAfterCommand(state) };
+      // An embedded stage shows the moment before the command, until the reader goes on.
       return { playing: scene.playing && !tellsStory(state) };
+    case 'clusterStarted':
+    case 'presetChosen':
+      return isLive(state) ? { playing: playsAfterCommand(state) } : {};
     case 'scenarioOpened':
       return action.typed ? onOtherBranch(scene) : inOtherRun(state, action.written !== null);
     case 'scenarioRefused':
@@ -157,9 +160,6 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
 
 const inPlay = ({ mode }: Scene, changes: Partial<ModeOf<'play'>>): Changes =>
   mode.type === 'play' ? { mode: { ...mode, ...changes } } : {};
-
-/** After a command, playback continues if only the end of the run had stopped it. */
-const playsOn = ({ scene, stoppedAtMove, moves }: State): boolean => scene.playing || stoppedAtMove === moves;
 
 /** The editor belongs to the workbench. */
 const withEditor = ({ view }: Scene, editing: boolean): Changes => ({

@@ -5,6 +5,7 @@ import type { Command } from '../generated/engine.ts';
 import { makesClientRead } from '../scenario/read-modes.ts';
 import type { Action, Report } from './actions.ts';
 import type { Divider } from './layout.ts';
+import { withPauses } from './running.ts';
 import {
   type BranchesState,
   type Fields,
@@ -30,11 +31,12 @@ type Changes = Partial<Omit<State, 'scene'>>;
 
 /** The state after an action. A pure function: commands to the engine and other effects are in pages/play/effects.ts. */
 export function update(state: State, action: Action | Report): State {
-  return {
+  const next = {
     ...state,
     ...otherChanges(state, action),
     scene: { ...state.scene, ...sceneChanges(state, action) },
   };
+  return withPauses(state, next, action);
 }
 
 /** What an action changes besides the scene. */
@@ -49,6 +51,7 @@ function otherChanges(state: State, action: Action | Report): Changes {
         stagePanels: INITIAL_STATE.stagePanels,
         targets: selection?.type === 'server' ? [selection.id] : [],
         fields: selection?.type === 'link' ? { from: selection.from, to: selection.to } : {},
+        pausedBy: null,
         asking: null,
         sharing: null,
         replay: null,
@@ -104,7 +107,6 @@ function otherChanges(state: State, action: Action | Report): Changes {
     case 'commandGiven':
       return { ...afterCommand(state, action.commands), fields: withoutUnsentSettings(fields) };
     case 'commandsWritten':
-    case 'splitAfterElection':
     case 'undoRequested':
       return afterCommand(state, []);
     case 'problemFound':

@@ -23,10 +23,10 @@ import type {
   Uncommitted,
 } from '../generated/engine.ts';
 import type { EntryFate } from '../generated/outlook.ts';
-import { OPENING } from '../scenario/catalog.ts';
 import type { Scene } from '../scene/scene.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import { hasOwnStory, ownStory } from './own-story.ts';
+import { runsOn } from './running.ts';
 import { isOwnRun, type State, tellsStory, uiOf } from './state.ts';
 import { StoryBuilder, type StoryView } from './story.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
@@ -152,9 +152,9 @@ export class ViewModelBuilder {
     const branchComparison = this.#compareBranch(state, frame); // before the list of branches, because it may extend a branch
     const parts = this.#scenarioParts(state);
     const spaceTime = this.#spaceTimeData(state, frame, parts.scenario);
-    const isOpening = state.preset === OPENING && !isOwnRun(undoable);
+    const builtIn = isOwnRun(undoable) ? null : state.preset;
     let story = tellsStory(state)
-      ? this.#story.build(this.session, frame, parts.text, { playing, isOpening })
+      ? this.#story.build(this.session, frame, parts.text, { playing, builtIn, runsOn: runsOn(state) })
       : null;
     if (story && hasOwnStory(state.scene)) story = ownStory(story, frame, parts.scenario, state.scene);
     return {

@@ -3,11 +3,12 @@
 import { expect } from 'vitest';
 import { actionOf, isPossible, type MainAction, mainActions } from '../panels/selection-actions.ts';
 import { sentenceOf } from '../panels/stage/sentence.ts';
+import { advance } from '../state/pace.ts';
 import { ViewModelBuilder } from '../state/view-model.ts';
 import { given } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 
-/** Opens a scenario at a time. `onStep` is called at each step that `watch` comes to. */
+/** Opens a scenario at a time. `onStep` is called at each step that `watch` comes to, and in each frame of `play`. */
 export function stage(text: string, atUs: number, onStep = () => {}) {
   const page = unrenderedPage();
   page.dispatch({ type: 'viewChosen', view: 'stage' });
@@ -22,7 +23,7 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
     const { text, aside } = sentenceOf(view());
     return `${text} ${aside ?? ''}`.trim();
   };
-  /** Plays from step to step until the stage stands still, or for this many steps. Returns what it has said. */
+  /** Plays from step to step until the stage stops or has nothing more to tell, or for this many steps. Returns what it has said. */
   const watch = (most = Number.POSITIVE_INFINITY) => {
     const said = [sentence()];
     onStep();
@@ -31,9 +32,26 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
       const { steps = [], at = 0, restUs = null } = view().story ?? {};
       const atUs = steps[at + 1]?.atUs ?? restUs ?? page.frame().scenarioEndUs ?? page.state().scene.atUs + 1;
       page.dispatch({ type: 'ticked', atUs, restUs: restUs ?? page.frame().scenarioEndUs });
-      if (sentence() === said.at(-1)) continue;
-      said.push(sentence());
+      if (sentence() !== said.at(-1)) {
+        said.push(sentence());
+        onStep();
+      }
+      if (atUs === (restUs ?? page.frame().scenarioEndUs)) break;
+    }
+    return said;
+  };
+  /** Plays at the stage's own pace for this many seconds, in frames of 100 ms. Returns each sentence, and how long it stood. */
+  const play = (seconds: number) => {
+    const said: { text: string; frames: number }[] = [];
+    let atUs = page.scene().atUs;
+    for (let frame = 0; frame < seconds * 10 && page.scene().playing; frame += 1) {
+      const [text, last] = [sentence(), said.at(-1)];
+      if (last?.text === text) last.frames += 1;
+      else said.push({ text, frames: 1 });
       onStep();
+      const { pace = [], restUs = null } = view().story ?? {};
+      atUs = advance(pace, atUs, 0.1);
+      page.dispatch({ type: 'ticked', atUs: Math.floor(atUs), restUs });
     }
     return said;
   };
@@ -46,5 +64,5 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
     return watch(most);
   };
   const give = (line: string) => page.dispatch(given(line));
-  return { ...page, view, sentence, watch, labels, press, give };
+  return { ...page, view, sentence, watch, play, labels, press, give };
 }

@@ -26,7 +26,8 @@ if (isPlain && !prefersWorkbench()) {
   stack();
   addEventListener('resize', stack);
   picture?.classList.remove('unconfirmed');
-  // The element carries out these controls as soon as it runs.
-  for (const control of picture?.querySelectorAll('[data-control]') ?? [])
+  // The element repeats these clicks as soon as it runs.
+  picture?.querySelector('.stage-cluster')?.removeAttribute('inert');
+  for (const control of picture?.querySelectorAll('[data-control], .server') ?? [])
     control.addEventListener('click', () => control.classList.add('pressed'));
 } else picture?.remove();

@@ -1,6 +1,7 @@
 // The first picture and sentence of the opening story, for the HTML of the playground's own page. `reveal.ts` decides who sees them.
 
 import { html } from 'lit-html';
+import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { stillPicture } from '../../panels/stage/article.ts';
 import { footerWith } from '../../panels/stage/footer.ts';
 import { sentenceOf, stageText } from '../../panels/stage/sentence.ts';
@@ -39,7 +40,7 @@ function used(css: string): string {
 }
 
 async function draw(): Promise<string> {
-  const viewModel = await momentOf(loadedText(OPENING) ?? '', {}, OPENING);
+  const viewModel = await momentOf(loadedText(OPENING) ?? '', { atUs: FIRST_PICTURE_US }, OPENING);
   const starting = html`<div class="waiting soft">
     <p class="starting">Starting the cluster…</p>
     <noscript>This page simulates servers that agree with the Raft consensus protocol. It needs JavaScript to run them.
@@ -48,7 +49,7 @@ async function draw(): Promise<string> {
   const { frame } = viewModel;
   const picture = stillPicture(inAllShapes(STORY_SHAPES), viewModel, true);
   return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
-    <section class="bar title-row" aria-label="Tools"><h1 class="title"><button type="button" disabled><span>${frame.title}</span></button></h1></section>
+    <section class="bar title-row" aria-label="Tools"><h1 class="title"><button type="button" data-control="scenarios"><span>${frame.title}</span></button></h1></section>
     <main class="stage-main">
       <div class="stage-picture" role="img" aria-label="A cluster of ${frame.servers.length} servers">${picture}</div>
       ${stageText(sentenceOf(viewModel))}

@@ -200,7 +200,7 @@ export class Elections {
       aside: set
         ? `${capitalized(inWords(set.needed))} of ${inWords(set.voters.length)} are a majority.`
         : null,
-      claims: [...hasRole(names, 'candidate'), { type: 'sends', names }],
+      claims: hasRole(names, 'candidate'),
     });
     this.#story.tell(traceEvent, 'votesRequested', [name], say, { topic: 'votesRequested' });
   }

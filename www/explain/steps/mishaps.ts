@@ -21,6 +21,9 @@ const MISHAPS = {
   BackupRestored: [' gets an older copy of its disk', ' get older copies of their disks'],
 } as const satisfies Readonly<Record<string, Words>>;
 
+/** The commit index is not on disk. */
+const FORGOTTEN_COMMITS = 'Committed entries look dashed until a leader confirms them.';
+
 type Mishap = keyof typeof MISHAPS;
 
 export class Mishaps {
@@ -62,9 +65,10 @@ export class Mishaps {
   #befalls(traceEvent: TraceEvent, { type, server }: Extract<Event, { type: Mishap }>): void {
     const [ofOne, ofSeveral, is] = MISHAPS[type];
     const left = this.#story.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
+    const forgets = type === 'Restarted' && this.#story.cluster.isRaft && this.#story.hadLeader;
     const say: Say = (names) => ({
       text: `${list(names)}${verb(names, ofOne, ofSeveral)}.`,
-      aside: is === 'down' ? this.#afterLossOf(names, left) : null,
+      aside: is === 'down' ? this.#afterLossOf(names, left) : forgets ? FORGOTTEN_COMMITS : null,
       claims: [
         is ? { type: 'process', names, is } : mentions(...names),
         mentions(...(is === 'down' ? left : [])),

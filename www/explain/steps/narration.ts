@@ -5,6 +5,7 @@ import type { Session } from '../../engine/engine.ts';
 import type { Event, Packet, Setting, TraceEvent } from '../../generated/engine.ts';
 import { type Claim, mentions, type Statement, subjectsOf } from '../claims.ts';
 import { Cluster } from './cluster.ts';
+import { endsClaim } from './expiry.ts';
 import { Loads } from './loads.ts';
 import { Script } from './script.ts';
 
@@ -41,13 +42,15 @@ export type StepKind =
   /** How things stand where there is nothing more to tell. */
   | 'outcome';
 
-/** A moment of a run that matters, told in one or two short sentences. Its claims hold at `atUs`. */
+/** A moment of a run that matters, told in one or two short sentences. Its claims hold from `atUs` on. */
 export interface StoryStep extends Statement {
   /** The event that completes the step. */
   readonly seq: number;
   readonly atUs: number;
   /** When the next step begins. For the last step: until when the run is known. */
   readonly untilUs: number;
+  /** When one of its claims ends. From then until the next step, the stage only says how things stand. */
+  readonly expiresUs?: number;
   readonly kind: StepKind;
   readonly aside: string | null;
   readonly claims: readonly Claim[];
@@ -242,6 +245,14 @@ export class Narration {
   apply(traceEvent: TraceEvent): void {
     this.cluster.apply(traceEvent);
     const { event, atUs } = traceEvent;
+    // The last step can still move to a later time, which leaves the one before it standing.
+    for (const step of this.steps.slice(-2))
+      if (
+        step.expiresUs === undefined &&
+        step.atUs < atUs &&
+        step.claims.some((claim) => endsClaim(event, claim, this.cluster))
+      )
+        step.expiresUs = atUs;
     if (CHANGES.has(event.type)) {
       this.changes += 1;
       this.isRestless = false;
@@ -266,7 +277,8 @@ function asOneStep(last: Draft, next: Draft): Draft {
   if (fits(last.text, aside) && (last.aside === null || (isViolation && last.kind !== 'answered'))) {
     const later = atUs > last.atUs && { seq, atUs, untilUs: atUs }; // before that, the aside is not true yet
     const claims = [...overtaken(last.claims, next.claims), ...next.claims];
-    return { ...last, ...later, aside, claims, kind: isViolation ? 'violating' : last.kind };
+    const { expiresUs: _, ...earlier } = last;
+    return { ...earlier, ...later, aside, claims, kind: isViolation ? 'violating' : last.kind };
   }
   return TURNING_POINTS.has(kind) && !TURNING_POINTS.has(last.kind) ? next : last;
 }

@@ -230,11 +230,16 @@ export class Operations {
     const { atUs } = traceEvent;
     const entry: OpenEntry = { request, leader: id, index, term: leader.term, atUs, isStuck: false };
     this.#open.push(entry);
-    if (request !== this.#example || this.#exampleEntry !== null) return;
-    this.#exampleEntry = entry;
+    const isExample = request === this.#example && this.#exampleEntry === null;
+    if (isExample) this.#exampleEntry = entry;
+    else if (!this.#story.script.isByHand(request.atUs) || !this.#story.isNew(`${request.seq} appended`))
+      return;
+    const label = operationLabel(request.operation);
     this.#story.tell(traceEvent, 'appended', [leader.name], () => ({
-      text: `${leader.name} adds ${operationLabel(request.operation)} to its log and sends it on.`,
-      aside: 'It is not committed yet.',
+      text: isExample
+        ? `${leader.name} adds ${label} to its log and sends it on.`
+        : `${leader.name} waits for a majority to confirm ${label}.`,
+      aside: isExample ? 'It is not committed yet.' : null,
       claims: [{ type: 'entry', names: [leader.name], index, is: 'open' }],
     }));
   }
@@ -287,7 +292,7 @@ export class Operations {
       done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== 'majority') ??
       'majority';
     const copies = cluster.count(cluster.copies(last).onDisk, server.name);
-    let aside = answers.length > 0 ? `${server.name} answers ${list(answers)}.` : null;
+    let aside = answers.length > 0 ? `${server.name} has answered ${list(answers)}.` : null;
     if (reason === 'earlierTermCounted') aside = 'A rule is off.';
     if (reason === 'tooFewCopies')
       aside = cluster.failureOfDisk ?? (cluster.knowsAll ? 'A rule is off.' : null);

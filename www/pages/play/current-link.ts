@@ -41,6 +41,7 @@ export function currentLink(store: Store, run: Run, controller?: Controller): ((
     const history = {
       seq: mayBeBetween && (!canCheck || hasEventsDue(session)) ? frame.seq : null,
       knownUs: needsFuture && (frame.endUs > frame.atUs || !frame.live) ? frame.endUs : null,
+      isPastEnd: frame.atUs > (frame.scenarioEndUs ?? Infinity) || null,
       evidenceOf: evidence && moves <= evidence.moves ? evidence.violation.seq : null,
       branchName: branches.names[frame.branch] ?? null,
       otherBranch: otherText && differenceOf(run.engine, text, otherText),

@@ -12,9 +12,10 @@ import {
 import { prepare } from '../../engine/prepare.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { isSameRun, withoutCaptions } from '../../scenario/captions.ts';
-import { loadedText, scenarioText } from '../../scenario/catalog.ts';
+import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { type Action, problem } from '../../state/actions.ts';
+import { runsOn } from '../../state/running.ts';
 import { HINT_COUNT } from '../../state/state.ts';
 import { helpers } from '../run/helpers.ts';
 import { type OpenOptions, Run } from '../run/run.ts';
@@ -117,7 +118,7 @@ export class Effects {
   #play({ atUs, restUs }: Action & { type: 'ticked' }): void {
     const { scene, replay } = this.#store.state;
     if (!scene.playing) return; // this frame was requested before the pause
-    const stopUs = replay?.atUs ?? restUs ?? Infinity;
+    const stopUs = replay?.atUs ?? (runsOn(this.#store.state) ? null : restUs) ?? Infinity;
     this.run.play(Math.round(Math.min(atUs, stopUs)), atUs >= stopUs, this.#modes.controller);
     if (replay && !this.#store.state.scene.playing) void this.opener.show(replay);
   }
@@ -178,6 +179,16 @@ export class Effects {
         return true;
       case 'startChanged':
         this.#openChanged(action.changes);
+        return true;
+      case 'clusterStarted':
+        run.open(
+          editScenario(loadedText(DEFAULT_SCENARIO) ?? '', {
+            title: '',
+            servers: action.servers,
+            script: [],
+            expects: [],
+          }),
+        );
         return true;
       case 'freshSeedRequested':
         this.#openChanged({ seed: run.engine.freshSeed() });

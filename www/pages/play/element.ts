@@ -23,10 +23,12 @@ import type { Scene } from '../../scene/scene.ts';
 import { ALL_FIELDS, readScene, withDefaults } from '../../scene/scene.ts';
 import { speedAt } from '../../scene/speed.ts';
 import type { SceneLink } from '../../scene/url.ts';
+import { Inactivity } from '../../shell/inactivity.ts';
 import { Player } from '../../shell/playback.ts';
 import type { Action, Report } from '../../state/actions.ts';
 import { layoutFor } from '../../state/layout.ts';
 import { lessonPace } from '../../state/lesson.ts';
+import { isLive } from '../../state/running.ts';
 import { playsAnswer, type State } from '../../state/state.ts';
 import { isCatchingUp, type ViewModel, ViewModelBuilder } from '../../state/view-model.ts';
 import { sheets } from '../../style/sheets.ts';
@@ -78,6 +80,7 @@ export class RaftPlayground extends HTMLElement {
     this.#visibilityChanged(entries.some(({ isIntersecting }) => isIntersecting)),
   );
 
+  readonly #inactivity = new Inactivity(() => this.#requestRender());
   readonly #store = new Store();
   #places: Places | null = null;
   #isReopening = false;
@@ -127,6 +130,7 @@ export class RaftPlayground extends HTMLElement {
   connectedCallback(): void {
     this.#sizes.observe(this);
     this.#sight.observe(this);
+    if (!this.guest) this.#inactivity.connect();
     lateLoads.addEventListener('settled', this.#partSettled);
     document.addEventListener('visibilitychange', this.#render);
     window.addEventListener('keydown', this.#keyPressed);
@@ -166,6 +170,7 @@ export class RaftPlayground extends HTMLElement {
   disconnectedCallback(): void {
     this.#sizes.disconnect();
     this.#sight.disconnect();
+    this.#inactivity.disconnect();
     lateLoads.removeEventListener('settled', this.#partSettled);
     document.removeEventListener('visibilitychange', this.#render);
     window.removeEventListener('keydown', this.#keyPressed);
@@ -319,7 +324,8 @@ export class RaftPlayground extends HTMLElement {
   /** Called after each rendering. Does the work that depends on it, such as measuring and scrolling. */
   #rendered(): void {
     const { playing, atUs, speed } = this.state.scene;
-    const running = playing && this.#isVisible && document.visibilityState === 'visible';
+    const isForgotten = isLive(this.state) && this.#inactivity.isInactive;
+    const running = playing && !isForgotten && this.#isVisible && document.visibilityState === 'visible';
     const pace = speed !== null ? undefined : (this.#viewModel?.story?.pace ?? lessonPace(this.state));
     this.#player.follow(atUs, running, pace ?? speedAt(speed));
     // Elements appear and disappear through actions, not through time. Searching for them in every frame would take a tenth of its time.

@@ -164,7 +164,9 @@ export class LinkOpener {
     if (scene.mode.type === 'lesson') await restoreMode();
     if (!isCurrent()) return [];
     const atUs = stated.history?.seq ? Math.max(0, scene.atUs - 1) : scene.atUs; // from there it goes event by event
-    const journey = stated.atUs === undefined ? 'arrived' : await run.goTo(atUs, PATIENCE_MS);
+    let journey = stated.atUs === undefined ? 'arrived' : await run.goTo(atUs, PATIENCE_MS);
+    if (journey === 'arrived' && stated.history?.isPastEnd && run.session?.runPastEnd())
+      journey = await run.goTo(atUs, PATIENCE_MS);
     if (journey === 'gave up') apply(problem({ type: 'momentTooFar' }));
     if (journey === 'arrived' && isCurrent()) missing.push(...restoreHistory(stated, this.#store, run));
     if (scene.mode.type !== 'lesson') await restoreMode();

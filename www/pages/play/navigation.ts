@@ -3,19 +3,17 @@
 import type { Session } from '../../engine/engine.ts';
 import { isShownAt, TraceReader } from '../../engine/trace-reader.ts';
 import { violationAt } from '../../explain/violations.ts';
-import { splitCommand } from '../../scenario/instructive.ts';
+import type { Command } from '../../generated/engine.ts';
+import { OPENING } from '../../scenario/catalog.ts';
 import type { Action } from '../../state/actions.ts';
+import { runsOn } from '../../state/running.ts';
 import type { State } from '../../state/state.ts';
-import { longest } from '../../state/story.ts';
 import { SEARCH_BUDGET_MS } from '../run/run.ts';
 
 /** How much simulated time *Jump to the end* adds if the scenario has no end. */
 const BEYOND_END_US = 1_000_000;
 /** How many events *Previous event* looks at. */
 const EVENTS_BACK = 80;
-/** For how many election timeouts *Split* waits for a leader, and how often it looks within each. */
-const ELECTIONS = 4;
-const LOOKS_PER_ELECTION = 30;
 
 /** Carries out an action that moves the playhead or gives a command. Returns false for all other actions. */
 export function navigate(session: Session, action: Action, state: State): boolean {
@@ -23,15 +21,17 @@ export function navigate(session: Session, action: Action, state: State): boolea
     case 'scrubbed':
     case 'stepChosen':
       session.seek(Math.max(0, Math.round(action.atUs)));
+      if (runsOn(state) && session.atUs() < action.atUs && session.runPastEnd())
+        session.seek(Math.round(action.atUs));
       return true;
     case 'eventSelected':
     case 'evidenceShown':
       session.seek(session.events(action.seq, 1)[0]?.atUs ?? state.scene.atUs);
       return true;
     case 'playToggled':
-      // At the end of a run, *Play* starts it from the beginning.
+      // At the end of a run, *Play* runs on if it can, and otherwise starts again.
       if (!state.scene.playing || !session.isOver()) return false;
-      session.toStart();
+      if (!runsOn(state) || !session.runPastEnd()) session.toStart();
       return true;
     case 'steppedForward':
       session.stepForward();
@@ -54,18 +54,14 @@ export function navigate(session: Session, action: Action, state: State): boolea
     case 'commandGiven':
       if (action.replacesLast) session.undo();
       if (action.startsBranch) session.branchWith(action.commands);
-      else session.give(action.commands);
+      else give(session, action.commands, state);
       return true;
     case 'commandsWritten':
       session.command(action.lines);
       return true;
     case 'gestureDone':
     case 'partitionConfirmed':
-      session.give(action.commands);
-      return true;
-    case 'splitAfterElection':
-      toLeader(session);
-      session.give(splitCommand(session.frame(0, 1, true)));
+      give(session, action.commands, state);
       return true;
     case 'branchChosen':
       session.switchBranch(action.id);
@@ -78,15 +74,10 @@ export function navigate(session: Session, action: Action, state: State): boolea
   }
 }
 
-/** Moves to the next moment with a leader. If the next few elections have no winner, the playhead stays. */
-function toLeader(session: Session): void {
-  const frame = session.frame(0, 1, true);
-  const stepUs = longest(frame, 'election-timeout') / LOOKS_PER_ELECTION;
-  for (let look = 1; look <= ELECTIONS * LOOKS_PER_ELECTION; look += 1) {
-    session.playTo(Math.ceil(frame.atUs + look * stepUs), SEARCH_BUDGET_MS);
-    if (session.hasLeader()) return;
-  }
-  session.seek(frame.atUs);
+/** The user takes over from the opening: its later crashes would look like effects of their command. */
+function give(session: Session, commands: readonly Command[], { preset }: State): void {
+  if (preset === OPENING && session.undoable() === undefined) session.branchWith(commands);
+  else session.give(commands);
 }
 
 /** Moves to the end of the known run; from there, plays to the end of the scenario. */

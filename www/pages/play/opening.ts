@@ -1,7 +1,8 @@
 // What an element opens, by its attributes, its content and the page's URL.
 
+import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { DEFAULT_SCENARIO, OPENING } from '../../scenario/catalog.ts';
-import { FLAG } from '../../scene/formats.ts';
+import { FLAG, TIME } from '../../scene/formats.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
 import type { UrlParts } from '../../scene/url.ts';
 import { splitUrl } from '../../scene/url.ts';
@@ -29,8 +30,11 @@ export function openingOf(element: Element, beforeReload?: UrlParts | null): Ope
     query.get('lesson') ||
     ['scenario', 'edit', 'view'].some((name) => query.has(name));
   // A visitor who did not use the workbench last time gets the opening story.
-  if (isPage && !namesRun && !prefersWorkbench())
-    return { url, attributes: attributes.set('view', 'stage'), source: { name: OPENING } };
+  if (isPage && !namesRun && !prefersWorkbench()) {
+    attributes.set('view', 'stage');
+    if (!query.has('at')) attributes.set('at', TIME.write(FIRST_PICTURE_US));
+    return { url, attributes, source: { name: OPENING } };
+  }
   const [text, src] = [ownText(element), element.getAttribute('src')];
   if (text !== '') return { url, attributes, source: { text } };
   return {

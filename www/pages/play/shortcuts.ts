@@ -18,7 +18,7 @@ import { DEFAULT_SPEED } from '../../scene/speed.ts';
 import { type Action, ASK_THE_LOGS, backToQuestion, SHOW_LESSONS } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
 import { isLessonOnStage, isTimeHeld, lessonPhase, optionWithNumber } from '../../state/lesson.ts';
-import { hasDialog, type State, showsControls } from '../../state/state.ts';
+import { hasDialog, type State, showsControls, stagePanelOf } from '../../state/state.ts';
 import { continueStory, rewindStory, type StoryView } from '../../state/story.ts';
 import { showWholeRunAction, zoomWindowAction } from '../../state/time-window.ts';
 
@@ -96,6 +96,9 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   s: ({ sharing }) => ({ type: sharing ? 'overlayClosed' : 'shareRequested' }),
   Escape: (state) => {
     if (hasDialog(state)) return { type: 'overlayClosed' };
+    const panel = showsControls(state) ? stagePanelOf(state) : null;
+    if (panel !== null && state.scene.selection === null && state.site === null)
+      return { type: 'stagePanelToggled', panel };
     return { type: state.partitionChoice === null ? 'selectionCleared' : 'partitionCancelled' };
   },
   x: () => ({ type: 'overlayToggled', overlay: 'export' }),
@@ -148,6 +151,14 @@ export function shortcut(
   story: StoryView | null = null,
 ): Action | null {
   if (state.scene.mode.type === 'logs') return questionKey(key, state);
+  // A presenter's remote sends these keys. In an article or a dialog, they scroll.
+  if (
+    (key === 'PageDown' || key === 'PageUp') &&
+    state.scene.view === 'stage' &&
+    !state.isEmbedded &&
+    !hasDialog(state)
+  )
+    return shortcut(key === 'PageDown' ? 'ArrowRight' : 'ArrowLeft', state, frame, violation, story);
   if (/^[1-9]$/.test(key)) {
     const option = optionWithNumber(state, Number(key));
     if (option !== undefined) return inLesson(state, { type: 'choose', option });
@@ -184,8 +195,9 @@ export function belongsToFocus(event: KeyboardEvent, target = event.composedPath
     return true;
   // The previous action may have removed the focused element.
   if (!(target instanceof Element && target.isConnected)) return false;
-  if (target.closest('select, [contenteditable]')) return true;
-  if (target.closest('textarea')) return event.key !== 'Escape';
+  if (event.key.startsWith('Page') && target.closest('.stage-footer, .title-row')) return false;
+  if (target.closest('[contenteditable]')) return true;
+  if (target.closest('select, textarea')) return event.key !== 'Escape';
   const input = target.closest('input');
   if (input?.dataset.keys === 'number') return NUMBER_KEYS.test(event.key);
   if (input && !['range', 'checkbox', 'radio'].includes(input.type))

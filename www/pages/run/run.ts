@@ -6,6 +6,7 @@ import { catalogNameOf } from '../../scenario/catalog.ts';
 import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
 import { titleSourceOf } from '../../scenario/links.ts';
 import { problem, type Report } from '../../state/actions.ts';
+import { runsOn } from '../../state/running.ts';
 import { type ScenarioText, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
 import { noteOnBeginning } from './beginning.ts';
 import type { Controller } from './controller.ts';
@@ -198,6 +199,7 @@ export class Run {
       const isUnchanged = session.text() === written.canonicalAtOpening;
       pauses = !isUnchanged || !isMainViolationAhead(written.opened, session.frame(1, 0).violations);
     }
+    if (!pauses && replay === null && runsOn(this.#store.state)) session.runPastEnd();
     // If the engine has only used up its time for this frame, playback continues.
     const over = pauses || guided?.over || (reached < toUs ? session.isOver() : rests);
     this.#store.apply({ type: 'playheadMoved', atUs: reached, over });

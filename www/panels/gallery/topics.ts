@@ -34,6 +34,7 @@ export const TOPICS: Readonly<Record<string, string>> = {
     'performance, latency, throughput, speed, fast, slow write, batching, pipelining, round trip, bottleneck, overhead, more servers, scalability, slow, optimization, benchmark, geo-distributed, multi-region, WAN, distance, data centres',
   '18-two-phase-commit': 'two-phase commit, difference, distributed transaction, atomic commit, coordinator',
 
+  'two-may-crash': 'introduction',
   'five-servers': 'introduction',
   'first-value': 'normal operation, happy path, startup, bootstrap, first leader',
   'split-vote': 'two candidates, same time, simultaneous candidates, nobody wins',

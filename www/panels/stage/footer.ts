@@ -4,13 +4,22 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { SPEEDS, speedLabel } from '../../scene/speed.ts';
 import { backToQuestion } from '../../state/actions.ts';
 import { isOwnRun, playsAnswer, showsControls, stagePanelOf } from '../../state/state.ts';
-import { continueStory, isAtRest, rewindStory, type StoryView } from '../../state/story.ts';
+import {
+  continueStory,
+  hasEnded,
+  isAtRest,
+  nextStep,
+  rewindStory,
+  type StoryView,
+} from '../../state/story.ts';
+import type { ViewModel } from '../../state/view-model.ts';
 import { BACK_TO_QUESTION } from '../ask-buttons.ts';
 import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { icons, lines } from '../icons.ts';
 import { actionOf, type Item, isPossible, type MainAction, mainActions } from '../selection-actions.ts';
-import { playButton, progressDots } from './parts.ts';
+import { isWholePage, playButton, progressDots } from './parts.ts';
+import { type TimeSpan, timeSlider } from './time-slider.ts';
 
 /** The rule that *Now break it* switches off: servers may vote twice, so two of them lead in one term. */
 const FIRST_BROKEN = 'one-vote';
@@ -22,6 +31,8 @@ const SEQUELS: Readonly<Record<string, readonly [name: string, label: string]>> 
 
 const FIRST_LESSON = '01-consensus';
 
+const BACK = lines('m10 3.5-4.5 4.5 4.5 4.5');
+const NEXT = lines('m6 3.5 4.5 4.5-4.5 4.5');
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
   write: lines('M8 3v10M3 8h10'),
   crash: lines('M9 1.5 3 9h4.2l-.7 5.5L13 6.8H8.6z'),
@@ -34,7 +45,11 @@ const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
 export function footer(props: PageProps): TemplateResult | typeof nothing {
   const { story } = props.viewModel;
   if (story === null) return nothing;
-  const controls = storyControls(props, story);
+  const { frame } = props.viewModel;
+  const isFreePlay =
+    isWholePage(props.state) &&
+    (frame.scenarioEndUs === null || hasEnded(frame) || isInvitation(props, story));
+  const controls = storyControls(props, story, isFreePlay);
   return showsControls(props.state) ? footerWith(controls, props) : controls;
 }
 
@@ -64,26 +79,38 @@ function label(name: string, { label: text, parts }: Item): TemplateResult {
   return html`<span>${verb}${detail ? html`<span class="detail"> ${detail}</span>` : nothing}</span>`;
 }
 
-function storyControls(props: PageProps, story: StoryView): TemplateResult {
+/** A story has steps and *Continue*. Free play has arrows and a speed. Both are one template, so the focus survives the end of a story. */
+function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { frame, undoable } = viewModel;
   // The reader's own run has no last step, so it has no dots either.
   const isOwn = showsControls(state) && isOwnRun(undoable);
   const invites = isInvitation(props, story);
   const undo = () => dispatch({ type: 'undoRequested' });
-  return html`<div class="stage-controls" role="group" aria-label="Story">
-    <button type="button" class="button" title="Back (←)" aria-disabled=${frame.atUs === 0} @click=${() => dispatch(rewindStory(state, story))}>Back</button>
-    ${mainButton(props, story)}
-    ${invites ? lessonButton(props) : playButton(props)}
-    ${
-      invites
-        ? nothing
-        : isOwn
-          ? html`<button type="button" class="button undo" aria-label="Undo ${undoable}" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>`
-          : progressDots(story, ({ atUs }) => dispatch({ type: 'stepChosen', atUs, playing: false }))
-    }
-    ${(!isOwn && restartLink(props, story)) || (state.scene.speed !== null || state.isEmbedded ? speedList(props) : nothing)}
+  const pauseAt = (atUs: number) => dispatch({ type: 'stepChosen', atUs, playing: false });
+  const restart = isOwn || isFreePlay ? null : restartLink(props, story);
+  const hasSpeed = isFreePlay || state.scene.speed !== null || state.isEmbedded;
+  return html`<div class="stage-controls ${isFreePlay ? 'free' : ''}" role="group" aria-label="Story">
+    <button type="button" class=${isFreePlay ? 'tool' : 'button'} aria-label="Back" title="Back (←)" aria-disabled=${frame.atUs === 0} @click=${() => dispatch(rewindStory(state, story))}>${isFreePlay ? BACK : 'Back'}</button>
+    ${mainButton(props, story, isFreePlay)}
+    ${invites ? lessonButton(props) : nothing}
+    ${invites && !isFreePlay ? nothing : playButton(props)}
+    ${isFreePlay || isOwn || invites ? nothing : progressDots(story, ({ atUs }) => pauseAt(atUs))}
+    ${isOwn ? html`<button type="button" class="button undo" aria-label="Undo ${undoable}" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>` : nothing}
+    ${restart ?? (hasSpeed ? speedList(props) : nothing)}
+    ${isWholePage(state) ? timeSlider(spanOf(viewModel, story), pauseAt) : nothing}
   </div>`;
+}
+
+/** The story of a long run knows only its latest steps. Before them, the commands are marked. */
+function spanOf({ frame, scenario }: ViewModel, { steps, horizonUs }: StoryView): TimeSpan {
+  const earlier = scenario.script.filter(({ atUs }) => atUs < (steps[0]?.atUs ?? 0));
+  return {
+    fromUs: 0,
+    toUs: horizonUs,
+    atUs: frame.atUs,
+    marksUs: [...earlier, ...steps].map(({ atUs }) => atUs),
+  };
 }
 
 /** Whether the opening has come to its end, which invites the reader to crash the leader. */
@@ -96,23 +123,25 @@ function lessonButton({ dispatch }: PageProps): TemplateResult {
 }
 
 /** *Continue*, or what follows the end of the story. */
-function mainButton(props: PageProps, story: StoryView) {
+function mainButton(props: PageProps, story: StoryView, isFreePlay: boolean) {
   const { viewModel, state, dispatch } = props;
-  const { ended, live } = viewModel.frame;
-  const button = (label: string, key: string, press: () => void) =>
-    html`<button type="button" class="button primary" title=${key ? `${label} (${key})` : nothing} @click=${press}>${label}</button>`;
+  const button = (label: string, key: string, press: () => void, icon?: TemplateResult) =>
+    html`<button type="button" class=${icon ? 'tool' : 'button primary'} aria-label=${label} title=${key ? `${label} (${key})` : nothing} @click=${press}>${icon ?? label}</button>`;
   if (isInvitation(props, story))
     return button('Crash the leader', 'C', () => dispatch(actionOf(mainActions(viewModel.frame).crash)));
-  if (!ended || !live) return button('Continue', '→', () => dispatch(continueStory(state, story)));
+  if (isFreePlay && !hasEnded(viewModel.frame))
+    return button('Next step', '→', () => dispatch(nextStep(state, story)), NEXT);
+  if (!hasEnded(viewModel.frame)) return button('Continue', '→', () => dispatch(continueStory(state, story)));
   if (playsAnswer(state)) return button(BACK_TO_QUESTION, '', () => dispatch(backToQuestion(state)));
-  if (state.preset === null) return button('Play again', 'Space', () => dispatch({ type: 'playToggled' }));
+  if (state.preset === null)
+    return button('Play again', '', () => dispatch({ type: 'stepChosen', atUs: 0, playing: true }));
   const sequel = SEQUELS[state.preset];
   if (!sequel && state.home !== '')
     return breakLink(state, 'Now break it', { rule: FIRST_BROKEN, look: 'button primary' });
   const [name, label] = sequel ?? [`broken/${FIRST_BROKEN}`, 'Now break it'];
   return button(label, '', () => {
     dispatch({ type: 'presetChosen', name });
-    if (!state.scene.playing && !state.prefersStill) dispatch({ type: 'playToggled' });
+    dispatch({ type: 'sceneChanged', changes: { playing: !state.prefersStill } });
   });
 }
 
@@ -127,7 +156,7 @@ function restartLink(
   return html`<button type="button" class="tool restart" aria-label="From the start" title="From the start" @click=${restart}>${icons.again}</button>`;
 }
 
-/** The speed: chosen by the stage, or by the reader. On the playground's own page, it appears once a key or a link has set it. */
+/** The speed: chosen by the stage, or by the reader. During a story on the playground's own page, it appears once a key or a link has set it. */
 function speedList({ state, dispatch }: PageProps): TemplateResult {
   const choose = (event: Event) => {
     const { value } = event.target as HTMLSelectElement;

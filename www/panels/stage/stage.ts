@@ -36,7 +36,26 @@ function bar(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const undo =
     viewModel.undoable === null || showsControls(state) ? nothing : undoButton(viewModel, dispatch);
-  return titleRow(props, scenarioTitle(props), html`<span class="spring"></span>${undo}${askButton(props)}`);
+  return titleRow(
+    props,
+    scenarioTitle(props),
+    html`<span class="spring"></span>${undo}${isWholePage(state) && !playsAnswer(state) ? serverCount(props) : nothing}${askButton(props)}`,
+  );
+}
+
+/** The workbench offers larger clusters. */
+const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+function serverCount({ viewModel, dispatch }: PageProps): TemplateResult {
+  const count = viewModel.frame.servers.length;
+  const choose = ({ target }: Event) =>
+    dispatch({ type: 'clusterStarted', servers: Number((target as HTMLSelectElement).value) });
+  return html`<select class="server-count" aria-label="Servers" title="Start a new cluster of this size" @change=${choose}>${[
+    ...new Set([...SIZES, count]),
+  ].map(
+    (size) =>
+      html`<option value=${size} .selected=${size === count}>${size} ${size === 1 ? 'server' : 'servers'}</option>`,
+  )}</select>`;
 }
 
 function picture(props: PageProps, said: Sentence): TemplateResult {
@@ -63,8 +82,11 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   const isIdle = story !== null && isAtRest(story, frame);
   // An ordinary election needs no help, nor does a run that plays an answer.
   const isStuck = isIdle || story?.steps[story.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
-  const help = isStuck && !said.isBad && !playsAnswer(state) ? helpLink(frame, state, dispatch) : nothing;
-  const hint = invites && isIdle ? html` You can also click a server.` : nothing;
+  const help =
+    isStuck && !said.isBad && !playsAnswer(state)
+      ? helpLink(frame, state, dispatch, isIdle || !state.scene.playing)
+      : nothing;
+  const hint = invites && isIdle ? html` Click a server or a message, or drag a server away.` : nothing;
   // The note stands at the beginning and at the end, so that it is not in the way of the story.
   const hasNote = story?.at === 0 || ((isIdle || frame.ended) && help === nothing);
   const replay = state.scene.sinceUs === null ? undefined : replayButton(dispatch);

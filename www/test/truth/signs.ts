@@ -91,7 +91,7 @@ export function mismatches(page: Element, { text, aside, claims = [] }: Statemen
   const sentence = `${text} ${aside ?? ''}`;
   const found = (pattern: RegExp) => Array.from(sentence.matchAll(pattern), ([whole, part]) => part ?? whole);
   const isLit = (element: Element | undefined) => element !== undefined && element.closest('.faded') === null;
-  const lit = all(page, '.entry, .removed, .client').filter(isLit).map(words).join(' | ');
+  const lit = all(page, '.entry, .removed, .client, .server, .message').filter(isLit).map(words).join(' | ');
   const terms = all(page, '.in-term, .term-number').map(({ textContent }) => textContent?.replace(/\D/g, ''));
   return [
     ...claimsWithoutSign(page, claims),

@@ -1,4 +1,4 @@
-// The controls of the stage: what one click does in each state, what the stage tells then, and that it stands still afterwards.
+// The controls of the stage: what one click does in each state, and what the stage tells then.
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
@@ -185,10 +185,7 @@ test.each(sample(STATES, 2))(
       page.dispatch(actionOf(mainActions(page.frame())[name]));
       expect(page.sentence(), name).not.toBe(sentence);
       page.dispatch({ type: 'undoRequested' });
-      expect([commandsOf(page.text()), page.state().scene.playing], name).toEqual([
-        commandsOf(before),
-        false,
-      ]);
+      expect([commandsOf(page.text()), page.state().scene.playing], name).toEqual([commandsOf(before), true]);
       page.press(name);
     }
     expect(page.refusals).toEqual([]);
@@ -198,11 +195,13 @@ test.each(sample(STATES, 2))(
   },
 );
 
-test('before there is a leader, Split waits for one and puts it into the minority', () => {
-  const { press } = stage(FIRST, 0);
-  const said = press('split');
-  expect(said[0]).toBe('S2 and S3 can no longer reach S1, S4 and S5. The leader has no majority.');
-  expect(said.at(-1)).toMatch(/^S3 reaches only two of five servers, so it cannot commit x=10\./);
+test('during an election, the controls act on this moment and do not name the winner', () => {
+  const { press, labels, frame, session } = stage(FIRST, 1_200_000);
+  press('crash', 1);
+  expect(labels()).toContain('Crash S1'); // S5 will win
+  const { atUs } = frame();
+  expect(press('split', 1)[0]).toMatch(/^S1 and S3 can no longer reach/);
+  expect([frame().atUs - atUs, session().hasLeader()]).toEqual([1, false]);
 });
 
 test.each(TIMEOUT_CHOICES)(
@@ -234,8 +233,9 @@ test('a control in the past starts a branch there, before the second client exis
   expect([frame().clients.length, refusals]).toEqual([2, []]);
 });
 
-test('where there is nothing more to tell, the stage stands still, and Continue goes only a little further', () => {
-  const { dispatch, watch, state } = stage('raft 1;@0ms timeout S1', 0);
+test('where there is nothing more to tell, an embedded stage stops, and Continue goes only a little further', () => {
+  const { dispatch, watch, state, store } = stage('raft 1;@0ms timeout S1', 0);
+  store.apply({ type: 'hostChanged', host: { isEmbedded: true } });
   dispatch({ type: 'playToggled' });
   expect(watch().at(-1)).toBe('S1 is the leader in term 1. All five servers have the same log.');
   const { atUs } = state().scene;

@@ -12,9 +12,10 @@ import { LESSONS } from '../../lessons/lesson.ts';
 import type { QuestionOption } from '../../lessons/question.ts';
 import { lessonPictures } from '../../panels/lessons/pictures.ts';
 import { lessonView } from '../../panels/lessons/view.ts';
-import { isPossible, mainActions } from '../../panels/selection-actions.ts';
+import { actionOf, isPossible, mainActions } from '../../panels/selection-actions.ts';
 import { sentenceOf } from '../../panels/stage/sentence.ts';
 import { stage as stagePage } from '../../panels/stage/stage.ts';
+import { scenarioText } from '../../scenario/catalog.ts';
 import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import type { Action } from '../../state/actions.ts';
 import { advance } from '../../state/pace.ts';
@@ -27,7 +28,8 @@ import { claimsWithoutSign, entryAt, figure, mismatches } from '../truth/signs.t
 
 beforeAll(startLessons);
 
-const OPENING = readFileSync('scenarios/five-servers.raft', 'utf8');
+const OPENING = (await scenarioText('two-may-crash')) ?? '';
+const FIVE_SERVERS = (await scenarioText('five-servers')) ?? '';
 
 const resized = (page: [number, number], cluster: [number, number], logs: [number, number]): Action => {
   const size = ([width, height]: [number, number]) => ({ width, height });
@@ -46,9 +48,14 @@ function drawn(template: TemplateResult): Element {
 }
 
 /** A stage that holds each step against its picture. */
-function checkedStage(atUs: number, size: Action, onStep = (_picture: Element) => {}) {
-  const page = stage(OPENING, atUs, () => {
+function checkedStage(text: string, atUs: number, size: Action, onStep = (_picture: Element) => {}) {
+  let checked = '';
+  const page = stage(text, atUs, () => {
     const viewModel = withoutGlides(page.view());
+    // Between two events only positions change.
+    const moment = `${viewModel.frame.branch} ${viewModel.frame.seq} ${sentenceOf(viewModel).text}`;
+    if (moment === checked) return;
+    checked = moment;
     const picture = drawn(stagePage(viewModel, page.state(), () => {}));
     const where = `${page.sentence()} at ${viewModel.frame.atUs} µs of ${page.text().replaceAll(/\s*\n/g, '; ')}`;
     expect(mismatches(picture, sentenceOf(viewModel)), where).toEqual([]);
@@ -58,8 +65,11 @@ function checkedStage(atUs: number, size: Action, onStep = (_picture: Element) =
   return page;
 }
 
-describe('the opening', () => {
-  test('draws each thing from the step that names it, and not before', () => {
+describe.each([
+  ['the opening', OPENING, 'Now it is your turn.'],
+  ['five-servers', FIVE_SERVERS, 'Now crash the leader.'],
+])('%s', (_, scenario, invitation) => {
+  test('is true in every frame, and draws each thing from the step that names it, and not before', () => {
     const THINGS = {
       committed: '.log-legend',
       client: '.client',
@@ -70,7 +80,7 @@ describe('the opening', () => {
       'no-op': '.entry',
     };
     let heard = '';
-    const page = checkedStage(0, LAPTOP, (picture) => {
+    const page = checkedStage(scenario, 0, LAPTOP, (picture) => {
       heard += page.sentence();
       const seen = Object.entries(THINGS).filter(([, selector]) => picture.querySelector(selector));
       for (const [word] of seen) expect(heard).toContain(word);
@@ -81,13 +91,12 @@ describe('the opening', () => {
         ).toBe(heard.includes(word));
     });
     page.dispatch({ type: 'playToggled' });
-    const said = page.watch();
-    expect(said[0]).toContain('two may crash and nothing is lost');
-    expect(said.at(-1)).toContain('Now crash the leader.');
+    const said = page.play(60);
+    expect(said.at(-1)?.text).toContain(invitation);
   });
 
   test('takes about a minute, and leaves time to read each step', () => {
-    const { steps = [], pace = [] } = stage(OPENING, 0).view().story ?? {};
+    const { steps = [], pace = [] } = stage(scenario, 0).view().story ?? {};
     let seconds = 0;
     for (const { atUs, text, aside } of steps) {
       expect(advance(pace, 0, seconds - 0.01)).toBeLessThanOrEqual(atUs);
@@ -97,9 +106,9 @@ describe('the opening', () => {
   });
 
   test('gives way to the first command, and Undo brings it back', () => {
-    const page = checkedStage(0, LAPTOP);
+    const page = checkedStage(scenario, 0, LAPTOP);
     const first = page.sentence();
-    expect(page.press('crash', 1)).toEqual(['S3 crashed. Four of five are left: still a majority.']);
+    expect(page.press('crash', 1)).toEqual(['S1 crashed. Four of five are left: still a majority.']);
     expect(figure(container, 'C1')).toBeDefined();
     page.dispatch({ type: 'undoRequested' });
     expect(page.sentence()).toBe(first);
@@ -108,12 +117,16 @@ describe('the opening', () => {
 
 const SEEDS = Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) => seed);
 
-test.each(SEEDS)('random story %i with the controls shows what it says', (seed) => {
+test.each(SEEDS)('random story %i with the controls shows what it says in every frame', (seed) => {
   const random = randomOf(seed);
-  const page = checkedStage(random(3) === 0 ? random(1_200_000) : 1_200_000, seed % 2 === 0 ? LAPTOP : PHONE);
+  const page = checkedStage(
+    FIVE_SERVERS,
+    random(3) === 0 ? random(1_200_000) : 1_200_000,
+    seed % 2 === 0 ? LAPTOP : PHONE,
+  );
   for (let clicks = 0; clicks < 7; clicks += 1) {
     // Some readers wait for the end, and some click again at once.
-    const most = random(2) === 0 ? undefined : 1 + random(3);
+    const seconds = random(2) === 0 ? 25 : 1 + random(8);
     const possible = (['write', 'write', 'crash', 'restart', 'split', 'split', 'timeouts'] as const).filter(
       (name) => isPossible(mainActions(page.frame())[name]),
     );
@@ -121,13 +134,17 @@ test.each(SEEDS)('random story %i with the controls shows what it says', (seed) 
     const choice = TIMEOUT_CHOICES[random(TIMEOUT_CHOICES.length)];
     if (name === 'timeouts' && choice) {
       page.dispatch({ type: 'commandGiven', commands: choiceCommands(choice, page.frame()), plays: true });
-      page.watch(most);
-    } else page.press(name, most);
+    } else page.dispatch(actionOf(mainActions(page.frame())[name]));
+    const complete = page.play(seconds).slice(0, -1);
+    expect(
+      complete.filter(({ frames }) => frames < 10),
+      `nothing flickers in ${page.text()}`,
+    ).toEqual([]);
   }
 });
 
 test('the check finds a sentence that its picture does not show', () => {
-  const page = checkedStage(639_000, LAPTOP);
+  const page = checkedStage(FIVE_SERVERS, 639_000, LAPTOP);
   page.watch();
   const wrong = (text: string, ...claims: Claim[]) => mismatches(container, { text, claims });
   expect(wrong('x=11 is committed.')).toHaveLength(1);

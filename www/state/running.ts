@@ -1,0 +1,50 @@
+// When the stage runs, and when it rests.
+
+import type { Action, Report } from './actions.ts';
+import {
+  hasDialog,
+  isInspecting,
+  playsAnswer,
+  type State,
+  showsControls,
+  stagePanelOf,
+  tellsStory,
+} from './state.ts';
+
+/** Whether this is the stage of the playground's own page, where the cluster keeps running. An embedded stage stops when its story is told. */
+export const isLive = (state: State): boolean =>
+  showsControls(state) && !state.isEmbedded && !state.prefersStill;
+
+/** Whether the user is looking at something that is about one moment. */
+function isHeld(state: State): boolean {
+  if (!tellsStory(state)) return false;
+  return isInspecting(state) || (isLive(state) && (hasDialog(state) || stagePanelOf(state) === 'reads'));
+}
+
+/** Whether playback goes on when there is nothing more to tell. An answer about logs stops at the logs that prove it. */
+export const runsOn = (state: State): boolean =>
+  isLive(state) && stagePanelOf(state) !== 'reads' && !playsAnswer(state);
+
+/** Whether the run plays after a command. `isWanted` says that the control exists to show what follows. */
+export function playsAfterCommand(state: State, isWanted = false): boolean {
+  if (isLive(state)) return state.scene.playing || state.pausedBy !== 'user';
+  const hasRunOut = state.stoppedAtMove === state.moves;
+  return state.scene.playing || hasRunOut || (isWanted && !state.prefersStill);
+}
+
+/** Pauses the stage when a card, a dialog or *Compare reads* opens, and resumes when the last of them closes. */
+export function withPauses(before: State, after: State, action: Action | Report): State {
+  const { scene, pausedBy } = after;
+  const set = (playing: boolean, by: State['pausedBy']): State => ({
+    ...after,
+    scene: { ...scene, playing },
+    pausedBy: by,
+  });
+  // The Share dialog opens a moment after its request, when its code has loaded.
+  const opens = (isHeld(after) && !isHeld(before)) || (action.type === 'shareRequested' && isLive(after));
+  if (opens && (before.scene.playing || scene.playing)) return set(false, 'inspection');
+  if (scene.playing) return pausedBy === null ? after : set(true, null);
+  if (action.type === 'playToggled') return set(false, 'user');
+  if (pausedBy === 'inspection' && isHeld(before) && !isHeld(after)) return set(tellsStory(after), null);
+  return after;
+}
