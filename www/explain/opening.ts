@@ -38,7 +38,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
     claims: [VALUES],
   },
   { atUs: 250_000, text: 'Two crash, and nothing is lost.', claims: [VALUES, TWO_DOWN] },
-  { atUs: 301_000, text: 'The other three keep working, and store x=3.', claims: [VALUES, TWO_DOWN] },
+  { atUs: 301_000, text: 'The other three keep working, and store a new value.', claims: [VALUES, TWO_DOWN] },
   { atUs: 345_000, text: 'That is Raft. Now see how it works.', claims: [VALUES, TWO_DOWN] },
   {
     atUs: 360_000,

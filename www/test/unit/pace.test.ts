@@ -24,10 +24,10 @@ describe.each(scenarioTexts())('$name', ({ text }) => {
 
   test('every sentence stays for its reading time, at 200 words a minute', () => {
     const { steps, pace, endUs } = told();
-    for (const { atUs, untilUs, text, aside } of steps) {
+    for (const { atUs, untilUs, expiresUs = untilUs, text, aside } of steps) {
       if (atUs === endUs) continue; // playback stops here, so the sentence stays
       const words = wordCount(`${text} ${aside ?? ''}`);
-      expect(seconds(pace, atUs, untilUs), text).toBeGreaterThanOrEqual((words / 200) * 60 - 1e-6);
+      expect(seconds(pace, atUs, Math.min(untilUs, expiresUs)), text).toBeGreaterThanOrEqual((words / 200) * 60 - 1e-6);
     }
   });
 
@@ -39,9 +39,10 @@ describe.each(scenarioTexts())('$name', ({ text }) => {
 
   test('nothing lasts longer than 5 s without news, unless a caption needs more time to be read', () => {
     const { steps, pace } = told();
-    for (const { kind, atUs, untilUs, text } of steps) {
+    for (const { kind, atUs, untilUs, expiresUs = untilUs, text } of steps) {
       const longest = kind === 'caption' ? Math.max(5, (wordCount(text) / 200) * 60) : 5;
-      expect(seconds(pace, atUs, untilUs), text).toBeLessThanOrEqual(longest + 1e-6);
+      expect(seconds(pace, atUs, Math.min(untilUs, expiresUs)), text).toBeLessThanOrEqual(longest + 1e-6);
+      expect(seconds(pace, expiresUs, untilUs), `after ${text}`).toBeLessThanOrEqual(5 + 1e-6);
     }
   });
 });

@@ -67,6 +67,7 @@ test.each([{ isEmbedded: true }, { prefersStill: true }])('with %o, the stage st
 
 test('the sentence stays under a load', () => {
   const { play } = running('raft 1;@0ms timeout S1;@100ms load C1 put every 200ms', 2_000_000);
+  play(5);
   expect(play(60).map(({ text }) => text)).toEqual(['S1 is the leader in term 1.']);
 });
 

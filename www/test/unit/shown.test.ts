@@ -6,6 +6,8 @@ import { readFileSync } from 'node:fs';
 import { render, type TemplateResult } from 'lit-html';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { type Claim, hasRole } from '../../explain/claims.ts';
+import { FIRST_PICTURE_US } from '../../explain/opening.ts';
+import { scenarioTexts } from '../scenarios.ts';
 import { wordCount } from '../../explain/steps.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
@@ -66,9 +68,9 @@ function checkedStage(text: string, atUs: number, size: Action, onStep = (_pictu
 }
 
 describe.each([
-  ['the opening', OPENING, 'Now it is your turn.'],
-  ['five-servers', FIVE_SERVERS, 'Now crash the leader.'],
-])('%s', (_, scenario, invitation) => {
+  ['the opening', OPENING, FIRST_PICTURE_US, 'Now it is your turn.'],
+  ['five-servers', FIVE_SERVERS, 0, 'Now crash the leader.'],
+])('%s', (_, scenario, startUs, invitation) => {
   test('is true in every frame, and draws each thing from the step that names it, and not before', () => {
     const THINGS = {
       committed: '.log-legend',
@@ -80,7 +82,7 @@ describe.each([
       'no-op': '.entry',
     };
     let heard = '';
-    const page = checkedStage(scenario, 0, LAPTOP, (picture) => {
+    const page = checkedStage(scenario, startUs, LAPTOP, (picture) => {
       heard += page.sentence();
       const seen = Object.entries(THINGS).filter(([, selector]) => picture.querySelector(selector));
       for (const [word] of seen) expect(heard).toContain(word);
@@ -140,6 +142,19 @@ test.each(SEEDS)('random story %i with the controls shows what it says in every 
       complete.filter(({ frames }) => frames < 10),
       `nothing flickers in ${page.text()}`,
     ).toEqual([]);
+  }
+});
+
+test.each(sample(scenarioTexts(), 16))('in $name, each sentence is still true just before it goes', ({ text }) => {
+  const page = stage(text, 0);
+  page.dispatch(LAPTOP);
+  while (page.view().story?.isReading);
+  for (const { atUs, untilUs, expiresUs = untilUs } of page.view().story?.steps ?? []) {
+    page.dispatch({ type: 'scrubbed', atUs: Math.max(atUs, Math.min(untilUs, expiresUs) - 1) });
+    const viewModel = withoutGlides(page.view());
+    const said = sentenceOf(viewModel);
+    const picture = drawn(stagePage(viewModel, page.state(), () => {}));
+    expect(claimsWithoutSign(picture, said.claims ?? []), `${said.text} at ${page.scene().atUs}`).toEqual([]);
   }
 });
 

@@ -66,7 +66,7 @@ test('the first story is an election and a write', () => {
     'C1 asks S3 to write x=10.',
     'S3 adds x=10 to its log and sends it on. It is not committed yet.',
     'S1, S2, S4 and S5 have x=10 too. S3 waits until a majority has answered.',
-    'x=10 is committed: a majority has it on disk. S3 answers C1.',
+    'x=10 is committed: a majority has it on disk. S3 has answered C1.',
     'C1 has its answer: x=10 is written.',
     'All five servers know that x=10 is committed. The leader’s next message told the others.',
   ]);
