@@ -93,7 +93,15 @@ export class StoryBuilder {
     // It does not shrink while the user drags the slider back.
     const lastUs = Math.max(frame.atUs, teller.commandedUs);
     this.#horizonUs = Math.max(this.#horizonUs, isEndless(frame) ? nextStride(lastUs, frame) : lastUs);
-    return { steps, at, pace: this.#pace, restUs, horizonUs: this.#horizonUs, isReading, flights: teller.flights };
+    return {
+      steps,
+      at,
+      pace: this.#pace,
+      restUs,
+      horizonUs: this.#horizonUs,
+      isReading,
+      flights: teller.flights,
+    };
   }
 
   /** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */

@@ -23,7 +23,8 @@ test('after the first story, each control names what it does, and the stage tell
   expect(press('write')).toMatchInlineSnapshot(`
     [
       "C1 asks S3 to write x=11.",
-      "x=11 is committed: a majority has it on disk. S3 answers C1.",
+      "S3 waits for a majority to confirm x=11.",
+      "x=11 is committed: a majority has it on disk. S3 has answered C1.",
       "S3 is the leader in term 1. All five servers have the same log.",
     ]
   `);
@@ -38,7 +39,7 @@ test('after the first story, each control names what it does, and the stage tell
   expect(labels().slice(1, 3)).toEqual(['Crash S1', 'Restart S3']);
   expect(press('restart')).toMatchInlineSnapshot(`
     [
-      "S3 restarted.",
+      "S3 restarted. Committed entries look dashed until a leader confirms them.",
       "S3 receives committed entries that it missed.",
       "S1 is the leader in term 2. All five servers have the same log.",
     ]
@@ -93,13 +94,15 @@ test('writes on each side stay the subject while the majority has no leader yet'
   press('split', 1);
   expect(press('write')).toMatchInlineSnapshot(`
     [
-      "C1 asks S3 to write x=11. C2 asks S4 to write x=12.",
+      "C1 asks S3 to write x=11. C2 asks S1 to write x=12.",
+      "S3 waits for a majority to confirm x=11.",
       "C2 finds no leader, so it cannot write x=12 yet.",
       "No heartbeat came in time: S4 starts an election in term 2.",
       "S3 cannot commit x=11. It is on only two of five disks.",
       "S4 wins term 2 with three of five votes. S3 still believes that it leads.",
       "C2 finds the leader S4, and asks it to write x=12.",
-      "x=12 is committed: a majority has it on disk. S4 answers C2.",
+      "S4 waits for a majority to confirm x=12.",
+      "x=12 is committed: a majority has it on disk. S4 has answered C2.",
       "C2 has its answer: x=12 is written.",
       "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
       "S3 reaches only two of five servers, so it cannot commit x=11. S4 leads the majority.",
@@ -141,7 +144,9 @@ test('Split puts the leader into the minority, and Write shows what each side ca
   expect(press('write')).toMatchInlineSnapshot(`
     [
       "C1 asks S3 to write x=11. C2 asks S4 to write x=12.",
-      "x=12 is committed: a majority has it on disk. S4 answers C2.",
+      "S4 waits for a majority to confirm x=12.",
+      "S3 waits for a majority to confirm x=11.",
+      "x=12 is committed: a majority has it on disk. S4 has answered C2.",
       "S3 cannot commit x=11. It is on only two of five disks.",
       "C1 stops waiting for an answer. It cannot know whether x=11 will be written.",
       "S3 reaches only two of five servers, so it cannot commit x=11. S4 leads the majority.",

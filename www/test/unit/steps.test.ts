@@ -232,6 +232,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     (frame, ids) => names(ids).every((id) => !canDecide(frame, reachedBy(frame, id), 'commit-majority')),
   ],
   [/^(S\d) adds (.+) to its log/, each(isPending)],
+  [/^(S\d) waits for a majority to confirm (.+)\./, each(isPending)],
   [/^(.+) ha(?:ve|s) (.+) too\./, each((one, entry) => placesOf(one, entry).length > 0)],
   [
     /^(S\d) cannot commit (.+)\./,
@@ -382,7 +383,7 @@ const sidesWithMajority = (frame: Frame): number => majoritySides(frame).length;
 
 /** Reasons and consequences that leave no trace in the state. */
 const PASSING_ASIDES =
-  /lacks entries|in a later term|more up to date|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so alike|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
+  /lacks entries|in a later term|more up to date|^S\d reaches only .+ servers\.$|never committed|waits until a majority|^A server (votes|whose)|so alike|continues from an earlier|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|has answered C|look dashed until|may still be|^They |hears from|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|^Nobody led for|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [
