@@ -7,7 +7,7 @@ import type { StoryStep } from './steps/narration.ts';
 interface Moment extends Statement {
   readonly atUs: number;
   /** What it names for the first time. */
-  readonly names?: Thing;
+  readonly names?: readonly Thing[];
 }
 
 const ALL = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -42,14 +42,14 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   { atUs: 345_000, text: 'That is Raft. Now see how it works.', claims: [VALUES, TWO_DOWN] },
   {
     atUs: 360_000,
-    names: 'logs',
+    names: ['logs'],
     text: 'Each server keeps a log of changes.',
     aside: 'A no-op changes nothing.',
     claims: [VALUES],
   },
   {
     atUs: 385_000,
-    names: 'clients',
+    names: ['clients'],
     text: 'A client asks the leader to store x=4.',
     claims: [VALUES, { type: 'sends', names: ['C1'] }, ...hasRole(['S1'], 'leader')],
   },
@@ -76,7 +76,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   },
   {
     atUs: 426_351,
-    names: 'commits',
+    names: ['commits'],
     text: 'Three of five are a majority, so x=4 is committed.',
     claims: [VALUES, entry(5, ['S1'], 'committed'), entry(5, REST, 'present'), mentions('C1')],
   },
@@ -87,7 +87,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   },
   {
     atUs: 560_000,
-    names: 'timers',
+    names: ['timers', 'heartbeats'],
     text: 'Each ring is a timer, which the leader’s heartbeats reset.',
     claims: [VALUES, ...hasRole(['S1'], 'leader')],
   },
@@ -98,7 +98,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   },
   {
     atUs: 800_868,
-    names: 'terms',
+    names: ['terms'],
     text: 'S3 times out first, and asks for votes.',
     aside: 'It is a candidate for term 2.',
     claims: [...hasRole(LEADER, 'candidate', 2), mentions(...ALL)],
@@ -129,14 +129,14 @@ const FIVE_SERVERS: readonly Moment[] = [
   },
   {
     atUs: 1_000,
-    names: 'clients',
+    names: ['clients'],
     text: 'C1 is a client. It will ask for a change.',
     claims: [mentions('C1')],
   },
-  { atUs: 2_000, names: 'logs', text: 'Each server keeps a log: the list of all changes, in order.' },
+  { atUs: 2_000, names: ['logs'], text: 'Each server keeps a log: the list of all changes, in order.' },
   {
     atUs: 3_000,
-    names: 'timers',
+    names: ['timers'],
     text: 'One server must lead, and decide that order.',
     aside: 'Each ring is a timer, set at random.',
   },
@@ -147,7 +147,7 @@ const FIVE_SERVERS: readonly Moment[] = [
   },
   {
     atUs: 226_000,
-    names: 'terms',
+    names: ['terms'],
     text: 'An election begins a term: a numbered period with at most one leader.',
     aside: 'Each server votes once in it.',
     claims: [
@@ -189,7 +189,7 @@ const FIVE_SERVERS: readonly Moment[] = [
   },
   {
     atUs: 636_709,
-    names: 'commits',
+    names: ['commits'],
     text: 'A majority has x=10, so it is committed: safe for good.',
     aside: 'If two servers crash, a third still has it.',
     claims: [entry(2, LEADER, 'committed'), entry(2, FOLLOWERS, 'present')],

@@ -15,13 +15,13 @@ interface Deed {
   readonly servers?: readonly string[];
 }
 
-/** What is done in `scenario`. Of its start, only what differs from `original` is told. */
-export function deedsOf(scenario: Scenario, original: Scenario): string {
+/** What is done in `scenario`. Of its start, only what differs from `original` is told. With `onlyNew`, the same goes for its commands. */
+export function deedsOf(scenario: Scenario, original: Scenario, onlyNew = false): string {
   const script = scenario.script.filter(({ command }) => !isWithoutEffect(command));
   // Most runs first elect a leader and write. That is worth telling only if nothing else happens, and if the original does not do it.
   const known = new Set(original.script.map(identityOf));
   const starts = [
-    script.findIndex(({ command }) => !isRoutine(command)),
+    onlyNew ? -1 : script.findIndex(({ command }) => !isRoutine(command)),
     script.findIndex((line) => !known.has(identityOf(line))),
   ];
   const told = script.slice(starts.find((index) => index >= 0) ?? 0);

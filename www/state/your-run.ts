@@ -6,6 +6,7 @@ import { identityOf, isWithoutEffect } from '../engine/scenario.ts';
 import { hasStale } from '../explain/five-reads.ts';
 import { HEADLINES } from '../explain/harm.ts';
 import type { Command, Frame, Scenario } from '../generated/engine.ts';
+import { OPENING } from '../scenario/catalog.ts';
 import { TEXTS } from '../scenario/catalog-files.ts';
 import { SCENARIOS } from '../scenario/catalog-titles.ts';
 import { YOUR_RUN } from '../scenario/links.ts';
@@ -59,12 +60,12 @@ function latestChange({ scenario, text }: Run, state: State): Change | null {
 }
 
 /** `null` if the scenario is unchanged, or if somebody has given it a title. */
-function changeOf(scenario: Scenario, { written: { opened, titleSource } }: State): Change | null {
+function changeOf(scenario: Scenario, { preset, written: { opened, titleSource } }: State): Change | null {
   const source = scenario.title === opened.title ? titleSource : 'author';
   const borrowed = source === 'lesson' ? opened : builtIn(scenario.title);
   const original = borrowed ?? (source === 'page' || scenario.title === '' ? opened : null);
   if (original === null || runOf(scenario) === runOf(original)) return null;
-  return { deeds: deedsOf(scenario, original), borrowed };
+  return { deeds: deedsOf(scenario, original, preset === OPENING), borrowed };
 }
 
 function builtIn(title: string): Scenario | null {

@@ -79,7 +79,7 @@ function label(name: string, { label: text, parts }: Item): TemplateResult {
   return html`<span>${verb}${detail ? html`<span class="detail"> ${detail}</span>` : nothing}</span>`;
 }
 
-/** A story has steps and *Continue*. Free play has arrows and a speed. Both are one template, so the focus survives the end of a story. */
+/** A story has steps and *Continue*. Free play has a time slider and a speed. Both are one template, so the focus survives the end of a story. */
 function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { frame, undoable } = viewModel;
@@ -88,17 +88,17 @@ function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean):
   const invites = isInvitation(props, story);
   const undo = () => dispatch({ type: 'undoRequested' });
   const pauseAt = (atUs: number) => dispatch({ type: 'stepChosen', atUs, playing: false });
-  const restart = isOwn || isFreePlay ? null : restartLink(props, story);
-  const hasSpeed = isFreePlay || state.scene.speed !== null || state.isEmbedded;
-  return html`<div class="stage-controls ${isFreePlay ? 'free' : ''}" role="group" aria-label="Story">
+  const restart = isOwn ? null : restartLink(props, story);
+  const hasSpeed = isFreePlay || (restart === null && (state.scene.speed !== null || state.isEmbedded));
+  return html`<div class="stage-controls" role="group" aria-label="Story">
     <button type="button" class=${isFreePlay ? 'tool' : 'button'} aria-label="Back" title="Back (←)" aria-disabled=${frame.atUs === 0} @click=${() => dispatch(rewindStory(state, story))}>${isFreePlay ? BACK : 'Back'}</button>
     ${mainButton(props, story, isFreePlay)}
     ${invites ? lessonButton(props) : nothing}
     ${invites && !isFreePlay ? nothing : playButton(props)}
     ${isFreePlay || isOwn || invites ? nothing : progressDots(story, ({ atUs }) => pauseAt(atUs))}
     ${isOwn ? html`<button type="button" class="button undo" aria-label="Undo ${undoable}" title="Undo ${undoable} (Z)" @click=${undo}>${icons.undo}Undo</button>` : nothing}
-    ${restart ?? (hasSpeed ? speedList(props) : nothing)}
-    ${isWholePage(state) ? timeSlider(spanOf(viewModel, story), pauseAt) : nothing}
+    ${restart}${hasSpeed ? speedList(props) : nothing}
+    ${isFreePlay ? timeSlider(spanOf(viewModel, story), pauseAt) : nothing}
   </div>`;
 }
 
@@ -150,8 +150,9 @@ function restartLink(
   { viewModel, state, dispatch }: PageProps,
   { at, steps }: StoryView,
 ): TemplateResult | null {
-  const hasEnded = at === steps.length - 1 || viewModel.violation !== null;
-  if (!showsControls(state) || state.scene.playing || viewModel.frame.atUs === 0 || !hasEnded) return null;
+  const isAtLastStep = !state.scene.playing && (at === steps.length - 1 || viewModel.violation !== null);
+  if (!showsControls(state) || viewModel.frame.atUs === 0 || !(isAtLastStep || hasEnded(viewModel.frame)))
+    return null;
   const restart = () => dispatch({ type: 'stepChosen', atUs: 0, playing: !state.prefersStill });
   return html`<button type="button" class="tool restart" aria-label="From the start" title="From the start" @click=${restart}>${icons.again}</button>`;
 }
@@ -163,7 +164,7 @@ function speedList({ state, dispatch }: PageProps): TemplateResult {
     dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
   };
   return html`<select class="speed-list stage-speed" aria-label="Speed" title="Speed (+ and −): simulated time over real time" @change=${choose}>
-    <option value="" .selected=${state.scene.speed === null}>Auto speed</option>
+    <option value="" .selected=${state.scene.speed === null}>${state.layout === 'wide' || state.isEmbedded ? 'Auto speed' : 'Auto'}</option>
     ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${at === state.scene.speed}>${speedLabel(at)}</option>`)}
   </select>`;
 }

@@ -46,16 +46,15 @@ function bar(props: PageProps): TemplateResult {
 /** The workbench offers larger clusters. */
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-function serverCount({ viewModel, dispatch }: PageProps): TemplateResult {
+function serverCount({ viewModel, state, dispatch }: PageProps): TemplateResult {
+  const label = (size: number) =>
+    state.layout === 'narrow' ? size : `${size} ${size === 1 ? 'server' : 'servers'}`;
   const count = viewModel.frame.servers.length;
   const choose = ({ target }: Event) =>
     dispatch({ type: 'clusterStarted', servers: Number((target as HTMLSelectElement).value) });
   return html`<select class="server-count" aria-label="Servers" title="Start a new cluster of this size" @change=${choose}>${[
     ...new Set([...SIZES, count]),
-  ].map(
-    (size) =>
-      html`<option value=${size} .selected=${size === count}>${size} ${size === 1 ? 'server' : 'servers'}</option>`,
-  )}</select>`;
+  ].map((size) => html`<option value=${size} .selected=${size === count}>${label(size)}</option>`)}</select>`;
 }
 
 function picture(props: PageProps, said: Sentence): TemplateResult {
@@ -86,7 +85,7 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
     isStuck && !said.isBad && !playsAnswer(state)
       ? helpLink(frame, state, dispatch, isIdle || !state.scene.playing)
       : nothing;
-  const hint = invites && isIdle ? html` Click a server or a message, or drag a server away.` : nothing;
+  const hint = invites && isIdle ? html` Click a message, or drag a server.` : nothing;
   // The note stands at the beginning and at the end, so that it is not in the way of the story.
   const hasNote = story?.at === 0 || ((isIdle || frame.ended) && help === nothing);
   const replay = state.scene.sinceUs === null ? undefined : replayButton(dispatch);

@@ -9,7 +9,7 @@ const timeouts = (page: Page) => page.getByRole('button', { name: 'Timeouts' });
 const sentence = (page: Page) => page.locator('.stage-text');
 
 async function visit(page: Page): Promise<void> {
-  await page.goto('./');
+  await page.goto('./?scenario=five-servers&view=stage');
   await expect(server(page, /^S1, /)).toBeVisible();
 }
 

@@ -44,6 +44,7 @@ test('the story is there before the script of the page, and the engine takes ove
   const release = await hold(page, /\/index-.*\.js$/);
   await page.goto('./', { waitUntil: 'commit' });
   await expect(page.locator('.stage-text')).toHaveText(/^Five servers keep the same data/);
+  await expect(page.locator('.server .stored:visible')).toHaveText(Array(5).fill('x=1'));
   await expectNoJump(
     page,
     release,
@@ -67,6 +68,14 @@ test('a phone that is held sideways keeps the first picture while the engine loa
   const release = await hold(page, /\.wasm$/);
   await page.goto('./?utm_source=news', { waitUntil: 'domcontentloaded' });
   await expectNoJump(page, release, [[844, 390]]);
+});
+
+test('a click on a server of the first picture selects it once the engine has loaded', async ({ page }) => {
+  const release = await hold(page, /\.wasm$/);
+  await page.goto('./', { waitUntil: 'domcontentloaded' });
+  await servers(page).filter({ hasText: 'S2' }).click();
+  release();
+  await expect(page).toHaveURL(/select=S2/);
 });
 
 test('a link, another page and the workbench do not begin with the story', async ({ page }) => {

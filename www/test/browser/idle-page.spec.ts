@@ -71,3 +71,19 @@ test('a hidden page requests no frames, and continues when it is visible again',
   await page.waitForTimeout(300);
   expect((await withinASecond(page)).frames).toBeGreaterThan(5);
 });
+
+test('the stage rests after two minutes without input, and goes on when the pointer moves', async ({
+  page,
+}) => {
+  await counting(page);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=300ms/play=1');
+  await expect(page.getByRole('slider', { name: 'Time' })).not.toHaveValue('300000');
+  await page.evaluate(() => {
+    const now = performance.now.bind(performance);
+    performance.now = () => now() + 121_000;
+  });
+  await expect.poll(() => withinASecond(page)).toEqual({ frames: 0, timers: 0 });
+  await page.mouse.move(200, 200);
+  await expect.poll(async () => (await withinASecond(page)).frames).toBeGreaterThan(5);
+});

@@ -54,7 +54,7 @@ test('the first story can be completed by keyboard, and ends with a crash of the
     await page.keyboard.press('ArrowRight');
     await rendered(page);
   }
-  expect(told.join(' ')).toMatch(/majority.*x=10.*commit/s);
+  expect(told.join(' ')).toMatch(/majority.*x=4.*commit/s);
   await page.keyboard.press('ArrowLeft');
   await expect(crash).toHaveCount(0);
   await page.keyboard.press('End');
@@ -149,9 +149,9 @@ test.describe('the five controls', () => {
       page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name });
     const release = await hold(page, /\.wasm$/);
     await page.goto('./', { waitUntil: 'domcontentloaded' });
-    await control(/^Crash S3$/).tap();
+    await control(/^Crash S1$/).tap();
     release();
-    await expect(server(page, /^S3, .*crashed/)).toBeVisible();
+    await expect(server(page, /^S1, .*crashed/)).toBeVisible();
     await expect(control(/^Crash S\d$/)).toBeFocused();
     for (const [width, height, press] of [
       [1280, 720, (name: RegExp) => control(name).click()],
@@ -217,7 +217,7 @@ async function expectToFit(page: Page): Promise<void> {
 function overlaps(): string[] {
   const root = document.querySelector('raft-playground')?.shadowRoot;
   const parts = root?.querySelectorAll(
-    '.server .body, .bar > *:not(.spring, .visually-hidden), .stage-text, .stage-controls > *, .control > span',
+    '.server .body, .bar > *:not(.spring, .visually-hidden), .stage-text, .stage-controls > :not(.time-track), .time-track svg, .control > span',
   );
   const boxes = [...(parts ?? [])]
     .map((part) => ({ part, box: part.getBoundingClientRect() }))
