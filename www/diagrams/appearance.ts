@@ -18,8 +18,6 @@ export interface Appearance {
   readonly labels: ReadonlyMap<string, string>;
   readonly hidden: readonly Hideable[];
   readonly layers: readonly ClusterLayer[];
-  /** The frame without the messages that the author hides. */
-  visible(frame: Frame): Frame;
   layOutCluster(frame: Frame, size: Size, ui: ClusterUi): ClusterLayout;
 }
 
@@ -96,5 +94,5 @@ export function operationText(ui: Styled, op: Operation): string {
 export function isHidden({ appearance, spotlight }: Styled, what: Hideable): boolean {
   if (appearance?.hidden.includes(what)) return true;
   if (what === 'term-numbers') return !isNamed('terms', spotlight);
-  return (what === 'timers' || what === 'clients') && !isNamed(what, spotlight);
+  return (what === 'timers' || what === 'heartbeats' || what === 'clients') && !isNamed(what, spotlight);
 }

@@ -3,7 +3,6 @@
 import type { Appearance, ClusterLayer, Hideable } from '../appearance.ts';
 import { cachedLayouts } from './cluster-layout.ts';
 import { DISKS } from './disks.ts';
-import { withoutHeartbeats } from './heartbeats.ts';
 import { labelsFor } from './labels.ts';
 import { LINKS } from './links.ts';
 import { type NamedRegion, regionsLayer } from './regions.ts';
@@ -51,7 +50,6 @@ function build(fields: AppearanceFields): Appearance {
     labels: labelsFor(lang, new Map(Object.entries(labels))),
     hidden: hide,
     layers,
-    visible: hide.includes('heartbeats') ? withoutHeartbeats : (frame) => frame,
     layOutCluster: cachedLayouts(),
   };
 }

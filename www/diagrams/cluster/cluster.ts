@@ -4,6 +4,7 @@ import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import type { Frame } from '../../generated/engine.ts';
+import { withoutHeartbeats } from '../appearance/heartbeats.ts';
 import { isHidden, withNames } from '../appearance.ts';
 import { type Box, type Point, within } from '../geometry.ts';
 import { glide } from '../glide.ts';
@@ -43,7 +44,7 @@ export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const summary = summarizeBySide(whole, wholeUi);
   const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, summary);
   const ui = { ...wholeUi, flights };
-  const visible = ui.appearance?.visible(summary) ?? summary;
+  const visible = isHidden(ui, 'heartbeats') ? withoutHeartbeats(summary) : summary;
   const frame = isHidden(ui, 'clients') ? withoutClients(visible) : visible;
   const layout = layoutOf(whole, ui);
   const scene = { whole, frame, layout, ui, dispatch };
