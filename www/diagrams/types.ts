@@ -20,6 +20,7 @@ import {
 } from '../generated/engine.ts';
 import type { Appearance } from './appearance.ts';
 import type { Point, Size, SpaceTimeLayout } from './geometry.ts';
+import type { Motion } from './motion.ts';
 import type { Spotlight } from './spotlight.ts';
 
 /** The name of a server, `S1` to `S101`, or of a client, `C1` to `C9`. */
@@ -53,6 +54,8 @@ export interface Ui {
   readonly selection: Selection | null;
   /** The playhead. During playback it may be ahead of the frame. */
   readonly atUs: number;
+  /** While the stage plays, this collects the parts that move until the next render. */
+  readonly motion?: Motion | undefined;
   /** During playback, the messages in flight at the playhead, as `Session.flights` returns them. Otherwise null. */
   readonly flights: Float64Array | null;
   /**

@@ -4,6 +4,8 @@
 // to 60 frames per second, and updating everything would take too long. So each part has its own frames: the cluster, the logs and the
 // space-time diagram are updated every 4th frame, the others less often, and no two parts share a frame. Messages and playheads are not
 // part of the schedule: they move in every frame.
+//
+// The stage skips the frames between two events (still-until.ts), so each of its renders must be complete.
 
 import { speedAt } from '../scene/speed.ts';
 import type { State } from './state.ts';
@@ -54,10 +56,22 @@ const FAST_AND_LARGE: Schedule = { ...FAST, logs: [16, 2] };
 /** For speeds at which each update of the space-time diagram shows a different part of the run. */
 const FASTEST: Schedule = { ...FAST_AND_LARGE, 'space-time': [8, 0] };
 
+/** A stage with a space-time diagram skips no frames. It needs the events only for screen readers. */
+const STAGE: Schedule = {
+  ...SLOW,
+  cluster: [1, 0],
+  logs: [1, 0],
+  inspector: [1, 0],
+  controls: [1, 0],
+  'event search': [8, 0],
+  'event search step': [1, 0],
+};
+
 /** The time between two updates of the space-time diagram: 4 frames at 60 frames per second, in µs. */
 const UPDATE_INTERVAL_US = 66_667;
 
-function scheduleFor({ scene: { speed, window } }: State, serverCount: number): Schedule {
+function scheduleFor({ scene: { view, speed, window } }: State, serverCount: number): Schedule {
+  if (view === 'stage') return STAGE;
   const simulatedUs = UPDATE_INTERVAL_US * speedAt(speed);
   if (simulatedUs < UPDATE_INTERVAL_US) return SLOW;
   if (simulatedUs >= window.toUs - window.fromUs) return FASTEST;

@@ -5,6 +5,7 @@
 
 import { firstIndexAtEnd, lastIndexOf, logColumns, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../diagrams/message-rows.ts';
+import { Motion } from '../diagrams/motion.ts';
 import type { SpaceTimeData, Ui } from '../diagrams/types.ts';
 import type { Session } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
@@ -28,6 +29,7 @@ import { type EventList, EventListBuilder } from './event-list.ts';
 import { hasOwnStory, ownStory } from './own-story.ts';
 import { runsOn } from './running.ts';
 import { isOwnRun, type State, tellsStory, uiOf } from './state.ts';
+import { mayShow, stillUntilUs } from './still-until.ts';
 import { StoryBuilder, type StoryView } from './story.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
 
@@ -98,6 +100,8 @@ export class ViewModelBuilder {
   #branch = -1;
   #trace: TraceReader;
   #frame: Frame | null = null;
+  /** The moving parts of the last view model, and the time before which nothing else changes. */
+  #still: { motion: Motion; untilUs: number } | null = null;
   #logFrom = 1;
   #windowData: { key: string; arrows: Float64Array; lanes: Lanes } = {
     key: '',
@@ -137,6 +141,15 @@ export class ViewModelBuilder {
     this.#schedule.invalidateAll();
   }
 
+  /** Brings the last render to the playhead if only positions have changed. Returns false if the page needs a full render. */
+  move({ scene: { playing, atUs } }: State): boolean {
+    const still = this.#still;
+    if (!playing || still === null || this.session.seq() !== this.#frame?.seq) return false;
+    if (atUs < still.motion.renderedUs || atUs >= still.untilUs) return false;
+    still.motion.moveTo(atUs);
+    return true;
+  }
+
   /** The view model of the current moment. `undoable` is the command that undo would remove. */
   build(state: State, undoable: string | null): ViewModel {
     const { playing } = state.scene;
@@ -144,19 +157,25 @@ export class ViewModelBuilder {
     const isOnStage = state.scene.view === 'stage';
     // A frame ends with empty columns, which the stage does not draw.
     const logCount = isOnStage ? STAGE_COLUMNS + 2 : logColumns(state.size.logs.width);
-    if (this.#frame === null || isOnStage || this.#schedule.isDue('cluster'))
+    if (this.#frame === null || this.#schedule.isDue('cluster'))
       this.#frame = this.#fetchFrame(state.scene, logCount);
     const frame = this.#frame;
     if (frame.branch !== this.#branch) this.#resetForBranch(frame.branch);
     const violation = this.#shownViolation(state, frame);
     const branchComparison = this.#compareBranch(state, frame); // before the list of branches, because it may extend a branch
     const parts = this.#scenarioParts(state);
-    const spaceTime = this.#spaceTimeData(state, frame, parts.scenario);
+    // The playing stage fetches only what it draws. The outline takes longer the longer the run is.
+    const playsOnStage = playing && isOnStage;
+    const unusedSpaceTime = playsOnStage && !mayShow('space-time', state) ? this.#spaceTime : null;
+    const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
     const builtIn = isOwnRun(undoable) ? null : state.preset;
     let story = tellsStory(state)
       ? this.#story.build(this.session, frame, parts.text, { playing, builtIn, runsOn: runsOn(state) })
       : null;
     if (story && hasOwnStory(state.scene)) story = ownStory(story, frame, parts.scenario, state.scene);
+    this.#still = playsOnStage
+      ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story) }
+      : null;
     return {
       frame: this.#withClaimedEntries(frame, story),
       violation,
@@ -169,6 +188,7 @@ export class ViewModelBuilder {
         ...uiOf(state),
         window: spaceTime.window,
         atUs: playing ? state.scene.atUs : frame.atUs,
+        motion: this.#still?.motion,
         // The stage plays slowly and names each message, so it draws the messages of the frame.
         flights: playing && !isOnStage ? this.session.flights() : null,
         logFrom: this.#logFrom,
@@ -177,7 +197,7 @@ export class ViewModelBuilder {
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
       entry: this.#selectedEntry(state, frame, logCount),
-      outline: this.#runOutline(frame),
+      outline: playsOnStage ? NO_LANES : this.#runOutline(frame),
       branchComparison,
       ...parts,
       trace: this.#trace,

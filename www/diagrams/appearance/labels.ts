@@ -117,6 +117,9 @@ const CHINESE = {
   'not yet': '未落盘',
   nextIndex: '下一索引',
   matchIndex: '匹配索引',
+  '# waiting': '# 条等待中',
+  'entry #': '日志 #',
+  '# of # old, # of # new': '旧 #/#，新 #/#',
   '# of # copies': '#/# 个副本',
 
   // The layers `voters` and `disks`.

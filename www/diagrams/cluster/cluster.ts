@@ -9,11 +9,12 @@ import { isHidden, withNames } from '../appearance.ts';
 import { type Box, type Point, within } from '../geometry.ts';
 import { glide } from '../glide.ts';
 import { summarizeBySide, summarizeRows } from '../large-clusters.ts';
+import { moving } from '../motion.ts';
 import { classes, dispatching } from '../selectable.ts';
 import type { ClusterDiagram, Name, Ui } from '../types.ts';
 import { caption } from './caption.ts';
 import { client } from './client.ts';
-import { effectOf, gestureListeners, localPoint, type Scene } from './gestures.ts';
+import { effectOf, gestureListeners, type Scene } from './gestures.ts';
 import { bridges, islands } from './islands.ts';
 import {
   arrangementOf,
@@ -26,10 +27,11 @@ import {
 import { type Lettering, letteringOf } from './lettering.ts';
 import { links } from './links.ts';
 import { cutMarks, drawGesture, healButton } from './marks.ts';
-import { lostMessage, message } from './message.ts';
+import { FADE_US, lostMessage, message } from './message.ts';
 import { pathOf } from './message-paths.ts';
+import { clickMessage, pressMessage, recordPositions, releaseMessage } from './message-picking.ts';
 import { placeMessages, type Traffic } from './message-places.ts';
-import { messageAt, movingMessages } from './moving-messages.ts';
+import { flightPositions, movingMessages } from './moving-messages.ts';
 import { server } from './server.ts';
 import { noteCount, type ServerLabels } from './server-labels.ts';
 import { violationMarks } from './violation.ts';
@@ -49,10 +51,12 @@ export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const layout = layoutOf(whole, ui);
   const scene = { whole, frame, layout, ui, dispatch };
   const lettering = once(() => letteringOf(scene));
-  const traffic = once(() => placeMessages(scene, lettering().boxes));
-  const listeners = gestureListeners(scene);
+  const trafficAt = (atUs: number) => placeMessages(scene, lettering().boxes, atUs);
+  const positionsAt = (atUs: number) => () =>
+    flights ? flightPositions(flights, layout, atUs) : trafficAt(atUs).messages;
+  const listeners = pointerListeners(scene);
   const { width, height } = ui.size.cluster;
-  // During playback messages move in every rendering. Everything else changes only with a new frame.
+  // In the workbench, messages move in every rendering. Everything else changes only with a new frame.
   const inputs = [
     frame,
     layout,
@@ -62,21 +66,17 @@ export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
     ui.gesture,
     ui.highlight,
     ui.spotlight,
+    ui.motion,
+    flights === null,
   ];
   return svg`<svg class=${classes('picture cluster', ui.isEnlarged && 'enlarged', ui.partitionChoice && 'choosing-sides', ui.gesture && (ui.gesture.type === 'loop' ? 'gesturing' : 'dragging'))} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
-      role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.up} @touchmove=${listeners.hold}
-      @click=${{ handleEvent: clickListener(listeners.endsDrag, scene), capture: true }} .glides=${glide(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === 'line')} >
-    ${guard(inputs, () => belowMessages(scene, lettering(), traffic()))}
-    ${
-      flights
-        ? movingMessages(flights, layout, ui.atUs)
-        : repeat(
-            traffic().messages,
-            (placed) => placed.message.id, // keyed by id, so that clicks and the focus stay with their message
-            (placed) => message(placed, ui, dispatch),
-          )
-    }
-    ${guard(inputs, () => aboveMessages(scene, traffic()))}
+      role="group" aria-label="Cluster" @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.cancel} @touchmove=${listeners.hold}
+      .positions=${moving(ui, (atUs) => recordPositions(flights || ui.motion ? positionsAt(atUs) : null))}
+      @click=${{ handleEvent: listeners.click, capture: true }} .glides=${glide(ui.glides ? arrangementOf(zonesOf(whole)) : null, ui.gesture?.type === 'line')} >
+    ${guard(inputs, () => belowMessages(scene, lettering()))}
+    ${flights ? movingMessages(flights, layout, ui.atUs) : nothing}
+    ${guard(inputs, () => moving(ui, (atUs) => drawTraffic(scene, trafficAt(atUs), atUs), frame.atUs))}
+    ${guard(inputs, () => aboveMessages(scene))}
   </svg>`;
 };
 
@@ -96,11 +96,7 @@ function withoutClients(frame: Frame): Frame {
   return { ...frame, clients: [], messages, lost, cuts: frame.cuts.filter(isBetweenServers) };
 }
 
-function belowMessages(
-  scene: Scene,
-  { labels, lands, layers, boxes }: Lettering,
-  { texts }: Traffic,
-): TemplateResult {
+function belowMessages(scene: Scene, { labels, lands, layers, boxes }: Lettering): TemplateResult {
   const { whole, frame, layout, ui, dispatch } = scene;
   const { gesture } = ui;
   const effect = gesture && effectOf(gesture, scene);
@@ -118,36 +114,52 @@ function belowMessages(
     ${cutMarks(frame, layout, ui, boxes)}
     ${drawGesture(gesture, effect !== null, layout)}
     ${frame.servers.map((s, i) => server({ server: s, at: placeOf(s.id), labels: labels[i] as ServerLabels, layout, frame: whole, ui, dispatch }))}
-    ${frame.clients.map((c, i) => client({ client: c, at: placeOf(c.id), isInMinority: isInMinority(c.id), room: layout.clients[i] as Box, ui, dispatch }))}
-    ${repeat(
-      frame.lost,
-      (m) => m.id,
-      (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene)),
-    )}`;
+    ${frame.clients.map((c, i) => client({ client: c, at: placeOf(c.id), isInMinority: isInMinority(c.id), room: layout.clients[i] as Box, ui, dispatch }))}`;
 }
 
-function aboveMessages(scene: Scene, { messages }: Traffic): TemplateResult {
+function drawTraffic(scene: Scene, { messages, texts }: Traffic, atUs: number): TemplateResult {
+  const { frame, layout, ui, dispatch } = scene;
+  // Messages are keyed by id, so that clicks and the focus stay with their message.
+  return svg`${repeat(
+    frame.lost.filter(({ lostUs }) => atUs - lostUs < FADE_US),
+    (m) => m.id,
+    (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)),
+  )}
+    ${repeat(
+      ui.flights ? [] : messages,
+      (placed) => placed.message.id,
+      (placed) => message(placed, ui, dispatch),
+    )}
+    ${violationMarks(frame, layout, ui, messages)}`;
+}
+
+function aboveMessages(scene: Scene): TemplateResult {
   const { frame, layout, ui, dispatch } = scene;
   const hint = ui.gesture && effectOf(ui.gesture, scene)?.hint;
-  return svg`${violationMarks(frame, layout, ui, messages)}
-    ${caption(frame, layout, ui, hint ? withNames(ui, hint) : null)}
+  return svg`${caption(frame, layout, ui, hint ? withNames(ui, hint) : null)}
     ${ui.isRecorded ? ui.labels?.cluster(scene.whole, ui) : ui.isEnlarged ? nothing : healButton(frame, layout, ui, dispatch)}`;
 }
 
 const mapIfPresent = <T, R>(value: T | null, draw: (value: T) => R): R | undefined =>
   value === null ? undefined : draw(value);
 
-/**
- * Handles clicks before the parts of the diagram do. The click that ends a drag selects nothing. During playback a
- * click near a message selects it.
- */
-const clickListener =
-  (endsDrag: (event: MouseEvent) => boolean, { layout, ui, dispatch }: Scene) =>
-  (event: MouseEvent): void => {
-    const { flights, atUs } = ui;
-    const isDragEnd = endsDrag(event);
-    const message =
-      isDragEnd || flights === null ? undefined : messageAt(flights, layout, atUs, localPoint(event, layout));
-    if (message) dispatch({ type: 'messageSelected', id: message.id, seq: message.seq });
-    if (isDragEnd || message) event.stopPropagation();
+function pointerListeners(scene: Scene) {
+  const gestures = gestureListeners(scene);
+  return {
+    ...gestures,
+    cancel: gestures.up,
+    down(event: PointerEvent): void {
+      gestures.down(event);
+      pressMessage(event, scene);
+    },
+    up(event: PointerEvent): void {
+      gestures.up(event);
+      releaseMessage(event, scene);
+    },
+    /** Runs before the listeners of the diagram's parts. They get no click that ends a drag or picks a moving message. */
+    click(event: MouseEvent): void {
+      const isDragEnd = gestures.endsDrag(event);
+      if (clickMessage(event, scene) || isDragEnd) event.stopPropagation();
+    },
   };
+}

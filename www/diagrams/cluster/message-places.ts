@@ -1,7 +1,7 @@
 // Decides where each message stands and what it says, so that it covers no text and no other message covers its own.
 
-import { isRead, writtenValue } from '../../explain/operation.ts';
-import type { ClientFrame, MessageFrame } from '../../generated/engine.ts';
+import { isInitialEntry, isRead, writtenValue } from '../../explain/operation.ts';
+import type { Frame, MessageFrame } from '../../generated/engine.ts';
 import { labelOf, operationText, translated } from '../appearance.ts';
 import { type Box, clamp, type Path, pointOnPath } from '../geometry.ts';
 import { boxAround, freeLength, freePlace, type Place } from '../keep-clear.ts';
@@ -17,6 +17,8 @@ export interface PlacedMessage {
   /** Its content in words; empty if it is drawn as a shape. */
   readonly words: string;
   readonly tailLength: number;
+  /** Whether it stands for the messages that have reached a paused server over its link. */
+  readonly isWaiting?: boolean;
 }
 
 export interface Traffic {
@@ -40,19 +42,38 @@ export const progressOf = (
 /** Nobody reads the words of more messages than this. */
 const MOST_WORDED = 16;
 
+/**
+ * The messages to draw, each with the number of messages that wait in its place. On the stage, the oldest message that has reached a
+ * paused server stands for all others on its link, because they pile up without limit.
+ */
+function withQueues({ frame, ui }: Scene, atUs: number): { message: MessageFrame; waiting: number }[] {
+  const paused = frame.servers.filter((s) => ui.isOnStage && s.up && s.paused).map(({ id }) => id);
+  const drawn = new Map<number | string, { message: MessageFrame; waiting: number }>();
+  for (const message of frame.messages) {
+    const { id, from, to, heldUs, arrivesUs } = message;
+    const waits = paused.includes(to) && heldUs === null && arrivesUs <= atUs;
+    const key = waits ? `${from} ${to}` : id;
+    const queue = drawn.get(key) ?? { message, waiting: 0 };
+    if (waits) queue.waiting += 1;
+    if (ui.selection?.type === 'message' && ui.selection.id === id) queue.message = message;
+    drawn.set(key, queue);
+  }
+  return [...drawn.values()];
+}
+
 /** On the stage, messages say what they contain. Those choose their places first, and one that finds none becomes a shape. */
-export function placeMessages({ frame, layout, ui }: Scene, lettering: readonly Box[]): Traffic {
+export function placeMessages(scene: Scene, lettering: readonly Box[], atUs: number): Traffic {
+  const { frame, layout, ui } = scene;
   const texts = [...lettering];
-  const flying = frame.messages.flatMap((message) => {
+  const flying = withQueues(scene, atUs).flatMap(({ message, waiting }) => {
     const path = pathOf(layout, message);
-    return path ? { message, path, progress: progressOf(message, frame.atUs) } : [];
+    const isWaiting = waiting > 0;
+    const words = isWaiting ? labelOf(ui, '# waiting', waiting) : contentOf(message, frame, ui);
+    return path ? { message, path, words, isWaiting, progress: progressOf(message, atUs) } : [];
   });
   const worded = new Map<MessageFrame, { at: Place; words: string; box: Box }>();
-  const speaking = ui.isOnStage
-    ? flying.filter(({ message }) => contentOf(message, frame.clients, ui) !== '')
-    : [];
-  for (const { message, path, progress } of speaking.slice(0, MOST_WORDED)) {
-    const words = contentOf(message, frame.clients, ui);
+  const speaking = ui.isOnStage ? flying.filter(({ words }) => words !== '') : [];
+  for (const { message, path, progress, words } of speaking.slice(0, MOST_WORDED)) {
     const { width, height } = sizeOf(message, words);
     const room = { width: width + 2, height: height + 2 };
     const at = freePlace(path, progress, room, texts, layout.size);
@@ -63,7 +84,7 @@ export function placeMessages({ frame, layout, ui }: Scene, lettering: readonly 
   }
   // The messages of a trace stay on their paths, beside which their names are written.
   const avoided = ui.labels ? [] : texts;
-  const messages = flying.map(({ message, path, progress }): PlacedMessage => {
+  const messages = flying.map(({ message, path, progress, isWaiting }): PlacedMessage => {
     const own = worded.get(message);
     const words = own?.words ?? '';
     const size = sizeOf(message, words);
@@ -71,7 +92,7 @@ export function placeMessages({ frame, layout, ui }: Scene, lettering: readonly 
       own?.at ?? freePlace(path, progress, size, avoided, layout.size) ?? pointOnPath(path, progress);
     const others = own ? texts.filter((box) => box !== own.box) : texts;
     const tailLength = freeLength(at, at.turn + 180, longestTail(message, path, at), others);
-    return { message, at, size, words, tailLength };
+    return { message, at, size, words, tailLength, isWaiting };
   });
   // A shape that has found no place passes below the words.
   return { messages: messages.sort((a, b) => Number(a.words !== '') - Number(b.words !== '')), texts };
@@ -79,7 +100,10 @@ export function placeMessages({ frame, layout, ui }: Scene, lettering: readonly 
 
 /** A message in the middle of its path, with nothing in its way. */
 export function placedHalfWay(message: MessageFrame, path: Path, ui: Ui): PlacedMessage {
-  const [at, words] = [pointOnPath(path, 0.5), ui.isOnStage ? contentOf(message, [], ui) : ''];
+  const [at, words] = [
+    pointOnPath(path, 0.5),
+    ui.isOnStage ? contentOf(message, { servers: [], clients: [] }, ui) : '',
+  ];
   return { message, at, words, size: sizeOf(message, words), tailLength: longestTail(message, path, at) };
 }
 
@@ -98,8 +122,8 @@ const shortened = (text: string): string => fitted([text], WIDEST_CONTENT, 11, t
 
 /** Small messages such as heartbeats have no words. */
 function contentOf(
-  { kind, success, text, entries, to, configuration, operation, value }: MessageFrame,
-  clients: readonly ClientFrame[],
+  { kind, success, text, entries, from, to, configuration, operation, value }: MessageFrame,
+  { servers, clients }: Pick<Frame, 'servers' | 'clients'>,
   ui: Ui,
 ): string {
   switch (kind) {
@@ -109,9 +133,13 @@ function contentOf(
     case 'RequestVoteReply':
     case 'PreVoteReply':
       return labelOf(ui, success ? 'yes' : 'no');
-    case 'AppendEntries':
+    case 'AppendEntries': {
       if (configuration) return labelOf(ui, configuration.outgoing.length > 0 ? 'joint' : 'members');
+      const entry = servers.find(({ id }) => id === from)?.log.find((cell) => cell.text === text);
+      // The logs show only the term of such an entry.
+      if (entry && isInitialEntry(entry)) return labelOf(ui, 'entry #', entry.index);
       return shortened(entries > 1 ? labelOf(ui, '# entries', entries) : translated(ui, text));
+    }
     case 'Request':
     case 'Query':
       return shortened(operation ? operationText(ui, operation) : text);

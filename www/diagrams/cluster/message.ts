@@ -1,4 +1,4 @@
-// Draws a message in flight while playback is paused. Its shape shows the kind, its colour the term, its tail the
+// Draws a message in flight on the stage, or in the paused workbench. Its shape shows the kind, its colour the term, its tail the
 // direction.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
@@ -20,7 +20,8 @@ export const message = (placed: PlacedMessage, ui: Ui, dispatch: Dispatch): Temp
   const { message: m, at, words, tailLength } = placed;
   const isSelected = ui.selection?.type === 'message' && ui.selection.id === m.id;
   const select = dispatching(dispatch, { type: 'messageSelected', id: m.id, seq: m.seq });
-  const description = withNames(ui, describe(m, ui));
+  const description =
+    withNames(ui, describe(m, ui)) + (placed.isWaiting ? `, ${placed.words || 'waiting'}` : '');
   return svg`<g class=${classes('message', messageColour(m), m.heldUs !== null && 'held', isSelected && 'selected')} role="button" tabindex="0"
       aria-label=${description} transform="translate(${round(at.x)} ${round(at.y)})" @click=${select} @keydown=${select}>
     <path class="tail" d=${tail(tailLength, m.kind === 'Heartbeat' ? 2 : 3.2)} transform="rotate(${round(at.turn)})" />
@@ -40,7 +41,7 @@ const labelled = ({ message: m, words, size: { width } }: PlacedMessage): Templa
 };
 
 /** How long the cross of a lost message takes to fade, in µs of simulated time. */
-const FADE_US = 30_000;
+export const FADE_US = 30_000;
 const CROSS = { width: 11, height: 11 };
 
 /** The share of its path after which a message was lost. */
@@ -52,7 +53,8 @@ export const lostMessage = (
   m: LostFrame,
   path: MessagePath,
   texts: readonly Box[],
-  { frame: { atUs }, layout, ui, dispatch }: Scene,
+  { layout, ui, dispatch }: Scene,
+  atUs: number,
 ): TemplateResult => {
   const share = lossOf(m, path);
   const at = freePlace(path, share, CROSS, texts, layout.size) ?? pointOnPath(path, share);

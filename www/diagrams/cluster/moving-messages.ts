@@ -10,11 +10,9 @@ import { sortedByLook } from '../selectable.ts';
 import { messageColour } from '../types.ts';
 import type { ClusterLayout } from './layout.ts';
 import { messagePath } from './message-paths.ts';
+import type { MessagePosition } from './message-picking.ts';
 import { progressOf } from './message-places.ts';
 import { addParts, drawParts, glyphOf, noParts } from './message-shapes.ts';
-
-/** How near to a message a click must be, in pixels. */
-const CLICK_REACH = 13;
 
 /** Draws `flights`, as `Session.flights` returns them. */
 export const movingMessages = (
@@ -37,20 +35,15 @@ export const movingMessages = (
   )}</g>`;
 };
 
-/** The message nearest to a point, if one is within reach of a finger. */
-export const messageAt = (
+export function flightPositions(
   flights: Float64Array,
   layout: ClusterLayout,
   atUs: number,
-  at: { readonly x: number; readonly y: number },
-): Arrow | undefined => {
-  let [found, nearest]: [Arrow | undefined, number] = [undefined, CLICK_REACH];
-  forEachMessage(flights, layout, atUs, (flight, x, y) => {
-    const distance = Math.hypot(x - at.x, y - at.y);
-    if (distance < nearest) [found, nearest] = [flight, distance];
-  });
-  return found;
-};
+): MessagePosition[] {
+  const positions: MessagePosition[] = [];
+  forEachMessage(flights, layout, atUs, (message, x, y) => positions.push({ message, at: { x, y } }));
+  return positions;
+}
 
 /** Calls `visit` for each message with its position, its direction in degrees and the distance covered. */
 const forEachMessage = (

@@ -9,6 +9,7 @@ import type { TwoPhaseFrame } from '../../generated/engine.ts';
 import { isHidden, labelOf, type Styled } from '../appearance.ts';
 import { arc, clamp, type Point, round } from '../geometry.ts';
 import { alikeOf, shownName, spokenName } from '../large-clusters.ts';
+import { moving } from '../motion.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { emphasisOf, spokenEmphasis } from '../spotlight.ts';
 import { fitted, textWidth } from '../text-size.ts';
@@ -112,12 +113,13 @@ const marksAround = (props: ServerProps): TemplateResult => {
   if (s.role === 'leader' || s.twoPhase?.coordinates) return crown(layout);
   if (s.twoPhase) return s.twoPhase.prepared.length > 0 ? lock(layout) : svg``;
   const dragged = ui.gesture?.type === 'timer' && ui.gesture.server === s.id ? ui.gesture.left : null;
+  const { electionTimer } = s;
   // Servers that are drawn as one have different timers.
   const timer =
     alikeOf(s).length === 1 &&
     !isHidden(ui, 'timers') &&
-    s.electionTimer &&
-    timerArc(s.electionTimer, layout.r, frame.atUs, dragged);
+    electionTimer &&
+    moving(ui, (atUs) => timerArc(electionTimer, layout.r, atUs, dragged), frame.atUs);
   return svg`${timer || nothing}${s.role === 'follower' ? nothing : voteDots(props)}`;
 };
 

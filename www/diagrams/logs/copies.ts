@@ -4,6 +4,7 @@ import { svg, type TemplateResult } from 'lit-html';
 import { isMajority, leadersOf, majorities } from '../../explain/quorum.ts';
 import { rulesOffIn } from '../../explain/rules-off.ts';
 import type { Frame, LogCell, Majority, ServerFrame } from '../../generated/engine.ts';
+import { labelOf, nameOf } from '../appearance.ts';
 import { clamp } from '../geometry.ts';
 import { classes } from '../selectable.ts';
 import { textWidth } from '../text-size.ts';
@@ -53,9 +54,16 @@ function countCopies(entry: LogCell, leader: ServerFrame, frame: Frame): Confirm
 }
 
 /** The dots are centred above the entry's column. The text goes on the side that has room. */
-export function copyDots({ leader, entry, sets }: ConfirmedCopies, grid: LogGrid, y: number): TemplateResult {
-  const [current, old] = sets.map(({ counted, voters }) => `${counted.length} of ${voters.length}`);
-  const text = old ? `${old} old, ${current} new` : `${current} copies`;
+export function copyDots(
+  { leader, entry, sets }: ConfirmedCopies,
+  grid: LogGrid,
+  y: number,
+  ui: Ui,
+): TemplateResult {
+  const [current = [], old] = sets.map(({ counted, voters }) => [counted.length, voters.length]);
+  const text = old
+    ? labelOf(ui, '# of # old, # of # new', ...old, ...current)
+    : labelOf(ui, '# of # copies', ...current);
   const width = textWidth(text, FONT_SIZE);
   const right = columnAt(grid.from + grid.count, grid);
   const dots: TemplateResult[] = [];
@@ -71,6 +79,6 @@ export function copyDots({ leader, entry, sets }: ConfirmedCopies, grid: LogGrid
   const centred = clamp(columnAt(entry.index + 0.5, grid) - length / 2, 0, right - length);
   const isTextAfter = centred + length + width <= right;
   const x = isTextAfter ? centred : Math.max(centred, width);
-  return svg`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${leader}: ${text}" transform=${translate({ x, y })}>
+  return svg`<g class="copies ${termClass(entry.term)}" role="img" aria-label="Entry ${entry.index}, confirmed to ${nameOf(ui, leader)}: ${text}" transform=${translate({ x, y })}>
     ${dots}${label(text, { x: isTextAfter ? length : 0, y: 0 }, FONT_SIZE, isTextAfter ? 'soft start' : 'soft end')}</g>`;
 }

@@ -119,7 +119,8 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     addedHeight(rows.filter(({ place }) => place < row.place));
   const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ''} ${rows.map(({ above, below }) => above + below)}`;
   const copies = look.hasCopies ? confirmedCopies(whole, ui) : null;
-  const dots = copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight);
+  const dots =
+    copies && isInView(copies.entry.index, grid) && copyDots(copies, grid, 7 - plan.copiesHeight, ui);
   const content = () => svg`<g transform=${translate(plan)}>
       ${dots && plan.copiesHeight === 0 ? nothing : indexHeader(grid, 7)}${dots || nothing}
       ${look.hasValues ? label(labelOf(ui, 'stores'), { x: right + VALUES_WIDTH / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}

@@ -120,7 +120,7 @@ export class RaftPlayground extends HTMLElement {
         // A reader who has chosen a speed wants to see time pass.
         const restUs = this.state.scene.speed === null ? (this.#viewModel?.story?.restUs ?? null) : null;
         this.act({ type: 'ticked', atUs, restUs });
-        this.#render();
+        if (this.state.scene.atUs !== atUs || !this.#moveOnly()) this.#render();
       },
       requestFrame: (callback) => requestAnimationFrame(callback),
       cancelFrame: (handle) => cancelAnimationFrame(handle),
@@ -276,6 +276,20 @@ export class RaftPlayground extends HTMLElement {
     if (this.#acted && this.#requestedFrame !== null && !this.#isRendering) this.#render();
   };
 
+  /** Between two events only positions change. Returns false if more has changed, or if a render was requested anyway. */
+  #moveOnly(): boolean {
+    if (this.#acted || this.#requestedFrame !== 0 || !this.#builder?.move(this.state)) return false;
+    this.#requestedFrame = null;
+    this.#announce();
+    return true;
+  }
+
+  #announce(): void {
+    const { mode, playing } = this.state.scene;
+    if (this.#viewModel && mode.type !== 'logs')
+      this.#announcer.tell(this.#viewModel, playing, performance.now());
+  }
+
   readonly #render = (): void => {
     if (this.#requestedFrame !== null) cancelAnimationFrame(this.#requestedFrame);
     this.#requestedFrame = null;
@@ -338,8 +352,7 @@ export class RaftPlayground extends HTMLElement {
     const { branchComparison, frame, story } = this.#viewModel;
     if (story?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
-    if (this.state.scene.mode.type !== 'logs')
-      this.#announcer.tell(this.#viewModel, playing, performance.now());
+    this.#announce();
     this.#scrollEvents();
     this.#focusAfterQuestion();
   }

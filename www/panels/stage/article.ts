@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { moving } from '../../diagrams/motion.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { hasCommand } from '../../engine/scenario.ts';
 import { summary } from '../../explain/summary.ts';
@@ -32,7 +33,7 @@ export function article(props: PageProps): TemplateResult {
 /** The article with its diagrams in such areas. */
 export function articleWith(area: Area, props: PageProps): TemplateResult {
   const { viewModel, state } = props;
-  const { atUs, scenarioEndUs, servers } = viewModel.frame;
+  const { scenarioEndUs, servers } = viewModel.frame;
   const said =
     state.problem === null ? sentenceOf(viewModel) : { text: noticeOf(state.problem), isBad: true };
   const { pictures } = state.scene;
@@ -45,7 +46,7 @@ export function articleWith(area: Area, props: PageProps): TemplateResult {
       );
   return html`<div class="page stage article">
     <div class="stage-picture" role="img" aria-label="A cluster of ${servers.length}. ${summary(viewModel.frame)}">${picture}</div>
-    <progress aria-hidden="true" value=${scenarioEndUs ? atUs / scenarioEndUs : 0}></progress>
+    <progress aria-hidden="true" value=${moving(viewModel.ui, (atUs) => (scenarioEndUs ? (atUs / scenarioEndUs).toFixed(3) : 0))}></progress>
     <div class="article-caption">${button(props)}${stageText(said, nothing, LONG)}</div>
   </div>`;
 }

@@ -98,12 +98,18 @@ test('the keyboard reaches messages only while time is paused, and only the link
   expect(reach(selected, 'Link S1 to S5')).toBe('-1');
 });
 
-test('while time runs, a click selects the nearest message', () => {
+test('while time runs, a click selects a message nearby, unless it is on a server', () => {
   const position = labelled(drawCluster(), 'S3 to S1, sends entries').getAttribute('transform') ?? '';
   const [x = 0, y = 0] = position.match(/[\d.]+/g)?.map(Number) ?? [];
   const picture = drawCluster({ atUs: frame.atUs, flights: flightsOf(frame) });
-  picture.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: x + 3, clientY: y - 4 }));
-  expect(actions).toMatchObject([{ type: 'messageSelected' }]);
+  const tap = (target: string, x: number, y: number) => {
+    for (const type of ['pointerdown', 'pointerup', 'click'])
+      pointer(part(picture, target), type, x, y, { detail: 1 });
+  };
+  tap('.ground', x + 10, y - 10);
+  tap('.server .body', x + 10, y - 10);
+  tap('.ground', 1, 1);
+  expect(actions.map(({ type }) => type)).toEqual(['messageSelected', 'serverSelected', 'selectionCleared']);
 });
 
 /** Draws a line over the cluster with the pointer, and returns the commands that it gives. */

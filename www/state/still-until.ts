@@ -1,0 +1,45 @@
+// Decides how long a render of the playing stage stays valid if no event happens. Until then only its moving parts change
+// (diagrams/motion.ts). Whatever else depends on the time must be listed here; motion.test.ts compares the result with a full render.
+
+import { settingValue } from '../engine/settings.ts';
+import { driftOf } from '../explain/server-health.ts';
+import type { Frame, ServerFrame } from '../generated/engine.ts';
+import type { Picture } from '../lessons/pictures.ts';
+import { type State, stagePanelOf } from './state.ts';
+import type { StoryView } from './story.ts';
+
+/** The first time that needs a full render. */
+export function stillUntilUs(state: State, frame: Frame, story: StoryView | null): number {
+  const { scene, lessonProgress } = state;
+  const step = story?.steps[story.at];
+  const mayShowLeases =
+    mayShow('leases', state) ||
+    frame.violations.length > 0 ||
+    step?.claims.some(({ type }) => type === 'lease');
+  const showsTime =
+    scene.selection !== null ||
+    scene.overlay !== null ||
+    stagePanelOf(state) !== null ||
+    mayShow('space-time', state) ||
+    (mayShowLeases && frame.servers.some(({ leaseLeft }) => leaseLeft)) ||
+    frame.servers.some((server) => hasTimedLabel(server, frame));
+  if (showsTime || story?.isReading) return frame.atUs;
+  const changes = [step?.untilUs, story?.steps[story.at + 1]?.atUs, story?.restUs, lessonProgress?.atUs];
+  let untilUs = Infinity;
+  for (const atUs of changes) if (atUs && atUs > frame.atUs) untilUs = Math.min(untilUs, atUs);
+  return untilUs;
+}
+
+/** A clock drifts, or a wait for the coordinator or the disk gets longer. */
+const hasTimedLabel = (server: ServerFrame, frame: Frame): boolean =>
+  driftOf(server, frame) !== 0 ||
+  (server.twoPhase?.prepared.length ?? 0) > 0 ||
+  (server.unsynced > 0 && settingValue(frame.settings, 'storage') === 'blocking');
+
+/** Whether the scene, or a screen of the lesson's step, has this picture. */
+export function mayShow(picture: Picture, { scene, lessonProgress }: State): boolean {
+  if (scene.pictures) return scene.pictures.includes(picture);
+  const { screens = [], question } = lessonProgress?.lesson?.steps[lessonProgress.step] ?? {};
+  const explanations = question?.options.map(({ explanation }) => explanation) ?? [];
+  return [...screens, ...explanations].some(({ pictures }) => pictures.includes(picture));
+}
