@@ -4,10 +4,11 @@ import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { tookUs, verdictOf } from '../explain/five-reads.ts';
 import { answerOf, type ReadQuestion } from '../explain/read-reasons.ts';
 import type { ReadMessage, TriedRead } from '../generated/engine.ts';
-import { type Point, round } from './geometry.ts';
+import { type Box, type Point, round } from './geometry.ts';
+import type { Size } from './types.ts';
 
-/** The heights of the lanes, each in the middle of a third. The drawing is 100 units wide and high, and is stretched to its place. */
-const [OTHERS, ASKED, CLIENT] = [17, 50, 83];
+/** The heights of the lanes, in percent, each in the middle of a third. */
+const LANES = [17, 50, 83];
 /** Crosses that are closer than this would cover each other. */
 const NEAR = 8;
 
@@ -22,14 +23,39 @@ export function axisUs(reads: readonly TriedRead[]): number {
 export const laneNames = ({ client, server }: ReadQuestion): TemplateResult =>
   html`<span class="lane-names" aria-hidden="true"><span>others</span><span>${server}</span><span>${client}</span></span>`;
 
-export function readCourse(
+const CROSS = 'm-4 -4l8 8m0 -8l-8 8';
+
+/** For the panel, which stretches the drawing to its place. The crosses stand outside of it, so they keep their shape. */
+export function readCourse(read: TriedRead, question: ReadQuestion, lengthUs: number): TemplateResult {
+  const { lines, crosses } = courseOf(read, question, lengthUs, { width: 100, height: 100 });
+  return html`<svg class="read-course" aria-hidden="true">
+    <svg viewBox="0 0 100 100" preserveAspectRatio="none">${lines}</svg>
+    ${crosses.map(({ x, y }) => svg`<svg x="${x}%" y="${y}%"><path class="loss" d=${CROSS} /></svg>`)}
+  </svg>`;
+}
+
+/** For a picture of a known size. */
+export function courseInBox(
+  read: TriedRead,
+  question: ReadQuestion,
+  lengthUs: number,
+  box: Box,
+): TemplateResult {
+  const { lines, crosses } = courseOf(read, question, lengthUs, { ...box, width: round(box.width) });
+  return svg`<svg class="read-course" x=${round(box.x)} y=${box.y} width=${round(box.width)} height=${box.height}>
+    ${lines}<path class="loss" d=${crosses.map(({ x, y }) => `M${x} ${y}${CROSS}`).join('')} /></svg>`;
+}
+
+function courseOf(
   read: TriedRead,
   { client, server }: ReadQuestion,
   lengthUs: number,
-): TemplateResult {
+  { width, height }: Size,
+) {
   const beganUs = read.beganUs ?? 0;
-  const x = (us: number) => round((100 * (us - beganUs)) / lengthUs);
-  const y = (name: string) => (name === client ? CLIENT : name === server ? ASKED : OTHERS);
+  const lanes = LANES.map((percent) => round((percent * height) / 100));
+  const x = (us: number) => round((width * (us - beganUs)) / lengthUs);
+  const y = (name: string) => lanes[name === client ? 2 : name === server ? 1 : 0] ?? 0;
   const endOf = ({ from, to, arrivesUs, lost }: ReadMessage): Point => ({
     x: x(arrivesUs),
     y: lost ? (y(from) + y(to)) / 2 : y(to),
@@ -44,25 +70,21 @@ export function readCourse(
   const answer = answerOf(read, client);
   const losses = shown.filter(({ lost }) => lost).map(endOf);
   const isAnswered = verdictOf(read) !== 'unanswered';
-  return html`<svg aria-hidden="true">
-    <svg viewBox="0 0 100 100" preserveAspectRatio="none">
-      <path class="lanes" d="M0 ${OTHERS}H100M0 ${ASKED}H100M0 ${CLIENT}H100" />
-      ${read.beganUs === null || isAnswered ? nothing : svg`<path class="waits" d="M0 ${CLIENT}H${Math.min(100, x(read.endedUs))}" />`}
+  return {
+    lines: svg`<path class="lanes" d=${lanes.map((lane) => `M0 ${lane}H${width}`).join('')} />
+      ${read.beganUs === null || isAnswered ? nothing : svg`<path class="waits" d="M0 ${y(client)}H${Math.min(width, x(read.endedUs))}" />`}
       ${lines('sent', (message) => !message.lost && message !== answer)}
       ${lines('lost', ({ lost }) => lost)}
       ${lines('answer', (message) => message === answer)}
-      ${isAnswered ? svg`<path class="end" d="M${x(read.endedUs)} ${CLIENT}h0" />` : nothing}
-    </svg>
-    ${crosses(losses)}
-  </svg>`;
+      ${isAnswered ? svg`<path class="end" d="M${x(read.endedUs)} ${y(client)}h0" />` : nothing}`,
+    crosses: spacedOut(losses),
+  };
 }
 
-/** One cross for the lost messages that end near each other. It stands outside of the stretched drawing, so it keeps its shape. */
-function crosses(places: readonly Point[]): TemplateResult[] {
+/** One cross for the lost messages that end near each other. */
+function spacedOut(places: readonly Point[]): Point[] {
   const shown: Point[] = [];
   for (const place of places)
     if (!shown.some(({ x, y }) => y === place.y && Math.abs(x - place.x) < NEAR)) shown.push(place);
-  return shown.map(
-    ({ x, y }) => svg`<svg x="${x}%" y="${y}%"><path class="loss" d="M-4 -4L4 4M4 -4L-4 4" /></svg>`,
-  );
+  return shown;
 }

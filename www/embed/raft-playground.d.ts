@@ -65,6 +65,8 @@ export interface RaftPlaygroundAttributes {
   since?: string;
   /** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
   select?: string;
+  /** Shows the messages of one operation on the stage: the number of the event that starts it, or a row of *Compare reads*, such as `lease`. */
+  messages?: string;
   /** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
   zoom?: string;
   /** The first log index shown. By default the logs show their end. */
@@ -147,6 +149,8 @@ export interface RaftPlaygroundAttributes {
   event?: string;
   /** How far the run was simulated beyond the playhead. */
   known?: string;
+  /** The run has continued past the scenario's `end`. */
+  pastend?: boolean | '';
   /** The event of the violation whose evidence is selected. */
   evidence?: string;
   /** The name of the current branch. */

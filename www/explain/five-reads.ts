@@ -48,16 +48,22 @@ const valueIn = ({ outcome }: TriedRead): string | null => (outcome?.type === 'O
 /** A row has room for this many characters of a key and its value. */
 const LONGEST_STATE = 10;
 
-/** What the client got: `x is 10, after 27 ms`. */
-export function answerText({ way, read }: ReadRow, { key }: ReadQuestion): string {
-  if (read.beganUs === null) return 'not asked';
-  if (read.outcome?.type === 'Failed') return 'refused';
+/** What the client got: `x is 10, after 27 ms`. A figure translates the labels, in which `#` stands for a value. */
+export function answerText(
+  { way, read }: ReadRow,
+  { key }: ReadQuestion,
+  translate = (label: string) => label,
+): string {
+  const text = (label: string, ...values: string[]) =>
+    translate(label).replace(/#/g, () => values.shift() ?? '');
+  if (read.beganUs === null) return text('not asked');
+  if (read.outcome?.type === 'Failed') return text('refused');
   if (verdictOf(read) === 'unanswered')
-    return way === 'read-index' || way === 'log' ? 'waits, never stale' : 'waits';
+    return text(way === 'read-index' || way === 'log' ? 'waits, never stale' : 'waits');
   const value = valueIn(read);
-  const state = value === null ? `no ${key}` : `${key} is ${value}`;
-  const brief = state.length <= LONGEST_STATE ? state : shortened(value ?? 'no value', LONGEST_STATE);
-  return `${brief}, after ${roughly(tookUs(read))}`;
+  const state = value === null ? text('no #', key) : text('# is #', key, value);
+  const brief = state.length <= LONGEST_STATE ? state : shortened(value ?? text('no value'), LONGEST_STATE);
+  return text('#, after #', brief, roughly(tookUs(read)));
 }
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'all five'];

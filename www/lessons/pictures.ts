@@ -26,7 +26,7 @@ export function layersAfter(name: PictureName, words: readonly Picture[]): Pictu
 }
 
 const COMBINATIONS =
-  /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|reads)|costs)$/;
+  /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
 
 /** Returns `undefined` if the stage of a lesson cannot draw these words. */
 export const readPictures = (text: string): readonly Picture[] | undefined =>

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { Lazy } from '../engine/lazy.ts';
 import { hasDialog } from '../state/state.ts';
+import { SEQUENCES } from '../state/view-model.ts';
 import type { PageProps } from './card.ts';
 
 /** A part that needs the styles of the workbench. */
@@ -24,6 +25,7 @@ export const PARTS = {
   reads: styled(() => import('./reads.ts')),
   /** The panels of the stage. */
   fiveReads: styled(() => import('./stage/five-reads.ts')),
+  messages: styled(() => SEQUENCES.load().then(() => import('./stage/messages.ts'))),
   timeouts: styled(() => import('./stage/timeouts.ts')),
   /** The menu of a group of servers. */
   site: styled(() => import('./stage/site.ts')),

@@ -59,6 +59,11 @@ function optional<Value extends {}>(
 export const PANES = ['cluster', 'logs', 'space-time', 'events', 'reads', 'controls', 'scenario'] as const;
 export const VIEWS = ['workbench', ...PANES, 'stage'] as const;
 const WAYS = ['log', 'read-index', 'lease', 'leader-local', 'stale'] as const;
+const OPERATION: Format<number | (typeof WAYS)[number]> = {
+  expected: 'an event number or a read mode',
+  read: (text) => COUNT.read(text) ?? oneOf(WAYS).read(text),
+  write: String,
+};
 const WORKBENCH = { only: 'workbench' } as const;
 
 export const FIELDS = {
@@ -80,6 +85,8 @@ export const FIELDS = {
     sinceUs: optional('since', TIME),
     /** The selection: a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`), or a message and the event that sent it (`message.12.57`). */
     selection: optional('select', SELECTION),
+    /** Shows the messages of one operation on the stage: the number of the event that starts it, or a row of *Compare reads*, such as `lease`. */
+    messagesOf: optional('messages', OPERATION),
     /** The range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
     window: field('zoom', TIME_RANGE, { fromUs: 0, toUs: 400_000 }),
     /** The first log index shown. By default the logs show their end. */

@@ -20,7 +20,7 @@ export function askFiveWays(
 ): Omit<FiveReads, 'played' | 'readCase' | 'canReturn'> {
   const frame = session.frame(1, 0);
   const question = questionAt(frame, wish);
-  const asked = { atUs: frame.atUs, question, clients: askers(frame), keys: keysOf(frame) };
+  const asked = { atUs: frame.atUs, seq: frame.seq, question, clients: askers(frame), keys: keysOf(frame) };
   const none = (text: string) => ({
     ...asked,
     rows: [],

@@ -8,6 +8,8 @@ import type { Setting } from '../generated/engine.ts';
 /** One question, asked in five copies of one moment. */
 export interface FiveReads {
   readonly atUs: number;
+  /** The number of the next event at that moment. */
+  readonly seq: number;
   readonly question: ReadQuestion;
   /** The clients that could ask at that moment, and the keys that were in use. */
   readonly clients: readonly string[];

@@ -93,7 +93,7 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     case 'undoRequested':
       if (runsOn(state)) return { playing: playsAfterCommand(state) };
       // An embedded stage shows the moment before the command, until the reader goes on.
-      return { playing: scene.playing && !tellsStory(state) };
+      return { messagesOf: null, playing: scene.playing && !tellsStory(state) };
     case 'clusterStarted':
     case 'presetChosen':
       return isLive(state) ? { playing: playsAfterCommand(state) } : {};
@@ -136,7 +136,11 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     case 'stagePanelToggled': {
       const panel = stagePanelOf(state) === action.panel ? null : action.panel;
       // Compare reads is about one moment, so it pauses.
-      return { ...inPlay(scene, { panel, read: {} }), playing: scene.playing && panel !== 'reads' };
+      return {
+        ...inPlay(scene, { panel, read: {} }),
+        messagesOf: null,
+        playing: scene.playing && panel !== 'reads',
+      };
     }
     case 'readWished':
       return inPlay(scene, { read: action.wish });
@@ -177,6 +181,7 @@ function unselected({ scene: { tab, sheet }, layout }: State): Changes {
   const usualTab = layout === 'wide' ? 'events' : 'logs';
   return {
     selection: null,
+    messagesOf: null,
     tab: tab === 'inspector' ? usualTab : tab,
     sheet: sheet === 'inspector' ? 'none' : sheet,
   };
@@ -185,7 +190,7 @@ function unselected({ scene: { tab, sheet }, layout }: State): Changes {
 /** Messages, events and log entries exist only on one branch. Servers, clients and links exist on all of them. */
 function onOtherBranch({ selection }: Scene): Changes {
   const isGone = selection?.type === 'message' || selection?.type === 'event' || selection?.type === 'entry';
-  return isGone ? { selection: null } : {};
+  return { messagesOf: null, ...(isGone && { selection: null }) };
 }
 
 function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean): Changes {
@@ -195,6 +200,7 @@ function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean)
     ...inPlay(scene, { read: {}, ...(isOtherScenario && { question: null }) }),
     ...(endsQuestion && { mode: covered }),
     selection: null,
+    messagesOf: null,
     logFrom: null,
     overlay: null,
     dismissedViolation: null,

@@ -6,8 +6,10 @@
 import { firstIndexAtEnd, lastIndexOf, logColumns, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../diagrams/message-rows.ts';
 import { Motion } from '../diagrams/motion.ts';
+import type { Sequence } from '../diagrams/sequence/model.ts';
 import type { SpaceTimeData, Ui } from '../diagrams/types.ts';
 import type { Session } from '../engine/engine.ts';
+import { Lazy } from '../engine/lazy.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { indexesOf } from '../explain/claims.ts';
 import { type StaleAnswer, staleAnswerIn } from '../explain/stale-answer.ts';
@@ -70,7 +72,11 @@ export interface ViewModel extends EventList {
   /** The same in canonical form, for links, files and the editor. */
   readonly text: string;
   readonly trace: TraceReader;
+  /** What the stage's sequence diagram shows. It is computed on use, and needs {@link SEQUENCES}. */
+  sequence(): Sequence | null;
 }
+
+export const SEQUENCES = new Lazy(() => import('./sequences.ts'));
 
 /** How many causes are followed back from the selected event. This covers some seconds of simulated time. */
 const LONGEST_CHAIN = 300;
@@ -201,6 +207,7 @@ export class ViewModelBuilder {
       branchComparison,
       ...parts,
       trace: this.#trace,
+      sequence: () => SEQUENCES.value?.shownSequence(this.session, state, frame, parts.text) ?? null,
       ...(playing
         ? this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule)
         : this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace)),

@@ -1,6 +1,7 @@
 // The styles of the workbench, of its panels and of the dialogs. Importing this file fills their sheets.
 
 import branches from './branches.css?inline';
+import compare from './compare.css?inline';
 import events from './events.css?inline';
 import exporting from './export.css?inline';
 import gallery from './gallery.css?inline';
@@ -12,6 +13,7 @@ import panels from './panels.css?inline';
 import questions from './questions.css?inline';
 import reads from './reads.css?inline';
 import scenario from './scenario.css?inline';
+import sequence from './sequence.css?inline';
 import settings from './settings.css?inline';
 import share from './share.css?inline';
 import { laterSheets } from './sheets.ts';
@@ -38,7 +40,7 @@ const texts: Record<keyof typeof laterSheets, string> = {
   settings,
   share,
   spaceTime,
-  stagePanels,
+  stagePanels: compare + sequence + stagePanels,
   timeline,
   toolbar,
   violations,

@@ -211,6 +211,23 @@ const CHINESE = {
   'no messages to show': '没有可显示的消息',
   '# has not started operation #': '# 尚未发起第 # 个操作',
 
+  // Compare reads.
+  '# asks # for #': '# 向 # 读取 #',
+  'Any server': '任意节点',
+  'answers at once': '立即回答',
+  'Leader alone': '领导者本地读',
+  'believes that it leads': '自认为仍是领导者',
+  Lease: '租约读',
+  'trusts its clock': '依赖本地时钟',
+  ReadIndex: '读索引',
+  'asks a majority first': '先向多数派确认',
+  'Through the log': '日志读',
+  'commits the read': '先提交读请求',
+  'not asked': '未发起',
+  'waits, never stale': '等待，不返回旧值',
+  'no value': '无值',
+  '#, after #': '#，耗时 #',
+
   // The player.
   Play: '播放',
   Pause: '暂停',

@@ -79,3 +79,11 @@ export function chartData(
     published: form === 'curves' ? published : [],
   };
 }
+
+/** The title of a chart, and how to read it. */
+export function chartCaption(plan: Plan, form: Form, isLog: boolean): { title: string; note: string } {
+  const { share, value, things } = measureOf(plan.measure);
+  const notes = [form === 'curves' ? '' : `band: 8 of 10 ${things}`, isLog ? 'log scale' : ''];
+  const titles = { curves: share, ranges: value, trend: `${value}, by ${trendOver(plan)}` };
+  return { title: titles[form], note: notes.filter(Boolean).join(' · ') };
+}

@@ -36,7 +36,7 @@ function partsOf(
 }
 
 /** The current operation, or else the last one. A stale answer stays in sight while the operation that was queued behind it runs. */
-const shownOp = ({ current, last }: ClientFrame): OpFrame | null =>
+export const shownOp = ({ current, last }: ClientFrame): OpFrame | null =>
   last?.stale && current?.invokedUs === last.returnedUs ? last : (current ?? last);
 
 /** The text after the name, and the second line if the room has one. The value is the last thing to be shortened. */

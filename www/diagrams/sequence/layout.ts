@@ -169,7 +169,7 @@ export class SequenceLayout {
     const middle = from + direction * Math.max(this.#gap / 2, size.width / 2 + MARGIN);
     const x = clamp(middle - size.width / 2, this.#left + MARGIN, this.width - MARGIN - size.width);
 
-    const step = arrow.isSurplus ? FAN : 2.4 * this.fontSize;
+    const step = 2.4 * this.fontSize;
     let y = group[0]?.points[0]?.y ?? Math.max(this.#y, this.#after(arrow.from, step));
     y = Math.max(y, this.#after(arrow.to, FAN), this.#floor(left, right) + FAN / 2);
     if (!sharesLabel) y = Math.max(y, this.#floor(x, x + size.width) + size.height + 8);

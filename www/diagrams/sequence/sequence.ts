@@ -3,6 +3,7 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { type Appearance, labelOf } from '../appearance.ts';
 import { clamp, type Point, round } from '../geometry.ts';
+import { moving } from '../motion.ts';
 import { classes } from '../selectable.ts';
 import { termClass, type Ui } from '../types.ts';
 import { LINE_HEIGHT, type PlacedArrow, SequenceLayout, type TextBlock, TIME_SIZE } from './layout.ts';
@@ -102,7 +103,7 @@ function arrowLine({ arrow, points }: PlacedArrow, ui: Ui, lastUs: number): Temp
       .map(({ x, y }) => `${round(x)} ${round(y)}`)
       .join('L')}`;
   const tip = (atUs: number) => tipOf(travelled(atUs), isLost);
-  const atPlayhead = (draw: (atUs: number) => string) => (endUs <= ui.atUs ? draw(endUs) : draw(ui.atUs));
+  const atPlayhead = (draw: (atUs: number) => string) => (endUs <= ui.atUs ? draw(endUs) : moving(ui, draw));
   return svg`<g class=${classes('transmission', term !== null && termClass(term), arrow.isSurplus && 'surplus', isLost && 'is-lost', (isHeld || end === null) && 'is-delayed')}>
     <path class="shaft" d=${atPlayhead(line)} /><path class="shaft-tip" d=${atPlayhead(tip)} /></g>`;
 }

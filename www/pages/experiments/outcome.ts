@@ -3,7 +3,7 @@
 import { type Chart, chart } from '../../diagrams/chart/chart.ts';
 import { rankOf } from '../../diagrams/chart/distribution.ts';
 import { meaning, measureOf } from '../../diagrams/chart/measures.ts';
-import { caseName, chartData, formsOf, trendOver } from '../../diagrams/chart/model.ts';
+import { caseName, chartCaption, chartData, formsOf } from '../../diagrams/chart/model.ts';
 import { type ChartData, type Form, lookOf, type Mark, type Published } from '../../diagrams/chart/types.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { BUILT_IN } from './catalog.ts';
@@ -51,13 +51,7 @@ export class OutcomeBuilder {
       done: collected.done,
       total,
       isOutdated: text !== this.#results.text,
-      title:
-        form === 'curves'
-          ? measure.share
-          : `${measure.value}${form === 'trend' ? `, by ${trendOver(plan)}` : ''}`,
-      note: [form === 'curves' ? '' : `band: 8 of 10 ${measure.things}`, drawn.chart.isLog ? 'log scale' : '']
-        .filter(Boolean)
-        .join(' · '),
+      ...chartCaption(plan, form, drawn.chart.isLog),
       forms,
       form,
       chart: drawn.chart,

@@ -97,7 +97,12 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   Escape: (state) => {
     if (hasDialog(state)) return { type: 'overlayClosed' };
     const panel = showsControls(state) ? stagePanelOf(state) : null;
-    if (panel !== null && state.scene.selection === null && state.site === null)
+    if (
+      panel !== null &&
+      state.scene.selection === null &&
+      state.site === null &&
+      state.scene.messagesOf === null
+    )
       return { type: 'stagePanelToggled', panel };
     return { type: state.partitionChoice === null ? 'selectionCleared' : 'partitionCancelled' };
   },

@@ -101,6 +101,8 @@ function otherPicture(
   const { frame, ui, spaceTime } = viewModel;
   if (pictures.includes('reads'))
     return html`<div class="reads-card fill">${withPart(PARTS.reads, ({ reads }) => reads(viewModel, state, dispatch))}</div>`;
+  if (pictures.includes('sequence'))
+    return withPart(PARTS.messages, ({ sequencePicture }) => sequencePicture({ viewModel, state, dispatch }));
   if (pictures.includes('costs')) return costs(frame);
   if (pictures.includes('space-time'))
     return html`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${diagramArea('space-time', ui, () => spaceTimeDiagram(spaceTime, zoomed('space-time', ui), dispatch))}</div></div>`;

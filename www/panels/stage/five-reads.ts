@@ -12,6 +12,9 @@ import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import type { PageProps } from '../card.ts';
+import { lines } from '../icons.ts';
+
+const SEQUENCE_ICON = lines('M2 4.5h12m-3-3 3 3-3 3M14 11.5H2m3-3-3 3 3 3');
 
 export function fiveReadsPanel(props: PageProps): TemplateResult {
   const reads = props.state.stagePanels.fiveReads;
@@ -93,5 +96,7 @@ function row(one: ReadRow, reads: FiveReads, lengthUs: number, dispatch: Dispatc
     <b class="way-name">${name}</b> <span class="how soft">${how}</span>
     ${laneNames(question)}<span class="course">${readCourse(read, question, lengthUs)}</span>
     <b class="result">${mark}${answerText(one, question)}</b> <span class="reason soft">${reasonText(reason, way, question)}</span>
-  </button>`;
+  </button>
+  <button type="button" class="read-messages" aria-label="Show the messages: ${name}" title="Show its messages"
+    @click=${() => dispatch({ type: 'sceneChanged', changes: { messagesOf: way } })}>${SEQUENCE_ICON}</button>`;
 }

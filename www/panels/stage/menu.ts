@@ -1,13 +1,16 @@
 // The menu next to what the reader has selected on the stage: what can be done there, each with its key.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { shownOp } from '../../diagrams/cluster/client.ts';
 import { layoutOf } from '../../diagrams/cluster/cluster.ts';
 import { type ClusterLayout, centredIn, centreOf } from '../../diagrams/cluster/layout.ts';
 import { pathOf } from '../../diagrams/cluster/message-paths.ts';
 import { progressOf } from '../../diagrams/cluster/message-places.ts';
 import { type Box, type Point, pointOnPath } from '../../diagrams/geometry.ts';
+import { isSelected } from '../../diagrams/selectable.ts';
 import type { Name, Selection, Size, Ui } from '../../diagrams/types.ts';
 import { whatBecomesOf } from '../../explain/entry-fate.ts';
+import { operationLabel } from '../../explain/operation.ts';
 import { isDeposed } from '../../explain/quorum.ts';
 import { downReason } from '../../explain/server-down.ts';
 import { whyNotCommitted } from '../../explain/why-not.ts';
@@ -54,12 +57,26 @@ export function stageMenu(
     <div class="titled"><h2>${menu.title}</h2>
       <button type="button" class="tool small" aria-label="Close the menu" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
     ${[menu.fate, menu.text].map((text) => (text ? html`<p>${text}</p>` : nothing))}
-    ${menu.items.map(
+    ${[...sequenceItems(props), ...menu.items].map(
       (item) =>
         html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => dispatch(actionOf(item))}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`,
     )}
     ${last}
   </div>`;
+}
+
+/** Shows the messages of the selected client's operation. A lesson has no place for that panel. */
+function sequenceItems({ viewModel, state: { scene } }: PageProps): Item[] {
+  const client = viewModel.frame.clients.find(({ id }) => isSelected(scene.selection, id));
+  const op = client && shownOp(client);
+  if (!op || scene.mode.type !== 'play') return [];
+  const changes = { selection: null, messagesOf: op.seq };
+  return [
+    {
+      label: `Show the messages of ${operationLabel(op.operation)}`,
+      does: { type: 'sceneChanged', changes },
+    },
+  ];
 }
 
 /** The box around the selection, in the pixels of the diagram's area. */

@@ -1,6 +1,6 @@
 // The panel that the stage shows in place of the logs. Its code and its styles load on demand.
 
-import type { TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { settingValue } from '../../engine/settings.ts';
 import type { Claim } from '../../explain/claims.ts';
 import { readClaims } from '../../explain/stale-answer.ts';
@@ -13,12 +13,14 @@ import type { Sentence } from './sentence.ts';
 /** The open panel, as `stagePicture` takes it. */
 export function stagePanel(props: PageProps): { content: TemplateResult; isWide: boolean } | null {
   const { state } = props;
-  if (stagePanelOf(state) === null || !showsControls(state)) return null;
-  const isWide = stagePanelOf(state) === 'reads';
-  const content = isWide
-    ? withPart(PARTS.fiveReads, ({ fiveReadsPanel }) => fiveReadsPanel(props))
-    : withPart(PARTS.timeouts, ({ timeoutsPanel }) => timeoutsPanel(props));
-  return { content, isWide };
+  const panel = showsControls(state) ? stagePanelOf(state) : null;
+  const hasMessages = state.scene.messagesOf !== null;
+  if (panel === null && !hasMessages) return null;
+  // A panel stays in the page while the messages hide it, so that the focus can return to it.
+  const content = html`${panel === 'reads' ? withPart(PARTS.fiveReads, ({ fiveReadsPanel }) => fiveReadsPanel(props)) : nothing}
+    ${panel === 'timeouts' ? withPart(PARTS.timeouts, ({ timeoutsPanel }) => timeoutsPanel(props)) : nothing}
+    ${hasMessages ? withPart(PARTS.messages, ({ messagesPanel }) => messagesPanel(props)) : nothing}`;
+  return { content, isWide: hasMessages || panel === 'reads' };
 }
 
 const fiveReadsIn = (state: State): FiveReads | null =>

@@ -1,0 +1,46 @@
+// The sequence diagram on the stage: as a panel for one operation, and as a picture of a lesson.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { clamp } from '../../diagrams/geometry.ts';
+import { sequenceDiagram } from '../../diagrams/sequence/sequence.ts';
+import { clientName } from '../../explain/format.ts';
+import { operation } from '../../explain/operation.ts';
+import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
+import type { PageProps } from '../card.ts';
+import { icons } from '../icons.ts';
+import { popup } from '../popup.ts';
+
+/** In an area larger than this, the diagram is enlarged like the other pictures of the stage. */
+const DESIGN_SIZE = { width: 640, height: 340 };
+
+export function messagesPanel(props: PageProps): TemplateResult {
+  const title = titleOf(props);
+  return html`<section class="stage-panel messages-panel" aria-label=${title} tabindex="-1" ${popup({ isEmbedded: props.state.isEmbedded })}>
+    <div class="read-head"><h2>${title}</h2>
+      <button type="button" class="tool small" aria-label="Close the messages" title="Close (Esc)" @click=${() => props.dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
+    ${sequencePicture(props)}
+  </section>`;
+}
+
+function titleOf({ state: { scene }, viewModel }: PageProps): string {
+  if (typeof scene.messagesOf === 'string')
+    return `Messages of the read: ${WAYS_TO_READ[scene.messagesOf].name}`;
+  const event = viewModel.trace.event(scene.messagesOf ?? -1)?.event;
+  return event?.type === 'Invoked'
+    ? `Messages of ${clientName(event.client)}’s ${operation(event.operation)}`
+    : 'Messages';
+}
+
+/** It is measured as the space-time diagram, whose place it takes. A long diagram scrolls. */
+export function sequencePicture({ viewModel, state }: PageProps): TemplateResult {
+  const sequence = viewModel.sequence();
+  if (sequence === null) return html`<p class="soft">There are no messages to show.</p>`;
+  const area = viewModel.ui.size['space-time'];
+  const zoom = clamp(Math.min(area.width / DESIGN_SIZE.width, area.height / DESIGN_SIZE.height), 1, 1.8);
+  // A row of Compare reads has run to its end in a copy.
+  const ui =
+    typeof state.scene.messagesOf === 'string' ? { ...viewModel.ui, atUs: sequence.toUs } : viewModel.ui;
+  return html`<div class="sequence-area" data-picture="space-time" role="group" aria-label="Messages" tabindex="0">
+    ${area.width > 0 ? sequenceDiagram(sequence, ui, Math.floor(area.width / zoom)).svg : nothing}
+  </div>`;
+}
