@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { hasMajority, leaderOf } from '../explain/quorum.ts';
+import { badTiming } from '../explain/timing.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
@@ -20,7 +21,7 @@ export const helpLink = (
     ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>Why, and what helps</button>`
     : nothing;
 
-/** Whether nobody leads although somebody did. With a leader: whether it reaches no majority, a server asks for votes, or a client waits long, or again after it got no result. */
+/** Whether no leader can last, or nobody leads although somebody did. With a leader: whether it reaches no majority, a server asks for votes, or a client waits long, or again after it got no result. */
 function hasTrouble(frame: Frame): boolean {
   const { protocol, servers, clients, atUs } = frame;
   const isCandidate = servers.some(({ up, role }) => up && role === 'candidate');
@@ -31,5 +32,6 @@ function hasTrouble(frame: Frame): boolean {
   );
   const leader = leaderOf(frame);
   if (protocol !== 'raft') return false;
+  if (servers.length > 1 && badTiming(frame.settings)?.doLeadersLast === false) return true;
   return leader ? isCandidate || isUnserved || !hasMajority(frame, leader.id) : hadLeader;
 }

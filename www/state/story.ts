@@ -91,7 +91,7 @@ export class StoryBuilder {
     const steps = this.#steps.map((step, i) => (i === at ? asOfNow(step, frame, teller) : step));
     const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
     // It does not shrink while the user drags the slider back.
-    const lastUs = Math.max(frame.atUs, teller.commandedUs);
+    const lastUs = Math.max(frame.atUs, teller.commandedUs, steps.at(-1)?.atUs ?? 0);
     this.#horizonUs = Math.max(this.#horizonUs, isEndless(frame) ? nextStride(lastUs, frame) : lastUs);
     return {
       steps,
@@ -138,7 +138,10 @@ export class StoryBuilder {
     const isCalm = knownUs >= calmUs(teller, frame);
     const [least, most] = SETTLING_US;
     const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
-    const atUs = toldUs + (isCalm ? Math.min(Math.max(changedUs - toldUs, least), most) : least);
+    // A stage that runs on need not rush through changes that never end, such as the elections of a minority.
+    const isRestless = this.#options.runsOn && changedUs - toldUs > most;
+    const settlingUs = isRestless ? longest(frame, 'heartbeat') : Math.max(changedUs - toldUs, least);
+    const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
     const told = [...steps.slice(0, -1), { ...last, untilUs: atUs }];
     const end: StoryStep = {
       seq: last.seq + 1,

@@ -232,7 +232,10 @@ export class Operations {
     this.#open.push(entry);
     const isExample = request === this.#example && this.#exampleEntry === null;
     if (isExample) this.#exampleEntry = entry;
-    else if (!this.#story.script.isByHand(request.atUs) || !this.#story.isNew(`${request.seq} appended`))
+    else if (
+      !this.#story.script.isByHand(request.atUs) ||
+      !this.#story.isNew(`${request.seq} appended by ${id}`)
+    )
       return;
     const label = operationLabel(request.operation);
     this.#story.tell(traceEvent, 'appended', [leader.name], () => ({
