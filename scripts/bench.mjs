@@ -25,8 +25,10 @@ const native = isReadsOnly
   : execFileSync('cargo', bench, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
 console.log(native.trimEnd());
 
-const { initSync, LongHistory, Run, Session } = await import('../www/pkg/raft_wasm.js');
+const { initSync, Run, Session } = await import('../www/pkg/raft_wasm.js');
 const { memory } = initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
+const worker = await import('../www/pkg/raft_worker_wasm.js');
+worker.initSync({ module: readFileSync('www/pkg/raft_worker_wasm_bg.wasm') });
 
 if (!isReadsOnly && only.length === 0) engine();
 if (only.length === 0) await fiveReads();
@@ -226,7 +228,7 @@ async function secondsOfRuns(texts) {
 
 /** Measures how long the linearizability check of a long history takes. */
 function judge() {
-  const history = new LongHistory();
+  const history = new worker.LongHistory();
   let best = Number.POSITIVE_INFINITY;
   for (let n = 0; n < 100; n += 1) {
     const begun = performance.now();

@@ -45,7 +45,9 @@ type Place<'a> = (u64, &'a Term);
 fn places(scenario: &Scenario) -> Vec<Place<'_>> {
     let logs = scenario.begins.iter().map(|begin| &begin.log);
     let mut places: Vec<Place<'_>> = logs.flat_map(|log| (1..).zip(log)).collect();
-    places.sort_unstable();
+    // Two stable passes share the engine's code for sorting by a number. Sorting pairs would add 1 kB to the page.
+    places.sort_by_cached_key(|(_, term)| term.0);
+    places.sort_by_cached_key(|(index, _)| *index);
     places.dedup();
     places
 }

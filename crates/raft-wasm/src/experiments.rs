@@ -3,8 +3,6 @@
 use crate::STEPS_PER_CLOCK_CHECK;
 use crate::javascript::{now, runnable_scenario, time, to_object};
 use raft_lab::experiments;
-use raft_trace::linearizability::Record;
-use std::sync::Arc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -75,25 +73,5 @@ impl ReadModes {
     /// The scenario with this read mode, such as `lease` or `log`, or `undefined` if there is no such mode.
     pub fn text(&self, mode: &str) -> Option<String> {
         self.0.scenario_of(mode).map(|scenario| scenario.to_string())
-    }
-}
-
-/// A fixed history of 10,000 operations on one key, for benchmarks.
-#[wasm_bindgen]
-pub struct LongHistory(Vec<Arc<Record>>);
-
-#[wasm_bindgen]
-impl LongHistory {
-    /// Creates the history.
-    #[wasm_bindgen(constructor)]
-    #[allow(clippy::new_without_default)] // JavaScript has no `Default`
-    pub fn new() -> LongHistory {
-        LongHistory(experiments::long_history())
-    }
-
-    /// Checks the whole history at each call.
-    #[wasm_bindgen(js_name = isLinearizable)]
-    pub fn is_linearizable(&self) -> bool {
-        experiments::is_linearizable(&self.0)
     }
 }

@@ -10,7 +10,7 @@ mod javascript;
 mod language;
 mod session;
 
-pub use experiments::{LongHistory, ReadModes, Run};
+pub use experiments::{ReadModes, Run};
 pub use language::{command_text, edit_scenario, parse_commands, parse_value, scenario_in, value_text};
 pub use session::Session;
 

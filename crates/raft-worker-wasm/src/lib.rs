@@ -4,10 +4,12 @@
 mod diagnosis;
 mod experiment;
 mod javascript;
+mod long_history;
 mod own;
 mod search;
 
 pub use diagnosis::diagnose;
 pub use experiment::{Experiment, MeasuredRuns};
+pub use long_history::LongHistory;
 pub use own::{Judging, calls_in, course};
 pub use search::{RunSearch, shrink_run};

@@ -6,8 +6,11 @@ use crate::view::facts::{LISTED_ENTRIES, RaftCheck, ReplayedStep, message_checks
 use crate::view::frame::LogCell;
 use raft_core::{Body, Duration, Index, Input, NodeId, ReadId};
 use raft_sim::World;
-use raft_trace::{Endpoint, Event, LostBecause, MessageId, OpId, Packet, Seq, TraceEvent, WorldTime};
+use raft_trace::{
+    Endpoint, Event, LostBecause, MessageId, OpId, Packet, PacketKind, Seq, TraceEvent, WorldTime,
+};
 use serde::Serialize;
+use two_phase::TransactionId;
 
 /// A message is followed for at most this many events. Simulating them takes about one frame of the page.
 const MAX_EVENTS: u32 = 50_000;
@@ -271,6 +274,8 @@ fn can_answer(reply: &Packet, request: &Packet) -> bool {
 enum RequestId {
     Operation(OpId),
     Read(ReadId),
+    Prepare(TransactionId),
+    Decision(TransactionId),
 }
 
 fn request_id(packet: &Packet) -> Option<RequestId> {
@@ -283,6 +288,13 @@ fn request_id(packet: &Packet) -> Option<RequestId> {
             Body::ReadIndex { id } | Body::ReadIndexReply { id, .. } => Some(RequestId::Read(id)),
             _ => None,
         },
-        Packet::TwoPhase { .. } | Packet::Library { .. } => None,
+        Packet::TwoPhase { message } => match packet.kind() {
+            PacketKind::Prepare | PacketKind::Vote => Some(RequestId::Prepare(message.transaction)),
+            PacketKind::Decision | PacketKind::Acknowledgement => {
+                Some(RequestId::Decision(message.transaction))
+            }
+            _ => None,
+        },
+        Packet::Library { .. } => None,
     }
 }

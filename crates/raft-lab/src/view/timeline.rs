@@ -89,6 +89,9 @@ impl Timeline {
     pub(crate) fn push(&mut self, event: &TraceEvent) {
         let (seq, at) = (event.seq, event.at);
         self.arrows.push(event);
+        if let Event::Sent { .. } | Event::Delivered { .. } | Event::TimerSet { .. } = event.event {
+            return; // these are most events, and nothing below needs them
+        }
         self.leases.push(&event.event);
         self.stops.push(event);
         match &event.event {
@@ -194,7 +197,10 @@ impl Timeline {
             Event::SyncClaimed { server, through } | Event::SyncPostponed { server, through } => {
                 self.lane(*server).claim_sync(*through);
             }
-            other => self.update_partition(at, other),
+            Event::Partitioned { .. } | Event::Healed | Event::LinkCut { .. } | Event::LinkMended { .. } => {
+                self.update_partition(at, event)
+            }
+            _ => {}
         }
     }
 

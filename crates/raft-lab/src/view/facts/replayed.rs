@@ -44,16 +44,22 @@ impl<'a> ReplayedStep<'a> {
         None
     }
 
-    /// The configuration by which a candidate or leader counts in this step. It may switch to one in its log first. One that it appends
-    /// is a result of the count.
+    /// The configuration by which a candidate or leader counts in this step. It may switch to one that was already due. A switch to
+    /// any later one is a result of the count.
     pub(super) fn configuration(&self) -> &Configuration {
+        let before = &self.step.before;
+        let due = if before.config().rules.enforces(Rule::EffectiveWhenAppended) {
+            before.log().last_index()
+        } else {
+            before.commit_index()
+        };
         for note in self.notes() {
             if let Note::ConfigurationChanged { index, configuration } = note
-                && *index <= self.step.before.log().last_index()
+                && *index <= due
             {
                 return configuration;
             }
         }
-        self.step.before.configuration()
+        before.configuration()
     }
 }
